@@ -35,6 +35,11 @@ internal sealed class Lander(FlightPlan plan, int number) : ITrack
     private bool _hops;
     private SimTime _nextLook;
 
+    /// <summary>For how long a hovering drone has been in the way, s, and the corners of the way down past it.
+    /// </summary>
+    private double _blocked;
+    private List<Vec3> _bypass = [];
+
     /// <summary>Where it lands; null if it does not.</summary>
     public LandingPlace? Place { get; private set; }
 
@@ -49,7 +54,7 @@ internal sealed class Lander(FlightPlan plan, int number) : ITrack
 
     private double Near { get; } = 1 + (1.5 * Margins.Separation(plan));
 
-    public Body At(double seconds) => Body.At(_spot with { Z = _height });
+    public Body At(double seconds) => Body.At(_bypass.FirstOrDefault(_spot with { Z = _height }));
 
     public bool IsNear(Vec3 spot, DroneBody body) =>
         VectorMath.Horizontal(spot - body.Estimate.Position).Length < Near;
@@ -92,8 +97,13 @@ internal sealed class Lander(FlightPlan plan, int number) : ITrack
             return new Setpoint(VectorMath.Up * ClimbSpeed);
         }
 
+        if (IsBypassing(context, body))
+        {
+            return navigator.Follow(context, body, this, ClimbSpeed);
+        }
+
         Vec3 level = VectorMath.Horizontal(_spot - position);
-        bool yields = IsDescending && HasDroneBelow(context.Self, body);
+        bool yields = IsDescending && DroneBelow(context.Self, body) is not null;
         double left = Math.Max(level.Length, navigator.WayLeft(position)) + height;
         bool waits = yields || (!IsDescending && navigator.IsInTraffic(body));
         if (_progress.StalledFor(context.Now, waits ? null : left) > MaxStallSeconds)
@@ -127,9 +137,39 @@ internal sealed class Lander(FlightPlan plan, int number) : ITrack
                 : _spot.Z + (4 * plan.Gps.Noise));
     }
 
+    /// <summary>A drone that holds a slot above the spot will not leave, so the way leads down beside it.</summary>
+    private bool IsBypassing(AgentContext context, DroneBody body)
+    {
+        const double Still = 0.3, BlockedSeconds = 3, Room = 1.3;
+        Vec3 position = body.Estimate.Position;
+        if (_bypass is [var next, ..])
+        {
+            double left = position.DistanceTo(next);
+            if (left < 1 + plan.Gps.Noise || _progress.StalledFor(context.Now, left) > MaxStallSeconds / 4)
+            {
+                _bypass.RemoveAt(0);
+                _progress.Reset();
+            }
+        }
+        else if (IsDescending && plan.Guard is { } guard && DroneBelow(context.Self, body) is { } other
+            && other.Velocity.Length < Still && other.Position.Z - _spot.Z > guard.Downwash
+            && (_blocked += plan.Tick.Seconds) > BlockedSeconds)
+        {
+            _height = Math.Max(_spot.Z + 2 + (4 * plan.Gps.Noise), other.Position.Z - (Room * guard.Downwash));
+            body.Around.Within(context, other.Position, Sight, _others);
+            bool IsTaken(Vec3 shaft) => _others.Exists(drone => drone.Position.Z > _height
+                && VectorMath.Horizontal(drone.Position - shaft).Length < Room * guard.Comfort);
+            Vec3 shaft = plan.Airspace.LandingSpot(_spot, IsTaken, 0);
+            (_blocked, _bypass) = (0, [shaft with { Z = position.Z }, shaft with { Z = _height }]);
+            _progress.Reset();
+        }
+
+        return _bypass.Count > 0;
+    }
+
     private void Choose(Vec3 above, Vec3 position)
     {
-        _spot = plan.Airspace.LandingSpot(above);
+        (_spot, _blocked, _bypass) = (plan.Airspace.LandingSpot(above), 0, []);
         bool isFar = VectorMath.Horizontal(_spot - position).Length > 3 * Near;
         _height = Math.Min(plan.Airspace.Ceiling, Math.Max(position.Z, _spot.Z + (isFar ? SafeHeight : 1)));
         _progress.Reset();
@@ -154,17 +194,17 @@ internal sealed class Lander(FlightPlan plan, int number) : ITrack
         }
     }
 
-    /// <summary>Whether a drone that is lower, or as high with a lower number, is in the way of the descent.</summary>
-    private bool HasDroneBelow(AgentId self, DroneBody body)
+    /// <summary>A drone that is lower, or as high with a lower number, and in the way of the descent.</summary>
+    private Body? DroneBelow(AgentId self, DroneBody body)
     {
         const double Level = 0.2;
         Vec3 position = body.Reported.Position;
-        return plan.Guard is { } guard && body.Around.Drones.Exists(other =>
+        return plan.Guard is not { } guard ? null : body.Around.Drones.Where(other =>
         {
             Vec3 above = position - other.Body.Position;
             return other.IsAirborne && (above.Z > Level || (above.Z > -Level && other.Id < self))
                 && above.Z < 1.3 * guard.Downwash
                 && VectorMath.Horizontal(_spot - other.Body.Position).Length < guard.Comfort;
-        });
+        }).Select(other => (Body?)other.Body).FirstOrDefault();
     }
 }

@@ -44,6 +44,17 @@ public sealed class PadTests
             .Max(point => places.Min(point.DistanceTo)).ShouldBeLessThan(1.5);
     }
 
+    [Theory]
+    [InlineData("count: 4, slots: 3")]
+    [InlineData("count: 7, slots: 5")]
+    public void A_relieved_drone_gets_down_past_a_formation_that_holds_above_the_pads(string fleet) =>
+        FlownMission.Of($$"""
+            drones: { {{fleet}}, battery: 12Wh }
+            formations: { vee: { shape: vee } }
+            pads: [{ swap: 30s }]
+            mission: { at: [0, 0, 30], legs: [{ formation: vee, hold: 8min }, { land: home }] }
+            """).Troubles.ShouldBeEmpty();
+
     [Fact]
     public void A_strip_that_is_longer_than_a_battery_is_resumed_where_it_was_left()
     {
