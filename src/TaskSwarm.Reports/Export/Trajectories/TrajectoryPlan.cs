@@ -35,18 +35,21 @@ internal sealed class TrajectoryPlan
 
     private readonly MapProjection _map;
     private readonly List<object> _items = [];
+
+    /// <summary>The greatest speed that was flown, m/s. A plan that is behind does not catch up any faster.</summary>
+    private readonly double _fastest;
     private double _speed;
 
     // Where and when the items so far end, so that rounded speeds and waits do not add up.
     private Vec3 _at;
     private double _seconds;
 
-    private TrajectoryPlan(MapProjection map) => _map = map;
+    private TrajectoryPlan(MapProjection map, double fastest) => (_map, _fastest) = (map, fastest);
 
     public static void Write(TrajectorySet set, FlightPath agent, Stream stream)
     {
         List<TrajectoryPoint> points = [.. set.PointsOf(agent)];
-        var plan = new TrajectoryPlan(set.Map!);
+        var plan = new TrajectoryPlan(set.Map!, points.Max(point => point.Body.Velocity.Length));
         int[] rests = [.. Enumerable.Range(0, points.Count).Where(i => IsLanded(points[i]))];
         foreach ((int from, int to) in rests.Prepend(0).Zip(rests.Append(points.Count - 1)))
         {
@@ -157,7 +160,7 @@ internal sealed class TrajectoryPlan
         const int GroundSpeed = 1;
         double metres = _at.DistanceTo(to);
         double time = arrival - _seconds;
-        double speed = Math.Max(Slowest, time > Punctual ? Math.Round(metres / time, 2) : _speed);
+        double speed = Math.Max(Slowest, time > Punctual ? Math.Round(Math.Min(metres / time, _fastest), 2) : _speed);
         if (metres >= Tolerance && speed != _speed && Math.Abs((metres / _speed) - time) > Punctual)
         {
             Add(ChangeSpeed, NoPlace, [GroundSpeed, _speed = speed, -1, 0, 0, 0, 0]);

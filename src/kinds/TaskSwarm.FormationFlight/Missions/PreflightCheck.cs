@@ -148,6 +148,14 @@ internal static class PreflightCheck
                 + Invariant($"{near.Clearance:0.#} m that drones keep"));
         }
 
+        if (plan.PlansWays && plan.LegAt(leg.Number + 1) is LandingLeg { Place: LandingPlace.Here } && leg.EndPlaces
+            .Select(place => plan.Airspace.Nearby(plan.Airspace.Terrain.Below(place), 0))
+            .FirstOrDefault(hazard => hazard is not null) is { } under)
+        {
+            scenario.Note(Invariant($"{under.Solid.Name} blocks the landing after leg {leg.Number + 1}; ")
+                + "drones land beside it");
+        }
+
         if (shape.Offsets.Select(leg.Course.At(0).Place).Select(place => Obstruction(plan, place))
             .FirstOrDefault(why => why is not null) is { } first)
         {

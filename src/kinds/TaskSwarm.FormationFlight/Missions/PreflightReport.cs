@@ -25,7 +25,10 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb)
         AddExtremes();
         AddSpacing();
         AddSome("slower", Formations.SelectMany(Slowed));
-        AddSome("detour", plan.PlansWays && plan.Show is null ? Detours() : []);
+        ILookup<bool, string> ways = (plan.PlansWays && plan.Show is null ? Detours() : [])
+            .ToLookup(named => double.IsFinite(named.Way.Metres), named => Describe(named.Name, named.Way));
+        AddSome("detour", ways[true]);
+        AddSome("warning", ways[false]);
         for (int i = 0; i < plan.Types.Count && !plan.Ideal; i++)
         {
             AddEnergy(plan.Types[i].First, (plan.Types.ElementAtOrDefault(i + 1)?.First ?? plan.Drones.Count) - 1);
@@ -118,15 +121,14 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb)
             + Invariant($"{line.Speed:0.#} of {leg.Route.SpeedTo(line.i):0.#} m/s"));
 
     /// <summary>Without lines that end in a hazard: a formation may surround that.</summary>
-    private IEnumerable<string> Detours() => Approaches(plan.Pads[0])
+    private IEnumerable<(Detour Way, string Name)> Detours() => Approaches(plan.Pads[0])
         .SelectMany(line => ((line.Leg as FormationLeg)?.Detours ?? [])
             .Select(way => (way, Name: "to " + ((FormationLeg)line.Leg).Route.NameOf(way.Waypoint, line.Leg.Number)))
             .Prepend((
                 way: new Detour(0, line.From, line.To, PathPlanner.Length(plan.Airspace, line.From, line.To)),
                 Name: line.Leg is LandingLeg ? "home" : Invariant($"to the start of leg {line.Leg.Number + 1}"))))
         .Where(named => !plan.Airspace.IsClear(named.way.From, named.way.To)
-            && (plan.Airspace.Covering(named.way.From) ?? plan.Airspace.Covering(named.way.To)) is null)
-        .Select(named => Describe(named.Name, named.way));
+            && (plan.Airspace.Covering(named.way.From) ?? plan.Airspace.Covering(named.way.To)) is null);
 
     private string Describe(string where, Detour detour)
     {
@@ -173,8 +175,8 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb)
         Add("energy", $"{who}about {joules / WattHour:0.0} Wh for {way} (usable {usable / WattHour:0.#})");
         if (joules > usable && plan.BatteryPads.Count > 0)
         {
-            double batteries = Math.Ceiling(joules / Math.Max(usable / 10, usable - RoundTrip(own, first)));
-            Add("pads", $"{who}roughly {batteries} batteries a drone");
+            double swaps = Math.Ceiling((joules - usable) / Math.Max(usable / 10, usable - RoundTrip(own, first)));
+            Add("pads", $"{who}roughly {1 + swaps} batteries a drone");
         }
         else if (!plan.HasPads && joules * EnergyBudget.Margin > usable)
         {

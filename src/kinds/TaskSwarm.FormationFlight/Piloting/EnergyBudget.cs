@@ -39,11 +39,13 @@ internal static class EnergyBudget
         Vec3 above = position with { Z = Math.Max(position.Z, Math.Min(Lander.SafeHeight, plan.Airspace.Ceiling)) };
         Vec3 end = pad with { Z = above.Z };
         return (plan.Model.Battery * plan.Model.Reserve) + (Margin * (ForLine(plan, position, above, Lander.ClimbSpeed)
-            + ForWay(plan, above, end, plan.CruiseSpeed) + ForDescent(plan, end)));
+            + ForWay(plan, above, end, plan.CruiseSpeed) + ForDescent(plan, plan.Airspace.Terrain.HeightOf(end))));
     }
 
-    /// <summary>With less than this, a drone lands where it is.</summary>
-    public static double ForEmergency(FlightPlan plan, Vec3 position) => Margin * ForDescent(plan, position);
+    /// <summary>With less than this, a drone lands where it is. High above a valley, its pad is nearer than the
+    /// ground.</summary>
+    public static double ForEmergency(FlightPlan plan, Vec3 position) =>
+        Margin * ForDescent(plan, Math.Min(Math.Abs(position.Z), plan.Airspace.Terrain.HeightOf(position)));
 
     /// <summary>To do a task and then fly home; infinite in a wind that is too strong.</summary>
     /// <param name="plan">The flight.</param>
@@ -87,9 +89,8 @@ internal static class EnergyBudget
                 + ForHover(plan, CornerSeconds * (way.Count - 1))
             : ForLine(plan, from, to, speed);
 
-    private static double ForDescent(FlightPlan plan, Vec3 position) => ForHover(
-        plan, SettlingSeconds
-            + (plan.Airspace.Terrain.HeightOf(position) / Math.Min(Lander.DescentSpeed, plan.Model.MaxDescent)));
+    private static double ForDescent(FlightPlan plan, double metres) =>
+        ForHover(plan, SettlingSeconds + (metres / Math.Min(Lander.DescentSpeed, plan.Model.MaxDescent)));
 
     private static double ForLine(FlightPlan plan, Vec3 from, Vec3 to, double speed)
     {

@@ -116,7 +116,8 @@ internal sealed class Lander(FlightPlan plan, int number) : ITrack
 
         // A drone that is carried off lands where it gets to.
         bool isAdrift = Place == LandingPlace.Here && EnergyBudget.IsTooWindy(plan);
-        IsDescending = isAdrift || level.Length < (IsDescending ? 2 * Near : Near);
+        IsDescending = isAdrift || (level.Length < (IsDescending ? 2 * Near : Near)
+            && (position.Z < _height + 1 || !IsRoofedBelow(position.Z)));
         if (!IsDescending)
         {
             return navigator.Follow(context, body, this, plan.CruiseSpeed);
@@ -172,8 +173,16 @@ internal sealed class Lander(FlightPlan plan, int number) : ITrack
         (_spot, _blocked, _bypass) = (plan.Airspace.LandingSpot(above), 0, []);
         bool isFar = VectorMath.Horizontal(_spot - position).Length > 3 * Near;
         _height = Math.Min(plan.Airspace.Ceiling, Math.Max(position.Z, _spot.Z + (isFar ? SafeHeight : 1)));
+        while (_height > _spot.Z + 2 && IsRoofedBelow(_height))
+        {
+            _height--;
+        }
+
         _progress.Reset();
     }
+
+    private bool IsRoofedBelow(double height) => plan.PlansWays
+        && !plan.Airspace.IsClear(_spot, _spot with { Z = Math.Min(height, plan.Airspace.Ceiling) });
 
     /// <summary>A pad is taken only by a drone that stands on it; elsewhere also by one that is about to land there.
     /// </summary>

@@ -55,6 +55,17 @@ public sealed class PadTests
             mission: { at: [0, 0, 30], legs: [{ formation: vee, hold: 8min }, { land: home }] }
             """).Troubles.ShouldBeEmpty();
 
+    [Theory]
+    [InlineData("obstacles=[{ name: roof, box: [-15, -15, 10], to: [15, 15, 12] }]", "mission.at=[40, 0, 25]")]
+    [InlineData("mission.at=[100, 0, -100]", "drones.battery=9Wh", "mission.legs[0].hold=5min")]
+    public void A_pad_is_reached_under_a_roof_and_from_a_deep_valley(params string[] set)
+    {
+        var flown = FlownMission.Of(Watch, set);
+
+        flown.Troubles.ShouldBeEmpty();
+        flown.Metric("battery.swaps").ShouldBeGreaterThanOrEqualTo(3);
+    }
+
     [Fact]
     public void A_strip_that_is_longer_than_a_battery_is_resumed_where_it_was_left()
     {

@@ -45,6 +45,12 @@ public sealed class PreflightTests
             .ShouldBe(["item 3 lies inside mast; drones keep 3 m from that"]);
 
     [Fact]
+    public void A_landing_on_an_obstacle_is_noted() => Load(
+        "mission.legs=[{ formation: l, waypoints: [[100, 0, 30]] }, { land: here }]",
+        "obstacles=[{ name: shed, cylinder: [100, 0, 0], radius: 6m, height: 8m }]").Notes
+        .ShouldBe(["shed blocks the landing after leg 1; drones land beside it"]);
+
+    [Fact]
     public void Each_waypoint_needs_its_speed() => Load("mission.legs[0].speeds=[5]").Problems
         .ShouldHaveSingleItem().Expected.ShouldStartWith("2, one for each waypoint");
 

@@ -153,6 +153,7 @@ internal sealed class MissionRoutes
                 _isFlying = false;
                 break;
             case MavCommand.ReturnToLaunch when _isFlying:
+                _file.Note("returns to launch at the drone's cruising speed, whatever the autopilot's settings");
                 EndRoute(0, RouteEnd.LandHome);
                 (_at, _isFlying) = (_home, false);
                 break;

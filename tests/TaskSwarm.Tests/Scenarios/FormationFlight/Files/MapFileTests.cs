@@ -21,7 +21,11 @@ public sealed class MapFileTests
         map.Routes.Select(r => (r.Hold, r.End)).ShouldBe([(3, RouteEnd.FlyOn), (0, RouteEnd.LandHome)]);
         map.Stops.Select(stop => (stop.Item, stop.Speed)).ShouldBe([(1, 4), (2, 4), (4, 8)]);
         map.Waypoints.ShouldBeAt(0, 0, 10, East / 5, 0, 12, East / 5, North / 5, 12);
-        _notes.ShouldBe(["a.plan: left out commands that move no drone: MAV_CMD 206"]);
+        _notes.ShouldBe(
+        [
+            "a.plan: returns to launch at the drone's cruising speed, whatever the autopilot's settings",
+            "a.plan: left out commands that move no drone: MAV_CMD 206",
+        ]);
     }
 
     [Fact]
