@@ -181,7 +181,8 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb)
         else if (!plan.HasPads && joules * EnergyBudget.Margin > usable)
         {
             string pads = plan.Show is null ? ", or add pads: [{ swap: 60s }]" : "";
-            Add("warning", $"{who}the battery {(joules > usable ? "will" : "may")} not last; raise drones.battery{pads}");
+            string verb = joules > usable ? "will" : "may";
+            Add("warning", $"{who}the battery {verb} not last; raise drones.battery{pads}");
         }
     }
 
