@@ -1,0 +1,41 @@
+using System.Runtime.CompilerServices;
+
+namespace TaskSwarm.Kernel.Numerics;
+
+/// <summary>A number of about 104 bits: the nearest double, and the rest (Dekker 1971).</summary>
+internal readonly record struct Wide(double High, double Low)
+{
+    public static implicit operator Wide(double x) => new(x, 0);
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public static Wide operator +(Wide a, Wide b)
+    {
+        double sum = a.High + b.High, ofB = sum - a.High;
+        return Sum(sum, a.High - (sum - ofB) + (b.High - ofB) + (a.Low + b.Low));
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public static Wide operator -(Wide a, Wide b) => a + new Wide(-b.High, -b.Low);
+
+    /// <summary>Multiplies halves exactly. A fused multiply-add would be slow on processors without one.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public static Wide operator *(Wide a, Wide b)
+    {
+        double product = a.High * b.High, a1 = Head(a.High), a2 = a.High - a1, b1 = Head(b.High), b2 = b.High - b1;
+        double lost = (a1 * b1) - product + (a1 * b2) + (a2 * b1) + (a2 * b2);
+        return Sum(product, lost + ((a.High * b.Low) + (a.Low * b.High)));
+    }
+
+    public static Wide operator /(Wide a, Wide b) => Sum(a.High / b.High, (a - (a.High / b.High * b)).High / b.High);
+
+    /// <summary>The exact sum, if the first term is zero or the larger in magnitude.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public static Wide Sum(double large, double small) => new(large + small, small - (large + small - large));
+
+    /// <summary>Rounds to 26 bits, so that the product of two heads is exact.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public static double Head(double x) => (x * ((1 << 27) + 1)) + (x - (x * ((1 << 27) + 1)));
+
+    public Wide Sqrt() =>
+        Math.Sqrt(High) is > 0 and var root ? Sum(root, (this - ((Wide)root * root)).High / (2 * root)) : 0;
+}
