@@ -115,6 +115,10 @@ public abstract partial class ScenarioReading
     /// </summary>
     internal string? ObjectiveText { get; set; }
 
+    /// <summary>Squads of the kind. Unless the file declares them, they are below the default one, with its policies.
+    /// </summary>
+    internal IEnumerable<string> OwnSquads { get; set; } = [];
+
     /// <summary>The award rule of the strategy. Stateless: agents may share it.</summary>
     public IAwardRule AwardRule => Strategies.CreateAwardRule(Allocation.Strategy.Name, Allocation.Options);
 
@@ -271,7 +275,10 @@ public abstract partial class ScenarioReading
         SupervisionPolicy supervision = _common.Supervision.ToPolicy();
         var squads = new SquadPlan(_common.Squads, supervision, _problems);
         IReadOnlyList<AgentBlueprint> members = squads.Assign(agents, roster);
-        RequireDeclared(members, squads.Specs);
+        SquadSpec top = squads.Specs.First(squad => squad.Name == SquadSpec.DefaultName);
+        IEnumerable<string> added = OwnSquads.Except(squads.Specs.Select(squad => squad.Name));
+        SquadSpec[] specs = [.. squads.Specs, .. added.Select(name => top with { Name = name, Parent = top.Name })];
+        RequireDeclared(members, specs);
         _allocation.RequireRule(Allocation.Strategy.Rules, _problems);
         roster.Find([.. _allocation.Table.Select(entry => entry.Value)]);
         _allocation.RequireTimeFor(Link.Latency, Place, _problems);
@@ -297,7 +304,7 @@ public abstract partial class ScenarioReading
             End = End,
             Network = network,
             Agents = [.. members.Select((agent, index) => agent with { NetworkGroup = groups[index] })],
-            Squads = squads.Specs,
+            Squads = specs,
             Faults = plan.Faults,
             Roles = RolePlan.Of(members, _common, roster, Allocation.ContractNet.Lease),
             OnError = _common.OnError,
