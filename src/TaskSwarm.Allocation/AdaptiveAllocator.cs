@@ -104,7 +104,7 @@ internal sealed class AdaptiveAllocator : ILearningAllocator
 
         double range = most > least ? most - least : 1;
         double reward = count == 0 ? 0.5 : 1 - (((sum / count) - least) / range);
-        return reward + Math.Sqrt(Exploration * Math.Log(Math.Max(2, seen.Count)) / looks);
+        return reward + Math.Sqrt(Exploration * StableMath.Log(Math.Max(2, seen.Count)) / looks);
     }
 }
 

@@ -89,7 +89,7 @@ public sealed class AgentPolicy
             // These are probabilities already; softmax of their logarithms removes actions that are not allowed.
             foreach (ref float score in scores)
             {
-                score = MathF.Log(Math.Max(score, 1e-30f));
+                score = (float)StableMath.Log(Math.Max(score, 1e-30f));
             }
         }
 

@@ -75,7 +75,7 @@ internal sealed class Annealing
         for (long from = Work; Work < until; onStep())
         {
             double share = (double)(Work - from) / (until - from);
-            double temperature = hot * Math.Pow(cold / hot, share);
+            double temperature = hot * StableMath.Pow(cold / hot, share);
             for (int step = 0; step < Period && Work < until; step++)
             {
                 Step(AnyRequest(), temperature, retries: step % 8 == 0, swaps: _isMixed && step % 16 == 1);

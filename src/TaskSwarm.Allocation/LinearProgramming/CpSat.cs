@@ -74,7 +74,7 @@ internal sealed class IntegerObjective
     {
         double size = Math.Max(1e-9, _terms.Sum(t =>
             Math.Abs(t.Weight) * Math.Max(Math.Abs(t.Least), Math.Abs(t.Most))));
-        double most = Math.Pow(10, Math.Floor(Math.Log10(Largest / size)));
+        double most = StableMath.Pow(10, Math.Floor(StableMath.Log10(Largest / size)));
         double? exact = IntegerScaling.Factor([.. _terms.Select(t => t.Weight)]);
         _factor = exact is double f && f <= most ? f : Math.Min(most, 1e12);
         LinearExprBuilder sum = LinearExpr.NewBuilder();

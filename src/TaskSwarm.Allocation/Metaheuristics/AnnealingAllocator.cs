@@ -14,7 +14,7 @@ internal sealed class AnnealingAllocator(StrategyOptions options) : SearchAlloca
         var space = new ScheduleSearch(problem, random, options.Effort);
         ActivityList now = space.Seeds().MinBy(p => p.Value)!;
         double hot = Math.Max(1e-9, 0.02 * Math.Abs(now.Value) / Math.Sqrt(problem.Tasks.Count));
-        double cooling = Math.Pow(1e-3, 1 / Math.Max(1, 70.0 * problem.Tasks.Count * options.Effort));
+        double cooling = StableMath.Pow(1e-3, 1 / Math.Max(1, 70.0 * problem.Tasks.Count * options.Effort));
         for (double heat = hot; !space.IsOver && heat > hot * 1e-4; heat *= cooling)
         {
             ActivityList next = space.Varied(now.Order, now.Agents, 1);
@@ -31,7 +31,7 @@ internal sealed class AnnealingAllocator(StrategyOptions options) : SearchAlloca
         var best = new GapSolution(now);
         long steps = (long)(Math.Clamp(20_000L * model.Tasks, 1000, 4_000_000) * options.Effort);
         double hot = Math.Max(1e-9, Spread(model));
-        double cooling = Math.Pow(1e-3, 1.0 / Math.Max(1, steps));
+        double cooling = StableMath.Pow(1e-3, 1.0 / Math.Max(1, steps));
         double heat = hot;
         for (long i = 0; i < steps; i++, heat *= cooling)
         {
@@ -70,7 +70,7 @@ internal sealed class AnnealingAllocator(StrategyOptions options) : SearchAlloca
     }
 
     private static bool IsTaken(double loss, double heat, RandomStream random) =>
-        loss <= 0 || random.NextDouble() < Math.Exp(-loss / heat);
+        loss <= 0 || random.NextDouble() < StableMath.Exp(-loss / heat);
 
     // The typical cost difference between two agents for the same task.
     private static double Spread(GapModel model)

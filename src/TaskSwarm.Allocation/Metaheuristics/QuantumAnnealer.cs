@@ -60,7 +60,7 @@ internal sealed class QuantumAnnealer(StrategyOptions options) : SearchAllocator
         {
             Interruption.ThrowIfRequested();
             double field = 1.5 * (1 - ((sweep + 0.5) / sweeps));
-            double coupling = -0.5 * Math.Log(Math.Tanh(field / (Heat * Slices)));
+            double coupling = -0.5 * StableMath.Log(StableMath.Tanh(field / (Heat * Slices)));
             for (int s = 0; s < Slices; s++)
             {
                 Sweep(qubo, slices, s, coupling, random);
@@ -107,7 +107,7 @@ internal sealed class QuantumAnnealer(StrategyOptions options) : SearchAllocator
                 qubo.Flip(slice, partner);
             }
 
-            if (action > 0 && random.NextDouble() >= Math.Exp(-action))
+            if (action > 0 && random.NextDouble() >= StableMath.Exp(-action))
             {
                 qubo.Flip(slice, bit);
                 if (partner >= 0)

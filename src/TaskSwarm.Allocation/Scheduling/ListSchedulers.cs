@@ -159,7 +159,7 @@ internal sealed class ListScheduler(string name, Func<AllocationProblem, Precede
         double[] latest = graph.LatestStarts();
         double scale = LookAhead * Math.Max(1, mean.DefaultIfEmpty(1).Average());
         double[] urgency =
-            [.. problem.Tasks.Select((task, t) => Math.Log(Math.Max(1e-9, task.Value) / Math.Max(1, mean[t])))];
+            [.. problem.Tasks.Select((task, t) => StableMath.Log(Math.Max(1e-9, task.Value) / Math.Max(1, mean[t])))];
         return (task, _, now) => (Math.Max(0, latest[task] - now) / scale) - urgency[task];
     }
 }

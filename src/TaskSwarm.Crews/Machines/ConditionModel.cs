@@ -50,22 +50,23 @@ public sealed record ConditionModel(
 
     /// <summary>Draws the work until the next breakdown at some degradation.</summary>
     internal SimDuration UntilBreakdown(RandomStream stream, double degradation) => SimDuration.FromSeconds(
-        stream.NextExponential(Mtbf.Seconds / Math.Pow(Risk, Math.Min(degradation, MaxDegradation))));
+        stream.NextExponential(Mtbf.Seconds / StableMath.Pow(Risk, Math.Min(degradation, MaxDegradation))));
 
     /// <summary>A gamma variate of scale 1 (Marsaglia and Tsang, ACM TOMS 26, 2000).</summary>
     private static double Gamma(RandomStream stream, double shape)
     {
         if (shape < 1)
         {
-            return shape <= 0 ? 0 : Gamma(stream, shape + 1) * Math.Pow(1 - stream.NextDouble(), 1 / shape);
+            return shape <= 0 ? 0 : Gamma(stream, shape + 1) * StableMath.Pow(1 - stream.NextDouble(), 1 / shape);
         }
 
         double d = shape - (1.0 / 3), c = 1 / Math.Sqrt(9 * d);
         while (true)
         {
             double x = stream.NextNormal();
-            double v = Math.Pow(1 + (c * x), 3);
-            if (v > 0 && Math.Log(1 - stream.NextDouble()) < (0.5 * x * x) + d - (d * v) + (d * Math.Log(v)))
+            double v = StableMath.Pow(1 + (c * x), 3);
+            if (v > 0
+                && StableMath.Log(1 - stream.NextDouble()) < (0.5 * x * x) + d - (d * v) + (d * StableMath.Log(v)))
             {
                 return d * v;
             }

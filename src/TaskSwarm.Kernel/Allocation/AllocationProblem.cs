@@ -299,5 +299,5 @@ public static class PlacementBid
     public static double Worth(AllocationTask task, long start) => task.Value * Decayed(task, start);
 
     internal static double Decayed(AllocationTask task, long start) =>
-        Math.Exp(-task.Decay * (Math.Max(0, start - task.Release.Micros) / 1e6));
+        StableMath.Exp(-task.Decay * (Math.Max(0, start - task.Release.Micros) / 1e6));
 }

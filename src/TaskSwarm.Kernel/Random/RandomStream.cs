@@ -97,13 +97,13 @@ public sealed class RandomStream
             double s = (u * u) + (v * v);
             if (s is > 0 and < 1)
             {
-                return u * Math.Sqrt(-2 * Math.Log(s) / s);
+                return u * Math.Sqrt(-2 * StableMath.Log(s) / s);
             }
         }
     }
 
     /// <summary>An exponentially distributed number with the given mean.</summary>
-    public double NextExponential(double mean) => -mean * Math.Log(1 - NextDouble());
+    public double NextExponential(double mean) => -mean * StableMath.Log(1 - NextDouble());
 
     /// <summary>Fisher-Yates shuffle in place.</summary>
     public void Shuffle<T>(Span<T> items)

@@ -57,20 +57,20 @@ public sealed record MapProjection(GeoPoint Origin)
     {
         (double xi0, double eta0) =
             AddSeries((position.Y + _north) / MeridianRadius, position.X / MeridianRadius, Beta, sign: -1);
-        double conformal = Math.Sin(xi0) / Math.Cosh(eta0);
-        double longitude = Math.Atan2(Math.Sinh(eta0), Math.Cos(xi0));
+        double conformal = StableMath.Sin(xi0) / StableMath.Cosh(eta0);
+        double longitude = StableMath.Atan2(StableMath.Sinh(eta0), StableMath.Cos(xi0));
         return new GeoPoint(
-            double.RadiansToDegrees(LatitudeOf(Math.Atanh(conformal))),
+            double.RadiansToDegrees(LatitudeOf(StableMath.Atanh(conformal))),
             Math.IEEERemainder(Origin.Longitude + double.RadiansToDegrees(longitude), 360));
     }
 
     /// <summary>Metres from the equator and the central meridian.</summary>
     private static (double X, double Y) North(double latitude, double east)
     {
-        double sin = Math.Sin(double.DegreesToRadians(latitude));
-        double isometric = Math.Atanh(sin) - (Eccentricity * Math.Atanh(Eccentricity * sin));
-        double xi0 = Math.Atan2(Math.Sinh(isometric), Math.Cos(double.DegreesToRadians(east)));
-        double eta0 = Math.Atanh(Math.Sin(double.DegreesToRadians(east)) / Math.Cosh(isometric));
+        double sin = StableMath.Sin(double.DegreesToRadians(latitude));
+        double isometric = StableMath.Atanh(sin) - (Eccentricity * StableMath.Atanh(Eccentricity * sin));
+        double xi0 = StableMath.Atan2(StableMath.Sinh(isometric), StableMath.Cos(double.DegreesToRadians(east)));
+        double eta0 = StableMath.Atanh(StableMath.Sin(double.DegreesToRadians(east)) / StableMath.Cosh(isometric));
         (double xi, double eta) = AddSeries(xi0, eta0, Alpha, sign: 1);
         return (MeridianRadius * eta, MeridianRadius * xi);
     }
@@ -83,8 +83,8 @@ public sealed record MapProjection(GeoPoint Origin)
         for (int j = 0; j < coefficients.Length; j++)
         {
             double k = 2 * (j + 1);
-            sum.Xi += sign * coefficients[j] * Math.Sin(k * xi) * Math.Cosh(k * eta);
-            sum.Eta += sign * coefficients[j] * Math.Cos(k * xi) * Math.Sinh(k * eta);
+            sum.Xi += sign * coefficients[j] * StableMath.Sin(k * xi) * StableMath.Cosh(k * eta);
+            sum.Eta += sign * coefficients[j] * StableMath.Cos(k * xi) * StableMath.Sinh(k * eta);
         }
 
         return sum;
@@ -94,12 +94,12 @@ public sealed record MapProjection(GeoPoint Origin)
     /// </summary>
     private static double LatitudeOf(double isometric)
     {
-        double sin = Math.Tanh(isometric);
+        double sin = StableMath.Tanh(isometric);
         for (int i = 0; i < 8; i++)
         {
-            sin = Math.Tanh(isometric + (Eccentricity * Math.Atanh(Eccentricity * sin)));
+            sin = StableMath.Tanh(isometric + (Eccentricity * StableMath.Atanh(Eccentricity * sin)));
         }
 
-        return Math.Asin(sin);
+        return StableMath.Asin(sin);
     }
 }

@@ -1,5 +1,6 @@
 using System.Numerics;
 using System.Runtime.InteropServices;
+using TaskSwarm.Learning.Models;
 
 namespace TaskSwarm.Learning.Aggregation;
 
@@ -103,7 +104,7 @@ internal sealed class CoordinateSort(int updateCount)
             Span<int> keys = _keys.AsSpan(update * Block, width);
             for (int i = 0; i < values.Length; i++)
             {
-                keys[i] = Ordered(BitConverter.SingleToInt32Bits(values[i]));
+                keys[i] = Ordered((int)ModelFingerprint.BitsOf(values[i]));
             }
         }
 

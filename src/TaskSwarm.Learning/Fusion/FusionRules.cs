@@ -51,7 +51,7 @@ public sealed class ProductOfExperts : IFusionRule
             {
                 for (int c = 0; c < classes; c++)
                 {
-                    scores[c] += power * Math.Log(Math.Max(member[(image * classes) + c], Floor));
+                    scores[c] += power * StableMath.Log(Math.Max(member[(image * classes) + c], Floor));
                 }
             }
 
@@ -64,10 +64,10 @@ public sealed class ProductOfExperts : IFusionRule
     private static void Normalise(double[] scores, Span<float> to)
     {
         double highest = scores.Max();
-        double sum = scores.Sum(score => Math.Exp(score - highest));
+        double sum = scores.Sum(score => StableMath.Exp(score - highest));
         for (int c = 0; c < scores.Length; c++)
         {
-            to[c] = (float)(Math.Exp(scores[c] - highest) / sum);
+            to[c] = (float)(StableMath.Exp(scores[c] - highest) / sum);
         }
     }
 }

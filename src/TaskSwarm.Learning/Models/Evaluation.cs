@@ -40,7 +40,7 @@ public sealed record Evaluation(int Right, int Count, double Loss)
         {
             ReadOnlySpan<float> one = outputs.Slice(image * classes, classes);
             right += IndexOfHighest(one) == labels[image] ? 1 : 0;
-            loss -= Math.Log(Math.Max(labels[image] < classes ? one[labels[image]] : 0, 1e-30f));
+            loss -= StableMath.Log(Math.Max(labels[image] < classes ? one[labels[image]] : 0, 1e-30f));
         }
 
         return new Evaluation(right, labels.Length, loss / labels.Length);

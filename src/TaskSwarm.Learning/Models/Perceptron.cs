@@ -147,7 +147,7 @@ public sealed class Perceptron
         for (int row = 0; row < rows; row++)
         {
             ref float right = ref delta[(row * Shape.Classes) + labels[row]];
-            loss -= Math.Log(Math.Max(right, 1e-30f));
+            loss -= StableMath.Log(Math.Max(right, 1e-30f));
             right -= 1;
         }
 
@@ -228,7 +228,7 @@ public sealed class Perceptron
         float sum = 0;
         foreach (ref float score in scores)
         {
-            score = MathF.Exp(score - highest);
+            score = (float)StableMath.Exp(score - highest);
             sum += score;
         }
 

@@ -1,4 +1,3 @@
-using System.Runtime.InteropServices;
 using TaskSwarm.Kernel.Codec;
 
 namespace TaskSwarm.Learning.Models;
@@ -88,13 +87,15 @@ public static class ModelFingerprint
     public static long Of(ReadOnlySpan<float> parameters)
     {
         ulong hash = StableHash.Combine(StableHash.Seed, (ulong)parameters.Length);
-        ReadOnlySpan<uint> bits = MemoryMarshal.Cast<float, uint>(parameters);
         int i = 0;
-        for (; i + 2 <= bits.Length; i += 2)
+        for (; i + 2 <= parameters.Length; i += 2)
         {
-            hash = StableHash.Combine(hash, bits[i] | ((ulong)bits[i + 1] << 32));
+            hash = StableHash.Combine(hash, BitsOf(parameters[i]) | ((ulong)BitsOf(parameters[i + 1]) << 32));
         }
 
-        return (long)(i < bits.Length ? StableHash.Combine(hash, bits[i]) : hash);
+        return (long)(i < parameters.Length ? StableHash.Combine(hash, BitsOf(parameters[i])) : hash);
     }
+
+    /// <summary>The same for every NaN, since x64 computes negative ones and Arm positive ones.</summary>
+    internal static uint BitsOf(float value) => BitConverter.SingleToUInt32Bits(float.IsNaN(value) ? float.NaN : value);
 }

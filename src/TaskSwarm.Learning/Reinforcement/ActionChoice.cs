@@ -108,11 +108,11 @@ public static class ActionChoice
         for (int action = 0; action < scores.Length; action++)
         {
             logs[action] = scores[action] - highest;
-            scores[action] = IsIn(allowed, action) ? MathF.Exp(logs[action]) : 0;
+            scores[action] = IsIn(allowed, action) ? (float)StableMath.Exp(logs[action]) : 0;
             sum += scores[action];
         }
 
-        float logOfSum = MathF.Log(sum);
+        float logOfSum = (float)StableMath.Log(sum);
         float entropy = 0;
         for (int action = 0; action < scores.Length; action++)
         {

@@ -45,5 +45,5 @@ public sealed record ExplorationSettings
     /// <summary>The probability of a random action after a number of decisions.</summary>
     public double At(long decisions) => decisions < WarmUp
         ? 1
-        : Math.Max(Last, First * Math.Pow(Decay, decisions - WarmUp));
+        : Math.Max(Last, First * StableMath.Pow(Decay, decisions - WarmUp));
 }

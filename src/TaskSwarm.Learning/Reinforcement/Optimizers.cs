@@ -18,8 +18,8 @@ internal sealed class Adam(int count, float epsilon = 1e-5f)
     public void Step(Span<float> parameters, ReadOnlySpan<float> gradient, double rate)
     {
         _steps++;
-        float scale = (float)(rate / (1 - Math.Pow(MeanDecay, _steps)));
-        float correction = (float)(1 / (1 - Math.Pow(SquareDecay, _steps)));
+        float scale = (float)(rate / (1 - StableMath.Pow(MeanDecay, _steps)));
+        float correction = (float)(1 / (1 - StableMath.Pow(SquareDecay, _steps)));
         for (int i = 0; i < parameters.Length; i++)
         {
             float slope = gradient[i];

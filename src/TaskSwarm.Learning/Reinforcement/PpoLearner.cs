@@ -135,7 +135,7 @@ public sealed class PpoPolicy
     /// <summary>The slope of the clipped objective in the log-probability of the action.</summary>
     private float ObjectiveSlope(float logRatio, float advantage)
     {
-        float ratio = MathF.Exp(logRatio);
+        float ratio = (float)StableMath.Exp(logRatio);
         bool isClipped = advantage > 0 ? ratio > 1 + _settings.Clip : ratio < 1 - _settings.Clip;
         return isClipped ? 0 : ratio * advantage;
     }

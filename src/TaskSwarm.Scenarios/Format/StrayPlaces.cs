@@ -60,7 +60,9 @@ internal static class StrayPlaces
         ((int)Math.Floor(p.Latitude) + north, (int)Math.Floor(p.Longitude) + east);
 
     /// <summary>By the haversine formula, since no plane holds places that are continents apart.</summary>
-    private static double Kilometres(GeoPoint a, GeoPoint b) => 12_742 * Math.Asin(Math.Sqrt(Math.Clamp(
-        Math.Pow(double.SinPi((a.Latitude - b.Latitude) / 360), 2) + (double.CosPi(a.Latitude / 180)
-            * double.CosPi(b.Latitude / 180) * Math.Pow(double.SinPi((a.Longitude - b.Longitude) / 360), 2)), 0, 1)));
+    private static double Kilometres(GeoPoint a, GeoPoint b) => 12_742 * StableMath.Asin(Math.Sqrt(Math.Clamp(
+        Haversine(a.Latitude - b.Latitude) + (StableMath.SinCosPi(a.Latitude / 180).Cos
+            * StableMath.SinCosPi(b.Latitude / 180).Cos * Haversine(a.Longitude - b.Longitude)), 0, 1)));
+
+    private static double Haversine(double degrees) => StableMath.Pow(StableMath.SinCosPi(degrees / 360).Sin, 2);
 }

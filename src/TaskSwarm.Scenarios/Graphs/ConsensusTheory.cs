@@ -85,6 +85,6 @@ public static class DecayFit
         (double Seconds, double Value)[] part = after.TakeWhile(p => p.Value > lower * peak).ToArray();
         return part.Length < 10
             ? double.NaN
-            : -SimpleRegression.Fit(part.Select(p => (p.Seconds, Math.Log(p.Value)))).B;
+            : -SimpleRegression.Fit(part.Select(p => (p.Seconds, StableMath.Log(p.Value)))).B;
     }
 }

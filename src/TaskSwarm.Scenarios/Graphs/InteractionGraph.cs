@@ -162,7 +162,8 @@ internal static class GraphShapes
     /// <summary>2 - 2 cos(turns pi k / n) for all k, as a square of a sine, which stays exact for small angles.
     /// </summary>
     private static IEnumerable<double> Waves(int count, int turns) =>
-        Enumerable.Range(0, count).Select(k => 4 * Math.Pow(Math.Sin(turns * Math.PI * k / (2.0 * count)), 2));
+        Enumerable.Range(0, count)
+            .Select(k => 4 * StableMath.Pow(StableMath.Sin(turns * Math.PI * k / (2.0 * count)), 2));
 
     private static IEnumerable<(int A, int B)> Chain(int count) =>
         Enumerable.Range(0, count - 1).Select(v => (v, v + 1));

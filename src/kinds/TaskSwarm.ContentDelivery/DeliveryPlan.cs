@@ -85,7 +85,7 @@ internal sealed class Popularity
     public Popularity(ContentSection terms, int caches, double local, DriftSection? drift, SimTime end, ulong seed)
     {
         _cumulative = Enumerable.Range(1, terms.Count)
-            .Select(rank => Math.Pow(rank, -terms.Popularity)).PrefixSums()[1..];
+            .Select(rank => StableMath.Pow(rank, -terms.Popularity)).PrefixSums()[1..];
         _everyMicros = drift?.Every.Micros ?? long.MaxValue;
         _contents = new int[Epochs(drift, end)][];
         var drifting = new RandomStream(seed, "collaboration", "drift");

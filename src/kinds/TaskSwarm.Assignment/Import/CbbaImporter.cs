@@ -95,7 +95,7 @@ internal sealed class CbbaImporter : IScenarioImporter
         $"duration: {(task.Length > 0 ? ImportText.Seconds(task.Length) : "1us")}");
 
     private static string Profits(Entry[] agents, Entry task) => ImportText.List(agents.Select(a => ImportText.Number(
-        task.Value * Math.Exp(-task.Discount * Math.Sqrt(
+        task.Value * StableMath.Exp(-task.Discount * Math.Sqrt(
             ((a.X - task.X) * (a.X - task.X)) + ((a.Y - task.Y) * (a.Y - task.Y))) / a.Speed))));
 
     private sealed record Entry(

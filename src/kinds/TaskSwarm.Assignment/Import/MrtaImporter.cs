@@ -68,7 +68,7 @@ internal sealed class MrtaImporter : IScenarioImporter
             double[] times = rows[from].Numbers(places.Length, 0, double.MaxValue);
             for (int to = 0; to < times.Length && json.Problems.Count == 0; to++)
             {
-                double distance = double.Hypot(places[from][0] - places[to][0], places[from][1] - places[to][1]);
+                double distance = StableMath.Hypot(places[from][0] - places[to][0], places[from][1] - places[to][1]);
                 if (Math.Abs(times[to] - distance) > Rounding)
                 {
                     json.Add(

@@ -17,7 +17,7 @@ internal sealed class OptimalPlayer(FieldRules rules, int player) : PlayerStrate
     /// <summary>Why the search cannot be used on a field, for users; null if it can.</summary>
     public static string? Objection(FieldRules rules)
     {
-        double states = Math.Pow(rules.Size * rules.Size, rules.Players) * Math.Pow(2, rules.Loads);
+        double states = StableMath.Pow(rules.Size * rules.Size, rules.Players) * StableMath.Pow(2, rules.Loads);
         return !rules.IsWholeSeen
             ? "the exact search needs players who see the whole field"
             : states > MaxStates
@@ -64,7 +64,7 @@ internal sealed class JointSearch(int size, Piece[] players, Piece[] loads)
     {
         var cameFrom = new Dictionary<long, (long State, int Joint)> { [Start] = (-1, 0) };
         var open = new Queue<long>([Start]);
-        int joints = (int)Math.Pow(Actions, players.Length);
+        int joints = (int)StableMath.Pow(Actions, players.Length);
         int[] cells = new int[players.Length];
         int[] next = new int[players.Length];
         while (open.TryDequeue(out long state))

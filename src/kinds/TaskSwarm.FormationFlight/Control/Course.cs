@@ -128,7 +128,8 @@ internal sealed class Course
     }
 
     private Vec3 HeadingAt(double angle) =>
-        angle == 0 ? _start.Heading : VectorMath.Turn(new Vec3(Math.Cos(angle), Math.Sin(angle), 0), _start.Heading);
+        angle == 0 ? _start.Heading
+            : VectorMath.Turn(new Vec3(StableMath.Cos(angle), StableMath.Sin(angle), 0), _start.Heading);
 
     private void PlanLines(IReadOnlyList<Step> steps)
     {
@@ -189,7 +190,7 @@ internal sealed class Course
     private double AngleTo(Vec3 direction, double angle)
     {
         Vec3 seen = VectorMath.Horizontal(VectorMath.TurnBack(direction, HeadingAt(angle)));
-        return seen.Length < 0.1 ? 0 : Math.Atan2(seen.Y + 0.0, seen.X);
+        return seen.Length < 0.1 ? 0 : StableMath.Atan2(seen.Y + 0.0, seen.X);
     }
 
     /// <summary>A point, m, with the cruise speed, m/s, and the acceleration, m/s^2, on the way to it.</summary>

@@ -68,7 +68,7 @@ internal sealed record VeePlan(
     public override Formation Make(int count) => Make("vee", count, k =>
     {
         double along = Spacing * ((k + 1) / 2);
-        return new Vec3(-Math.Cos(Angle) * along, (k % 2 == 1 ? 1 : -1) * Math.Sin(Angle) * along, 0);
+        return new Vec3(-StableMath.Cos(Angle) * along, (k % 2 == 1 ? 1 : -1) * StableMath.Sin(Angle) * along, 0);
     });
 }
 

@@ -57,7 +57,7 @@ internal sealed class SeparationGuard(double brakingSeconds, double tickSeconds,
     /// <summary>A body after it has braked for some seconds.</summary>
     public static Body Braked(Body body, double brakingSeconds, double seconds)
     {
-        Vec3 velocity = body.Velocity * Math.Exp(-seconds / brakingSeconds);
+        Vec3 velocity = body.Velocity * StableMath.Exp(-seconds / brakingSeconds);
         return new Body(StoppingPoint(body, brakingSeconds) - (velocity * brakingSeconds), velocity);
     }
 

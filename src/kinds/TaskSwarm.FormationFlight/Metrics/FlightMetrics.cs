@@ -113,7 +113,7 @@ internal static class FlightMetrics
         metrics.Set("consensus.rate.theory.per.second", expected);
         metrics.Set("consensus.rate.measured.per.second", measured);
         metrics.Set("consensus.rate.difference", (measured / expected) - 1);
-        metrics.Set("consensus.rate.discrete.per.second", -Math.Log(theory.StepFactor(gain * tick)) / tick);
+        metrics.Set("consensus.rate.discrete.per.second", -StableMath.Log(theory.StepFactor(gain * tick)) / tick);
         metrics.Set("consensus.delay.margin.seconds", theory.DelayMargin(gain));
     }
 }

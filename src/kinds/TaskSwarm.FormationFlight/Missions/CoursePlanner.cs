@@ -68,7 +68,7 @@ internal sealed class CoursePlanner(FlightPlan plan, LegSection leg, int slots)
             Vec3 direction = (to - from).Normalized();
             double speed = EnergyBudget.SpeedAlong(plan, direction, wanted);
             double airspeed = Math.Max(plan.Wind.Mean.Length, (direction * speed).DistanceTo(plan.Wind.Mean));
-            double spare = model.LevelAcceleration * (1 - Math.Pow(airspeed / model.TopAirspeed, 2));
+            double spare = model.LevelAcceleration * (1 - StableMath.Pow(airspeed / model.TopAirspeed, 2));
             double acceleration = Math.Clamp(0.7 * spare, Gentle, Brisk);
 
             // The guard brakes for a hazard behind the waypoint earlier than the frame would, by up to this distance.

@@ -32,15 +32,15 @@ internal static class Polygon
     /// <summary>A regular polygon with its corners on a circle, anticlockwise from the east.</summary>
     public static IEnumerable<Vec3> Inscribed(Vec3 centre, double radius, int corners) =>
         Enumerable.Range(0, corners).Select(i => centre + new Vec3(
-            radius * Math.Cos(2 * Math.PI * i / corners), radius * Math.Sin(2 * Math.PI * i / corners), 0));
+            radius * StableMath.Cos(2 * Math.PI * i / corners), radius * StableMath.Sin(2 * Math.PI * i / corners), 0));
 
     /// <summary>A regular polygon whose sides touch a circle.</summary>
     public static IEnumerable<Vec3> Circumscribed(Vec3 centre, double radius, int corners) =>
-        Inscribed(centre, radius / Math.Cos(Math.PI / corners), corners);
+        Inscribed(centre, radius / StableMath.Cos(Math.PI / corners), corners);
 
     /// <summary>A regular polygon by the length of its sides; a single corner is at the centre.</summary>
     public static IEnumerable<Vec3> Regular(Vec3 centre, double side, int corners) =>
-        Inscribed(centre, corners < 2 ? 0 : side / (2 * Math.Sin(Math.PI / corners)), corners);
+        Inscribed(centre, corners < 2 ? 0 : side / (2 * StableMath.Sin(Math.PI / corners)), corners);
 
     public static IEnumerable<(Vec3 From, Vec3 To)> Sides(IReadOnlyList<Vec3> corners) =>
         corners.Select((corner, i) => (corner, corners[(i + 1) % corners.Count]));
@@ -173,7 +173,7 @@ internal sealed class Airspace(
             for (int k = 0; k < (radius > 0 ? Directions : 1); k++)
             {
                 double angle = firstAngle + (2 * Math.PI * k / Directions);
-                Vec3 spot = Terrain.Below(below + (new Vec3(Math.Cos(angle), Math.Sin(angle), 0) * radius));
+                Vec3 spot = Terrain.Below(below + (new Vec3(StableMath.Cos(angle), StableMath.Sin(angle), 0) * radius));
                 if (isTaken?.Invoke(spot) != true && IsFree(spot))
                 {
                     return spot;

@@ -32,7 +32,7 @@ internal sealed record DroneModel(
     private const double BrakingShare = 0.6;
 
     /// <summary>Largest level thrust over vertical thrust.</summary>
-    public double TiltSlope { get; } = Math.Tan(MaxTilt);
+    public double TiltSlope { get; } = StableMath.Tan(MaxTilt);
 
     /// <summary>Highest level acceleration at constant height in still air, m/s^2.</summary>
     public double LevelAcceleration =>

@@ -70,7 +70,8 @@ internal sealed record SphereObstacle(
 
     public override IEnumerable<Vec3> Contour(double margin, double height) => Around(
         Centre with { Z = height },
-        Math.Sqrt(Math.Max(margin * margin, Math.Pow(Radius + margin, 2) - Math.Pow(height - Centre.Z, 2))), margin);
+        Math.Sqrt(Math.Max(
+            margin * margin, StableMath.Pow(Radius + margin, 2) - StableMath.Pow(height - Centre.Z, 2))), margin);
 }
 
 /// <summary>A vertical cylinder: a mast, a tree, a chimney.</summary>

@@ -170,8 +170,8 @@ internal sealed partial class SvgPicture
             ("scale", [var x, .. var y]) => new Affine(x, 0, 0, y.FirstOrDefault(x), 0, 0),
             ("rotate", [var degrees]) => Affine.Rotation(degrees, 0, 0),
             ("rotate", [var degrees, var x, var y]) => Affine.Rotation(degrees, x, y),
-            ("skewX", [var degrees]) => new Affine(1, 0, double.TanPi(degrees / 180), 1, 0, 0),
-            ("skewY", [var degrees]) => new Affine(1, double.TanPi(degrees / 180), 0, 1, 0, 0),
+            ("skewX", [var degrees]) => new Affine(1, 0, StableMath.TanPi(degrees / 180), 1, 0, 0),
+            ("skewY", [var degrees]) => new Affine(1, StableMath.TanPi(degrees / 180), 0, 1, 0, 0),
             _ => throw _file.Error(element, InstanceText.Quoted(step.Value), "a transform of SVG"),
         }));
 
@@ -188,7 +188,7 @@ internal sealed partial class SvgPicture
 
         public static Affine Rotation(double degrees, double x, double y)
         {
-            (double sin, double cos) = double.SinCosPi(degrees / 180);
+            (double sin, double cos) = StableMath.SinCosPi(degrees / 180);
             return new Affine(cos, sin, -sin, cos, x, y).Then(new Affine(1, 0, 0, 1, -x, -y));
         }
 

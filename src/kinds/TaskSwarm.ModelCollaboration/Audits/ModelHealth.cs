@@ -24,8 +24,8 @@ internal sealed class ModelHealth(ModelPlan plan, double rate)
         if (record.Event is ModelTrained trained)
         {
             _trainings++;
-            _untaught += trained.Loss > Untaught * Math.Log(plan.Shape.Classes) ? 1 : 0;
-            _diverged += trained.Loss > Excess * Math.Log(plan.Shape.Classes) ? 1 : 0;
+            _untaught += trained.Loss > Untaught * StableMath.Log(plan.Shape.Classes) ? 1 : 0;
+            _diverged += trained.Loss > Excess * StableMath.Log(plan.Shape.Classes) ? 1 : 0;
         }
 
         HasOverflowed |= record.Event is ModelTrained { Loss: < 0 } or RoundJudged { Loss: < 0 }

@@ -56,7 +56,7 @@ internal sealed class ConsensusLog(PeerPlan plan, double step) : IRunReader, IPl
         }
 
         // Fitted per step, not per second: the theory predicts the disagreement's decay per step.
-        double measured = Math.Exp(-DecayFit.Rate(
+        double measured = StableMath.Exp(-DecayFit.Rate(
             [.. _steps.Select(s => ((double)s.Step, s.Disagreement))], FitFrom, FitTo));
         (double second, double largest) = LaplacianSpectrum.Of(plan.Graph, static (_, _) => 1);
         double promised = Math.Max(Math.Abs(1 - (step * second)), Math.Abs(1 - (step * largest)));
@@ -69,7 +69,7 @@ internal sealed class ConsensusLog(PeerPlan plan, double step) : IRunReader, IPl
     public RunPlot Plot(IReadOnlyList<string> agentNames)
     {
         Series distance = _steps.Where(s => s.Disagreement > 0)
-            .AsSeries("from the mean model", s => (s.Seconds, Math.Log10(s.Disagreement)));
+            .AsSeries("from the mean model", s => (s.Seconds, StableMath.Log10(s.Disagreement)));
         return new RunPlot("Consensus of models", [new SeriesPanel("Disagreement", "log10", [distance], [])]);
     }
 

@@ -216,7 +216,7 @@ internal sealed record FederatedPlan : ModelPlan
 
     /// <summary>Fixed-point format of masked sums: members' parameters times their images, without overflow for any
     /// number of members.</summary>
-    public FixedPoint Fixed => new(FractionBits, Math.Pow(2, 62 - FractionBits) / Members.Count, Members.Count);
+    public FixedPoint Fixed => new(FractionBits, StableMath.Pow(2, 62 - FractionBits) / Members.Count, Members.Count);
 
     public int UpdateBytes => Options.Secure is null
         ? UpdateHead + Options.Compression.Value.BytesOf(Shape.ParameterCount)
@@ -232,7 +232,7 @@ internal sealed record FederatedPlan : ModelPlan
 
     public FederatedPlan WithDeadlines(DefaultDeadline usual)
     {
-        double growth = Options.Adjust is { Share: > 1 } rule ? Math.Pow(rule.Share, rule.AtMost) : 1;
+        double growth = Options.Adjust is { Share: > 1 } rule ? StableMath.Pow(rule.Share, rule.AtMost) : 1;
         double asked = ScatterGather.SampleSize(Math.Min(1, Options.Share * growth), Members.Count);
         SimDuration deadline = Options.Round.Deadline
             ?? usual.ForMembers(member => OperationsOf(member, Options.Training), (asked * ModelBytes) + UpdateBytes);

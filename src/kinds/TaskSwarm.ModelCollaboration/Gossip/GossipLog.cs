@@ -72,10 +72,10 @@ internal sealed class GossipLog(PeerPlan plan) : IRunReader, IPlotSource
     {
         (double Seconds, double Exchange, double Distance)[] apart = _points.Where(p => p.Distance > 0).ToArray();
         double factor = GossipTheory.FactorOf(plan.Graph);
-        Series distance = apart.AsSeries("from the mean model", p => (p.Seconds, Math.Log10(p.Distance)));
+        Series distance = apart.AsSeries("from the mean model", p => (p.Seconds, StableMath.Log10(p.Distance)));
         Series bound = apart.AsSeries(
             "bound on its mean square, exchange by exchange",
-            p => (p.Seconds, (Math.Log10(_first) + (p.Exchange * Math.Log10(factor))) / 2));
+            p => (p.Seconds, (StableMath.Log10(_first) + (p.Exchange * StableMath.Log10(factor))) / 2));
         return new RunPlot("Gossip of models", [new SeriesPanel("Disagreement", "log10", [distance, bound], [])]);
     }
 

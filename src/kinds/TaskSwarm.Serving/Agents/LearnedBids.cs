@@ -109,7 +109,7 @@ internal sealed class LearnedBids(ServingPlan plan, InstancePlan self) : IStrate
 
     private void Observe(StreamSection stream, LatencyEstimate expected, EngineLoad load)
     {
-        static float Log(double number) => (float)Math.Log(1 + number);
+        static float Log(double number) => (float)StableMath.Log(1 + number);
         double alone = self.Expect(default, prompt: 1000, cached: 0, output: 200).PerToken;
         _observation[0] = Log(expected.FirstToken / stream.FirstToken.Seconds);
         _observation[1] = (float)Math.Min(3, expected.PerToken / stream.PerToken.Seconds);

@@ -90,8 +90,8 @@ internal static class ArrivalGenerator
 
     private static int Length(int mean, double spread, RandomStream random)
     {
-        double variance = Math.Log(1 + (spread * spread));
-        double drawn = mean * Math.Exp((Math.Sqrt(variance) * random.NextNormal()) - (variance / 2));
+        double variance = StableMath.Log(1 + (spread * spread));
+        double drawn = mean * StableMath.Exp((Math.Sqrt(variance) * random.NextNormal()) - (variance / 2));
         return (int)Math.Clamp(Math.Round(drawn), 1, 10_000_000);
     }
 }

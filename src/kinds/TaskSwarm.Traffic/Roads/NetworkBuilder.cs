@@ -219,7 +219,7 @@ internal static class UsualPhases
     /// <summary>Degrees from the east, anticlockwise, from 0; a heading just south of east counts as 0.</summary>
     private static double AngleOf(Vec3 heading)
     {
-        double angle = Math.Atan2(heading.Y, heading.X) * 180 / Math.PI;
+        double angle = StableMath.Atan2(heading.Y, heading.X) * 180 / Math.PI;
         return angle >= 0 ? angle : angle > -30 ? 0 : angle + 360;
     }
 }
