@@ -258,6 +258,34 @@ public sealed class ContractNetInitiator
         }
     }
 
+    /// <summary>Whether a task has ever been open here.</summary>
+    internal bool Knows(TaskId task) => _tasks.Knows(task);
+
+    /// <summary>Adds agents to the next round of a call; false if all are in it already.</summary>
+    internal bool CallAlso(TaskId task, IEnumerable<AgentId> agents)
+    {
+        AgentId[] added = [.. agents.Except(CalledFor(task))];
+        _tasks.Find(task)!.Called.AddRange(added);
+        return added.Length > 0;
+    }
+
+    /// <summary>Lets go of a task without a holder, for another initiator to <see cref="Adopt"/>.</summary>
+    internal (int Announcements, int Attempts) Release(AgentContext context, TaskId task, Reason reason)
+    {
+        OpenTask open = _tasks.Find(task)!;
+        open.RejectBids(context);
+        context.Emit(new TaskReannounced(task, reason));
+        _awards.Close(context, open, TaskState.Announced);
+        return (open.Announcement, open.Attempt);
+    }
+
+    /// <summary>Opens a task without a call. Its numbers go on, since they fence off earlier holders.</summary>
+    internal void Adopt(TaskSpec task, int announcements, int attempts)
+    {
+        OpenTask open = _tasks.Add(task, isAdopted: true)!;
+        (open.Announcement, open.Attempt) = (announcements + 1, attempts);
+    }
+
     /// <summary>Closes a task as failed and notifies its holder, if any.</summary>
     public void Abandon(AgentContext context, TaskId task, Reason reason)
     {

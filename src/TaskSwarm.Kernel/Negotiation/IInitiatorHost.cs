@@ -120,6 +120,13 @@ internal interface IBidJudge
     double Weigh(AgentId bidder, Propose proposal);
 }
 
+/// <summary>A host that also calls the agents of other initiators.</summary>
+internal interface IDelegatingHost
+{
+    /// <summary>Hands a task to the initiator of its winner; false if it is to be awarded here.</summary>
+    bool PassesOn(AgentContext context, TaskSpec task, Bid winner);
+}
+
 /// <summary>Timeouts and limits of a contract net.</summary>
 public sealed record ContractNetOptions
 {

@@ -2,6 +2,7 @@ using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Peers;
 using TaskSwarm.Logistics.Audits;
+using TaskSwarm.Logistics.Districts;
 using TaskSwarm.Logistics.Forks;
 using TaskSwarm.Logistics.Peers;
 using TaskSwarm.Logistics.Plans;
@@ -162,7 +163,7 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
             Router = RouterOf(scenario, found),
             ThinkingStep = settings.Thinking,
         };
-        return SimulationOf(scenario, plan);
+        return SimulationOf(scenario, DistrictMap.Apply(scenario, plan));
     }
 
     private static Simulation? SimulationOf(ScenarioReading<LogisticsSections> scenario, FleetPlan plan)
@@ -182,7 +183,7 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
         var background = Background.Read(scenario, scenario.Sections.Background);
         Simulation? simulation = scenario.HasPeers
             ? AssemblePeers(scenario, plan)
-            : scenario.Assemble(AgentsOf(plan, DispatcherOf(scenario, plan)));
+            : scenario.Assemble(AgentsOf(scenario, plan));
         if (!scenario.HasPeers && (plan.Router is not null || plan.Reauction.Rounds > 0)
             && simulation!.Faults.OfType<Fault.Lie>().Any())
         {
@@ -233,11 +234,11 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
     }
 
     /// <summary>The size above which this fleet gets a directory. Requests that a fork adds do not change it.</summary>
-    private static int MaxCalled(ScenarioReading scenario, LogisticsInput found)
+    private static int MaxCalled(ScenarioReading<LogisticsSections> scenario, LogisticsInput found)
     {
         int first = scenario.CountAtStart(nameof(LogisticsSections.Requests), found.Requests.Count);
         long bids = found.Fleet.Count * found.Requests.Take(first).LongCount(r => r.ReleaseMicros == 0);
-        return bids > MaxFirstBids ? MaxInOneDepot
+        return scenario.Sections.Districts > 1 ? int.MaxValue : bids > MaxFirstBids ? MaxInOneDepot
             : found.Fleet.CountBy(v => v.Depot).All(d => d.Value <= MaxInOneDepot) ? MaxWithoutDirectory : int.MaxValue;
     }
 
@@ -284,7 +285,7 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
             IAwardRule rule = plan.Router is null && scenario.IsByAwardRule
                 ? scenario.AwardRule
                 : scenario.Strategies.CreateAwardRule("contract-net", scenario.Allocation.Options);
-            return () => new FleetDispatcher(plan, rule);
+            return () => plan.Districts is null ? new FleetDispatcher(plan, rule) : new DistrictDispatcher(plan, rule);
         }
 
         if (scenario.BatchObjection(plan.Fleet.Count, plan.Requests.Count) is { } objection)
@@ -295,11 +296,21 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
         return () => new FleetDispatcher(plan, scenario.NewBatchRule());
     }
 
-    private static List<AgentBlueprint> AgentsOf(FleetPlan plan, Func<FleetDispatcher> dispatcher) =>
-    [
-        new(FleetDirectory.DispatcherName, dispatcher) { Body = Body.At(plan.Fleet[0].Depot), IsLeader = true },
-        .. VehiclesOf(plan, index => new VehicleAgent(plan, index)),
-    ];
+    private static List<AgentBlueprint> AgentsOf(ScenarioReading scenario, FleetPlan plan)
+    {
+        DistrictMap? map = plan.Districts;
+        FleetPlan[] parts = [.. Enumerable.Range(0, map?.Count ?? 1).Select(d => plan with { District = d })];
+        FleetPlan PartOf(int vehicle) => parts[map?.OfVehicle[vehicle] ?? 0];
+        string SquadOf(FleetPlan part) => map is null ? SquadSpec.DefaultName : $"district-{part.District + 1}";
+        AgentBlueprint LeaderOf(FleetPlan part) => new(
+            map is null ? FleetDirectory.DispatcherName : DistrictMap.NameOf(part.District),
+            DispatcherOf(scenario, part)) { Body = Body.At(part.Depot), IsLeader = true, Squad = SquadOf(part) };
+
+        scenario.OwnSquads = parts.Select(SquadOf);
+        IEnumerable<AgentBlueprint> vehicles = VehiclesOf(plan, v => new VehicleAgent(PartOf(v), v))
+            .Select((vehicle, v) => vehicle with { Squad = SquadOf(PartOf(v)) });
+        return [LeaderOf(parts[0]), .. vehicles, .. parts.Skip(1).Select(LeaderOf)];
+    }
 
     private static IEnumerable<AgentBlueprint> VehiclesOf(FleetPlan plan, Func<int, Agent> create) => plan.Fleet.Select(
         (vehicle, index) => new AgentBlueprint(vehicle.Name, () => create(index)) { Body = Body.At(vehicle.Depot) });

@@ -41,7 +41,9 @@ internal sealed record LogisticsSections(
     IReadOnlyList<Located<string>> Cancelled,
     [Field("names of vehicles that take no further work", MaxItems = 100_000, Default = "[]")]
     IReadOnlyList<Located<string>> Retired,
-    [Field("routes to start from, which change as little as possible")] PlanSection? FromPlan)
+    [Field("routes to start from, which change as little as possible")] PlanSection? FromPlan,
+    [Field("number of dispatchers, each with the vehicles of a depot or sector", Min = 1, Max = 1000, Default = 1)]
+    int Districts)
     : ICheckedSection
 {
     public void Check(SectionProblems problems)

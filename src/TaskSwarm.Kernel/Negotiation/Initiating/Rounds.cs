@@ -173,7 +173,8 @@ internal sealed class Rounds(
             ?? rule?.Decide(open.Round - open.Groups, bids, open.Ceiling) ?? AwardDecision.Nobody;
         if (decision.Winner is Bid winner)
         {
-            return awards.Grant(context, open, winner, decision.Team);
+            bool isPassedOn = host is IDelegatingHost delegating && delegating.PassesOn(context, open.Task, winner);
+            return isPassedOn ? null : awards.Grant(context, open, winner, decision.Team);
         }
 
         if (decision.Ceiling is not double ceiling)

@@ -28,13 +28,15 @@ internal sealed class TaskBook
         Find(conversation.Task) is { Calling: true } open && open.Announcement == conversation.Announcement
         && open.Round == round ? open : null;
 
+    public bool Knows(TaskId task) => _open.ContainsKey(task.Number) || _closed.Contains(task.Number);
+
     public OpenTask[] HeldBy(AgentId agent) => [.. _open.Values.Where(o => o.Holder == agent)];
 
-    /// <summary>Opens a task; null if it has been announced before.</summary>
-    public OpenTask? Add(TaskSpec task)
+    /// <summary>Opens a task; null if it has been announced before, unless another initiator returns it.</summary>
+    public OpenTask? Add(TaskSpec task, bool isAdopted = false)
     {
         var open = new OpenTask(task);
-        if (_closed.Contains(task.Id.Number) || !_open.TryAdd(task.Id.Number, open))
+        if ((!isAdopted && Knows(task.Id)) || !_open.TryAdd(task.Id.Number, open))
         {
             return null;
         }

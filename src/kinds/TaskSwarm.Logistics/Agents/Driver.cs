@@ -218,7 +218,7 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
     }
 
     public void SendStatus(AgentContext context) =>
-        context.Send(FleetDirectory.Dispatcher, new VehicleStatus(PositionAt(context.Now), !IsBack, cargo.Loads()));
+        context.Send(plan.Dispatcher, new VehicleStatus(PositionAt(context.Now), !IsBack, cargo.Loads()));
 
     /// <summary>A matrix has no times from the middle of a road.</summary>
     private bool CanTurnBefore(Vec3 place) => _spec.Roads?.Locate(place).Node is null or < 0;

@@ -1,7 +1,7 @@
 namespace TaskSwarm.Logistics.Agents;
 
 /// <content>Follows a fork: changed requests are called for again, and a new session improves the routes.</content>
-internal sealed partial class FleetDispatcher
+internal partial class FleetDispatcher
 {
     /// <summary>The requests that a fork has changed, and whether they have begun.</summary>
     private readonly SortedDictionary<int, bool> _revised = [];
@@ -17,7 +17,7 @@ internal sealed partial class FleetDispatcher
     public void Revise(IEnumerable<(int Request, bool HasBegun)> requests, IEnumerable<int> vehicles)
     {
         _session.OnRestart();
-        _refitted.UnionWith(vehicles);
+        _refitted.UnionWith(vehicles.Where(_plan.Commands));
         foreach ((int request, bool hasBegun) in requests)
         {
             _revised[request] = hasBegun;

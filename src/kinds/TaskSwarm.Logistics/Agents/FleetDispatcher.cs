@@ -7,7 +7,7 @@ namespace TaskSwarm.Logistics.Agents;
 /// route. Then <see cref="RouteSession"/>s improve the routes: a long one before the day, a short one after each change
 /// during the day. Only awards are binding: the result of a session takes effect when it has been awarded.
 /// </summary>
-internal sealed partial class FleetDispatcher : Dispatcher, IInitiatorHost
+internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
 {
     private readonly FleetPlan _plan;
     private readonly FleetState _fleet;
@@ -45,6 +45,8 @@ internal sealed partial class FleetDispatcher : Dispatcher, IInitiatorHost
         (_planned, _strategy) = (plan.Requests.Count, plan.Strategy);
     }
 
+    protected FleetPlan Plan => _plan;
+
     protected override IAllocationProtocol Protocol => _session;
 
     /// <summary>Nobody can be called during a session, and a stated limit of announcements is not spent on that.
@@ -58,11 +60,19 @@ internal sealed partial class FleetDispatcher : Dispatcher, IInitiatorHost
         Settle(context);
     }
 
+    /// <summary>
+    /// Requests are announced by their polar angle around the depot, as in the sweep algorithm of Gillett and Miller
+    /// (1974): neighbours are announced in succession and end in the same routes. Of loads that lie in one of several
+    /// depots, the delivery counts.
+    /// </summary>
     public static IEnumerable<TransportRequest> InOrder(FleetPlan plan, IEnumerable<TransportRequest> requests)
     {
         var depots = plan.Fleet.Select(v => v.Depot).ToHashSet();
-        return requests.OrderByDescending(r => r.Priority)
-            .ThenBy(r => Bearing(r, plan.Fleet[0].Depot, depots)).ThenBy(r => r.Id);
+        Vec3 depot = plan.Depot;
+        Vec3 PlaceOf(TransportRequest r) =>
+            r.Pickup is { Place: var from } && (depots.Count == 1 || !depots.Contains(from)) ? from : r.Delivery.Place;
+        return requests.Where(r => (plan.Districts?.OfRequest[r.Id] ?? 0) == plan.District)
+            .OrderByDescending(r => r.Priority).ThenBy(r => FleetPlan.Bearing(PlaceOf(r) - depot)).ThenBy(r => r.Id);
     }
 
     private void AnnounceFrom(AgentContext context, int first)
@@ -116,17 +126,20 @@ internal sealed partial class FleetDispatcher : Dispatcher, IInitiatorHost
         {
             var id = new TaskId(_returned.Min);
             _returned.Remove(id.Number);
-            if (_fleet.IsHeldBy(id.Number, AuctionState.Nobody) && !ContractNet.IsPutOff(id))
-            {
-                ContractNet.CallFor(context, id);
-            }
+            CallIfWaiting(context, id);
         }
 
         while (_waiting.Count > 0 && (_callsTogether || !ContractNet.IsCalling)
             && (!_session.IsOpen || _plan.Router is not null))
         {
-            Note(AllocationChange.NewTasks);
             TaskSpec task = FleetPlan.TaskOf(_plan.Requests[_waiting.Dequeue()]);
+            if (ContractNet.Knows(task.Id))
+            {
+                CallIfWaiting(context, task.Id);
+                continue;
+            }
+
+            Note(AllocationChange.NewTasks);
             ContractNet.Announce(context, task);
             _fleet.Track(task.Id);
         }
@@ -143,7 +156,35 @@ internal sealed partial class FleetDispatcher : Dispatcher, IInitiatorHost
         _fleet.LastRound = _session.LastRound;
         if (OpenTasks + _waiting.Count == 0 && !_fleet.IsAnyOnTour(context.Now))
         {
-            context.FinishRun("every request is closed and the vehicles are back");
+            OnIdle(context);
+        }
+    }
+
+    protected virtual void OnIdle(AgentContext context) =>
+        context.FinishRun("every request is closed and the vehicles are back");
+
+    /// <summary>The vehicles of other dispatchers to call for a task.</summary>
+    protected virtual IEnumerable<AgentId> OthersFor(AgentContext context, TaskSpec task) => [];
+
+    /// <summary>Extends a call without bids to more vehicles; false if there are none.</summary>
+    protected virtual bool CallsFurther(AgentContext context, TaskSpec task) => false;
+
+    /// <summary>Queues a request that another dispatcher has announced.</summary>
+    protected void AwaitCall(TaskId task)
+    {
+        _fleet.Track(task);
+        _waiting.Enqueue(task.Number);
+    }
+
+    /// <summary>Whether a load is aboard a vehicle that works or may be repaired.</summary>
+    protected bool IsCarried(AgentContext context, TaskSpec task) =>
+        _plan.Vehicles.Any(vehicle => _fleet.IsAboard(vehicle, task.Id.Number) && !context.World.HasLeft(vehicle));
+
+    private void CallIfWaiting(AgentContext context, TaskId task)
+    {
+        if (_fleet.IsHeldBy(task.Number, AuctionState.Nobody) && !ContractNet.IsPutOff(task))
+        {
+            ContractNet.CallFor(context, task);
         }
     }
 
@@ -178,7 +219,7 @@ internal sealed partial class FleetDispatcher : Dispatcher, IInitiatorHost
 
         return _fleet.OnlyVehicleFor(task.Id.Number) is { } only
             ? [FleetDirectory.Vehicle(only)]
-            : base.ParticipantsFor(context, task);
+            : [.. base.ParticipantsFor(context, task), .. OthersFor(context, task)];
     }
 
     protected override bool MayCall(AgentContext context, TaskSpec task, AgentId agent) => !_session.IsOpen
@@ -218,17 +259,19 @@ internal sealed partial class FleetDispatcher : Dispatcher, IInitiatorHost
     /// <summary>With a directory, more vehicles are called while one of them might bid less.</summary>
     public AwardDecision? Decide(AgentContext context, TaskSpec task, IReadOnlyList<Bid> bids) => bids.Count switch
     {
-        0 when MakeRoom(task) => AwardDecision.AskAgain(double.PositiveInfinity),
+        0 when MakeRoom(context, task) => AwardDecision.AskAgain(double.PositiveInfinity),
         > 0 when !_session.IsOpen && _fleet.MayBeUndercut(task.Id, bids) => AwardDecision.Nobody,
         _ => null,
     };
 
     /// <summary>If no vehicle has room for a request in its tours, they are called again at once, for additional tours,
-    /// and then for the places of less important requests. Not in the first call: an idle vehicle is as cheap, and such
-    /// bids take much longer to compute.</summary>
-    /// <returns>False if both have been tried.</returns>
-    private bool MakeRoom(TaskSpec task) => ContractNet.CalledFor(task.Id).Count > 0
-        && (_withoutRoom.Add(task.Id.Number) || (HasLessImportant(task) && _replacing.Add(task.Id.Number)));
+    /// then with those of all districts, and then for the places of less important requests. Not in the first call: an
+    /// idle vehicle is as cheap, and such bids take much longer to compute.</summary>
+    /// <returns>False if all that has been tried.</returns>
+    private bool MakeRoom(AgentContext context, TaskSpec task) => ContractNet.CalledFor(task.Id).Count == 0
+        ? CallsFurther(context, task)
+        : _withoutRoom.Add(task.Id.Number) || CallsFurther(context, task)
+            || (HasLessImportant(task) && _replacing.Add(task.Id.Number));
 
     public IMessage? TermsOf(AgentContext context, TaskSpec task, AgentId winner)
     {
@@ -248,9 +291,8 @@ internal sealed partial class FleetDispatcher : Dispatcher, IInitiatorHost
         // Late is better than never, as long as a shift lasts.
         _kept.Add(task.Id.Number);
         TransportRequest request = Late(_plan.RequestOf(task));
-        return Enumerable.Range(0, _plan.Fleet.Count).Any(v => BeginOf(context, v, request) is not null
-            || (_fleet.IsAboard(FleetDirectory.Vehicle(v), task.Id.Number)
-                && !context.World.HasLeft(FleetDirectory.Vehicle(v))));
+        return Enumerable.Range(0, _plan.Fleet.Count).Any(v => BeginOf(context, v, request) is not null)
+            || IsCarried(context, task);
     }
 
     private bool MayBeServedAfterRepair(AgentContext context, TaskSpec task)
@@ -334,22 +376,6 @@ internal sealed partial class FleetDispatcher : Dispatcher, IInitiatorHost
         }
 
         return _kept.Contains(task.Id.Number) ? AllowLateness(context, revised) : revised;
-    }
-
-    /// <summary>
-    /// Requests are announced by their polar angle around the depot, as in the sweep algorithm of Gillett and Miller
-    /// (1974): neighbours are announced in succession and end in the same routes. The measure increases with the angle
-    /// from 0 to 4 and needs no trigonometry, so it is the same on every machine. Of loads that lie in one of several
-    /// depots, the delivery counts.
-    /// </summary>
-    private static double Bearing(TransportRequest request, Vec3 depot, HashSet<Vec3> depots)
-    {
-        bool isFetched = request.Pickup is { } pickup && (depots.Count == 1 || !depots.Contains(pickup.Place));
-        Vec3 place = (isFetched ? request.Pickup! : request.Delivery).Place;
-        (double x, double y) = (place.X - depot.X, place.Y - depot.Y);
-        double sum = Math.Abs(x) + Math.Abs(y);
-        double turn = sum == 0 ? 0 : x >= 0 ? y / sum : 2 - (y / sum);
-        return turn < 0 ? turn + 4 : turn;
     }
 
     private bool IsNegotiating(AgentContext context) => _session.IsOpen || _fleet.IsCalling(context);

@@ -8,7 +8,7 @@ internal sealed class FleetFacts(FleetPlan plan) : IScenarioFacts, IRoutingFacts
 
     public ITravelModel? Roads => plan.Fleet[0].Roads;
 
-    public IReadOnlyList<AgentId> Workers { get; } = plan.Vehicles;
+    public IReadOnlyList<AgentId> Workers { get; } = [.. plan.Fleet.Select((_, v) => FleetDirectory.Vehicle(v))];
 
     public TaskId? Find(string taskName) =>
         plan.Requests.FirstOrDefault(r => r.Name == taskName) is { } request ? new TaskId(request.Id) : null;

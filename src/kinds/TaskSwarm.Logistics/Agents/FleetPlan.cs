@@ -1,3 +1,4 @@
+using TaskSwarm.Logistics.Districts;
 using TaskSwarm.Logistics.Plans;
 
 namespace TaskSwarm.Logistics.Agents;
@@ -10,7 +11,23 @@ internal sealed record FleetPlan
     /// <summary>The vehicles; the index is the vehicle's number.</summary>
     public required IReadOnlyList<VehicleSpec> Fleet { get; init; }
 
-    public IReadOnlyList<AgentId> Vehicles => [.. Enumerable.Range(0, Fleet.Count).Select(FleetDirectory.Vehicle)];
+    /// <summary>Null for a single dispatcher.</summary>
+    public DistrictMap? Districts { get; init; }
+
+    /// <summary>The district of the agent that has this plan.</summary>
+    public int District { get; init; }
+
+    public AgentId Dispatcher => Districts?.DispatcherOf(District) ?? FleetDirectory.Dispatcher;
+
+    public Vec3 Depot => Fleet.Where((_, vehicle) => Commands(vehicle)).First().Depot;
+
+    /// <summary>Districts begin their trades together, so that the searches share windows and run in parallel.
+    /// </summary>
+    public SimTime TradesFrom { get; init; }
+
+    /// <summary>The vehicles of the district.</summary>
+    public IReadOnlyList<AgentId> Vehicles =>
+        [.. Enumerable.Range(0, Fleet.Count).Where(Commands).Select(FleetDirectory.Vehicle)];
 
     /// <summary>The requests; the index is the request's and the task's number.</summary>
     public required IReadOnlyList<TransportRequest> Requests { get; init; }
@@ -58,6 +75,16 @@ internal sealed record FleetPlan
 
     /// <summary>The names of the skills that requests require; the index is the number of the bit.</summary>
     public IReadOnlyList<string> Skills { get; init; } = [];
+
+    public bool Commands(int vehicle) => (Districts?.OfVehicle[vehicle] ?? 0) == District;
+
+    /// <summary>Increases with the polar angle from 0 to 4, without trigonometry.</summary>
+    public static double Bearing(Vec3 way)
+    {
+        double sum = Math.Abs(way.X) + Math.Abs(way.Y);
+        double turn = sum == 0 ? 0 : way.X >= 0 ? way.Y / sum : 2 - (way.Y / sum);
+        return turn < 0 ? turn + 4 : turn;
+    }
 
     /// <summary>The reports of some vehicles with their roads, which messages do not carry, from a time on.</summary>
     public VehicleState[] StatesFrom(long micros, IEnumerable<int> vehicles, IEnumerable<VehicleState> reports) =>

@@ -32,8 +32,8 @@ internal sealed class FleetState(FleetPlan plan, ContractNetInitiator contractNe
 
     public bool HasOpenRequests => contractNet.OpenCount > 0;
 
-    /// <summary>The vehicles that are not considered failed.</summary>
-    public IEnumerable<int> Available => Enumerable.Range(0, _vehicles.Length).Where(IsAvailable);
+    /// <summary>Its vehicles that are not considered failed.</summary>
+    public IEnumerable<int> Available => Enumerable.Range(0, _vehicles.Length).Where(plan.Commands).Where(IsAvailable);
 
     /// <summary>The open requests that no working vehicle has aboard, with their holders;
     /// <see cref="AuctionState.Nobody"/> for none.</summary>
@@ -99,7 +99,7 @@ internal sealed class FleetState(FleetPlan plan, ContractNetInitiator contractNe
 
     /// <summary>When the bids and awards of the last call have certainly arrived.</summary>
     public SimTime CallsEndAt => contractNet.LastCallAt is SimTime last
-        ? last + (plan.ContractNet.ReplyWithin * plan.MaxRounds) + new SimDuration(1)
+        ? SimTime.Max(plan.TradesFrom, last + (plan.ContractNet.ReplyWithin * plan.MaxRounds) + new SimDuration(1))
         : SimTime.Zero + (plan.Kept is null ? default : plan.ContractNet.ReplyWithin);
 
     /// <summary>Whether bids or awards of a call may still be in transit.</summary>

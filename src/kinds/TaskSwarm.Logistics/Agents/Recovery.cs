@@ -65,7 +65,7 @@ internal sealed class Recovery(FleetPlan plan, VehicleSpec spec, VehicleBidder b
     }
 
     public void AskForClearance(AgentContext context) =>
-        context.Send(FleetDirectory.Dispatcher, new VehicleRepaired(driver.PositionAt(context.Now), cargo.Loads()));
+        context.Send(plan.Dispatcher, new VehicleRepaired(driver.PositionAt(context.Now), cargo.Loads()));
 
     public void Resume(AgentContext context, ResumeTour resume)
     {

@@ -61,7 +61,7 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash
 
     public override void OnStart(AgentContext context)
     {
-        _participant.Register(context, FleetDirectory.Dispatcher);
+        _participant.Register(context, _plan.Dispatcher);
         if (context.Now.Micros == 0 && _plan.Kept?.Routes[FleetDirectory.IndexOf(context.Self)] is [_, ..] stops)
         {
             _bidder.Route.Reset(_bidder.Route.Start, stops);

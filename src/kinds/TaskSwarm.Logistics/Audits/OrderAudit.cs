@@ -42,7 +42,7 @@ internal sealed class OrderAudit(FleetPlan plan, LoadUnits units) : RunAudit
                 HoldOf(van).Loads.ToList().ForEach(request => Unload(request, van));
                 (HoldOf(van).Picked, HoldOf(van).Door) = (LoadVector.Zero, null);
                 break;
-            case AgentCrashed when van >= 0:
+            case AgentCrashed when (uint)van < plan.Fleet.Count:
                 HoldOf(van).BrokeDown = record.Time;
                 break;
             case TaskStarted started when plan.Requests[started.Task.Number].Pickup is null:

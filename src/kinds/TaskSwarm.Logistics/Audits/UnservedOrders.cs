@@ -35,7 +35,7 @@ internal sealed class UnservedOrders(FleetPlan plan, LoadUnits units) : RunAudit
             case LoadStranded load:
                 _stranded[load.Request] = (load.At, record.Time);
                 break;
-            case AgentCrashed when van >= 0:
+            case AgentCrashed when (uint)van < plan.Fleet.Count:
                 _broken.Add(van);
                 break;
         }

@@ -16,12 +16,17 @@ internal sealed class FleetForkLimitsAttribute : ForkLimitsAttribute
         fork.RefuseIf(
             before.Sections.FromPlan?.Values != after.Sections.FromPlan?.Values, "fromPlan",
             "vehicles get their plan at the start; run the scenario anew with --set");
+        fork.RefuseIf(
+            !PlanOf(fork.Before).Districts?.OfVehicle.SequenceEqual(PlanOf(fork.After).Districts?.OfVehicle ?? [])
+                ?? after.Sections.Districts > 1,
+            "districts", "vehicles get their districts at the start; run the scenario anew with --set");
         if (before.Sections.Instance is not null || after.Sections.Instance is not null)
         {
             return;
         }
 
-        (ITravelModel?, ITravelModel?)[] roads = [.. RoadsOf(fork.Before).Zip(RoadsOf(fork.After)).Distinct()];
+        (ITravelModel?, ITravelModel?)[] roads =
+            [.. PlanOf(fork.Before).Fleet.Zip(PlanOf(fork.After).Fleet, (a, b) => (a.Roads, b.Roads)).Distinct()];
         string? moved = new MatrixPlaces(after).MovedSince(new MatrixPlaces(before))
             .Where(place => roads.Any(pair => pair is (RoadTimes old, RoadTimes now) && now.Misplaces(place.At, old)))
             .Select(place => place.Name).FirstOrDefault();
@@ -31,6 +36,5 @@ internal sealed class FleetForkLimitsAttribute : ForkLimitsAttribute
             + "give a new matrix, or cancel a moved order and add a new one");
     }
 
-    private static IEnumerable<ITravelModel?> RoadsOf(BuiltScenario scenario) =>
-        ((FleetForks)scenario.Simulation.Forks!).Plan.Fleet.Select(vehicle => vehicle.Roads);
+    private static FleetPlan PlanOf(BuiltScenario scenario) => ((FleetForks)scenario.Simulation.Forks!).Plan;
 }

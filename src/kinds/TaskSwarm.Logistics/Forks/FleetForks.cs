@@ -45,6 +45,9 @@ internal sealed class FleetRevision(FleetPlan before, FleetPlan after, ForkPoint
     {
         SortedSet<int> requests = [.. Enumerable.Range(0, before.Requests.Count).Where(IsChanged)];
         SortedSet<int> vehicles = [.. Enumerable.Range(0, after.Fleet.Count).Where(IsOtherVehicle)];
+        Guard.ThrowIf(
+            after.Districts is not null && requests.Count > 0,
+            "with districts it can add requests, but not change or cancel them; run the scenario anew with --set");
         vehicles.Where(vehicle => vehicle < _vehicles.Length).ToList().ForEach(CheckVehicle);
         requests.ToList().ForEach(CheckRequest);
         for (int v = 0; v < _vehicles.Length; v++)
@@ -78,8 +81,11 @@ internal sealed class FleetRevision(FleetPlan before, FleetPlan after, ForkPoint
 
     private void Mark(RunCore branch, SortedSet<int> requests, SortedSet<int> vehicles)
     {
-        (branch.Cells[0].Agent as FleetDispatcher)?.Revise(
-            requests.Select(id => (id, Carriers.Contains(id) || HasBegun(id))), vehicles);
+        foreach (FleetDispatcher dispatcher in branch.Cells.Select(cell => cell.Agent).OfType<FleetDispatcher>())
+        {
+            dispatcher.Revise(requests.Select(id => (id, Carriers.Contains(id) || HasBegun(id))), vehicles);
+        }
+
         foreach ((int v, VehicleAgent vehicle) in VehiclesOf(branch).Take(_vehicles.Length).Index())
         {
             vehicle.Refit.Note(requests, vehicles.Contains(v), DutyOf(v), RestOf(v));

@@ -133,8 +133,7 @@ internal abstract class RouteSession(FleetPlan plan, FleetState fleet) : IAlloca
 internal abstract class ReauctionSession(FleetPlan plan, FleetState fleet, IReadOnlyCollection<int> waiting)
     : RouteSession(plan, fleet)
 {
-    private readonly ReauctionInitiator _auction =
-        new(new AuctionState(plan.Fleet), plan.Reauction, plan.Fleet[0].Depot);
+    private readonly ReauctionInitiator _auction = new(new AuctionState(plan.Fleet), plan.Reauction, plan.Depot);
 
     private readonly SortedDictionary<int, int> _holders = [];
     private Stage _stage;

@@ -121,10 +121,14 @@ internal sealed class TradeSession(FleetPlan plan, FleetState fleet, IReadOnlyCo
 
         ILookup<int, TransportRequest> held = Fleet.Assignable.Select(open => open.Request)
             .Where(request => _owners.ContainsKey(request.Id)).ToLookup(request => _owners[request.Id].Traded);
-        VehicleState[] routes = [.. _deals.Reports.Values];
-        PlanningProgress.Report(
-            Math.Min(0.99, (double)_outcome.Rounds / PlannedRounds), cost / PlanTerms.Unit,
-            held[AuctionState.Nobody].Count(), () => routes.Select(route => (route.Vehicle.Name, route.Stops)));
+        if (Plan.Districts is null)
+        {
+            VehicleState[] routes = [.. _deals.Reports.Values];
+            PlanningProgress.Report(
+                Math.Min(0.99, (double)_outcome.Rounds / PlannedRounds), cost / PlanTerms.Unit,
+                held[AuctionState.Nobody].Count(), () => routes.Select(route => (route.Vehicle.Name, route.Stops)));
+        }
+
         RandomStream random = context.Stream(StreamPurposes.Market);
         int stage = Math.Min(_outcome.Rounds / RoundsOfStage, Stages.Length - 1);
         (int size, double effort, Cooling cooling) = Stages[stage];

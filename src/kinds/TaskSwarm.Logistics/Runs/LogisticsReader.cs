@@ -94,7 +94,7 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
             case BrokeDownOnTour breakdown:
                 _broughtOn += breakdown.Aboard;
                 break;
-            case AgentCrashed when vehicle >= 0:
+            case AgentCrashed when (uint)vehicle < _logs.Length:
                 _failures.Add((record.Time.Seconds, vehicle));
                 _logs[vehicle].BreakDown(record.Time);
                 break;

@@ -1,0 +1,102 @@
+namespace TaskSwarm.Logistics.Districts;
+
+/// <summary>Divides a fleet and its requests among dispatchers. Depots share the districts by their vehicles; a request
+/// belongs to the nearest depot, whose districts are sectors with about equally many requests.</summary>
+/// <param name="OfVehicle">The district of each vehicle, from 0.</param>
+/// <param name="OfRequest">The district that announces each request.</param>
+/// <param name="Centres">The mean place of each district's deliveries and depot.</param>
+internal sealed record DistrictMap(int[] OfVehicle, int[] OfRequest, Vec3[] Centres)
+{
+    public int Count => Centres.Length;
+
+    public static string NameOf(int district) => Invariant($"{FleetDirectory.DispatcherName}-{district + 1}");
+
+    /// <summary>The plan with the scenario's districts; reports what cannot be combined with them.</summary>
+    public static FleetPlan Apply(ScenarioReading<LogisticsSections> scenario, FleetPlan plan)
+    {
+        int count = scenario.Sections.Districts;
+        (string Found, string Expected)? conflict =
+            count > plan.Fleet.Count ? ($"a fleet of {plan.Fleet.Count}", "a vehicle for each district")
+            : scenario.HasPeers ? ("peers", "either dispatchers or peers")
+            : !scenario.IsByAwardRule ? ($"the strategy {plan.Strategy}", "contract-net, or one district")
+            : plan.ContractNet.Directory is not null ? ("allocation.directory", "only one of them")
+            : scenario.Sections.FromPlan is not null ? ("fromPlan", "only one of them")
+            : plan.Terms.Balance > 0 ? ("balance", "only one of them") : null;
+        if (count > 1 && conflict is var (found, expected))
+        {
+            scenario.Problem(nameof(LogisticsSections.Districts), $"{count} districts with {found}", expected);
+        }
+
+        return count > 1 && conflict is null ? Divide(plan, count) : plan;
+    }
+
+    /// <summary>All but the first follow the vehicles, whose numbers thus do not depend on districts.</summary>
+    public AgentId DispatcherOf(int district) => new(district == 0 ? 0 : OfVehicle.Length + district);
+
+    private static FleetPlan Divide(FleetPlan plan, int count)
+    {
+        var map = new DistrictMap(new int[plan.Fleet.Count], new int[plan.Requests.Count], new Vec3[count]);
+        int[][] sites = SitesOf(plan.Fleet, count);
+        int[] shares = [.. sites.Select(_ => 1)], twins = AuctionState.FirstTwins(plan.Fleet);
+        for (int given = sites.Length; given < count; given++)
+        {
+            shares[sites.Index().MaxBy(site => (double)site.Item.Length / shares[site.Index]).Index]++;
+        }
+
+        (Vec3 At, int Site)[] depots =
+            [.. sites.SelectMany((vehicles, site) => vehicles.Select(v => (plan.Fleet[v].Depot, site))).Distinct()];
+        (var tree, var places) = (new PointTree(depots.Select(d => d.At)), depots.Select(d => d.At).ToHashSet());
+        ILookup<int, TransportRequest> near = plan.Requests.ToLookup(r => depots[tree.Nearest(
+            r.Pickup is { Place: var from } && places.Contains(from) ? from : r.Delivery.Place).First().Point].Site);
+        foreach ((int site, int[] vehicles) in sites.Index())
+        {
+            // Each type of vehicle is dealt out evenly, in blocks of consecutive names.
+            (int first, int turn, Vec3 depot) = (shares[..site].Sum(), 0, plan.Fleet[vehicles[0]].Depot);
+            foreach ((int vehicle, int sector) in vehicles.GroupBy(v => twins[v])
+                .SelectMany(type => type.Zip(type.Select(_ => turn++ % shares[site]).Order())))
+            {
+                (map.OfVehicle[vehicle], map.Centres[first + sector]) = (first + sector, depot);
+            }
+
+            TransportRequest[] left = [.. near[site].OrderBy(r => FleetPlan.Bearing(r.Delivery.Place - depot))];
+            foreach (IGrouping<int, int> sector in vehicles.GroupBy(v => map.OfVehicle[v]).OrderBy(s => s.Key))
+            {
+                long share = (long)left.Length * sector.Count() / vehicles.Count(v => map.OfVehicle[v] >= sector.Key);
+                int taken = WholeLoads(left, (int)share, plan.Fleet[sector.First()].Capacity);
+                Array.ForEach(left[..taken], request => map.OfRequest[request.Id] = sector.Key);
+                left = left[taken..];
+            }
+        }
+
+        foreach (IGrouping<int, Vec3> doors in plan.Requests.GroupBy(r => map.OfRequest[r.Id], r => r.Delivery.Place))
+        {
+            map.Centres[doors.Key] = Mean([map.Centres[doors.Key], .. doors]);
+        }
+
+        // Two calls for each request of the largest district.
+        long calls = 4 * plan.TalkTime.Micros * map.OfRequest.CountBy(d => d).Max(district => district.Value);
+        return plan with { Districts = map, TradesFrom = new SimTime(Math.Min(calls, plan.PlanningEndMicros / 2)) };
+    }
+
+    /// <summary>Moves a border a little, to where the requests nearly fill whole vehicles. Otherwise each sector would
+    /// have a half-empty tour.</summary>
+    private static int WholeLoads(TransportRequest[] requests, int share, LoadVector capacity)
+    {
+        const double Slack = 0.1;
+        LoadVector sum = LoadVector.Zero;
+        double[] loads = [0, .. requests.Select(request => (sum += request.Load).ShareOf(capacity))];
+        int whole = Array.FindLastIndex(loads, load => load <= Math.Round(loads[share]) - Slack);
+        return share < requests.Length && Math.Abs(whole - share) <= share / 8 ? whole : share;
+    }
+
+    /// <summary>The vehicles of each depot; if there are too many, of depots that lie in one direction.</summary>
+    private static int[][] SitesOf(IReadOnlyList<VehicleSpec> fleet, int most)
+    {
+        IGrouping<Vec3, int>[] depots = [.. Enumerable.Range(0, fleet.Count).GroupBy(v => fleet[v].Depot)];
+        Vec3 middle = Mean([.. depots.Select(depot => depot.Key)]);
+        return [.. depots.OrderBy(depot => depots.Length > most ? FleetPlan.Bearing(depot.Key - middle) : 0).Index()
+            .GroupBy(d => d.Index * most / depots.Length, (_, site) => site.SelectMany(d => d.Item).ToArray())];
+    }
+
+    private static Vec3 Mean(Vec3[] places) => places.Aggregate((sum, place) => sum + place) * (1.0 / places.Length);
+}
