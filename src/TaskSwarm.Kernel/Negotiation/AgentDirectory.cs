@@ -175,22 +175,16 @@ internal sealed class AgentDirectory : IStrategyPart
     {
         AgentIndex index = _index ?? BuildIndex();
         var found = new List<AgentId>();
-        if (!task.IsTeamwork || task.Skills.Count == 0)
+        IEnumerable<IReadOnlyList<string>> roles = task.IsTeamwork && task.Skills.Count > 0
+            ? task.Skills.Select(skill => new[] { skill })
+            : [extra is null ? task.Skills : [.. task.Skills, extra]];
+        foreach (IReadOnlyList<string> skills in roles)
         {
-            found.AddRange(Search(extra is null ? task.Skills : [.. task.Skills, extra])
-                .Where(agent => isWanted(agent)).Take(count));
-            return found;
-        }
-
-        foreach (string skill in task.Skills)
-        {
-            found.AddRange(Search([skill]).Where(a => !found.Contains(a) && isWanted(a)).Take(count));
+            found.AddRange(index.Find(task, skills, now).Except([.. found])
+                .Where(a => skills.All(_entries[a.Index].Description!.Skills.Contains) && isWanted(a)).Take(count));
         }
 
         return found;
-
-        IEnumerable<AgentId> Search(IReadOnlyList<string> skills) => index.Find(task, skills, now)
-            .Where(agent => skills.All(_entries[agent.Index].Description!.Skills.Contains));
     }
 
     private Entry Of(AgentId agent) => _entries.GetOrAdd(agent.Index, static _ => new Entry());

@@ -58,13 +58,13 @@ internal sealed class AgentIndex
         }
 
         ulong bits = BitsOf(skills);
-        var open = new PriorityQueue<int, Rank>();
+        var open = new PriorityQueue<int, (SimDuration, SimTime, int)>();
         Open(1);
-        while (open.TryDequeue(out int node, out Rank rank))
+        while (open.TryDequeue(out int node, out _))
         {
             if (node >= FirstLeaf)
             {
-                yield return new AgentId(rank.Agent);
+                yield return new AgentId(_tree[node].Agent);
             }
             else
             {
@@ -209,8 +209,9 @@ internal readonly record struct AgentOffer
     public bool MayDo(TaskSpec task, ulong skills) =>
         IsUsed && (Skills & skills) == skills && task.Demand.FitsIn(Capacity);
 
-    public Rank RankFor(TaskSpec task, SimTime now) =>
-        new(SimTime.Max(FreeFrom, now) - now + TimeFor(task), FreeFrom, Agent);
+    /// <summary>The order of agents for a task. A node comes before all agents below it.</summary>
+    public (SimDuration Wait, SimTime FreeFrom, int Agent) RankFor(TaskSpec task, SimTime now) =>
+        (SimTime.Max(FreeFrom, now) - now + TimeFor(task), FreeFrom, Agent);
 
     /// <summary>Set-up, travel to the task, and the part of its work whose duration depends on the agent.</summary>
     public SimDuration TimeFor(TaskSpec task)
@@ -226,16 +227,4 @@ internal readonly record struct AgentOffer
 
         return SetUp + new SimDuration(AllocationProblem.PlannedMicros(seconds * 1e6));
     }
-}
-
-/// <summary>The order of agents for a task. A node comes before all agents below it.</summary>
-/// <param name="Wait">Time until the agent could be at the task and have done the part of its work that depends on
-/// the agent.</param>
-/// <param name="FreeFrom">When it is free.</param>
-/// <param name="Agent">Its number.</param>
-internal readonly record struct Rank(SimDuration Wait, SimTime FreeFrom, int Agent) : IComparable<Rank>
-{
-    public int CompareTo(Rank other) => Wait != other.Wait ? Wait.CompareTo(other.Wait)
-        : FreeFrom != other.FreeFrom ? FreeFrom.CompareTo(other.FreeFrom)
-        : Agent.CompareTo(other.Agent);
 }

@@ -19,16 +19,9 @@ internal sealed class Cargo(ContractNetParticipant participant)
         [.. Aboard.Select(id => new LoadAboard(id, participant.Find(new TaskId(id))?.Attempt ?? 0))];
 
     /// <summary>The highest utilisation of a capacity over all dimensions, thousandths.</summary>
-    public int PermilleOf(LoadVector capacity)
-    {
-        long fullest = 0;
-        for (int d = 0; d < LoadVector.MaxDimensions; d++)
-        {
-            fullest = capacity[d] > 0 ? Math.Max(fullest, 1000 * Carried[d] / capacity[d]) : fullest;
-        }
-
-        return (int)Math.Min(fullest, int.MaxValue);
-    }
+    public int PermilleOf(LoadVector capacity) => (int)Math.Clamp(
+        Enumerable.Range(0, LoadVector.MaxDimensions).Max(d => capacity[d] > 0 ? 1000 * Carried[d] / capacity[d] : 0),
+        0, int.MaxValue);
 
     public void Start(AgentContext context, int request) => participant.Start(context, new TaskId(request));
 

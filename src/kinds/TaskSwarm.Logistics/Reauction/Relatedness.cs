@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel;
+
 namespace TaskSwarm.Logistics.Reauction;
 
 /// <summary>
@@ -12,23 +14,11 @@ internal sealed class Relatedness(IReadOnlyList<TransportRequest> requests, int 
     public IReadOnlyList<int> Around(TransportRequest request, bool delivery)
     {
         Vec3 place = (delivery ? request.Delivery : request.Pickup ?? request.Delivery).Place;
-        if (!_near.TryGetValue((request.Id, place), out int[]? found))
-        {
-            _near[(request.Id, place)] = found =
-            [
-                .. requests.Select(r => (Distance: r.Id == request.Id ? -1 : NearestStop(r, place), r.Id))
-                    .Order().Take(limit).Select(r => r.Id),
-            ];
-        }
-
-        return found;
+        return _near.GetOrAdd((request.Id, place), _ => [.. requests
+            .OrderBy(r => (r.Id == request.Id ? -1 : NearestStop(r, place), r.Id)).Take(limit).Select(r => r.Id)]);
     }
 
-    private static long NearestStop(TransportRequest request, Vec3 place)
-    {
-        long delivery = VehicleSpec.StraightWay(place, request.Delivery.Place);
-        return request.Pickup is null
-            ? delivery
-            : Math.Min(delivery, VehicleSpec.StraightWay(place, request.Pickup.Place));
-    }
+    private static long NearestStop(TransportRequest request, Vec3 place) => Math.Min(
+        VehicleSpec.StraightWay(place, request.Delivery.Place),
+        VehicleSpec.StraightWay(place, (request.Pickup ?? request.Delivery).Place));
 }

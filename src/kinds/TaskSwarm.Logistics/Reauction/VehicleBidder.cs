@@ -247,16 +247,8 @@ internal sealed class VehicleBidder(VehicleSpec vehicle)
         return new AwardAnswered(award.At, Version, Price, at.IsFeasible, QuotesFor(award.Others));
     }
 
-    private InsertionQuote[] QuotesFor(IReadOnlyList<TransportRequest> requests)
-    {
-        var quotes = new InsertionQuote[requests.Count];
-        for (int i = 0; i < quotes.Length; i++)
-        {
-            quotes[i] = new InsertionQuote(requests[i].Id, IsClosed ? Insertion.Impossible : QuoteFor(requests[i]));
-        }
-
-        return quotes;
-    }
+    private InsertionQuote[] QuotesFor(IReadOnlyList<TransportRequest> requests) =>
+        [.. requests.Select(r => new InsertionQuote(r.Id, IsClosed ? Insertion.Impossible : QuoteFor(r)))];
 
     private long QuoteFor(TransportRequest request)
     {

@@ -79,17 +79,9 @@ internal sealed class TrafficModel(IReadOnlyList<TrafficJam> jams)
         return factor;
     }
 
-    private static double NextChange(List<TrafficJam> jams, double time)
-    {
-        double next = double.PositiveInfinity;
-        foreach (TrafficJam jam in jams)
-        {
-            next = jam.FromMicros > time ? Math.Min(next, jam.FromMicros) : next;
-            next = jam.UntilMicros > time ? Math.Min(next, jam.UntilMicros) : next;
-        }
-
-        return next;
-    }
+    private static double NextChange(List<TrafficJam> jams, double time) => jams.Min(jam =>
+        jam.FromMicros > time ? jam.FromMicros : jam.UntilMicros > time ? (double?)jam.UntilMicros : null)
+        ?? double.PositiveInfinity;
 
     /// <summary>The next fraction of the leg at which a circle is entered or left, or 1.</summary>
     private static double NextCut(List<TrafficJam> jams, in RoadLeg leg, double done)

@@ -1,4 +1,3 @@
-using System.Globalization;
 using TaskSwarm.Kernel.Faults;
 
 namespace TaskSwarm.Logistics.Runs;
@@ -23,7 +22,7 @@ internal sealed class RouteReader(FleetPlan plan, LogisticsSections sections, Wo
     {
         get
         {
-            string[] names = Dimensions();
+            string[] names = sections.Instance is null ? [.. DeclaredFleet.Dimensions(sections)] : ["1"];
             RouteOrder[] orders = plan.Requests.Select(r => OrderOf(r, names.Length)).ToArray();
             IEnumerable<DrivenTour> tours = _diaries.SelectMany((diary, v) => diary.Tours(
                 _declared.ElementAtOrDefault(v).Id ?? v, stop => ToStop(v, stop, orders, names.Length)));
@@ -174,19 +173,6 @@ internal sealed class RouteReader(FleetPlan plan, LogisticsSections sections, Wo
     {
         BreakDeclaration? rest = _declared[vehicle].Group!.BreaksInOrder()?.ElementAtOrDefault(number);
         return new StopLabel(rest?.Id ?? number + 1, rest?.Description);
-    }
-
-    private string[] Dimensions()
-    {
-        if (sections.Instance is null)
-        {
-            return [.. DeclaredFleet.Dimensions(sections)];
-        }
-
-        int used = Enumerable.Range(0, LoadVector.MaxDimensions)
-            .Where(d => plan.Fleet.Any(v => v.Capacity[d] > 0) || plan.Requests.Any(r => r.Load[d] > 0))
-            .Select(d => d + 1).LastOrDefault();
-        return [.. Enumerable.Range(1, used).Select(d => d.ToString(CultureInfo.InvariantCulture))];
     }
 
     private static double[] Amounts(LoadVector load, int count) =>
