@@ -12,24 +12,16 @@ internal static class DataSetLists
     /// lists would repeat it.</summary>
     public static MapNode? Read(MapNode root, IReadOnlyList<IScenarioImporter> importers, Problems problems)
     {
-        if (!root.Entries.Any(entry => NameIn(entry) is not null))
-        {
-            return root;
-        }
-
-        var entries = new List<MapEntry>();
+        MapNode? read = root;
         foreach (MapEntry entry in root.Entries)
         {
-            SourceNode? value = NameIn(entry) is { } name ? ListOf(entry.Key, name, importers, problems) : entry.Value;
-            if (value is null)
+            if (read is not null && NameIn(entry) is { } name)
             {
-                return null;
+                read = ListOf(entry.Key, name, importers, problems) is { } list ? read.With(entry.Key, list) : null;
             }
-
-            entries.Add(entry with { Value = value });
         }
 
-        return new MapNode(root.Place, entries);
+        return read;
     }
 
     private static ScalarNode? NameIn(MapEntry entry) =>

@@ -36,21 +36,12 @@ internal sealed class CompanionFiles(string scenario, IDictionary<string, string
         }
 
         // Kinds ask for stored parts of files by names that are no paths, so this is no reason to end the loading.
-        if (Admits?.Invoke(path) == false)
-        {
-            error = Refusal(path);
-            return null;
-        }
+        error = Admits?.Invoke(path) == false ? Refusal(path)
+            : IsEmptyOrPipe(path) ? new(new(path, 0, 0), "file", "an empty file, a pipe or a device", "a regular file")
+            : null;
 
-        if (IsEmptyOrPipe(path))
-        {
-            error = new Problem(
-                new SourcePlace(path, 0, 0), "file", "an empty file, a pipe or a device", "a regular file");
-            return null;
-        }
-
-        string? text = DataSetAt(path) is { } content
-            ? TextBytes.Decode(content)
+        string? text = error is not null ? null
+            : DataSetAt(path) is { } content ? TextBytes.Decode(content)
             : InstanceFile.ReadText(Resolve(path), notes, out error, most);
         if (text is not null)
         {

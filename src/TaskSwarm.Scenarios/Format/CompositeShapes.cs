@@ -17,13 +17,8 @@ internal sealed class ListShape<T>(Shape<T> item, int min, int max) : Shape<IRea
     // A list of a fixed length is one value, such as a place.
     internal override SourceNode? Empty(SourcePlace place) => min == max ? null : new ListNode(place, []);
 
-    internal override JsonObject Schema() => new()
-    {
-        ["type"] = "array",
-        ["items"] = item.Schema(),
-        ["minItems"] = min,
-        ["maxItems"] = max,
-    };
+    internal override JsonObject Schema() =>
+        ScalarShapes.SchemaOf("array", ("items", item.Schema()), ("minItems", min), ("maxItems", max));
 
     internal override bool TryRead(
         SourceNode node, NodePath path, Problems problems, [MaybeNullWhen(false)] out IReadOnlyList<T> value)
@@ -58,14 +53,9 @@ internal sealed class MapShape<T>(Shape<string> key, Shape<T> item, int min, int
 
     internal override SourceNode? Empty(SourcePlace place) => new MapNode(place, []);
 
-    internal override JsonObject Schema() => new()
-    {
-        ["type"] = "object",
-        ["propertyNames"] = key.Schema(),
-        ["additionalProperties"] = item.Schema(),
-        ["minProperties"] = min,
-        ["maxProperties"] = max,
-    };
+    internal override JsonObject Schema() => ScalarShapes.SchemaOf(
+        "object", ("propertyNames", key.Schema()), ("additionalProperties", item.Schema()), ("minProperties", min),
+        ("maxProperties", max));
 
     internal override bool TryRead(
         SourceNode node, NodePath path, Problems problems,

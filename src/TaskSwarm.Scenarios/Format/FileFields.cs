@@ -48,18 +48,12 @@ public sealed class NamedFile
 }
 
 /// <summary>Replaces the names of files in the fields of one scenario by what the files hold.</summary>
-internal sealed class FileFields(MapNode root, CompanionFiles companions, Problems problems, List<string> notes)
+internal sealed record FileFields(MapNode Root, CompanionFiles Companions, Problems Problems, List<string> Notes)
 {
     private const string EveryKey = "*";
     private const string EveryItem = "[]";
 
-    public MapNode Root => root;
-
-    public Problems Problems => problems;
-
-    public List<string> Notes => notes;
-
-    public MapProjection? Map { get; set; } = EarthPlaces.ProjectionOf(root);
+    public MapProjection? Map { get; set; } = EarthPlaces.ProjectionOf(Root);
 
     /// <summary>Lets these fields of a JSON Schema also accept a string, the file name.</summary>
     public static void AllowNames(JsonNode schema, IEnumerable<FileField> fields)
@@ -84,30 +78,30 @@ internal sealed class FileFields(MapNode root, CompanionFiles companions, Proble
     /// so the first file in degrees gives the origin.</summary>
     public MapNode? Read(IEnumerable<FileField> fields)
     {
-        int before = problems.Count;
+        int before = Problems.Count;
         var read = (MapNode)fields.Aggregate<FileField, SourceNode>(
-            root, (node, field) => Replace(node, field.Path.Split('.'), NodePath.Root, field));
-        if (read.Weight > Math.Max(root.Weight, ScenarioLimits.Nodes))
+            Root, (node, field) => Replace(node, field.Path.Split('.'), NodePath.Root, field));
+        if (read.Weight > Math.Max(Root.Weight, ScenarioLimits.Nodes))
         {
             // A stored run with more could not be read again.
-            problems.Add(
-                root.Place, "", "more values than the limit in the files that it names",
+            Problems.Add(
+                Root.Place, "", "more values than the limit in the files that it names",
                 FormattableString.Invariant($"at most {ScenarioLimits.Nodes}"));
         }
 
-        return problems.Count > before ? null : Map is null ? read : EarthPlaces.WithOrigin(read, Map);
+        return Problems.Count > before ? null : Map is null ? read : EarthPlaces.WithOrigin(read, Map);
     }
 
     public byte[]? ReadBytes(Located<string> path, int most)
     {
         try
         {
-            return companions.ReadBytes(path.Value, file =>
+            return Companions.ReadBytes(path.Value, file =>
                 InstanceFile.ReadBytes(file, out Problem? error, most) ?? throw new InvalidDataException(error!.Found));
         }
         catch (InvalidDataException e)
         {
-            problems.Add(path.Problem(
+            Problems.Add(path.Problem(
                 $"\"{ScalarNode.Shorten(path.Value)}\": {e.Message}",
                 FormattableString.Invariant($"a file of at most {most >> 20} MB, named from the scenario's folder")));
             return null;

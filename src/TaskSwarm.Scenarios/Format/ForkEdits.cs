@@ -72,7 +72,7 @@ internal static class ForkEdits
     {
         SourcePlace place = group.Find("count")!.Value.Place;
         HashSet<string?> present = [.. items.Select(item => TextOf(item, "name"))];
-        var single = new MapNode(group.Place, [.. group.Entries.Where(entry => entry.Key is not ("count" or "id"))]);
+        MapNode single = group.Without(key => key is "count" or "id");
         string Next() => FormattableString.Invariant($"{TextOf(group, "name")}-{members.Count + 1}");
         for (; members.Count < wanted || present.Contains(Next()); members.Add(Next()))
         {

@@ -190,80 +190,63 @@ internal static class QuantityScale
 }
 
 /// <summary>A number with a unit.</summary>
-/// <typeparam name="T">The type of the value, which is in the quantity's base unit.</typeparam>
-internal sealed class QuantityShape<T> : ScalarShape<T> where T : struct, INumber<T>
+internal static class QuantityShape
 {
-    private readonly Quantity _quantity;
-    private readonly Func<string, Unit, T?> _scale;
-    private readonly ValueRange<T> _range;
-    private readonly string _pattern;
-
     /// <summary>Declares a quantity with bounds written as in a file; by default, its own bounds.</summary>
-    public QuantityShape(
+    /// <typeparam name="T">The type of the value, which is in the quantity's base unit.</typeparam>
+    public static ScalarShape<T> Of<T>(
         Quantity quantity, string number, Func<string, Unit, T?> scale, string? min, string? above, string? max)
+        where T : struct, INumber<T>
     {
-        if (min is null && above is null)
+        (min, above) = (min ?? above) is null ? (quantity.Min, quantity.Above) : (min, above);
+        var range = new ValueRange<T>(BoundOf(above ?? min), BoundOf(max ?? quantity.Max), above is not null);
+        string sign = range.Min is { } low && !T.IsNegative(low.Value) ? "" : "-?";
+        string pattern = $@"{sign}{number}\s*(?:{quantity.UnitPattern})";
+        Lazy<Regex> written = ScalarShapes.Whole(pattern);
+        return new(
+            $"{quantity.Name}{range.Words}, such as {quantity.Examples}", Schema,
+            scalar => Parse(scalar) is T value ? range.Admit(value) : null, Hint);
+
+        JsonObject Schema()
         {
-            (min, above) = (quantity.Min, quantity.Above);
+            JsonObject withUnit = ScalarShapes.SchemaOf("string", ("pattern", ScalarShapes.ForSchema(pattern)));
+            JsonObject? bare = quantity.AllowsBare ? range.Schema("number")
+                : range.Admit(T.Zero) is not null ? ScalarShapes.SchemaOf("number", ("minimum", 0), ("maximum", 0))
+                : null;
+            return bare is null ? withUnit : new JsonObject { ["anyOf"] = new JsonArray(withUnit, bare) };
         }
-        _quantity = quantity;
-        _scale = scale;
-        _range = new ValueRange<T>(BoundOf(above ?? min), BoundOf(max ?? quantity.Max), above is not null);
-        string sign = _range.Min is { } low && !T.IsNegative(low.Value) ? "" : "-?";
-        _pattern = $@"{sign}{number}\s*(?:{quantity.UnitPattern})";
-    }
 
-    // Compiled on demand: a file uses few of its kind's fields.
-    private Regex Written => field ??= Whole(_pattern);
-
-    internal override string Expected => $"{_quantity.Name}{_range.Words}, such as {_quantity.Examples}";
-
-    private IEnumerable<string> Symbols => _quantity.Units.Select(unit => unit.Symbol).Where(symbol => symbol != "");
-
-    internal override JsonObject Schema()
-    {
-        var withUnit = new JsonObject { ["type"] = "string", ["pattern"] = ForSchema(_pattern) };
-        JsonObject? bare = _quantity.AllowsBare ? _range.Schema("number")
-            : _range.Contains(T.Zero) ? new JsonObject { ["type"] = "number", ["minimum"] = 0, ["maximum"] = 0 }
-            : null;
-        return bare is null ? withUnit : new JsonObject { ["anyOf"] = new JsonArray(withUnit, bare) };
-    }
-
-    protected override bool TryParse(ScalarNode scalar, out T value)
-    {
-        T? parsed = scalar.Kind switch
+        T? Parse(ScalarNode scalar) => scalar.Kind switch
         {
-            _ when _quantity == Quantity.Time && (scalar.Time ?? SumOf(scalar)) is { } time =>
+            _ when quantity == Quantity.Time && (scalar.Time ?? SumOf(scalar)) is { } time =>
                 T.CreateChecked(time.Micros),
             ScalarKind.Number when scalar.Number == 0 => T.Zero,
-            ScalarKind.Number when _quantity.AllowsBare => _scale(scalar.Text, _quantity.Units[0]),
-            ScalarKind.Text when Written.IsMatch(scalar.Text) => Split(scalar.Text),
+            ScalarKind.Number when quantity.AllowsBare => scale(scalar.Text, quantity.Units[0]),
+            ScalarKind.Text when written.Value.IsMatch(scalar.Text) => Split(scalar.Text),
             _ => null,
         };
-        value = parsed.GetValueOrDefault();
-        return parsed is not null && _range.Contains(value);
-    }
 
-    protected override string? Hint(ScalarNode scalar) => scalar.Text switch
-    {
-        _ when scalar.Kind == ScalarKind.Number => _quantity.AllowsBare || scalar.Number == 0 ? null : "write the unit",
-        var text when Written.IsMatch(text) && Split(text) is null =>
-            typeof(T) == typeof(long) ? $"it is counted in whole {_quantity.Units[0].Symbol}" : null,
-        var text when _quantity == Quantity.Time && ClockTimes.StartOf(text.Split(' ', 'T')[0]) is { } day =>
-            FormattableString.Invariant($"a date needs a start that is not later: start: {day:yyyy-MM-dd}"),
-        var text when _quantity.Split(text) is ([] or [.., >= '0' and <= '9' or '.'], { Symbol: not "" }) => null,
-        _ => $"units are {string.Join(", ", Symbols)}",
-    };
+        string? Hint(ScalarNode scalar) => scalar.Text switch
+        {
+            _ when scalar.Kind == ScalarKind.Number =>
+                quantity.AllowsBare || scalar.Number == 0 ? null : "write the unit",
+            var text when written.Value.IsMatch(text) && Split(text) is null =>
+                typeof(T) == typeof(long) ? $"it is counted in whole {quantity.Units[0].Symbol}" : null,
+            var text when quantity == Quantity.Time && ClockTimes.StartOf(text.Split(' ', 'T')[0]) is { } day =>
+                Invariant($"a date needs a start that is not later: start: {day:yyyy-MM-dd}"),
+            var text when quantity.Split(text) is ([] or [.., >= '0' and <= '9' or '.'], { Symbol: not "" }) => null,
+            _ => $"units are {string.Join(", ", quantity.Units.Select(unit => unit.Symbol).Except([""]))}",
+        };
+
+        Bound<T>? BoundOf(string? text) => text is null
+            ? null
+            : new Bound<T>(Split(text) ?? throw new ArgumentException($"[{text}] is not {quantity.Name}."), text);
+
+        T? Split(string text) => quantity.Split(text) is (var digits, { } unit) ? scale(digits, unit) : null;
+    }
 
     private static SimDuration? SumOf(ScalarNode scalar) =>
         scalar.Kind == ScalarKind.Text ? TimeText.ParseSum(scalar.Text) : null;
-
-    private Bound<T>? BoundOf(string? written) =>
-        written is null ? null : new Bound<T>(
-            Split(written) ?? throw new ArgumentException($"[{written}] is not {_quantity.Name}."), written);
-
-    private T? Split(string written) =>
-        _quantity.Split(written) is (var number, { } unit) ? _scale(number, unit) : null;
 }
 
 /// <summary>Parses simulated times in scenarios and on the command line.</summary>
@@ -294,31 +277,17 @@ public static partial class TimeText
     /// <returns>The time; null if the text is none.</returns>
     internal static SimDuration? ParseSum(string text)
     {
-        if (!Sum().IsMatch(text))
+        GroupCollection parts = Sum().Match(text).Groups;
+        SimDuration? sum = parts[0].Success ? SimDuration.Zero : null;
+        foreach ((Capture number, Capture word) in parts[1].Captures.Zip(parts[2].Captures))
         {
-            return null;
-        }
-
-        SimDuration sum = SimDuration.Zero;
-        foreach (Match part in Part().Matches(text))
-        {
-            if (Quantity.Time.Split(part.Groups[2].Value) is not ("", { } unit)
-                || QuantityScale.Exact(part.Groups[1].Value, unit) is not { } micros)
-            {
-                return null;
-            }
-
-            sum += new SimDuration(micros);
+            sum += Quantity.Time.Split(word.Value) is ("", { } unit)
+                && QuantityScale.Exact(number.Value, unit) is { } micros ? new SimDuration(micros) : null;
         }
 
         return sum;
     }
 
-    private const string SumPart = @"([0-9]{1,9}(?:\.[0-9]{1,6})?)\s*(\p{L}+)";
-
-    [GeneratedRegex("\\A(?:" + SumPart + "\\p{Zs}*){1,5}\\z")]
+    [GeneratedRegex(@"\A(?:([0-9]{1,9}(?:\.[0-9]{1,6})?)\s*(\p{L}+)\p{Zs}*){1,5}\z")]
     private static partial Regex Sum();
-
-    [GeneratedRegex(SumPart)]
-    private static partial Regex Part();
 }

@@ -232,7 +232,7 @@ internal sealed class SectionFields(ConstructorInfo constructor, string what, Se
     }
 }
 
-internal sealed class RecordShape<T>(SectionFields section) : Shape<T>
+internal sealed class RecordShape<T>(SectionFields section, string? ignoredKey = null) : Shape<T>
 {
     internal override string Expected => section.Expected;
 
@@ -243,13 +243,11 @@ internal sealed class RecordShape<T>(SectionFields section) : Shape<T>
     internal override bool TryRead(
         SourceNode node, NodePath path, Problems problems, [MaybeNullWhen(false)] out T value)
     {
-        value = default;
-        if (node is not MapNode map)
-        {
-            return Refuse(node, path, problems);
-        }
-        bool isGood = section.TryRead(map, path, problems, _ => false, out object? made);
-        value = (T?)made;
+        object? made = null;
+        bool isGood = node is MapNode map
+            ? section.TryRead(map, path, problems, key => key == ignoredKey, out made)
+            : Refuse(node, path, problems);
+        value = isGood ? (T?)made : default;
         return isGood;
     }
 }
@@ -261,7 +259,7 @@ internal sealed class VariantShape<T> : Shape<T>
 
     private readonly VariantsAttribute _declared;
     private readonly (string Word, SectionFields Fields)[] _variants;
-    private readonly ChoiceShape<SectionFields> _choice;
+    private readonly Shape<SectionFields> _choice;
 
     public VariantShape(VariantsAttribute declared)
     {
@@ -270,7 +268,7 @@ internal sealed class VariantShape<T> : Shape<T>
         _variants = declared.Key is null
             ? [.. sections.Select(section => (OwnKeyOf(section, sections), section))]
             : [.. declared.Types.Select(type => type.GetCustomAttribute<SectionAttribute>()!.Word!).Zip(sections)];
-        _choice = new ChoiceShape<SectionFields>(_variants);
+        _choice = Choice(_variants);
     }
 
     internal override string Expected => _declared.Key is { } key
@@ -288,17 +286,9 @@ internal sealed class VariantShape<T> : Shape<T>
         SourceNode node, NodePath path, Problems problems, [MaybeNullWhen(false)] out T value)
     {
         value = default;
-        if (node is not MapNode map)
-        {
-            return Refuse(node, path, problems);
-        }
-        if (!TryChoose(map, path, problems, out SectionFields? section)
-            || !section.TryRead(map, path, problems, name => name == _declared.Key, out object? made))
-        {
-            return false;
-        }
-        value = (T)made;
-        return true;
+        return node is not MapNode map ? Refuse(node, path, problems)
+            : TryChoose(map, path, problems, out SectionFields? section)
+                && new RecordShape<T>(section, _declared.Key).TryRead(map, path, problems, out value);
     }
 
     private static string OwnKeyOf(SectionFields section, IReadOnlyList<SectionFields> all)

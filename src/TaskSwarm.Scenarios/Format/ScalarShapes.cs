@@ -2,147 +2,88 @@ using System.Diagnostics.CodeAnalysis;
 
 namespace TaskSwarm.Scenarios.Format;
 
-internal abstract class ScalarShape<T> : Shape<T>
+/// <summary>A single word or number.</summary>
+/// <param name="expected">See <see cref="Shape.Expected"/>.</param>
+/// <param name="schema">Creates its JSON Schema.</param>
+/// <param name="parse">The value of a scalar; null if it is invalid.</param>
+/// <param name="hint">Advice for an invalid scalar, if there is any.</param>
+internal sealed class ScalarShape<T>(
+    string expected, Func<JsonObject> schema, Func<ScalarNode, object?> parse, Func<ScalarNode, string?>? hint = null)
+    : Shape<T>
 {
-    internal sealed override string? Note => Expected;
+    internal override string Expected => expected;
 
-    internal sealed override bool TryRead(
+    internal override string? Note => expected;
+
+    internal override JsonObject Schema() => schema();
+
+    internal override bool TryRead(
         SourceNode node, NodePath path, Problems problems, [MaybeNullWhen(false)] out T value)
     {
-        if (node is ScalarNode scalar && TryParse(scalar, out value))
-        {
-            return true;
-        }
-        value = default;
-        return Refuse(node, path, problems, node is ScalarNode refused ? Hint(refused) : null);
-    }
-
-    protected abstract bool TryParse(ScalarNode scalar, [MaybeNullWhen(false)] out T value);
-
-    protected virtual string? Hint(ScalarNode scalar) => null;
-
-    /// <summary>A pattern for the parser: unlike <c>$</c>, <c>\z</c> rejects a final line break.</summary>
-    protected static Regex Whole(string pattern) => new($@"\A(?:{pattern})\z", RegexOptions.CultureInvariant);
-
-    /// <summary>The same pattern for JSON Schema, which uses ECMAScript regular expressions.</summary>
-    protected static string ForSchema(string pattern) => $"^(?:{pattern})$";
-}
-
-/// <summary>A boolean: only true or false, as in YAML 1.2, not yes or on.</summary>
-internal sealed class TruthShape : ScalarShape<bool>
-{
-    internal override string Expected => "true or false";
-
-    internal override JsonObject Schema() => new() { ["type"] = "boolean" };
-
-    protected override bool TryParse(ScalarNode scalar, out bool value)
-    {
-        value = scalar.Kind == ScalarKind.Truth && scalar.Text[0] is 't' or 'T';
-        return scalar.Kind == ScalarKind.Truth;
+        (bool isValid, value) = node is ScalarNode scalar && parse(scalar) is T read ? (true, read) : (false, default!);
+        return isValid || Refuse(node, path, problems, node is ScalarNode refused ? hint?.Invoke(refused) : null);
     }
 }
 
-internal sealed class TextShape(string what, string? pattern, int maxLength) : ScalarShape<string>
+internal static class ScalarShapes
 {
-    private readonly Regex? _regex = pattern is null ? null : Whole(pattern);
+    private const int LongestText = 1000;
 
-    internal override string Expected => what;
-
-    internal override JsonObject Schema()
-    {
-        var schema = new JsonObject { ["type"] = "string", ["minLength"] = 1, ["maxLength"] = maxLength };
-        if (pattern is not null)
-        {
-            schema["pattern"] = ForSchema(pattern);
-        }
-        return schema;
-    }
-
-    protected override bool TryParse(ScalarNode scalar, [MaybeNullWhen(false)] out string value)
-    {
-        value = scalar.Text;
-        return scalar.Kind == ScalarKind.Text
-            && value.Length > 0 && value.Length <= maxLength
-            && _regex?.IsMatch(value) != false;
-    }
-
-    protected override string? Hint(ScalarNode scalar) =>
-        scalar.Kind is ScalarKind.Number or ScalarKind.Truth ? $"as a text it needs quotes: \"{scalar.Text}\"" : null;
-}
-
-/// <summary>One of several keywords.</summary>
-/// <param name="choices">The keywords with their values.</param>
-/// <param name="objection">Why a known keyword is not permitted here; null for an unknown one.</param>
-internal sealed class ChoiceShape<T>((string Word, T Value)[] choices, Func<string, string?>? objection = null)
-    : ScalarShape<T>
-{
-    internal override string Expected =>
-        (choices.Length == 1 ? "" : "one of ") + string.Join(", ", choices.Select(choice => choice.Word));
-
-    internal override JsonObject Schema() => new()
-    {
-        ["type"] = "string",
-        ["enum"] = new JsonArray([.. choices.Select(choice => JsonValue.Create(choice.Word))]),
-    };
-
-    protected override bool TryParse(ScalarNode scalar, [MaybeNullWhen(false)] out T value)
-    {
-        int index = scalar.Kind == ScalarKind.Text
-            ? Array.FindIndex(choices, choice => choice.Word == scalar.Text)
-            : -1;
-        value = index >= 0 ? choices[index].Value : default;
-        return index >= 0;
-    }
-
-    protected override string? Hint(ScalarNode scalar) =>
-        objection?.Invoke(scalar.Text) ?? Suggestion.DidYouMean(scalar.Text, choices.Select(choice => choice.Word));
-}
-
-/// <summary>An integer without a unit. <c>12.0</c> and <c>1e3</c> are integers too.</summary>
-internal sealed class WholeNumberShape(ValueRange<long> range) : ScalarShape<long>
-{
     // Beyond 2^53 a floating-point text may represent several integers.
     private const double ExactUpTo = 9007199254740992;
 
-    internal override string Expected => range.Min is { } only && only == range.Max
-        ? $"the number {only.Text}"
-        : "a whole number" + range.Words;
+    /// <summary>A pattern for the parser: unlike <c>$</c>, <c>\z</c> rejects a final line break. It is compiled on
+    /// demand, since a file uses few of its kind's fields.</summary>
+    public static Lazy<Regex> Whole(string pattern) =>
+        new(() => new Regex($@"\A(?:{pattern})\z", RegexOptions.CultureInvariant));
 
-    internal override JsonObject Schema() => range.Schema("integer");
+    /// <summary>The same pattern for JSON Schema, which uses ECMAScript regular expressions.</summary>
+    public static string? ForSchema(string? pattern) => pattern is null ? null : $"^(?:{pattern})$";
 
-    protected override bool TryParse(ScalarNode scalar, out long value)
+    /// <summary>A JSON Schema of the keywords that have a value.</summary>
+    public static JsonObject SchemaOf(string type, params (string Key, JsonNode? Value)[] keywords) => new(
+        keywords.Prepend((Key: "type", Value: type)).Where(keyword => keyword.Value is not null)
+            .Select(keyword => KeyValuePair.Create(keyword.Key, keyword.Value)));
+
+    public static ScalarShape<string> Text(string what, string? pattern = null)
     {
-        value = 0;
-        if (scalar.Kind != ScalarKind.Number)
-        {
-            return false;
-        }
-        if (!long.TryParse(scalar.Text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out value))
-        {
-            double number = scalar.Number;
-            if (!(Math.Abs(number) <= ExactUpTo) || Math.Floor(number) != number)
-            {
-                return false;
-            }
-            value = (long)number;
-        }
-        return range.Contains(value);
+        Lazy<Regex>? regex = pattern is null ? null : Whole(pattern);
+        return new(
+            what,
+            () => SchemaOf("string", ("minLength", 1), ("maxLength", LongestText), ("pattern", ForSchema(pattern))),
+            scalar => scalar is { Kind: ScalarKind.Text, Text.Length: > 0 and <= LongestText }
+                && regex?.Value.IsMatch(scalar.Text) != false ? scalar.Text : null,
+            scalar => scalar.Kind is ScalarKind.Number or ScalarKind.Truth
+                ? $"as a text it needs quotes: \"{scalar.Text}\""
+                : null);
     }
-}
 
-/// <summary>A finite number without a unit.</summary>
-internal sealed class NumberShape(ValueRange<double> range) : ScalarShape<double>
-{
-    internal override string Expected => "a number" + range.Words;
+    /// <summary>One of several keywords.</summary>
+    /// <param name="words">The keywords.</param>
+    /// <param name="objection">Why a known keyword is not permitted here; null for an unknown one.</param>
+    public static ScalarShape<string> Word(string[] words, Func<string, string?>? objection = null) => new(
+        (words.Length == 1 ? "" : "one of ") + string.Join(", ", words),
+        () => SchemaOf("string", ("enum", new JsonArray([.. words]))),
+        scalar => scalar.Kind == ScalarKind.Text && words.Contains(scalar.Text) ? scalar.Text : null,
+        scalar => objection?.Invoke(scalar.Text) ?? Suggestion.DidYouMean(scalar.Text, words));
 
-    internal override JsonObject Schema() => range.Schema("number");
+    /// <summary>An integer without a unit. <c>12.0</c> and <c>1e3</c> are integers too.</summary>
+    public static ScalarShape<long> WholeNumber(ValueRange<long> range) => new(
+        range.Min is { } only && only == range.Max ? $"the number {only.Text}" : "a whole number" + range.Words,
+        () => range.Schema("integer"),
+        scalar => scalar.Kind != ScalarKind.Number ? null
+            : long.TryParse(scalar.Text, CultureInfo.InvariantCulture, out long whole) ? range.Admit(whole)
+            : Math.Abs(scalar.Number) <= ExactUpTo && double.IsInteger(scalar.Number) ? range.Admit((long)scalar.Number)
+            : null);
 
-    protected override bool TryParse(ScalarNode scalar, out double value)
-    {
-        // Adding 0.0 converts -0.0 to 0.0, so that it prints and hashes like zero.
-        value = scalar.Kind == ScalarKind.Number ? scalar.Number + 0.0 : double.NaN;
-        return double.IsFinite(value) && range.Contains(value);
-    }
+    /// <summary>A finite number without a unit. Adding 0.0 converts -0.0 to 0.0, so that it prints and hashes like
+    /// zero.</summary>
+    public static ScalarShape<double> Number(ValueRange<double> range) => new(
+        "a number" + range.Words,
+        () => range.Schema("number"),
+        scalar => scalar.Kind == ScalarKind.Number && scalar.Number is var number && double.IsFinite(number)
+            ? range.Admit(number + 0.0)
+            : null);
 }
 
 /// <summary>The range of a number.</summary>
@@ -151,23 +92,14 @@ internal sealed class NumberShape(ValueRange<double> range) : ScalarShape<double
 /// <param name="IsAbove">Whether <paramref name="Min"/> itself is excluded.</param>
 internal sealed record ValueRange<T>(Bound<T>? Min, Bound<T>? Max, bool IsAbove) where T : struct, IComparable<T>
 {
-    public bool Contains(T value) =>
+    /// <summary>The value if it is in the range; otherwise null.</summary>
+    public object? Admit(T value) =>
         (Min is not { } min || value.CompareTo(min.Value) is var low && (IsAbove ? low > 0 : low >= 0))
-        && (Max is not { } max || value.CompareTo(max.Value) <= 0);
+        && (Max is not { } max || value.CompareTo(max.Value) <= 0) ? value : null;
 
-    public JsonObject Schema(string type)
-    {
-        var schema = new JsonObject { ["type"] = type };
-        if (Min is { } min)
-        {
-            schema[IsAbove ? "exclusiveMinimum" : "minimum"] = JsonValue.Create(min.Value);
-        }
-        if (Max is { } max)
-        {
-            schema["maximum"] = JsonValue.Create(max.Value);
-        }
-        return schema;
-    }
+    public JsonObject Schema(string type) => ScalarShapes.SchemaOf(
+        type, (IsAbove ? "exclusiveMinimum" : "minimum", Min is null ? null : JsonValue.Create(Min.Value)),
+        ("maximum", Max is null ? null : JsonValue.Create(Max.Value)));
 
     /// <summary>The range as text after a noun; empty if there are no bounds.</summary>
     public string Words => (Min, Max, IsAbove) switch

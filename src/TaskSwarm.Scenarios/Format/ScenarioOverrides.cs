@@ -127,12 +127,8 @@ internal static partial class OverrideApplier
         var place = new SourcePlace("fork", 0, 0);
         string count = Invariant($"{map.ItemsOf(name).Count}");
         MapNode known = map.Find(StartedWith)?.Value as MapNode ?? new MapNode(place, []);
-        return known.Find(name) is not null ? root : new MapNode(map.Place,
-        [
-            .. map.Entries.Where(entry => entry.Key != StartedWith),
-            new MapEntry(StartedWith, place, new MapNode(place,
-                [.. known.Entries, new MapEntry(name, place, new ScalarNode(place, count, isQuoted: false))])),
-        ]);
+        return known.Find(name) is not null ? root : map.Without(key => key == StartedWith).With(
+            StartedWith, new MapNode(place, known.Entries).With(name, new ScalarNode(place, count, isQuoted: false)));
     }
 
     private static SourceNode ApplyOption(
@@ -184,8 +180,7 @@ internal static partial class OverrideApplier
         return Replace(map.Find(key)?.Value, steps[1..], path.Field(key), value, problems) switch
         {
             null => null,
-            ScalarNode { Kind: ScalarKind.Null, Text: "null" } =>
-                new MapNode(map.Place, [.. map.Entries.Where(other => other.Key != key)]),
+            ScalarNode { Kind: ScalarKind.Null, Text: "null" } => map.Without(other => other == key),
             var inner => map.With(key, inner),
         };
     }

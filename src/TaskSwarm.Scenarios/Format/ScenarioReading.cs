@@ -53,7 +53,8 @@ public abstract partial class ScenarioReading
         _problems = context.Problems;
         _common = head.Common;
         _allocation = head.Allocation;
-        Allocation = InTimeForBids(_allocation.ToSettings(context.Strategies), Link.Latency);
+        Strategy strategy = Strategies.All.First(known => known.Name == _allocation.Strategy.Value);
+        Allocation = InTimeForBids(_allocation.ToSettings(strategy), Link.Latency);
     }
 
     /// <summary>A bid that takes the whole reply time is in time, but the timer would come before it.</summary>
@@ -257,11 +258,8 @@ public abstract partial class ScenarioReading
 
     private Simulation Combine(IReadOnlyList<AgentBlueprint> agents)
     {
-        if (agents.Count > ScenarioLimits.Agents)
-        {
-            _problems.Add(
-                Place, "", Invariant($"{agents.Count} agents"), Invariant($"at most {ScenarioLimits.Agents}"));
-        }
+        this.RefuseIf(agents.Count > ScenarioLimits.Agents, new Problem(
+            Place, "", Invariant($"{agents.Count} agents"), Invariant($"at most {ScenarioLimits.Agents}")));
 
         string?[] names = [.. agents.Select(agent => agent.IsEnvironment ? null : agent.Name)];
         if (!RequireUniqueNames([(new("", Place, ""), names.OfType<string>())]))
@@ -281,7 +279,10 @@ public abstract partial class ScenarioReading
         RequireDeclared(members, specs);
         _allocation.RequireRule(Allocation.Strategy.Rules, _problems);
         roster.Find([.. _allocation.Table.Select(entry => entry.Value)]);
-        _allocation.RequireTimeFor(Link.Latency, Place, _problems);
+        // A call and a bid each take the latency.
+        this.RefuseIf(_allocation.ReplyWithin.Value < Link.Latency * 2, _allocation.ReplyWithin.Problem(
+            _allocation.ReplyWithin.Value.ToString(), $"at least {Link.Latency * 2}, twice the network's latency",
+            "every bid would come late"));
         if ((Link.Latency * 2) + Link.Jitter > _allocation.ReplyWithin.Value)
         {
             Note($"with a jitter of {Link.Jitter}, most bids come after allocation.replyWithin; "
@@ -331,13 +332,9 @@ public abstract partial class ScenarioReading
         }
     }
 
-    private IAllocator NewBatchAllocator()
-    {
-        StrategyOptions options = Allocation.Options;
-        return Strategies.CreateAllocator(
-            Allocation.Strategy.Name,
-            options.Arms.Count > 0 ? options : options with { Arms = BatchStrategies.Arms });
-    }
+    private IAllocator NewBatchAllocator() => Strategies.CreateAllocator(
+        Allocation.Strategy.Name,
+        Allocation.Options is { Arms.Count: 0 } own ? own with { Arms = BatchStrategies.Arms } : Allocation.Options);
 }
 
 /// <summary>The section <c>allocation</c>: strategy, and failure detection.</summary>

@@ -61,9 +61,7 @@ internal static class ResolvedScenario
         var bytes = new ArrayBufferWriter<byte>();
         using (var json = new Utf8JsonWriter(bytes))
         {
-            Write(json, root is MapNode map
-                ? new MapNode(map.Place, [.. map.Entries.Where(entry => !ScenarioSchema.IsExtension(entry.Key))])
-                : root, sortsKeys);
+            Write(json, (root as MapNode)?.Without(ScenarioSchema.IsExtension) ?? root, sortsKeys);
         }
         return Encoding.UTF8.GetString(bytes.WrittenSpan);
     }

@@ -16,8 +16,6 @@ public abstract class Shape
     /// <summary>The default limit on the length of lists.</summary>
     internal const int LongestList = 100_000;
 
-    private const int LongestText = 1000;
-
     // Names exclude characters with a meaning in patterns, field paths, quotes or markup. The patterns avoid Unicode
     // classes, which not every JSON Schema validator supports.
     private const string NameStart = @"[^\s\x00-\x2F:-@\[-`{-\xA0]";
@@ -46,33 +44,39 @@ public abstract class Shape
     /// <summary>The map of a record's fields, for a record that also has other forms.</summary>
     public static Shape<T> Fields<T>() => new RecordShape<T>(SectionFields.Of(typeof(T)));
 
-    /// <summary>A boolean.</summary>
-    public static Shape<bool> Truth() => new TruthShape();
+    /// <summary>A boolean: only true or false, as in YAML 1.2, not yes or on.</summary>
+    public static Shape<bool> Truth() => new ScalarShape<bool>(
+        "true or false", () => ScalarShapes.SchemaOf("boolean"),
+        scalar => scalar.Kind == ScalarKind.Truth ? bool.Parse(scalar.Text) : null);
 
     /// <summary>An integer.</summary>
     public static Shape<long> WholeNumber(long? min = null, long? max = null) =>
-        new WholeNumberShape(new ValueRange<long>(Bound<long>.Of(min), Bound<long>.Of(max), false));
+        ScalarShapes.WholeNumber(new ValueRange<long>(Bound<long>.Of(min), Bound<long>.Of(max), false));
 
     /// <summary>A finite number without a unit.</summary>
     public static Shape<double> Number(double? min = null, double? max = null, double? above = null) =>
-        new NumberShape(
+        ScalarShapes.Number(
             new ValueRange<double>(Bound<double>.Of(min ?? above), Bound<double>.Of(max), above is not null));
 
     /// <summary>A string of at most 1000 characters.</summary>
-    public static Shape<string> Text() => new TextShape("a text of 1 to 1000 characters", null, LongestText);
+    public static Shape<string> Text() => ScalarShapes.Text("a text of 1 to 1000 characters");
 
     /// <summary>A name as for agents, squads and tasks: <c>van-1</c>, <c>SO-2026/10001</c>, <c>Café Müller</c>.
     /// </summary>
-    public static Shape<string> Name() => new TextShape(
+    public static Shape<string> Name() => ScalarShapes.Text(
         "a name of 1 to 64 characters that starts with a letter or digit, without quotes, brackets and *?<>|\\",
-        $"{NameStart}(?:{NameRest}{{0,62}}{NameEnd})?", LongestText);
+        $"{NameStart}(?:{NameRest}{{0,62}}{NameEnd})?");
 
     /// <summary>A name, or a pattern of names with the wildcards * (any characters) and ? (one character).</summary>
-    public static Shape<string> NamePattern() => new TextShape(
-        "a name, or a pattern of names with * and ?", $"(?:{NameStart}|[*?])(?:{NameRest}|[*?]){{0,63}}", LongestText);
+    public static Shape<string> NamePattern() => ScalarShapes.Text(
+        "a name, or a pattern of names with * and ?", $"(?:{NameStart}|[*?])(?:{NameRest}|[*?]){{0,63}}");
 
     /// <summary>One of several keywords, each with its value.</summary>
-    public static Shape<T> Choice<T>(params (string Word, T Value)[] choices) => new ChoiceShape<T>(choices);
+    public static Shape<T> Choice<T>(params (string Word, T Value)[] choices)
+    {
+        string[] words = Array.ConvertAll(choices, choice => choice.Word);
+        return ScalarShapes.Word(words).Select(word => choices[Array.IndexOf(words, word)].Value);
+    }
 
     /// <summary>A list of values of one shape.</summary>
     public static Shape<IReadOnlyList<T>> List<T>(Shape<T> item, int min = 0, int max = LongestList) =>
@@ -92,15 +96,15 @@ public abstract class Shape
     /// <param name="above">The exclusive minimum; instead of <paramref name="min"/>.</param>
     /// <param name="max">The maximum.</param>
     public static Shape<double> Measure(string unit, string? min = null, string? above = null, string? max = null) =>
-        new QuantityShape<double>(Quantity.In(unit), QuantityScale.RealNumber, QuantityScale.Real, min, above, max);
+        QuantityShape.Of(Quantity.In(unit), QuantityScale.RealNumber, QuantityScale.Real, min, above, max);
 
     /// <summary>An exact integer quantity: bytes, or bits per second.</summary>
     /// <inheritdoc cref="Measure"/>
     public static Shape<long> Count(string unit, string? min = null, string? above = null, string? max = null) =>
         Exact(Quantity.In(unit), min, above, max);
 
-    private static QuantityShape<long> Exact(Quantity quantity, string? min, string? above, string? max) =>
-        new(quantity, QuantityScale.ExactNumber, QuantityScale.Exact, min, above, max);
+    private static ScalarShape<long> Exact(Quantity quantity, string? min, string? above, string? max) =>
+        QuantityShape.Of(quantity, QuantityScale.ExactNumber, QuantityScale.Exact, min, above, max);
 }
 
 /// <summary>A shape with a typed value.</summary>

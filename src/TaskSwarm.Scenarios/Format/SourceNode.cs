@@ -158,6 +158,8 @@ internal sealed class MapNode(SourcePlace place, IReadOnlyList<MapEntry> entries
         ? [.. Entries, new MapEntry(key, value.Place, value)]
         : [.. Entries.Select(entry => entry.Key == key ? entry with { Value = value } : entry)]);
 
+    public MapNode Without(Func<string, bool> isLeftOut) => new(Place, [.. Entries.Where(e => !isLeftOut(e.Key))]);
+
     public override string Describe()
     {
         string keys = string.Join(", ", Entries.Take(KeysShown).Select(entry => ScalarNode.Shorten(entry.Key)));

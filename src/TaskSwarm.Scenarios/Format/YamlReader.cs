@@ -28,39 +28,32 @@ internal sealed class YamlReader(SourceText source, Problems problems, Func<stri
     /// none. Reading stops in a list that is far too long.</param>
     public static SourceNode? Read(SourceText source, Problems problems, Func<string, string, int?>? maxItems = null)
     {
-        if (source.Text.Length > ScenarioLimits.FileBytes)
-        {
-            problems.Add(source.Start, "", Invariant($"{source.Text.Length} characters"),
-                Invariant($"at most {ScenarioLimits.FileBytes}"));
-            return null;
-        }
-        if (source.FindForbidden() is { } forbidden)
-        {
-            problems.Add(source.PlaceAt(forbidden), "", $"the character U+{(int)source.Text[forbidden]:X4}",
-                "text without control characters");
-            return null;
-        }
         try
         {
-            new YamlReader(source, problems, null).CountNodes();
+            new YamlReader(source, problems, null).CheckText();
             return new YamlReader(source, problems, maxItems).ReadDocument();
         }
-        catch (YamlException e)
+        catch (Exception e) when (e is YamlException or FileRefusedException)
         {
-            problems.Add(YamlMistakes.Explain(source, e));
-            return null;
-        }
-        catch (FileRefusedException e)
-        {
-            problems.Add(e.Problem);
+            problems.Add((e as FileRefusedException)?.Problem ?? YamlMistakes.Explain(source, (YamlException)e));
             return null;
         }
     }
 
-    /// <summary>Refuses a text with too many values before they take memory. Stops at any other error, which
-    /// <see cref="ReadDocument"/> reports.</summary>
-    private void CountNodes()
+    /// <summary>Refuses a text with wrong characters, or with too many values before they take memory. Stops at any
+    /// other error, which <see cref="ReadDocument"/> reports.</summary>
+    private void CheckText()
     {
+        if (source.Text.Length > ScenarioLimits.FileBytes)
+        {
+            throw Refuse(source.Start, Invariant($"{source.Text.Length} characters"),
+                Invariant($"at most {ScenarioLimits.FileBytes}"));
+        }
+        if (source.FindForbidden() is { } at)
+        {
+            throw Refuse(
+                source.PlaceAt(at), $"the character U+{(int)source.Text[at]:X4}", "text without control characters");
+        }
         // An indicator introduces at most two values, so most texts need not be parsed twice.
         if (1 + (2L * source.Text.AsSpan().CountAny(Indicators)) <= ScenarioLimits.Nodes)
         {
@@ -173,8 +166,7 @@ internal sealed class YamlReader(SourceText source, Problems problems, Func<stri
 
     private MapNode ReadMap(SourcePlace place, NodePath path, int depth)
     {
-        var own = new List<MapEntry>();
-        var seen = new Dictionary<string, MapEntry>(StringComparer.Ordinal);
+        var own = new OrderedDictionary<string, MapEntry>(StringComparer.Ordinal);
         var merged = new List<MapNode>();
         while (!_parser.TryConsume<MappingEnd>(out _))
         {
@@ -191,29 +183,22 @@ internal sealed class YamlReader(SourceText source, Problems problems, Func<stri
             {
                 CollectMerged(value, valuePath, merged);
             }
-            else if (YamlMistakes.InKey(scalar, value, own.LastOrDefault()?.Value, path) is { } mistake)
+            else if (YamlMistakes.InKey(scalar, value, own.Values.LastOrDefault()?.Value, path) is { } mistake)
             {
                 throw new FileRefusedException(mistake);
             }
-            else if (seen.TryGetValue(name, out MapEntry? first))
+            else if (!own.TryAdd(name, new MapEntry(name, key.Place, value)))
             {
                 problems.Add(key.Place, valuePath.ToString(), "the same key again",
-                    Invariant($"every key once; the first is at line {first.Place.Line}"));
-            }
-            else
-            {
-                var entry = new MapEntry(name, key.Place, value);
-                seen.Add(entry.Key, entry);
-                own.Add(entry);
+                    Invariant($"every key once; the first is at line {own[name].Place.Line}"));
             }
         }
         // Own keys take precedence over merged ones, and earlier merged maps over later (YAML merge key, 2005 draft).
-        foreach (MapEntry entry in merged.SelectMany(map => map.Entries).Where(entry => seen.TryAdd(entry.Key, entry)))
+        foreach (MapEntry entry in merged.SelectMany(map => map.Entries).Where(entry => own.TryAdd(entry.Key, entry)))
         {
             CountNode(place);
-            own.Add(entry);
         }
-        return new MapNode(place, own);
+        return new MapNode(place, [.. own.Values]);
     }
 
     private void CollectMerged(SourceNode value, NodePath path, List<MapNode> merged)

@@ -85,23 +85,11 @@ public sealed class InteractionGraph
         int[] component = new int[Count];
         Array.Fill(component, -1);
         int next = 0;
-        var open = new Stack<int>();
-        for (int start = 0; start < Count; start++)
+        foreach (int start in Enumerable.Range(0, Count).Where(vertex => component[vertex] < 0))
         {
-            if (component[start] >= 0)
+            foreach (int vertex in Kernel.Sequences.Reachable([start], Neighbours))
             {
-                continue;
-            }
-
-            component[start] = next;
-            open.Push(start);
-            while (open.TryPop(out int vertex))
-            {
-                foreach (int neighbour in _neighbours[vertex].Where(n => component[n] < 0))
-                {
-                    component[neighbour] = next;
-                    open.Push(neighbour);
-                }
+                component[vertex] = next;
             }
 
             next++;
@@ -201,7 +189,10 @@ public sealed record GraphSection(string? Name, IReadOnlyList<(int A, int B)> Ed
         "grid" => MakeGrid(slots),
         "hypercube" when !BitOperations.IsPow2(slots) => (null, $"a power of two of {called} for a hypercube"),
         "hypercube" => (GraphShapes.Hypercube(BitOperations.Log2((uint)slots)), null),
-        _ => FromEdges(slots, called),
+        _ when Edges.Where(e => e.A == e.B || e.A >= slots || e.B >= slots).ToArray() is [var (a, b), ..] =>
+            (null, $"pairs of two different {called} from 0 to {slots - 1}, unlike [{a}, {b}]"),
+        _ when new InteractionGraph(slots, Edges) is var graph && graph.ComponentCount() == 1 => (graph, null),
+        _ => (null, $"pairs that join all {called}: separate parts never agree"),
     };
 
     /// <summary>Like <see cref="Make"/>, for graphs whose every edge carries messages: refuses a complete graph of more
@@ -217,21 +208,5 @@ public sealed record GraphSection(string? Name, IReadOnlyList<(int A, int B)> Ed
     {
         int rows = Enumerable.Range(1, (int)Math.Sqrt(slots)).LastOrDefault(r => slots % r == 0, 1);
         return (GraphShapes.Grid(rows, slots / rows), null);
-    }
-
-    private (InteractionGraph? Graph, string? Expected) FromEdges(int slots, string called)
-    {
-        foreach ((int a, int b) in Edges)
-        {
-            if (a == b || a >= slots || b >= slots)
-            {
-                return (null, $"pairs of two different {called} from 0 to {slots - 1}, unlike [{a}, {b}]");
-            }
-        }
-
-        var graph = new InteractionGraph(slots, Edges);
-        return graph.ComponentCount() == 1
-            ? (graph, null)
-            : (null, $"pairs that join all {called}: separate parts never agree");
     }
 }

@@ -82,9 +82,12 @@ public sealed partial class InstanceText
     public void Add(in InstanceToken at, string field, string found, string expected) =>
         _errors.Add(new Problem(new SourcePlace(File, at.Line, at.Column), field, found, expected));
 
-    /// <summary>Reports a word that is not what its field expects.</summary>
-    internal void Reject(in InstanceToken word, string field, string expected) =>
+    /// <summary>Reports a word that is not what its field expects, and returns null as its value.</summary>
+    internal int? Reject(in InstanceToken word, string field, string expected)
+    {
         Add(word, field, Quoted(word.Text), expected);
+        return null;
+    }
 
     /// <summary>Reports an error of the whole file.</summary>
     public void AddForFile(string field, string found, string expected) =>
@@ -97,26 +100,17 @@ public sealed partial class InstanceText
     /// <summary>Parses a number between two bounds; otherwise reports an error and returns null.</summary>
     public double? Number(in InstanceToken word, string field, double min, double max)
     {
-        if (ValueOf(word) is var value && value >= min && value <= max)
-        {
-            return value == 0 ? 0 : value; // No negative zero: it would print as "-0".
-        }
-
-        Reject(word, field, Invariant($"a number from {min} to {max}"));
-        return null;
+        // Adding 0.0 leaves no negative zero, which would print as "-0".
+        return ValueOf(word) is var value && value >= min && value <= max
+            ? value + 0.0
+            : Reject(word, field, Invariant($"a number from {min} to {max}"));
     }
 
     /// <summary>Parses an integer between two bounds; otherwise reports an error and returns null.</summary>
-    public int? Whole(in InstanceToken word, string field, int min, int max)
-    {
-        if (ValueOf(word) is var value && value >= min && value <= max && value == Math.Floor(value))
-        {
-            return (int)value;
-        }
-
-        Reject(word, field, Invariant($"a whole number from {min} to {max}"));
-        return null;
-    }
+    public int? Whole(in InstanceToken word, string field, int min, int max) =>
+        ValueOf(word) is var value && value >= min && value <= max && double.IsInteger(value)
+            ? (int)value
+            : Reject(word, field, Invariant($"a whole number from {min} to {max}"));
 
     /// <summary>Checks that nodes are numbered 0, 1, 2, ...; otherwise lines are missing or duplicate.</summary>
     public void CheckNumber(in InstanceToken word, int expected)
@@ -132,13 +126,9 @@ public sealed partial class InstanceText
     public double? Load(in InstanceToken word, string field, double min, double max)
     {
         double? value = Number(word, field, min, max);
-        if (value is { } v && Math.Round(v * 1000) / 1000 != v)
-        {
-            Reject(word, field, "at most three decimals");
-            return null;
-        }
-
-        return value;
+        return value is { } v && Math.Round(v * 1000) / 1000 != v
+            ? Reject(word, field, "at most three decimals")
+            : value;
     }
 
     /// <summary>A word for a message: quoted, truncated if long, with control characters replaced.</summary>

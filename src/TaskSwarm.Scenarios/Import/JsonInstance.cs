@@ -70,17 +70,10 @@ public sealed partial class JsonInstance(string file)
     internal static JsonPart Read(string file, string text, string expected = "a complete JSON object", int line = 1) =>
         new JsonInstance(file) { Throws = true, FirstLine = line }.Open(text, expected)!.Value;
 
-    internal JsonPart? OpenObject(string text)
-    {
-        JsonPart? root = Open(text, "a complete JSON object");
-        if (root is { IsObject: false } other)
-        {
-            other.Refuse("one object", "JSON that is not an object");
-            return null;
-        }
-
-        return root;
-    }
+    internal JsonPart? OpenObject(string text) =>
+        Open(text, "a complete JSON object") is not { } root ? null
+        : root.IsObject ? root
+        : root.Instead<JsonPart?>(null, "one object", "JSON that is not an object");
 
     internal JsonPart[] OpenList(string text, int atMost) => Open(text, "a complete JSON list")?.List(atMost) ?? [];
 

@@ -129,7 +129,7 @@ internal readonly record struct JsonPart(JsonInstance File, JsonElement Nearest,
     public InputException Error(string expected, string? hint = null) =>
         new([new Problem(Place, Path, Shown, expected, hint)]);
 
-    private T Instead<T>(T value, string expected, string? found = null)
+    public T Instead<T>(T value, string expected, string? found = null)
     {
         Refuse(expected, found);
         return value;

@@ -21,8 +21,7 @@ public static class PackedFile
                 : path.EndsWith(Gzip, StringComparison.OrdinalIgnoreCase) ? path[..^Gzip.Length]
                 : path;
         }
-        catch (Exception e) when (
-            e is IOException or InvalidDataException or UnauthorizedAccessException or ArgumentException)
+        catch (Exception e) when (IsUnreadable(e))
         {
             // Reading the file reports the cause.
             return path;
@@ -67,8 +66,7 @@ public static class PackedFile
                 ? Head(path, length)
                 : [];
         }
-        catch (Exception e) when (
-            e is IOException or InvalidDataException or UnauthorizedAccessException or ArgumentException)
+        catch (Exception e) when (IsUnreadable(e))
         {
             return [];
         }
@@ -91,6 +89,9 @@ public static class PackedFile
     }
 
     internal static bool IsZip(string path) => path.EndsWith(".zip", StringComparison.OrdinalIgnoreCase);
+
+    private static bool IsUnreadable(Exception e) =>
+        e is IOException or InvalidDataException or UnauthorizedAccessException or ArgumentException;
 
     /// <summary>Checks the magic number, since browsers unpack a download and keep its name.</summary>
     private static bool IsGzip(FileStream file)
@@ -140,7 +141,7 @@ public static class PackedFile
 
     private static byte[]? Gunzip(FileStream packed, int max)
     {
-        if (UnpacksToMore(packed, max))
+        if (packed.CanSeek && UnpacksToMore(packed, max))
         {
             return null;
         }
@@ -165,56 +166,39 @@ public static class PackedFile
         }
 
         using var content = new MemoryStream((int)known);
+        return !TryCopy(file, content, max) ? null
+            : content.Length == content.Capacity ? content.GetBuffer()
+            : content.ToArray();
+    }
+
+    /// <summary>Copies a stream; false as soon as it has too many bytes.</summary>
+    private static bool TryCopy(Stream from, Stream to, long max)
+    {
         byte[] chunk = new byte[65536];
-        while (file.Read(chunk) is int read and > 0)
+        for (; max >= 0 && from.Read(chunk) is int read and > 0; max -= read)
         {
-            content.Write(chunk, 0, read);
-            if (content.Length > max)
-            {
-                return null;
-            }
+            to.Write(chunk, 0, read);
         }
 
-        return content.Length == content.Capacity ? content.GetBuffer() : content.ToArray();
+        return max >= 0;
     }
 
     /// <summary>Whether a gzip file whose trailer exceeds the limit really has that many bytes, and is not merely
     /// damaged. Counts them without keeping them, and rewinds the file.</summary>
     private static bool UnpacksToMore(FileStream packed, int max)
     {
-        if (!packed.CanSeek)
-        {
-            return false;
-        }
-
-        long length = 0;
-        if (StatedLength(packed) > max)
-        {
-            packed.Position = 0;
-            using var content = new GZipStream(packed, CompressionMode.Decompress, leaveOpen: true);
-            byte[] chunk = new byte[65536];
-            while (length <= max && content.Read(chunk) is int read and > 0)
-            {
-                length += read;
-            }
-        }
-
+        using var content = new GZipStream(packed, CompressionMode.Decompress, leaveOpen: true);
+        bool isMore = StatedLength(packed) > max && !TryCopy(content, Stream.Null, max);
         packed.Position = 0;
-        return length > max;
+        return isMore;
     }
 
     /// <summary>The length of the data that a compressed file states at its end (RFC 1952, ISIZE); -1 if it is too
     /// short for that.</summary>
     private static long StatedLength(FileStream packed)
     {
-        if (packed.Length < sizeof(uint))
-        {
-            return -1;
-        }
-
         Span<byte> size = stackalloc byte[sizeof(uint)];
-        packed.Seek(-sizeof(uint), SeekOrigin.End);
-        packed.ReadExactly(size);
-        return BinaryPrimitives.ReadUInt32LittleEndian(size);
+        int read = RandomAccess.Read(packed.SafeFileHandle, size, Math.Max(0, packed.Length - size.Length));
+        return read < size.Length ? -1 : BinaryPrimitives.ReadUInt32LittleEndian(size);
     }
 }

@@ -70,22 +70,17 @@ public sealed class TextTable
     {
         ArgumentNullException.ThrowIfNull(text);
         ArgumentNullException.ThrowIfNull(problems);
-        foreach (string separator in CsvText.Separators)
+        IEnumerable<TextTable> tables =
+            from separator in CsvText.Separators
+            from row in CsvText.Rows(text, separator).Take(TitleRows).Index()
+            from names in headers
+            let places = Array.ConvertAll(names, name => Array.FindIndex(
+                row.Item.Cells, cell => TableColumn.IsSame(TableColumn.Fold(cell), TableColumn.Fold(name))))
+            where !places.Contains(-1)
+            select new TextTable(file, () => CsvText.Rows(text, separator), row.Index + 1, places, names, problems);
+        if (tables.FirstOrDefault() is { } table)
         {
-            foreach ((int row, (_, string[] found)) in CsvText.Rows(text, separator).Take(TitleRows).Index())
-            {
-                foreach (string[] names in headers)
-                {
-                    int[] places = [.. names.Select(
-                        name => Array.FindIndex(
-                            found, f => TableColumn.IsSame(TableColumn.Fold(f), TableColumn.Fold(name))))];
-                    if (!places.Contains(-1))
-                    {
-                        return new TextTable(
-                            file, () => CsvText.Rows(text, separator), row + 1, places, names, problems);
-                    }
-                }
-            }
+            return table;
         }
 
         string first = TextBytes.Lines(text).Select(line => line.Text.TrimEnd()).FirstOrDefault("");
@@ -181,9 +176,6 @@ public sealed class TextTable
     internal DateTimeOffset? DateIn(string cell) =>
         (WritingHabits.IsDateInAnyOrder(cell) ? Habits : NoHabits).Date(cell);
 
-    internal void Refuse(int line, int column, string found, string expected) => _problems.Add(
-        new Problem(PlaceOf(line), _names[column], InstanceText.Quoted(found), expected));
-
     /// <summary>Reports an error in a line, or else in the header.</summary>
     internal void Refuse(int? line, string column, string found, string expected, string? hint) => _problems.Add(
         new Problem(PlaceOf(line ?? _rows().ElementAt(_titles - 1).Line), column, found, expected, hint));
@@ -274,7 +266,8 @@ public readonly record struct TableRow(TextTable Table, int Line, IReadOnlyList<
     }
 
     /// <summary>Reports an error in a cell.</summary>
-    public void Refuse(int column, string expected) => Table.Refuse(Line, column, Cells[column], expected);
+    public void Refuse(int column, string expected) =>
+        Table.Refuse(Line, Table.Names[column], InstanceText.Quoted(Cells[column]), expected, null);
 
     private double Read(int column, double max, bool isWhole, string expected)
     {

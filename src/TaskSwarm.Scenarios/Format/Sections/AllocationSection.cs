@@ -59,22 +59,19 @@ internal sealed record AllocationSection(
     public static Shape<AllocationSection> ShapedFor(IScenarioKind kind, StrategyCatalog strategies)
     {
         // An existing strategy that the kind does not support is rejected with the reason.
-        ChoiceShape<string> Among(IEnumerable<Strategy> suitable, Func<Strategy, string?> objection) => new(
-            [.. suitable.Select(strategy => (strategy.Name, strategy.Name))],
+        Shape<string> Among(IEnumerable<Strategy> suitable, Func<Strategy, string?> objection) => ScalarShapes.Word(
+            [.. suitable.Select(strategy => strategy.Name)],
             word => strategies.All.FirstOrDefault(known => known.Name == word) is { } known ? objection(known) : null);
 
         IEnumerable<string> rules = strategies.All.SelectMany(strategy => strategy.Rules).Distinct();
         return new RecordShape<AllocationSection>(SectionFields.Of(typeof(AllocationSection))
             .With(
                 "strategy", Among(kind.StrategiesFrom(strategies), kind.Objection).Located(), or: kind.DefaultStrategy)
-            .With("rule", Shape.Choice([.. rules.Select(rule => (rule, rule))]).Located(), or: null)
+            .With("rule", ScalarShapes.Word([.. rules]).Located(), or: null)
             .With("arms", Shape.List(Among(kind.ArmsFrom(strategies), kind.ArmObjection), 0, 100), or: "[]"));
     }
 
-    public AllocationSettings ToSettings(StrategyCatalog strategies) =>
-        ToSettings(strategies.All.First(strategy => strategy.Name == Strategy.Value));
-
-    private AllocationSettings ToSettings(Strategy strategy) => new(
+    public AllocationSettings ToSettings(Strategy strategy) => new(
         strategy,
         new StrategyOptions
         {
@@ -107,17 +104,6 @@ internal sealed record AllocationSection(
         Topology = Topology,
         Objective = Objective?.ToObjective(),
     };
-
-    /// <summary>Rejects a reply time that is too short for bids: a call and a bid each take the latency.</summary>
-    public void RequireTimeFor(SimDuration latency, SourcePlace scenario, Problems problems)
-    {
-        if (ReplyWithin.Value < latency * 2)
-        {
-            problems.Add(ReplyWithin.Or(scenario).Problem(
-                ReplyWithin.Value.ToString(), $"at least {latency * 2}, twice the network's latency",
-                "every bid would come late"));
-        }
-    }
 
     /// <summary>Rejects a variant of another strategy if both are in the file; a strategy from the command line ignores
     /// variants of others.</summary>

@@ -40,10 +40,7 @@ internal sealed record CutFault(
     public override void AddTo(FaultPlan plan)
     {
         IReadOnlyList<AgentId> sideA = plan.Find(Cut.Between);
-        IReadOnlyList<AgentId>? sideB = Cut.And is null ? null : plan.Find(Cut.And);
-        plan.RequireApart(sideA, sideB ?? [], Cut.And ?? []);
-        (SimTime from, SimTime until) = plan.Span(At, For);
-        plan.Cuts.Add(new LinkCut(from, until, sideA.ToHashSet(), sideB?.ToHashSet()));
+        plan.AddCut(sideA, Cut.And is null ? null : plan.Find(Cut.And), Cut.And, plan.Span(At, For));
     }
 }
 
@@ -67,8 +64,7 @@ internal sealed record PartitionFault(
         {
             for (int j = i + 1; j < groups.Count; j++)
             {
-                plan.RequireApart(groups[i].Ids, groups[j].Ids, groups[j].Names);
-                plan.Cuts.Add(new LinkCut(from, until, groups[i].Ids.ToHashSet(), groups[j].Ids.ToHashSet()));
+                plan.AddCut(groups[i].Ids, groups[j].Ids, groups[j].Names, (from, until));
             }
         }
     }
@@ -154,14 +150,14 @@ internal sealed class FaultPlan(Roster roster, SimTime end, Problems problems)
         return (from, length is { } time ? from + time : SimTime.Never);
     }
 
-    /// <summary>Requires two sets of agents to be disjoint.</summary>
-    public void RequireApart(
-        IReadOnlyList<AgentId> a, IReadOnlyList<AgentId> b, IReadOnlyList<Located<string>> namesOfB)
+    /// <summary>Cuts the links between two sets of agents, which must be disjoint; null for all others.</summary>
+    public void AddCut(
+        IReadOnlyList<AgentId> a, IReadOnlyList<AgentId>? b, Names? namesOfB, (SimTime From, SimTime Until) span)
     {
-        if (a.Intersect(b).Any())
+        Cuts.Add(new LinkCut(span.From, span.Until, a.ToHashSet(), b?.ToHashSet()));
+        if (namesOfB is [var name, ..] && a.Intersect(b!).Any())
         {
-            problems.Add(namesOfB[0].Problem(
-                $"\"{namesOfB[0].Value}\" on both sides", "agents that are on one side only"));
+            problems.Add(name.Problem($"\"{name.Value}\" on both sides", "agents that are on one side only"));
         }
     }
 

@@ -71,7 +71,7 @@ internal interface IScenarioFields
 
     /// <summary>Some fields, with the kind as a choice among some kinds.</summary>
     static SectionFields KindAmong(IReadOnlyList<IScenarioKind> kinds, SectionFields fields) => fields.With(
-        "kind", Shape.Choice([.. kinds.Select(kind => (kind.Name, kind.Name))]), or: null,
+        "kind", ScalarShapes.Word([.. kinds.Select(kind => kind.Name)]), or: null,
         "what the scenario is about: " + string.Join("; ", kinds.Select(kind => $"{kind.Name}, {kind.Description}")));
 
     /// <summary>Creates the reading from which a kind builds its simulation.</summary>

@@ -22,8 +22,7 @@ internal sealed class SquadPlan
     {
         _declared = declared;
         _problems = problems;
-        RefuseDuplicateNames();
-        RefuseBadParents();
+        RefuseBadNames();
         foreach (SourcePlace place in declared
             .Where(squad => squad.OnEscalation is { Succession: not null } or { Standby.Count: > 0 }
                 or { State: RestartState.Empty }
@@ -68,22 +67,18 @@ internal sealed class SquadPlan
         return [.. agents.Select((agent, index) => agent with { Squad = squadOf[index] ?? agent.Squad })];
     }
 
-    private void RefuseDuplicateNames()
+    private void RefuseBadNames()
     {
         var seen = new HashSet<string>(StringComparer.Ordinal);
-        foreach (SquadDeclaration squad in _declared.Where(squad => !seen.Add(squad.Name.Value)))
-        {
-            _problems.Add(squad.Name.Problem(
-                $"\"{squad.Name.Value}\", the name of another squad", "a unique name for every squad"));
-        }
-    }
-
-    private void RefuseBadParents()
-    {
         var parents = new Dictionary<string, string?>(StringComparer.Ordinal) { [SquadSpec.DefaultName] = null };
         foreach (SquadDeclaration squad in _declared)
         {
             parents[squad.Name.Value] = squad.Parent?.Value;
+            if (!seen.Add(squad.Name.Value))
+            {
+                _problems.Add(squad.Name.Problem(
+                    $"\"{squad.Name.Value}\", the name of another squad", "a unique name for every squad"));
+            }
         }
         foreach (Located<string> parent in
             _declared.Select(squad => squad.Parent).OfType<Located<string>>().TakeWhile(_ => !_problems.IsFull))
@@ -102,16 +97,8 @@ internal sealed class SquadPlan
         }
     }
 
-    private static bool IsOnCycle(string squad, Dictionary<string, string?> parents)
-    {
-        string? current = parents[squad];
-        for (int steps = 0; current is not null && current != squad && steps < parents.Count; steps++)
-        {
-            current = parents.GetValueOrDefault(current);
-        }
-
-        return current == squad;
-    }
+    private static bool IsOnCycle(string squad, Dictionary<string, string?> parents) => Kernel.Sequences.Reachable(
+        [parents[squad]], above => above is null ? [] : [parents.GetValueOrDefault(above)]).Contains(squad);
 }
 
 /// <summary>The section <c>supervision</c>: how a squad's supervisor handles a crashed member.</summary>
