@@ -23,37 +23,27 @@ internal sealed class EventComparison(RunFacts first, RunFacts second)
     /// <param name="next">For each run, a time before which all of its events have been added.</param>
     public void Compare(SimTime[] next)
     {
-        while (Difference is null && _events[0].TryPeek(out (long Window, EventRecord Record) one)
-            && _events[1].TryPeek(out (long Window, EventRecord Record) other))
+        while (Difference is null && _events[0].Count > 0 && _events[1].Count > 0)
         {
-            _events[0].Dequeue();
-            _events[1].Dequeue();
-            if (!AreEqual(one.Record, other.Record))
-            {
-                Differ(one, other);
-            }
+            (long Window, EventRecord Record) one = _events[0].Dequeue(), other = _events[1].Dequeue();
+            Difference = AreEqual(one.Record, other.Record) ? null : Differ(one, other);
         }
 
-        if (Difference is null && _events[0].TryPeek(out (long Window, EventRecord Record) left)
-            && left.Record.Time < next[1])
-        {
-            Differ(left, null);
-        }
-        else if (Difference is null && _events[1].TryPeek(out (long Window, EventRecord Record) right)
-            && right.Record.Time < next[0])
-        {
-            Differ(null, right);
-        }
+        bool IsUnmatched(int run) => _events[run].Count > 0 && _events[run].Peek().Record.Time < next[1 - run];
+
+        Difference ??= IsUnmatched(0) ? Differ(_events[0].Peek(), null)
+            : IsUnmatched(1) ? Differ(null, _events[1].Peek())
+            : null;
     }
 
-    private void Differ((long Window, EventRecord Record)? one, (long Window, EventRecord Record)? other)
+    private EventDifference Differ((long Window, EventRecord Record)? one, (long Window, EventRecord Record)? other)
     {
         // 0 for two events of the same agent at the same time: they are compared with each other.
         int order = one is null ? 1 : other is null ? -1
             : (one.Value.Record.Time, one.Value.Record.Agent).CompareTo(
                 (other.Value.Record.Time, other.Value.Record.Agent));
         EventRecord earlier = order <= 0 ? one!.Value.Record : other!.Value.Record;
-        Difference = new EventDifference(
+        return new EventDifference(
             earlier.Time, earlier.Agent,
             order <= 0 ? Describe(first, one!.Value) : null, order >= 0 ? Describe(second, other!.Value) : null,
             order == 0 ? [.. Fields(one!.Value.Record.Event, other!.Value.Record.Event)] : []);
@@ -98,19 +88,10 @@ internal sealed class TrajectoryComparison(RunFacts first, RunFacts second)
     {
         while (_samples[0].TryPeek(out WindowRecord? one) && _samples[1].TryPeek(out WindowRecord? other))
         {
+            _samples[one.BodiesAt <= other.BodiesAt ? 0 : 1].Dequeue();
             if (one.BodiesAt == other.BodiesAt)
             {
-                Compare(one, other);
-            }
-
-            if (one.BodiesAt <= other.BodiesAt)
-            {
-                _samples[0].Dequeue();
-            }
-
-            if (one.BodiesAt >= other.BodiesAt)
-            {
-                _samples[1].Dequeue();
+                Compare(one, _samples[1].Dequeue());
             }
         }
 

@@ -95,20 +95,15 @@ internal sealed class AgentTaskTimeline(
 
     public AgentPart Add()
     {
-        bool isAsked = false, hasBid = false;
-        Cause? lost = null;
-        foreach (Exchange exchange in history.Rounds.Where(r => r.Initiator != agent).Select(r => r.Find(agent))
-            .OfType<Exchange>().Where(e => e.Call.SentAt < SimTime.Never))
-        {
-            isAsked = true;
-            hasBid |= exchange.Answer is { IsBid: true };
-            lost = AddExchange(exchange) ?? lost;
-        }
+        Exchange[] asked = [.. history.Rounds.Where(r => r.Initiator != agent).Select(r => r.Find(agent))
+            .OfType<Exchange>().Where(e => e.Call.SentAt < SimTime.Never)];
+        Cause lost = asked.Aggregate(Cause.Other, (before, exchange) => AddExchange(exchange) ?? before);
 
         AwardRecord[] won = [.. history.Awards.Where(a => a.Winner == agent)];
         Array.ForEach(won, AddAward);
         return new AgentPart(
-            isAsked, hasBid, won.Length > 0, isAsked && won.Length == 0 ? lost ?? Cause.Other : Cause.None);
+            asked.Length > 0, asked.Any(e => e.Answer is { IsBid: true }), won.Length > 0,
+            asked.Length > 0 && won.Length == 0 ? lost : Cause.None);
     }
 
     private Cause? AddExchange(Exchange exchange)
@@ -187,10 +182,7 @@ internal sealed class AgentTaskTimeline(
             AddLoss($"is not told so: the assignment", award.Initiator, agent, award.Message);
         }
 
-        if (award.StartedAt < SimTime.Never)
-        {
-            timeline.Add(award.StartedAt, EntryKind.Work, agent, $"begins {_name}");
-        }
+        timeline.AddIfReached(award.StartedAt, EntryKind.Work, agent, $"begins {_name}");
 
         if (award.GivenUp is Reason reason)
         {

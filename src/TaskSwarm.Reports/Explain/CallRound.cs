@@ -1,18 +1,13 @@
 namespace TaskSwarm.Reports.Explain;
 
 /// <summary>One round of calls for a task.</summary>
-internal sealed class CallRound(string market, int announcement, int number, AgentId initiator)
+/// <param name="Market">The type of market; empty for a contract net.</param>
+/// <param name="Announcement">The task's announcement to which the round belongs; 0 in other markets.</param>
+/// <param name="Number">The number of the round.</param>
+/// <param name="Initiator">The agent that calls.</param>
+internal sealed record CallRound(string Market, int Announcement, int Number, AgentId Initiator)
 {
     private readonly SortedDictionary<int, Exchange> _exchanges = [];
-
-    /// <summary>The type of market; empty for a contract net.</summary>
-    public string Market { get; } = market;
-
-    /// <summary>The task's announcement to which the round belongs; 0 in markets other than contract nets.</summary>
-    public int Announcement { get; } = announcement;
-
-    public int Number { get; } = number;
-    public AgentId Initiator { get; } = initiator;
 
     /// <summary>Whether bids are scores, of which the highest wins; otherwise they are costs.</summary>
     public bool HighestWins { get; set; }
@@ -63,10 +58,8 @@ internal sealed class Passage
 }
 
 /// <summary>A call to one agent, and its reply.</summary>
-internal sealed class Exchange(CallRound round, AgentId agent)
+internal sealed record Exchange(CallRound Round, AgentId Agent)
 {
-    public CallRound Round { get; } = round;
-    public AgentId Agent { get; } = agent;
     public Passage Call { get; } = new();
 
     /// <summary>The last reply; null if there is none.</summary>
@@ -116,13 +109,8 @@ internal sealed record Reply(double Cost, int Together, BidTerms? Terms, string?
 }
 
 /// <summary>One award of a task, and its outcome.</summary>
-internal sealed class AwardRecord(int attempt, SimTime at, AgentId winner, double cost)
+internal sealed record AwardRecord(int Attempt, SimTime At, AgentId Winner, double Cost)
 {
-    public int Attempt { get; } = attempt;
-    public SimTime At { get; } = at;
-    public AgentId Winner { get; } = winner;
-    public double Cost { get; } = cost;
-
     /// <summary>The agent that sent the award.</summary>
     public AgentId Initiator { get; set; } = AgentId.None;
 

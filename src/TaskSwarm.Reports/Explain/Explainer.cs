@@ -196,17 +196,10 @@ internal static class LedgerExplainer
         timeline.Add(record.AnnouncedAt, EntryKind.Release, AgentId.None,
             $"announced{Times(record.AnnouncedAt, record.Release, record.Due)}");
         string? holder = record.Holder == AgentId.None ? null : facts.NameOf(record.Holder);
-        if (record.FirstAwardAt < SimTime.Never)
-        {
-            timeline.Add(record.FirstAwardAt, EntryKind.Award, AgentId.None, record.Attempts == 1 && holder is not null
-                ? (Sentence)$"assigned to {holder}"
-                : $"assigned for the first time");
-        }
-
-        if (record.StartedAt < SimTime.Never)
-        {
-            timeline.Add(record.StartedAt, EntryKind.Work, record.Holder, $"{holder ?? "its last agent"} begins");
-        }
+        timeline.AddIfReached(
+            record.FirstAwardAt, EntryKind.Award, AgentId.None,
+            $"assigned {(record.Attempts == 1 && holder is not null ? $"to {holder}" : "for the first time")}");
+        timeline.AddIfReached(record.StartedAt, EntryKind.Work, record.Holder, $"{holder ?? "its last agent"} begins");
 
         timeline.Add(
             SimTime.Min(record.EndedAt, facts.SimulatedTime), EntryKind.End, record.Holder, End(facts, record, holder));
@@ -226,10 +219,7 @@ internal static class LedgerExplainer
             [.. ledger.Tasks.Where(t => t.Holder != AgentId.None && facts.NameOf(t.Holder) == agent)];
         foreach (TaskRecord task in tasks)
         {
-            if (task.StartedAt < SimTime.Never)
-            {
-                timeline.Add(task.StartedAt, EntryKind.Work, task.Holder, $"begins {task.Name}");
-            }
+            timeline.AddIfReached(task.StartedAt, EntryKind.Work, task.Holder, $"begins {task.Name}");
 
             timeline.Add(
                 SimTime.Min(task.EndedAt, facts.SimulatedTime), EntryKind.End, task.Holder,

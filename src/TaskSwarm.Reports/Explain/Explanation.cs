@@ -121,4 +121,8 @@ internal sealed class Timeline
 
     public void Add(SimTime at, EntryKind kind, AgentId agent, Sentence text, Quote? refusal = null) =>
         _entries.Add(new HistoryEntry(at, kind, agent, text) { Refusal = refusal });
+
+    /// <summary>Adds a step that may not have been reached: its time is then <see cref="SimTime.Never"/>.</summary>
+    public void AddIfReached(SimTime at, EntryKind kind, AgentId agent, Sentence text) =>
+        _entries.AddRange(at < SimTime.Never ? [new HistoryEntry(at, kind, agent, text)] : []);
 }

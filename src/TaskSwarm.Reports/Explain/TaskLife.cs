@@ -117,21 +117,17 @@ internal sealed partial class TaskLife(TaskId id)
                 Reannouncements.Add((record.Time, again.Reason));
                 Change(record.Time, TaskChangeKind.Reannounced);
                 break;
-            case TaskCompleted completed:
-                CloseAward(record.Time, null);
-                (End, EndedAt) = (step, completed.CompletedAt);
-                Change(
-                    SimTime.Max(SimTime.Min(EndedAt, record.Time), Changes.LastOrDefault().At),
-                    TaskChangeKind.Completed, completed.By);
-                break;
             default:
                 CloseAward(record.Time, null);
-                (End, EndedAt) = (step, record.Time);
-                Change(record.Time, step switch
+                (End, EndedAt) = (step, (step as TaskCompleted)?.CompletedAt ?? record.Time);
+                Changes.Add(step switch
                 {
-                    TaskFailed => TaskChangeKind.Failed,
-                    TaskExpired => TaskChangeKind.Expired,
-                    _ => TaskChangeKind.Cancelled,
+                    TaskCompleted completed => new(
+                        SimTime.Max(SimTime.Min(EndedAt, record.Time), Changes.LastOrDefault().At),
+                        TaskChangeKind.Completed, completed.By),
+                    TaskFailed => new(record.Time, TaskChangeKind.Failed, AgentId.None),
+                    TaskExpired => new(record.Time, TaskChangeKind.Expired, AgentId.None),
+                    _ => new(record.Time, TaskChangeKind.Cancelled, AgentId.None),
                 });
                 break;
         }

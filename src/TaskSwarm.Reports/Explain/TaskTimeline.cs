@@ -12,13 +12,10 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
 
     public IReadOnlyList<HistoryEntry> Entries()
     {
-        if (task.AnnouncedAt < SimTime.Never)
-        {
-            SimTime deadline = task.Spec?.Deadline ?? SimTime.Never;
-            _timeline.Add(task.AnnouncedAt, EntryKind.Release, AgentId.None,
-                $"announced{Times(task.AnnouncedAt, task.Release, task.Due)}"
-                + $"{If(deadline < SimTime.Never, $", worthless after {deadline}")}");
-        }
+        SimTime deadline = task.Spec?.Deadline ?? SimTime.Never;
+        _timeline.AddIfReached(task.AnnouncedAt, EntryKind.Release, AgentId.None,
+            $"announced{Times(task.AnnouncedAt, task.Release, task.Due)}"
+            + $"{If(deadline < SimTime.Never, $", worthless after {deadline}")}");
 
         task.Notes.FindAll(n => n.Kind is EntryKind.Plan or EntryKind.Release).ForEach(Note);
         foreach (CallRound round in task.Rounds)
@@ -75,11 +72,8 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
             string score = round.HighestWins ? "claims it with a score of" : "bids";
             _timeline.Add(bid.Answered.SentAt, EntryKind.Bid, bid.Agent,
                 $"{name} {score} {Number(bid.Answer!.Cost)}{Terms(bid.Answer)}");
-            if (bid.Answered.IsLost)
-            {
-                AddLoss($"the bid of {name}", bid.Agent, round.Initiator, bid.Answered.SentAt);
-            }
-            else if (bid.IsLate)
+            AddIfLost($"the bid of {name}", bid.Agent, round.Initiator, bid.Answered);
+            if (bid.IsLate)
             {
                 _timeline.Add(bid.Answered.HeardAt, EntryKind.Loss, bid.Agent, $"the bid of {name} {TooLate(round)}");
             }
@@ -102,13 +96,18 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
                 : $"{Names(facts, agents)} {verb}: {refusals.Key}");
             foreach (Exchange lost in refusals.Where(e => e.Answered.IsLost).Take(MaxNames))
             {
-                AddLoss($"the answer of {facts.NameOf(lost.Agent)}", lost.Agent, round.Initiator, lost.Answered.SentAt);
+                AddIfLost($"the answer of {facts.NameOf(lost.Agent)}", lost.Agent, round.Initiator, lost.Answered);
             }
         }
     }
 
-    private void AddLoss(Sentence what, AgentId from, AgentId to, SimTime sentAt, AgentId? concerned = null) =>
-        _timeline.Add(sentAt, EntryKind.Loss, concerned ?? from, outages.FateOf(facts, what, from, to, sentAt).Clause);
+    private void AddIfLost(Sentence what, AgentId from, AgentId to, Passage message, AgentId? concerned = null)
+    {
+        if (message is { IsLost: true, SentAt: var at })
+        {
+            _timeline.Add(at, EntryKind.Loss, concerned ?? from, outages.FateOf(facts, what, from, to, at).Clause);
+        }
+    }
 
     private void AddAward(AwardRecord award)
     {
@@ -124,27 +123,21 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
             AddDefeats(award, round);
         }
 
-        if (award.Message.IsLost)
+        AddIfLost($"the assignment to {name}", award.Initiator, award.Winner, award.Message, award.Winner);
+        _timeline.AddIfReached(award.StartedAt, EntryKind.Work, award.Winner, $"{name} begins");
+        var until = SimTime.Min(award.OverAt, facts.SimulatedTime);
+        foreach (Outage outage in outages.Find(award.Winner).Where(o => o.From >= award.At && o.From <= until))
         {
-            AddLoss($"the assignment to {name}", award.Initiator, award.Winner, award.Message.SentAt, award.Winner);
+            _timeline.Add(outage.From, EntryKind.Failure, award.Winner, $"{name} {outage.Describe(facts)}");
         }
 
-        if (award.StartedAt < SimTime.Never)
-        {
-            _timeline.Add(award.StartedAt, EntryKind.Work, award.Winner, $"{name} begins");
-        }
-
-        AddOutages(award, name);
         if (award.GivenUp is Reason reason)
         {
-            _timeline.Add(SimTime.Min(award.OverAt, facts.SimulatedTime), EntryKind.Failure, award.Winner,
+            _timeline.Add(until, EntryKind.Failure, award.Winner,
                 $"{name} cannot do it after all: {Plainly(reason, "it")}");
         }
 
-        if (award.Report.IsLost)
-        {
-            AddLoss($"{name} reports it done; the report", award.Winner, award.Initiator, award.Report.SentAt);
-        }
+        AddIfLost($"{name} reports it done; the report", award.Winner, award.Initiator, award.Report);
     }
 
     private static string Margin(AwardRecord award, CallRound? round)
@@ -174,15 +167,6 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
                 : $"{facts.NameOf(bid.Agent)} loses: its {Number(bid.Answer!.Cost)} is number {rank + 1} of "
                     + $"{bids.Count}, {Number(Math.Abs(bid.Answer.Cost - won))} from the winner's";
             _timeline.Add(award.At, EntryKind.Defeat, bid.Agent, text);
-        }
-    }
-
-    private void AddOutages(AwardRecord award, string name)
-    {
-        var until = SimTime.Min(award.OverAt, facts.SimulatedTime);
-        foreach (Outage outage in outages.Find(award.Winner).Where(o => o.From >= award.At && o.From <= until))
-        {
-            _timeline.Add(outage.From, EntryKind.Failure, award.Winner, $"{name} {outage.Describe(facts)}");
         }
     }
 

@@ -1,4 +1,3 @@
-using System.Buffers;
 using System.Text;
 using System.Text.Json;
 using Parquet;
@@ -88,13 +87,8 @@ internal sealed class JsonLinesWriter(TableSchema table, Stream stream) : IRowWr
 /// </summary>
 internal static class RealText
 {
-    private static readonly SearchValues<char> OfWholeNumbers = SearchValues.Create("-0123456789");
-
-    public static string Of(double number)
-    {
-        string text = number.ToString("R", CultureInfo.InvariantCulture);
-        return text.AsSpan().ContainsAnyExcept(OfWholeNumbers) ? text : text + ".0";
-    }
+    public static string Of(double number) => number.ToString("R", CultureInfo.InvariantCulture) is var text
+        && text.AsSpan().ContainsAny('.', 'E') ? text : text + ".0";
 }
 
 /// <summary>Apache Parquet. A row group is written when it reaches its maximum number of rows or characters, so memory

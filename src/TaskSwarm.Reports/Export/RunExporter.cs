@@ -16,8 +16,6 @@ internal sealed record ExportRequest(ExportFormat Format, string Folder)
 
     /// <summary>End of the exported events, messages and positions, inclusive.</summary>
     public SimTime To { get; init; } = SimTime.Never;
-
-    public bool Includes(SimTime time) => time >= From && time <= To;
 }
 
 internal enum ExportFormat
@@ -56,6 +54,7 @@ internal sealed class RunExporter(RunArchive archive, PersistedRun run)
         var facts = RunFacts.Of(run);
         var names = new ExportedRun(facts, result?.Ledger);
         using var folder = new ExportFolder(request, run.Record, cancellation);
+        folder.Create();
         if (run.Record.Keep == RunKeep.Events)
         {
             await WriteHistoryAsync(request, names, folder, cancellation);
@@ -74,22 +73,22 @@ internal sealed class RunExporter(RunArchive archive, PersistedRun run)
                 ExportTables.Tasks, result.Ledger.Tasks.Where(static t => t.AnnouncedAt < SimTime.Never).Select(Row));
         }
 
-        cancellation.ThrowIfCancellationRequested();
-        folder.Commit();
+        ExportedFile[] files = await folder.CommitAsync();
         string?[] notes =
         [
             run.Gap is string gap ? $"{gap} Events, messages and trajectories are not exported." : null,
             result is null ? $"Run {run.Record.Id} has not finished; metrics and tasks are not exported." : null,
         ];
-        return new ExportResult(folder.Files, [.. notes.OfType<string>()]);
+        return new ExportResult(files, [.. notes.OfType<string>()]);
     }
 
     private async Task WriteHistoryAsync(
         ExportRequest request, ExportedRun names, ExportFolder folder, CancellationToken cancellation)
     {
-        await using TableWriter<ExportRow<EventRecord>> events = await folder.OpenAsync(ExportTables.Events);
-        await using TableWriter<ExportRow<MessageRecord>> messages = await folder.OpenAsync(ExportTables.Messages);
-        await using TableWriter<ExportRow<BodySample>> positions = await folder.OpenAsync(ExportTables.Trajectories);
+        // The tables exist even if no window lies in the interval.
+        await folder.WriteAsync(ExportTables.Events, []);
+        await folder.WriteAsync(ExportTables.Messages, []);
+        await folder.WriteAsync(ExportTables.Trajectories, []);
 
         // Without a ledger, tasks get their names from earlier announcements, so read from the start. The window that
         // ends at the first instant is needed for its positions only.
@@ -105,14 +104,13 @@ internal sealed class RunExporter(RunArchive archive, PersistedRun run)
                 names.Add(announced);
             }
 
-            await events.WriteAsync(window.Events.Where(e => request.Includes(e.Time)).Select(Row));
-            await messages.WriteAsync(window.Messages.Where(m => request.Includes(m.Time)).Select(Row));
-            await positions.WriteAsync(request.Includes(window.Window.End) ? window.Bodies.Select(Row) : []);
+            await folder.WriteAsync(ExportTables.Events, window.Events.Where(e => Includes(e.Time)).Select(Row));
+            await folder.WriteAsync(ExportTables.Messages, window.Messages.Where(m => Includes(m.Time)).Select(Row));
+            await folder.WriteAsync(
+                ExportTables.Trajectories, Includes(window.Window.End) ? window.Bodies.Select(Row) : []);
         }
 
-        await events.CompleteAsync();
-        await messages.CompleteAsync();
-        await positions.CompleteAsync();
+        bool Includes(SimTime time) => time >= request.From && time <= request.To;
     }
 }
 
@@ -154,20 +152,16 @@ internal sealed class ExportedRun(RunFacts facts, TaskLedger? ledger)
 /// The folder of an export. Files are written under temporary names and renamed when all are complete; until then,
 /// existing files are kept.
 /// </summary>
-internal sealed class ExportFolder : IDisposable
+internal sealed class ExportFolder(ExportRequest request, RunRecord run, CancellationToken cancellation) : IDisposable
 {
-    private readonly ExportRequest _request;
-    private readonly RunRecord _run;
-    private readonly CancellationToken _cancellation;
-    private readonly string? _made;
-    private readonly List<(string Draft, string Place)> _drafts = [];
+    private readonly OrderedDictionary<string, Draft> _drafts = [];
+    private bool _isNew;
 
     /// <summary>Creates the folder if it is missing.</summary>
     /// <exception cref="RunArchiveException">The path is not a folder, or files of an earlier export may not be
     /// replaced.</exception>
-    public ExportFolder(ExportRequest request, RunRecord run, CancellationToken cancellation)
+    public void Create()
     {
-        (_request, _run, _cancellation) = (request, run, cancellation);
         string path = request.Folder;
         if (path.Length == 0 || File.Exists(path))
         {
@@ -180,12 +174,9 @@ internal sealed class ExportFolder : IDisposable
                 $"{there} already exists; use --force to overwrite the earlier export.");
         }
 
-        _made = Directory.Exists(path) ? null : path;
+        _isNew = !Directory.Exists(path);
         Directory.CreateDirectory(path);
     }
-
-    /// <summary>The completed tables.</summary>
-    public List<ExportedFile> Files { get; } = [];
 
     public static string EndingOf(ExportFormat format) => format switch
     {
@@ -194,106 +185,83 @@ internal sealed class ExportFolder : IDisposable
         _ => ".jsonl",
     };
 
-    public async Task<TableWriter<TRow>> OpenAsync<TRow>(ExportTable<TRow> table)
-    {
-        string ending = EndingOf(_request.Format);
-        string draft = Path.Combine(_request.Folder, $".{Environment.ProcessId}-draft-{table.Name}{ending}");
-        _drafts.Add((draft, PlaceOf(table)));
-        var stream = new FileStream(draft, FileMode.Create, FileAccess.Write, FileShare.Read, bufferSize: 1 << 16);
-        try
-        {
-            IRowWriter rows = _request.Format switch
-            {
-                ExportFormat.Parquet => await ParquetRowWriter.OpenAsync(
-                    table, stream, MetadataOf(table), _cancellation),
-                ExportFormat.Csv => new CsvWriter(table, stream),
-                _ => new JsonLinesWriter(table, stream),
-            };
-            return new TableWriter<TRow>(
-                table, stream, rows, count => Files.Add(new ExportedFile(table, PlaceOf(table), count)), _cancellation);
-        }
-        catch
-        {
-            await stream.DisposeAsync();
-            throw;
-        }
-    }
-
+    /// <summary>Adds rows to a table, whose file is begun at the first call.</summary>
     public async Task WriteAsync<TRow>(ExportTable<TRow> table, IEnumerable<TRow> rows)
     {
-        await using TableWriter<TRow> writer = await OpenAsync(table);
-        await writer.WriteAsync(rows);
-        await writer.CompleteAsync();
+        Draft draft = _drafts.GetOrAdd(table.Name, name => new Draft(table, new FileStream(
+            PathOf($".{Environment.ProcessId}-draft-{name}"), FileMode.Create, FileAccess.Write, FileShare.Read,
+            bufferSize: 1 << 16)));
+        draft.Writer ??= request.Format switch
+        {
+            ExportFormat.Csv => new CsvWriter(table, draft.Stream),
+            ExportFormat.JsonLines => new JsonLinesWriter(table, draft.Stream),
+            _ => await ParquetRowWriter.OpenAsync(table, draft.Stream, MetadataOf(table), cancellation),
+        };
+        foreach (TRow row in rows)
+        {
+            await draft.Writer.WriteAsync(table.ValuesOf(row), cancellation);
+            draft.Rows++;
+        }
     }
 
     /// <summary>Renames all files to their final names. Deletes tables of an earlier export that this one does not
     /// contain.</summary>
-    public void Commit()
+    public async Task<ExportedFile[]> CommitAsync()
     {
-        Array.ForEach([.. Earlier().Except(_drafts.Select(file => file.Place))], File.Delete);
-        _drafts.ForEach(file => File.Move(file.Draft, file.Place, overwrite: true));
-        _drafts.Clear();
+        foreach (Draft draft in _drafts.Values)
+        {
+            await draft.Writer!.CompleteAsync(cancellation);
+            await draft.Stream.DisposeAsync();
+        }
+
+        cancellation.ThrowIfCancellationRequested();
+        ExportedFile[] files = [.. _drafts.Values.Select(d => new ExportedFile(d.Table, PathOf(d.Table.Name), d.Rows))];
+        Array.ForEach([.. Earlier().Except(files.Select(file => file.Path))], File.Delete);
+        Array.ForEach(files, file => File.Move(_drafts[file.Table.Name].Stream.Name, file.Path, overwrite: true));
+        _isNew = false;
+        return files;
     }
 
     /// <summary>Deletes uncommitted files.</summary>
     public void Dispose()
     {
-        try
+        IEnumerable<Action> steps = _drafts.Values.SelectMany(
+            draft => new Action[] { draft.Stream.Dispose, () => File.Delete(draft.Stream.Name) });
+        foreach (Action step in _isNew ? steps.Append(() => Directory.Delete(request.Folder)) : steps)
         {
-            _drafts.ForEach(file => File.Delete(file.Draft));
-            if (_made is not null && !Directory.EnumerateFileSystemEntries(_made).Any())
+            try
             {
-                Directory.Delete(_made);
+                step();
             }
-        }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
-        {
-            // Report only the original error, not the temporary files that remain.
+            catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+            {
+                // Report only the original error, not the temporary files that remain.
+            }
         }
     }
 
-    private string PlaceOf(TableSchema table) =>
-        Path.Combine(_request.Folder, table.Name + EndingOf(_request.Format));
+    private string PathOf(string name) => Path.Combine(request.Folder, name + EndingOf(request.Format));
 
-    private string[] Earlier() => [.. ExportTables.All.Select(PlaceOf).Where(File.Exists)];
+    private string[] Earlier() => [.. ExportTables.All.Select(table => PathOf(table.Name)).Where(File.Exists)];
 
     private IEnumerable<KeyValuePair<string, string>> MetadataOf(TableSchema table) =>
     [
-        new("taskswarm.run", _run.Id),
-        new("taskswarm.scenario", _run.Scenario),
-        new("taskswarm.kind", _run.Kind),
-        new("taskswarm.strategy", _run.Strategy),
-        new("taskswarm.seed", _run.Seed.ToString(CultureInfo.InvariantCulture)),
-        new("taskswarm.scenario.hash", _run.ScenarioHash),
-        new("taskswarm.version", _run.Version),
-        new("taskswarm.digest", _run.Digest),
+        new("taskswarm.run", run.Id),
+        new("taskswarm.scenario", run.Scenario),
+        new("taskswarm.kind", run.Kind),
+        new("taskswarm.strategy", run.Strategy),
+        new("taskswarm.seed", run.Seed.ToString(CultureInfo.InvariantCulture)),
+        new("taskswarm.scenario.hash", run.ScenarioHash),
+        new("taskswarm.version", run.Version),
+        new("taskswarm.digest", run.Digest),
         .. table.Columns.Where(c => c.Unit.Length > 0)
             .Select(c => KeyValuePair.Create("taskswarm.unit." + c.Name, c.Unit)),
     ];
-}
 
-/// <summary>Writes the rows of one table, and reports their number at the end.</summary>
-internal sealed class TableWriter<TRow>(
-    ExportTable<TRow> table, FileStream stream, IRowWriter writer, Action<long> completed,
-    CancellationToken cancellation) : IAsyncDisposable
-{
-    private long _rows;
-
-    public async Task WriteAsync(IEnumerable<TRow> rows)
+    private sealed record Draft(TableSchema Table, FileStream Stream)
     {
-        foreach (TRow row in rows)
-        {
-            await writer.WriteAsync(table.ValuesOf(row), cancellation);
-            _rows++;
-        }
-    }
+        public IRowWriter? Writer { get; set; }
 
-    public async Task CompleteAsync()
-    {
-        await writer.CompleteAsync(cancellation);
-        await stream.FlushAsync(cancellation);
-        completed(_rows);
+        public long Rows { get; set; }
     }
-
-    public ValueTask DisposeAsync() => stream.DisposeAsync();
 }

@@ -40,24 +40,19 @@ internal sealed class TraceWriter(Stream output, SimTime from, SimTime to) : IDi
     /// same colour. The arguments are a JSON object.</summary>
     public void WriteSlice(TraceTrack track, string name, SimTime start, SimTime end, string arguments)
     {
-        if (end < from || start > to)
+        if (end >= from && start <= to)
         {
-            return;
+            var shown = SimTime.Max(start, from);
+            string micros = (SimTime.Min(end, to) - shown).Micros.ToString(CultureInfo.InvariantCulture);
+            Write("X", track, name, shown, ("dur", micros), ("args", arguments));
         }
-
-        var shown = SimTime.Max(start, from);
-        Begin("X", track, name, shown);
-        _json.WriteNumber("dur", (SimTime.Min(end, to) - shown).Micros);
-        End(arguments);
     }
 
     public void WriteInstant(TraceTrack track, string name, SimTime at, string arguments)
     {
         if (at >= from && at <= to)
         {
-            Begin("i", track, name, at);
-            _json.WriteString("s", "t");
-            End(arguments);
+            Write("i", track, name, at, ("s", "\"t\""), ("args", arguments));
         }
     }
 
@@ -66,22 +61,21 @@ internal sealed class TraceWriter(Stream output, SimTime from, SimTime to) : IDi
     {
         if (at <= to)
         {
-            Begin("C", new TraceTrack(TraceTracks.WholeRun, TraceTracks.WholeRun), name, SimTime.Max(at, from));
-            End($"{{\"value\":{value}}}");
+            var track = new TraceTrack(TraceTracks.WholeRun, TraceTracks.WholeRun);
+            Write("C", track, name, SimTime.Max(at, from), ("args", $"{{\"value\":{value}}}"));
         }
     }
 
     /// <summary>Writes an arrow between two slices that are written already.</summary>
     public void WriteArrow(string name, TraceTrack sender, SimTime sent, TraceTrack receiver, SimTime received)
     {
-        if (sent < from || received > to)
+        if (sent >= from && received <= to)
         {
-            return;
+            (string, string) category = ("cat", "\"message\""), id = ("id", $"{++_flows}");
+            Write("s", sender, name, sent, category, id);
+            // "bp" binds the arrow to the slice around its end; without it, to the next one.
+            Write("f", receiver, name, received, category, id, ("bp", "\"e\""));
         }
-
-        _flows++;
-        WriteArrowEnd("s", name, sender, sent);
-        WriteArrowEnd("f", name, receiver, received);
     }
 
     public void Complete()
@@ -93,27 +87,11 @@ internal sealed class TraceWriter(Stream output, SimTime from, SimTime to) : IDi
 
     public void Dispose() => _json.Dispose();
 
-    private void WriteArrowEnd(string phase, string name, TraceTrack track, SimTime at)
-    {
-        Begin(phase, track, name, at);
-        _json.WriteString("cat", "message");
-        _json.WriteNumber("id", _flows);
-        if (phase == "f")
-        {
-            // Binds the arrow to the slice around its end; without it, to the next one.
-            _json.WriteString("bp", "e");
-        }
+    private void WriteMetadata<T>(string what, TraceTrack track, string property, T value) =>
+        Write("M", track, what, SimTime.Zero, ("args", $"{{\"{property}\":{JsonSerializer.Serialize(value)}}}"));
 
-        End(null);
-    }
-
-    private void WriteMetadata<T>(string what, TraceTrack track, string property, T value)
-    {
-        Begin("M", track, what, SimTime.Zero);
-        End($"{{\"{property}\":{JsonSerializer.Serialize(value)}}}");
-    }
-
-    private void Begin(string phase, TraceTrack track, string name, SimTime at)
+    private void Write(
+        string phase, TraceTrack track, string name, SimTime at, params ReadOnlySpan<(string Key, string Json)> fields)
     {
         _json.WriteStartObject();
         _json.WriteString("ph", phase);
@@ -121,14 +99,10 @@ internal sealed class TraceWriter(Stream output, SimTime from, SimTime to) : IDi
         _json.WriteNumber("tid", track.Thread);
         _json.WriteNumber("ts", at.Micros);
         _json.WriteString("name", name);
-    }
-
-    private void End(string? arguments)
-    {
-        if (arguments is not null)
+        foreach ((string key, string json) in fields)
         {
-            _json.WritePropertyName("args");
-            _json.WriteRawValue(arguments, skipInputValidation: true);
+            _json.WritePropertyName(key);
+            _json.WriteRawValue(json, skipInputValidation: true);
         }
 
         _json.WriteEndObject();
@@ -166,8 +140,7 @@ internal sealed class TraceTracks(ExportedRun run, TraceWriter writer)
     private const int MaxInOrder = 100;
 
     private readonly Dictionary<string, int> _processes = [];
-    private readonly Dictionary<(int Agent, TrackContent Content), List<(TraceTrack Track, SimTime FreeFrom)>> _tracks =
-        [];
+    private readonly Dictionary<(int Agent, TrackContent Content), List<Lane>> _tracks = [];
 
     private int _threads = FirstThread;
 
@@ -184,28 +157,18 @@ internal sealed class TraceTracks(ExportedRun run, TraceWriter writer)
     /// <param name="end">End of the slice, best in ascending order.</param>
     public TraceTrack For(AgentId agent, TrackContent content, SimTime start, SimTime end)
     {
-        List<(TraceTrack Track, SimTime FreeFrom)> tracks = AllOf(agent, content);
-        int best = -1;
-        for (int i = 0; i < tracks.Count; i++)
+        List<Lane> lanes = AllOf(agent, content);
+        if (lanes.Where(lane => lane.FreeFrom <= start).MaxBy(lane => lane.FreeFrom) is not { } best)
         {
-            if (tracks[i].FreeFrom <= start && (best < 0 || tracks[i].FreeFrom > tracks[best].FreeFrom))
-            {
-                best = i;
-            }
+            lanes.Add(best = new Lane(Add(agent, content, lanes.Count)));
         }
 
-        if (best < 0)
-        {
-            best = tracks.Count;
-            tracks.Add((Add(agent, content, best), SimTime.Zero));
-        }
-
-        tracks[best] = (tracks[best].Track, end);
-        return tracks[best].Track;
+        best.FreeFrom = end;
+        return best.Track;
     }
 
-    private List<(TraceTrack Track, SimTime FreeFrom)> AllOf(AgentId agent, TrackContent content) =>
-        _tracks.GetOrAdd((agent.Index, content), _ => [(Add(agent, content, 0), SimTime.Zero)]);
+    private List<Lane> AllOf(AgentId agent, TrackContent content) =>
+        _tracks.GetOrAdd((agent.Index, content), _ => [new Lane(Add(agent, content, 0))]);
 
     private TraceTrack Add(AgentId agent, TrackContent content, int number)
     {
@@ -226,4 +189,9 @@ internal sealed class TraceTracks(ExportedRun run, TraceWriter writer)
         writer.NameProcess(process, squad);
         return process;
     });
+
+    private sealed record Lane(TraceTrack Track)
+    {
+        public SimTime FreeFrom { get; set; }
+    }
 }

@@ -1,4 +1,3 @@
-using System.Text;
 using System.Text.Json;
 using TaskSwarm.Kernel.Codec;
 
@@ -66,24 +65,19 @@ internal sealed class TracedMessages(
     /// <summary>The messages as JSON; one that went to several agents appears once.</summary>
     private string Describe(IReadOnlyList<MessageRecord> messages)
     {
-        var text = new StringBuilder("{\"messages\":[");
-        int described = 0;
-        for (int i = 0; i < messages.Count && described < MaxDescribed; described++)
+        List<string> described = [];
+        for (int i = 0; i < messages.Count && described.Count < MaxDescribed;)
         {
             MessageRecord record = messages[i];
             MessageRecord[] same = [.. messages.Skip(i).TakeWhile(
                 m => m.IsSent == record.IsSent && ReferenceEquals(m.Message, record.Message))];
             IEnumerable<string> peers = same.Take(MaxDescribed).Select(m => run.NameOf(m.Peer));
-            text.Append(described > 0 ? "," : "")
-                .Append(CultureInfo.InvariantCulture, $"{{\"{FormerRecord.NameOf(record.Message)}\":")
-                .Append(run.JsonOf(record.Message))
-                .Append(CultureInfo.InvariantCulture, $",\"{(record.IsSent ? "to" : "from")}\":")
-                .Append(JsonSerializer.Serialize(string.Join(", ", peers)))
-                .Append('}');
+            described.Add($"{{\"{FormerRecord.NameOf(record.Message)}\":{run.JsonOf(record.Message)},"
+                + $"\"{(record.IsSent ? "to" : "from")}\":{JsonSerializer.Serialize(string.Join(", ", peers))}}}");
             i += same.Length;
         }
 
-        return text.Append(CultureInfo.InvariantCulture, $"],\"count\":{messages.Count}}}").ToString();
+        return $"{{\"messages\":[{string.Join(',', described)}],\"count\":{messages.Count}}}";
     }
 
     private void Match(in MessageRecord record)

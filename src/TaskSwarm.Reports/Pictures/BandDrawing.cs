@@ -59,9 +59,7 @@ internal static class BandDrawing
         plot.Axes.SetLimits(left, right, low, high);
         if (panel.Categories.Count > 0)
         {
-            plot.Axes.Bottom.TickGenerator = new ScottPlot.TickGenerators.NumericManual(
-                [.. panel.Categories.Select((_, i) => (double)i)],
-                [.. panel.Categories.Select(c => Shorten(c, 20))]);
+            plot.Axes.Bottom.TickGenerator = Ticks(panel.Categories.Select((c, i) => ((double)i, Shorten(c, 20))));
         }
 
         plot.XLabel(panel.XLabel);

@@ -71,14 +71,8 @@ internal static class GanttDrawing
     private static void LabelRows(Plot plot, IReadOnlyList<string> rows, int rowHeight)
     {
         int step = Math.Max(1, (int)Math.Ceiling(LabelHeight / (double)rowHeight));
-        var ticks = new ScottPlot.TickGenerators.NumericManual();
-        for (int row = 0; row < rows.Count; row += step)
-        {
-            ticks.AddMajor(row, Shorten(
-                rows[row].Length == 0 ? row.ToString(CultureInfo.InvariantCulture) : rows[row], 14));
-        }
-
-        plot.Axes.Left.TickGenerator = ticks;
+        plot.Axes.Left.TickGenerator = Ticks(rows.Index().Where(row => row.Index % step == 0)
+            .Select(row => ((double)row.Index, Shorten(row.Item.Length == 0 ? $"{row.Index}" : row.Item, 14))));
         plot.Axes.Left.MajorTickStyle.Length = 0;
     }
 

@@ -90,17 +90,14 @@ internal static class MapDrawing
 
     private static List<LegendItem> Legend(MapPanel map, int height)
     {
-        List<LegendItem> items = [];
         Track[] named = [.. map.Tracks.Where(t => t.Name.Length > 0).DistinctBy(t => t.Name)];
         MarkKind[] kinds = [.. map.Marks.Select(m => m.Kind).Distinct().Order()];
-        if (HeightFor(named.Length + kinds.Length) <= height)
-        {
-            items.AddRange(named.Select(t => LineItem(t.Name, t.Colour)));
-        }
-
-        // In a side view the dots are the agents themselves, as its title says.
-        items.AddRange(kinds.Where(k => k != MarkKind.End || map.SideAxis is null).Select(k => MarkStyle.Of(k).Item));
-        return items;
+        return
+        [
+            .. HeightFor(named.Length + kinds.Length) <= height ? named.Select(t => LineItem(t.Name, t.Colour)) : [],
+            // In a side view the dots are the agents themselves, as its title says.
+            .. kinds.Where(k => k != MarkKind.End || map.SideAxis is null).Select(k => MarkStyle.Of(k).Item),
+        ];
     }
 
     private static int Fit(Plot plot, Vec3 centre, Vec3 span, double unit, int most)

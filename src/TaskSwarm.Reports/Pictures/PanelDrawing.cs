@@ -121,6 +121,9 @@ internal static class PanelDrawing
 
     /// <summary>A text, truncated to a maximum length.</summary>
     public static string Shorten(string text, int max) => text.Length <= max ? text : text[..(max - 1)] + "…";
+
+    public static ScottPlot.TickGenerators.NumericManual Ticks(IEnumerable<(double At, string Label)> ticks) =>
+        new([.. ticks.Select(tick => Tick.Major(tick.At, tick.Label))]);
 }
 
 /// <summary>The colours of plots, the faint yellow last. After it they repeat with another line pattern.</summary>

@@ -83,21 +83,15 @@ internal sealed class EmbeddedFont : IFontResolver
 {
     private const string Name = "DejaVu Sans";
 
-    private static readonly Lazy<SKTypeface> Loaded = new(static () =>
-    {
-        using Stream font = typeof(EmbeddedFont).Assembly.GetManifestResourceStream("DejaVuSans.ttf")!;
-        return SKTypeface.FromStream(font);
-    });
+    // Skia takes over the stream.
+    public static SKTypeface Typeface { get; } =
+        SKTypeface.FromStream(typeof(EmbeddedFont).Assembly.GetManifestResourceStream("DejaVuSans.ttf"));
 
-    private static readonly Lazy<bool> Registered = new(static () =>
+    private static readonly Lazy<string> Registered = new(static () =>
     {
         ScottPlot.Fonts.FontResolvers.Insert(0, new EmbeddedFont());
-        ScottPlot.Fonts.Default = Name;
-        ScottPlot.Fonts.Sans = Name;
-        return true;
+        return ScottPlot.Fonts.Sans = ScottPlot.Fonts.Default = Name;
     });
-
-    public static SKTypeface Typeface => Loaded.Value;
 
     /// <summary>Registers the font as the default of all plots.</summary>
     public static void Use() => _ = Registered.Value;
@@ -115,14 +109,8 @@ internal static class CurveTable
     /// <summary>Writes one row per point with all digits: panel, series, simulated seconds and value; or for a sweep
     /// panel, series, the setting's value, and the mean with its confidence interval. Other panels, such as maps, are
     /// omitted.</summary>
-    public static void Save(RunPlot picture, string path)
-    {
-        using var writer = new StreamWriter(path);
-        foreach (string line in picture.Panels.Any(p => p is BandPanel) ? Bands(picture) : Curves(picture))
-        {
-            writer.Write(line);
-        }
-    }
+    public static void Save(RunPlot picture, string path) => File.WriteAllText(
+        path, string.Concat(picture.Panels.Any(p => p is BandPanel) ? Bands(picture) : Curves(picture)));
 
     private static IEnumerable<string> Curves(RunPlot picture) => (
         from panel in picture.Panels.OfType<SeriesPanel>()

@@ -74,7 +74,7 @@ internal static class TimeSpaceDrawing
 
 /// <summary>The axis of simulated time, in seconds, minutes, hours or clock times, with vertical lines at
 /// moments.</summary>
-internal sealed class TimeAxis
+internal sealed class TimeAxis(double fromSeconds, double toSeconds)
 {
     private const int MaxLabels = 24;
     private const int Levels = 3;
@@ -88,26 +88,18 @@ internal sealed class TimeAxis
         43_200,
     ];
 
-    private readonly double _unit;
-    private readonly string _name;
-
-    private TimeAxis(double from, double to)
+    private readonly (double Seconds, string Name) _unit = (toSeconds - fromSeconds) switch
     {
-        (_unit, _name) = (to - from) switch
-        {
-            <= 900 => (1, "s"),
-            <= 4 * 3600 => (60, "min"),
-            _ => (3600.0, "h"),
-        };
-        From = from / _unit;
-        To = Math.Max(to, from + 1e-6) / _unit;
-    }
+        <= 900 => (1, "s"),
+        <= 4 * 3600 => (60, "min"),
+        _ => (3600, "h"),
+    };
 
     /// <summary>Start of the axis, in its unit.</summary>
-    public double From { get; }
+    public double From => Scale(fromSeconds);
 
     /// <summary>End of the axis, in its unit.</summary>
-    public double To { get; }
+    public double To => Scale(Math.Max(toSeconds, fromSeconds + 1e-6));
 
     /// <summary>Creates an axis that contains some times in seconds. It begins with the run, but by a clock with the
     /// first of them: such a run may begin at midnight, hours before its work.</summary>
@@ -123,37 +115,31 @@ internal sealed class TimeAxis
         series.Seconds.Zip(series.Values, (seconds, value) => new Coordinates(Scale(seconds), value));
 
     /// <summary>Converts seconds to the axis' unit.</summary>
-    public double Scale(double seconds) => seconds / _unit;
+    public double Scale(double seconds) => seconds / _unit.Seconds;
 
     /// <summary>Labels the axis, with local times if there is a clock.</summary>
     public void Label(Plot plot, LocalClock? clock, bool showsDurations = false)
     {
         if (clock is null)
         {
-            plot.XLabel($"{(showsDurations ? "duration" : "simulated time")} ({_name})");
+            plot.XLabel($"{(showsDurations ? "duration" : "simulated time")} ({_unit.Name})");
             return;
         }
 
-        var ticks = new ScottPlot.TickGenerators.NumericManual();
-        foreach ((double seconds, string label) in ClockTicks(clock))
-        {
-            ticks.AddMajor(Scale(seconds), label);
-        }
-
-        plot.Axes.Bottom.TickGenerator = ticks;
+        plot.Axes.Bottom.TickGenerator = Ticks(ClockTicks(clock).Select(tick => (Scale(tick.Seconds), tick.Label)));
         plot.XLabel(
-            clock.HasDates ? $"local time, from {clock.TextOf(From * _unit, "yyyy-MM-dd HH:mm")}" : "time of day");
+            clock.HasDates ? $"local time, from {clock.TextOf(fromSeconds, "yyyy-MM-dd HH:mm")}" : "time of day");
     }
 
     /// <summary>Round local times on the axis, in simulated seconds; midnight is labelled with its date.</summary>
     public IEnumerable<(double Seconds, string Label)> ClockTicks(LocalClock clock)
     {
-        double least = (To - From) * _unit / MaxTicks;
+        double least = (To - From) * _unit.Seconds / MaxTicks;
         double step = Steps.FirstOrDefault(s => s >= least, Day * Math.Ceiling(least / Day));
         string format = step < 1 ? "HH:mm:ss.fff" : step < 60 ? "HH:mm:ss" : "HH:mm";
         string LabelOf(double seconds) =>
             clock.TextOf(seconds, format) is not "00:00" and var time ? time : clock.DayOf(seconds);
-        return clock.Ticks(From * _unit, To * _unit, step).Select(seconds => (seconds, LabelOf(seconds)));
+        return clock.Ticks(From * _unit.Seconds, To * _unit.Seconds, step).Select(at => (at, LabelOf(at)));
     }
 
     /// <summary>Number of label rows for some moments, from 0 to 3.</summary>

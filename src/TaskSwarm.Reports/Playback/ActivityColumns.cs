@@ -6,27 +6,17 @@ namespace TaskSwarm.Reports.Playback;
 /// Writes the page's Gantt chart with the meaning of the kind's plot: bars of work (<c>bar.*</c>), bars for states that
 /// are no work (<c>state.*</c>), and how each activity looks (<c>activity.looks</c>, JSON in UTF-8).
 /// </summary>
-internal sealed class ActivityColumns
+internal sealed class ActivityColumns(PlaybackBuilder run, GanttBar[] described)
 {
-    private readonly PlaybackBuilder _run;
-    private readonly GanttBar[] _described;
-    private readonly ILookup<(int Agent, double From), GanttBar> _byStart;
+    private readonly ILookup<(int Agent, double From), GanttBar> _byStart =
+        described.ToLookup(b => (b.Row, b.FromSeconds));
+
     private readonly HashSet<GanttBar> _stated = [];
-    private readonly ActivityColours _colours;
-    private readonly Dictionary<ActivityLook, byte> _numbers;
+    private readonly ActivityColours _colours = new(
+        described.Length > 0 ? described : run.Work.Kinds.Select((kind, i) => new GanttBar(0, i, i, NounFor(kind))));
 
-    private ActivityColumns(PlaybackBuilder run)
-    {
-        _run = run;
-
-        // A task on several cores of one agent has a bar for each.
-        _described = [.. run.Curves.Activities().Where(b => b.Row >= 0 && b.Row < run.AgentCount).Distinct()];
-        _byStart = _described.ToLookup(b => (b.Row, b.FromSeconds));
-        _colours = new ActivityColours(_described.Length > 0
-            ? _described
-            : run.Work.Kinds.Select((kind, i) => new GanttBar(0, i, i, NounFor(kind))));
-        _numbers = _colours.All.Index().ToDictionary(look => look.Item, look => (byte)look.Index);
-    }
+    private Dictionary<ActivityLook, byte> Numbers =>
+        field ??= _colours.All.Index().ToDictionary(look => look.Item, look => (byte)look.Index);
 
     /// <summary>Writes the columns.</summary>
     /// <param name="file">The file.</param>
@@ -38,7 +28,9 @@ internal sealed class ActivityColumns
     public static void Write(
         PlaybackFile file, PlaybackBuilder run, WorkBar[] bars, SimTime now, Func<int, int> numberOf, int limit)
     {
-        var columns = new ActivityColumns(run);
+        // A task on several cores of one agent has a bar for each.
+        var columns = new ActivityColumns(
+            run, [.. run.Curves.Activities().Where(b => b.Row >= 0 && b.Row < run.AgentCount).Distinct()]);
         void WriteBars(string name, WorkBar[] all, string kindColumn)
         {
             file.Add($"{name}.agent", all.Select(b => b.Agent));
@@ -78,7 +70,7 @@ internal sealed class ActivityColumns
             GanttBar? found = bar.Kind == WorkLog.Down ? null : Find(bar) ?? (goesOn ? last : null);
             last = found ?? last;
             activities[i] = NumberOf(found?.What ?? (
-                _described.Length == 0 || bar.Kind == WorkLog.Down ? NounFor(_run.Work.Kinds[bar.Kind]) : "work"));
+                described.Length == 0 || bar.Kind == WorkLog.Down ? NounFor(run.Work.Kinds[bar.Kind]) : "work"));
         }
 
         return activities;
@@ -87,7 +79,7 @@ internal sealed class ActivityColumns
     /// <summary>The kind's bar for some work: it begins at the same instant, and may carry the task's name.</summary>
     private GanttBar? Find(WorkBar bar)
     {
-        string? task = bar.Task < 0 ? null : _run.Account.Find(new TaskId(bar.Task))?.Name;
+        string? task = bar.Task < 0 ? null : run.Account.Find(new TaskId(bar.Task))?.Name;
         GanttBar? found = _byStart[(bar.Agent, bar.From.Seconds)]
             .Where(b => b.ToSeconds == bar.To.Seconds || _colours.Of(b.What).Role == ActivityRole.Work)
             .MaxBy(b => (b.Label == task, b.ToSeconds == bar.To.Seconds));
@@ -102,8 +94,8 @@ internal sealed class ActivityColumns
     /// <summary>The kind's bars that no work accounts for. Times down are left out: every run has those.</summary>
     private IEnumerable<WorkBar> States()
     {
-        ILookup<string?, int> tasks = _run.Account.Lives.ToLookup(task => task.Value.Name, task => task.Key);
-        return _described.Except(_stated)
+        ILookup<string?, int> tasks = run.Account.Lives.ToLookup(task => task.Value.Name, task => task.Key);
+        return described.Except(_stated)
             .Where(b => _colours.Of(b.What).Role is not (ActivityRole.Work or ActivityRole.Down))
             .Select(b => new WorkBar(
                 b.Row, InstantOf(b.FromSeconds), InstantOf(b.ToSeconds), tasks[b.Label].FirstOrDefault(-1),
@@ -111,12 +103,12 @@ internal sealed class ActivityColumns
     }
 
     private IEnumerable<WorkBar> ClosedShifts(SimTime now) =>
-        from agent in Enumerable.Range(0, _run.AgentCount)
-        from time in _run.Simulation.Facts?.Absences(new AgentId(agent), SimTime.Zero, now) ?? []
+        from agent in Enumerable.Range(0, run.AgentCount)
+        from time in run.Simulation.Facts?.Absences(new AgentId(agent), SimTime.Zero, now) ?? []
         where time.Use == TimeUse.Shift && time.From < SimTime.Min(time.Until, now)
         select new WorkBar(agent, time.From, SimTime.Min(time.Until, now), -1, NumberOf(ActivityColours.Closed));
 
-    private byte NumberOf(string activity) => _numbers[_colours.Of(activity)];
+    private byte NumberOf(string activity) => Numbers[_colours.Of(activity)];
 
     private static SimTime InstantOf(double seconds) => new((long)Math.Round(seconds * 1e6));
 

@@ -123,44 +123,13 @@ internal sealed class MovementLog
         double metres = Math.Max(size.X, size.Y) * _tolerance;
         _tolerance *= 2;
         _waypoints = 0;
-        foreach (List<Keyframe> path in _stated.Values)
+        foreach ((int agent, List<Keyframe> path) in _stated.ToArray())
         {
-            Simplify(path, new Vec3(metres, metres, metres));
-            _waypoints += path.Count;
+            _stated[agent] = SwingFilter
+                .Corners(path.ConvertAll(p => (p.At.Seconds, p.Position)), new Vec3(metres, metres, metres))
+                .ConvertAll(i => path[i] with { IsDeparture = i < path.Count - 1 });
+            _waypoints += _stated[agent].Count;
         }
-    }
-
-    private static void Simplify(List<Keyframe> path, Vec3 tolerance)
-    {
-        var line = new SwingFilter(tolerance);
-        line.Begin(path[0].At.Seconds, path[0].Position);
-        path[0] = path[0] with { IsDeparture = path.Count > 1 };
-        (int kept, int last) = (1, 0);
-        void Keep(int i)
-        {
-            if (i > last)
-            {
-                path[kept++] = path[i] with { IsDeparture = i < path.Count - 1 };
-                last = i;
-            }
-        }
-
-        for (int i = 1; i < path.Count; i++)
-        {
-            if (path[i].At == path[i - 1].At)
-            {
-                Keep(i - 1);
-                Keep(i);
-                line.Begin(path[i].At.Seconds, path[i].Position);
-            }
-            else if (!line.Extend(path[i].At.Seconds, path[i].Position))
-            {
-                Keep(i - 1);
-            }
-        }
-
-        Keep(path.Count - 1);
-        path.RemoveRange(kept, path.Count - kept);
     }
 }
 

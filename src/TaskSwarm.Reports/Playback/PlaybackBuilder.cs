@@ -80,7 +80,7 @@ internal sealed class PlaybackBuilder
         foreach (EventRecord record in window.Events)
         {
             AgentCount = Math.Max(AgentCount, record.Agent.Index + 1);
-            AddInstant(record.Time);
+            AddInstant(Clock.Of(record.Time));
             Movement.OnEvent(record);
             Changes.OnEvent(record);
             Account.OnEvent(record);
@@ -108,18 +108,12 @@ internal sealed class PlaybackBuilder
         Curves.Add(window);
     }
 
-    private void AddInstant(SimTime at)
+    private void AddInstant(uint tick)
     {
-        uint tick = Clock.Of(at);
-        if (Instants is null || (Instants is [.., uint last] && last == tick))
+        if (Instants is not null && (Instants is [] || Instants[^1] != tick))
         {
-            return;
-        }
-
-        Instants.Add(tick);
-        if (Instants.Count > MaxInstants)
-        {
-            Instants = null;
+            Instants.Add(tick);
+            Instants = Instants.Count > MaxInstants ? null : Instants;
         }
     }
 }

@@ -102,57 +102,16 @@ internal sealed class PlaybackFile
 }
 
 /// <summary>The header of a playback; its fields are those of <c>Header</c> in <c>playback.ts</c>.</summary>
-internal sealed record PlaybackHeader
+internal sealed record PlaybackHeader(
+    PlaybackRun Run, double Tick, double Begin, double End, double Planned,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] IReadOnlyList<ClockPeriod>? Clock,
+    string Space, PlaybackBox Box, IReadOnlyList<PlaybackMark> Marks, IReadOnlyList<PlaybackArea> Areas,
+    PlaybackScenery? Scenery,
+    int AgentCount, IReadOnlyList<string> Agents, IReadOnlyList<string> Squads, IReadOnlyList<string> Tasks,
+    IReadOnlyList<string> ChangeKinds, IReadOnlyList<string> BarKinds, IReadOnlyList<string> MomentKinds,
+    IReadOnlyList<string> MessageKinds, IReadOnlyList<string> Texts, long MessageTotal,
+    IReadOnlyList<PlaybackMetric> Metrics, IReadOnlyList<PlaybackFigure> Figures, PlaybackDensity? Density)
 {
-    public required PlaybackRun Run { get; init; }
-
-    public required double Tick { get; init; }
-
-    public double Begin { get; init; }
-
-    public required double End { get; init; }
-
-    public required double Planned { get; init; }
-
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public IReadOnlyList<ClockPeriod>? Clock { get; init; }
-
-    public required string Space { get; init; }
-
-    public required PlaybackBox Box { get; init; }
-
-    public IReadOnlyList<PlaybackMark> Marks { get; init; } = [];
-
-    public IReadOnlyList<PlaybackArea> Areas { get; init; } = [];
-
-    public PlaybackScenery? Scenery { get; init; }
-
-    public required int AgentCount { get; init; }
-
-    public IReadOnlyList<string> Agents { get; init; } = [];
-
-    public IReadOnlyList<string> Squads { get; init; } = [];
-
-    public IReadOnlyList<string> Tasks { get; init; } = [];
-
-    public IReadOnlyList<string> ChangeKinds { get; init; } = [];
-
-    public IReadOnlyList<string> BarKinds { get; init; } = [];
-
-    public IReadOnlyList<string> MomentKinds { get; init; } = [];
-
-    public IReadOnlyList<string> MessageKinds { get; init; } = [];
-
-    public IReadOnlyList<string> Texts { get; init; } = [];
-
-    public long MessageTotal { get; init; }
-
-    public IReadOnlyList<PlaybackMetric> Metrics { get; init; } = [];
-
-    public IReadOnlyList<PlaybackFigure> Figures { get; init; } = [];
-
-    public PlaybackDensity? Density { get; init; }
-
     public IReadOnlyDictionary<string, PlaybackColumn> Columns { get; init; } =
         new Dictionary<string, PlaybackColumn>();
 }
@@ -225,20 +184,10 @@ internal readonly struct PlaybackClock(SimTime planned)
 /// <summary>Numbers words in the order of their first use. Those beyond the maximum become the first.</summary>
 internal sealed class WordTable(int max, params string[] first)
 {
-    private readonly Dictionary<string, int> _numbers =
-        first.Index().ToDictionary(w => w.Item, w => w.Index, StringComparer.Ordinal);
-    private readonly List<string> _words = [.. first];
+    private readonly OrderedDictionary<string, bool> _words = new(first.Select(w => KeyValuePair.Create(w, true)));
 
-    public IReadOnlyList<string> Words => _words;
+    public IReadOnlyList<string> Words => _words.Keys;
 
-    public int Of(string word)
-    {
-        if (!_numbers.TryGetValue(word, out int number) && _words.Count < max)
-        {
-            _numbers.Add(word, number = _words.Count);
-            _words.Add(word);
-        }
-
-        return number;
-    }
+    public int Of(string word) =>
+        _words.Count < max && _words.TryAdd(word, true) ? _words.Count - 1 : Math.Max(0, _words.IndexOf(word));
 }

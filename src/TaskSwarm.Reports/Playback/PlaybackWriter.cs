@@ -57,71 +57,39 @@ internal sealed class PlaybackWriter(PlaybackBuilder run, RunFacts facts, Playba
 
         PlaybackMetric[] metrics = run.Curves.Write(_file, run.Clock, (now, facts.Metrics), limits.Metrics);
         PlaybackFigure[] figures = FigureColumns.Write(_file, run, metrics, LateBy);
-        return _file.ToBytes(HeaderOf(stage, state) with
-        {
-            Scenery = SceneColumns.Write(_file, run, stage.Grid, limits),
-            Figures = figures,
-            MomentKinds = momentKinds,
-            Texts = texts,
-            Metrics = metrics,
-            Density = density,
-        });
-    }
-
-    private PlaybackHeader HeaderOf(PlaybackStage stage, PlaybackState state)
-    {
         Simulation simulation = run.Simulation;
         LocalClock? clock = LocalClock.Of(simulation, simulation.End) ?? LocalClock.Of(simulation, now);
-        return new PlaybackHeader
-        {
-            Run = new PlaybackRun(
-                facts.Name, simulation.Name, simulation.Kind, simulation.Strategy,
-                FormattableString.Invariant($"{simulation.Seed}"), state.Word, state.EndReason, state.Reproduce,
-                facts.Fork is RunFork fork ? new PlaybackFork(fork.Parent, fork.At.Seconds, fork.Changes) : null)
-            {
-                Description = simulation.Description,
-                Shortfall = RecordedText.Spans(state.Shortfall?.Text ?? ""),
-                Findings = [.. (state.Shortfall?.Findings ?? []).Take(MaxFindings).Select(RecordedText.Spans)],
-                Undone =
-                [
-                    .. (state.Shortfall?.Undone ?? []).Select(
-                        undone => new PlaybackUndone(PlainWords.Undone(undone.Why), undone.Tasks.Count)),
-                ],
-            },
-            Tick = run.Clock.Tick,
-            Begin = clock is null ? 0 : Begin(),
-            End = now.Seconds,
-            Planned = simulation.End.Seconds,
-            Clock = clock?.Periods,
-            Space = stage.Space,
-            Box = stage.Grid.Box,
-            Marks =
-            [
-                .. run.Scene.Marks.Select(m => new PlaybackMark(m.Name, m.Kind.Word(), Numbers(m.At), m.Radius)),
-            ],
-            Areas =
-            [
-                .. stage.Areas.Select(a => new PlaybackArea(
-                    a.Name, a.Form.Word(), Numbers(a.Low), Numbers(a.High), a.IsObstacle)
-                {
-                    Corners = a.Form == AreaForm.Polygon ? [.. a.Corners.Select(c => new[] { c.X, c.Y })] : null,
-                    During = a.During is var (from, until) ? [from.Seconds, until.Seconds] : null,
-                    IsWalled = a.IsWalled,
-                }),
-            ],
-            AgentCount = run.AgentCount,
-            Agents =
-            [
-                .. Enumerable.Range(0, _isCrowd ? 0 : run.AgentCount).Select(a => facts.NameOf(new AgentId(a))),
-            ],
-            Squads = [.. simulation.Squads.Select(s => s.Name)],
-            Tasks = [.. _tasks.Select(t => NameOf(new TaskId(t)))],
-            ChangeKinds = [.. Enum.GetValues<TaskChangeKind>().Select(kind => kind.Word())],
-            BarKinds = run.Work.Kinds,
-            MessageKinds = run.Messages.Kinds,
-            MessageTotal = run.Messages.Total,
-        };
+        return _file.ToBytes(new PlaybackHeader(
+            RunOf(simulation, state), run.Clock.Tick, clock is null ? 0 : Begin(), now.Seconds, simulation.End.Seconds,
+            clock?.Periods, stage.Space, stage.Grid.Box,
+            [.. run.Scene.Marks.Select(m => new PlaybackMark(m.Name, m.Kind.Word(), Numbers(m.At), m.Radius))],
+            [.. stage.Areas.Select(AreaOf)], SceneColumns.Write(_file, run, stage.Grid, limits), run.AgentCount,
+            Agents: [.. Enumerable.Range(0, _isCrowd ? 0 : run.AgentCount).Select(a => facts.NameOf(new AgentId(a)))],
+            Squads: [.. simulation.Squads.Select(s => s.Name)],
+            Tasks: [.. _tasks.Select(t => NameOf(new TaskId(t)))],
+            ChangeKinds: [.. Enum.GetValues<TaskChangeKind>().Select(kind => kind.Word())],
+            run.Work.Kinds, momentKinds, run.Messages.Kinds, texts, run.Messages.Total, metrics, figures, density));
     }
+
+    private PlaybackRun RunOf(Simulation simulation, PlaybackState state) => new(
+        facts.Name, simulation.Name, simulation.Kind, simulation.Strategy,
+        FormattableString.Invariant($"{simulation.Seed}"), state.Word, state.EndReason, state.Reproduce,
+        facts.Fork is RunFork fork ? new PlaybackFork(fork.Parent, fork.At.Seconds, fork.Changes) : null)
+    {
+        Description = simulation.Description,
+        Shortfall = RecordedText.Spans(state.Shortfall?.Text ?? ""),
+        Findings = [.. (state.Shortfall?.Findings ?? []).Take(MaxFindings).Select(RecordedText.Spans)],
+        Undone = [.. (state.Shortfall?.Undone ?? []).Select(
+            undone => new PlaybackUndone(PlainWords.Undone(undone.Why), undone.Tasks.Count))],
+    };
+
+    private static PlaybackArea AreaOf(SceneArea a) =>
+        new(a.Name, a.Form.Word(), Numbers(a.Low), Numbers(a.High), a.IsObstacle)
+        {
+            Corners = a.Form == AreaForm.Polygon ? [.. a.Corners.Select(c => new[] { c.X, c.Y })] : null,
+            During = a.During is var (from, until) ? [from.Seconds, until.Seconds] : null,
+            IsWalled = a.IsWalled,
+        };
 
     /// <summary>The second from which a run is worth watching: shortly before the first movement, work or crash, if
     /// the run waits long for that, as one does that counts from midnight.</summary>
@@ -137,27 +105,44 @@ internal sealed class PlaybackWriter(PlaybackBuilder run, RunFacts facts, Playba
         var squads = run.Simulation.Squads.Select((s, i) => (s.Name, i)).ToDictionary(s => s.Name, s => s.i);
         _file.Add("squad", Enumerable.Range(0, run.AgentCount).Select(run.Simulation.Agents.ElementAtOrDefault)
             .Select(agent => (ushort)(agent is null ? 0 : Math.Min(ushort.MaxValue, squads[agent.Squad]))));
-        var paths = new PathColumns(stage.Grid.UnitsIn(limits.PathError, limits.Width, limits.Height));
-        for (int agent = 0; agent < run.AgentCount; agent++)
+        List<(uint Time, ushort X, ushort Y, ushort Z)> points =
+            _file.AddGroups("path", Enumerable.Range(0, run.AgentCount).Select(agent => CornersOf(stage, agent)));
+        _file.Add("path.time", points.Select(p => p.Time));
+        _file.Add("path.x", points.Select(p => p.X));
+        _file.Add("path.y", points.Select(p => p.Y));
+        if (stage.Space == "volume")
         {
-            Keyframe? last = null;
-            foreach (Keyframe point in stage.PathOf(agent))
-            {
-                if (last is { } left && left.At < _firstMove && left.Position != point.Position)
-                {
-                    _firstMove = left.At;
-                }
-
-                last = point;
-                paths.Add(run.Clock.Of(point.At), stage.Grid.Of(point.Position));
-            }
-
-            paths.End();
+            _file.Add("path.z", points.Select(p => p.Z));
         }
 
-        paths.Write(_file, isVolume: stage.Space == "volume");
         StatusColumns.Write(_file, run, _bars, 4 * limits.Bars);
         run.Changes.WriteAgents(_file, run.AgentCount, 4 * limits.Bars);
+    }
+
+    /// <summary>An agent's path in ticks and units of the grid, with no more points than the screen needs.</summary>
+    private List<(uint Time, ushort X, ushort Y, ushort Z)> CornersOf(PlaybackStage stage, int agent)
+    {
+        IReadOnlyList<Keyframe> path = stage.PathOf(agent);
+        var points = new List<(double Time, Vec3 At)>(path.Count);
+        for (int i = 0; i < path.Count; i++)
+        {
+            if (i > 0 && path[i - 1].At < _firstMove && path[i - 1].Position != path[i].Position)
+            {
+                _firstMove = path[i - 1].At;
+            }
+
+            (ushort x, ushort y, ushort z) = stage.Grid.Of(path[i].Position);
+            (double, Vec3) point = (Math.Max(run.Clock.Of(path[i].At), i == 0 ? 0 : points[^1].Time), new(x, y, z));
+            if (i == 0 || point != points[^1])
+            {
+                points.Add(point);
+            }
+        }
+
+        // An agent stays at its last point, so the end of a rest needs none.
+        Vec3 tolerance = stage.Grid.UnitsIn(limits.PathError, limits.Width, limits.Height);
+        return SwingFilter.Corners(points, tolerance, keepsRest: false).ConvertAll(
+            i => ((uint)points[i].Time, (ushort)points[i].At.X, (ushort)points[i].At.Y, (ushort)points[i].At.Z));
     }
 
     private void WriteTasks(PlaybackStage stage)
@@ -165,17 +150,17 @@ internal sealed class PlaybackWriter(PlaybackBuilder run, RunFacts facts, Playba
         TaskLife[] tasks = [.. _tasks.Select(task => run.Account.Lives[task])];
         TaskPlace?[] places =
             [.. _tasks.Select(task => run.Tasks.Places.TryGetValue(task, out TaskPlace p) ? p : (TaskPlace?)null)];
-        (ushort X, ushort Y, ushort Z)[] at =
-            [.. places.Select(place => place is { } p ? stage.Grid.Of(p.At) : default)];
-        (ushort X, ushort Y, ushort Z)[] to =
-            [.. places.Select(place => place is { } p ? stage.Grid.Of(p.To ?? p.At) : default)];
+        void AddPlaces(Func<TaskPlace, Vec3> end, string x, string y, string z)
+        {
+            (ushort X, ushort Y, ushort Z)[] at = [.. places.Select(t => t is { } p ? stage.Grid.Of(end(p)) : default)];
+            _file.Add(x, at.Select(p => p.X));
+            _file.Add(y, at.Select(p => p.Y));
+            _file.Add(z, at.Select(p => p.Z));
+        }
+
         _file.Add("task.placed", places.Select(place => (byte)(place switch { null => 0, { To: null } => 1, _ => 2 })));
-        _file.Add("task.x", at.Select(p => p.X));
-        _file.Add("task.y", at.Select(p => p.Y));
-        _file.Add("task.z", at.Select(p => p.Z));
-        _file.Add("task.toX", to.Select(p => p.X));
-        _file.Add("task.toY", to.Select(p => p.Y));
-        _file.Add("task.toZ", to.Select(p => p.Z));
+        AddPlaces(place => place.At, "task.x", "task.y", "task.z");
+        AddPlaces(place => place.To ?? place.At, "task.toX", "task.toY", "task.toZ");
         _file.Add("task.release", tasks.Select(task => run.Clock.Of(task.Release)));
         _file.Add("task.due", tasks.Select(task => run.Clock.Of(task.Due)));
         _file.Add("task.late", tasks.Select(task => (float)LateBy(task).Seconds));

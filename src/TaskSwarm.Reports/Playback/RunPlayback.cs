@@ -17,13 +17,13 @@ internal sealed class RunPlayback(RunArchive archive, string id) : IDisposable
     private readonly SemaphoreSlim _gate = new(1);
     private readonly long _opened = Stopwatch.GetTimestamp();
     private readonly Dictionary<PlaybackLimits, byte[]> _files = [];
-    private TimeSpan _spent;
+    private readonly Stopwatch _spent = new();
     private PlaybackBuilder? _builder;
     private RunFacts? _facts;
     private PlaybackState? _state;
     private long _epoch;
 
-    private bool HasTimeLeft => _spent < Free + (Share * Stopwatch.GetElapsedTime(_opened));
+    private bool HasTimeLeft => _spent.Elapsed < Free + (Share * Stopwatch.GetElapsedTime(_opened));
 
     /// <summary>Reads what was stored since the last call, and returns the run so far as a file.</summary>
     /// <exception cref="StoreException">The store cannot be read.</exception>
@@ -34,10 +34,12 @@ internal sealed class RunPlayback(RunArchive archive, string id) : IDisposable
         try
         {
             await UpdateAsync(cancellation);
-            return _files.GetOrAdd(limits, Write);
+            _spent.Start();
+            return _files.GetOrAdd(limits, _ => PlaybackWriter.Write(_builder!, _facts!, _state!, limits));
         }
         finally
         {
+            _spent.Stop();
             _gate.Release();
         }
     }
@@ -71,27 +73,19 @@ internal sealed class RunPlayback(RunArchive archive, string id) : IDisposable
         _files.Clear();
     }
 
-    private byte[] Write(PlaybackLimits limits)
-    {
-        long begun = Stopwatch.GetTimestamp();
-        byte[] file = PlaybackWriter.Write(_builder!, _facts!, _state!, limits);
-        _spent += Stopwatch.GetElapsedTime(begun);
-        return file;
-    }
-
     private async Task ReadAsync(
         PlaybackBuilder builder, PersistedRun run, bool isGoingOn, CancellationToken cancellation)
     {
         await foreach (EpochBlock epoch in archive.Store.ReadEpochsAsync(run.Record.Id, _epoch + 1, cancellation))
         {
-            long begun = Stopwatch.GetTimestamp();
+            _spent.Start();
             foreach (ReadOnlyMemory<byte> window in WindowCodec.Split(epoch))
             {
                 builder.Add(run, window);
             }
 
             _epoch = epoch.Number;
-            _spent += Stopwatch.GetElapsedTime(begun);
+            _spent.Stop();
             if (isGoingOn && !HasTimeLeft)
             {
                 return;

@@ -49,7 +49,7 @@ internal sealed class SceneLayout
         {
             Places.Add(hub, Vec3.Zero);
             int[] others = [.. agents.Where(a => a != hub)];
-            FillCircle(Walk(others, Neighbours(others, links)));
+            FillCircle(others, Neighbours(others, links));
         }
         else if (TreeLayout.Place(agents.Count, neighbours) is { } tree)
         {
@@ -57,7 +57,7 @@ internal sealed class SceneLayout
         }
         else if (neighbours.Count > 0 || agents.Count <= MaxOnCircle)
         {
-            FillCircle(Walk(agents, neighbours));
+            FillCircle(agents, neighbours);
         }
         else
         {
@@ -75,30 +75,28 @@ internal sealed class SceneLayout
 
     /// <summary>Agents in the order of a walk along their links (depth first), so that a ring becomes a
     /// circle.</summary>
-    private static List<int> Walk(IReadOnlyList<int> agents, ILookup<int, int> neighbours)
+    public static IEnumerable<(int Agent, int Parent, int Depth)> Walk(
+        IReadOnlyList<int> agents, ILookup<int, int> neighbours)
     {
-        var order = new List<int>(agents.Count);
         var seen = new HashSet<int>();
-        var open = new Stack<int>(agents.Reverse());
-        while (open.TryPop(out int agent))
+        var open = new Stack<(int, int, int)>(agents.Reverse().Select(agent => (agent, -1, 0)));
+        while (open.TryPop(out (int Agent, int Parent, int Depth) at))
         {
-            if (seen.Add(agent))
+            if (seen.Add(at.Agent))
             {
-                order.Add(agent);
-                neighbours[agent].Reverse().ToList().ForEach(open.Push);
+                yield return at;
+                neighbours[at.Agent].Reverse().ToList().ForEach(next => open.Push((next, at.Agent, at.Depth + 1)));
             }
         }
-
-        return order;
     }
 
-    private void FillCircle(List<int> agents)
+    private void FillCircle(IReadOnlyList<int> agents, ILookup<int, int> neighbours)
     {
-        for (int i = 0; i < agents.Count; i++)
+        foreach ((int i, (int agent, _, _)) in Walk(agents, neighbours).Index())
         {
             // Clockwise from the top.
             (double sine, double cosine) = Math.SinCos(2 * Math.PI * i / agents.Count);
-            Places.Add(agents[i], new Vec3(sine, cosine, 0));
+            Places.Add(agent, new Vec3(sine, cosine, 0));
         }
     }
 

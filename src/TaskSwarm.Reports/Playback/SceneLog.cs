@@ -14,11 +14,7 @@ internal sealed class SceneLog : ISceneChanges
     public SceneLog(Scene scene, PlaybackClock clock)
     {
         (_lights, _absences, _work, _speeds, _signals) = (new(clock), new(clock), new(clock), new(clock), new(clock));
-        _firstLanes = new int[scene.Roads.Count + 1];
-        for (int road = 0; road < scene.Roads.Count; road++)
-        {
-            _firstLanes[road + 1] = _firstLanes[road] + scene.Roads[road].Lanes;
-        }
+        _firstLanes = scene.Roads.Select(road => road.Lanes).PrefixSums();
 
         _reader = scene.CreateReader?.Invoke();
         _reader?.OnStart(this);

@@ -5,46 +5,45 @@ namespace TaskSwarm.Reports.Playback;
 /// point within a tolerance on each axis: a swing filter (Elmeleegy et al., "Online piece-wise linear approximation of
 /// numerical streams with precision guarantees", VLDB 2009) whose lines end at given points.
 /// </summary>
-internal struct SwingFilter(Vec3 tolerance)
+internal static class SwingFilter
 {
-    private double _startTime;
-    private double _time;
-    private Vec3 _start;
-    private Vec3 _at;
-    private Vec3 _least;
-    private Vec3 _most;
-
-    /// <summary>Whether all points since the start of the line are where it began.</summary>
-    public readonly bool IsAtRest => Allows(Vec3.Zero);
-
-    /// <summary>Starts a line at a point.</summary>
-    public void Begin(double time, Vec3 at)
+    /// <summary>The indices of those points, ascending. Two points at the same time are a jump. Unless
+    /// <paramref name="keepsRest"/>, the end of a rest at the end of the path is not among them.</summary>
+    public static List<int> Corners(List<(double Time, Vec3 At)> path, Vec3 tolerance, bool keepsRest = true)
     {
-        (_startTime, _start, _time, _at) = (time, at, time, at);
-        (_least, _most) = (Extent.Empty.Max, Extent.Empty.Min);
-    }
-
-    /// <summary>Adds a later point to the line.</summary>
-    /// <returns>False if the point before it had to end the line and to start another.</returns>
-    public bool Extend(double time, Vec3 at)
-    {
-        Vec3 slope = (at - _start) / (time - _startTime);
-        bool isAllowed = Allows(slope);
-        if (!isAllowed)
+        List<int> corners = [];
+        (int start, Vec3 least, Vec3 most) = (-1, default, default);
+        for (int i = 0; i < path.Count; i++)
         {
-            Begin(_time, _at);
-            slope = (at - _start) / (time - _startTime);
+            if (i == 0 || path[i].Time == path[i - 1].Time)
+            {
+                BeginAt(i - 1);
+                BeginAt(i);
+                continue;
+            }
+
+            BeginAt(Allows(SlopeTo(i)) ? start : i - 1);
+            (Vec3 slope, Vec3 swing) = (SlopeTo(i), tolerance / (path[i].Time - path[start].Time));
+            (Vec3 low, Vec3 high) = (slope - swing, slope + swing);
+            least = new Vec3(Math.Max(least.X, low.X), Math.Max(least.Y, low.Y), Math.Max(least.Z, low.Z));
+            most = new Vec3(Math.Min(most.X, high.X), Math.Min(most.Y, high.Y), Math.Min(most.Z, high.Z));
         }
 
-        Vec3 swing = tolerance / (time - _startTime);
-        (Vec3 low, Vec3 high) = (slope - swing, slope + swing);
-        _least = new Vec3(Math.Max(_least.X, low.X), Math.Max(_least.Y, low.Y), Math.Max(_least.Z, low.Z));
-        _most = new Vec3(Math.Min(_most.X, high.X), Math.Min(_most.Y, high.Y), Math.Min(_most.Z, high.Z));
-        (_time, _at) = (time, at);
-        return isAllowed;
-    }
+        BeginAt(keepsRest || !Allows(Vec3.Zero) ? path.Count - 1 : start);
+        return corners;
 
-    private readonly bool Allows(Vec3 slope) =>
-        slope.X >= _least.X && slope.X <= _most.X && slope.Y >= _least.Y && slope.Y <= _most.Y
-        && slope.Z >= _least.Z && slope.Z <= _most.Z;
+        Vec3 SlopeTo(int i) => (path[i].At - path[start].At) / (path[i].Time - path[start].Time);
+
+        bool Allows(Vec3 slope) => slope.X >= least.X && slope.X <= most.X && slope.Y >= least.Y && slope.Y <= most.Y
+            && slope.Z >= least.Z && slope.Z <= most.Z;
+
+        void BeginAt(int i)
+        {
+            if (i > start)
+            {
+                corners.Add(start = i);
+                (most, least) = Extent.Empty;
+            }
+        }
+    }
 }

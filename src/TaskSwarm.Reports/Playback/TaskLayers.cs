@@ -36,7 +36,7 @@ internal sealed class TaskLayers(int count, (int Before, int After)[] edges)
             layers.Sweep(sweep % 2 == 0);
         }
 
-        return layers.Places().Select((at, i) => new TaskPlace(new TaskId(tasks[i]), at));
+        return layers.Places(tasks);
     }
 
     /// <summary>Vertices on a cycle do not push their successors into later layers.</summary>
@@ -61,34 +61,19 @@ internal sealed class TaskLayers(int count, (int Before, int After)[] edges)
             {
                 int[] part = [.. members.Where((_, i) => i % columns == column)];
                 _columns.Add(part);
-                Spread(part);
+                Settle(part, new double[part.Length]);
             }
         }
     }
 
     private void Sweep(bool isForward)
     {
-        for (int i = 0; i < _columns.Count; i++)
+        foreach (int[] column in isForward ? _columns : Enumerable.Reverse(_columns))
         {
-            int number = isForward ? i : _columns.Count - 1 - i;
-            (int Vertex, double Wanted)[] column =
-            [
-                .. _columns[number].Select(v => (Vertex: v, Wanted: Barycentre(v, isForward ? _before[v] : _after[v])))
-                    .OrderBy(v => v.Wanted),
-            ];
-            _columns[number] = [.. column.Select(v => v.Vertex)];
-            Settle(_columns[number], [.. column.Select(v => v.Wanted)]);
-        }
-    }
+            double Barycentre(int v) => (isForward ? _before : _after)[v].DefaultIfEmpty(v).Average(n => _y[n]);
 
-    private double Barycentre(int vertex, IEnumerable<int> neighbours) =>
-        neighbours.DefaultIfEmpty(vertex).Average(n => _y[n]);
-
-    private void Spread(int[] column)
-    {
-        for (int i = 0; i < column.Length; i++)
-        {
-            _y[column[i]] = i - ((column.Length - 1) / 2.0);
+            column.OrderBy(Barycentre).ToArray().CopyTo(column, 0);
+            Settle(column, Array.ConvertAll(column, Barycentre));
         }
     }
 
@@ -111,30 +96,21 @@ internal sealed class TaskLayers(int count, (int Before, int After)[] edges)
             pools.Push(pool);
         }
 
-        int at = column.Length;
-        foreach ((double sum, int count) in pools)
+        foreach ((int i, double mean) in pools.Reverse()
+            .SelectMany(pool => Enumerable.Repeat(pool.Sum / pool.Count, pool.Count)).Index())
         {
-            for (int i = 0; i < count; i++)
-            {
-                at--;
-                _y[column[at]] = (sum / count) + at;
-            }
+            _y[column[i]] = mean + i;
         }
     }
 
-    private Vec3[] Places()
+    private IEnumerable<TaskPlace> Places(int[] tasks)
     {
         double low = _y.Min(), height = Math.Max(1, _y.Max() - low), width = Math.Max(1, _columns.Count - 1);
-        var places = new Vec3[_y.Length];
-        for (int column = 0; column < _columns.Count; column++)
-        {
-            foreach (int vertex in _columns[column])
-            {
-                // The first task is at the top, where a reader begins.
-                places[vertex] = new Vec3(Aspect * column / width, 1 - ((_y[vertex] - low) / height), 0);
-            }
-        }
-
-        return places;
+        // The first task is at the top, where a reader begins.
+        return from column in _columns.Index()
+            from vertex in column.Item
+            orderby vertex
+            select new TaskPlace(
+                new TaskId(tasks[vertex]), new(Aspect * column.Index / width, 1 - ((_y[vertex] - low) / height), 0));
     }
 }

@@ -6,11 +6,9 @@ internal sealed class TaskLog
     /// <summary>Distance between the parts of a task in the graph, whose height is about 1.</summary>
     private const double PartDistance = 0.05;
 
+    /// <summary>The wholes of the parts that are still to be placed: a fork may announce a part again.</summary>
     private readonly Dictionary<int, int> _wholes = [];
     private readonly Dictionary<int, int> _partsOf = [];
-
-    /// <summary>A fork may announce a part again.</summary>
-    private readonly HashSet<int> _laidOut = [];
 
     /// <summary>Tells the account of the tasks of a scene, which is a map if anything else has a place.</summary>
     public TaskLog(Scene scene, RunAccount account, bool isMap)
@@ -61,7 +59,7 @@ internal sealed class TaskLog
     public void OnEvent(in EventRecord record)
     {
         if (record.Event is not TaskAnnounced { Task: var part } || !AreLaidOut
-            || !_wholes.TryGetValue(part.Number, out int whole) || !_laidOut.Add(part.Number))
+            || !_wholes.Remove(part.Number, out int whole))
         {
             return;
         }

@@ -14,8 +14,7 @@ internal static class TreeLayout
 
         // The server of servers has the neighbours with the most links.
         int root = neighbours.MaxBy(n => (n.Sum(next => neighbours[next].Count()), -n.Key))!.Key;
-        var depths = new Dictionary<int, int> { [root] = 0 };
-        List<(int Agent, int Parent)> order = Order(root, neighbours, depths);
+        List<(int Agent, int Parent, int Depth)> order = [.. SceneLayout.Walk([root], neighbours)];
         if (order.Count < agents)
         {
             return null;
@@ -23,10 +22,10 @@ internal static class TreeLayout
 
         int leaves = neighbours.Count(n => n.Key != root && n.Count() == 1);
         int leaf = leaves;
-        int deepest = depths.Values.Max();
+        int deepest = order.Max(step => step.Depth);
         var turns = new Dictionary<int, (double Sum, int Count)>();
         var places = new Dictionary<int, Vec3>(agents);
-        foreach ((int agent, int parent) in Enumerable.Reverse(order))
+        foreach ((int agent, int parent, int depth) in Enumerable.Reverse(order))
         {
             double turn = turns.TryGetValue(agent, out (double Sum, int Count) behind)
                 ? behind.Sum / behind.Count
@@ -34,27 +33,9 @@ internal static class TreeLayout
             (double sum, int count) = turns.GetValueOrDefault(parent);
             turns[parent] = (sum + turn, count + 1);
             (double sine, double cosine) = Math.SinCos(2 * Math.PI * turn);
-            places.Add(agent, new Vec3(sine, cosine, 0) * ((double)depths[agent] / deepest));
+            places.Add(agent, new Vec3(sine, cosine, 0) * ((double)depth / deepest));
         }
 
         return places;
-    }
-
-    /// <summary>The agents that can be reached, depth first, parents before those behind them.</summary>
-    private static List<(int Agent, int Parent)> Order(
-        int root, ILookup<int, int> neighbours, Dictionary<int, int> depths)
-    {
-        var order = new List<(int Agent, int Parent)>();
-        var open = new Stack<(int Agent, int Parent)>([(root, -1)]);
-        while (open.TryPop(out (int Agent, int Parent) at))
-        {
-            order.Add(at);
-            foreach (int next in neighbours[at.Agent].Reverse().Where(n => depths.TryAdd(n, depths[at.Agent] + 1)))
-            {
-                open.Push((next, at.Agent));
-            }
-        }
-
-        return order;
     }
 }

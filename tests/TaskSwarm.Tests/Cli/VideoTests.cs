@@ -62,7 +62,7 @@ public sealed class VideoTests : IDisposable
     {
         var run = new PlaybackReader(Playback.Value);
         var camera = new Camera(run.Header, FrameDrawing.Area);
-        using var drawing = new FrameDrawing(run, seconds: 30);
+        using var drawing = new FrameDrawing(run, length: 30);
         int victim = run.Header.Agents.ToList().IndexOf("medium-2");
 
         run.StatusAt(victim, TickAt(0.8)).Status.ShouldBeOneOf(PlaybackStatus.Down, PlaybackStatus.Gone);

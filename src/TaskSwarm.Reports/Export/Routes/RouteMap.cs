@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json;
 using System.Xml;
+using System.Xml.Linq;
 
 namespace TaskSwarm.Reports.Export.Routes;
 
@@ -9,6 +10,8 @@ internal static class RouteMap
 {
     /// <summary>Without a byte order mark, at which some devices stop.</summary>
     private static readonly XmlWriterSettings Xml = new() { Indent = true, Encoding = new UTF8Encoding(false) };
+
+    private static readonly XNamespace Gpx = "http://www.topografix.com/GPX/1/1";
 
     /// <summary>GeoJSON (RFC 7946): a line for each tour, and a point for each row of the table.</summary>
     public static void WriteGeoJson(RouteSheet sheet, Stream stream)
@@ -28,32 +31,17 @@ internal static class RouteMap
     /// <summary>GPX 1.1: a route for each vehicle, and a waypoint for each order that was not done.</summary>
     public static void WriteGpx(RouteSheet sheet, Stream stream)
     {
+        XElement Stop(RouteRow row) => Place(
+            "rtept", RouteTable.OnEarth(sheet.Map!, row.Place), sheet.Clock.UniversalOf(row.Stop!.Arrived),
+            row.Order?.Name ?? row.What, $"{row.What}, {sheet.Clock.TextOf(row.Stop.Arrived)}");
+
         using var xml = XmlWriter.Create(stream, Xml);
-        xml.WriteStartElement("gpx", "http://www.topografix.com/GPX/1/1");
-        xml.WriteAttributeString("version", "1.1");
-        xml.WriteAttributeString("creator", "TaskSwarm");
-        foreach (UndoneOrder undone in sheet.Undone)
-        {
-            WritePlace(xml, "wpt", sheet.Map!, undone.Order.Delivery, null, undone.Order.Name, undone.Reason);
-        }
-
-        foreach (IGrouping<string, DrivenTour> vehicle in sheet.Vehicles)
-        {
-            xml.WriteStartElement("rte");
-            WriteText(xml, "name", vehicle.Key);
-            foreach (RouteRow row in RouteTable.StopsOf(vehicle))
-            {
-                RouteStop stop = row.Stop!;
-                string time = sheet.Clock.TextOf(stop.Arrived);
-                WritePlace(
-                    xml, "rtept", sheet.Map!, stop.Place, sheet.Clock.UniversalOf(stop.Arrived),
-                    stop.Order?.Name ?? row.What, $"{row.What}, {time}");
-            }
-
-            xml.WriteEndElement();
-        }
-
-        xml.WriteEndElement();
+        new XStreamingElement(
+            Gpx + "gpx", new XAttribute("version", "1.1"), new XAttribute("creator", "TaskSwarm"),
+            sheet.Undone.Select(undone => Place(
+                "wpt", RouteTable.OnEarth(sheet.Map!, undone.Order.Delivery), null, undone.Order.Name, undone.Reason)),
+            sheet.Vehicles.Select(tours => new XElement(
+                Gpx + "rte", Text("name", tours.Key), RouteTable.StopsOf(tours).Select(Stop)))).Save(xml);
     }
 
     /// <summary>A feature of GeoJSON, with the type of its geometry.</summary>
@@ -67,24 +55,13 @@ internal static class RouteMap
         return [point.Longitude, point.Latitude];
     }
 
-    private static void WritePlace(
-        XmlWriter xml, string element, MapProjection map, Vec3 place, DateTime? time, string name, string description)
-    {
-        GeoPoint point = RouteTable.OnEarth(map, place);
-        xml.WriteStartElement(element);
-        xml.WriteAttributeString("lat", point.Latitude.ToString("0.#######", CultureInfo.InvariantCulture));
-        xml.WriteAttributeString("lon", point.Longitude.ToString("0.#######", CultureInfo.InvariantCulture));
-        if (time is DateTime universal)
-        {
-            WriteText(xml, "time", universal.ToString("yyyy-MM-dd'T'HH:mm:ss'Z'", CultureInfo.InvariantCulture));
-        }
+    private static XElement Place(string element, GeoPoint at, DateTime? time, string name, string description) => new(
+        Gpx + element,
+        new XAttribute("lat", at.Latitude.ToString("0.#######", CultureInfo.InvariantCulture)),
+        new XAttribute("lon", at.Longitude.ToString("0.#######", CultureInfo.InvariantCulture)),
+        time is null ? null : Text("time", $"{time:s}Z"), Text("name", name), Text("desc", description));
 
-        WriteText(xml, "name", name);
-        WriteText(xml, "desc", description);
-        xml.WriteEndElement();
-    }
-
-    /// <summary>Writes an element with a text, without control characters, which XML cannot hold.</summary>
-    private static void WriteText(XmlWriter xml, string element, string text) =>
-        xml.WriteElementString(element, string.Concat(text.Where(c => !char.IsControl(c))));
+    /// <summary>An element with a text, without control characters, which XML cannot hold.</summary>
+    private static XElement Text(string element, string text) =>
+        new(Gpx + element, string.Concat(text.Where(c => !char.IsControl(c))));
 }

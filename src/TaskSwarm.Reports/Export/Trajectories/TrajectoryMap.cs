@@ -14,27 +14,22 @@ internal static class TrajectoryMap
     public static void Write(TrajectorySet set, Stream stream, CancellationToken cancellation)
     {
         MapProjection map = set.Map!;
-        using var json = new Utf8JsonWriter(stream);
-        json.WriteStartObject();
-        json.WriteString("type", "FeatureCollection");
-        json.WritePropertyName("origin");
-        JsonSerializer.Serialize(json, PositionOf(map, Vec3.Zero)[..(map.Altitude is null ? 2 : 3)]);
-        json.WriteStartArray("features");
-        foreach (FlightPath agent in set.Agents)
+        object LineOf(FlightPath agent)
         {
             cancellation.ThrowIfCancellationRequested();
             IEnumerable<TrajectoryPoint> points = set.PointsOf(agent);
             IEnumerable<double[]> coordinates = points.Select(p => PositionOf(map, p.Body.Position));
-            JsonSerializer.Serialize(json, RouteMap.Feature("LineString", coordinates, new
+            return RouteMap.Feature("LineString", coordinates, new
             {
                 name = agent.Name,
                 times_s = points.Select(p => p.Seconds),
                 lights = points.Select(p => Invariant($"#{p.Rgb:x6}")),
-            }));
+            });
         }
 
-        json.WriteEndArray();
-        json.WriteEndObject();
+        double[] origin = PositionOf(map, Vec3.Zero)[..(map.Altitude is null ? 2 : 3)];
+        IEnumerable<object> features = set.Agents.Select(LineOf);
+        JsonSerializer.Serialize(stream, new { type = "FeatureCollection", origin, features });
     }
 
     /// <summary>The place of a position, to about a millimetre.</summary>

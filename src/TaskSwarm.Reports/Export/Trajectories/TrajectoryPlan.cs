@@ -4,7 +4,9 @@ namespace TaskSwarm.Reports.Export.Trajectories;
 
 /// <summary>Writes the trajectory of one agent as a <c>.plan</c> of QGroundControl, for a multicopter: takeoff,
 /// waypoints with their speeds and waits, a landing if it landed, and the fence.</summary>
-internal sealed class TrajectoryPlan
+/// <param name="map">Where on the Earth it flies.</param>
+/// <param name="fastest">The greatest speed flown, m/s. A plan that is behind does not catch up any faster.</param>
+internal sealed class TrajectoryPlan(MapProjection map, double fastest)
 {
     // Numbers of MAVLink's MAV_CMD.
     private const int Waypoint = 16;
@@ -33,18 +35,13 @@ internal sealed class TrajectoryPlan
     /// <summary>The speed is kept if the drone then arrives within this time, s.</summary>
     private const double Punctual = 0.1;
 
-    private readonly MapProjection _map;
     private readonly List<object> _items = [];
 
-    /// <summary>The greatest speed that was flown, m/s. A plan that is behind does not catch up any faster.</summary>
-    private readonly double _fastest;
     private double _speed;
 
     // Where and when the items so far end, so that rounded speeds and waits do not add up.
     private Vec3 _at;
     private double _seconds;
-
-    private TrajectoryPlan(MapProjection map, double fastest) => (_map, _fastest) = (map, fastest);
 
     public static void Write(TrajectorySet set, FlightPath agent, Stream stream)
     {
@@ -89,21 +86,9 @@ internal sealed class TrajectoryPlan
 
     /// <summary>The points between which the agent moves in a straight line at one speed, within the tolerance.
     /// </summary>
-    private static List<TrajectoryPoint> Corners(List<TrajectoryPoint> points)
-    {
-        var line = new SwingFilter(new Vec3(Tolerance, Tolerance, Tolerance));
-        line.Begin(points[0].Seconds, points[0].Body.Position);
-        List<TrajectoryPoint> corners = [points[0]];
-        for (int i = 1; i < points.Count; i++)
-        {
-            if (!line.Extend(points[i].Seconds, points[i].Body.Position))
-            {
-                corners.Add(points[i - 1]);
-            }
-        }
-
-        return [.. corners, points[^1]];
-    }
+    private static List<TrajectoryPoint> Corners(List<TrajectoryPoint> points) => SwingFilter
+        .Corners(points.ConvertAll(p => (p.Seconds, p.Body.Position)), new Vec3(Tolerance, Tolerance, Tolerance))
+        .ConvertAll(i => points[i]);
 
     /// <summary>A flight into a valley passes the height of its pad too, but not at rest.</summary>
     private static bool IsLanded(TrajectoryPoint point) =>
@@ -160,7 +145,7 @@ internal sealed class TrajectoryPlan
         const int GroundSpeed = 1;
         double metres = _at.DistanceTo(to);
         double time = arrival - _seconds;
-        double speed = Math.Max(Slowest, time > Punctual ? Math.Round(Math.Min(metres / time, _fastest), 2) : _speed);
+        double speed = Math.Max(Slowest, time > Punctual ? Math.Round(Math.Min(metres / time, fastest), 2) : _speed);
         if (metres >= Tolerance && speed != _speed && Math.Abs((metres / _speed) - time) > Punctual)
         {
             Add(ChangeSpeed, NoPlace, [GroundSpeed, _speed = speed, -1, 0, 0, 0, 0]);
@@ -177,7 +162,7 @@ internal sealed class TrajectoryPlan
 
     private void Add(int command, double wait, Vec3 at)
     {
-        GeoPoint point = TrajectoryMap.OnEarth(_map, at);
+        GeoPoint point = TrajectoryMap.OnEarth(map, at);
         Add(command, AboveHome, [wait, 0, 0, null, point.Latitude, point.Longitude, Math.Round(at.Z, 2)]);
     }
 

@@ -11,32 +11,22 @@ internal sealed record TrajectoryRequest(SimTime From, SimTime To, double? Rate 
 
 /// <summary>The trajectories of all agents of a run that emit <see cref="ITrajectoryEvent"/>, on one time grid.
 /// </summary>
-internal sealed class TrajectorySet
+internal sealed record TrajectorySet(IReadOnlyList<FlightPath> Agents, TrajectoryRequest Request)
 {
     /// <summary>Times are whole milliseconds.</summary>
     public const double HighestRate = 1000;
 
-    private readonly TrajectoryRequest _request;
-
-    private TrajectorySet(IReadOnlyList<FlightPath> agents, TrajectoryRequest request, MapProjection? map)
-    {
-        (Agents, _request, Map) = (agents, request, request.Map ?? map);
-        Rate = request.Rate ?? Math.Min(HighestRate, Math.Round(1 / agents.Min(agent => agent.Step), 6));
-        Millis = (long)Math.Round(1000 * (Math.Min(agents.Max(a => a.End), request.To.Seconds) - request.From.Seconds));
-    }
-
-    public IReadOnlyList<FlightPath> Agents { get; }
-
     /// <summary>Where on the Earth they are; null if nobody has said.</summary>
-    public MapProjection? Map { get; }
+    public MapProjection? Map => Request.Map;
 
     /// <summary>Points a second.</summary>
-    public double Rate { get; }
+    public double Rate { get; } = Request.Rate ?? Math.Min(HighestRate, Math.Round(1 / Agents.Min(a => a.Step), 6));
 
     /// <summary>Whether the user has chosen the rate.</summary>
-    public bool HasOwnRate => _request.Rate is not null;
+    public bool HasOwnRate => Request.Rate is not null;
 
-    public long Millis { get; }
+    public long Millis { get; } =
+        (long)Math.Round(1000 * (Math.Min(Agents.Max(a => a.End), Request.To.Seconds) - Request.From.Seconds));
 
     /// <summary>The polygons that agents stay inside, or outside if they are obstacles.</summary>
     public IReadOnlyList<SceneArea> Fence { get; private init; } = [];
@@ -75,7 +65,7 @@ internal sealed class TrajectorySet
                 + $"{run.Facts.Simulation.Kind} has none. Use --format csv for its positions.");
         }
 
-        var set = new TrajectorySet(moving, request, run.Facts.Simulation.Map)
+        var set = new TrajectorySet(moving, request with { Map = request.Map ?? run.Facts.Simulation.Map })
         {
             Fence = [.. (run.Facts.Simulation.Scene?.Invoke().Areas ?? [])
                 .Where(area => area.Form == AreaForm.Polygon && (area.IsObstacle || area.Name == "fence"))],
@@ -93,7 +83,7 @@ internal sealed class TrajectorySet
         for (long k = 0, millis = -1; millis < Millis; k++)
         {
             millis = (long)Math.Min(Millis, Math.Round(k * 1000 / Rate));
-            double seconds = _request.From.Seconds + (millis / 1000.0);
+            double seconds = Request.From.Seconds + (millis / 1000.0);
             yield return new TrajectoryPoint(millis, agent.At(seconds), agent.LightAt(seconds));
         }
     }

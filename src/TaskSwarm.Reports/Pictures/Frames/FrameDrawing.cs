@@ -4,7 +4,9 @@ using static TaskSwarm.Reports.Pictures.Frames.Frame;
 namespace TaskSwarm.Reports.Pictures.Frames;
 
 /// <summary>Draws the frames of a video: the world and its agents, below a clock, above the incidents.</summary>
-internal sealed class FrameDrawing : IDisposable
+/// <param name="run">The run.</param>
+/// <param name="length">How long the video lasts, s.</param>
+internal sealed class FrameDrawing(PlaybackReader run, double length) : IDisposable
 {
     private const float Margin = 48;
     private const float Above = 84;
@@ -20,30 +22,16 @@ internal sealed class FrameDrawing : IDisposable
     /// <summary>The moments that are incidents; others, such as awards, are too many.</summary>
     private static readonly string[] IncidentKinds = ["crash", "stop", "recovery", "loss", "fault", "late"];
 
-    private readonly PlaybackReader _run;
-    private readonly PlaybackHeader _header;
-    private readonly Camera _camera;
-    private readonly WorldDrawing _world;
-    private readonly AgentDrawing _agents;
-    private readonly double _firstTick;
-    private readonly double _ticks;
-    private readonly double _ticksPerSecond;
+    private readonly PlaybackHeader _header = run.Header;
+    private readonly Camera _camera = new(run.Header, Area);
+    private readonly WorldDrawing _world = new(run, new Camera(run.Header, Area));
+    private readonly AgentDrawing _agents = new(run, new Camera(run.Header, Area));
+    private readonly double _firstTick = run.Header.Begin / run.Header.Tick;
+    private readonly double _ticks = (run.Header.End - run.Header.Begin) / run.Header.Tick;
     private readonly SKFont _text = new(EmbeddedFont.Typeface, 17);
     private readonly SKFont _title = new(EmbeddedFont.Typeface, 26);
-    private readonly Incident[] _incidents;
-    private readonly SKPoint?[] _places;
-
-    /// <summary>Prepares the frames of a video that lasts some seconds.</summary>
-    public FrameDrawing(PlaybackReader run, double seconds)
-    {
-        (_run, _header) = (run, run.Header);
-        _camera = new Camera(_header, Area);
-        (_world, _agents) = (new WorldDrawing(run, _camera), new AgentDrawing(run, _camera));
-        (_firstTick, _ticks) = (_header.Begin / _header.Tick, (_header.End - _header.Begin) / _header.Tick);
-        _ticksPerSecond = _ticks / seconds;
-        _places = new SKPoint?[_header.AgentCount];
-        _incidents = ReadIncidents(run);
-    }
+    private readonly Incident[] _incidents = ReadIncidents(run);
+    private readonly SKPoint?[] _places = new SKPoint?[run.Header.AgentCount];
 
     /// <summary>Draws the frame at a part of the video, from 0 to 1.</summary>
     public void Draw(SKCanvas canvas, double part)
@@ -52,11 +40,11 @@ internal sealed class FrameDrawing : IDisposable
         canvas.Clear(Paper);
         for (int agent = 0; agent < _places.Length; agent++)
         {
-            _places[agent] = !_run.IsAbsent(agent, tick) && _run.PositionAt(agent, tick) is SKPoint3 at
+            _places[agent] = !run.IsAbsent(agent, tick) && run.PositionAt(agent, tick) is SKPoint3 at
                 ? _camera.Show(at) : null;
         }
 
-        using var frame = new Frame(canvas, tick, _ticksPerSecond, _places);
+        using var frame = new Frame(canvas, tick, _ticks / length, _places);
         _world.DrawGround(frame);
         _world.DrawTasks(frame);
         _agents.DrawTrails(frame);
@@ -122,7 +110,7 @@ internal sealed class FrameDrawing : IDisposable
         frame.Text(Clock(frame.Tick), VideoFile.Width - Margin, 46, _title, Ink, SKTextAlign.Right);
         if (_header.Tasks.Count is > 0 and int tasks)
         {
-            int done = Enumerable.Range(0, tasks).Count(t => _run.ChangeOf(t, frame.Tick) == "completed");
+            int done = Enumerable.Range(0, tasks).Count(t => run.ChangeOf(t, frame.Tick) == "completed");
             frame.Text(
                 string.Create(CultureInfo.InvariantCulture, $"{done:N0} of {tasks:N0} tasks done"),
                 VideoFile.Width - Margin, 70, _text, Faint, SKTextAlign.Right);
