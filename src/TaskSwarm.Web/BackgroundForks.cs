@@ -47,12 +47,11 @@ internal sealed class BackgroundForks(RunArchive archive, string version, Func<s
     /// <returns>Its id, once it is in the store.</returns>
     /// <exception cref="RequestException">Too many runs are going on.</exception>
     /// <exception cref="StoreException">The store could not write the run.</exception>
-    public Task<string> StartAsync(string file, ScenarioResult scenario, string command) =>
-        StartAsync(file, _ => command, async request =>
-        {
-            await archive.RunAsync(scenario, request);
-            return scenario;
-        });
+    public Task<string> StartAsync(Start.ChosenRun run) => StartAsync(run.File, _ => run.Command, async request =>
+    {
+        await archive.RunAsync(run.Scenario, request);
+        return run.Scenario;
+    });
 
     private async Task<string> StartAsync(
         string file, Func<string, string> command, Func<RunRequest, Task<ScenarioResult>> make)
@@ -68,7 +67,10 @@ internal sealed class BackgroundForks(RunArchive archive, string version, Func<s
             }));
         if (await Task.WhenAny(begun.Task, run) == run && (await run) is { Simulation: null } refused)
         {
-            throw new RequestException(StatusCodes.Status400BadRequest, Problems(refused));
+            int unlisted = refused.ProblemCount - refused.Problems.Count;
+            string[] more = unlisted > 0 ? [$"and {Readable.Of(unlisted, "more problem")}"] : [];
+            throw new RequestException(
+                StatusCodes.Status400BadRequest, [.. refused.Problems.Select(p => p.ToString()), .. more]);
         }
 
         // The simulation and the run's row in the store are created in parallel.
@@ -109,14 +111,6 @@ internal sealed class BackgroundForks(RunArchive archive, string version, Func<s
         await _stop.CancelAsync();
         await Task.WhenAll(_running.Values).ContinueWith(static _ => { }, TaskScheduler.Default);
     }
-
-    private static string[] Problems(ScenarioResult refused) =>
-    [
-        .. refused.Problems.Select(p => p.ToString()),
-        .. refused.ProblemCount > refused.Problems.Count
-            ? [$"and {Readable.Of(refused.ProblemCount - refused.Problems.Count, "more problem")}"]
-            : Array.Empty<string>(),
-    ];
 
     private async Task<bool> ExistsAsync(string id)
     {

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Time;
@@ -10,10 +11,9 @@ namespace TaskSwarm.Web;
 internal sealed class EventPages(RunStore store, PersistedRun read)
 {
     private readonly string _run = read.Record.Id;
-    private readonly Lock _lock = new();
 
     /// <summary>End of each epoch that was read, in microseconds.</summary>
-    private readonly List<long> _ends = [];
+    private ImmutableList<long> _ends = [];
 
     /// <summary>The first events after a time; more than <paramref name="count"/> only if they are simultaneous.
     /// </summary>
@@ -77,23 +77,9 @@ internal sealed class EventPages(RunStore store, PersistedRun read)
             .Where(e => e.Time > after && e.Time < before);
 
     /// <summary>The number of the epoch that contains a time, or the first one that was not read yet.</summary>
-    private long EpochAt(SimTime time)
-    {
-        lock (_lock)
-        {
-            int index = _ends.BinarySearch(time.Micros);
-            return (index < 0 ? ~index : index) + 1;
-        }
-    }
+    private long EpochAt(SimTime time) =>
+        (_ends.BinarySearch(time.Micros) is var index && index < 0 ? ~index : index) + 1;
 
-    private void Remember(EpochBlock epoch)
-    {
-        lock (_lock)
-        {
-            if (epoch.Number == _ends.Count + 1)
-            {
-                _ends.Add(epoch.UntilMicros);
-            }
-        }
-    }
+    private void Remember(EpochBlock epoch) => ImmutableInterlocked.Update(
+        ref _ends, ends => epoch.Number == ends.Count + 1 ? ends.Add(epoch.UntilMicros) : ends);
 }

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Net;
 using System.Net.Sockets;
 using Microsoft.AspNetCore.Connections;
@@ -18,18 +19,14 @@ namespace TaskSwarm.Web;
 /// caller sets, and a request must arrive within 5 s. Above 256 connections the oldest is closed, so that requests are
 /// answered however many connections are open.
 /// </remarks>
-internal sealed class HttpEndpoint : IAsyncDisposable
+internal sealed class HttpEndpoint(KestrelServer server) : IAsyncDisposable
 {
     private const int MaxConnections = 256;
 
     private static readonly TimeSpan RequestTime = TimeSpan.FromSeconds(5);
 
-    private readonly KestrelServer _server;
-
-    private HttpEndpoint(KestrelServer server) => _server = server;
-
     /// <summary>The endpoint's address, such as <c>http://127.0.0.1:8080</c>.</summary>
-    public Uri Address => new(_server.Features.GetRequiredFeature<IServerAddressesFeature>().Addresses.First());
+    public Uri Address => new(server.Features.GetRequiredFeature<IServerAddressesFeature>().Addresses.First());
 
     /// <summary>Starts the endpoint.</summary>
     /// <param name="host">An address or a name of this machine; <c>*</c> for all its addresses.</param>
@@ -47,14 +44,15 @@ internal sealed class HttpEndpoint : IAsyncDisposable
             listen.Use(connections.Apply);
         }
 
-        var endpoint = new HttpEndpoint(new KestrelServer(
+        var kestrel = new KestrelServer(
             Options.Create(options),
             new SocketTransportFactory(Options.Create(new SocketTransportOptions()), NullLoggerFactory.Instance),
-            NullLoggerFactory.Instance));
+            NullLoggerFactory.Instance);
+        var endpoint = new HttpEndpoint(kestrel);
         try
         {
             await ListenAsync(options, host, port, Configure);
-            await endpoint._server.StartAsync(new Application(answer), CancellationToken.None);
+            await kestrel.StartAsync(new Application(answer), CancellationToken.None);
             return endpoint;
         }
         catch (Exception e) when (e is IOException or SocketException)
@@ -68,8 +66,8 @@ internal sealed class HttpEndpoint : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         // Do not wait for open connections.
-        await _server.StopAsync(new CancellationToken(canceled: true));
-        _server.Dispose();
+        await server.StopAsync(new CancellationToken(canceled: true));
+        server.Dispose();
     }
 
     private static KestrelServerOptions Limited(long maxBody)
@@ -124,22 +122,16 @@ internal sealed class HttpEndpoint : IAsyncDisposable
     /// idle connections could block probes.</summary>
     private sealed class ConnectionLimit(int max)
     {
-        private readonly Lock _lock = new();
-        private readonly LinkedList<ConnectionContext> _open = [];
+        private ImmutableList<ConnectionContext> _open = [];
 
         public ConnectionDelegate Apply(ConnectionDelegate next) => async connection =>
         {
             ConnectionContext? oldest = null;
-            var node = new LinkedListNode<ConnectionContext>(connection);
-            lock (_lock)
+            ImmutableInterlocked.Update(ref _open, open =>
             {
-                _open.AddLast(node);
-                if (_open.Count > max)
-                {
-                    oldest = _open.First!.Value;
-                    _open.RemoveFirst();
-                }
-            }
+                oldest = open.Count < max ? null : open[0];
+                return (oldest is null ? open : open.RemoveAt(0)).Add(connection);
+            });
 
             oldest?.Abort(new ConnectionAbortedException("Too many connections."));
             try
@@ -148,13 +140,7 @@ internal sealed class HttpEndpoint : IAsyncDisposable
             }
             finally
             {
-                lock (_lock)
-                {
-                    if (node.List is not null)
-                    {
-                        _open.Remove(node);
-                    }
-                }
+                ImmutableInterlocked.Update(ref _open, open => open.Remove(connection));
             }
         };
     }

@@ -3,7 +3,6 @@ using System.Text.Json;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Primitives;
 using TaskSwarm.Hosting.Runs;
-using TaskSwarm.Reports.Playback;
 using TaskSwarm.Store;
 using TaskSwarm.Web.Start;
 
@@ -27,52 +26,41 @@ internal sealed class RunRequests(WatchedRuns runs, IReadOnlyList<string> shown,
     };
 
     /// <summary>The answers by method and path, in which {run} stands for an id, {scenario} for a name.</summary>
-    private static readonly Dictionary<string, Func<RunRequests, Request, Task>> Answers = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, Func<Request, Task>> Answers = new(StringComparer.Ordinal)
     {
-        ["GET /"] = (own, r) => own.Shown.Count == 0 ? WriteFileAsync(r, Html, "start.html") : own.RunPageAsync(r),
-        ["GET /run"] = (own, r) => own.RunPageAsync(r),
-        ["GET /page.js"] = (_, r) => WriteFileAsync(r, Script, "page.js"),
-        ["GET /styles.css"] = (_, r) => WriteFileAsync(r, Styles, "styles.css"),
-        ["GET /start"] = (_, r) => WriteFileAsync(r, Html, "start.html"),
-        ["GET /start.js"] = (_, r) => WriteFileAsync(r, Script, "start.js"),
-        ["GET /gallery.css"] = (_, r) => WriteFileAsync(r, Styles, "gallery.css"),
-        ["GET /thumbnails.json"] = (_, r) => WriteFileAsync(r, "application/json", "thumbnails.json"),
-        ["GET /api/scenarios"] = (own, r) => WriteAsync(r.Context, own.Start.Gallery.Kinds()),
-        ["GET /api/scenarios/{scenario}/choices"] = (own, r) => WriteAsync(
-            r.Context, own.Start.Gallery.ChoicesOf(r.Scenario)),
-        ["POST /api/scenarios/{scenario}/command"] = async (own, r) => await WriteAsync(
-            r.Context, new { own.Start.Gallery.Choose(r.Scenario, await ChoiceAsync(r)).Command }),
-        ["POST /api/scenarios/{scenario}/runs"] = async (own, r) => await WriteAsync(
-            r.Context, new { id = await own.Start.RunAsync(r.Scenario, await ChoiceAsync(r)) }),
-        ["GET /api/runs/{run}/outcome"] = async (own, r) => await WriteAsync(
-            r.Context, await own.Start.Outcomes.OfAsync(r.Run, r.Gone)),
-        ["GET /api/runs"] = async (own, r) => await WriteAsync(r.Context, await own.Runs.ListAsync(r.Gone)),
-        ["GET /api/runs/{run}/playback"] = async (own, r) => await WriteAsync(r.Context, await own.Runs.PlaybackAsync(
-            r.Run, new PlaybackLimits { Width = r.Pixels("width"), Height = r.Pixels("height") }, r.Text("after"),
-            r.Gone)),
-        ["GET /api/runs/{run}/events"] = async (own, r) => await WriteAsync(r.Context, await own.Runs.EventsAsync(
-            r.Run, r.Number("after"), (int)r.Number("count", WatchedRuns.MaxEvents), r.Gone)),
-        ["GET /api/runs/{run}/story"] = async (own, r) => await WriteAsync(
-            r.Context, await own.Runs.StoryAsync(r.Run, r.Text("agent"), r.Text("task"), r.Gone)),
-        ["GET /api/runs/{run}/difference"] = async (own, r) => await WriteAsync(
-            r.Context, await own.Runs.DifferenceAsync(r.Run, r.Text("to") ?? "", r.Gone)),
-        ["GET /api/runs/{run}/scenario"] = async (own, r) => await WriteAsync(
-            r.Context, await own.Runs.ScenarioAsync(r.Run, r.Gone)),
-        ["GET /api/runs/{run}/report"] = async (own, r) => await WriteAsync(
-            r.Context, "application/octet-stream", await own.Runs.ReportAsync(r.Run, r.Text("with"), r.Gone)),
-        ["POST /api/runs/{run}/forks"] = async (own, r) => await WriteAsync(
-            r.Context, new { id = await own.Runs.ForkAsync(r.Run, await BodyAsync<ForkRequest>(r, "at and set")) }),
+        ["GET /"] = r => r.Shown.Count == 0 ? r.FileAsync(Html, "start.html") : r.RunPageAsync(),
+        ["GET /run"] = r => r.RunPageAsync(),
+        ["GET /page.js"] = r => r.FileAsync(Script, "page.js"),
+        ["GET /styles.css"] = r => r.FileAsync(Styles, "styles.css"),
+        ["GET /start"] = r => r.FileAsync(Html, "start.html"),
+        ["GET /start.js"] = r => r.FileAsync(Script, "start.js"),
+        ["GET /gallery.css"] = r => r.FileAsync(Styles, "gallery.css"),
+        ["GET /thumbnails.json"] = r => r.FileAsync("application/json", "thumbnails.json"),
+        ["GET /api/scenarios"] = r => r.JsonAsync(r.Start.Gallery.Kinds()),
+        ["GET /api/scenarios/{scenario}/choices"] = r => r.JsonAsync(r.Start.Gallery.ChoicesOf(r.Id)),
+        ["POST /api/scenarios/{scenario}/command"] = async r =>
+            await r.JsonAsync(new { (await r.ChoiceAsync()).Command }),
+        ["POST /api/scenarios/{scenario}/runs"] = async r =>
+            await r.JsonAsync(new { id = await r.Start.Background.StartAsync(await r.ChoiceAsync()) }),
+        ["GET /api/runs/{run}/outcome"] = async r => await r.JsonAsync(await r.Start.Outcomes.OfAsync(r.Id, r.Gone)),
+        ["GET /api/runs"] = async r => await r.JsonAsync(await r.Runs.ListAsync(r.Gone)),
+        ["GET /api/runs/{run}/playback"] = async r => await WriteAsync(r.Context, await r.Runs.PlaybackAsync(
+            r.Id, new() { Width = r.Pixels("width"), Height = r.Pixels("height") }, r.Text("after"), r.Gone)),
+        ["GET /api/runs/{run}/events"] = async r => await r.JsonAsync(
+            await r.Runs.EventsAsync(r.Id, r.Number("after"), (int)r.Number("count", WatchedRuns.MaxEvents), r.Gone)),
+        ["GET /api/runs/{run}/story"] = async r =>
+            await r.JsonAsync(await r.Runs.StoryAsync(r.Id, r.Text("agent"), r.Text("task"), r.Gone)),
+        ["GET /api/runs/{run}/difference"] = async r =>
+            await r.JsonAsync(await r.Runs.DifferenceAsync(r.Id, r.Text("to") ?? "", r.Gone)),
+        ["GET /api/runs/{run}/scenario"] = async r => await r.JsonAsync(await r.Runs.ScenarioAsync(r.Id, r.Gone)),
+        ["GET /api/runs/{run}/report"] = async r => await WriteAsync(
+            r.Context, "application/octet-stream", await r.Runs.ReportAsync(r.Id, r.Text("with"), r.Gone)),
+        ["POST /api/runs/{run}/forks"] = async r =>
+            await r.JsonAsync(new { id = await r.Runs.ForkAsync(r.Id, await r.BodyAsync<ForkRequest>("at and set")) }),
     };
 
     /// <summary>The methods and paths that are answered.</summary>
     public static IEnumerable<string> Routes => Answers.Keys;
-
-    private WatchedRuns Runs => runs;
-
-    private IReadOnlyList<string> Shown => shown;
-
-    private StartPage Start =>
-        start ?? throw new RequestException(StatusCodes.Status404NotFound, "This program has no start page.");
 
     /// <summary>Interrupts the forks that are still running.</summary>
     public ValueTask DisposeAsync() => runs.DisposeAsync();
@@ -87,17 +75,14 @@ internal sealed class RunRequests(WatchedRuns runs, IReadOnlyList<string> shown,
             string method = HttpMethods.IsGet(context.Request.Method) ? "GET"
                 : HttpMethods.IsPost(context.Request.Method) ? "POST"
                 : throw new RequestException(StatusCodes.Status405MethodNotAllowed, "Use GET or POST.");
-            var request = new Request(context);
-            (string route, request) = path.Split('/') switch
+            (string route, string id) = path.Split('/') switch
             {
-                ["api", "runs", string id, string question] =>
-                    ($"api/runs/{{run}}/{question}", request with { Run = id }),
-                ["api", "scenarios", string name, string question] =>
-                    ($"api/scenarios/{{scenario}}/{question}", request with { Scenario = name }),
-                _ => (path, request),
+                ["api", "runs", string run, string question] => ($"api/runs/{{run}}/{question}", run),
+                ["api", "scenarios", string name, string question] => ($"api/scenarios/{{scenario}}/{question}", name),
+                _ => (path, ""),
             };
-            await (Answers.TryGetValue($"{method} /{route}", out Func<RunRequests, Request, Task>? answer)
-                ? answer(this, request)
+            await (Answers.TryGetValue($"{method} /{route}", out Func<Request, Task>? answer)
+                ? answer(new Request(context, id, runs, shown, start))
                 : throw new RequestException(StatusCodes.Status404NotFound, "Not found."));
         }
         catch (OperationCanceledException) when (context.RequestAborted.IsCancellationRequested)
@@ -115,7 +100,7 @@ internal sealed class RunRequests(WatchedRuns runs, IReadOnlyList<string> shown,
     public static Task RefuseAsync(HttpContext context, int status, params IReadOnlyList<string> messages)
     {
         context.Response.StatusCode = status;
-        return WriteAsync(context, new { messages });
+        return context.Response.WriteAsJsonAsync(new { messages }, Json, context.RequestAborted);
     }
 
     private static (int Status, IReadOnlyList<string> Messages) Refusal(Exception exception) => exception switch
@@ -134,30 +119,6 @@ internal sealed class RunRequests(WatchedRuns runs, IReadOnlyList<string> shown,
             [$"This is a bug: {exception.GetType().Name}: {exception.Message}"]),
     };
 
-    private static Task WriteAsync<T>(HttpContext context, T answer) =>
-        context.Response.WriteAsJsonAsync(answer, Json, context.RequestAborted);
-
-    private static Task WriteFileAsync(Request request, string type, string name) =>
-        WriteAsync(request.Context, type, PageFiles.Read(name));
-
-    private Task RunPageAsync(Request request) => WriteAsync(
-        request.Context, Html, PageFiles.Html(JsonSerializer.Serialize(new { mode = "server", runs = shown })));
-
-    private static Task<RunChoice> ChoiceAsync(Request request) =>
-        BodyAsync<RunChoice>(request, "sliders, strategy or seed");
-
-    private static async Task<T> BodyAsync<T>(Request request, string fields)
-    {
-        HttpContext context = request.Context;
-        if (!context.Request.HasJsonContentType())
-        {
-            throw new RequestException(StatusCodes.Status415UnsupportedMediaType, "Send JSON as application/json.");
-        }
-
-        return await context.Request.ReadFromJsonAsync<T>(Json, context.RequestAborted)
-            ?? throw new RequestException(StatusCodes.Status400BadRequest, $"Send an object with {fields}.");
-    }
-
     /// <summary>Answers with a file, or that there is nothing new.</summary>
     private static async Task WriteAsync(HttpContext context, byte[]? file)
     {
@@ -172,14 +133,31 @@ internal sealed class RunRequests(WatchedRuns runs, IReadOnlyList<string> shown,
         return context.Response.WriteAsync(text, context.RequestAborted);
     }
 
-    /// <summary>A request with its parameters.</summary>
-    /// <param name="Context">The HTTP request.</param>
-    /// <param name="Run">The id of the run in its path; empty without one.</param>
-    /// <param name="Scenario">The name of the scenario in its path; empty without one.</param>
-    private readonly record struct Request(HttpContext Context, string Run = "", string Scenario = "")
+    /// <summary>A request with its parameters, and what answers it. The id is that of the run, or the name of the
+    /// scenario, in its path; empty without one.</summary>
+    private sealed record Request(
+        HttpContext Context, string Id, WatchedRuns Runs, IReadOnlyList<string> Shown, StartPage? StartIfAny)
     {
+        public StartPage Start =>
+            StartIfAny ?? throw new RequestException(StatusCodes.Status404NotFound, "This program has no start page.");
+
         /// <summary>Cancelled when the page is closed.</summary>
         public CancellationToken Gone => Context.RequestAborted;
+
+        public Task JsonAsync<T>(T answer) => Context.Response.WriteAsJsonAsync(answer, Json, Gone);
+
+        public Task FileAsync(string type, string name) => WriteAsync(Context, type, PageFiles.Read(name));
+
+        public Task RunPageAsync() =>
+            WriteAsync(Context, Html, PageFiles.Html(JsonSerializer.Serialize(new { mode = "server", runs = Shown })));
+
+        public async Task<ChosenRun> ChoiceAsync() =>
+            Start.Gallery.Choose(Id, await BodyAsync<RunChoice>("sliders, strategy or seed"));
+
+        public async Task<T> BodyAsync<T>(string fields) => !Context.Request.HasJsonContentType()
+            ? throw new RequestException(StatusCodes.Status415UnsupportedMediaType, "Send JSON as application/json.")
+            : await Context.Request.ReadFromJsonAsync<T>(Json, Gone)
+                ?? throw new RequestException(StatusCodes.Status400BadRequest, $"Send an object with {fields}.");
 
         /// <summary>A text; null if it is not given.</summary>
         public string? Text(string name) =>
@@ -199,6 +177,9 @@ internal sealed class RunRequests(WatchedRuns runs, IReadOnlyList<string> shown,
                         $"{name}: found \"{Text(name)}\"; expected a number from {-max} to {max}"));
     }
 }
+
+/// <summary>What the start page asks for: shipped scenarios, new runs of them, and how stored runs ended.</summary>
+internal sealed record StartPage(ScenarioGallery Gallery, BackgroundForks Background, RunOutcomes Outcomes);
 
 /// <summary>A request cannot be fulfilled.</summary>
 /// <param name="status">The HTTP status.</param>

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Globalization;
 using System.Text.Json;
 using Microsoft.AspNetCore.Http;
@@ -25,8 +26,7 @@ internal sealed class WatchedRuns(RunArchive archive, ScenarioCatalog catalog, B
 
     private const int MaxOpen = 16;
 
-    private readonly Lock _lock = new();
-    private readonly Dictionary<string, OpenRun> _open = [];
+    private readonly ConcurrentDictionary<string, OpenRun> _open = [];
 
     /// <summary>Interrupts the forks that are still running.</summary>
     public async ValueTask DisposeAsync()
@@ -53,7 +53,7 @@ internal sealed class WatchedRuns(RunArchive archive, ScenarioCatalog catalog, B
     public async Task<byte[]?> PlaybackAsync(
         string id, PlaybackLimits limits, string? after, CancellationToken cancellation)
     {
-        OpenRun run = Known(id) ?? await OpenAsync(id, cancellation);
+        OpenRun run = _open.GetValueOrDefault(id) ?? await OpenAsync(id, cancellation);
 
         // Not at low priority: a playback limits its own time, by the clock.
         byte[] file = await Task.Run(() => run.Playback.ReadAsync(limits, cancellation));
@@ -190,18 +190,10 @@ internal sealed class WatchedRuns(RunArchive archive, ScenarioCatalog catalog, B
         return new RunSoFar(new StoredHistory(archive, run), facts, cancellation);
     }
 
-    private OpenRun? Known(string id)
-    {
-        lock (_lock)
-        {
-            return _open.GetValueOrDefault(id);
-        }
-    }
-
     /// <summary>A run of the store, which is read only once after it has ended.</summary>
     private async Task<OpenRun> OpenAsync(string id, CancellationToken cancellation)
     {
-        if (Known(id) is { Run.HasEnded: true } known)
+        if (_open.GetValueOrDefault(id) is { Run.HasEnded: true } known)
         {
             return known;
         }
@@ -212,19 +204,14 @@ internal sealed class WatchedRuns(RunArchive archive, ScenarioCatalog catalog, B
             throw new RunArchiveException($"{gap} It cannot be watched.");
         }
 
-        lock (_lock)
+        if (_open.Count >= MaxOpen && !_open.ContainsKey(id))
         {
-            if (_open.Count >= MaxOpen && !_open.ContainsKey(id))
-            {
-                _open.Clear();
-            }
-
-            return _open[id] = _open.TryGetValue(id, out OpenRun? before)
-                ? before with { Run = run }
-                : new OpenRun(
-                    run, new EventPages(archive.Store, run),
-                    new RunPlayback(archive, run.Record.Id));
+            _open.Clear();
         }
+
+        return _open.AddOrUpdate(
+            id, _ => new OpenRun(run, new EventPages(archive.Store, run), new RunPlayback(archive, run.Record.Id)),
+            (_, before) => before with { Run = run });
     }
 
     private sealed record OpenRun(PersistedRun Run, EventPages Events, RunPlayback Playback);

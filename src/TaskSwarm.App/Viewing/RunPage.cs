@@ -28,7 +28,7 @@ internal sealed class RunPage(Terminal terminal, PageServer server) : IDisposabl
     {
         var forks = new BackgroundForks(archive, RunReport.Version, id => ShellCommand.Verify(id, store));
         var start = new StartPage(
-            archive, new ScenarioGallery(catalog, ShippedScenarios.Files(), ShellCommand.Run), forks);
+            new ScenarioGallery(catalog, ShippedScenarios.Files(), ShellCommand.Run), forks, new RunOutcomes(archive));
         var requests = new RunRequests(new WatchedRuns(archive, catalog, forks), runs, start);
         try
         {

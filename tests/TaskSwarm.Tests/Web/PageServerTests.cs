@@ -295,7 +295,7 @@ public sealed class PageServerTests(StoredRun run) : IClassFixture<StoredRun>, I
             () =>
             {
                 together.SignalAndWait();
-                return Record.ExceptionAsync(() => forks.StartAsync(Flock, scenario, "run"));
+                return Record.ExceptionAsync(() => forks.StartAsync(new(Flock, scenario, "run")));
             },
             TaskCreationOptions.LongRunning).Unwrap()));
 
