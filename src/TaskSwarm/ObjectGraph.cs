@@ -25,20 +25,9 @@ internal static class ObjectGraph
     public static void PushParts(object owner, Stack<object> parts)
     {
         Shape shape = ShapeOf(owner.GetType());
-        foreach (FieldInfo field in shape.Links)
-        {
-            Push(field.GetValue(owner));
-        }
-
-        if (shape.HasLinkedItems)
-        {
-            foreach (object? item in (IEnumerable)owner)
-            {
-                Push(item);
-            }
-        }
-
-        void Push(object? part)
+        foreach (object? part in shape.HasLinkedItems
+            ? (IEnumerable)owner
+            : Array.ConvertAll(shape.Links, field => field.GetValue(owner)))
         {
             if (part is not null && IsOpen(part))
             {

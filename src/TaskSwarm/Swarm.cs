@@ -263,7 +263,7 @@ public sealed class Swarm
         },
         Workers = _work.Workers,
         Unannounced = isAnnounced => _work.Tasks.Where(task => !isAnnounced(task.Id)),
-        CreateReaders = Readers(),
+        CreateReaders = Readers(keepsEvents: true),
         CreateMonitors = StandardMonitors.Create,
     };
 
@@ -272,23 +272,17 @@ public sealed class Swarm
 
     internal bool HasSamples => _samples.Count > 0;
 
-    /// <summary>The readers of every run of this swarm, except the one that keeps all events in memory.</summary>
-    internal Func<IReadOnlyList<IRunReader>> Inspectors()
+    /// <summary>The readers of a run of this swarm, with or without the one that keeps all events in memory.</summary>
+    internal Func<IReadOnlyList<IRunReader>> Readers(bool keepsEvents)
     {
         SampleSpec[] specs = [.. _samples];
         return () =>
         {
+            IRunReader[] first =
+                keepsEvents ? [new EventCollector(), new SharedObjectWatch()] : [new SharedObjectWatch()];
             SampleSeries[] samples = [.. specs.Select(static spec => new SampleSeries(spec))];
-            return samples.Length == 0
-                ? [new SharedObjectWatch()]
-                : [new SharedObjectWatch(), .. samples, new SamplePlot(samples)];
+            return samples.Length == 0 ? first : [.. first, .. samples, new SamplePlot(samples)];
         };
-    }
-
-    private Func<IReadOnlyList<IRunReader>> Readers()
-    {
-        Func<IReadOnlyList<IRunReader>> inspectors = Inspectors();
-        return () => [new EventCollector(), .. inspectors()];
     }
 
     private SwarmResult Run(Simulation simulation, CancellationToken cancellation)

@@ -73,13 +73,10 @@ internal sealed class ModelCommand(Terminal terminal)
         }
 
         double parameters = PerceptronShape.CountParameters(order.SizesFor(data.Training));
-        if (parameters > PerceptronShape.MaxParameters)
-        {
-            throw new UsageException(string.Create(
-                CultureInfo.InvariantCulture,
-                $"--hidden: found layers with {parameters:N0} parameters; expected at most "
-                + $"{PerceptronShape.MaxParameters:N0}"));
-        }
+        UsageException.ThrowIf(parameters > PerceptronShape.MaxParameters, string.Create(
+            CultureInfo.InvariantCulture,
+            $"--hidden: found layers with {parameters:N0} parameters; expected at most "
+            + $"{PerceptronShape.MaxParameters:N0}"));
 
         TrainedPerceptron model = order.Train(data.Training, members);
         string Cure(bool hasDiverged) => TrainingAdvice.Cure(data.Training, order.Settings.Rate, hasDiverged, "--");

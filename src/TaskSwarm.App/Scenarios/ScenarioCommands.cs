@@ -159,10 +159,8 @@ internal static class ScenarioCommands
             return Read(importer, file, other, choices);
         }
 
-        if (other is not null)
-        {
-            throw new UsageException($"--vehicles requires a table of orders; {file} defines its own vehicles");
-        }
+        UsageException.ThrowIf(
+            other is not null, $"--vehicles requires a table of orders; {file} defines its own vehicles");
 
         var notes = new List<string>();
         return choices is null
@@ -239,11 +237,9 @@ internal static class ScenarioCommands
             Command group = root;
             foreach (string word in words[..^1])
             {
-                Command? known = group.Subcommands.FirstOrDefault(c => c.Name == word);
-                if (known is null)
+                if (group.Subcommands.FirstOrDefault(c => c.Name == word) is not { } known)
                 {
-                    known = new Command(word, $"Manage {word} files");
-                    group.Add(known);
+                    group.Add(known = new Command(word, $"Manage {word} files"));
                 }
 
                 group = known;

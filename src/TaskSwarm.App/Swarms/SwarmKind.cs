@@ -113,7 +113,7 @@ internal sealed class SwarmKind(Swarm swarm, SimDuration until) : IScenarioKind<
             Squads = SquadsOf(own.Squads, stated.Squads),
             Faults = [.. own.Faults, .. stated.Faults],
             OnError = stated.OnError == ErrorPolicy.Escalate ? own.OnError : stated.OnError,
-            CreateReaders = swarm.Inspectors(),
+            CreateReaders = swarm.Readers(keepsEvents: false),
         };
     }
 

@@ -116,9 +116,7 @@ internal sealed class ContractNetMonitor(int maxWatched = 1_000_000) : IRunMonit
             return null;
         }
 
-        open = new Participation();
-        _open.Add((conversation, participant), open);
-        return open;
+        return _open[(conversation, participant)] = new Participation();
     }
 
     private void Add(in MessageRecord record, ContractNetMessage message, string breach) => _violations.Add(

@@ -170,12 +170,7 @@ internal sealed class Participation
         }
 
         bool onlyLate = _undecided.TrueForAll(p => p.IsLate);
-        _undecided.RemoveAll(p => p.Round <= reject.Round && !p.IsLate);
-        if (onlyLate)
-        {
-            _undecided.Clear();
-        }
-
+        _undecided.RemoveAll(p => onlyLate || (p.Round <= reject.Round && !p.IsLate));
         return onlyLate ? "rejects a late proposal for another reason than that it is late" : null;
     }
 
@@ -221,26 +216,15 @@ internal struct RoundSet
     /// <returns>Whether it is new.</returns>
     public bool Add(int round)
     {
-        if (!IsFew(round))
-        {
-            return (_many ??= []).Add(round);
-        }
-
-        bool isNew = (_few & Bit(round)) == 0;
+        bool isNew = IsFew(round) ? !Contains(round) : (_many ??= []).Add(round);
         _few |= Bit(round);
         return isNew;
     }
 
     public void Remove(int round)
     {
-        if (IsFew(round))
-        {
-            _few &= ~Bit(round);
-        }
-        else
-        {
-            _many?.Remove(round);
-        }
+        _few &= ~Bit(round);
+        _many?.Remove(round);
     }
 
     public readonly bool SameAs(in RoundSet other) =>
@@ -248,5 +232,5 @@ internal struct RoundSet
 
     private static bool IsFew(int round) => round is >= 1 and <= Few;
 
-    private static ulong Bit(int round) => 1UL << (round - 1);
+    private static ulong Bit(int round) => IsFew(round) ? 1UL << (round - 1) : 0;
 }

@@ -27,24 +27,12 @@ public sealed class ConfirmedSender<TKey>(string name = "")
     /// <param name="to">The receiver.</param>
     /// <param name="message">The message.</param>
     /// <param name="patience">Time until it is repeated.</param>
-    public void Send(AgentContext context, TKey key, AgentId to, IMessage message, SimDuration patience)
-    {
-        Confirm(key);
+    public void Send(AgentContext context, TKey key, AgentId to, IMessage message, SimDuration patience) =>
         Send(context, key, new SentMessage(to, message, patience));
-    }
 
     /// <summary>Stops repeating a message: it is confirmed, or no longer needed.</summary>
     /// <returns>Whether it was unconfirmed.</returns>
-    public bool Confirm(TKey key)
-    {
-        bool isNews = _sent.Remove(key, out SentMessage? sent);
-        if (isNews)
-        {
-            _due.Remove(sent!.Number);
-        }
-
-        return isNews;
-    }
+    public bool Confirm(TKey key) => _sent.Remove(key, out SentMessage? sent) && _due.Remove(sent.Number);
 
     /// <summary>Stops repeating all messages.</summary>
     public void Clear()
@@ -74,12 +62,7 @@ public sealed class ConfirmedSender<TKey>(string name = "")
     }
 
     /// <summary>Sends an unconfirmed message again.</summary>
-    public void Repeat(AgentContext context, TKey key)
-    {
-        SentMessage sent = _sent[key];
-        _due.Remove(sent.Number);
-        Send(context, key, sent);
-    }
+    public void Repeat(AgentContext context, TKey key) => Send(context, key, _sent[key]);
 
     /// <summary>Repeats all unconfirmed messages after a restart of the owner, which loses the timers.</summary>
     public void OnRestart(AgentContext context)
@@ -92,6 +75,7 @@ public sealed class ConfirmedSender<TKey>(string name = "")
 
     private void Send(AgentContext context, TKey key, SentMessage message)
     {
+        Confirm(key);
         _number++;
         _sent[key] = message with { Number = _number, Times = message.Times + 1 };
         _due[_number] = key;

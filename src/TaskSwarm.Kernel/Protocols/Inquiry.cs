@@ -64,21 +64,11 @@ public class Inquiry(string name = "")
 
     /// <summary>Ends the inquiry if no answer is awaited any longer.</summary>
     /// <returns>Whether it has ended now.</returns>
-    public bool TryEnd()
-    {
-        bool ends = IsOpen && _awaited.Count == 0;
-        IsOpen &= !ends;
-        return ends;
-    }
+    public bool TryEnd() => _awaited.Count == 0 && End();
 
     /// <summary>Ends the inquiry at its deadline.</summary>
     /// <returns>Whether it has ended now; <see cref="Awaited"/> has not answered.</returns>
-    public bool OnTimer(IMessage tag)
-    {
-        bool ends = IsOpen && tag is DeadlineTimer due && due.Name == name && due.Number == Number;
-        IsOpen &= !ends;
-        return ends;
-    }
+    public bool OnTimer(IMessage tag) => tag is DeadlineTimer due && due.Name == name && due.Number == Number && End();
 
     /// <summary>Ends the inquiry without a result, for instance after a restart of the owner, which loses the
     /// deadline's timer.</summary>
@@ -86,6 +76,12 @@ public class Inquiry(string name = "")
     {
         IsOpen = false;
         _awaited.Clear();
+    }
+
+    private bool End()
+    {
+        (bool wasOpen, IsOpen) = (IsOpen, false);
+        return wasOpen;
     }
 
     private sealed record DeadlineTimer(string Name, int Number) : IMessage;
@@ -106,16 +102,8 @@ public sealed class Inquiry<T>(string name = "") : Inquiry(name)
     /// <param name="number">The inquiry's number, from the answer.</param>
     /// <param name="answer">The answer.</param>
     /// <returns>False for one that is late or repeated.</returns>
-    public bool Take(AgentId from, int number, T answer)
-    {
-        bool isAwaited = Awaits(from, number) && Release(from);
-        if (isAwaited)
-        {
-            _answers.Add(from, answer);
-        }
-
-        return isAwaited;
-    }
+    public bool Take(AgentId from, int number, T answer) =>
+        number == Number && Release(from) && _answers.TryAdd(from, answer);
 
     /// <inheritdoc/>
     public override void Abort()

@@ -149,30 +149,15 @@ public sealed partial class Route
                 .Where(r => r.Priority < request.Priority && mayGiveWay(r.Id))
                 .DistinctBy(r => r.Id).OrderBy(r => r.Priority).ThenBy(r => r.Id),
         ];
-        Route? best = null;
-        int least = int.MaxValue;
-        foreach (TransportRequest other in lesser.TakeWhile(r => best is null || r.Priority == least))
-        {
-            Route? changed = Without([other.Id]).With(request);
-            if (changed is not null && (best is null || changed.Cost < best.Cost))
-            {
-                (best, least) = (changed, other.Priority);
-            }
-        }
+        Route? best = lesser.GroupBy(r => r.Priority)
+            .Select(equal => equal.Select(r => Without([r.Id]).With(request)).OfType<Route>().MinBy(r => r.Cost))
+            .FirstOrDefault(route => route is not null);
 
         return best ?? (lesser.Length > 1 ? InPlaceOfAll(request, lesser) : null);
     }
 
-    private Route? InPlaceOfAll(TransportRequest request, TransportRequest[] lesser)
-    {
-        Route? changed = Without([.. lesser.Select(r => r.Id)]).With(request);
-        for (int r = lesser.Length - 1; r >= 0 && changed is not null; r--)
-        {
-            changed = changed.With(lesser[r]) ?? changed;
-        }
-
-        return changed;
-    }
+    private Route? InPlaceOfAll(TransportRequest request, TransportRequest[] lesser) => lesser.Reverse().Aggregate(
+        Without([.. lesser.Select(r => r.Id)]).With(request), (route, other) => route?.With(other) ?? route);
 
     private Route Without(int[] requests)
     {

@@ -321,16 +321,9 @@ internal static class TaskMetrics
 
     private static void Times(TaskLedger ledger, MetricSet metrics)
     {
-        void ReportSpans(string name, IEnumerable<(SimTime From, SimTime Until)> spans)
-        {
-            var seconds = new Distribution();
-            foreach ((SimTime from, SimTime until) in spans.Where(span => span.Until < SimTime.Never))
-            {
-                seconds.Add((until - from).Seconds);
-            }
-
-            seconds.Report(metrics, name);
-        }
+        void ReportSpans(string name, IEnumerable<(SimTime From, SimTime Until)> spans) => spans
+            .Where(span => span.Until < SimTime.Never).Select(span => (span.Until - span.From).Seconds)
+            .ToDistribution().Report(metrics, name);
 
         TaskRecord[] tasks = [.. ledger.Tasks], done = Array.FindAll(tasks, t => t.State == TaskState.Done);
         ReportSpans("tasks.negotiation.seconds", tasks.Select(t => (t.AnnouncedAt, t.FirstAwardAt)));
