@@ -50,7 +50,7 @@ internal sealed class ActorTree : ITurnCaller, IDisposable
 
     public LazyMailbox Mailboxes { get; } = new();
 
-    /// <summary>Creates the actors of agents that were spawned in the last window.</summary>
+    /// <summary>Creates the actors of agents that were spawned, or came here, in the last window.</summary>
     /// <exception cref="InvalidOperationException">The actor system has ended.</exception>
     public void Follow()
     {
@@ -73,7 +73,7 @@ internal sealed class ActorTree : ITurnCaller, IDisposable
         for (; _known < agents; _known++)
         {
             AgentCell agent = _run.Cells[_known];
-            if (!_run.Regions[_run.RegionOf(agent.Id)].IsRemote && agent.Status != AgentStatus.Stopped)
+            if (_run.IsLocal(agent.Id) && _actors[_known].Cell is null && agent.Status != AgentStatus.Stopped)
             {
                 // One after the other, so that the parts of an actor lie near each other in memory.
                 LocalActorRef squad = SupervisorOf(RegionOf(agent.Id, agents), agent.Squad);
@@ -82,6 +82,18 @@ internal sealed class ActorTree : ITurnCaller, IDisposable
                 Dispatcher.Process();
             }
         }
+    }
+
+    /// <summary>Stops the actors of agents that have moved to other nodes. <see cref="Follow"/> comes next.</summary>
+    public void DropLeavers()
+    {
+        foreach (AgentCell agent in _run.Cells.Where(agent => !_run.IsLocal(agent.Id)))
+        {
+            _actors[agent.Id.Index].Cell?.Stop();
+            Dispatcher.Process();
+        }
+
+        _known = 0;
     }
 
     /// <summary>Registers an agent's actor; null when it has stopped.</summary>
@@ -143,8 +155,11 @@ internal sealed class ActorTree : ITurnCaller, IDisposable
     /// <summary>Ends the run's actors, and the actor system if it is the run's own.</summary>
     public void Dispose() => _system.End(_root, Dispatcher);
 
+    /// <summary>In one process, the addresses of the scenario's agents follow their numbers, not places.</summary>
     private int RegionOf(AgentId agent, int agents) =>
-        _regions == _run.Regions.Count ? _run.RegionOf(agent) : RunCore.RegionFor(agent.Index, agents, _regions);
+        _regions == _run.Regions.Count && (!_run.IsWhole || agent.Index >= _run.Simulation.Agents.Count)
+            ? _run.RegionOf(agent)
+            : RunCore.RegionFor(agent.Index, agents, _regions);
 
     /// <summary>The messages of a region. A run that changes their number may replace a region.</summary>
     private RegionTurns TurnsOf(RegionCore region)

@@ -65,6 +65,11 @@ internal sealed class RunLoop(
 
         run.CommitWindow();
         actors?.Dispatcher.Process();
+        if ((run.Exchange as IMovingExchange)?.HandOver(run) == true)
+        {
+            actors?.DropLeavers();
+        }
+
         actors?.Follow();
         run.Recorder?.HoldUntilReady();
     }
@@ -106,8 +111,9 @@ internal sealed class RunLoop(
 
     private static void Await(Action<Action> begin)
     {
-        var done = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        begin(done.SetResult);
-        done.Task.GetAwaiter().GetResult();
+        // Spinning would take the processor from the threads that receive.
+        var done = new ManualResetEventSlim(false, spinCount: 0);
+        begin(done.Set);
+        done.Wait();
     }
 }

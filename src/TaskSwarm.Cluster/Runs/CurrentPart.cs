@@ -139,7 +139,11 @@ internal sealed class CurrentPart(Func<RunOrder, Simulation> load)
         try
         {
             RunCore run = ShareOf(part, state);
-            var exchange = new NodeExchange(part, run.Window.Number + 1, send) { Direct = TrySend };
+            var exchange = new NodeExchange(part, run.Window.Number + 1, send)
+            {
+                Direct = TrySend,
+                Borders = new Borders(part, plan: null),
+            };
             run.Distribute(part.MyRegions, commitsEvents: false, exchange);
             run.Stopping = exchange.Broken;
             if (!Open(exchange, send))

@@ -163,6 +163,7 @@ internal sealed class DividedRun : IDisposable
         var exchange = new NodeExchange(part, run.Window.Number + 1, Send)
         {
             Direct = _current.TrySend,
+            Borders = new Borders(part, new LoadBalance(division).Plan),
             WantsState = () => run.Recorder?.WantsState == true,
         };
         if (hasState)

@@ -14,10 +14,11 @@ namespace TaskSwarm.Cluster.Runs;
 /// A node closes a window when it has the reports of all other nodes, so it is at most one window ahead of any of them.
 /// The reports of a window acknowledge those of the previous one; the reports of two windows are kept for resending.
 /// Missing reports are requested again; duplicates are dropped. Large reports go in pieces: all at once over a direct
-/// connection, which makes the sender wait, else each when the receiver asks for it.
+/// connection, which makes the sender wait, else each when the receiver asks for it. A handover is a round of the
+/// same barrier, and takes a number like a window.
 /// </remarks>
 [SuppressMessage("Design", "CA1001", Justification = "A source without a timer or wait handle holds nothing.")]
-internal sealed class NodeExchange : IWindowExchange
+internal sealed partial class NodeExchange : IMovingExchange
 {
     private readonly Lock _lock = new();
     private readonly CancellationTokenSource _breaking = new();
@@ -35,11 +36,11 @@ internal sealed class NodeExchange : IWindowExchange
     private Exception? _broken;
     private long _awaited;
     private long _since;
-    private bool _withState;
+    private StateWish _state;
     private bool _stopAsked;
     private bool _pauseAsked;
     private ExchangeVerdict _verdict;
-    private bool _stateNext;
+    private StateWish _stateNext;
 
     /// <summary>Creates the exchange for one node's part.</summary>
     /// <param name="part">The part.</param>
@@ -83,6 +84,10 @@ internal sealed class NodeExchange : IWindowExchange
     /// window.</summary>
     public Func<bool> WantsState { get; init; } = static () => false;
 
+    /// <summary>Stores a region's part of a snapshot and returns its reference; null sends it to the coordinator.
+    /// </summary>
+    public Func<ReadOnlySequence<byte>, byte[]?>? StorePart { get; set; }
+
     /// <summary>The synchronisation cost of all nodes, as they reported it. Read after the end.</summary>
     public ClusterCost Cost => new(
         _told.Length, 1, _windows, BytesSent + _told.Sum(static t => t.Bytes),
@@ -110,6 +115,14 @@ internal sealed class NodeExchange : IWindowExchange
                 return [.. _waitedFor];
             }
         }
+    }
+
+    /// <summary>What becomes of the regions' states after a window.</summary>
+    private enum StateWish
+    {
+        None,
+        Stored,
+        Sent,
     }
 
     private bool Leads => _part.Me == 0;
@@ -161,7 +174,9 @@ internal sealed class NodeExchange : IWindowExchange
                 StateWriter writer = _reports[to][place];
                 writer.Clear();
                 bool whole = to == 0;
-                region.WriteReport(writer, _part.Nodes[to].Regions, whole, whole && _withState);
+                region.WriteReport(
+                    writer, _part.Nodes[to].Regions, whole, whole && _state != StateWish.None, Borders?.Halos[to],
+                    _state == StateWish.Stored ? StorePart : null);
             }
         }
     }
@@ -173,16 +188,18 @@ internal sealed class NodeExchange : IWindowExchange
             Decide();
         }
 
+        _bodies = run.World.Table;
+        BorderNote note = Borders?.Note(run, () => FetchBodies(run)) ?? default;
         var messages = new ReadOnlySequence<byte>[_part.Nodes.Count];
         for (int to = 0; to < messages.Length; to++)
         {
             if (to != _part.Me)
             {
-                messages[to] = Compose(_reports[to]);
+                messages[to] = Compose(note, _reports[to]);
             }
         }
 
-        Dispatch(run.Window.Number, messages, arrived);
+        Dispatch(_awaited, messages, arrived);
     }
 
     public ExchangeVerdict Accept(RunCore run)
@@ -198,7 +215,9 @@ internal sealed class NodeExchange : IWindowExchange
 
             var reader = StateReader.Of(message.Content);
             var verdict = (ExchangeVerdict)reader.ReadInt32();
-            bool stateNext = reader.ReadBoolean();
+            var stateNext = (StateWish)reader.ReadInt32();
+            BorderNote note = reader.Read<BorderNote>();
+            Borders?.Take(from, note);
             if (from == 0)
             {
                 (_verdict, _stateNext) = (verdict, stateNext);
@@ -211,15 +230,9 @@ internal sealed class NodeExchange : IWindowExchange
             }
         }
 
-        lock (_lock)
-        {
-            Array.Clear(arrived);
-            _kept.Remove(WindowReports.Start);
-            Volatile.Write(ref _awaited, _awaited + 1);
-        }
-
+        EndRound();
         _windows++;
-        _withState = _stateNext;
+        _state = _stateNext;
         return _verdict;
     }
 
@@ -257,6 +270,7 @@ internal sealed class NodeExchange : IWindowExchange
     /// <param name="isDirect">Whether it came over a direct connection, where the next follows by itself.</param>
     public void Receive(WindowReports message, bool isDirect = false)
     {
+        Volatile.Read(ref _download)?.Receive(message);
         Action? resume = null;
         int? next = null;
         lock (_lock)
@@ -299,6 +313,7 @@ internal sealed class NodeExchange : IWindowExchange
         ReadOnlySequence<byte> reports;
         lock (_lock)
         {
+            OfferBodies(message.Window);
             if ((uint)message.From >= (uint)_part.Nodes.Count
                 || !_kept.TryGetValue(message.Window, out ReadOnlySequence<byte>[]? messages))
             {
@@ -348,22 +363,37 @@ internal sealed class NodeExchange : IWindowExchange
         }
     }
 
+    private void EndRound()
+    {
+        lock (_lock)
+        {
+            Array.Clear(Awaited);
+            _kept.Remove(WindowReports.Start);
+            _kept.Remove(-_awaited);
+            Volatile.Write(ref _awaited, _awaited + 1);
+        }
+    }
+
     private void Decide()
     {
         bool pause = Volatile.Read(ref _pauseAsked);
         _verdict = Volatile.Read(ref _stopAsked) ? ExchangeVerdict.Stop
-            : pause && _withState ? ExchangeVerdict.Pause
+            : pause && _state == StateWish.Sent ? ExchangeVerdict.Pause
             : ExchangeVerdict.Continue;
-        _stateNext = _verdict == ExchangeVerdict.Continue && (pause || (!_withState && WantsState()));
+        _stateNext = _verdict != ExchangeVerdict.Continue ? StateWish.None
+            : pause ? StateWish.Sent
+            : _state == StateWish.None && WantsState() ? StateWish.Stored
+            : StateWish.None;
     }
 
     private StateWriter NewWriter() => new() { PieceBytes = 16 * _pieceBytes };
 
-    private ReadOnlySequence<byte> Compose(StateWriter[] reports)
+    private ReadOnlySequence<byte> Compose(BorderNote note, StateWriter[] reports)
     {
         StateWriter writer = NewWriter();
         writer.Write((int)_verdict);
-        writer.Write(_stateNext);
+        writer.Write((int)_stateNext);
+        FieldCodec<BorderNote>.Write(writer, note);
         WriteCost(writer);
         foreach (StateWriter report in reports)
         {

@@ -14,6 +14,9 @@ internal sealed class StateDownload(TakePart part, Action<ReportsMissing> ask)
     /// <summary>Timeout after which a piece is asked for again.</summary>
     public TimeSpan Overdue { get; init; } = TimeSpan.FromSeconds(1);
 
+    /// <summary>What is fetched: the state, or with a negative number all bodies before that round.</summary>
+    public long Window { get; init; } = WindowReports.Start;
+
     public bool IsCancelled { get; private set; }
 
     /// <summary>Blocks until the whole state has come; once.</summary>
@@ -27,7 +30,7 @@ internal sealed class StateDownload(TakePart part, Action<ReportsMissing> ask)
             {
                 bool isOverdue = asked == pieces.Count;
                 asked = pieces.Count;
-                ask(new ReportsMissing(part.Division, part.Me, WindowReports.Start, asked, isOverdue));
+                ask(new ReportsMissing(part.Division, part.Me, Window, asked, isOverdue));
                 if (pieces.Count == asked)
                 {
                     Monitor.Wait(_gate, Overdue);
@@ -43,7 +46,7 @@ internal sealed class StateDownload(TakePart part, Action<ReportsMissing> ask)
     {
         lock (_gate)
         {
-            if (piece.Division == part.Division && _pieces?.Add(piece) == true)
+            if (piece.Division == part.Division && piece.Window == Window && _pieces?.Add(piece) == true)
             {
                 Monitor.Pulse(_gate);
             }

@@ -95,12 +95,15 @@ public sealed partial class AgentCell
     {
         region.Abandon();
         string message = $"{error.GetType().Name}: {error.Message}".ReplaceLineEndings(" ");
-        if (region.OnError == ErrorPolicy.Restart)
+
+        // Lack of memory depends on the machine, so a run must not go on with it as a crash.
+        ErrorPolicy policy = error is OutOfMemoryException ? ErrorPolicy.Escalate : region.OnError;
+        if (policy == ErrorPolicy.Restart)
         {
             return CrashUnderPolicy(region, now, "error: " + message, GoDown);
         }
 
-        if (region.OnError == ErrorPolicy.Escalate)
+        if (policy == ErrorPolicy.Escalate)
         {
             region.Report(new RunFailure(Name, now, reactedTo, message, region.Seed, error.ToString()));
         }

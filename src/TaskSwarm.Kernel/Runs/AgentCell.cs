@@ -148,7 +148,7 @@ public sealed partial class AgentCell
             Stream(string.Intern(purpose), seed).Position = position;
         }
 
-        AgentState.Read(reader, Agent);
+        AgentState.Read(reader, _agent ??= _blueprint.Create());
     }
 
     /// <summary>Drops the agent and its state, since it runs in another process from now on.</summary>

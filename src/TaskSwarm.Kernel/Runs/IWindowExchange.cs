@@ -32,6 +32,15 @@ public interface IWindowExchange
     void AcceptEnd(RunCore run);
 }
 
+/// <summary>An exchange between whose windows agents move to other processes.</summary>
+internal interface IMovingExchange : IWindowExchange
+{
+    /// <summary>Called after each commit. Blocks while agents move.</summary>
+    /// <returns>False if all have stayed.</returns>
+    /// <exception cref="WindowExchangeException">Another process was lost.</exception>
+    bool HandOver(RunCore run);
+}
+
 /// <summary>How a distributed run continues after a window.</summary>
 public enum ExchangeVerdict
 {

@@ -31,6 +31,7 @@ internal sealed class Outbox
     [Transient]
     public List<SpawnRequest> Spawns { get; } = [];
 
+    [Transient]
     public List<(int Agent, Body Body)> Bodies { get; } = [];
 
     public List<int> Removed { get; } = [];

@@ -10,7 +10,9 @@ public sealed partial class RegionCore
     private readonly StateWriter _envelopes = new();
     private SimTime _remoteEarliest = SimTime.Never;
     private ulong _remoteSum;
-    private RegionState? _remoteState;
+
+    /// <summary>A remote region's part of a <see cref="DividedState"/>; empty if its process has stored it.</summary>
+    private ReadOnlySequence<byte>? _remoteState;
 
     /// <summary>Whether another process executes this region; its windows arrive as reports.</summary>
     public bool IsRemote { get; private set; }
@@ -29,7 +31,24 @@ public sealed partial class RegionCore
     /// <summary>Notes the time of an event that waits in another process.</summary>
     internal void ExpectRemotely(SimTime time) => _remoteEarliest = SimTime.Min(_remoteEarliest, time);
 
-    internal void ForgetRemoteState() => _remoteState = null;
+    /// <summary>The store's reference to the state of a remote region after the last window.</summary>
+    internal byte[]? StoredPart { get; private set; }
+
+    internal void ForgetRemoteState() => (_remoteState, StoredPart) = (null, null);
+
+    /// <summary>Queues what this region has sent to the local ones in the last window.</summary>
+    internal void Settle(RegionCore[] here)
+    {
+        if (IsRemote)
+        {
+            ForgetRemoteState();
+            Array.ForEach(here, to => Import(to.Number, Window, to._queue));
+        }
+        else
+        {
+            EndWindow(Window.Start);
+        }
+    }
 
     /// <summary>Writes the report of a window that the region has closed.</summary>
     /// <param name="writer">The output.</param>
@@ -40,7 +59,14 @@ public sealed partial class RegionCore
     /// events.</param>
     /// <exception cref="InvalidOperationException">An agent was spawned: only its parent's process can create
     /// it.</exception>
-    public void WriteReport(StateWriter writer, int[] to, bool commitsEvents, bool withState)
+    public void WriteReport(StateWriter writer, int[] to, bool commitsEvents, bool withState) =>
+        WriteReport(writer, to, commitsEvents, withState, halo: null, store: null);
+
+    /// <summary>With a <paramref name="halo"/>, only the bodies that concern it are written. <paramref name="store"/>
+    /// may take the state, and return a reference to it.</summary>
+    internal void WriteReport(
+        StateWriter writer, int[] to, bool commitsEvents, bool withState, Area? halo,
+        Func<ReadOnlySequence<byte>, byte[]?>? store)
     {
         if (_outbox.Spawns.Count > 0)
         {
@@ -53,6 +79,9 @@ public sealed partial class RegionCore
         writer.Write(Window.Number);
         writer.Write(Earliest);
         ObjectCodec<Outbox>.Write(writer, _outbox);
+
+        // After a crash, the bodies of one agent do not follow each other.
+        World.Table.WriteChanges(writer, _outbox.Bodies, _crashed.Count > 0 ? null : halo);
         foreach (int region in to)
         {
             _envelopes.Clear();
@@ -64,7 +93,11 @@ public sealed partial class RegionCore
             Events, ChainSum(), _outbox.Events, _outbox.Messages, withState));
         if (commitsEvents && withState)
         {
-            WriteState(writer);
+            var state = new StateWriter { PieceBytes = writer.PieceBytes };
+            WritePart(state);
+            byte[]? stored = store?.Invoke(state.Content);
+            FieldCodec<byte[]?>.Write(writer, stored);
+            writer.WriteSequence(stored is null ? state.Content : ReadOnlySequence<byte>.Empty);
         }
     }
 
@@ -75,9 +108,10 @@ public sealed partial class RegionCore
         _outbox = _outboxes[side];
         _outbox.Clear();
         _pushedHere.Clear();
-        _remoteState = null;
+        ForgetRemoteState();
         _remoteEarliest = reader.ReadTime();
         ObjectCodec<Outbox>.Fill(reader, _outbox);
+        _outbox.Bodies.AddRange(BodyTable.BodiesIn(reader));
         foreach (int agent in _outbox.Removed)
         {
             _run.CellAt(new AgentId(agent)).StopRemotely();
@@ -99,19 +133,18 @@ public sealed partial class RegionCore
             (Events, _remoteSum) = (whole.Handled, whole.ChainSum);
             _outbox.Events.AddRange(whole.Events);
             _outbox.Messages.AddRange(whole.Messages);
-            _remoteState = whole.HasState
-                ? new RegionState(reader.ReadSequence(), FieldCodec<IReadOnlyList<Envelope>>.Read(reader))
-                : null;
+            StoredPart = whole.HasState ? reader.Read<byte[]?>() : null;
+            _remoteState = whole.HasState ? reader.ReadSequence() : null;
         }
     }
 
-    /// <summary>Queues the events that a remote region sent to a local one.</summary>
+    /// <summary>Queues the events that a remote region sent to a local one in a window.</summary>
     internal void Import(int to, in Window window, EventQueue queue)
     {
-        ReadOnlyMemory<byte>[] arrived = _arrived[(int)((window.Number - 1) & 1)];
+        ReadOnlyMemory<byte>[] arrived = _arrived[(int)(window.Number & 1)];
         if (to < arrived.Length && !arrived[to].IsEmpty)
         {
-            ReadEnvelopes(new StateReader(arrived[to]), _run.PreviousEnd, queue);
+            ReadEnvelopes(new StateReader(arrived[to]), window.End, queue);
             arrived[to] = default;
         }
     }
@@ -134,7 +167,18 @@ public sealed partial class RegionCore
     }
 
     /// <summary>The states of a remote region's cells, as written by its own process.</summary>
-    internal ReadOnlySequence<byte> RemoteCells => _remoteState!.Cells;
+    internal IEnumerable<(int, ReadOnlySequence<byte>)> RemoteCells =>
+        IsRemote ? DividedState.CellsIn(StateReader.Of(_remoteState!.Value).ReadSequence()) : [];
+
+    private IReadOnlyList<Envelope> RemotePending
+    {
+        get
+        {
+            var part = StateReader.Of(_remoteState!.Value);
+            part.ReadSequence();
+            return StateReader.Of(part.ReadSequence()).Read<IReadOnlyList<Envelope>>();
+        }
+    }
 
     private void PushRemote(in Envelope envelope)
     {
@@ -146,16 +190,11 @@ public sealed partial class RegionCore
         }
     }
 
-    private void WriteState(StateWriter writer)
+    /// <summary>Writes what this process has of the region's part of a <see cref="DividedState"/>.</summary>
+    internal void WritePart(StateWriter writer)
     {
-        var cells = new StateWriter { PieceBytes = writer.PieceBytes };
-        foreach (AgentCell cell in _run.CellsOf(Number))
-        {
-            cell.Capture(cells);
-        }
-
-        writer.WriteSequence(cells.Content);
-        FieldCodec<IReadOnlyList<Envelope>>.Write(writer, [.. Pending]);
+        writer.WriteSequenceRaw(_remoteState ?? ReadOnlySequence<byte>.Empty);
+        DividedState.WritePart(writer, IsRemote ? [] : _run.CellsOf(Number), IsRemote ? _pushedHere : Pending);
     }
 
     /// <summary>Writes the messages in transit to another region; numbers are differences from the previous
@@ -203,7 +242,4 @@ public sealed partial class RegionCore
     private sealed record CommittedWindow(
         long Handled, ulong ChainSum, IReadOnlyList<EventRecord> Events, IReadOnlyList<MessageRecord> Messages,
         bool HasState);
-
-    /// <summary>A region's cells, as written by its own process, and its pending events.</summary>
-    private sealed record RegionState(ReadOnlySequence<byte> Cells, IReadOnlyList<Envelope> Pending);
 }

@@ -180,7 +180,7 @@ public sealed partial class RegionCore
 
     /// <summary>All events that this region has yet to deliver or has sent to others.</summary>
     internal IEnumerable<Envelope> Pending => IsRemote
-        ? _remoteState!.Pending.Concat(_pushedHere)
+        ? RemotePending.Concat(_pushedHere)
         : _queue.Pending.Concat(_outbox.OnTheWay);
 
     /// <summary>Delivers the messages that this region has sent to others, between two windows, and ends what is left
@@ -190,7 +190,15 @@ public sealed partial class RegionCore
     {
         foreach (Envelope envelope in _outbox.OnTheWay)
         {
-            _run.Regions[_run.RegionOf(envelope.Receiver)].Receive(envelope);
+            RegionCore to = _run.Regions[_run.RegionOf(envelope.Receiver)];
+            if (to.IsRemote)
+            {
+                to.ExpectRemotely(envelope.Time);
+            }
+            else
+            {
+                to.Receive(envelope);
+            }
         }
 
         Array.ForEach(_outboxes, static outbox => outbox.Clear());
@@ -200,12 +208,13 @@ public sealed partial class RegionCore
         _boxes.Clear();
     }
 
-    /// <summary>Moves events to the regions in which their receivers live now.</summary>
-    internal void MoveEvents()
+    /// <summary>Moves events to the regions in which their receivers live now, and returns them.</summary>
+    internal Envelope[] MoveEvents()
     {
         Envelope[] moving = [.. _queue.Pending.Where(LivesElsewhere)];
         _queue.RemoveAll(LivesElsewhere);
         Array.ForEach(moving, envelope => _run.Push(envelope));
+        return moving;
 
         bool LivesElsewhere(Envelope envelope) => _run.RegionOf(envelope.Receiver) != Number;
     }

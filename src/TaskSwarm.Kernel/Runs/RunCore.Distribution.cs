@@ -15,8 +15,8 @@ public sealed partial class RunCore
     /// <summary>Whether the run's readers receive events in this process; they do in exactly one.</summary>
     public bool CommitsEvents => _commitsEvents;
 
-    /// <summary>The end of the window before the open one.</summary>
-    internal SimTime PreviousEnd => _previous.End;
+    /// <summary>References to the parts of the last window's snapshot that other processes have stored.</summary>
+    internal IReadOnlyList<byte[]> StoredParts => [.. _regions.Select(static r => r.StoredPart).OfType<byte[]>()];
 
     /// <summary>Creates the share of a process that commits no events and never creates the agents of other regions. It
     /// has to be given its exchange by <see cref="Distribute"/>.</summary>
@@ -52,6 +52,7 @@ public sealed partial class RunCore
         Guard.ThrowIf(!IsWhole || !CanCapture, "Only a whole run that can be captured can be divided.");
         bool[] isShared = [.. _regions.Select(region => regions.Contains(region.Number))];
         CaptureCounters(writer);
+        FieldCodec<int[]>.Write(writer, _regionOf);
         foreach (AgentCell cell in _cells)
         {
             if (isShared[RegionOf(cell.Id)])
@@ -84,9 +85,10 @@ public sealed partial class RunCore
     private void RestoreShare(StateReader state)
     {
         RestoreCounters(state);
+        _regionOf = state.Read<int[]>();
         foreach (AgentCell cell in _cells)
         {
-            if (!_regions[RegionOf(cell.Id)].IsRemote)
+            if (IsLocal(cell.Id))
             {
                 cell.Restore(state, Simulation.Seed);
             }
@@ -118,7 +120,7 @@ public sealed partial class RunCore
     {
         Detach(here, commitsEvents);
         Exchange = exchange;
-        foreach (AgentCell cell in _cells.Where(c => _regions[RegionOf(c.Id)].IsRemote))
+        foreach (AgentCell cell in _cells.Where(c => !IsLocal(c.Id)))
         {
             cell.Release();
         }
@@ -149,8 +151,7 @@ public sealed partial class RunCore
         }
     }
 
-    /// <summary>Applies a report that <see cref="RegionCore.WriteReport"/> of another process wrote for this
-    /// one.</summary>
+    /// <summary>Applies the report of a region that another process wrote for this one.</summary>
     /// <exception cref="InvalidOperationException">The report is not of a remote region, or not of the open
     /// window.</exception>
     public void Accept(StateReader report)
@@ -169,7 +170,7 @@ public sealed partial class RunCore
     /// <summary>Writes the final states of the local agents, for the digest of the whole run.</summary>
     public void WriteEnd(StateWriter writer)
     {
-        IEnumerable<AgentCell> here = _cells.Where(c => !_regions[RegionOf(c.Id)].IsRemote);
+        IEnumerable<AgentCell> here = _cells.Where(c => IsLocal(c.Id));
         FieldCodec<IReadOnlyList<AgentEnd>>.Write(
             writer, [.. here.Select(static c => new AgentEnd(c.Id, c.Digest, c.Emitted, c.Status))]);
     }
@@ -186,23 +187,28 @@ public sealed partial class RunCore
 
     internal IEnumerable<AgentCell> CellsOf(int region) => _cells.Where(c => RegionOf(c.Id) == region);
 
+    /// <summary>Writes a <see cref="DividedState"/>, but for the <see cref="StoredParts"/>, which follow it.</summary>
+    internal void CaptureDivided(StateWriter writer)
+    {
+        writer.Write(_cells.Count);
+        DividedState.Nest(writer, head => CaptureHead(_readers, head));
+        DividedState.Nest(writer, CaptureBodies);
+        Array.ForEach(_regions, region => region.WritePart(writer));
+    }
+
     private void CaptureCells(StateWriter writer)
     {
-        RegionCore? before = null;
+        var remote = _regions.SelectMany(static region => region.RemoteCells).ToDictionary();
         foreach (AgentCell cell in _cells)
         {
-            RegionCore region = _regions[RegionOf(cell.Id)];
-            if (!region.IsRemote)
+            if (IsLocal(cell.Id))
             {
                 cell.Capture(writer);
             }
-            else if (region != before)
+            else
             {
-                // Without spawned agents, the cells of a region are consecutive.
-                writer.WriteSequenceRaw(region.RemoteCells);
+                writer.WriteSequenceRaw(remote[cell.Id.Index]);
             }
-
-            before = region;
         }
     }
 

@@ -22,6 +22,14 @@ public sealed partial class RunCore
 
     internal void CaptureWith(IReadOnlyList<IRunReader> readers, StateWriter writer)
     {
+        CaptureHead(readers, writer);
+        CaptureCells(writer);
+        CaptureBodies(writer);
+        FieldCodec<IReadOnlyList<Envelope>>.Write(writer, [.. Pending.Order()]);
+    }
+
+    private void CaptureHead(IReadOnlyList<IRunReader> readers, StateWriter writer)
+    {
         CaptureCounters(writer);
 
         // First, since later versions still show them when agents have changed.
@@ -29,10 +37,6 @@ public sealed partial class RunCore
         {
             AgentState.Write(writer, reader);
         }
-
-        CaptureCells(writer);
-        CaptureBodies(writer);
-        FieldCodec<IReadOnlyList<Envelope>>.Write(writer, [.. Pending.Order()]);
     }
 
     private void CaptureCounters(StateWriter writer) => FieldCodec<RunState>.Write(writer, new RunState(

@@ -9,8 +9,8 @@ namespace TaskSwarm.Kernel.Runs;
 /// The run as the kernel drives it, whatever the host: it opens windows and, when every region has closed one, commits
 /// the regions' output in key order. Hosts only choose the threads on which regions run.
 /// </summary>
-/// <remarks>Four files: this one, the commit, snapshots, and distribution over processes. Each reads or writes all of
-/// the run's state, so separate classes would have to share every field.</remarks>
+/// <remarks>Five files: this one, the commit, snapshots, distribution over processes, and moves. Each reads or writes
+/// all of the run's state, so separate classes would have to share every field.</remarks>
 public sealed partial class RunCore
 {
     private readonly List<byte[]> _spacers = [];
@@ -181,23 +181,6 @@ public sealed partial class RunCore
     /// <summary>The number of the region in which an agent lives.</summary>
     public int RegionOf(AgentId agent) => _regions.Length == 1 ? 0 : _regionOf[agent.Index];
 
-    /// <summary>Changes the number of regions between two windows. The result of the run stays the same.</summary>
-    /// <param name="regions">Number of regions, at least 1; at most one for each agent is used.</param>
-    /// <exception cref="InvalidOperationException">Other processes carry some of the regions.</exception>
-    public void Repartition(int regions)
-    {
-        Guard.ThrowIf(!IsWhole, "The regions of a distributed run are the same in every process.");
-        RegionCore[] before = _regions;
-        _regions = CreateRegions(regions, before);
-        for (int agent = 0; agent < _cells.Count; agent++)
-        {
-            _regionOf[agent] = RegionFor(agent, _cells.Count, _regions.Length);
-        }
-
-        Array.ForEach(before, region => region.EndWindow(_window.Start));
-        Array.ForEach(before, static region => region.MoveEvents());
-    }
-
     /// <summary>Creates the regions that there are not yet. Each is followed by some unused memory: processors slow
     /// each other down if they write to the same cache lines.</summary>
     private RegionCore[] CreateRegions(int count, RegionCore[] existing)
@@ -212,8 +195,7 @@ public sealed partial class RunCore
         return regions;
     }
 
-    /// <summary>The region of an agent in a partition. Contiguous blocks keep squads together: their members are
-    /// usually adjacent in the scenario.</summary>
+    /// <summary>The region in which an agent begins if all are of one squad and have no places.</summary>
     public static int RegionFor(int agent, int agents, int regions) => (int)((long)agent * regions / agents);
 
     /// <summary>Receives what agents send to <see cref="AgentId.Outside"/>, with the agent, on the threads that execute
@@ -254,7 +236,7 @@ public sealed partial class RunCore
         {
             if (from.IsRemote)
             {
-                from.Import(to.Number, window, queue);
+                from.Import(to.Number, _previous, queue);
             }
             else if (from != to)
             {
@@ -267,9 +249,10 @@ public sealed partial class RunCore
     {
         IReadOnlyList<AgentBlueprint> agents = Simulation.Agents;
         Reserve(agents.Count);
+        int[] placement = Strips.Even(this);
         for (int i = 0; i < agents.Count; i++)
         {
-            AddCell(agents[i], agents[i].Name, RegionFor(i, agents.Count, _regions.Length));
+            AddCell(agents[i], agents[i].Name, placement[i]);
         }
     }
 

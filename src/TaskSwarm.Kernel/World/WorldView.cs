@@ -9,6 +9,7 @@ public sealed class WorldView
     private readonly WorldSpec _spec;
     private readonly SpatialGrid _grid;
     private int _indexed = -1;
+    private WorldView? _whole;
 
     /// <summary>An empty world.</summary>
     public WorldView(WorldSpec spec)
@@ -33,7 +34,9 @@ public sealed class WorldView
     public bool HasBody(AgentId agent) => Table.IsPresent(agent.Index);
 
     /// <summary>An agent's body; the origin at rest if it has none.</summary>
-    public Body BodyOf(AgentId agent) => HasBody(agent) ? Table.Bodies[agent.Index] : default;
+    public Body BodyOf(AgentId agent) => !HasBody(agent) ? default
+        : Table.Halo?.Knows(agent, Table.Bodies[agent.Index].Position) == false ? Table.Halo.Whole.Bodies[agent.Index]
+        : Table.Bodies[agent.Index];
 
     /// <summary>Whether an agent has left the run for good, as FIPA's agent management system (SC00023) would answer.
     /// An agent in repair has not left.</summary>
@@ -59,11 +62,18 @@ public sealed class WorldView
     public void Neighbours(Vec3 at, double radius, AgentId except, List<Neighbour> found)
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(radius);
+        if (Table.Halo?.Covers(at, radius) == false)
+        {
+            _whole = _whole?.Table == Table.Halo.Whole ? _whole : new WorldView(_spec, Table.Halo.Whole);
+            _whole.Neighbours(at, radius, except, found);
+            return;
+        }
+
         if (_indexed != Table.Version)
         {
             // Results depend on the published bodies alone and are sorted by number, so the cell size does not matter.
             _grid.Fill(radius);
-            _indexed = Table.Version;
+            (_indexed, Table.IsSensed) = (Table.Version, true);
         }
 
         _grid.Collect(at, radius, except.Index, found);
@@ -92,91 +102,6 @@ public sealed class WorldView
 
         d = d > half ? d - period : d;
         return d < -half ? d + period : d;
-    }
-}
-
-/// <summary>The published bodies by agent number.</summary>
-internal sealed class BodyTable
-{
-    private readonly HashSet<int> _left = [];
-    private readonly Dictionary<int, SimTime> _down = [];
-    private readonly Dictionary<AgentId, AgentId> _holders = [];
-    private Body[] _bodies = [];
-    private bool[] _present = [];
-
-    /// <summary>Number of agents, with or without a body.</summary>
-    public int Count { get; set; }
-
-    /// <summary>Changes with each body.</summary>
-    public int Version { get; private set; }
-
-    /// <summary>The bodies up to the last agent that has had one.</summary>
-    public ReadOnlySpan<Body> Bodies => _bodies.AsSpan(0, Math.Min(Count, _bodies.Length));
-
-    public bool IsPresent(int index) => (uint)index < (uint)_present.Length && _present[index];
-
-    public bool HasLeft(int index) => _left.Contains(index);
-
-    public SimTime DownSince(int index) =>
-        _down.Count > 0 && _down.TryGetValue(index, out SimTime since) ? since : SimTime.Never;
-
-    public void SetDownSince(int index, SimTime since)
-    {
-        if (since == SimTime.Never)
-        {
-            _down.Remove(index);
-        }
-        else
-        {
-            _down[index] = since;
-        }
-    }
-
-    /// <summary>The agent on whose machine another runs: itself, unless its role has been taken over.</summary>
-    public AgentId HolderOf(AgentId agent) => _holders.Count == 0 ? agent : _holders.GetValueOrDefault(agent, agent);
-
-    public void SetHolder(AgentId leader, AgentId holder)
-    {
-        if (holder == leader)
-        {
-            _holders.Remove(leader);
-        }
-        else
-        {
-            _holders[leader] = holder;
-        }
-    }
-
-    public void Publish(int index, in Body body)
-    {
-        if (index >= _bodies.Length)
-        {
-            // Most agents of many scenarios have no position, so memory is reserved for the first that has one.
-            int capacity = Math.Max(Count, _bodies.Length * 2);
-            Array.Resize(ref _bodies, capacity);
-            Array.Resize(ref _present, capacity);
-        }
-
-        _bodies[index] = body;
-        _present[index] = true;
-        Version++;
-    }
-
-    public void Remove(int index)
-    {
-        if (IsPresent(index))
-        {
-            _present[index] = false;
-            Version++;
-        }
-    }
-
-    /// <summary>Records that an agent has left for good, and removes its body.</summary>
-    public void Dismiss(int index)
-    {
-        _left.Add(index);
-        _down.Remove(index);
-        Remove(index);
     }
 }
 

@@ -1,0 +1,59 @@
+using TaskSwarm.Kernel.Runs;
+
+namespace TaskSwarm.Cluster.Runs;
+
+/// <summary>Decides on the coordinator's node which agents move, so that all nodes use the same processor time for each
+/// worker. That includes what is not an agent's work, such as the coordinator's readers and other jobs.</summary>
+internal sealed class LoadBalance(IReadOnlyList<NodeRegions> nodes)
+{
+    /// <summary>With fewer agents for each node, one more or less would outweigh what is gained.</summary>
+    private const int FewAgents = 16;
+
+    /// <summary>Windows differ, so no fewer make a measurement.</summary>
+    private const int FewWindows = 10;
+    private const double Tolerance = 1.03;
+    private const double LongestSeconds = 30;
+
+    private readonly int[] _carriers = [.. Enumerable.Range(0, nodes.Count).Where(i => nodes[i].Regions.Length > 0)];
+    private readonly double[] _shares = [.. nodes.Select(static node => (double)node.Regions.Length)];
+    private double[] _before = [];
+    private double _seconds = 0.15;
+    private double _excess = double.MaxValue;
+    private double _gain = 1;
+
+    // The first windows, and the first after a move, load code and create agents.
+    private int _windows = -3;
+
+    /// <summary>Called once in each window.</summary>
+    /// <param name="run">The run.</param>
+    /// <param name="used">Processor seconds that each node has used so far, for each of its workers.</param>
+    /// <returns>The region of each agent after the window; null if all stay.</returns>
+    public int[]? Plan(RunCore run, double[] used)
+    {
+        _before = ++_windows == 0 ? [.. used] : _before;
+        if (_windows < FewWindows || _carriers.Length < 2 || run.Cells.Count < FewAgents * _carriers.Length)
+        {
+            return null;
+        }
+
+        double mean = _carriers.Average(i => used[i] - _before[i]);
+        if (mean < _seconds)
+        {
+            return null;
+        }
+
+        // Where a few agents have most of the work, a step overshoots.
+        double excess = _carriers.Max(i => used[i] - _before[i]) / mean;
+        _gain = excess > _excess * Tolerance ? Math.Max(0.25, _gain / 2) : _gain;
+        (_excess, _windows, _seconds) = (excess, -3, Math.Min(LongestSeconds, 2 * _seconds));
+        double usual = _carriers.Average(i => _shares[i]);
+        foreach (int i in excess > Tolerance ? _carriers : [])
+        {
+            _shares[i] = Math.Max(usual / 100, _shares[i] + (_gain * usual * (1 - ((used[i] - _before[i]) / mean))));
+        }
+
+        int[] placement = Strips.Of(
+            run, [.. nodes.SelectMany((node, i) => node.Regions.Select(_ => _shares[i] / node.Regions.Length))]);
+        return placement.SequenceEqual(run.Cells.Select(cell => run.RegionOf(cell.Id))) ? null : placement;
+    }
+}

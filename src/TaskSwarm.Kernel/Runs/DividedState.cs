@@ -1,0 +1,68 @@
+using System.Buffers;
+
+namespace TaskSwarm.Kernel.Runs;
+
+/// <summary>A snapshot of which each node has written the parts of its regions.</summary>
+/// <remarks>Layout: the number of agents; counters and readers; bodies; then parts, in any order. A part is its cells,
+/// each after its number, and its pending events. All but numbers are preceded by their lengths, so that any version
+/// can join the parts without knowing the agents.</remarks>
+internal static class DividedState
+{
+    public static void WritePart(StateWriter writer, IEnumerable<AgentCell> cells, IEnumerable<Envelope> pending)
+    {
+        var one = new StateWriter { PieceBytes = writer.PieceBytes };
+        Nest(writer, all =>
+        {
+            foreach (AgentCell cell in cells)
+            {
+                one.Clear();
+                cell.Capture(one);
+                all.Write(cell.Id);
+                all.WriteSequence(one.Content);
+            }
+        });
+        Nest(writer, events => FieldCodec<IReadOnlyList<Envelope>>.Write(events, [.. pending]));
+    }
+
+    public static IEnumerable<(int Agent, ReadOnlySequence<byte> State)> CellsIn(ReadOnlySequence<byte> cells)
+    {
+        for (var reader = StateReader.Of(cells); !reader.AtEnd;)
+        {
+            yield return (reader.ReadInt32(), reader.ReadSequence());
+        }
+    }
+
+    /// <summary>Writes something after its length.</summary>
+    public static void Nest(StateWriter writer, Action<StateWriter> write)
+    {
+        var inner = new StateWriter { PieceBytes = writer.PieceBytes };
+        write(inner);
+        writer.WriteSequence(inner.Content);
+    }
+
+    /// <summary>The snapshot as <see cref="RunCore.Capture"/> writes it, but for the order of pending events. It shares
+    /// the reader's memory.</summary>
+    /// <exception cref="InvalidOperationException">A part is missing.</exception>
+    public static ReadOnlySequence<byte> Join(StateReader reader)
+    {
+        var cells = new ReadOnlySequence<byte>[reader.ReadInt32()];
+        (ReadOnlySequence<byte> head, ReadOnlySequence<byte> bodies) = (reader.ReadSequence(), reader.ReadSequence());
+        List<StateReader> events = [];
+        while (!reader.AtEnd)
+        {
+            foreach ((int agent, ReadOnlySequence<byte> state) in CellsIn(reader.ReadSequence()))
+            {
+                cells[agent] = state;
+            }
+
+            events.Add(StateReader.Of(reader.ReadSequence()));
+        }
+
+        Guard.ThrowIf(cells.Any(static cell => cell.IsEmpty), "the snapshot lacks the part of a node");
+        var count = new StateWriter();
+        count.Write(events.Sum(static list => list.ReadInt32()));
+        ReadOnlySequence<byte>[] all =
+            [head, .. cells, bodies, count.Content, .. events.Select(static list => list.TakeRest())];
+        return BytePieces.Join([.. all.SelectMany(static bytes => (ReadOnlyMemory<byte>[])[.. bytes])]);
+    }
+}

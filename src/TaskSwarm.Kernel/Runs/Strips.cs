@@ -1,0 +1,64 @@
+namespace TaskSwarm.Kernel.Runs;
+
+/// <summary>Assigns agents to regions, which are strips of the world: any block of regions is then a strip too, with
+/// two borders, and a change of shares moves only the agents at these.</summary>
+internal static class Strips
+{
+    /// <summary>A squad stays together if it is at most so many times as large as the mean region.</summary>
+    private const double LargestSquad = 1.25;
+
+    /// <summary>The region of each agent, with equal shares.</summary>
+    public static int[] Even(RunCore run) => Of(run, [.. run.Regions.Select(static _ => 1.0)]);
+
+    /// <summary>The region of each agent of the scenario. Agents that sense each other are ordered by where they are;
+    /// others by squad, place at the start, and number.</summary>
+    /// <param name="run">The run, whose cells need not exist yet.</param>
+    /// <param name="shares">The relative size of each region, positive.</param>
+    public static int[] Of(RunCore run, double[] shares)
+    {
+        int[] regions = new int[run.Simulation.Agents.Count];
+        (int Squad, double Place, int Agent)[] line = shares.Length > 1 ? LineUp(run) : [];
+        double total = shares.Sum();
+        (int region, double passed) = (0, shares[0]);
+        for (int from = 0, to = 0; from < line.Length; from = to)
+        {
+            while (to < line.Length && line[to].Squad == line[from].Squad)
+            {
+                to++;
+            }
+
+            bool isTogether = to - from <= LargestSquad * line.Length / shares.Length;
+            for (int i = from; i < to; i++)
+            {
+                while ((isTogether ? (from + to) / 2 : i) * total >= passed * line.Length)
+                {
+                    passed += shares[++region];
+                }
+
+                regions[line[i].Agent] = region;
+            }
+        }
+
+        return regions;
+    }
+
+    private static (int Squad, double Place, int Agent)[] LineUp(RunCore run)
+    {
+        IReadOnlyList<AgentBlueprint> agents = run.Simulation.Agents;
+        bool isSensed = run.World.Table.IsSensed;
+        Vec3 PlaceOf(int agent) =>
+            (isSensed ? run.World.BodyOf(new AgentId(agent)) : agents[agent].Body.GetValueOrDefault()).Position;
+        Area all = Enumerable.Range(0, agents.Count).Aggregate(Area.None, (area, i) => area.With(PlaceOf(i), 0));
+
+        // A change of the axis moves most agents, so a round swarm must not waver between the two.
+        Vec3 axis = all.Height > 2 * all.Width ? new(0, 1, 0) : new(1, 0, 0);
+        (int, double, int)[] line =
+            [.. agents.Select((a, i) => (isSensed ? 0 : run.RequireSquad(a, a.Name), PlaceOf(i).Dot(axis), i))];
+        if (all.Width + all.Height > 0 || run.Simulation.Squads.Count > 1)
+        {
+            Array.Sort(line);
+        }
+
+        return line;
+    }
+}

@@ -1,0 +1,66 @@
+using System.Runtime.CompilerServices;
+
+namespace TaskSwarm.Kernel.World;
+
+/// <summary>The area in which a node of a cluster knows the bodies of other nodes' agents. It grows with what its
+/// agents look at, until it is fixed. From then on the node is sent only bodies that are in it or have just left it, so
+/// one that seems to be outside is outside, but may be elsewhere. Agents may still look anywhere: the node then fetches
+/// all bodies. Thread-safe.</summary>
+/// <param name="isLocal">Whether an agent is this node's, so that its body is always known.</param>
+/// <param name="fetch">Blocks until it has all bodies as they were when the window opened.</param>
+internal sealed class Halo(Predicate<AgentId> isLocal, Func<BodyTable> fetch)
+{
+    private readonly Lock _lock = new();
+    private readonly Lazy<BodyTable> _whole = new(fetch);
+    private volatile StrongBox<Area> _area = new(Area.None);
+    private bool _isFixed;
+
+    /// <summary>Whether an agent has looked beyond the area. The halo must then be replaced after the window.</summary>
+    public bool IsExceeded => _whole.IsValueCreated;
+
+    public BodyTable Whole => _whole.Value;
+
+    /// <summary>Fixes the area, with a margin that is a share of its shorter side; while no agent reacts.</summary>
+    public Area Fix(double margin)
+    {
+        Area seen = _area.Value;
+        double by = margin * Math.Max(0, Math.Min(seen.Width, seen.Height));
+        (_area, _isFixed) = (new(new Area(seen.Left - by, seen.Right + by, seen.Bottom - by, seen.Top + by)), true);
+        return _area.Value;
+    }
+
+    public bool Knows(AgentId agent, Vec3 lastSeen) => isLocal(agent) || Covers(lastSeen, 0);
+
+    public bool Covers(Vec3 at, double radius)
+    {
+        // A little more, so that rounding cannot hide a body on the border.
+        radius *= 1 + 1e-6;
+        if (_area.Value.Holds(at, radius))
+        {
+            return true;
+        }
+
+        lock (_lock)
+        {
+            _area = _isFixed ? _area : new(_area.Value.With(at, radius));
+            return !_isFixed;
+        }
+    }
+}
+
+/// <summary>A rectangle in X and Y with its border, in metres.</summary>
+internal readonly record struct Area(double Left, double Right, double Bottom, double Top)
+{
+    public static Area None => new(double.MaxValue, double.MinValue, double.MaxValue, double.MinValue);
+
+    public double Width => Right - Left;
+
+    public double Height => Top - Bottom;
+
+    public bool Holds(Vec3 at, double radius) =>
+        at.X - radius >= Left && at.X + radius <= Right && at.Y - radius >= Bottom && at.Y + radius <= Top;
+
+    public Area With(Vec3 at, double radius) => new(
+        Math.Min(Left, at.X - radius), Math.Max(Right, at.X + radius),
+        Math.Min(Bottom, at.Y - radius), Math.Max(Top, at.Y + radius));
+}

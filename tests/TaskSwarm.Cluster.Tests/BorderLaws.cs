@@ -1,0 +1,275 @@
+using System.Buffers;
+using System.Collections.Concurrent;
+using Shouldly;
+using TaskSwarm.Actors;
+using TaskSwarm.Cluster.Messages;
+using TaskSwarm.Cluster.Runs;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Tests;
+using Xunit;
+
+namespace TaskSwarm.Cluster.Tests;
+
+/// <summary>Agents that move between nodes, bodies that are not sent, and snapshots in parts.</summary>
+public sealed class BorderLaws
+{
+    public static TheoryData<int> Seeds => [.. Enumerable.Range(1, 8)];
+
+    [Theory]
+    [MemberData(nameof(Seeds))]
+    public async Task Agents_that_jump_crash_and_look_far_see_what_they_see_in_one_process(int seed)
+    {
+        Simulation walk = Walk((ulong)seed, surprise: 0.002);
+        var nodes = new Nodes(walk, 2 + (seed % 3)) { Loss = 0.03 };
+        var random = new System.Random(seed);
+
+        RunResult result = await nodes.RunAsync((run, _) => random.Next(40) > 0
+            ? null
+            : Strips.Of(run, [.. run.Regions.Select(_ => 0.1 + random.NextDouble())]));
+
+        nodes.Fetches.ShouldBeGreaterThan(0);
+        result.Digest.ShouldBe(SequentialHost.Run(walk).Digest);
+    }
+
+    [Theory]
+    [InlineData("formation-flight", "v-formation", "duration=6s", "faults[0].at=1s", "faults[1].at=2s")]
+    [InlineData("logistics", "city-couriers", "duration=20min")]
+    [InlineData("workflow", "three-tasks")]
+    [InlineData("assignment", "three-resources")]
+    public async Task Any_agent_can_move_to_any_node_after_any_window(string kind, string name, params string[] set)
+    {
+        Simulation simulation = Shipped.Loader.LoadFile(
+            WorkingCopy.PathOf("scenarios", kind, name + ".yaml"), new ScenarioOverrides { Set = set }).Simulation!;
+        var random = new System.Random(1);
+
+        RunResult result = await new Nodes(simulation, 3).RunAsync(
+            (run, _) => random.Next(4) > 0 ? null : [.. run.Cells.Select(_ => random.Next(run.Regions.Count))]);
+
+        RunResult whole = SequentialHost.Run(simulation);
+        (result.Digest, result.Windows, result.Events).ShouldBe((whole.Digest, whole.Windows, whole.Events));
+        result.Metrics.Values.ShouldBe(whole.Metrics.Values);
+    }
+
+    [Fact]
+    public async Task A_node_is_sent_few_bodies_of_its_neighbour_and_none_from_further_away()
+    {
+        var nodes = new Nodes(Walk(1, surprise: 0) with { Faults = [] }, 4);
+
+        await nodes.RunAsync(null);
+
+        // All 40 bodies of a node, of 48 bytes, would take 288,000 bytes in 150 steps.
+        nodes.Bytes[3, 0].ShouldBeGreaterThan(288_000);
+        nodes.Bytes[3, 1].ShouldBeLessThan(288_000 / 3);
+        nodes.Bytes[3, 2].ShouldBeInRange(nodes.Bytes[3, 1] + 1, 288_000 / 2);
+    }
+
+    [Fact]
+    public async Task A_run_goes_on_from_any_snapshot_whose_parts_its_nodes_have_stored()
+    {
+        Simulation walk = Walk(1, surprise: 0.002);
+        var nodes = new Nodes(walk, 3) { SnapshotEvery = 30 };
+
+        RunResult result = await nodes.RunAsync((run, _) => run.Window.Number % 7 == 0 ? Strips.Even(run) : null);
+
+        nodes.Snapshots.Count.ShouldBeGreaterThan(3);
+        nodes.Snapshots.Select(state => RunCore.Restore(walk, 1, StateReader.Of(state)))
+            .Select(run => ActorHost.Run(run).Digest).Distinct().ShouldBe([result.Digest]);
+    }
+
+    [Fact]
+    public void A_node_with_other_work_ends_up_with_that_much_fewer_agents()
+    {
+        var run = new RunCore(Walk(1, surprise: 0), 2);
+        var balance = new LoadBalance(RegionPlacement.Divide(["a", "b"], "a", 2));
+        double[] used = [0, 0];
+        int first = 80;
+        for (int window = 0; window < 500; window++)
+        {
+            // The other work is that of 60 agents: 50 + 60 = 110.
+            used[0] += (first + 60) * 0.001;
+            used[1] += (160 - first) * 0.001;
+            first = balance.Plan(run, used)?.Count(region => region == 0) ?? first;
+        }
+
+        first.ShouldBeInRange(50, 54);
+    }
+
+    [Fact]
+    public void Regions_are_strips_of_the_world_whatever_the_numbers_of_the_agents()
+    {
+        var run = new RunCore(Walk(1, surprise: 0), 4);
+
+        run.Cells.ShouldAllBe(cell => run.RegionOf(cell.Id) == (int)(run.World.BodyOf(cell.Id).Position.X / 400));
+    }
+
+    [Fact]
+    public void Squads_of_about_the_size_of_a_region_stay_together()
+    {
+        Simulation walk = Walk(1, surprise: 0);
+        var run = new RunCore(
+            walk with
+            {
+                Squads = [new("a", SupervisionPolicy.Default), new("b", SupervisionPolicy.Default)],
+                Agents = [.. walk.Agents.Select((agent, i) => agent with { Squad = i % 5 < 2 ? "a" : "b" })],
+            },
+            2);
+
+        run.Cells.ShouldAllBe(cell => run.RegionOf(cell.Id) == cell.Squad);
+    }
+
+    /// <summary>160 walkers 10 m apart on a line, not in the order of their numbers.</summary>
+    private static Simulation Walk(ulong seed, double surprise) => new()
+    {
+        Name = "walk",
+        Kind = "test",
+        Strategy = "none",
+        Seed = seed,
+        End = SimTime.FromSeconds(150),
+        Network = new NetworkModel(new LinkSpec(SimDuration.FromMillis(1000))),
+        Agents =
+        [
+            .. Enumerable.Range(0, 160).Select(i => new AgentBlueprint($"walker-{i}", () => new Walker(surprise))
+            {
+                Body = Body.At(new Vec3(i * 37 % 160 * 10, 0, 0)),
+            }),
+        ],
+        Faults =
+        [
+            .. Enumerable.Range(0, 20).Select(i => new Fault.RandomCrashes(
+                new AgentId(i), SimDuration.FromMillis(60_000), SimDuration.FromMillis(2000))),
+        ],
+    };
+
+    public sealed record Step : IMessage;
+
+    public sealed record Saw(int Count, double Sum) : DomainEvent;
+
+    private sealed class Walker(double surprise) : Agent
+    {
+        public override void OnStart(AgentContext context) =>
+            context.Schedule(SimDuration.FromMillis(1000), new Step());
+
+        public override void OnTimer(AgentContext context, IMessage tag)
+        {
+            bool Dares(double times) => context.Random.NextDouble() < surprise * times;
+            Vec3 at = context.World.BodyOf(context.Self).Position;
+            List<Neighbour> near = [];
+            context.World.Neighbours(at, Dares(0.1) ? 700 : 40, context.Self, near);
+            AgentId other = Dares(0.1) ? new AgentId(context.Random.NextInt(160)) : context.Self;
+            context.Emit(new Saw(near.Count, near.Sum(n => n.Offset.X) + context.World.BodyOf(other).Position.X));
+            if (Dares(20))
+            {
+                context.Publish(Body.At(new Vec3(context.Random.NextInt(1600), 0, 0)));
+                context.Send(new AgentId(context.Random.NextInt(160)), new Step());
+            }
+
+            double step = (context.Random.NextDouble() - 0.5) * (Dares(0.2) ? 1000 : Dares(100) ? 20 : 1);
+            context.Publish(Body.At(at + new Vec3(step, 0, 0)));
+            OnStart(context);
+        }
+    }
+
+    /// <summary>The nodes of a division, each on a thread with actors of its own.</summary>
+    private sealed class Nodes(Simulation simulation, int count) : IRunObserver
+    {
+        private readonly NodeExchange[] _exchanges = new NodeExchange[count];
+        private readonly System.Random _network = new(1);
+
+        public double Loss { get; init; }
+
+        public int SnapshotEvery { get; init; } = int.MaxValue;
+
+        public int Fetches { get; private set; }
+
+        public long[,] Bytes { get; } = new long[count, count];
+
+        public List<ReadOnlySequence<byte>> Snapshots { get; } = [];
+
+        public async Task<RunResult> RunAsync(Func<RunCore, double[], int[]?>? plan)
+        {
+            var whole = new RunCore(simulation, 2 * count) { Observer = this };
+            int regions = whole.Regions.Count;
+            IReadOnlyList<NodeRegions> shares =
+                RegionPlacement.Divide([.. Enumerable.Range(0, count).Select(i => $"n{i}")], "n0", regions);
+            var order = new RunOrder(
+                "r", "", "", new SortedDictionary<string, string>(), null, 0, count, 1, regions, "", "", false);
+            using var wire = new BlockingCollection<(int To, ClusterMessage Message)>();
+            RunCore[] runs =
+                [whole, .. shares.Skip(1).Select(share => RunCore.ShareOf(simulation, regions, share.Regions, null))];
+            for (int me = 0; me < count; me++)
+            {
+                var part = new TakePart(1, order, me, shares, regions, HasState: false);
+                _exchanges[me] = new NodeExchange(part, 1, (to, message) => wire.Add((to, message)), 5000)
+                {
+                    Overdue = TimeSpan.FromMilliseconds(10),
+                    Borders = new Borders(part, me == 0 ? plan : null),
+                    WantsState = () => whole.Window.Number % SnapshotEvery == 0,
+
+                    // The reference is the part itself. The other nodes send theirs.
+                    StorePart = me == 1 ? state => state.ToArray() : null,
+                };
+                runs[me].Distribute(shares[me].Regions, me == 0, _exchanges[me]);
+            }
+
+            Task<RunResult?>[] parts = [.. runs.Select(Carry)];
+            while (!parts.All(part => part.IsCompleted))
+            {
+                if (wire.TryTake(out (int To, ClusterMessage Message) next, 5))
+                {
+                    Deliver(next.To, next.Message);
+                }
+                else if (parts.FirstOrDefault(part => part.IsFaulted) is Task failed)
+                {
+                    Array.ForEach(_exchanges, exchange => exchange.Break(failed.Exception!.ToString()));
+                }
+                else if (Loss > 0)
+                {
+                    Array.ForEach(_exchanges, exchange => exchange.Remind());
+                }
+            }
+
+            return (await Task.WhenAll(parts))[0]!;
+        }
+
+        public void OnOpen(in Window window)
+        {
+        }
+
+        public void OnCommit(RunCore run, in WindowTally tally)
+        {
+            if (run.CanCapture)
+            {
+                var state = new StateWriter();
+                run.CaptureDivided(state);
+                Should.Throw<InvalidOperationException>(() => DividedState.Join(new StateReader(state.ToArray())));
+                run.StoredParts.ToList().ForEach(part => state.WriteRaw(part));
+                Snapshots.Add(DividedState.Join(new StateReader(state.ToArray())));
+            }
+        }
+
+        private static Task<RunResult?> Carry(RunCore run) => Task.Factory.StartNew(
+            () => ActorHost.CarryPart(run, new ActorHostOptions { Workers = 2, Spins = false }),
+            CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+
+        private void Deliver(int to, ClusterMessage message)
+        {
+            switch (_network.NextDouble() < Loss ? null : message)
+            {
+                case WindowReports reports:
+                    Bytes[reports.From, to] += reports.Reports.Length;
+                    Fetches += reports.Window < 0 ? 1 : 0;
+                    _exchanges[to].Receive(reports);
+                    break;
+                case ReportsMissing missing:
+                    _exchanges[to].Repeat(missing);
+                    break;
+            }
+        }
+    }
+}
