@@ -88,22 +88,15 @@ internal sealed class AdaptiveAllocator : ILearningAllocator
     private double IndexOf(int context, int arm)
     {
         List<(int Arm, double Cost)> seen = _seen[context];
-        (double sum, int count) = (0, 0);
-        (double least, double most) = (double.PositiveInfinity, double.NegativeInfinity);
-        foreach ((int of, double cost) in seen)
-        {
-            (least, most) = (Math.Min(least, cost), Math.Max(most, cost));
-            (sum, count) = of == arm ? (sum + cost, count + 1) : (sum, count);
-        }
-
-        int looks = count + _open[(context * _names.Length) + arm];
+        double[] costs = [.. seen.Where(s => s.Arm == arm).Select(s => s.Cost)];
+        int looks = costs.Length + _open[(context * _names.Length) + arm];
         if (looks == 0)
         {
             return double.MaxValue;
         }
 
-        double range = most > least ? most - least : 1;
-        double reward = count == 0 ? 0.5 : 1 - (((sum / count) - least) / range);
+        (double least, double most) = costs is [] ? (0, 0) : (seen.Min(s => s.Cost), seen.Max(s => s.Cost));
+        double reward = costs is [] ? 0.5 : 1 - ((costs.Average() - least) / (most > least ? most - least : 1));
         return reward + Math.Sqrt(Exploration * StableMath.Log(Math.Max(2, seen.Count)) / looks);
     }
 }

@@ -40,11 +40,8 @@ public static class CrewAgents
             return null;
         }
 
-        if (scenario.HasRange)
-        {
-            scenario.Note("a dispatcher has no place, so it reaches every agent whatever the network's range");
-        }
-
+        scenario.NoteIf(
+            scenario.HasRange, "a dispatcher has no place, so it reaches every agent whatever the network's range");
         return scenario.Assemble(Of(plan));
     }
 
@@ -189,21 +186,13 @@ internal sealed class CrewFacts(CrewPlan plan) : IScenarioFacts, IPausingWork
         AllocationAgent agent = whole.Agents[place];
         AllocationTask task = whole.Tasks[index];
         ulong missing = task.Skills & ~agent.Skills;
-        if (missing != 0 && (!task.IsCoalition || missing == task.Skills))
-        {
-            return new UnmetConstraint(Obstacle.Skill, $"lacks the {NamesOf(plan, missing, task.IsCoalition)}");
-        }
-
-        if (!double.IsFinite(whole.Duration[place, index]))
-        {
-            return new UnmetConstraint(Obstacle.Skill, "is not among those that can do it");
-        }
-
-        return agent.Slots < task.Slots
-            ? new UnmetConstraint(
-                Obstacle.Room, Invariant($"has room for {agent.Slots} at once where it takes {task.Slots}"))
-            : new UnmetConstraint(Obstacle.Room,
-                Invariant($"has a budget of {agent.Budget} where it takes {whole.Need[place, index]}"));
+        (Obstacle obstacle, string why) = missing != 0 && (!task.IsCoalition || missing == task.Skills)
+            ? (Obstacle.Skill, $"lacks the {NamesOf(plan, missing, task.IsCoalition)}")
+            : !double.IsFinite(whole.Duration[place, index]) ? (Obstacle.Skill, "is not among those that can do it")
+            : (Obstacle.Room, agent.Slots < task.Slots
+                ? Invariant($"has room for {agent.Slots} at once where it takes {task.Slots}")
+                : Invariant($"has a budget of {agent.Budget} where it takes {whole.Need[place, index]}"));
+        return new UnmetConstraint(obstacle, why);
     }
 
     private static string NamesOf(CrewPlan plan, ulong bits, bool any) =>

@@ -8,11 +8,7 @@ public static class CrewReading
     /// <summary>Reports a problem with a section unless a condition is met, and returns the condition.</summary>
     public static bool Require(this ScenarioReading scenario, bool isMet, string section, string found, string expected)
     {
-        if (!isMet)
-        {
-            scenario.Problem(section, found, expected);
-        }
-
+        scenario.RefuseIf(!isMet, section, found, expected);
         return isMet;
     }
 

@@ -113,8 +113,7 @@ internal sealed record CrewSnapshot(
 
     public static int[] Inverse(IReadOnlyList<int> places, int count)
     {
-        int[] inverse = new int[count];
-        Array.Fill(inverse, -1);
+        int[] inverse = [.. Enumerable.Repeat(-1, count)];
         for (int i = 0; i < places.Count; i++)
         {
             inverse[places[i]] = i;

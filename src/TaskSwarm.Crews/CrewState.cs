@@ -141,11 +141,7 @@ internal sealed class CrewState
     /// <summary>Records that a task of the plan is known, and its number of parts.</summary>
     public void Split(int whole, int parts)
     {
-        while (_parts.Count <= whole)
-        {
-            _parts.Add(0);
-        }
-
+        _parts.AddRange(Enumerable.Repeat(0, Math.Max(0, whole + 1 - _parts.Count)));
         _parts[whole] = parts;
     }
 

@@ -52,13 +52,10 @@ internal sealed class TaskSplitter(CrewState crew)
             : 0;
         context.Emit(new SplitJudged(new TaskId(crew.Tasks.NumberOf(whole)), parts.Count, idle, overhead));
         double grain = _grains.GetValueOrDefault(divisible.Family, 1);
-        if (overhead > TooMuchOverhead)
+        if (overhead > TooMuchOverhead || idle > TooIdle)
         {
-            _grains[divisible.Family] = Math.Max(1.0 / 64, grain / Step);
-        }
-        else if (idle > TooIdle)
-        {
-            _grains[divisible.Family] = Math.Min(64, grain * Step);
+            double next = overhead > TooMuchOverhead ? grain / Step : grain * Step;
+            _grains[divisible.Family] = Math.Clamp(next, 1.0 / 64, 64);
         }
     }
 
@@ -72,24 +69,10 @@ internal sealed class TaskSplitter(CrewState crew)
     /// Slots times microseconds in use between two instants, on agents that can do parts of a task. All their work
     /// counts: an agent that is busy with another task is not idle.
     /// </summary>
-    private double BusyMicros(int whole, SimTime from, SimTime until)
-    {
-        double busy = 0;
-        for (int task = 0; task < crew.Tasks.Count; task++)
-        {
-            TaskProgress progress = crew[task];
-            if (progress.Phase is not TaskPhase.Done and not TaskPhase.Running)
-            {
-                continue;
-            }
-
-            SimTime end = progress.Phase == TaskPhase.Done ? progress.End : until;
-            long micros = (SimTime.Min(end, until).Micros - SimTime.Max(progress.Start, from).Micros)
-                * crew.Tasks[task].Slots;
-            int able = progress.Team.Count(a => crew.Plan.Whole.CanDo(a, whole));
-            busy += Math.Max(0, micros) * able;
-        }
-
-        return busy;
-    }
+    private double BusyMicros(int whole, SimTime since, SimTime until) => (
+        from task in Enumerable.Range(0, crew.Tasks.Count)
+        where crew[task].Phase is TaskPhase.Done or TaskPhase.Running
+        let end = crew[task].Phase == TaskPhase.Done ? SimTime.Min(crew[task].End, until) : until
+        let micros = (end.Micros - SimTime.Max(crew[task].Start, since).Micros) * crew.Tasks[task].Slots
+        select (double)(Math.Max(0, micros) * crew[task].Team.Count(a => crew.Plan.Whole.CanDo(a, whole)))).Sum();
 }

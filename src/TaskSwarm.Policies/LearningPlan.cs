@@ -200,15 +200,13 @@ public sealed record LearningPlan
             byte[] bytes = scenario.ReadBytes(file, OnnxFile.Read);
             IClassifier model = (IClassifier?)OnnxFile.ReadPerceptron(bytes) ?? OnnxModel.Load(bytes);
             found = $"\"{file}\", a model of {model.Inputs} numbers and {model.Classes} actions";
-            if (model.Inputs == inputs && model.Classes == actions)
+            bool fits = model.Inputs == inputs && model.Classes == actions;
+            if (fits && (model is TrainedPerceptron || !section.Train))
             {
-                if (model is TrainedPerceptron || !section.Train)
-                {
-                    return model;
-                }
-
-                found = $"\"{file}\", which another program has written";
+                return model;
             }
+
+            found = fits ? $"\"{file}\", which another program has written" : found;
         }
         catch (InvalidDataException error)
         {

@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel;
+
 namespace TaskSwarm.Policies;
 
 /// <summary>
@@ -42,11 +44,9 @@ internal sealed class PolicyLearner(LearningPlan plan) : Agent
         double entropy = _policy.Improve(_batch, plan.ProgressAt(totals.Before), context.Stream("updates"));
         ImmutableArray<float> parameters = [.. _policy.Parameters];
         long fingerprint = ModelFingerprint.Of(parameters.AsSpan());
-        if (!Perceptron.AreFinite(parameters.AsSpan()) || !double.IsFinite(loss))
-        {
-            throw new InvalidOperationException("Training diverged; try a lower learning.rate.");
-        }
-
+        Guard.ThrowIf(
+            !Perceptron.AreFinite(parameters.AsSpan()) || !double.IsFinite(loss),
+            "Training diverged; try a lower learning.rate.");
         context.Emit(new PolicyImproved(totals.Ended, totals.Return, loss, entropy, fingerprint));
         if (totals.AreLast || LearningPlan.IsSaved(totals.Before, totals.Before + totals.Ended, plan.AllEpisodes))
         {

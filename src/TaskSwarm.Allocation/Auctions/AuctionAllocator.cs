@@ -69,12 +69,9 @@ internal sealed class Auction
         }
 
         IReadOnlyList<BundleBid> winners = _rule.Decide([.. _bids.SelectMany(b => b!)]);
-        foreach (BundleBid winner in winners)
+        foreach ((AgentId bidder, TaskId task) in winners.SelectMany(w => w.Tasks, (w, task) => (w.Bidder, task)))
         {
-            foreach (TaskId task in winner.Tasks)
-            {
-                Award(task, winner.Bidder.Index);
-            }
+            Award(task, bidder.Index);
         }
 
         foreach (BundleBid winner in winners)

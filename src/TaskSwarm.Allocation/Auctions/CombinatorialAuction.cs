@@ -30,18 +30,10 @@ internal sealed class CombinatorialAuction : IAuctionRule
     // The saving against the highest bids for the same tasks, plus a small reward per task, so that others can win too.
     private static double[] Savings(IReadOnlyList<BundleBid> bids)
     {
-        var dearest = new SortedDictionary<TaskId, double>();
-        (double least, double most) = (double.PositiveInfinity, double.NegativeInfinity);
-        foreach (BundleBid bid in bids)
-        {
-            double share = bid.Cost / bid.Tasks.Count;
-            (least, most) = (Math.Min(least, share), Math.Max(most, share));
-            foreach (TaskId task in bid.Tasks)
-            {
-                dearest[task] = Math.Max(dearest.GetValueOrDefault(task, share), share);
-            }
-        }
-
+        static double ShareOf(BundleBid bid) => bid.Cost / bid.Tasks.Count;
+        var dearest = bids.SelectMany(bid => bid.Tasks, (bid, task) => (Task: task, Share: ShareOf(bid)))
+            .AggregateBy(b => b.Task, double.NegativeInfinity, (max, b) => Math.Max(max, b.Share)).ToDictionary();
+        (double least, double most) = bids.Count == 0 ? (0, 0) : (bids.Min(ShareOf), bids.Max(ShareOf));
         double little = most > least ? (most - least) / 1000 : 1;
         return [.. bids.Select(b => b.Tasks.Sum(t => dearest[t]) - b.Cost + (little * b.Tasks.Count))];
     }

@@ -174,12 +174,7 @@ internal sealed class BundleConsensus : IBundleConsensus
                 at++;
             }
 
-            if (at == _beliefs.Count)
-            {
-                break;
-            }
-
-            if (_beliefs[at].Task == theirs.Task)
+            if (at < _beliefs.Count && _beliefs[at].Task == theirs.Task)
             {
                 changed |= Take(
                     at, theirs,
@@ -234,15 +229,11 @@ internal sealed class BundleConsensus : IBundleConsensus
             TaskId[] before = [.. _path.Where(t => _bundle.IndexOf(t) < b)];
             double ceiling = CeilingAt(b);
             double chosen = score(before, _bundle[b]).Gain;
-            foreach (TaskId task in cheaper)
+            if (Array.Exists(cheaper, task => score(before, task).Gain is var gain
+                && (gain > chosen || (gain == chosen && task < _bundle[b])) && Outbids(gain, ceiling, BeliefOf(task))))
             {
-                double gain = score(before, task).Gain;
-                bool better = gain > chosen || (gain == chosen && task < _bundle[b]);
-                if (better && Outbids(gain, ceiling, BeliefOf(task)))
-                {
-                    GiveUpFrom(b);
-                    return true;
-                }
+                GiveUpFrom(b);
+                return true;
             }
         }
 

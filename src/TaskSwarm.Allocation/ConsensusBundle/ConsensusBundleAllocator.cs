@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Tasks;
 
@@ -81,12 +82,8 @@ internal sealed class ConsensusBundleAllocator(Func<int, ConsensusGraph>? makeGr
         int changedIn = 0;
         for (int round = 1; round <= changedIn + Math.Max(1, graph.Diameter); round++)
         {
-            if (round > (2 * bound) + 100)
-            {
-                throw new InvalidOperationException(
-                    $"CBBA has not converged in {round} rounds, where {bound} should do.");
-            }
-
+            Guard.ThrowIf(
+                round > (2 * bound) + 100, $"CBBA has not converged in {round} rounds, where {bound} should do.");
             bool changed = false;
             for (int a = 0; a < sides.Length; a++)
             {

@@ -79,15 +79,10 @@ internal sealed class IteratedLowestCost : IAwardRule
 
     public string Name => "iterated-contract-net";
 
-    public AwardDecision Decide(int round, IReadOnlyList<Bid> bids, double previousBest)
+    public AwardDecision Decide(int round, IReadOnlyList<Bid> bids, double previousBest) => LowestCost.Best(bids) switch
     {
-        if (LowestCost.Best(bids) is not Bid best)
-        {
-            return AwardDecision.Nobody;
-        }
-
-        return round < _maxRounds && best.Cost < previousBest
-            ? AwardDecision.AskAgain(best.Cost)
-            : AwardDecision.Award(best);
-    }
+        null => AwardDecision.Nobody,
+        Bid best when round < _maxRounds && best.Cost < previousBest => AwardDecision.AskAgain(best.Cost),
+        Bid best => AwardDecision.Award(best),
+    };
 }

@@ -72,12 +72,9 @@ internal sealed class GapModel
     public Assignment Answer(GapSolution solution, long effort, RandomStream random)
     {
         var builder = new ScheduleBuilder(Problem) { LeavesLosses = true };
-        for (int t = 0; t < Tasks; t++)
+        foreach ((int task, int agent) in solution.Agent.Index().Where(pair => pair.Item != Nobody))
         {
-            if (solution.Agent[t] != Nobody)
-            {
-                builder.TryPlace(t, solution.Agent[t]);
-            }
+            builder.TryPlace(task, agent);
         }
 
         return builder.Finish().OrStatic(Problem, random).BoundedBy(Bound) with { Effort = effort };

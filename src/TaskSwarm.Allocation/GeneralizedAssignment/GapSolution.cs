@@ -14,8 +14,7 @@ internal sealed class GapSolution
     public GapSolution(GapModel model)
     {
         _model = model;
-        Agent = new int[model.Tasks];
-        Array.Fill(Agent, model.Nobody);
+        Agent = [.. Enumerable.Repeat(model.Nobody, model.Tasks)];
         (_room, _places) = ([.. model.Budget], [.. model.MaxTasks]);
         _places[model.Nobody] -= model.Tasks;
         Value = model.Tasks * model.Problem.Objective.Unplaced;

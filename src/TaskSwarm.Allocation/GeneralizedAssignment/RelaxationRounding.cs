@@ -21,12 +21,10 @@ internal sealed class RelaxationRounding(GapModel model, LinearRelaxation relaxa
     {
         int[] agents = [.. Enumerable.Range(0, model.Nobody)];
         int[] likeliest = [.. Tasks.Select(t => agents.MaxBy(a => relaxation.Share(a, t)))];
-        foreach (int t in Tasks.OrderByDescending(t => relaxation.Share(likeliest[t], t)))
+        foreach (int t in Tasks.OrderByDescending(t => relaxation.Share(likeliest[t], t))
+            .Where(t => relaxation.Share(likeliest[t], t) > 0.5 && Fits(likeliest[t], t)))
         {
-            if (relaxation.Share(likeliest[t], t) > 0.5 && Fits(likeliest[t], t))
-            {
-                _solution.Move(t, likeliest[t]);
-            }
+            _solution.Move(t, likeliest[t]);
         }
 
         FillUp();

@@ -98,13 +98,10 @@ internal sealed partial class MipModel
     private void AddWindow(int t)
     {
         AllocationTask task = _problem.Tasks[t];
-        foreach ((int g, BoolVar does) in CrewOf(t))
+        long ReadyOf(int group) => Relative(ReadyAt(t, _groups[group][0]));
+        foreach ((int g, BoolVar does) in CrewOf(t).Where(c => ReadyOf(c.Group) > 0))
         {
-            long ready = Relative(ReadyAt(t, _groups[g][0]));
-            if (ready > 0)
-            {
-                _model.Add(_begin![t] >= ready).OnlyEnforceIf(does);
-            }
+            _model.Add(_begin![t] >= ReadyOf(g)).OnlyEnforceIf(does);
         }
 
         if (task.LatestStart != SimTime.Never)
@@ -186,14 +183,11 @@ internal sealed partial class MipModel
         AllocationAgent agent = _problem.Agents[_groups[g][0]];
         List<(IntervalVar Interval, int Slots)> used =
             [.. TasksOf(g).Select(t => (Interval(g, t, _does[g, t]!), _problem.Tasks[t].Slots))];
-        foreach (int member in _groups[g])
-        {
-            foreach (long free in _problem.Agents[member].FreeFrom.Select(f => Relative(f.Micros)).Where(f => f > 0))
-            {
-                used.Add((_model.NewFixedSizeIntervalVar(0, free, $"busy_{member}"), 1));
-            }
-        }
-
+        used.AddRange(
+            from member in _groups[g]
+            from free in _problem.Agents[member].FreeFrom.Select(f => Relative(f.Micros))
+            where free > 0
+            select (_model.NewFixedSizeIntervalVar(0, free, $"busy_{member}"), 1));
         if (_groups[g].Count == 1 && agent.Slots == 1)
         {
             _model.AddNoOverlap(used.Select(u => u.Interval));

@@ -68,30 +68,17 @@ internal sealed partial class MipModel
             return tooLarge;
         }
 
-        if (!NeedsTimes(problem))
-        {
-            return null;
-        }
-
         (long agents, long stops) = (problem.Agents.Count, problem.Tasks.Count + 1);
-        if (problem.HasTravel && agents * stops * stops > MaxArcs)
-        {
-            return $"mip reaches {MaxArcs} ways between tasks; the problem has {agents * stops * stops}";
-        }
-
-        if (problem.HasTravel && problem.Agents.Any(a => a.Slots > 1))
-        {
-            return "mip cannot model travel of agents that do several tasks at once";
-        }
-
-        if (problem.HasTransfers() && problem.Tasks.Any(t => t.IsCoalition))
-        {
-            return "mip cannot model transfers from or to coalitions";
-        }
-
         AllocationTask? fading = problem.Objective.Worth <= 0 ? null : problem.Tasks.FirstOrDefault(t => t.Decay > 0
             && t.LatestStart > SimTime.Max(t.Release, problem.Now));
-        return fading is null ? null
+        return !NeedsTimes(problem) ? null
+            : problem.HasTravel && agents * stops * stops > MaxArcs
+                ? $"mip reaches {MaxArcs} ways between tasks; the problem has {agents * stops * stops}"
+            : problem.HasTravel && problem.Agents.Any(a => a.Slots > 1)
+                ? "mip cannot model travel of agents that do several tasks at once"
+            : problem.HasTransfers() && problem.Tasks.Any(t => t.IsCoalition)
+                ? "mip cannot model transfers from or to coalitions"
+            : fading is null ? null
             : $"mip cannot model worth that fades while a task waits, as that of {fading.Name} does";
     }
 
@@ -116,13 +103,10 @@ internal sealed partial class MipModel
         IEnumerable<int> tasks = _begin is null
             ? order
             : order.OrderBy(t => answer.Value(_begin[t])).ThenBy(t => answer.Value(_finish![t]));
-        foreach (int task in tasks)
+        foreach (IGrouping<int, int> crew in tasks
+            .SelectMany(task => CrewOf(task).Where(c => answer.Holds(c.Does)).GroupBy(_ => task, c => c.Group)))
         {
-            int[] groups = [.. CrewOf(task).Where(c => answer.Holds(c.Does)).Select(c => c.Group)];
-            if (groups.Length > 0)
-            {
-                Place(table, task, groups);
-            }
+            Place(table, crew.Key, [.. crew]);
         }
 
         return table.ToAssignment(0);
@@ -190,16 +174,10 @@ internal sealed partial class MipModel
     private void AddCrew(int task, bool mustPlace)
     {
         TaskPlacement planned = _start.Placements[task];
-        var crew = new List<BoolVar>();
-        for (int g = 0; g < _groups.Count; g++)
+        foreach ((int g, List<int> group) in _groups.Index().Where(group => _problem.CanDo(group.Item[0], task)))
         {
-            if (_problem.CanDo(_groups[g][0], task))
-            {
-                BoolVar does = _model.NewBoolVar($"does_{g}_{task}");
-                _does[g, task] = does;
-                crew.Add(does);
-                _model.AddHint(does, planned.IsPlaced && planned.Agents.Any(_groups[g].Contains));
-            }
+            BoolVar does = _does[g, task] = _model.NewBoolVar($"does_{g}_{task}");
+            _model.AddHint(does, planned.IsPlaced && planned.Agents.Any(group.Contains));
         }
 
         if (!mustPlace)
@@ -214,7 +192,7 @@ internal sealed partial class MipModel
         }
         else
         {
-            _model.AddExactlyOne(OrUnplaced(crew, task));
+            _model.AddExactlyOne(OrUnplaced(CrewOf(task).Select(c => c.Does), task));
         }
     }
 
@@ -302,15 +280,12 @@ internal sealed partial class MipModel
             return;
         }
 
-        foreach (List<int> alike in ClassesOfAlike(_problem, false))
+        foreach ((int earlier, int later) in ClassesOfAlike(_problem, false).SelectMany(c => c.Zip(c.Skip(1))))
         {
-            for (int i = 1; i < alike.Count; i++)
+            foreach (int task in TasksOf(later))
             {
-                foreach (int task in TasksOf(alike[i]))
-                {
-                    _model.AddBoolOr([_does[alike[i], task]!.Not(), .. Enumerable.Range(0, task)
-                        .Select(u => _does[alike[i - 1], u]).OfType<BoolVar>()]);
-                }
+                _model.AddBoolOr([_does[later, task]!.Not(), .. Enumerable.Range(0, task)
+                    .Select(u => _does[earlier, u]).OfType<BoolVar>()]);
             }
         }
     }

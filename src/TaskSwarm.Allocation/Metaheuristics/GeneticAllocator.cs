@@ -57,13 +57,10 @@ internal sealed class GeneticAllocator(StrategyOptions options) : SearchAllocato
             bool first = random.NextUInt64() >> 63 == 0;
             int one = first ? mother.Agent[task] : father.Agent[task];
             int other = first ? father.Agent[task] : mother.Agent[task];
-            if (child.Fits(task, one))
+            int agent = child.Fits(task, one) ? one : other;
+            if (child.Fits(task, agent))
             {
-                child.Move(task, one);
-            }
-            else if (child.Fits(task, other))
-            {
-                child.Move(task, other);
+                child.Move(task, agent);
             }
         }
 

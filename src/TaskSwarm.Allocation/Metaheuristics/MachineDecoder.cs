@@ -103,12 +103,15 @@ internal sealed class MachineDecoder : IDecoder
         foreach (int task in order)
         {
             long ready = ReadyAt(task);
-            if (ready == long.MaxValue || (agents[task] >= 0 && TryPlaceOn(task, agents[task], ready)))
+            long start = agents[task] >= 0 && ready < long.MaxValue ? EarliestStart(task, agents[task], ready) : -1;
+            if (start >= 0)
             {
-                continue;
+                Place(task, agents[task], start);
             }
-
-            PlaceBest(task, ready);
+            else if (ready < long.MaxValue)
+            {
+                PlaceBest(task, ready);
+            }
         }
 
         return Objective();
@@ -147,18 +150,6 @@ internal sealed class MachineDecoder : IDecoder
         }
 
         return ready;
-    }
-
-    private bool TryPlaceOn(int task, int agent, long ready)
-    {
-        long start = EarliestStart(task, agent, ready);
-        if (start < 0)
-        {
-            return false;
-        }
-
-        Place(task, agent, start);
-        return true;
     }
 
     private void PlaceBest(int task, long ready)

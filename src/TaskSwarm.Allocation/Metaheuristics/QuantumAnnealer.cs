@@ -248,18 +248,14 @@ internal sealed class Qubo
     private void FindTogether(AllocationProblem problem, double meanWork)
     {
         double slowest = problem.Agents.Select(a => a.BytesPerSecond).DefaultIfEmpty(1).Min();
+        double WeightOf(TaskInput input) =>
+            meanWork > 0 && double.IsFinite(slowest) ? Math.Min(1, input.Bytes / slowest * 1e6 / meanWork) : 0;
         for (int t = 0; t < Tasks; t++)
         {
-            foreach (TaskInput input in problem.Tasks[t].Inputs)
+            foreach (TaskInput input in problem.Tasks[t].Inputs.Where(input => WeightOf(input) > 0))
             {
-                double weight = meanWork > 0 && double.IsFinite(slowest)
-                    ? Math.Min(1, input.Bytes / slowest * 1e6 / meanWork)
-                    : 0;
-                if (weight > 0)
-                {
-                    _together[t].Add((input.Task, weight));
-                    _together[input.Task].Add((t, weight));
-                }
+                _together[t].Add((input.Task, WeightOf(input)));
+                _together[input.Task].Add((t, WeightOf(input)));
             }
         }
     }

@@ -253,12 +253,8 @@ internal sealed class ScheduleSearch
     /// <summary>The longest time that an agent with one slot needs for the tasks that no other can do.</summary>
     private long LongestSequence(long[] shortest, long[] end)
     {
-        long[] tail = new long[end.Length];
-        foreach (int task in Enumerable.Reverse(_graph.Order()))
-        {
-            tail[task] = _graph.SuccessorsOf(task).Select(s => tail[s.Task] + shortest[s.Task]).DefaultIfEmpty(0).Max();
-        }
-
+        long[] tail = _graph.Backwards(new long[end.Length], (tails, task) =>
+            _graph.SuccessorsOf(task).Select(s => tails[s.Task] + shortest[s.Task]).DefaultIfEmpty(0).Max());
         int[] only = [.. end.Select((_, t) => _problem.AgentsFor(t).Take(2).ToArray() is [int one] ? one : -1)];
         return Enumerable.Range(0, end.Length).Where(t => only[t] >= 0 && _problem.Agents[only[t]].Slots == 1)
             .GroupBy(t => only[t])

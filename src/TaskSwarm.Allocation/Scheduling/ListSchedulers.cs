@@ -20,16 +20,9 @@ internal sealed class StaticAllocator(StrategyOptions options) : IAllocator
             ? $"the table of static names no agent for '{missing.Name}'"
             : null;
 
-    public Assignment Allocate(AllocationProblem problem, RandomStream random)
-    {
-        var builder = new ScheduleBuilder(problem);
-        foreach (int task in new PrecedenceGraph(problem).Order())
-        {
-            builder.TryPlaceFirst(task, Preference(problem, task));
-        }
-
-        return builder.Finish();
-    }
+    public Assignment Allocate(AllocationProblem problem, RandomStream random) => ScheduleBuilder.InOrder(
+        problem, new PrecedenceGraph(problem).Order(),
+        (builder, task) => builder.TryPlaceFirst(task, Preference(problem, task)));
 
     private IEnumerable<int> Preference(AllocationProblem problem, int task)
     {
@@ -59,15 +52,11 @@ internal sealed class PriorityAllocator : IAllocator
 
     public Assignment Allocate(AllocationProblem problem, RandomStream random)
     {
-        var builder = new ScheduleBuilder(problem);
         var graph = new PrecedenceGraph(problem);
         double[] path = graph.UpwardRanks();
-        foreach (int task in graph.Order(t => (-problem.Tasks[t].Priority, -path[t], problem.Tasks[t].Release.Micros)))
-        {
-            builder.TryPlaceWhereLeast(task, (_, start) => start);
-        }
-
-        return builder.Finish();
+        return ScheduleBuilder.InOrder(
+            problem, graph.Order(t => (-problem.Tasks[t].Priority, -path[t], problem.Tasks[t].Release.Micros)),
+            (builder, task) => builder.TryPlaceWhereLeast(task, (_, start) => start));
     }
 }
 
@@ -265,15 +254,7 @@ internal sealed class Heft : IAllocator
         ? null
         : "heft places tasks by when they end, and nothing in this problem's objective depends on time";
 
-    public Assignment Allocate(AllocationProblem problem, RandomStream random)
-    {
-        var builder = new ScheduleBuilder(problem);
-        foreach (int task in new PrecedenceGraph(problem).RankOrder())
-        {
-            builder.TryPlaceWhereLeast(
-                task, (agent, start) => start + (long)problem.Duration[agent, task], mayInsert: true);
-        }
-
-        return builder.Finish();
-    }
+    public Assignment Allocate(AllocationProblem problem, RandomStream random) => ScheduleBuilder.InOrder(
+        problem, new PrecedenceGraph(problem).RankOrder(), (builder, task) => builder.TryPlaceWhereLeast(
+            task, (agent, start) => start + (long)problem.Duration[agent, task], mayInsert: true));
 }

@@ -20,7 +20,6 @@ internal sealed class LoadBalancer(StrategyOptions options) : IAllocator
     {
         int[] order = new PrecedenceGraph(problem).Order();
         var queues = new AgentQueues(problem);
-        var builder = new ScheduleBuilder(problem);
         foreach (int task in order.Where(t => problem.Tasks[t].Holder >= 0 && !problem.Tasks[t].IsCoalition))
         {
             queues.TryAdd(task, problem.Tasks[task].Holder);
@@ -39,19 +38,9 @@ internal sealed class LoadBalancer(StrategyOptions options) : IAllocator
             queues.Steal(order);
         }
 
-        foreach (int task in order)
-        {
-            if (problem.Tasks[task].IsCoalition)
-            {
-                builder.TryPlaceFirst(task, queues.ByLoad());
-            }
-            else if (queues.OwnerOf(task) >= 0)
-            {
-                builder.TryPlace(task, queues.OwnerOf(task));
-            }
-        }
-
-        return builder.Finish();
+        IEnumerable<int> Preference(int task) =>
+            problem.Tasks[task].IsCoalition ? queues.ByLoad() : queues.OwnerOf(task) < 0 ? [] : [queues.OwnerOf(task)];
+        return ScheduleBuilder.InOrder(problem, order, (builder, t) => builder.TryPlaceFirst(t, Preference(t)));
     }
 
     private static bool TryTwoChoices(int agents, AgentQueues queues, int task, RandomStream random)
@@ -121,12 +110,9 @@ internal sealed class AgentQueues(AllocationProblem problem)
     {
         ILookup<int, int> held = order.ToLookup(t => _owner[t]);
         List<int>[] queues = [.. Enumerable.Range(0, _load.Length).Select(a => held[a].ToList())];
-        for (int thief = 0; thief < queues.Length; thief++)
+        foreach (int thief in Enumerable.Range(0, queues.Length).Where(a => _count[a] == 0 && _load[a] == 0))
         {
-            if (_count[thief] == 0 && _load[thief] == 0)
-            {
-                StealOne(thief, queues);
-            }
+            StealOne(thief, queues);
         }
     }
 

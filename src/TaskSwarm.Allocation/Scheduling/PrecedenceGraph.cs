@@ -75,15 +75,7 @@ internal sealed class PrecedenceGraph
         }
 
         int to = first + random.NextInt(last - first + 1);
-        if (to < from)
-        {
-            Array.Copy(order, to, order, to + 1, from - to);
-        }
-        else
-        {
-            Array.Copy(order, from + 1, order, from, to - from);
-        }
-
+        Array.Copy(order, to < from ? to : from + 1, order, to < from ? to + 1 : from, Math.Abs(to - from));
         order[to] = task;
     }
 
@@ -94,27 +86,26 @@ internal sealed class PrecedenceGraph
     /// <param name="microsPerByte">Transfer time per byte; null for the mean over all pairs of agents.</param>
     public double[] UpwardRanks(double? microsPerByte = null)
     {
-        double[] rank = MeanDurations();
         double perByte = microsPerByte ?? MeanMicrosPerByte();
-        foreach (int task in Enumerable.Reverse(Order()))
-        {
-            rank[task] += _successors[task].Select(s => (s.Bytes * perByte) + rank[s.Task]).DefaultIfEmpty(0).Max();
-        }
-
-        return rank;
+        return Backwards(MeanDurations(), (rank, task) =>
+            rank[task] + _successors[task].Select(s => (s.Bytes * perByte) + rank[s.Task]).DefaultIfEmpty(0).Max());
     }
 
     /// <summary>Due date or deadline of each task, or of a task that depends on it if that is earlier, in
     /// microseconds.</summary>
-    public long[] DueDates()
+    public long[] DueDates() => Backwards(
+        [.. _problem.Tasks.Select(t => Math.Min(t.Due.Micros, t.Deadline.Micros))],
+        (due, task) => _successors[task].Select(s => due[s.Task]).Append(due[task]).Min());
+
+    /// <summary>Replaces the value of each task, after those of its successors.</summary>
+    public T[] Backwards<T>(T[] values, Func<T[], int, T> valueOf)
     {
-        long[] due = [.. _problem.Tasks.Select(t => Math.Min(t.Due.Micros, t.Deadline.Micros))];
         foreach (int task in Enumerable.Reverse(Order()))
         {
-            due[task] = _successors[task].Select(s => due[s.Task]).Append(due[task]).Min();
+            values[task] = valueOf(values, task);
         }
 
-        return due;
+        return values;
     }
 
     /// <summary>The latest start of each task that keeps it and all its successors in time, with mean durations and
@@ -122,13 +113,9 @@ internal sealed class PrecedenceGraph
     public double[] LatestStarts()
     {
         double[] mean = MeanDurations();
-        double[] latest = [.. _problem.Tasks.Select(t => (double)Math.Min(t.Due.Micros, t.Deadline.Micros))];
-        foreach (int task in Enumerable.Reverse(Order()))
-        {
-            latest[task] = _successors[task].Select(s => latest[s.Task]).Append(latest[task]).Min() - mean[task];
-        }
-
-        return latest;
+        return Backwards(
+            [.. _problem.Tasks.Select(t => (double)Math.Min(t.Due.Micros, t.Deadline.Micros))],
+            (latest, task) => _successors[task].Select(s => latest[s.Task]).Append(latest[task]).Min() - mean[task]);
     }
 
     /// <summary>When a task is released and its inputs are done, in microseconds.</summary>

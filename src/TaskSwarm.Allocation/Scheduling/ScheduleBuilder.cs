@@ -134,5 +134,13 @@ internal sealed class ScheduleBuilder(AllocationProblem problem)
         return missing == 0 && Timetable.TryPlace(task, members);
     }
 
+    /// <summary>List scheduling: tries to place each task once, in an order.</summary>
+    public static Assignment InOrder(AllocationProblem problem, int[] order, Action<ScheduleBuilder, int> place)
+    {
+        var builder = new ScheduleBuilder(problem);
+        Array.ForEach(order, task => place(builder, task));
+        return builder.Finish();
+    }
+
     private long EndOf(int task, int agent, long start) => start + (long)problem.Duration[agent, task];
 }

@@ -131,12 +131,8 @@ internal sealed class WorkerAgent : Agent, IParticipantHost
             case EndTag end when _queue.FindRunning(end.Task, end.Version) is { Committed: true } job:
                 _queue.Remove(job);
                 break;
-            default:
-                if (!_participant.OnTimer(context, tag))
-                {
-                    _protocol?.OnTimer(context, tag);
-                }
-
+            case var _ when !_participant.OnTimer(context, tag):
+                _protocol?.OnTimer(context, tag);
                 break;
         }
 
@@ -329,12 +325,8 @@ internal sealed class WorkerAgent : Agent, IParticipantHost
             case Disband disband:
                 _teamwork.OnDisband(context, PlaceOf(sender), disband);
                 break;
-            default:
-                if (!_participant.OnMessage(context, sender, message))
-                {
-                    _protocol?.OnMessage(context, sender, message);
-                }
-
+            case var _ when !_participant.OnMessage(context, sender, message):
+                _protocol?.OnMessage(context, sender, message);
                 break;
         }
     }

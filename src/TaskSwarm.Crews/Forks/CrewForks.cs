@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel;
+
 namespace TaskSwarm.Crews.Forks;
 
 internal sealed class CrewForks(CrewPlan plan) : IForkRules
@@ -137,12 +139,9 @@ internal sealed class CrewRevision(CrewTasks before, CrewTasks after, ForkPoint 
     private bool CheckAgent(int agent)
     {
         (AllocationAgent old, AllocationAgent now) = (Old.Whole.Agents[agent], New.Whole.Agents[agent]);
-        if (old.Place != now.Place)
-        {
-            throw new InvalidOperationException(
-                $"it moves the place where {old.Name} has started; add one there with {New.Lists!.Agents}[]=value");
-        }
-
+        Guard.ThrowIf(
+            old.Place != now.Place,
+            $"it moves the place where {old.Name} has started; add one there with {New.Lists!.Agents}[]=value");
         WorkerAgent worker = _workers[agent];
         ForkPoint.RefuseIf(
             !worker.IsWithin(now, fork.Now) && worker.IsWithin(old, fork.Now),

@@ -88,18 +88,12 @@ public sealed record ShiftCalendar(
     public void Check(SectionProblems problems)
     {
         ArgumentNullException.ThrowIfNull(problems);
-        SimDuration last = SimDuration.Zero;
-        foreach (Shift shift in Open)
+        foreach (Shift shift in Open.Where((shift, i) => shift.From + shift.For > Every
+            || shift.From < (i == 0 ? SimDuration.Zero : Open[i - 1].From + Open[i - 1].For)).Take(1))
         {
-            if (shift.From < last || shift.From + shift.For > Every)
-            {
-                problems.Add(
-                    nameof(Open), Invariant($"a shift from {shift.From} for {shift.For}"),
-                    Invariant($"shifts one after another within {Every}"));
-                return;
-            }
-
-            last = shift.From + shift.For;
+            problems.Add(
+                nameof(Open), Invariant($"a shift from {shift.From} for {shift.For}"),
+                Invariant($"shifts one after another within {Every}"));
         }
     }
 }

@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel;
+
 namespace TaskSwarm.Crews.Protocols;
 
 /// <summary>
@@ -43,22 +45,13 @@ internal sealed class CentralPlanner : AllocationInitiator
     private List<Decision> Think(AgentContext context)
     {
         var snapshot = CrewSnapshot.Of(Crew, context.Now, Plan.Strategy.Replans);
-        if (snapshot.Tasks.Count == 0)
-        {
-            return [];
-        }
-
-        if (snapshot.Agents.Count == 0)
+        if (snapshot.Tasks.Count == 0 || snapshot.Agents.Count == 0)
         {
             return [.. PutOff(snapshot.Tasks, ReasonCode.NobodyUp)];
         }
 
-        if (_allocator.Objection(snapshot.Problem) is string objection)
-        {
-            throw new InvalidOperationException(
-                $"The strategy '{Plan.Strategy.Name}' does not support this scenario: {objection}");
-        }
-
+        string? why = _allocator.Objection(snapshot.Problem);
+        Guard.ThrowIf(why is not null, $"The strategy '{Plan.Strategy.Name}' does not support this scenario: {why}");
         Assignment answer = _allocator.Allocate(snapshot.Problem, context.Stream(StreamPurposes.Allocation));
         string choice = (_allocator as ILearningAllocator)?.Choice ?? _allocator.Name;
         PlannedAward[] awards = [.. snapshot.AwardsOf(answer, Crew.Tasks)];

@@ -127,16 +127,12 @@ internal sealed class ConsensusInitiator(CrewState crew, ContractNetInitiator co
     {
         var snapshot = CrewSnapshot.Of(Crew, context.Now, replan: false);
         int[] wave = Wave(snapshot);
-        if (wave.Length > 0 && snapshot.Agents.Count == 0)
+        if (wave.Length == 0 || snapshot.Agents.Count == 0)
         {
             return [.. PutOff(wave.Select(t => snapshot.Tasks[t]), ReasonCode.NobodyUp)];
         }
 
-        if (wave.Length > 0)
-        {
-            Call(context, snapshot, wave);
-        }
-
+        Call(context, snapshot, wave);
         return [];
     }
 

@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel;
 using static TaskSwarm.Crews.CrewAgents;
 
 namespace TaskSwarm.Crews.Protocols;
@@ -171,15 +172,7 @@ internal static class CommunicationGraph
     private static Dictionary<int, int> HopsFrom(int from, Dictionary<int, IReadOnlyList<int>> neighbours)
     {
         var hops = new Dictionary<int, int> { [from] = 0 };
-        var open = new Queue<int>([from]);
-        while (open.TryDequeue(out int member))
-        {
-            foreach (int next in neighbours[member].Where(n => hops.TryAdd(n, hops[member] + 1)))
-            {
-                open.Enqueue(next);
-            }
-        }
-
-        return hops;
+        return Sequences.Reachable([from], member => neighbours[member].Where(n => hops.TryAdd(n, hops[member] + 1)))
+            .ToDictionary(member => member, member => hops[member]);
     }
 }

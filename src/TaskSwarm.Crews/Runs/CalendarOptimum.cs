@@ -39,13 +39,10 @@ internal sealed class CalendarOptimum
     private Assignment? Solve()
     {
         int agents = _whole.Agents.Count, tasks = _whole.Tasks.Count;
+        long[] now = [.. Enumerable.Repeat(_whole.Now.Micros, agents)];
         var none = new State(
-            0, new long[agents], new long[agents], new int[agents], new long[agents], new long[tasks], new int[tasks],
-            Latest: _whole.Now.Micros);
-        Array.Fill(none.Free, _whole.Now.Micros);
-        Array.Fill(none.PlaceFrom, _whole.Now.Micros);
-        Array.Fill(none.Last, -1);
-        Array.Fill(none.By, -1);
+            0, now, [.. now], [.. Enumerable.Repeat(-1, agents)], new long[agents], new long[tasks],
+            [.. Enumerable.Repeat(-1, tasks)], Latest: _whole.Now.Micros);
         List<State> layer = [none];
         for (int done = 0; done < tasks; done++)
         {

@@ -109,13 +109,10 @@ public sealed class ConsensusMonitor(CrewPlan plan) : IRunMonitor, IMessageReade
         int tasks = consensus.Call!.Tasks.Count;
         long least = Math.Min(tasks, consensus.Claims.Values.Sum(c => (long)c.Claim.Limit));
         long bound = least * CommunicationGraph.DiameterOf(plan, consensus.Call.Members);
-        foreach ((AgentId agent, (SimTime at, BundleClaimed claim)) in consensus.Claims)
+        foreach ((AgentId agent, (SimTime at, BundleClaimed claim)) in
+            consensus.Claims.Where(c => c.Value.Claim.Rounds > bound))
         {
-            if (claim.Rounds > bound)
-            {
-                Add(at, agent, claim.Epoch,
-                    Invariant($"agrees after {claim.Rounds} rounds, where N_min * D is {bound}"));
-            }
+            Add(at, agent, claim.Epoch, Invariant($"agrees after {claim.Rounds} rounds, where N_min * D is {bound}"));
         }
     }
 

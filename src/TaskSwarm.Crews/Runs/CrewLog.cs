@@ -167,18 +167,11 @@ public sealed class CrewLog : IRunReader, IPlotSource, IActivitySource
 
         metrics.Set("crew.stragglers.taken.back", _takenBack);
         metrics.Set("crew.parts", _splits.Parts);
-        if (_splits.Count > 0)
-        {
-            metrics.Set("crew.parts.idle.share", _splits.Idle / _splits.Count);
-            metrics.Set("crew.parts.overhead.share", _splits.Overhead / _splits.Count);
-        }
+        metrics.Set("crew.parts.idle.share", _splits.Idle / _splits.Count);
+        metrics.Set("crew.parts.overhead.share", _splits.Overhead / _splits.Count);
 
         // The dispatcher counts only what is reported to it before the run ends.
-        if (redundant.Length > 0)
-        {
-            metrics.Set("tasks.redundant", redundant.Length);
-        }
-
+        metrics.Set("tasks.redundant", redundant.Length > 0 ? redundant.Length : double.NaN);
         Utilisation(metrics, [.. _done, .. redundant.Where(d => d.End <= last)], (last - Plan.Opening).Micros);
         Fairness(metrics);
     }
@@ -232,20 +225,11 @@ public sealed class CrewLog : IRunReader, IPlotSource, IActivitySource
     }
 
     /// <summary>An agent that is awarded a task that it has already done reports it under the new award.</summary>
-    private CrewExecution? Find(TaskCompleted completed)
-    {
-        for (int attempt = completed.Attempt; attempt > 0; attempt--)
-        {
-            if (_committed.TryGetValue((completed.Task.Number, attempt), out CrewExecution? done)
-                && (attempt == completed.Attempt
-                    || (done.Agents[0] == CrewAgents.PlaceOf(completed.By) && done.End == completed.CompletedAt)))
-            {
-                return done;
-            }
-        }
-
-        return null;
-    }
+    private CrewExecution? Find(TaskCompleted completed) => Enumerable.Range(0, completed.Attempt)
+        .Select(earlier => _committed.GetValueOrDefault((completed.Task.Number, completed.Attempt - earlier)))
+        .Where((done, earlier) => done is not null && (earlier == 0
+            || (done.Agents[0] == CrewAgents.PlaceOf(completed.By) && done.End == completed.CompletedAt)))
+        .FirstOrDefault();
 
     /// <summary>The end of all work, including the return of agents that must end at home.</summary>
     private SimTime Last()

@@ -84,22 +84,11 @@ public sealed class OptimumReader : IRunMonitor
 
         // The penalty for unplaced tasks would dominate the ratio, and a ratio to an optimum of zero means nothing.
         int missed = optimum.Placed - done.Select(d => d.Task).Distinct().Count();
-        if (missed > 0)
-        {
-            metrics.Set("optimum.tasks.missed", missed);
-        }
-        else if (size > tolerance)
-        {
-            metrics.Set("optimum.ratio", 1 + ((achieved - optimum.Objective) / size));
-        }
-        else if (Math.Abs(achieved) <= tolerance)
-        {
-            metrics.Set("optimum.ratio", 1);
-        }
-        else
-        {
-            metrics.Set("optimum.excess", achieved - optimum.Objective);
-        }
+        (string name, double value) = missed > 0 ? ("optimum.tasks.missed", missed)
+            : size > tolerance ? ("optimum.ratio", 1 + ((achieved - optimum.Objective) / size))
+            : Math.Abs(achieved) <= tolerance ? ("optimum.ratio", 1)
+            : ("optimum.excess", achieved - optimum.Objective);
+        metrics.Set(name, value);
     }
 
     /// <summary>Whether the plan can be solved. Full buffers, shared links and maintenance by condition may delay
@@ -118,21 +107,16 @@ public sealed class OptimumReader : IRunMonitor
         }
 
         // Loading the solver takes longer than a small run.
-        Assignment quick = plan.Strategies.CreateAllocator("heft", new StrategyOptions())
-            .Allocate(plan.Whole, new RandomStream(plan.Seed, "optimum", "reader"));
+        Assignment quick = Run(plan.Strategies.CreateAllocator("heft", new StrategyOptions()));
         if (quick.Placed == plan.Whole.Tasks.Count && quick.Objective <= ExecutedObjective.Least(plan.Whole))
         {
             return quick;
         }
 
         IAllocator exact = plan.Strategies.CreateAllocator("mip", new StrategyOptions { Effort = Effort });
-        if (exact.Objection(plan.Whole) is not null)
-        {
-            return null;
-        }
+        return exact.Objection(plan.Whole) is null && Run(exact) is { IsOptimal: true } answer ? answer : null;
 
-        Assignment answer = exact.Allocate(plan.Whole, new RandomStream(plan.Seed, "optimum", "reader"));
-        return answer.IsOptimal ? answer : null;
+        Assignment Run(IAllocator by) => by.Allocate(plan.Whole, new RandomStream(plan.Seed, "optimum", "reader"));
     }
 }
 
@@ -188,19 +172,12 @@ internal static class ExecutedObjective
     /// <summary>When all tasks are done and all agents are home.</summary>
     public static SimTime LastOf(AllocationProblem problem, IReadOnlyList<CrewExecution> done)
     {
-        SimTime last = done.Aggregate(problem.Now, (at, d) => SimTime.Max(at, d.End));
-        for (int a = 0; problem.HasTravel && a < problem.Agents.Count; a++)
-        {
-            if (problem.Agents[a].Home is not null || problem.Travel is not null)
-            {
-                CrewExecution? own = done.Where(d => d.Agents.Contains(a)).OrderBy(d => d.End).ThenBy(d => d.Start)
-                    .LastOrDefault();
-                SimTime free = own?.End ?? problem.Now;
-                last = SimTime.Max(last, free + new SimDuration(problem.TravelMicros(a, own?.Task ?? -1, -1)));
-            }
-        }
-
-        return last;
+        IEnumerable<SimTime> atHome =
+            from a in Enumerable.Range(0, problem.HasTravel ? problem.Agents.Count : 0)
+            where problem.Agents[a].Home is not null || problem.Travel is not null
+            let own = done.Where(d => d.Agents.Contains(a)).OrderBy(d => d.End).ThenBy(d => d.Start).LastOrDefault()
+            select (own?.End ?? problem.Now) + new SimDuration(problem.TravelMicros(a, own?.Task ?? -1, -1));
+        return done.Select(d => d.End).Concat(atHome).Append(problem.Now).Max();
     }
 
     private static double Imbalance(AllocationProblem problem, IReadOnlyList<CrewExecution> done)

@@ -34,11 +34,9 @@ public sealed class WeightedAverage : IAggregationRule
     public float[] Aggregate(IReadOnlyList<ModelUpdate> updates)
     {
         UpdateList.Check(updates);
-        if (updates.Any(u => u.Examples < 0) || updates.All(u => u.Examples == 0))
-        {
-            throw new ArgumentException("Numbers of examples are not negative and not all zero.", nameof(updates));
-        }
-
+        Reject.ArgumentIf(
+            updates.Any(u => u.Examples < 0) || updates.All(u => u.Examples == 0),
+            "Numbers of examples are not negative and not all zero.", nameof(updates));
         return UpdateList.Mean([.. updates.Select(u => u.Parameters)], [.. updates.Select(u => u.Examples)]);
     }
 }
@@ -57,12 +55,9 @@ internal static class UpdateList
         int length = updates[0].Parameters.Length;
         for (int i = 1; i < updates.Count; i++)
         {
-            if (updates[i].Parameters.Length != length)
-            {
-                throw new ArgumentException(
-                    $"Update {i} has {updates[i].Parameters.Length} parameters and update 0 {length}.",
-                    nameof(updates));
-            }
+            Reject.ArgumentIf(
+                updates[i].Parameters.Length != length,
+                $"Update {i} has {updates[i].Parameters.Length} parameters and update 0 {length}.", nameof(updates));
         }
 
         return length;

@@ -73,11 +73,7 @@ public sealed class FixedPoint
     public float[] DecodeAverage(ReadOnlySpan<ulong> sum)
     {
         double examples = sum.IsEmpty ? 0 : Decode(sum[^1]);
-        if (examples <= 0)
-        {
-            throw new ArgumentException("A sum without examples has no average.", nameof(sum));
-        }
-
+        Reject.ArgumentIf(examples <= 0, "A sum without examples has no average.", nameof(sum));
         float[] average = new float[sum.Length - 1];
         for (int i = 0; i < average.Length; i++)
         {

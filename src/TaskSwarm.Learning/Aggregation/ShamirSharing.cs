@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel;
+
 namespace TaskSwarm.Learning.Aggregation;
 
 /// <summary>Secret sharing with a threshold: enough shares restore the secret, fewer reveal nothing (Shamir 1979, How
@@ -40,39 +42,25 @@ internal static class ShamirSharing
     public static MaskSeed Join(IReadOnlyList<SeedShare> shares, int threshold)
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(threshold);
-        if (shares.Count < threshold)
-        {
-            throw new ArgumentException(
-                $"{shares.Count} shares restore nothing: it takes {threshold}.", nameof(shares));
-        }
-
+        Reject.ArgumentIf(
+            shares.Count < threshold, $"{shares.Count} shares restore nothing: it takes {threshold}.", nameof(shares));
         SeedShare[] used = [.. shares.Take(threshold)];
         int[] points = Array.ConvertAll(used, s => s.Point);
         CheckPoints(points);
-        (ulong low, ulong middle, ulong high) = (0, 0, 0);
-        for (int i = 0; i < used.Length; i++)
-        {
-            ulong weight = WeightAtZero(points, i);
-            low = PrimeField.Add(low, PrimeField.Multiply(weight, used[i].Low));
-            middle = PrimeField.Add(middle, PrimeField.Multiply(weight, used[i].Middle));
-            high = PrimeField.Add(high, PrimeField.Multiply(weight, used[i].High));
-        }
-
-        if (low > Limb || middle > Limb || high > byte.MaxValue)
-        {
-            throw new InvalidOperationException("The shares are not of one seed.");
-        }
-
+        ulong[] weights = Array.ConvertAll(points, point => WeightAtZero(points, point));
+        ulong AtZero(Func<SeedShare, ulong> limb) =>
+            weights.Zip(used.Select(limb), PrimeField.Multiply).Aggregate(0UL, PrimeField.Add);
+        (ulong low, ulong middle, ulong high) = (AtZero(s => s.Low), AtZero(s => s.Middle), AtZero(s => s.High));
+        Guard.ThrowIf(low > Limb || middle > Limb || high > byte.MaxValue, "The shares are not of one seed.");
         return new MaskSeed(
             low | (middle << LimbBits), (middle >> (64 - LimbBits)) | (high << ((2 * LimbBits) - 64)));
     }
 
     private static void CheckPoints(IReadOnlyList<int> points)
     {
-        if (points.Any(p => p <= 0) || points.Distinct().Count() != points.Count)
-        {
-            throw new ArgumentException("Points are above zero and each comes once.", nameof(points));
-        }
+        Reject.ArgumentIf(
+            points.Any(p => p <= 0) || points.Distinct().Count() != points.Count,
+            "Points are above zero and each comes once.", nameof(points));
     }
 
     private static ulong[] Polynomial(ulong secret, int threshold, RandomStream random) =>
@@ -91,19 +79,9 @@ internal static class ShamirSharing
 
     private static ulong WeightAtZero(int[] points, int own)
     {
-        ulong above = 1;
-        ulong below = 1;
-        for (int i = 0; i < points.Length; i++)
-        {
-            if (i != own)
-            {
-                above = PrimeField.Multiply(above, (ulong)points[i]);
-                below = PrimeField.Multiply(
-                    below, PrimeField.Subtract((ulong)points[i], (ulong)points[own]));
-            }
-        }
-
-        return PrimeField.Multiply(above, PrimeField.Inverse(below));
+        ulong[] others = [.. points.Where(point => point != own).Select(point => (ulong)point)];
+        ulong below = others.Aggregate(1UL, (all, p) => PrimeField.Multiply(all, PrimeField.Subtract(p, (ulong)own)));
+        return others.Aggregate(PrimeField.Inverse(below), PrimeField.Multiply);
     }
 }
 

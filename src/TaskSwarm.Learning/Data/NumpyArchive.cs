@@ -38,13 +38,10 @@ public static partial class NumpyArchive
         NumpyArray[] arrays = [.. Unpack(bytes).Select((array, i) => NumpyArray.Read(Names[i], array))];
         LabelledImages training = Join(arrays[0], arrays[1], "train");
         LabelledImages testing = Join(arrays[2], arrays[3], "test");
-        if (!training.Sizes.SequenceEqual(testing.Sizes))
-        {
-            throw new InvalidDataException(
-                $"its examples differ in shape, {Text(training.Sizes)} in x_train and {Text(testing.Sizes)} in "
-                + "x_test");
-        }
-
+        Reject.DataIf(
+            !training.Sizes.SequenceEqual(testing.Sizes),
+            $"its examples differ in shape, {Text(training.Sizes)} in x_train and {Text(testing.Sizes)} in "
+            + "x_test");
         return testing.Classes <= training.Classes
             ? new DataSet(training, testing)
             : throw new InvalidDataException(
@@ -87,13 +84,10 @@ public static partial class NumpyArchive
 
     private static LabelledImages Join(NumpyArray examples, NumpyArray labels, string part)
     {
-        if (examples.Sizes.Length < 2 || examples.Sizes[0] != labels.Count || labels.Count == 0)
-        {
-            throw new InvalidDataException(
-                $"x_{part} is of the shape {Text(examples.Sizes)} and y_{part} of {Text(labels.Sizes)}; the first must "
-                + "hold an example for each label");
-        }
-
+        Reject.DataIf(
+            examples.Sizes.Length < 2 || examples.Sizes[0] != labels.Count || labels.Count == 0,
+            $"x_{part} is of the shape {Text(examples.Sizes)} and y_{part} of {Text(labels.Sizes)}; the first must "
+            + "hold an example for each label");
         byte[] classes = [.. Enumerable.Range(0, labels.Count).Select(labels.At).Select(label =>
             label is >= 0 and <= 255 && label == (int)label
                 ? (byte)label
@@ -133,13 +127,10 @@ public static partial class NumpyArchive
             Match found = Header().Match(
                 Encoding.Latin1.GetString(file, head, (int)Math.Min(length, file.Length - head)));
             string kind = found.Groups["kind"].Value;
-            if (!found.Success || !Kinds.Contains(kind) || found.Groups["order"].Value != "False")
-            {
-                throw new InvalidDataException(
-                    $"{name} is not a row-major numeric array: {found.Value}; before saving, convert it with "
-                    + "numpy.ascontiguousarray(..., dtype='float32')");
-            }
-
+            Reject.DataIf(
+                !found.Success || !Kinds.Contains(kind) || found.Groups["order"].Value != "False",
+                $"{name} is not a row-major numeric array: {found.Value}; before saving, convert it with "
+                + "numpy.ascontiguousarray(..., dtype='float32')");
             int[] sizes =
             [
                 .. found.Groups["shape"].Value.Split(',', StringSplitOptions.TrimEntries

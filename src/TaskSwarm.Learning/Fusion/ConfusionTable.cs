@@ -51,13 +51,7 @@ public sealed class ConfusionTable
         float[] likelihood = new float[Classes];
         for (int right = 0; right < Classes; right++)
         {
-            double sum = 0;
-            for (int said = 0; said < Classes; said++)
-            {
-                sum += (double)output[said] * _rates[(right * Classes) + said];
-            }
-
-            likelihood[right] = (float)sum;
+            likelihood[right] = (float)NormalEquations.Dot(output, _rates.AsSpan().Slice(right * Classes, Classes));
         }
 
         return likelihood;

@@ -1,3 +1,4 @@
+using System.Numerics;
 using System.Numerics.Tensors;
 
 namespace TaskSwarm.Learning.Fusion;
@@ -29,8 +30,7 @@ public sealed class LeastSquaresFusion : IFusionRule
         int images = MemberOutputs.Check(members, labels, classes);
         double uniform = 1.0 / classes;
         double[][] columns = [.. members.Select(m => Array.ConvertAll(m, p => p - uniform))];
-        double[] target = new double[images * classes];
-        Array.Fill(target, -uniform);
+        double[] target = [.. Enumerable.Repeat(-uniform, images * classes)];
         for (int image = 0; image < images; image++)
         {
             target[(image * classes) + labels[image]] += 1;
@@ -68,12 +68,9 @@ internal sealed record NormalEquations(double[] Gram, double[] Moments)
         double[] moments = new double[members];
         for (int i = 0; i < members; i++)
         {
-            if (columns[i].Length != target.Length)
-            {
-                throw new ArgumentException(
-                    $"Member {i} says {columns[i].Length} numbers of {target.Length}.", nameof(columns));
-            }
-
+            Reject.ArgumentIf(
+                columns[i].Length != target.Length, $"Member {i} says {columns[i].Length} numbers of {target.Length}.",
+                nameof(columns));
             moments[i] = Dot(columns[i], target);
             for (int j = 0; j <= i; j++)
             {
@@ -84,12 +81,13 @@ internal sealed record NormalEquations(double[] Gram, double[] Moments)
         return new NormalEquations(gram, moments);
     }
 
-    internal static double Dot(double[] x, double[] y)
+    /// <summary>Adds the products from left to right, so that the width of SIMD vectors has no influence.</summary>
+    internal static double Dot<T>(ReadOnlySpan<T> x, ReadOnlySpan<T> y, double sum = 0)
+        where T : INumber<T>
     {
-        double sum = 0;
         for (int i = 0; i < x.Length; i++)
         {
-            sum += x[i] * y[i];
+            sum += double.CreateTruncating(x[i]) * double.CreateTruncating(y[i]);
         }
 
         return sum;
@@ -140,21 +138,14 @@ internal static class SimplexLeastSquares
         ArgumentOutOfRangeException.ThrowIfNotEqual(weights.Length, n, nameof(weights));
         double[] gradient = new double[n];
         double sum = 0;
-        double slope = 0;
         for (int i = 0; i < n; i++)
         {
-            gradient[i] = -moments[i];
-            for (int j = 0; j < n; j++)
-            {
-                gradient[i] += gram[(i * n) + j] * weights[j];
-            }
-
+            gradient[i] = NormalEquations.Dot(gram.Slice(i * n, n), weights, -moments[i]);
             sum += weights[i];
-            slope += weights[i] * gradient[i];
         }
 
         // At an optimum w (g + m) sums to zero, and m is zero unless the weights sum to 1: that determines m.
-        double multiplier = Math.Max(0, -slope);
+        double multiplier = Math.Max(0, -NormalEquations.Dot(weights, gradient));
         double worst = Math.Max(sum - 1, multiplier * (1 - sum) / scale);
         for (int i = 0; i < n; i++)
         {
@@ -168,11 +159,9 @@ internal static class SimplexLeastSquares
     private static double CheckedScale(ReadOnlySpan<double> gram, ReadOnlySpan<double> moments)
     {
         ArgumentOutOfRangeException.ThrowIfZero(moments.Length, nameof(moments));
-        if (gram.Length != (long)moments.Length * moments.Length)
-        {
-            throw new ArgumentException(
-                $"{gram.Length} elements are no matrix for {moments.Length} members.", nameof(gram));
-        }
+        Reject.ArgumentIf(
+            gram.Length != (long)moments.Length * moments.Length,
+            $"{gram.Length} elements are no matrix for {moments.Length} members.", nameof(gram));
 
         // Both propagate NaN.
         double scale = Math.Max(

@@ -68,13 +68,7 @@ internal sealed class SimplexActiveSet(double[] gram, double[] moments, double s
     {
         for (int i = 0; i < _members; i++)
         {
-            double sum = -moments[i];
-            for (int j = 0; j < _members; j++)
-            {
-                sum += gram[(i * _members) + j] * _shares[j];
-            }
-
-            _gradient[i] = sum;
+            _gradient[i] = NormalEquations.Dot<double>(gram.AsSpan(i * _members, _members), _shares, -moments[i]);
         }
     }
 

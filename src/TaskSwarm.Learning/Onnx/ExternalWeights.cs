@@ -39,35 +39,23 @@ internal static class ExternalWeights
     private static ProtoWriter Tensor(ProtoValue tensor, Dictionary<string, byte[]> files, Func<string, byte[]> read)
     {
         // The entries of external_data say where the numbers are; all other fields stay.
-        var place = new Dictionary<string, string>(StringComparer.Ordinal);
+        var place = tensor.Repeated(13).GroupBy(part => part[1].Text).ToDictionary(g => g.Key, g => g.Last()[2].Text);
         var whole = new ProtoWriter();
-        foreach (ProtoValue part in tensor.Fields)
+        foreach (ProtoValue part in tensor.Fields.Where(part => part.Field is not (13 or 14)))
         {
-            if (part.Field == 13)
-            {
-                place[part[1].Text] = part[2].Text;
-            }
-            else if (part.Field != 14)
-            {
-                whole.AddRaw(part.Raw);
-            }
+            whole.AddRaw(part.Raw);
         }
 
         string file = place.GetValueOrDefault("location", "");
-        if (file.Length == 0 || Path.IsPathRooted(file) || file.Split('/', '\\').Contains(".."))
-        {
-            throw new InvalidDataException($"it keeps weights in \"{file}\", which is not in its own folder");
-        }
-
+        Reject.DataIf(
+            file.Length == 0 || Path.IsPathRooted(file) || file.Split('/', '\\').Contains(".."),
+            $"it keeps weights in \"{file}\", which is not in its own folder");
         byte[] bytes = files.GetOrAdd(file, name => ReadWeights(name, read));
         long offset = NumberIn(place, "offset", 0);
         long length = NumberIn(place, "length", bytes.Length - offset);
-        if (offset < 0 || length < 0 || offset > bytes.Length - length)
-        {
-            throw new InvalidDataException(
-                $"it keeps weights at {offset} to {offset + length} of {file}, which has {bytes.Length} bytes");
-        }
-
+        Reject.DataIf(
+            offset < 0 || length < 0 || offset > bytes.Length - length,
+            $"it keeps weights at {offset} to {offset + length} of {file}, which has {bytes.Length} bytes");
         return whole.Add(9, bytes.AsSpan((int)offset, (int)length));
     }
 

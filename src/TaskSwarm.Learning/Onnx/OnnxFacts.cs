@@ -15,12 +15,8 @@ public sealed record OnnxFacts(string Producer, long OperatorVersion, long Param
     {
         var model = new ProtoValue(bytes.ToArray());
         var contents = new OnnxContents();
-        string[] results = [];
-        foreach (ProtoValue graph in model.Repeated(7))
-        {
-            results = contents.AddGraph(graph, depth: 0);
-        }
-
+        string[] results = model.Repeated(7).Select(graph => contents.AddGraph(graph, depth: 0)).ToList()
+            .LastOrDefault([]);
         foreach (ProtoValue node in model.Repeated(25).SelectMany(function => function.Repeated(7)))
         {
             contents.AddNode(node, depth: 1, isNamed: false);
@@ -76,11 +72,7 @@ internal sealed class OnnxContents
     /// <returns>The names of its outputs.</returns>
     public string[] AddGraph(ProtoValue graph, int depth)
     {
-        if (depth > Deepest)
-        {
-            throw new InvalidDataException($"its graphs are nested more than {Deepest} deep");
-        }
-
+        Reject.DataIf(depth > Deepest, $"its graphs are nested more than {Deepest} deep");
         foreach (ProtoValue node in graph.Repeated(1))
         {
             AddNode(node, depth);
@@ -120,12 +112,10 @@ internal sealed class OnnxContents
 
     private static long CountWeights(ProtoValue tensor)
     {
-        if (ExternalWeights.AreElsewhere(tensor))
-        {
-            throw new InvalidDataException(
-                "it keeps weights in a second file and must hold them itself (with PyTorch: "
-                + "torch.onnx.export(..., external_data=False))");
-        }
+        Reject.DataIf(
+            ExternalWeights.AreElsewhere(tensor),
+            "it keeps weights in a second file and must hold them itself (with PyTorch: "
+            + "torch.onnx.export(..., external_data=False))");
 
         // 64-bit integers are sizes and positions, not trained weights.
         return tensor[2].Integer is IsWholeNumber or IsText or IsTruth ? 0 : Product(tensor.Integers(1));
@@ -143,11 +133,9 @@ internal sealed class OnnxContents
     {
         bool draws = name is "Bernoulli" or "Multinomial" or "RandomNormal" or "RandomNormalLike" or "RandomUniform"
             or "RandomUniformLike" || (name == "Dropout" && inputs.Length > 2 && inputs[2].Length > 0);
-        if (draws)
-        {
-            throw new InvalidDataException(
-                $"its operator {name} draws random numbers, and a model must answer the same each time (exported for "
-                + "evaluation, not for training)");
-        }
+        Reject.DataIf(
+            draws,
+            $"its operator {name} draws random numbers, and a model must answer the same each time (exported for "
+            + "evaluation, not for training)");
     }
 }

@@ -26,18 +26,14 @@ internal sealed record OnnxInput(OnnxTensorInfo Tensor, IReadOnlyList<int> Sizes
     {
         int[] sizes = tensor.Sizes is [_, .. { Length: > 0 } rest] ? rest : throw new InvalidDataException(
             $"its input is {tensor} and must have a first dimension for the batch, and others for an example");
-        if (sizes.Aggregate(1L, (product, size) => Math.Min(MaxNumbers + 1L, product * Math.Max(1, size)))
-            > MaxNumbers)
-        {
-            throw new InvalidDataException($"its input is {tensor}, of more than {MaxNumbers} numbers an example");
-        }
-
+        Reject.DataIf(
+            sizes.Aggregate(1L, (product, size) => Math.Min(MaxNumbers + 1L, product * Math.Max(1, size)))
+                > MaxNumbers,
+            $"its input is {tensor}, of more than {MaxNumbers} numbers an example");
         bool? coloursFirst = settings.Window is null && example?.Count != 1 ? ColoursOf(sizes) : null;
-        if (coloursFirst is null && settings.Size is not null)
-        {
-            throw new InvalidDataException($"its input is {tensor}, and only images with colours have a size");
-        }
-
+        Reject.DataIf(
+            coloursFirst is null && settings.Size is not null,
+            $"its input is {tensor}, and only images with colours have a size");
         OnnxInput input = settings.Window is { } window
             ? OfWindows(tensor, sizes, window + settings.Overlap, settings)
             : coloursFirst is { } first ? OfImages(tensor, sizes, first, example, settings)
@@ -75,18 +71,13 @@ internal sealed record OnnxInput(OnnxTensorInfo Tensor, IReadOnlyList<int> Sizes
         var to = new ImageSize(
             height > 0 ? height : settings.Size?.Height ?? from.Height,
             width > 0 ? width : settings.Size?.Width ?? from.Width, colours > 0 ? colours : from.Colours);
-        if (from.Height <= 0 || from.Width <= 0)
-        {
-            throw new InvalidDataException(
-                $"its input is {tensor}, images of any size: give one, such as size: [64, 64]");
-        }
-
-        if (settings.Size is { } wanted && wanted != (to.Height, to.Width))
-        {
-            throw new InvalidDataException(
-                $"its input is {tensor}, of a fixed size, and size asks for [{wanted.Height}, {wanted.Width}]");
-        }
-
+        Reject.DataIf(
+            from.Height <= 0 || from.Width <= 0,
+            $"its input is {tensor}, images of any size: give one, such as size: [64, 64]");
+        (int Height, int Width) wanted = settings.Size ?? (to.Height, to.Width);
+        Reject.DataIf(
+            wanted != (to.Height, to.Width),
+            $"its input is {tensor}, of a fixed size, and size asks for [{wanted.Height}, {wanted.Width}]");
         return new OnnxInput(
             tensor, coloursFirst ? [to.Colours, to.Height, to.Width] : [to.Height, to.Width, to.Colours],
             new ImageAdapter(from, to, coloursFirst, settings));
@@ -151,25 +142,14 @@ internal sealed record OnnxSideInput(OnnxTensorInfo Tensor, double? Value, strin
         foreach (OnnxTensorInfo input in session.InputNames.Where(name => name != main.Name)
             .Select(name => OnnxTensorInfo.Of(name, session.InputMetadata[name])))
         {
-            if (given.Remove(NameInScenario(input.Name), out double value))
-            {
-                found.Add(new OnnxSideInput(input, value, null));
-            }
-            else if (ValueByConvention(input, main) is { } known)
-            {
-                found.Add(known);
-            }
-            else if (outputs.Find(input.IsStateOf) is { } next)
-            {
-                outputs.Remove(next);
-                found.Add(new OnnxSideInput(input, 0, next.Name));
-            }
-            else
-            {
-                throw new InvalidDataException(
-                    $"its input {input} has no value beside the examples, which are its input {main}: give it one, "
-                    + $"such as inputs: {{ {NameInScenario(input.Name)}: 1 }}");
-            }
+            OnnxSideInput side = given.Remove(NameInScenario(input.Name), out double value)
+                ? new OnnxSideInput(input, value, null)
+                : ValueByConvention(input, main) ?? new OnnxSideInput(
+                    input, 0, outputs.Find(input.IsStateOf)?.Name ?? throw new InvalidDataException(
+                        $"its input {input} has no value beside the examples, which are its input {main}: give it one, "
+                        + $"such as inputs: {{ {NameInScenario(input.Name)}: 1 }}"));
+            outputs.RemoveAll(output => output.Name == side.From);
+            found.Add(side);
         }
 
         return given.Count == 0 ? found : throw new InvalidDataException(

@@ -74,16 +74,12 @@ public static class ActionChoice
     {
         double left = random.NextDouble();
         int last = 0;
-        for (int action = 0; action < probabilities.Length; action++)
+        for (int action = 0; action < probabilities.Length && left >= 0; action++)
         {
             if (probabilities[action] > 0)
             {
                 last = action;
                 left -= probabilities[action];
-                if (left < 0)
-                {
-                    break;
-                }
             }
         }
 

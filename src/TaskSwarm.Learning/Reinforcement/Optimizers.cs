@@ -1,4 +1,5 @@
 using System.Numerics.Tensors;
+using TaskSwarm.Learning.Fusion;
 
 namespace TaskSwarm.Learning.Reinforcement;
 
@@ -59,13 +60,7 @@ internal static class GradientNorm
     /// <summary>Scales a gradient that is longer than the limit down to it.</summary>
     public static void Limit(Span<float> gradient, double max)
     {
-        double squares = 0;
-        foreach (float slope in gradient)
-        {
-            squares += (double)slope * slope;
-        }
-
-        double length = Math.Sqrt(squares);
+        double length = Math.Sqrt(NormalEquations.Dot<float>(gradient, gradient));
         if (length > max)
         {
             TensorPrimitives.Multiply(gradient, (float)(max / length), gradient);

@@ -1,3 +1,4 @@
+using System.Numerics.Tensors;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Learning.Models;
 
@@ -68,11 +69,8 @@ public sealed class PpoPolicy
     {
         const float share = 0.01f;
         float[] parameters = Perceptron.Draw(shape, random);
-        foreach (ref float weight in parameters.AsSpan(shape.Weights(shape.Layers - 1)))
-        {
-            weight *= share;
-        }
-
+        Span<float> last = parameters.AsSpan(shape.Weights(shape.Layers - 1));
+        TensorPrimitives.Multiply(last, share, last);
         return parameters;
     }
 
@@ -90,12 +88,8 @@ public sealed class PpoPolicy
         for (int epoch = 0; epoch < _settings.Epochs; epoch++)
         {
             random.Shuffle(order.AsSpan());
-            entropy = 0;
-            for (int at = 0; at < order.Length; at += _settings.Batch)
-            {
-                ReadOnlySpan<int> members = order.AsSpan(at, Math.Min(_settings.Batch, order.Length - at));
-                entropy += Descend(batch, members, entropyWeight, _settings.RateAt(progress));
-            }
+            entropy = order.Chunk(_settings.Batch)
+                .Sum(members => Descend(batch, members, entropyWeight, _settings.RateAt(progress)));
         }
 
         return entropy / order.Length;
@@ -188,9 +182,8 @@ public sealed class PpoCritic
         for (int epoch = 0; epoch < _settings.Epochs; epoch++)
         {
             random.Shuffle(order.AsSpan());
-            for (int at = 0; at < order.Length; at += _settings.Batch)
+            foreach (int[] members in order.Chunk(_settings.Batch))
             {
-                ReadOnlySpan<int> members = order.AsSpan(at, Math.Min(_settings.Batch, order.Length - at));
                 ReadOnlySpan<float> inputs = batch.Gather(members);
                 Span<float> values = _network.Compute(inputs, members.Length);
                 for (int row = 0; row < members.Length; row++)

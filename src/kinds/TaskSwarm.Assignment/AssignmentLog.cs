@@ -30,11 +30,7 @@ internal sealed class AssignmentLog(CrewLog log, PairTable written, bool isProfi
         double sum = log.Done.Concat(isProfit ? [] : log.Redundant()).OrderBy(d => d.Task)
             .Sum(d => d.Agents.Sum(a => written[a, d.Task]));
         metrics.Set("crew.cost", isProfit ? -sum : sum);
-        if (isProfit)
-        {
-            metrics.Set("assignment.profit", sum);
-        }
-
+        metrics.Set("assignment.profit", isProfit ? sum : double.NaN);
         AllocationObjective weights = _plan.Whole.Objective;
         double? reached = weights.Cost > 0 ? sum : weights.Worth > 0 ? metrics.Find("crew.worth") ?? double.NaN : null;
         log.ReportGap(metrics, best, reached, isHigherBetter: weights.Worth > 0 || isProfit);
@@ -49,13 +45,8 @@ internal sealed class AssignmentLog(CrewLog log, PairTable written, bool isProfi
     /// <summary>Generalised assignment: the agent of each task, null for none.</summary>
     private string Table()
     {
-        int?[] agents = new int?[_plan.Whole.Tasks.Count];
-        foreach (CrewExecution done in log.Done)
-        {
-            agents[done.Task] = done.Agents[0];
-        }
-
-        IEnumerable<string> entries = agents.Select(a => a?.ToString(CultureInfo.InvariantCulture) ?? "null");
+        ILookup<int, string> agents = log.Done.ToLookup(done => done.Task, done => Invariant($"{done.Agents[0]}"));
+        IEnumerable<string> entries = _plan.Whole.Tasks.Select((_, task) => agents[task].LastOrDefault("null"));
         return $"{{\"instance\": \"{log.Name}\", \"assignment\": [{string.Join(", ", entries)}]}}\n";
     }
 

@@ -44,11 +44,7 @@ internal sealed class EdgeCache(DeliveryPlan plan, int number) : Agent
             _store.Want(content);
         }
 
-        foreach (int content in old.Held.Where(c => !_store.Holds(c)))
-        {
-            context.Emit(new ContentEvicted(content));
-        }
-
+        context.EmitAll(old.Held.Where(c => !_store.Holds(c)).Select(c => new ContentEvicted(c)));
         _near = HasNewNeighbours ? new NeighbourCaches(plan, number, context.Now) : _near;
         _version++;
         Report(context);
@@ -170,10 +166,7 @@ internal sealed class EdgeCache(DeliveryPlan plan, int number) : Agent
     private void Tell(AgentContext context, IMessage message)
     {
         context.Send(plan.Origin, message);
-        foreach (int neighbour in plan.Graph.Neighbours(number))
-        {
-            context.Send(new AgentId(neighbour), message);
-        }
+        context.Broadcast([.. plan.Graph.Neighbours(number).Select(neighbour => new AgentId(neighbour))], message);
     }
 
     private ContentFetch Fetch(AgentContext context, int content)
@@ -266,11 +259,7 @@ internal sealed class EdgeCache(DeliveryPlan plan, int number) : Agent
 
     private void Keep(AgentContext context, int content)
     {
-        foreach (int victim in _store.Store(content))
-        {
-            context.Emit(new ContentEvicted(victim));
-        }
-
+        context.EmitAll(_store.Store(content).Select(victim => new ContentEvicted(victim)));
         context.Emit(new ContentStored(content));
         _version = Math.Max(_version + 1, context.Now.Micros);
         Tell(context, new HoldingsChanged(_version, _store.Held));

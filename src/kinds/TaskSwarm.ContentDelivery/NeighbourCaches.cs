@@ -22,10 +22,7 @@ internal sealed class NeighbourCaches
         (_plan, _self) = (plan, self);
         _known = plan.Graph.Neighbours(self).ToDictionary(n => n, _ => new CacheSummary());
         _watch = new PeerWatch(plan.FailureTimeout);
-        foreach (int neighbour in plan.Graph.Neighbours(self))
-        {
-            _watch.Watch(new AgentId(neighbour), now);
-        }
+        _watch.WatchAll(plan.Graph.Neighbours(self).Select(neighbour => new AgentId(neighbour)), now);
     }
 
     /// <summary>Records a message from a neighbour or the origin.</summary>

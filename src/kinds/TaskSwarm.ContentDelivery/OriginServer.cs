@@ -31,11 +31,7 @@ internal sealed class OriginServer(DeliveryPlan plan) : Agent
 
     public override void OnStart(AgentContext context)
     {
-        foreach (AgentId cache in plan.Caches)
-        {
-            _watch.Watch(cache, context.Now);
-        }
-
+        _watch.WatchAll(plan.Caches, context.Now);
         context.Schedule(plan.Options.Heartbeat, new FailureCheckTimer());
         if (plan.Options.Placement == PlacementPolicy.Auction)
         {
@@ -246,11 +242,7 @@ internal sealed class OriginServer(DeliveryPlan plan) : Agent
     private void EndAuction(AgentContext context)
     {
         context.Emit(new AuctionEnded(_auction, _awards));
-        foreach (int cache in _replaced)
-        {
-            context.Emit(new FailureRecovered(new AgentId(cache)));
-        }
-
+        context.EmitAll(_replaced.Select(cache => new FailureRecovered(new AgentId(cache))));
         _replaced.Clear();
         if (_failed.Count > 0)
         {

@@ -9,13 +9,10 @@ internal static class FleetPlanner
     public static IReadOnlyList<DroneType> Types(ScenarioReading<FormationFlightSections> scenario)
     {
         IReadOnlyList<DronesSection> types = scenario.Sections.Drones.Types();
-        if (types.Count > 1 && types.Any(type => type.Paths is not null || type.Dynamics != types[0].Dynamics))
-        {
-            scenario.Problem(
-                Field, "several types with paths, or with different dynamics",
-                "one type for a show, and the same dynamics for all types");
-        }
-
+        scenario.RefuseIf(
+            types.Count > 1 && types.Any(type => type.Paths is not null || type.Dynamics != types[0].Dynamics), Field,
+            "several types with paths, or with different dynamics",
+            "one type for a show, and the same dynamics for all types");
         return
         [
             .. types.Select((type, i) => new DroneType(
@@ -60,14 +57,10 @@ internal static class FleetPlanner
         }
 
         Vec3[] all = [.. starts.Select(start => places[start].Dequeue())];
-        if (places.Count > 1 && ProximityPairs.SmallestDistance(all) is var least
-            && least < 2 * scenario.Sections.Control.Collision)
-        {
-            scenario.Problem(
-                Field, Invariant($"drones that start {least:0.#} m apart"),
-                "the same start for all types, or starts that do not overlap");
-        }
-
+        double least = places.Count > 1 ? ProximityPairs.SmallestDistance(all) : double.PositiveInfinity;
+        scenario.RefuseIf(
+            least < 2 * scenario.Sections.Control.Collision, Field, Invariant($"drones that start {least:0.#} m apart"),
+            "the same start for all types, or starts that do not overlap");
         return all;
     }
 }

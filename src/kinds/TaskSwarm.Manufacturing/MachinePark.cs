@@ -139,16 +139,10 @@ internal sealed class MachinePark(ScenarioReading<ManufacturingSections> scenari
     /// <summary>How each machine degrades; the first entry that names it counts.</summary>
     private ConditionModel?[] Conditions()
     {
-        var conditions = new ConditionModel?[Declared.Condition.Count == 0 ? 0 : Names.Length];
-        foreach (ConditionModel condition in Declared.Condition)
-        {
-            foreach (int machine in Find(condition.On))
-            {
-                conditions[machine] ??= condition;
-            }
-        }
-
-        return conditions;
+        ILookup<int, ConditionModel> named = Declared.Condition
+            .SelectMany(condition => Find(condition.On), (condition, machine) => (condition, machine))
+            .ToLookup(pair => pair.machine, pair => pair.condition);
+        return Declared.Condition.Count == 0 ? [] : [.. Names.Select((_, machine) => named[machine].FirstOrDefault())];
     }
 }
 

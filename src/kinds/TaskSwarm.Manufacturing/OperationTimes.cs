@@ -67,15 +67,9 @@ internal sealed class SetupTimes
         int machines = park.Names.Length;
         string[] names = setups.Count == 0 ? [] : [.. families.Distinct()];
         (_micros, _families, _familyOf) = (new long[machines][], names.Length, CrewReading.TypesOf(families));
-        List<int>[] own = [.. Enumerable.Range(0, machines).Select(_ => new List<int>())];
-        for (int s = 0; s < setups.Count; s++)
-        {
-            foreach (int machine in setups[s].On is { } on ? park.Find(on) : Enumerable.Range(0, machines))
-            {
-                own[machine].Add(s);
-            }
-        }
-
+        ILookup<int, int> own = Enumerable.Range(0, setups.Count)
+            .SelectMany(s => setups[s].On is { } on ? park.Find(on) : Enumerable.Range(0, machines), (s, m) => (s, m))
+            .ToLookup(pair => pair.m, pair => pair.s);
         ILookup<string, int> alike = Enumerable.Range(0, machines).ToLookup(m => string.Join(',', own[m]));
         if (alike.Count * (names.Length + 1L) * names.Length > MaxEntries)
         {

@@ -40,11 +40,7 @@ internal readonly record struct LaplacianSpectrum(double Second, double Largest)
             }
 
             double diagonal = NormalEquations.Dot(other, current);
-            for (int i = 0; i < other.Length; i++)
-            {
-                other[i] -= diagonal * current[i];
-            }
-
+            TensorPrimitives.MultiplyAdd<double>(current, -diagonal, other, other);
             rows.Add((diagonal, left));
             left = Normalise(other);
             (current, other) = (other, current);

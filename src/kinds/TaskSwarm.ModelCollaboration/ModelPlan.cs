@@ -2,6 +2,7 @@ using System.Diagnostics.CodeAnalysis;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Learning.Data;
+using TaskSwarm.Learning.Fusion;
 using TaskSwarm.Learning.Onnx;
 using TaskSwarm.Scenarios.Graphs;
 
@@ -193,16 +194,8 @@ internal record PeerPlan : ModelPlan
 
     protected override LabelledImages ImagesOf(int member) => Training;
 
-    private static double Dot(ImmutableArray<float> direction, ImmutableArray<float> model)
-    {
-        double sum = 0;
-        for (int i = 0; i < direction.Length; i++)
-        {
-            sum += (double)direction[i] * model[i];
-        }
-
-        return sum;
-    }
+    private static double Dot(ImmutableArray<float> direction, ImmutableArray<float> model) =>
+        NormalEquations.Dot(direction.AsSpan(), model.AsSpan());
 
     /// <summary>Flips the labels of poisoned shards in one common set: every image belongs to a single shard.</summary>
     private static LabelledImages WithFlippedLabels(ModelPlan common)

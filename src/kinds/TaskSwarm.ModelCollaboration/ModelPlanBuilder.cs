@@ -92,15 +92,11 @@ internal sealed class ModelPlanBuilder(ScenarioReading<CollaborationSections> sc
     private bool CanShare(LabelledImages images)
     {
         long parts = (long)_sections.Members.Sum(g => g.Count) * (_data.ShardsEach ?? 1);
-        if (parts <= images.Count || _data.Split == SplitForm.Whole)
-        {
-            return true;
-        }
-
-        scenario.Problem(
-            nameof(_sections.Data), $"{images.Count} images to learn from",
+        bool isShort = parts > images.Count && _data.Split != SplitForm.Whole;
+        scenario.RefuseIf(
+            isShort, nameof(_sections.Data), $"{images.Count} images to learn from",
             $"at least {parts}, one for each member and shard");
-        return false;
+        return !isShort;
     }
 
     private IReadOnlyList<int[]>? Split(LabelledImages images, MemberGroup[] traits)
@@ -133,15 +129,11 @@ internal sealed class ModelPlanBuilder(ScenarioReading<CollaborationSections> sc
         IReadOnlyList<int[]> split = _data.Split == SplitForm.Whole
             ? DataSplit.OfClasses(images, known)
             : DataSplit.ByKnownClasses(images, known, random);
-        if (split.Any(part => part.Length == 0))
-        {
-            scenario.Problem(
-                nameof(_sections.Members), "more members than images of the classes that they name",
-                "at least one image for each");
-            return null;
-        }
-
-        return split;
+        bool isShort = split.Any(part => part.Length == 0);
+        scenario.RefuseIf(
+            isShort, nameof(_sections.Members), "more members than images of the classes that they name",
+            "at least one image for each");
+        return isShort ? null : split;
     }
 
     private int[] Limited(int[] part, int? max, int member) => max is int count && count < part.Length

@@ -22,10 +22,7 @@ internal sealed class PeerFailureDetector(PeerPlan plan, int number, SimDuration
     public void Begin(SimTime now)
     {
         Incarnation = now;
-        foreach (int neighbour in timeout == default ? [] : plan.Graph.Neighbours(number))
-        {
-            _watch.Watch(plan.Members[neighbour], now);
-        }
+        _watch.WatchAll(timeout == default ? [] : plan.Graph.Neighbours(number).Select(n => plan.Members[n]), now);
     }
 
     public void Hear(AgentContext context, AgentId neighbour, SimTime incarnation)

@@ -44,11 +44,7 @@ internal sealed class ScatterGather(IEnumerable<AgentId> members, SimDuration he
             _watch.Forget(former);
         }
 
-        foreach (AgentId added in next.Except(Members))
-        {
-            _watch.Watch(added, now);
-        }
-
+        _watch.WatchAll(next.Except(Members), now);
         Members = [.. next];
     }
 
@@ -58,11 +54,7 @@ internal sealed class ScatterGather(IEnumerable<AgentId> members, SimDuration he
         _request.Abort();
         _lostRequests.Clear();
         _watch.Clear();
-        foreach (AgentId member in Members)
-        {
-            _watch.Watch(member, context.Now);
-        }
-
+        _watch.WatchAll(Members, context.Now);
         context.Schedule(heartbeat, new FailureCheckTimer());
     }
 
@@ -130,11 +122,7 @@ internal sealed class ScatterGather(IEnumerable<AgentId> members, SimDuration he
     /// <summary>Reports recovery of the failed members whose requests were lost.</summary>
     public void Recover(AgentContext context)
     {
-        foreach (AgentId member in _lostRequests)
-        {
-            context.Emit(new FailureRecovered(member));
-        }
-
+        context.EmitAll(_lostRequests.Select(member => new FailureRecovered(member)));
         _lostRequests.Clear();
     }
 

@@ -133,11 +133,7 @@ internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenar
     {
         var known = new HashSet<string>(StringComparer.Ordinal);
         string? twice = names.FirstOrDefault(name => !known.Add(name));
-        if (twice is not null)
-        {
-            scenario.Problem(section, $"two called \"{twice}\"", "unique names");
-        }
-
+        scenario.RefuseIf(twice is not null, section, $"two called \"{twice}\"", "unique names");
         return twice is not null;
     }
 
@@ -199,27 +195,19 @@ internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenar
                 return null;
             }
 
-            SimTime last = SimTime.Zero;
-            foreach (Request request in drawn)
-            {
-                last = SimTime.Max(last, request.Arrival);
-                all.Add(request with { Number = all.Count, Arrival = request.Arrival + begin });
-            }
-
+            SimTime last = drawn.Select(request => request.Arrival).Append(SimTime.Zero).Max();
+            int first = all.Count;
+            all.AddRange(drawn.Select((r, i) => r with { Number = first + i, Arrival = r.Arrival + begin }));
             begin += ((last - SimTime.Zero) * 2) + 1.Seconds();
             ends.Add(SimTime.Zero + begin);
         }
         while (ends.Count < episodes && all.Count > 0 && all.Count <= max);
 
-        if (all.Count == 0 || all.Count > max)
-        {
-            scenario.Problem(
-                nameof(_sections.Requests), all.Count == 0 ? "no request" : "more requests",
-                Invariant($"1 to {max} in all{(episodes > 0 ? " episodes" : "")}"));
-            return null;
-        }
-
-        return [.. all];
+        bool isWrong = all.Count == 0 || all.Count > max;
+        scenario.RefuseIf(
+            isWrong, nameof(_sections.Requests), all.Count == 0 ? "no request" : "more requests",
+            Invariant($"1 to {max} in all{(episodes > 0 ? " episodes" : "")}"));
+        return isWrong ? null : [.. all];
     }
 
     /// <summary>Draws the requests of all streams, or reads them from their traces; null if problems were reported.
@@ -275,11 +263,8 @@ internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenar
             segments += (long)lengths.Current * (lengths.Current + 1) / 2;
         }
 
-        if (segments > ManySegments)
-        {
-            scenario.Note("warning: the prompts of so long conversations may take much time and memory");
-        }
-
+        scenario.NoteIf(
+            segments > ManySegments, "warning: the prompts of so long conversations may take much time and memory");
         return requests > RequestReader.MaxDrawn
             ? ("more requests", Invariant($"1 to {RequestReader.MaxDrawn} in all"))
             : null;

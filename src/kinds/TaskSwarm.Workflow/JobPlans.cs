@@ -99,11 +99,10 @@ internal sealed class JobPlans(ScenarioReading scenario, JobsSection jobs, UnitP
     // Stops one above the limit, which is enough to report it.
     private IEnumerable<SimDuration> RandomTimes(RandomStream stream, SimDuration every, SimDuration span)
     {
-        double at = stream.NextExponential(every.Seconds);
-        while (at < span.Seconds && _arrivals.Count <= jobs.Most)
+        double Gap() => stream.NextExponential(every.Seconds);
+        for (double at = Gap(); at < span.Seconds && _arrivals.Count <= jobs.Most; at += Gap())
         {
             yield return SimDuration.FromSeconds(at);
-            at += stream.NextExponential(every.Seconds);
         }
     }
 

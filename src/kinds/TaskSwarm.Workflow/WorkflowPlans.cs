@@ -107,21 +107,13 @@ internal sealed class WorkflowPlans(ScenarioReading<WorkflowSections> scenario)
     /// <summary>Reports tasks that no unit can execute as errors of the scenario.</summary>
     private bool CanAllBeDone(AllocationProblem whole, int[] examples)
     {
-        var seen = new HashSet<WorkDeclaration>(ReferenceEqualityComparer.Instance);
-        bool isSound = true;
-        for (int t = 0; t < _tasks.Count; t++)
-        {
-            Located<string> name = _tasks[t].Declared.Name;
-            if (seen.Add(_tasks[t].Declared) && !examples.Any(unit => whole.CanDo(unit, t)))
-            {
-                scenario.Problem(name.Problem(
-                    $"\"{name.Value}\", which no unit can do",
-                    "a unit with its skills, cores and storage among those that may do it"));
-                isSound = false;
-            }
-        }
-
-        return isSound;
+        Located<string>[] unfit = [.. _tasks.Index()
+            .DistinctBy(t => t.Item.Declared, ReferenceEqualityComparer.Instance)
+            .Where(t => !examples.Any(unit => whole.CanDo(unit, t.Index))).Select(t => t.Item.Declared.Name)];
+        Array.ForEach(unfit, name => scenario.Problem(name.Problem(
+            $"\"{name.Value}\", which no unit can do",
+            "a unit with its skills, cores and storage among those that may do it")));
+        return unfit.Length == 0;
     }
 
     private double DurationOf(int unit, int task)

@@ -148,12 +148,8 @@ internal sealed class GapImporter(string? instance = null) : IScenarioImporter
             agents:
 
             """).ReplaceLineEndings("\n"));
-        for (int a = 0; a < agents; a++)
-        {
-            string budget = ImportText.Number(numbers[(2 * agents * tasks) + a]);
-            text.Append(CultureInfo.InvariantCulture, $"  - {{ name: agent-{a + 1}, budget: {budget} }}\n");
-        }
-
+        text.AppendJoin("", numbers[^agents..].Select(
+            (budget, a) => Invariant($"  - {{ name: agent-{a + 1}, budget: {ImportText.Number(budget)} }}\n")));
         text.Append("tasks:\n");
         for (int t = 0; t < tasks; t++)
         {

@@ -32,14 +32,9 @@ internal sealed class FieldAgent(ForagingPlan plan, int number) : Agent
 
     public override void OnMessage(AgentContext context, AgentId sender, IMessage message)
     {
-        if (message is FieldIsDone)
+        if (message is FieldIsDone && ++_done == plan.Fields)
         {
-            if (++_done == plan.Fields)
-            {
-                context.Schedule(plan.Closing, ClosingTimer.Instance);
-            }
-
-            return;
+            context.Schedule(plan.Closing, ClosingTimer.Instance);
         }
 
         int player = sender.Index - plan.PlayerAt(number, 0).Index;

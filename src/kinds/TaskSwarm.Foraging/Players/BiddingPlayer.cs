@@ -110,12 +110,9 @@ internal sealed class BiddingPlayer : PlayerStrategy, IParticipantHost
     /// <summary>Reports won loads that are gone, and turns from a load that is gone.</summary>
     private void ReportCollected(AgentContext context)
     {
-        foreach (HeldTask held in _participant.Held.ToArray())
+        foreach (HeldTask held in _participant.Held.Where(h => !_around.Loads.Exists(load => IsOf(h, load))).ToArray())
         {
-            if (!_around.Loads.Exists(load => IsOf(held, load)))
-            {
-                _participant.Complete(context, held.Task.Id);
-            }
+            _participant.Complete(context, held.Task.Id);
         }
 
         _target = _target is { } load && _around.Loads.Contains(load) ? load : null;

@@ -70,12 +70,10 @@ internal sealed class LoadAuctioneer : IInitiatorHost
     /// <summary>Cancels the loads of an episode that is over, unless their holders are to report them.</summary>
     public void CancelOpen(AgentContext context, bool isAllCollected)
     {
-        foreach (TaskSpec task in Initiator.OpenTasks.ToArray())
+        foreach (TaskSpec task in Initiator.OpenTasks.ToArray()
+            .Where(task => !isAllCollected || Initiator.HolderOf(task.Id) == AgentId.None))
         {
-            if (!isAllCollected || Initiator.HolderOf(task.Id) == AgentId.None)
-            {
-                Initiator.CancelTask(context, task.Id, BiddingPlayer.TimeIsUp);
-            }
+            Initiator.CancelTask(context, task.Id, BiddingPlayer.TimeIsUp);
         }
     }
 

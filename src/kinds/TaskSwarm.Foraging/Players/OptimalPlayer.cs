@@ -98,16 +98,13 @@ internal sealed class JointSearch(int size, Piece[] players, Piece[] loads)
             next[player] = After(cells[player], (PlayerAction)(joint % Actions), left);
         }
 
-        for (int player = 0; player < cells.Length; player++)
+        for (int player = 1; player < cells.Length; player++)
         {
-            for (int other = 0; other < player; other++)
+            if (next.AsSpan(0, player).Contains(next[player]))
             {
-                if (next[player] == next[other])
-                {
-                    // Both would stay, as after another joint action: nothing is lost by leaving this one out.
-                    cells.CopyTo(next, 0);
-                    return left;
-                }
+                // Both would stay, as after another joint action: nothing is lost by leaving this one out.
+                cells.CopyTo(next, 0);
+                return left;
             }
         }
 

@@ -43,13 +43,10 @@ internal readonly record struct SpeedProfile(double Length, double Entry, double
     public (double Distance, double Speed) At(double seconds)
     {
         double left = Seconds - seconds;
-        if (seconds < 0 || left <= 0)
-        {
-            return (seconds < 0 ? 0 : Length, 0);
-        }
-
         (double rising, double falling) = (Entry + (Acceleration * seconds), Exit + (Acceleration * left));
-        return rising < Peak ? ((Entry + rising) / 2 * seconds, rising)
+        return seconds < 0 ? (0, 0)
+            : left <= 0 ? (Length, 0)
+            : rising < Peak ? ((Entry + rising) / 2 * seconds, rising)
             : falling < Peak ? (Length - ((Exit + falling) / 2 * left), falling)
             : ((Peak * seconds) - LostFrom(Entry), Peak);
     }

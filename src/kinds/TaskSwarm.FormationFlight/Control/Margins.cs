@@ -43,13 +43,10 @@ internal static class Margins
         }
 
         double spacing = Spacing(downwash);
-        if (spacing < Math.Min(asked, Spacing(asked)))
-        {
-            scenario.Problem(
-                nameof(FormationFlightSections.Control), Invariant($"a downwash of {downwash:0.##} m"),
-                "at most the distance between slots that lie above each other");
-        }
-
+        scenario.RefuseIf(
+            spacing < Math.Min(asked, Spacing(asked)), nameof(FormationFlightSections.Control),
+            Invariant($"a downwash of {downwash:0.##} m"),
+            "at most the distance between slots that lie above each other");
         double kept = Math.Clamp(Room * spacing, asked, Margin * asked);
         double noise = Math.Clamp((spacing / RoomToPass) - kept, 0, ForNoise(plan));
 

@@ -35,13 +35,7 @@ internal static class SlotMatching
             }
         }
 
-        int[] droneOf = new int[to.Length];
-        for (int i = 0; i < to.Length; i++)
-        {
-            droneOf[to[i].Index] = from[i].Index;
-        }
-
-        return droneOf;
+        return [.. to.Zip(from).OrderBy(pair => pair.First.Index).Select(pair => pair.Second.Index)];
     }
 
     /// <summary>A first matching: both sets are halved along the axis on which they are widest, again and again.

@@ -51,9 +51,7 @@ internal sealed class Fleet(FlightPlan plan, Predicate<AgentId> isUnheard)
 
     /// <summary>The few of some drones that are nearest to a task, by ascending number.</summary>
     public IReadOnlyList<AgentId> Nearest(IEnumerable<AgentId> drones, TaskSpec task) =>
-        [.. drones.OrderBy(drone => DistanceOf(drone, task)).Take(Shortlist).Order()];
-
-    private double DistanceOf(AgentId drone, TaskSpec task) => task.Locations.Min(PositionOf(drone).DistanceTo);
+        [.. drones.OrderBy(drone => task.Locations.Min(PositionOf(drone).DistanceTo)).Take(Shortlist).Order()];
 
     public void Note(AgentId drone, StatusReport report) => _reports[drone.Index] = report;
 

@@ -313,12 +313,10 @@ internal sealed class FormationControl(FlightPlan plan, Fleet fleet, ContractNet
             }
         }
 
-        for (int slot = _slots; slot < _arrived.Length; slot++)
+        foreach (TaskId task in Enumerable.Range(_slots, _arrived.Length - _slots).Select(Leg.TaskOf)
+            .Where(task => contracts.HolderOf(task) == AgentId.None))
         {
-            if (contracts.HolderOf(Leg.TaskOf(slot)) == AgentId.None)
-            {
-                contracts.CancelTask(context, Leg.TaskOf(slot), Unwanted);
-            }
+            contracts.CancelTask(context, task, Unwanted);
         }
     }
 }

@@ -37,29 +37,24 @@ internal sealed class SearchControl(FlightPlan plan, Fleet fleet, ContractNetIni
 
     public bool Proceed(AgentContext context)
     {
-        foreach (AgentId drone in plan.Drones)
+        foreach (TaskSpec visit in plan.Drones
+            .SelectMany(drone => (fleet.ReportOf(drone)?.Found ?? []).Where(target => _finders.TryAdd(target, drone)))
+            .SelectMany(target => Leg.VisitsTo(plan, target, context.Now)))
         {
-            foreach (int target in (fleet.ReportOf(drone)?.Found ?? []).Where(t => _finders.TryAdd(t, drone)))
-            {
-                CallTo(context, target);
-            }
+            contracts.Announce(context, visit);
         }
 
         bool hasSensors = plan.Drones.Any(drone => Leg.Detection[drone.Index] > 0 && fleet.MayFly(context, drone));
         foreach (TaskSpec task in contracts.WaitingTasks.ToArray())
         {
-            if (_failures.GetValueOrDefault(task.Id) >= MaxFailures)
+            string? why = _failures.GetValueOrDefault(task.Id) >= MaxFailures ? Searcher.Unreachable
+                : !hasSensors && Leg.IsStrip(task.Id) ? "no drone with a sensor is left"
+                : _beyond.ContainsKey(task.Id)
+                    && !plan.Drones.Any(d => CanDo(d, task.Id) && fleet.MayFly(context, d)) ? PadRange.Beyond
+                : null;
+            if (why is not null)
             {
-                contracts.Abandon(context, task.Id, Searcher.Unreachable);
-            }
-            else if (!hasSensors && Leg.IsStrip(task.Id))
-            {
-                contracts.Abandon(context, task.Id, "no drone with a sensor is left");
-            }
-            else if (_beyond.ContainsKey(task.Id)
-                && !plan.Drones.Any(drone => CanDo(drone, task.Id) && fleet.MayFly(context, drone)))
-            {
-                contracts.Abandon(context, task.Id, PadRange.Beyond);
+                contracts.Abandon(context, task.Id, why);
             }
         }
 
@@ -116,14 +111,6 @@ internal sealed class SearchControl(FlightPlan plan, Fleet fleet, ContractNetIni
 
                 contracts.CallFor(context, task);
             }
-        }
-    }
-
-    private void CallTo(AgentContext context, int target)
-    {
-        foreach (TaskSpec visit in Leg.VisitsTo(plan, target, context.Now))
-        {
-            contracts.Announce(context, visit);
         }
     }
 }

@@ -25,20 +25,8 @@ internal sealed class SearchTender(
         double reach = plan.Drones.Count <= MaxWithoutReach
             ? double.PositiveInfinity
             : ReachInStrips * leg.Strips.Max(strip => strip.From.DistanceTo(strip.To));
-        List<(TaskId, AgentId)> chosen = [];
-        List<AgentId> left = [];
-        foreach (AgentId drone in fleet.Free)
-        {
-            if (Take(drone, reach) is { } task)
-            {
-                chosen.Add(task);
-            }
-            else
-            {
-                left.Add(drone);
-            }
-        }
-
+        List<(TaskId, AgentId Drone)> chosen = [.. fleet.Free.Select(d => Take(d, reach)).OfType<(TaskId, AgentId)>()];
+        List<AgentId> left = [.. fleet.Free.Except(chosen.Select(pair => pair.Drone))];
         if (left.Count == 0)
         {
             return chosen;

@@ -54,15 +54,8 @@ internal sealed class SlotAssignment(FlightPlan plan, Fleet fleet)
         }
     }
 
-    public IReadOnlyList<AgentId> Candidates(int slot, TaskSpec task)
-    {
-        if (slot >= _matched.Length)
-        {
-            return [.. fleet.Free];
-        }
-
-        return _calls[slot]++ < Tries && fleet.IsFree(_matched[slot])
-            ? [_matched[slot]]
-            : fleet.Nearest(fleet.Free, task);
-    }
+    public IReadOnlyList<AgentId> Candidates(int slot, TaskSpec task) =>
+        slot >= _matched.Length ? [.. fleet.Free]
+        : _calls[slot]++ < Tries && fleet.IsFree(_matched[slot]) ? [_matched[slot]]
+        : fleet.Nearest(fleet.Free, task);
 }

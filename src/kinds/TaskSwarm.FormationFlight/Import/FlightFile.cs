@@ -76,6 +76,14 @@ internal sealed class FlightFile(string name, byte[] bytes, Action<string> note)
     public InputException Error(int line, string what, string found, string expected, string? hint = null) =>
         new([new Problem(new SourcePlace(name, line, Math.Min(line, 1)), what, found, expected, hint)]);
 
+    public void RefuseIf(bool isWrong, string what, string found, string expected, string? hint = null)
+    {
+        if (isWrong)
+        {
+            throw Error(0, what, found, expected, hint);
+        }
+    }
+
     public InputException Error(XElement at, string found, string expected) =>
         Error(((IXmlLineInfo)at).LineNumber, at.Name.LocalName, found, expected);
 

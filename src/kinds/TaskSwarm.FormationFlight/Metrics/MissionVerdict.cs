@@ -122,17 +122,9 @@ internal sealed class MissionVerdict(FlightPlan plan)
             metrics.Set("pads.waiting.seconds", _renewals.Sum(each => each.Waited));
         }
 
-        if (_landings.Count > 0)
-        {
-            metrics.Set("drones.landed", _landings.Count);
-            metrics.Set("landing.from.home.largest.m", _landings.Max(landing => landing.FromHome));
-        }
-
-        if (plan.Airspace.Fence is not null)
-        {
-            metrics.Set("fence.breaches", _breaches);
-        }
-
+        metrics.Set("drones.landed", _landings.Count > 0 ? _landings.Count : double.NaN);
+        metrics.Set("landing.from.home.largest.m", _landings.Select(l => l.FromHome).DefaultIfEmpty(double.NaN).Max());
+        metrics.Set("fence.breaches", plan.Airspace.Fence is null ? double.NaN : _breaches);
         if (Search is { } search)
         {
             metrics.Set("search.coverage", Math.Round(_swept / search.Strips.Sum(LengthOf), 9));
@@ -155,30 +147,16 @@ internal sealed class MissionVerdict(FlightPlan plan)
 
     private IEnumerable<string> Accidents()
     {
-        if (_collisions > 0)
-        {
-            yield return Some(_collisions, "collision");
-        }
-        else if (NearMiss(plan) is { } nearMiss)
-        {
-            yield return nearMiss;
-        }
-
-        foreach ((string cause, int count) in _fallen)
-        {
-            yield return $"{Some(count, "drone")} fell ({cause})";
-        }
-
-        if (_breaches > 0)
-        {
-            yield return $"the fence was crossed {Some(_breaches, "time")}";
-        }
-
-        if (_landings.Where(landing => landing.IsEmergency).ToArray() is { Length: > 0 } forced)
-        {
-            yield return Invariant(
-                $"{Some(forced.Length, "emergency landing")}, up to {forced.Max(l => l.FromHome):0} m from home");
-        }
+        double[] forced = [.. _landings.Where(landing => landing.IsEmergency).Select(landing => landing.FromHome)];
+        string?[] clauses =
+        [
+            _collisions > 0 ? Some(_collisions, "collision") : NearMiss(plan),
+            .. _fallen.Select(cause => $"{Some(cause.Value, "drone")} fell ({cause.Key})"),
+            _breaches > 0 ? $"the fence was crossed {Some(_breaches, "time")}" : null,
+            forced is [] ? null
+                : Invariant($"{Some(forced.Length, "emergency landing")}, up to {forced.Max():0} m from home"),
+        ];
+        return clauses.OfType<string>();
     }
 
     private IEnumerable<string> Omissions()

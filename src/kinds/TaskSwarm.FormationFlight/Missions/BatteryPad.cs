@@ -10,12 +10,9 @@ internal sealed record PadSection(
 {
     public void Check(SectionProblems problems)
     {
-        if (Swap.HasValue == Charge.HasValue)
-        {
-            problems.Add(
-                nameof(Swap), Swap is null ? "nothing" : "both swap and charge",
-                "one time, such as swap: 60s or charge: 40min");
-        }
+        problems.RefuseIf(
+            Swap.HasValue == Charge.HasValue, nameof(Swap), Swap is null ? "nothing" : "both swap and charge",
+            "one time, such as swap: 60s or charge: 40min");
     }
 }
 

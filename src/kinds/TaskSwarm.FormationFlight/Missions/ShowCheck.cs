@@ -108,13 +108,11 @@ internal sealed class ShowCheck(FlightPlan plan, IReadOnlyList<TimedPath> paths,
     {
         double asked = plan.Control.Separation;
         var shape = new GuardParameters(asked, Math.Max(asked, plan.Control.Downwash ?? 0), asked, asked);
-        foreach ((int a, int b, double least) in Encounters(now, steps, asked > 0 ? shape.Downwash : 0, shape.Flatten))
+        foreach ((int a, int b, double least) in Encounters(now, steps, asked > 0 ? shape.Downwash : 0, shape.Flatten)
+            .Where(pair => pair.Least * Rounding < asked))
         {
-            if (least * Rounding < asked)
-            {
-                Note("control.separation", -least, [a, b], Invariant(
-                    $"{NameOf(a)} and {NameOf(b)} at {seconds:0.#} s: {least:0.##} m instead of {asked:0.##}"));
-            }
+            Note("control.separation", -least, [a, b], Invariant(
+                $"{NameOf(a)} and {NameOf(b)} at {seconds:0.#} s: {least:0.##} m instead of {asked:0.##}"));
         }
     }
 

@@ -18,11 +18,9 @@ internal sealed record FenceSection(
 
     public void Check(SectionProblems problems)
     {
-        if (KeepOut.Any(polygon => polygon.Count < 3))
-        {
-            problems.Add(
-                nameof(KeepOut), "a polygon with fewer than 3 corners", "a list of polygons, each a list of corners");
-        }
+        problems.RefuseIf(
+            KeepOut.Any(polygon => polygon.Count < 3), nameof(KeepOut), "a polygon with fewer than 3 corners",
+            "a list of polygons, each a list of corners");
     }
 }
 

@@ -6,29 +6,21 @@ namespace TaskSwarm.FormationFlight.Shapes;
 
 /// <summary>The lines and outlines of an SVG file: paths, basic shapes and their uses, with transforms. Colours, clips
 /// and the widths of lines do not count.</summary>
-internal sealed partial class SvgPicture
+internal sealed partial class SvgPicture(FlightFile file, XElement root)
 {
     private const int MaxPoints = 2_000_000;
     private const int Deepest = 250;
 
-    private readonly FlightFile _file;
-    private readonly XElement _root;
-    private readonly ILookup<string?, XElement> _byId;
-    private readonly bool _hasStyleSheet;
+    private readonly XElement _root = root;
+    private readonly ILookup<string?, XElement> _byId = root.Descendants().ToLookup(e => e.Attribute("id")?.Value);
+    private readonly bool _hasStyleSheet = root.Descendants().Any(element => element.Name.LocalName == "style");
     private readonly List<Vec3[]> _strokes = [];
     private int _points;
-
-    private SvgPicture(FlightFile file)
-    {
-        (_file, _root) = (file, file.Xml());
-        _byId = _root.Descendants().ToLookup(element => element.Attribute("id")?.Value);
-        _hasStyleSheet = _root.Descendants().Any(element => element.Name.LocalName == "style");
-    }
 
     /// <summary>The strokes of a file, with y down.</summary>
     public static IReadOnlyList<Vec3[]> Read(FlightFile file)
     {
-        var picture = new SvgPicture(file);
+        var picture = new SvgPicture(file, file.Xml());
         picture.Draw(picture._root, Affine.Identity, 0);
         file.NoteIf(
             picture._root.Descendants().Any(element => element.Name.LocalName is "text" or "image"),
@@ -40,7 +32,7 @@ internal sealed partial class SvgPicture
     {
         if (depth > Deepest || points > MaxPoints)
         {
-            throw _file.Error(
+            throw file.Error(
                 element, "more than the limit, or an element that uses itself",
                 Invariant($"a picture of at most {MaxPoints} points"));
         }
@@ -68,7 +60,7 @@ internal sealed partial class SvgPicture
                     transform.Then(new Affine(1, 0, 0, 1, Length(element, "x"), Length(element, "y"))), depth);
                 break;
             case "rect" when IsBackground(element):
-                _file.Note("left out the rectangle of its background");
+                file.Note("left out the rectangle of its background");
                 break;
             default:
                 DrawShape(element, transform);
@@ -93,7 +85,7 @@ internal sealed partial class SvgPicture
 
         Check(shape, SvgPath.FewestPoints(data));
         foreach (Vec3[] stroke in SvgPath.Strokes(data, MaxPoints - _points)
-            ?? throw _file.Error(shape, InstanceText.Quoted(data), "path data of SVG"))
+            ?? throw file.Error(shape, InstanceText.Quoted(data), "path data of SVG"))
         {
             Check(shape, _points += stroke.Length);
             _strokes.Add(Array.ConvertAll(stroke, transform.Apply));
@@ -172,7 +164,7 @@ internal sealed partial class SvgPicture
             ("rotate", [var degrees, var x, var y]) => Affine.Rotation(degrees, x, y),
             ("skewX", [var degrees]) => new Affine(1, 0, StableMath.TanPi(degrees / 180), 1, 0, 0),
             ("skewY", [var degrees]) => new Affine(1, StableMath.TanPi(degrees / 180), 0, 1, 0, 0),
-            _ => throw _file.Error(element, InstanceText.Quoted(step.Value), "a transform of SVG"),
+            _ => throw file.Error(element, InstanceText.Quoted(step.Value), "a transform of SVG"),
         }));
 
     [GeneratedRegex(@"[-+]?([0-9]+\.?[0-9]*|\.[0-9]+)([eE][-+]?[0-9]+)?")]

@@ -227,17 +227,12 @@ internal sealed class TopologyRepair(InteractionGraph graph, int self, int patie
             return ([], []);
         }
 
-        var lost = new List<int>();
         foreach (int member in Neighbours)
         {
-            int silent = heard.Contains(member) ? 0 : _silent.GetValueOrDefault(member) + 1;
-            _silent[member] = silent;
-            if (silent == patience)
-            {
-                lost.Add(member);
-            }
+            _silent[member] = heard.Contains(member) ? 0 : _silent.GetValueOrDefault(member) + 1;
         }
 
+        int[] lost = [.. Neighbours.Where(member => _silent[member] == patience)];
         int[] back = [.. heard.Where(_lost.Contains)];
         _lost.ExceptWith(back);
         _lost.UnionWith(lost);

@@ -62,10 +62,7 @@ internal sealed class GossipLog(PeerPlan plan) : IRunReader, IPlotSource
         metrics.Set("gossip.disagreement", _points[^1].Distance);
         metrics.Set("gossip.factor", _factors / _measured);
         metrics.Set("gossip.factor.expected", _expected / _measured);
-        if (_models.IsComplete)
-        {
-            metrics.Set("gossip.drift", Drift());
-        }
+        metrics.Set("gossip.drift", _models.IsComplete ? Drift() : double.NaN);
     }
 
     public RunPlot Plot(IReadOnlyList<string> agentNames)

@@ -85,16 +85,12 @@ internal sealed class GossipMember(PeerPlan plan, GossipSection options, int num
                 ReportModel(context);
                 ScheduleNext(context);
                 break;
+            case ExchangeTimer when plan.Traits[number].DropsOut(context):
+                context.Emit(new MemberDroppedOut(_begun));
+                ScheduleNext(context);
+                break;
             case ExchangeTimer:
-                if (plan.Traits[number].DropsOut(context))
-                {
-                    context.Emit(new MemberDroppedOut(_begun));
-                }
-                else
-                {
-                    BeginExchange(context);
-                }
-
+                BeginExchange(context);
                 ScheduleNext(context);
                 break;
             case var _ when _open.IsOverdue(tag, out (SimTime Exchange, int With) open):

@@ -55,12 +55,8 @@ internal sealed class ServingMember(EnsemblePlan plan, IAwardRule rule, int numb
             case FrontEndDone:
                 _frontEnd.HearDone(context, sender);
                 break;
-            default:
-                if (!_frontEnd.Net.OnMessage(context, sender, message))
-                {
-                    _worker.Net.OnMessage(context, sender, message);
-                }
-
+            case var _ when !_frontEnd.Net.OnMessage(context, sender, message):
+                _worker.Net.OnMessage(context, sender, message);
                 break;
         }
     }
@@ -89,12 +85,8 @@ internal sealed class ServingMember(EnsemblePlan plan, IAwardRule rule, int numb
             case ResendDoneTimer:
                 _frontEnd.ReportIfDone(context);
                 break;
-            default:
-                if (!_frontEnd.Net.OnTimer(context, tag))
-                {
-                    _worker.OnTimer(context, tag);
-                }
-
+            case var _ when !_frontEnd.Net.OnTimer(context, tag):
+                _worker.OnTimer(context, tag);
                 break;
         }
     }

@@ -95,11 +95,9 @@ internal sealed record ServingSection(
             return false;
         }
 
-        if (Math.Max(all, pairs) > Many)
-        {
-            context.Scenario.Note($"warning: {(all > Many ? $"{all} cases" : asking)} may take much time and memory");
-        }
-
+        context.Scenario.NoteIf(
+            Math.Max(all, pairs) > Many,
+            $"warning: {(all > Many ? $"{all} cases" : asking)} may take much time and memory");
         return true;
     }
 }

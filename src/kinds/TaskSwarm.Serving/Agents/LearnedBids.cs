@@ -143,11 +143,7 @@ internal sealed class LateAnswers
     /// <param name="span">The span of time since the begin of the episode, from 0.</param>
     public void Add(int span)
     {
-        while (_spans.Count <= span)
-        {
-            _spans.Add((0, 0));
-        }
-
+        _spans.AddRange(Enumerable.Repeat((0.0, 0), Math.Max(0, span + 1 - _spans.Count)));
         _spans[span] = (_spans[span].Usual, _spans[span].Now + 1);
     }
 

@@ -149,12 +149,8 @@ internal sealed class ModelInstance : Agent, IParticipantHost
                 ReportLoad(context);
                 ScheduleReport(context);
                 break;
-            default:
-                if (_learned?.OnTimer(context, tag) != true)
-                {
-                    _participant.OnTimer(context, tag);
-                }
-
+            case var _ when _learned?.OnTimer(context, tag) != true:
+                _participant.OnTimer(context, tag);
                 break;
         }
 

@@ -51,11 +51,7 @@ internal sealed class Router : Dispatcher, IInitiatorHost
     /// <summary>Requests of an added stream that would have arrived by now arrive at once.</summary>
     public override void OnScenarioChanged(AgentContext context)
     {
-        for (int stream = _outputs.Count; stream < _plan.Streams.Count; stream++)
-        {
-            _outputs.Add((_plan.Routing.ExpectedOutput, 1L));
-        }
-
+        _outputs.AddRange(_plan.Streams.Skip(_outputs.Count).Select(_ => ((long)_plan.Routing.ExpectedOutput, 1L)));
         Expect(_planned);
         (_planned, _strategy) = (_plan.Requests.Count, _plan.Allocation.Strategy.Name);
         WaitForRequest(context);
@@ -270,12 +266,10 @@ internal sealed class Router : Dispatcher, IInitiatorHost
             ExcludeIfFailed(instance);
         }
 
-        foreach (TaskSpec task in isLoaded && !ContractNet.IsFailed(instance) ? ContractNet.OpenTasks : [])
+        bool helps = isLoaded && !ContractNet.IsFailed(instance);
+        foreach (TaskSpec task in helps ? ContractNet.OpenTasks.Where(task => ContractNet.IsPutOff(task.Id)) : [])
         {
-            if (ContractNet.IsPutOff(task.Id))
-            {
-                Enqueue(new Decision.Reannounce(task.Id, "an instance has loaded its model"));
-            }
+            Enqueue(new Decision.Reannounce(task.Id, "an instance has loaded its model"));
         }
     }
 

@@ -82,23 +82,14 @@ internal static class StepTimeFit
         double[][] rows = [.. steps.Select(s => RowOf(s, largeFrom))];
         double[] scale = [.. Enumerable.Range(0, Columns).Select(c => Math.Sqrt(rows.Sum(r => r[c] * r[c])))];
         int n = used.Count;
-        double[,] matrix = new double[n, n + 1];
-        for (int i = 0; i < n; i++)
-        {
-            for (int j = 0; j < n; j++)
-            {
-                matrix[i, j] = rows.Sum(r => r[used[i]] * r[used[j]])
-                    / Math.Max(1e-300, scale[used[i]] * scale[used[j]]);
-            }
-
-            matrix[i, n] = rows.Sum(r => r[used[i]]) / Math.Max(1e-300, scale[used[i]]);
-        }
-
+        double[][] matrix = [.. used.Select(i => used
+            .Select(j => rows.Sum(r => r[i] * r[j]) / Math.Max(1e-300, scale[i] * scale[j]))
+            .Append(rows.Sum(r => r[i]) / Math.Max(1e-300, scale[i])).ToArray())];
         double[] solution = new double[Columns];
         bool[] isDetermined = Eliminate(matrix, n);
         for (int i = 0; i < n; i++)
         {
-            solution[used[i]] = isDetermined[i] ? matrix[i, n] / matrix[i, i] / scale[used[i]] : 0;
+            solution[used[i]] = isDetermined[i] ? matrix[i][n] / matrix[i][i] / scale[used[i]] : 0;
         }
 
         return solution;
@@ -106,19 +97,16 @@ internal static class StepTimeFit
 
     /// <summary>Gauss-Jordan elimination; the matrix is symmetric and has ones in its diagonal, so the diagonal serves
     /// as pivots.</summary>
-    private static bool[] Eliminate(double[,] matrix, int n)
+    private static bool[] Eliminate(double[][] matrix, int n)
     {
         bool[] isDetermined = new bool[n];
         for (int pivot = 0; pivot < n; pivot++)
         {
-            isDetermined[pivot] = matrix[pivot, pivot] > 1e-9;
+            isDetermined[pivot] = matrix[pivot][pivot] > 1e-9;
             for (int row = 0; isDetermined[pivot] && row < n; row++)
             {
-                double factor = row == pivot ? 0 : matrix[row, pivot] / matrix[pivot, pivot];
-                for (int column = 0; column <= n; column++)
-                {
-                    matrix[row, column] -= factor * matrix[pivot, column];
-                }
+                double factor = row == pivot ? 0 : matrix[row][pivot] / matrix[pivot][pivot];
+                matrix[row] = [.. matrix[row].Zip(matrix[pivot], (own, other) => own - (factor * other))];
             }
         }
 

@@ -122,22 +122,14 @@ internal sealed class RequestReader(ScenarioReading scenario, TraceSection secti
         var file = new TraceFile(section, text, isHuge, _problems);
         var part = new TracePart(section.From, section.For, section.Most ?? most, mayStopEarly: isHuge);
         List<TracedRequest> taken = part.Of(file.Requests, () => _problems.Count == 0);
-        if (file.HasUnixSeconds)
-        {
-            scenario.Note($"{section.File}: timestamp is read as seconds since 1970, not as milliseconds");
-        }
-
-        if (part.LastLineRead is int line)
-        {
-            scenario.Note(Invariant(
-                $"{section.File}: read up to line {line}; it is in order of time so far, and the rest is taken to be"));
-        }
-
-        if (section.Most is null && taken.Count == most)
-        {
-            scenario.Note(Invariant($"{section.File}: only {most} requests are taken; from and for choose others"));
-        }
-
+        scenario.NoteIf(
+            file.HasUnixSeconds, $"{section.File}: timestamp is read as seconds since 1970, not as milliseconds");
+        int? line = part.LastLineRead;
+        scenario.NoteIf(line is not null, Invariant(
+            $"{section.File}: read up to line {line}; it is in order of time so far, and the rest is taken to be"));
+        scenario.NoteIf(
+            section.Most is null && taken.Count == most,
+            Invariant($"{section.File}: only {most} requests are taken; from and for choose others"));
         return taken;
     }
 }

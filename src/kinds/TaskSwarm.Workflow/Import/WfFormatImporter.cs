@@ -86,21 +86,13 @@ internal sealed class WfFormatImporter : IScenarioImporter
 
     private static List<int> NamedParents(WfRecord record, WfTask child)
     {
-        var tasks = new List<int>();
-        for (int r = 0; r < child.Parents.Length; r++)
+        foreach ((int r, string parent) in child.Parents.Index().Where(p => !record.Numbers.ContainsKey(p.Item)))
         {
-            if (record.Numbers.TryGetValue(child.Parents[r], out int task))
-            {
-                tasks.Add(task);
-            }
-            else
-            {
-                child.Json["parents"][r].Refuse(
-                    record.HasSpecification ? "the id of a task" : "the name or id of exactly one task",
-                    InstanceText.Quoted(child.Parents[r]));
-            }
+            child.Json["parents"][r].Refuse(
+                record.HasSpecification ? "the id of a task" : "the name or id of exactly one task",
+                InstanceText.Quoted(parent));
         }
 
-        return tasks;
+        return [.. child.Parents.Where(record.Numbers.ContainsKey).Select(parent => record.Numbers[parent])];
     }
 }

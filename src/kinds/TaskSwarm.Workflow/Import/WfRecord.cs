@@ -95,13 +95,11 @@ internal sealed class WfRecord
             Add(task, id ?? "", seconds, files[true], files[false]);
         }
 
-        foreach (IGrouping<string?, int> alias in new[] { names, ids }.SelectMany(
-            texts => Enumerable.Range(0, texts.Length).GroupBy(t => texts[t])))
+        foreach (IGrouping<string?, int> alias in new[] { names, ids }
+            .SelectMany(texts => Enumerable.Range(0, texts.Length).GroupBy(t => texts[t]))
+            .Where(alias => alias.Key is not null && alias.Count() == 1))
         {
-            if (alias.Key is { } text && alias.Count() == 1)
-            {
-                Numbers.TryAdd(text, alias.First());
-            }
+            Numbers.TryAdd(alias.Key!, alias.First());
         }
 
         if (_hasSizesWithoutUnit)

@@ -18,11 +18,8 @@ internal sealed record MapFence(MapZone? Area, IReadOnlyList<MapZone> KeepOut)
         file.NoteIf(
             inner.Length > 0,
             $"took {FlightFile.Count(inner.Length, "polygon")} inside the fence for places to keep out of");
-        if (allowed.Length - inner.Length - 1 is > 0 and var others)
-        {
-            file.Note($"a fence has one area; left out {FlightFile.Count(others, "other polygon")}");
-        }
-
+        int others = allowed.Length - inner.Length - 1;
+        file.NoteIf(others > 0, $"a fence has one area; left out {FlightFile.Count(others, "other polygon")}");
         return new MapFence(allowed.FirstOrDefault(), [.. zones.Where(z => z.Role == ZoneRole.Exclusion), .. inner]);
     }
 

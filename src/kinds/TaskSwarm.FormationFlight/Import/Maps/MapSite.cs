@@ -93,15 +93,9 @@ internal sealed class MapSite(FlightFile file, MapProjection? map)
             return ground;
         }
 
-        if (highest <= HighestFlight)
-        {
-            file.Note("took its altitudes for heights above the ground; " + Remedy);
-            return 0;
-        }
-
-        file.Note(Invariant(
+        file.Note(highest <= HighestFlight ? "took its altitudes for heights above the ground; " + Remedy : Invariant(
             $"its altitudes are above sea level; guessed the ground at {lowest - UsualHeight:0.#} m; {Remedy}"));
-        return lowest - UsualHeight;
+        return highest <= HighestFlight ? 0 : lowest - UsualHeight;
     }
 
     private static GeoPoint MiddleOf(IReadOnlyList<GeoPlace> places)

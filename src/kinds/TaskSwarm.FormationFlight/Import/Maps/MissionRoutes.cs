@@ -2,28 +2,23 @@ namespace TaskSwarm.FormationFlight.Import.Maps;
 
 /// <summary>Follows the items of a MAVLink mission as a multicopter's autopilot would, and notes the routes: a new one
 /// begins wherever the vehicle waits or has landed.</summary>
-internal sealed class MissionRoutes
+internal sealed class MissionRoutes(FlightFile file, MapSite site, Vec3 home, double? usualSpeed)
 {
     private const int MaxSteps = 100_000;
     private const int MaxTurns = 100;
     private const int CornersOfTurn = 16;
     private const double UnlimitedLoiterSeconds = 30;
 
-    private readonly FlightFile _file;
-    private readonly MapSite _site;
-    private readonly Vec3 _home;
-    private readonly double? _usualSpeed;
+    private readonly Vec3 _home = home;
+    private readonly double? _usualSpeed = usualSpeed;
     private readonly List<MapRoute> _routes = [];
     private readonly SortedDictionary<int, int> _jumps = [];
     private List<MapStop> _way = [];
-    private Vec3 _at;
-    private double? _speed;
+    private Vec3 _at = home;
+    private double? _speed = usualSpeed;
     private double _delay;
     private bool _isFlying;
     private int _item;
-
-    private MissionRoutes(FlightFile file, MapSite site, Vec3 home, double? speed) =>
-        (_file, _site, _home, _at, _usualSpeed, _speed) = (file, site, home, home, speed, speed);
 
     /// <summary>The flight and the fence of a mission. Without a home, it is launched at the first place. The speed,
     /// m/s, holds until an item changes it. The site gets the origin.</summary>
@@ -94,9 +89,9 @@ internal sealed class MissionRoutes
         EndRoute(0, RouteEnd.FlyOn);
         string[] others = [.. items.Where(item => !Enum.IsDefined(item.Command))
             .Select(item => (int)item.Command).Distinct().Order().Select(number => Invariant($"{number}"))];
-        _file.NoteIf(others.Length > 0, $"left out commands that move no drone: MAV_CMD {string.Join(", ", others)}");
-        _file.NoteIf(items.Any(item => item.HasPlace && item.FollowsTerrain), "the terrain is taken to be flat");
-        items.Select(SimplificationOf).OfType<string>().ToList().ForEach(_file.Note);
+        file.NoteIf(others.Length > 0, $"left out commands that move no drone: MAV_CMD {string.Join(", ", others)}");
+        file.NoteIf(items.Any(item => item.HasPlace && item.FollowsTerrain), "the terrain is taken to be flat");
+        items.Select(SimplificationOf).OfType<string>().ToList().ForEach(file.Note);
     }
 
     private static string? SimplificationOf(MissionItem item) => (item.Command, item.Parameters) switch
@@ -127,19 +122,16 @@ internal sealed class MissionRoutes
         double first = item.Parameters[0];
         switch (item.Command)
         {
-            case MavCommand.Waypoint or MavCommand.SplineWaypoint or MavCommand.LoiterTime:
+            case MavCommand.Waypoint or MavCommand.SplineWaypoint or MavCommand.LoiterTime
+                or MavCommand.LoiterUnlimited:
                 FlyTo(PlaceOf(item));
-                Wait(first);
+                Wait(item.Command == MavCommand.LoiterUnlimited ? UnlimitedLoiterSeconds : first);
                 break;
             case MavCommand.Takeoff or MavCommand.VtolTakeoff or MavCommand.LoiterToAltitude or MavCommand.ArcWaypoint:
                 FlyTo(PlaceOf(item));
                 break;
             case MavCommand.PlacePayload:
                 FlyTo(PlaceOf(item) with { Z = Height });
-                break;
-            case MavCommand.LoiterUnlimited:
-                FlyTo(PlaceOf(item));
-                Wait(UnlimitedLoiterSeconds);
                 break;
             case MavCommand.LoiterTurns:
                 Circle(PlaceOf(item), Math.Abs(first), item.Parameters[2]);
@@ -153,7 +145,7 @@ internal sealed class MissionRoutes
                 _isFlying = false;
                 break;
             case MavCommand.ReturnToLaunch when _isFlying:
-                _file.Note("returns to launch at the drone's cruising speed, whatever the autopilot's settings");
+                file.Note("returns to launch at the drone's cruising speed, whatever the autopilot's settings");
                 EndRoute(0, RouteEnd.LandHome);
                 (_at, _isFlying) = (_home, false);
                 break;
@@ -168,10 +160,10 @@ internal sealed class MissionRoutes
 
     private Vec3 PlaceOf(MissionItem item)
     {
-        GeoPlace place = item.HasDegrees ? item.Place : item.Place with { Point = _site.Map!.Origin };
-        Vec3 at = _site.ToMetres(place);
+        GeoPlace place = item.HasDegrees ? item.Place : item.Place with { Point = site.Map!.Origin };
+        Vec3 at = site.ToMetres(place);
         bool keepsHeight = double.IsNaN(at.Z) || (item.OnlyClimbs && at.Z < (_isFlying ? _at.Z : 0));
-        _file.NoteIf(
+        file.NoteIf(
             !_isFlying && at.Z is not > 0, Invariant($"has no height for the take-off: took {MapSite.UsualHeight} m"));
         return (item.HasDegrees ? at : _at) with { Z = keepsHeight ? Height : at.Z };
     }
@@ -194,8 +186,8 @@ internal sealed class MissionRoutes
     /// <summary>Flies turns about a place, clockwise if the radius (m) is positive.</summary>
     private void Circle(Vec3 centre, double turns, double radius)
     {
-        _file.NoteIf(radius == 0, "left out turns without a radius");
-        _file.NoteIf(turns > MaxTurns, Invariant($"flies at most {MaxTurns} turns of a loiter"));
+        file.NoteIf(radius == 0, "left out turns without a radius");
+        file.NoteIf(turns > MaxTurns, Invariant($"flies at most {MaxTurns} turns of a loiter"));
         Vec3[] ring = [.. Polygon.Inscribed(centre, Math.Abs(radius), CornersOfTurn)];
         int entry = Array.IndexOf(ring, ring.MinBy(_at.DistanceTo));
         for (int i = 0; i <= Math.Min(turns, MaxTurns) * CornersOfTurn; i++)

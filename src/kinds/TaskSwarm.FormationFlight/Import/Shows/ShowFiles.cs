@@ -102,11 +102,9 @@ internal static partial class ShowFiles
         }
 
         string[] others = [.. files.Except(tables.Select(table => table.File)).Select(f => Path.GetFileName(f.Name))];
-        if (others.Length > 0)
-        {
-            file.Note($"left out {FlightFile.Count(others.Length, "table")} without a path, such as {others[0]}");
-        }
-
+        file.NoteIf(
+            others.Length > 0,
+            $"left out {FlightFile.Count(others.Length, "table")} without a path, such as {others.FirstOrDefault()}");
         return tables.All(table => table.IsPolynomial)
             ? new Show(PolynomialPaths.Read(file, tables, budget))
             : SampledPaths.Read(file, tables, site, budget);
