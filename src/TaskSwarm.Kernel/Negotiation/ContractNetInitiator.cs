@@ -258,6 +258,10 @@ public sealed class ContractNetInitiator
         }
     }
 
+    /// <summary>Whether a task is one of the <see cref="WaitingTasks"/>.</summary>
+    internal bool IsWaiting(TaskId task) =>
+        _tasks.Find(task) is { State: TaskState.Announced, Calling: false, IsPutOff: false };
+
     /// <summary>Whether a task has ever been open here.</summary>
     internal bool Knows(TaskId task) => _tasks.Knows(task);
 

@@ -293,7 +293,9 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
             scenario.RefuseStrategy(objection);
         }
 
-        return () => new FleetDispatcher(plan, scenario.NewBatchRule());
+        return () => plan.Districts is null
+            ? new FleetDispatcher(plan, scenario.NewBatchRule())
+            : new DistrictDispatcher(plan, scenario.NewBatchRule());
     }
 
     private static List<AgentBlueprint> AgentsOf(ScenarioReading scenario, FleetPlan plan)

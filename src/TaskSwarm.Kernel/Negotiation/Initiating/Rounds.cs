@@ -173,8 +173,7 @@ internal sealed class Rounds(
             ?? rule?.Decide(open.Round - open.Groups, bids, open.Ceiling) ?? AwardDecision.Nobody;
         if (decision.Winner is Bid winner)
         {
-            bool isPassedOn = host is IDelegatingHost delegating && delegating.PassesOn(context, open.Task, winner);
-            return isPassedOn ? null : awards.Grant(context, open, winner, decision.Team);
+            return IsPassedOn(context, open, winner) ? null : awards.Grant(context, open, winner, decision.Team);
         }
 
         if (decision.Ceiling is not double ceiling)
@@ -188,6 +187,9 @@ internal sealed class Rounds(
         open.ForgetAnswers();
         return NextRound(context, open, ceiling);
     }
+
+    private bool IsPassedOn(AgentContext context, OpenTask open, Bid winner) =>
+        host is IDelegatingHost delegating && delegating.PassesOn(context, open.Task, winner);
 
     private Outcome? CallMoreOrRetry(AgentContext context, OpenTask open, bool hasBids)
     {
@@ -246,7 +248,10 @@ internal sealed class Rounds(
             if (winners[t] is Bid winner && IsUndecided(ready[t]))
             {
                 isAwarded = true;
-                yield return awards.Grant(context, ready[t], winner);
+                if (!IsPassedOn(context, ready[t], winner))
+                {
+                    yield return awards.Grant(context, ready[t], winner);
+                }
             }
         }
 

@@ -182,7 +182,7 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
 
     private void CallIfWaiting(AgentContext context, TaskId task)
     {
-        if (_fleet.IsHeldBy(task.Number, AuctionState.Nobody) && !ContractNet.IsPutOff(task))
+        if (ContractNet.IsWaiting(task))
         {
             ContractNet.CallFor(context, task);
         }

@@ -4,15 +4,14 @@ namespace TaskSwarm.Logistics.Districts;
 /// The dispatcher of one district. It may call the vehicles of others, but awards only to its own: if a neighbour's
 /// vehicle wins, the request passes to that neighbour. So no request or vehicle ever has two dispatchers.
 /// </summary>
-internal sealed class DistrictDispatcher(FleetPlan plan, IAwardRule rule)
-    : FleetDispatcher(plan, rule), IInitiatorHost, IDelegatingHost, IBidJudge
+internal sealed class DistrictDispatcher : FleetDispatcher, IInitiatorHost, IDelegatingHost, IBidJudge
 {
     private const int Neighbours = 2;
 
     /// <summary>Added to the bids from other districts, so that a tie passes nothing on.</summary>
     private const double Margin = 1e-6;
 
-    private readonly ReliableChannel _channel = new(plan.ContractNet.ReplyWithin);
+    private readonly ReliableChannel _channel;
 
     /// <summary>The district to which a request went last; its own for one that has come here.</summary>
     private readonly SortedDictionary<int, int> _passed = [];
@@ -23,6 +22,12 @@ internal sealed class DistrictDispatcher(FleetPlan plan, IAwardRule rule)
     /// <summary>How many requests each dispatcher had closed when it was last known to be idle.</summary>
     private readonly SortedDictionary<AgentId, int> _idleAfter = [];
     private int _closed;
+
+    public DistrictDispatcher(FleetPlan plan, IAwardRule rule)
+        : base(plan, rule) => _channel = new(plan.ContractNet.ReplyWithin);
+
+    public DistrictDispatcher(FleetPlan plan, IBatchRule batch)
+        : base(plan, batch) => _channel = new(plan.ContractNet.ReplyWithin);
 
     private DistrictMap Map => Plan.Districts!;
 
@@ -38,7 +43,7 @@ internal sealed class DistrictDispatcher(FleetPlan plan, IAwardRule rule)
             return false;
         }
 
-        string reason = $"passed on to {DistrictMap.NameOf(district)}, whose {Plan.Fleet[vehicle].Name} bids best";
+        string reason = $"passed on to {DistrictMap.NameOf(district)}, whose {Plan.Fleet[vehicle].Name} wins";
         (int announcements, int attempts) = ContractNet.Release(context, task.Id, reason);
         _channel.Send(context, Map.DispatcherOf(district), new Handover(task, announcements, attempts));
         _passed[task.Id.Number] = district;

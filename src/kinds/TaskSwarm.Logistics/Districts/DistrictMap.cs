@@ -18,7 +18,7 @@ internal sealed record DistrictMap(int[] OfVehicle, int[] OfRequest, Vec3[] Cent
         (string Found, string Expected)? conflict =
             count > plan.Fleet.Count ? ($"a fleet of {plan.Fleet.Count}", "a vehicle for each district")
             : scenario.HasPeers ? ("peers", "either dispatchers or peers")
-            : !scenario.IsByAwardRule ? ($"the strategy {plan.Strategy}", "contract-net, or one district")
+            : plan.Router is not null ? ($"the strategy {plan.Strategy}", "one with bids, such as contract-net")
             : plan.ContractNet.Directory is not null ? ("allocation.directory", "only one of them")
             : scenario.Sections.FromPlan is not null ? ("fromPlan", "only one of them")
             : plan.Terms.Balance > 0 ? ("balance", "only one of them") : null;

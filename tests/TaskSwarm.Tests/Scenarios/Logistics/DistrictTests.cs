@@ -92,7 +92,7 @@ public sealed class DistrictTests : DispatcherTest
     [Theory]
     [MemberData(nameof(Seeds))]
     public void No_order_is_lost_or_served_twice_despite_crashes_and_losses(int seed) =>
-        FaultyTown.AssertNothingIsLostOrDoubled(FaultyTown.Of(seed, "contract-net")
+        FaultyTown.AssertNothingIsLostOrDoubled(FaultyTown.Of(seed, seed % 3 == 0 ? "lp" : "contract-net")
             .Replace("crash: dispatcher", $"crash: dispatcher-{1 + (seed % 2)}", StringComparison.Ordinal)
             + "\ndistricts: 2");
 
@@ -107,7 +107,7 @@ public sealed class DistrictTests : DispatcherTest
     [Theory]
     [InlineData("districts: 2", "districts: 3", "3 districts with a fleet of 2")]
     [InlineData("districts: 2", "districts: 2\nbalance: 1", "2 districts with balance")]
-    [InlineData("heartbeat: 1min", "strategy: lp", "2 districts with the strategy lp")]
+    [InlineData("heartbeat: 1min", "strategy: large-neighbourhood-search", "2 districts with the strategy large-")]
     public void What_needs_a_single_dispatcher_is_refused_by_name(string old, string written, string found) =>
         SomeTown.ProblemsOf(Towns(Milk).Replace(old, written, StringComparison.Ordinal))
             .ShouldHaveSingleItem().ShouldContain(found);
