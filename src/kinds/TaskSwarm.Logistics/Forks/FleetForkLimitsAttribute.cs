@@ -15,11 +15,11 @@ internal sealed class FleetForkLimitsAttribute : ForkLimitsAttribute
             fork.Readings<ScenarioReading<LogisticsSections>>();
         fork.RefuseIf(
             before.Sections.FromPlan?.Values != after.Sections.FromPlan?.Values, "fromPlan",
-            "vehicles get their plan at the start; run the scenario anew with --set");
+            "vehicles get their plan at the start");
         fork.RefuseIf(
             !PlanOf(fork.Before).Districts?.OfVehicle.SequenceEqual(PlanOf(fork.After).Districts?.OfVehicle ?? [])
                 ?? after.Sections.Districts > 1,
-            "districts", "vehicles get their districts at the start; run the scenario anew with --set");
+            "districts", "vehicles get their districts at the start");
         if (before.Sections.Instance is not null || after.Sections.Instance is not null)
         {
             return;
