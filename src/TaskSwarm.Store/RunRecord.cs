@@ -1,5 +1,4 @@
 using System.Diagnostics.CodeAnalysis;
-using TaskSwarm.Store.Tables;
 
 namespace TaskSwarm.Store;
 

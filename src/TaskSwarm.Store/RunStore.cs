@@ -1,7 +1,7 @@
+using System.Buffers;
 using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
-using TaskSwarm.Store.Tables;
-using TaskSwarm.Store.Writing;
+using Akka.Actor;
 
 namespace TaskSwarm.Store;
 
@@ -20,12 +20,12 @@ public sealed class RunStore : IAsyncDisposable
     private readonly CancellationTokenSource _closing = new();
     private ImmutableList<Task> _loops = [];
 
-    private RunStore(Database database) => (_database, Persistence) = (database, new PersistenceSystem(database));
+    private RunStore(Database database) => _database = database;
 
     /// <summary>The store's address.</summary>
     public StoreAddress Address => _database.Address;
 
-    internal PersistenceSystem Persistence { get; }
+    internal Database Database => _database;
 
     /// <summary>Opens a store, and creates missing tables.</summary>
     /// <remarks>A store of an older version is read as it is, and migrated when a run is created or
@@ -46,8 +46,10 @@ public sealed class RunStore : IAsyncDisposable
         var store = new RunStore(database);
         try
         {
+            // Who may create a store is about to write: the plugin starts while the run is prepared.
+            _ = database.Options.CreateIfMissing ? database.StartAsync() : null;
             const string During = "while it was opened";
-            await store.GuardAsync(During, () => database.Watch.RunAsync(During, async () =>
+            await database.ReadAsync(During, () => database.WatchAsync(During, async () =>
             {
                 await database.PrepareAsync(cancellation);
                 return true;
@@ -78,9 +80,8 @@ public sealed class RunStore : IAsyncDisposable
             RunIds.Require(draft.Id);
         }
 
-        var claim = new RunClaim();
-        return Start(
-            await _database.RetryAsync("while a run was created", s => claim.CreateAsync(s, draft), cancellation),
+        return await StartAsync(
+            claim => _database.RetryAsync("while a run was created", s => claim.CreateAsync(s, draft), cancellation),
             draft.LayoutId);
     }
 
@@ -96,41 +97,27 @@ public sealed class RunStore : IAsyncDisposable
     /// <exception cref="StoreException">The run has ended; there is nothing to resume.</exception>
     /// <exception cref="StoreCorruptException">The last epoch is damaged, or epochs are missing.</exception>
     /// <exception cref="StoreUnavailableException">The database failed for longer than the timeout.</exception>
-    public async Task<RunWriter> ContinueAsync(string runId, CancellationToken cancellation = default)
-    {
-        var claim = new RunClaim();
-        return Start(
-            await _database.RetryAsync("while a run was resumed", s => claim.ContinueAsync(s, runId), cancellation),
-            layoutId: "");
-    }
+    public Task<RunWriter> ContinueAsync(string runId, CancellationToken cancellation = default) =>
+        StartAsync(claim => claim.ContinueAsync(_database, runId, cancellation), layoutId: "");
 
     /// <summary>The runs that match a filter, and the damaged ones.</summary>
     /// <param name="filter">The filter, or null for all runs.</param>
     /// <param name="cancellation">Cancels the reading.</param>
     /// <exception cref="StoreCorruptException">The database is so damaged that not even ids can be read.</exception>
-    public Task<RunListing> ListAsync(RunFilter? filter = null, CancellationToken cancellation = default) =>
-        ReadAsync("while runs were listed", async session =>
+    public async Task<RunListing> ListAsync(RunFilter? filter = null, CancellationToken cancellation = default)
+    {
+        Session session = Reading("while runs were listed", cancellation);
+        RunListing all = await RunTable.ListAsync(session);
+        var runs = new List<RunRecord>();
+        foreach (RunRecord run in all.Runs.Where((filter ?? new RunFilter()).Passes))
         {
-            RunListing all;
-            try
-            {
-                all = await RunTable.ListAsync(session);
-            }
-            catch (DbException e) when (_database.IsDamage(e))
-            {
-                all = await RunTable.ListOneByOneAsync(session);
-            }
+            runs.Add(await EpochChain.WithProgressAsync(session, run));
+        }
 
-            var runs = new List<RunRecord>();
-            foreach (RunRecord run in all.Runs.Where((filter ?? new RunFilter()).Passes))
-            {
-                runs.Add(await EpochChain.WithProgressAsync(session, run));
-            }
-
-            return new RunListing(
-                [.. runs.OrderBy(r => r.StartedAt).ThenBy(r => r.Id, StringComparer.Ordinal)],
-                [.. all.Damaged.OrderBy(d => d.Id, StringComparer.Ordinal)]);
-        }, cancellation);
+        return new RunListing(
+            [.. runs.OrderBy(r => r.StartedAt).ThenBy(r => r.Id, StringComparer.Ordinal)],
+            [.. all.Damaged.OrderBy(d => d.Id, StringComparer.Ordinal)]);
+    }
 
     /// <summary>The id of a run, which may be damaged.</summary>
     /// <param name="idOrPrefix">The id, a unique prefix of it, or <see cref="Last"/>.</param>
@@ -138,7 +125,7 @@ public sealed class RunStore : IAsyncDisposable
     /// <exception cref="RunNotFoundException">No run matches, or more than one; the message lists similar
     /// ids.</exception>
     public Task<string> FindIdAsync(string idOrPrefix, CancellationToken cancellation = default) =>
-        ReadAsync("while a run was looked up", s => RunTable.ResolveAsync(s, idOrPrefix), cancellation);
+        RunTable.ResolveAsync(Reading("while a run was looked up", cancellation), idOrPrefix);
 
     /// <summary>A run with its blobs.</summary>
     /// <param name="idOrPrefix">Its id, a unique prefix of it, or <see cref="Last"/>.</param>
@@ -146,18 +133,15 @@ public sealed class RunStore : IAsyncDisposable
     /// <exception cref="RunNotFoundException">No run matches, or more than one; the message lists similar
     /// ids.</exception>
     /// <exception cref="StoreCorruptException">The run's row or a blob is damaged.</exception>
-    public Task<RunRecord> FindAsync(string idOrPrefix, CancellationToken cancellation = default)
+    public async Task<RunRecord> FindAsync(string idOrPrefix, CancellationToken cancellation = default)
     {
-        return ReadAsync("while a run was looked up", async session =>
+        Session session = Reading("while a run was looked up", cancellation);
+        RunRow row = await RunTable.RequireAsync(session, await RunTable.ResolveAsync(session, idOrPrefix));
+        return await EpochChain.WithProgressAsync(session, row.Record) with
         {
-            string id = await RunTable.ResolveAsync(session, idOrPrefix);
-            RunRow row = await RunTable.RequireAsync(session, id);
-            return await EpochChain.WithProgressAsync(session, row.Record) with
-            {
-                Description = await RunTable.BlobAsync(session, id, RunTable.Description),
-                Ending = await RunTable.BlobAsync(session, id, RunTable.Ending),
-            };
-        }, cancellation);
+            Description = await RunTable.BlobAsync(session, row.Id, RunTable.Description),
+            Ending = await RunTable.BlobAsync(session, row.Id, RunTable.Ending),
+        };
     }
 
     /// <summary>The description of how bytes of a run are laid out.</summary>
@@ -167,7 +151,7 @@ public sealed class RunStore : IAsyncDisposable
     /// <returns>Its content; empty if the store has none, like every store of schema version 1.</returns>
     /// <exception cref="StoreCorruptException">The layout is damaged.</exception>
     public Task<ReadOnlyMemory<byte>> FindLayoutAsync(string id, CancellationToken cancellation = default) =>
-        ReadAsync("while a layout was read", s => LayoutTable.FindAsync(s, id), cancellation);
+        LayoutTable.FindAsync(Reading("while a layout was read", cancellation), id);
 
     /// <summary>
     /// The committed epochs of a run in order, page by page; for a fork, starting with those shared with its parents.
@@ -186,28 +170,12 @@ public sealed class RunStore : IAsyncDisposable
         string runId, long fromEpoch = 1, [EnumeratorCancellation] CancellationToken cancellation = default)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(fromEpoch, 1);
-        const string During = "while a run was read";
-        List<Stretch> stretches = await ReadAsync(During, s => EpochChain.StretchesAsync(s, runId), cancellation);
-        foreach (Stretch stretch in stretches.Where(s => s.To >= fromEpoch))
+        Session session = Reading("while a run was read", cancellation);
+        foreach (Stretch stretch in (await EpochChain.StretchesAsync(session, runId)).Where(s => s.To >= fromEpoch))
         {
-            RunRow row = stretch.Row;
-            long next = Math.Max(fromEpoch, row.ForkEpoch + 1);
-            ChainLink head = await ReadAsync(During, s => EpochChain.LinkAsync(s, row, next - 1), cancellation);
-            while (next <= stretch.To)
+            await foreach (EpochBlock block in EpochChain.ReadAsync(session, stretch, fromEpoch))
             {
-                foreach ((EpochBlock block, ChainLink link) in
-                    await ReadAsync(During, s => EpochChain.PageAsync(s, stretch, next, head), cancellation))
-                {
-                    yield return block.Pieces is null
-                        ? block
-                        : await ReadMuchAsync(During, s => EpochChain.JoinAsync(s, row, block), cancellation);
-                    (head, next) = (link, next + 1);
-                }
-            }
-
-            if (stretch.To == row.Record.Epochs)
-            {
-                row.RequireEnd(head, Address);
+                yield return block;
             }
         }
     }
@@ -220,29 +188,27 @@ public sealed class RunStore : IAsyncDisposable
     /// <returns>The snapshot, or null if there is none.</returns>
     /// <exception cref="RunNotFoundException">There is no such run.</exception>
     /// <exception cref="StoreCorruptException">The snapshot is damaged.</exception>
-    public Task<SnapshotBlock?> LatestSnapshotAsync(
+    public async Task<SnapshotBlock?> LatestSnapshotAsync(
         string runId, long? atOrBeforeMicros = null, bool skipCorrupt = false, CancellationToken cancellation = default)
     {
-        return ReadMuchAsync("while a snapshot was read", async session =>
+        Session session = Reading("while a snapshot was read", cancellation);
+        foreach (SnapshotPlace place in await SnapshotTable.AllPlacesAsync(session, runId))
         {
-            foreach (SnapshotPlace place in await SnapshotTable.AllPlacesAsync(session, runId))
+            try
             {
-                try
+                if (!(place.UntilMicros > atOrBeforeMicros)
+                    && await SnapshotTable.OpenAsync(session, place) is SnapshotBlock found)
                 {
-                    if (!(place.UntilMicros > atOrBeforeMicros)
-                        && await SnapshotTable.OpenAsync(session, place) is SnapshotBlock found)
-                    {
-                        return found;
-                    }
-                }
-                catch (StoreCorruptException) when (skipCorrupt)
-                {
-                    // Resume from an older snapshot; it only takes longer.
+                    return found;
                 }
             }
+            catch (StoreCorruptException) when (skipCorrupt)
+            {
+                // Resume from an older snapshot; it only takes longer.
+            }
+        }
 
-            return null;
-        }, cancellation);
+        return null;
     }
 
     /// <summary>The snapshots of a run, including those shared with its parents, oldest first.</summary>
@@ -256,13 +222,12 @@ public sealed class RunStore : IAsyncDisposable
         string runId, long fromMicros = 0, long toMicros = long.MaxValue,
         [EnumeratorCancellation] CancellationToken cancellation = default)
     {
-        List<SnapshotPlace> places =
-            await ReadAsync("while a run was read", s => SnapshotTable.AllPlacesAsync(s, runId), cancellation);
+        Session session = Reading("while a snapshot was read", cancellation);
+        List<SnapshotPlace> places = await SnapshotTable.AllPlacesAsync(session, runId);
         foreach (SnapshotPlace place in Enumerable.Reverse(places).OrderBy(static p => p.Epoch)
             .Where(p => p.UntilMicros is null || (p.UntilMicros >= fromMicros && p.UntilMicros <= toMicros)))
         {
-            if (await ReadMuchAsync("while a snapshot was read", s => SnapshotTable.OpenAsync(s, place), cancellation)
-                is SnapshotBlock block)
+            if (await SnapshotTable.OpenAsync(session, place) is SnapshotBlock block)
             {
                 yield return block;
             }
@@ -277,13 +242,25 @@ public sealed class RunStore : IAsyncDisposable
     /// <param name="cancellation">Cancels the check.</param>
     /// <exception cref="RunNotFoundException">There is no such run.</exception>
     /// <exception cref="StoreCorruptException">Something is damaged; the message names it.</exception>
-    public Task CheckAsync(string runId, CancellationToken cancellation = default) =>
-        CheckAsync(runId, withParents: true, cancellation);
+    public async Task CheckAsync(string runId, CancellationToken cancellation = default)
+    {
+        Session session = Reading("while a run was checked", cancellation);
+        foreach (Stretch stretch in await EpochChain.StretchesAsync(session, (await FindAsync(runId, cancellation)).Id))
+        {
+            await foreach (EpochBlock _ in EpochChain.ReadAsync(session, stretch, 1))
+            {
+                // Reading an epoch verifies it.
+            }
+
+            await EpochChain.CheckTailAsync(session, stretch.Row, stretch.Row.Record.Epochs);
+            await SnapshotTable.CheckAsync(session, stretch);
+        }
+    }
 
     /// <summary>Size of the whole store on disk, in bytes.</summary>
     /// <param name="cancellation">Cancels the reading.</param>
     public Task<long> SizeAsync(CancellationToken cancellation = default) =>
-        GuardAsync("while its size was read", () => _database.SizeAsync(cancellation));
+        _database.SizeAsync(Reading("while its size was read", cancellation));
 
     /// <summary>
     /// Deletes a run and reclaims its space. A run with forks cannot be deleted, since they share its epochs.
@@ -293,90 +270,67 @@ public sealed class RunStore : IAsyncDisposable
     /// <exception cref="RunNotFoundException">There is no such run.</exception>
     /// <exception cref="RunOwnedException">A writer owns it.</exception>
     /// <exception cref="StoreException">The run has forks; the message names them.</exception>
-    public Task DeleteAsync(string runId, CancellationToken cancellation = default)
-    {
-        return ReadMuchAsync("while a run was deleted", async session =>
+    public Task DeleteAsync(string runId, CancellationToken cancellation = default) =>
+        _database.ReadAsync("while a run was deleted", () => _database.UseAsync(async session =>
         {
             await RunTable.DeleteAsync(session, runId);
-            await _database.ReclaimAsync(cancellation);
+            await _database.ReclaimAsync(session);
             return true;
-        }, cancellation);
-    }
+        }, cancellation));
 
     /// <summary>Stops all remaining writers, and closes the database.</summary>
     public async ValueTask DisposeAsync()
     {
         await _closing.CancelAsync();
         await Task.WhenAny(Task.WhenAll(_loops), Task.Delay(CloseLimit));
-        await Task.WhenAny(Persistence.StopAsync(), Task.Delay(CloseLimit));
         await _database.DisposeAsync();
     }
 
-    private RunWriter Start(ClaimedRun run, string layoutId)
+    /// <summary>Gives another actor system a journal in this store, for persistence ids that no run can have.</summary>
+    /// <returns>The id of the plugin.</returns>
+    internal Task<string> AddJournalAsync(ActorSystem system, CancellationToken cancellation = default) =>
+        _database.RetryAsync("while it was opened", async session =>
+        {
+            await _database.MigrateAsync(session);
+            return PersistenceSystem.AddJournal(system, _database);
+        }, cancellation);
+
+    /// <summary>Stores a part of a snapshot from any process, while the run has a writer.</summary>
+    /// <returns>A reference for <see cref="SnapshotBlock.Parts"/>.</returns>
+    internal async Task<byte[]> AddSnapshotPartAsync(string runId, ReadOnlySequence<byte> part) =>
+        (await PieceTable.WriteAsync(_database, runId, null, part, _closing.Token)).Pack(0);
+
+    internal Session Reading(string during, CancellationToken stop) => new(_database, during, null, stop);
+
+    private async Task<RunWriter> StartAsync(Func<RunClaim, Task<ClaimedRun>> claim, string layoutId)
     {
-        var loop = new CommitLoop(_database, run, new RunJournal(_database, Persistence, run), _closing.Token);
-        ImmutableInterlocked.Update(ref _loops, loops => loops.RemoveAll(other => other.IsCompleted).Add(loop.Ended));
-        return new RunWriter(_database, run, loop, layoutId, () => ReadBackAsync(run.Record.Id));
+        var owner = Owner.Create();
+        owner.Enter();
+        try
+        {
+            ClaimedRun run = await claim(new RunClaim(owner));
+            var loop = new CommitLoop(_database, run, new RunJournal(_database, run.Record.Id), _closing.Token);
+            ImmutableInterlocked.Update(ref _loops, all => all.RemoveAll(other => other.IsCompleted).Add(loop.Ended));
+            return new RunWriter(_database, run, loop, layoutId, () => ReadBackAsync(run.Record.Id));
+        }
+        catch
+        {
+            owner.Leave();
+            throw;
+        }
     }
 
     /// <summary>Reads back and verifies the run's own rows over a new connection.</summary>
     /// <exception cref="StoreCorruptException">Something is missing or damaged.</exception>
     private async Task ReadBackAsync(string run)
     {
-        if (!_database.Reopen())
+        if (_database.Reopen())
         {
-            return;
-        }
-
-        try
-        {
-            await CheckAsync(run, withParents: false, CancellationToken.None);
-        }
-        catch (RunNotFoundException)
-        {
-            throw _database.Lost(run);
-        }
-    }
-
-    private async Task CheckAsync(string runId, bool withParents, CancellationToken cancellation)
-    {
-        RunRecord run = await FindAsync(runId, cancellation);
-        long from = withParents ? 1 : run.ForkEpoch + 1;
-        await foreach (EpochBlock _ in ReadEpochsAsync(run.Id, from, cancellation))
-        {
-            // Reading an epoch verifies it.
-        }
-
-        await ReadMuchAsync("while a run was checked", async session =>
-        {
-            List<Stretch> stretches = await EpochChain.StretchesAsync(session, run.Id);
-            foreach (Stretch stretch in withParents ? stretches : stretches.Where(s => s.Row.Id == run.Id))
-            {
-                await EpochChain.CheckTailAsync(session, stretch.Row);
-                await SnapshotTable.CheckAsync(session, stretch);
-            }
-
-            return true;
-        }, cancellation);
-    }
-
-    private Task<T> ReadAsync<T>(string during, Func<Session, Task<T>> read, CancellationToken cancellation) =>
-        _database.Watch.RunAsync(during, () => ReadMuchAsync(during, read, cancellation));
-
-    /// <summary>For what takes long with large runs, so that its time does not show that the database hangs.</summary>
-    private Task<T> ReadMuchAsync<T>(string during, Func<Session, Task<T>> read, CancellationToken cancellation) =>
-        GuardAsync(during, () => _database.ReadAsync(read, cancellation));
-
-    /// <summary>Translates database exceptions into this store's exceptions.</summary>
-    private async Task<T> GuardAsync<T>(string during, Func<Task<T>> action)
-    {
-        try
-        {
-            return await action();
-        }
-        catch (Exception e) when (DatabaseError.IsFailure(e))
-        {
-            throw _database.Translate(e, during);
+            Session session = Reading("while a run was checked", CancellationToken.None);
+            RunRow row = await RunTable.GetAsync(session, run) ?? throw _database.Lost(run);
+            await FindAsync(run);
+            await EpochChain.CheckTailAsync(session, row, 1);
+            await SnapshotTable.CheckAsync(session, new Stretch(row, row.Record.Epochs));
         }
     }
 }

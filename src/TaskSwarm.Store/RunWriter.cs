@@ -1,7 +1,5 @@
 using System.Buffers;
 using System.Text;
-using TaskSwarm.Store.Tables;
-using TaskSwarm.Store.Writing;
 
 namespace TaskSwarm.Store;
 
@@ -11,8 +9,7 @@ namespace TaskSwarm.Store;
 /// </summary>
 /// <remarks>
 /// The writer owns the run: a second writer is rejected. If another writer takes the run over because this process
-/// appeared dead, the database rejects all later commits of this one: a trigger on the journal compares the owner in
-/// each epoch with the owner in the run's row, within the commit.
+/// appeared dead, the database rejects all later commits of this one: its next sequence number is taken.
 /// </remarks>
 public sealed class RunWriter : IAsyncDisposable
 {
@@ -23,7 +20,6 @@ public sealed class RunWriter : IAsyncDisposable
     private readonly Func<Task> _readBack;
     private long _last;
     private bool _finishing;
-    private bool _hasPieces;
 
     /// <param name="database">The database.</param>
     /// <param name="run">The run.</param>
@@ -33,7 +29,7 @@ public sealed class RunWriter : IAsyncDisposable
     internal RunWriter(Database database, ClaimedRun run, CommitLoop loop, string layoutId, Func<Task> readBack)
     {
         (_database, _run, _loop, _readBack) = (database, run, loop, readBack);
-        (_last, _hasPieces, _layouts) = (run.Record.Epochs, run.HasPieces, [layoutId]);
+        (_last, _layouts) = (run.Record.Epochs, [layoutId]);
     }
 
     /// <summary>The run as it was when this writer was made.</summary>
@@ -76,7 +72,7 @@ public sealed class RunWriter : IAsyncDisposable
 
         if (block.Payload.Length > PieceBytes)
         {
-            block = block with { Pieces = await WritePiecesAsync("an epoch", new(block.Payload), cancellation) };
+            block = block with { Pieces = await WritePiecesAsync(new(block.Payload), cancellation) };
         }
 
         await _loop.AddAsync(block, cancellation);
@@ -108,11 +104,17 @@ public sealed class RunWriter : IAsyncDisposable
                 nameof(block));
         }
 
-        if (block.Content.Length > PieceBytes)
+        if (block.Content.Length > PieceBytes || block.Parts.Count > 0)
         {
-            await DeleteUnusedPiecesAsync(cancellation);
-            PieceList pieces = await WritePiecesAsync("a snapshot", block.Content, cancellation);
-            block = block with { Payload = default, Pieces = pieces };
+            byte[] parts = [.. block.Parts.SelectMany(part => part)];
+            if (await _loop.SweepAsync(parts, cancellation) < block.Parts.Sum(part => PieceList.In(part)!.Count))
+            {
+                // A node that was ahead wrote its part before the previous snapshot, which took it for unused.
+                return;
+            }
+
+            PieceList pieces = await WritePiecesAsync(block.Content, cancellation);
+            block = block with { Payload = default, Pieces = pieces with { Following = parts } };
         }
 
         byte[]? sum = block.Epoch == _last ? null : await _database.RetryAsync(
@@ -160,10 +162,10 @@ public sealed class RunWriter : IAsyncDisposable
             throw new ArgumentException("A run does not end as running.", nameof(ending));
         }
 
-        await DeleteUnusedPiecesAsync(cancellation);
+        await _loop.SweepAsync([], cancellation);
         if (ending.Ending.Length > PieceBytes)
         {
-            ending = ending with { Pieces = await WritePiecesAsync("the ending", new(ending.Ending), cancellation) };
+            ending = ending with { Pieces = await WritePiecesAsync(new(ending.Ending), cancellation) };
         }
 
         _finishing = true;
@@ -188,42 +190,15 @@ public sealed class RunWriter : IAsyncDisposable
         await _loop.Ended;
     }
 
-    /// <summary>Commits the pieces of a large value, one by one.</summary>
-    private async Task<PieceList> WritePiecesAsync(
-        string what, ReadOnlySequence<byte> value, CancellationToken cancellation)
+    private async Task<PieceList> WritePiecesAsync(ReadOnlySequence<byte> value, CancellationToken cancellation)
     {
-        _hasPieces = true;
         try
         {
-            return await PieceList.WriteAsync(value, PieceBytes, (key, piece) => _database.RetryAsync(
-                $"while {what} of run {RunId} was stored",
-                async s => await PieceTable.AddAsync(s, RunId, _run.Owner.Token, key, piece)
-                    ? true
-                    : throw _database.TakenOver(RunId),
-                cancellation));
+            return await PieceTable.WriteAsync(_database, RunId, _run.Owner.Token, value, cancellation);
         }
         catch (StoreUnavailableException e)
         {
             throw _loop.Resumable(e);
-        }
-    }
-
-    /// <summary>Deletes the pieces of snapshots that were thinned out, and those that a dead writer left.</summary>
-    private async Task DeleteUnusedPiecesAsync(CancellationToken cancellation)
-    {
-        if (!_hasPieces)
-        {
-            return;
-        }
-
-        // The pieces of what is still queued would look unused.
-        await _loop.DrainAsync(cancellation);
-        string during = $"while old snapshots of run {RunId} were deleted";
-        List<PieceKey> unused = await _database.RetryAsync(during, s => PieceTable.UnusedAsync(s, RunId), cancellation);
-        foreach (PieceKey key in unused)
-        {
-            await _database.RetryAsync(
-                during, s => PieceTable.DeleteAsync(s, RunId, _run.Owner.Token, key), cancellation);
         }
     }
 
@@ -291,6 +266,10 @@ public sealed record SnapshotBlock(
         get => Content.IsSingleSegment ? Content.First : Content.ToArray();
         init => Content = new(value);
     }
+
+    /// <summary>Results of <see cref="RunStore.AddSnapshotPartAsync"/>. When the snapshot is read, their bytes follow
+    /// its own in <see cref="Content"/>.</summary>
+    internal IReadOnlyList<byte[]> Parts { get; init; } = [];
 
     /// <summary>Stands for the state if it is stored in pieces.</summary>
     internal PieceList? Pieces { get; init; }

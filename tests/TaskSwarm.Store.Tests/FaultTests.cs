@@ -136,11 +136,11 @@ public sealed class FaultTests : IDisposable
         var troubled = new Trouble();
         await using RunStore store = await RunStore.OpenAsync(_folder.Address, troubled.Options());
         await using RunWriter writer = await store.CreateAsync(Some.Draft("killed"));
-        ActorSystem actors = await store.Persistence.StartAsync();
+        ActorSystem actors = (await store.Database.StartAsync()).Actors;
         for (int round = 0; round < 10; round++)
         {
             await WriteAsync(writer, (round * 5) + 1, (round * 5) + 5);
-            actors.ActorSelection("/user/*").Tell(Kill.Instance);
+            actors.ActorSelection("/user/$*").Tell(Kill.Instance);
         }
 
         await writer.CompleteAsync(Some.Ending(50));
@@ -153,7 +153,7 @@ public sealed class FaultTests : IDisposable
     public async Task A_store_actor_that_throws_is_stopped_and_not_restarted()
     {
         await using RunStore store = await RunStore.OpenAsync(_folder.Address);
-        IActorRef actor = (await store.Persistence.StartAsync()).ActorOf(
+        IActorRef actor = (await store.Database.StartAsync()).Actors.ActorOf(
             dsl => dsl.ReceiveAny((_, _) => throw new InvalidOperationException("as a test")));
 
         actor.Tell("anything");

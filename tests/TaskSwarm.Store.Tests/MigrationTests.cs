@@ -91,7 +91,7 @@ public sealed class MigrationTests : IDisposable
         string[] before = Schema(_folder);
         await using RunStore store = await RunStore.OpenAsync(_folder.Address);
         (await Should.ThrowAsync<StoreException>(() => store.CreateAsync(Some.Draft()))).Message
-            .ShouldContain("cannot be migrated to version 3");
+            .ShouldContain("cannot be migrated to version 4");
         Schema(_folder).ShouldBe(before);
         (await store.ListAsync()).Runs.Count.ShouldBe(Released.Runs);
 
@@ -190,7 +190,7 @@ public sealed class MigrationTests : IDisposable
     public async Task A_store_that_a_newer_program_has_migrated_since_it_was_opened_is_not_changed()
     {
         await using RunStore store = await RunStore.OpenAsync(_folder.Address);
-        _folder.Execute("UPDATE taskswarm_schema SET version = 4");
+        _folder.Execute("UPDATE taskswarm_schema SET version = 5");
         string[] before = Schema(_folder);
         (await Should.ThrowAsync<StoreException>(() => store.CreateAsync(Some.Draft()))).Message
             .ShouldContain("created by a newer version of TaskSwarm");

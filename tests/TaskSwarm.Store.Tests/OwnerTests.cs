@@ -80,7 +80,7 @@ public sealed class OwnerTests : IDisposable
             }
         });
         next.CommittedEpoch.ShouldBe(5);
-        _folder.Execute("SELECT max(sequence_number) FROM taskswarm_journal").ShouldBe(5);
+        _folder.Execute("SELECT max(sequence_number) FROM taskswarm_journal WHERE manifest = 'epoch-1'").ShouldBe(5);
         await Some.WriteUpToAsync(next, 12);
         await next.CompleteAsync(Some.Ending(12));
         (await Some.CountAsync(store, "fence")).ShouldBe(12);

@@ -117,7 +117,7 @@ public sealed class PostgresMigrationTests(PostgresFixture postgres) : IClassFix
 
         Task writing = Some.WriteUpToAsync(writer, 200);
         await Some.RunAsync(store, 2, "new");
-        (await VersionAsync(address)).ShouldBe("3");
+        (await VersionAsync(address)).ShouldBe("4");
         await writing;
         await writer.CompleteAsync(Some.Ending(200));
         (await Some.CountAsync(store, "old")).ShouldBe(200);

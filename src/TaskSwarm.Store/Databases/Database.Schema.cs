@@ -4,7 +4,7 @@ namespace TaskSwarm.Store.Databases;
 internal abstract partial class Database
 {
     /// <summary>The schema version that this program creates and writes. It reads all older ones.</summary>
-    public const int SchemaVersion = 3;
+    public const int SchemaVersion = 4;
 
     /// <summary>Our tables, each with the schema version that added it.</summary>
     private static readonly SortedDictionary<string, int> Tables = new(StringComparer.Ordinal)
@@ -65,13 +65,13 @@ internal abstract partial class Database
         }
     }
 
-    /// <summary>Creates the schema in one transaction, unless another process has just done so.</summary>
+    /// <summary>Creates the first schema and migrates it in one transaction, unless another process was first.</summary>
     protected async Task CreateAsync(Session session, string schema)
     {
         await using DbTransaction transaction = await BeginSchemaChangeAsync(session);
         if (!await InspectAsync(session))
         {
-            await session.Sql(schema).RunAsync();
+            await session.Sql(schema + string.Concat(Migrations)).RunAsync();
         }
 
         await transaction.CommitAsync(session.Cancellation);

@@ -1,5 +1,4 @@
 using System.Net.Sockets;
-using LinqToDB;
 
 namespace TaskSwarm.Store.Databases;
 
@@ -11,17 +10,17 @@ internal abstract partial class Database(StoreAddress address, StoreOptions opti
     /// </summary>
     public const long Created = 0x4000_0000_0000_0000;
 
-    /// <summary>Prefix of the triggers' error messages when they reject a row.</summary>
-    public const string Refusal = "taskswarm:";
+    private static readonly TimeSpan ProbeTime = TimeSpan.FromSeconds(1);
+
+    private Task<PersistenceSystem>? _persistence;
+    private object? _starting;
+    private int _closings;
 
     public StoreAddress Address => address;
 
     public StoreOptions Options => options;
 
-    public HangWatch Watch { get; } = new(address, options);
-
-    /// <summary>Akka.Persistence.Sql's connection options for this database.</summary>
-    public abstract DataOptions DataOptions { get; }
+    public abstract string ConnectionString { get; }
 
     /// <summary>The LINQ to DB provider, for the plugin's configuration.</summary>
     public abstract string ProviderName { get; }
@@ -35,40 +34,51 @@ internal abstract partial class Database(StoreAddress address, StoreOptions opti
     /// <summary>Finds or creates our tables; throws without changes if the database is not ours.</summary>
     public abstract Task PrepareAsync(CancellationToken cancellation);
 
+    /// <summary>A connection that is not open yet.</summary>
+    public abstract DbConnection Connect();
+
+    public virtual Task SetUpAsync(DbConnection opened, CancellationToken cancellation) => Task.CompletedTask;
+
+    /// <summary>The plugin; the first call starts it.</summary>
+    public Task<PersistenceSystem> StartAsync() => LazyInitializer.EnsureInitialized(
+        ref _persistence, ref _starting, () => Task.Run(() => PersistenceSystem.Rent(this)));
+
+    /// <summary>Makes a request of the plugin.</summary>
+    public async Task<T> AskAsync<T>(string during, Func<PersistenceSystem, Task<T>> request, CancellationToken stop)
+    {
+        // The plugin is slow at first, so the hang watch cannot time it. It times a statement instead.
+        Statement probe = new Session(this, during, null, stop)
+            .Sql("SELECT 1 FROM taskswarm_runs, taskswarm_journal, taskswarm_snapshots LIMIT 0");
+        using var timer = new Timer(_ => _ = probe.NumberAsync(), null, ProbeTime, Timeout.InfiniteTimeSpan);
+        return await (await StartAsync()).UseAsync(this, request).WaitAsync(stop);
+    }
+
     /// <summary>Runs a request over a connection of its own.</summary>
     public async Task<T> UseAsync<T>(Func<Session, Task<T>> request, CancellationToken cancellation)
     {
-        await using DbConnection connection = await OpenAsync(cancellation);
-        return await request(new Session(this, connection, cancellation));
+        await using DbConnection connection = Connect();
+        await connection.OpenAsync(cancellation);
+        await SetUpAsync(connection, cancellation);
+        return await request(new Session(this, "", connection, cancellation));
     }
 
-    /// <summary>Reads in one consistent snapshot of the database.</summary>
-    public virtual Task<T> ReadAsync<T>(Func<Session, Task<T>> read, CancellationToken cancellation) =>
-        UseAsync(read, cancellation);
-
-    /// <summary>Runs a short request of a writer, and reports a database that hangs.</summary>
-    public Task<T> RequestAsync<T>(string during, Func<Session, Task<T>> request, CancellationToken cancellation) =>
-        Watch.RunAsync(during, () => UseAsync(request, cancellation));
-
-    /// <summary>Repeats a short request of a writer according to the <see cref="RetryPolicy"/>.</summary>
-    /// <exception cref="StoreException">The request was given up.</exception>
-    public async Task<T> RetryAsync<T>(string during, Func<Session, Task<T>> request, CancellationToken cancellation)
+    /// <summary>Runs a request that may be repeated, and translates the database's exceptions.</summary>
+    public async Task<T> ReadAsync<T>(string during, Func<Task<T>> read)
     {
-        var retries = new Retries(this, during);
-        while (true)
+        try
         {
-            try
-            {
-                T answer = await RequestAsync(during, request, cancellation);
-                retries.Succeed();
-                return answer;
-            }
-            catch (Exception e) when (DatabaseError.IsFailure(e))
-            {
-                await retries.PauseAsync(e, cancellation);
-            }
+            return await RepeatAsync(read);
+        }
+        catch (Exception e) when (DatabaseError.IsFailure(e))
+        {
+            ForgetFailedHosts();
+            throw Translate(e, during);
         }
     }
+
+    /// <summary>Runs a short request, and reports a database that hangs.</summary>
+    public Task<T> RequestAsync<T>(string during, Func<Session, Task<T>> request, CancellationToken cancellation) =>
+        WatchAsync(during, () => UseAsync(request, cancellation));
 
     /// <summary>
     /// Forces new connections, so that they see what other programs would see. False if the database is a server, whose
@@ -79,19 +89,25 @@ internal abstract partial class Database(StoreAddress address, StoreOptions opti
     /// <summary>Makes this connection's next commits durable, and all earlier ones of any connection.</summary>
     public virtual Task MakeDurableAsync(Session session) => Task.CompletedTask;
 
+    public virtual void ForgetFailedHosts()
+    {
+    }
+
     public abstract DatabaseError Explain(Exception exception);
 
-    /// <summary>Whether an exception reports damage, found by us or by the database.</summary>
-    public bool IsDamage(Exception e) =>
-        e is StoreCorruptException || (e is DbException && Explain(e).Kind == DatabaseErrorKind.Corrupt);
-
     /// <summary>Reclaims the space of deleted rows.</summary>
-    public abstract Task ReclaimAsync(CancellationToken cancellation);
+    public abstract Task ReclaimAsync(Session session);
 
     /// <summary>Size of the whole store in bytes.</summary>
-    public abstract Task<long> SizeAsync(CancellationToken cancellation);
+    public abstract Task<long> SizeAsync(Session session);
 
-    public abstract ValueTask DisposeAsync();
+    public virtual async ValueTask DisposeAsync()
+    {
+        if (_persistence is not null && Interlocked.Increment(ref _closings) == 1)
+        {
+            (await _persistence).Return();
+        }
+    }
 
     /// <summary>The exception for an error that is not retried.</summary>
     public StoreException Translate(Exception e, string during) => e as StoreException ?? Explain(e) switch
@@ -105,12 +121,8 @@ internal abstract partial class Database(StoreAddress address, StoreOptions opti
     public RunNotFoundException Lost(string run) =>
         new($"Run {run} is not in {Address}: it was deleted, or the file replaced, while it was written.");
 
-    /// <summary>The exception for a writer that has lost its run to another.</summary>
-    public RunOwnedException TakenOver(string run) => new(
-        $"Run {run} in {Address} was taken over by another writer; this one stops. "
-        + "Its earlier commits remain part of the run.");
-
-    protected abstract Task<DbConnection> OpenAsync(CancellationToken cancellation);
+    /// <summary>Reads, and again if the connection or the file has changed meanwhile.</summary>
+    protected abstract Task<T> RepeatAsync<T>(Func<Task<T>> read);
 
     /// <summary>Throws if the store does not exist and the caller did not ask to create it.</summary>
     protected void RequireCreation()
@@ -129,7 +141,9 @@ internal sealed record DatabaseError(DatabaseErrorKind Kind, string Words)
 {
     /// <summary>Whether an exception comes from the database or the way to it, and not from a bug.</summary>
     public static bool IsFailure(Exception e) =>
-        e is DbException or InvalidDataException or TimeoutException or IOException or SocketException;
+        e is not (StoreException or OperationCanceledException)
+        && (e is InvalidDataException or TimeoutException or IOException or SocketException
+            || Find<DbException>(e) is not null);
 
     /// <summary>The first exception of a type in a chain of inner exceptions.</summary>
     public static T? Find<T>(Exception exception)

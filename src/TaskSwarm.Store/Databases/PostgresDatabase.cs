@@ -1,8 +1,6 @@
-using System.Data;
 using System.Net.Sockets;
 using System.Security.Authentication;
 using System.Security.Cryptography;
-using LinqToDB;
 using Npgsql;
 
 namespace TaskSwarm.Store.Databases;
@@ -16,7 +14,6 @@ internal sealed class PostgresDatabase : Database
     private const string OurRelations =
         @"FROM pg_class c WHERE c.relnamespace = to_regnamespace(current_schema()) AND c.relname LIKE 'taskswarm\_%'";
 
-    private readonly string _connectionString;
     private readonly NpgsqlDataSource _source;
 
     public PostgresDatabase(StoreAddress address, StoreOptions options)
@@ -26,7 +23,7 @@ internal sealed class PostgresDatabase : Database
         {
             IncludeErrorDetail = false,
         };
-        _connectionString = builder.ConnectionString;
+        ConnectionString = builder.ConnectionString;
         try
         {
             _source = NpgsqlDataSource.Create(builder);
@@ -41,11 +38,9 @@ internal sealed class PostgresDatabase : Database
             options.OnTrouble?.Invoke(
                 $"note: the store {address} ignores {string.Join(", ", address.IgnoredOptions)}.");
         }
-
-        DataOptions = new DataOptions().UseConnectionString(ProviderName, _connectionString);
     }
 
-    public override DataOptions DataOptions { get; }
+    public override string ConnectionString { get; }
 
     public override string ProviderName => LinqToDB.ProviderName.PostgreSQL95;
 
@@ -64,58 +59,40 @@ internal sealed class PostgresDatabase : Database
         return true;
     }, cancellation);
 
-    protected override async Task<DbConnection> OpenAsync(CancellationToken cancellation)
-    {
-        try
-        {
-            return await _source.OpenConnectionAsync(cancellation);
-        }
-        catch (NpgsqlException)
-        {
-            ForgetFailedHosts();
-            throw;
-        }
-    }
+    public override DbConnection Connect() => _source.CreateConnection();
 
     /// <summary>A pooled connection shows only at its next use that the server has restarted. The read is then
     /// repeated on a new one.</summary>
-    public override async Task<T> ReadAsync<T>(Func<Session, Task<T>> read, CancellationToken cancellation)
+    protected override async Task<T> RepeatAsync<T>(Func<Task<T>> read)
     {
-        await using (DbConnection pooled = await OpenAsync(cancellation))
+        try
         {
-            try
-            {
-                return await read(new Session(this, pooled, cancellation));
-            }
-            catch (NpgsqlException e) when (pooled.State != ConnectionState.Open
-                && DatabaseError.Find<TimeoutException>(e) is null)
-            {
-                _source.Clear();
-                ForgetFailedHosts();
-            }
+            return await read();
         }
-
-        return await UseAsync(read, cancellation);
+        catch (Exception e) when (DatabaseError.Find<NpgsqlException>(e) is { IsTransient: true }
+            && DatabaseError.Find<TimeoutException>(e) is null)
+        {
+            _source.Clear();
+            ForgetFailedHosts();
+            return await read();
+        }
     }
 
-    public override Task ReclaimAsync(CancellationToken cancellation) => UseAsync(async session =>
+    /// <summary>Its time grows with the size of the store.</summary>
+    public override async Task ReclaimAsync(Session session)
     {
         Statement vacuum = session.Sql($"VACUUM {string.Join(", ", TablesOf(await VersionAsync(session)))}");
-        // Its time grows with the size of the store.
-        vacuum.Command.CommandTimeout = 0;
-        return await vacuum.RunAsync();
-    }, cancellation);
+        await (vacuum with { IsUnlimited = true }).RunAsync();
+    }
 
-    public override async Task<long> SizeAsync(CancellationToken cancellation) => await UseAsync(
-        s => s.Sql($"SELECT sum(pg_total_relation_size(c.oid))::bigint {OurRelations} AND c.relkind = 'r'")
-            .NumberAsync(),
-        cancellation) ?? 0;
+    public override async Task<long> SizeAsync(Session session) => await session
+        .Sql($"SELECT sum(pg_total_relation_size(c.oid))::bigint {OurRelations} AND c.relkind = 'r'")
+        .NumberAsync() ?? 0;
 
     public override async ValueTask DisposeAsync()
     {
+        await base.DisposeAsync();
         await _source.DisposeAsync();
-        await using var connection = new NpgsqlConnection(_connectionString);
-        NpgsqlConnection.ClearPool(connection);
     }
 
     protected override async ValueTask<DbTransaction> BeginSchemaChangeAsync(Session session)
@@ -129,7 +106,7 @@ internal sealed class PostgresDatabase : Database
         session.Sql($"SELECT c.relname::text {OurRelations} AND c.relkind IN ('r', 'v', 'm', 'p', 'f')").TextsAsync();
 
     /// <summary>Of several hosts, Npgsql leaves out one that failed for ten seconds, even if no other is up.</summary>
-    private void ForgetFailedHosts() => (_source as NpgsqlMultiHostDataSource)?.ClearDatabaseStates();
+    public override void ForgetFailedHosts() => (_source as NpgsqlMultiHostDataSource)?.ClearDatabaseStates();
 
     public override DatabaseError Explain(Exception exception)
     {
@@ -176,9 +153,8 @@ internal sealed class PostgresDatabase : Database
         string words = answer.MessageText;
         return answer.SqlState switch
         {
-            PostgresErrorCodes.RaiseException when words.StartsWith(Database.Refusal, StringComparison.Ordinal) =>
-                new(DatabaseErrorKind.Refused, "another writer owns the run"),
-            PostgresErrorCodes.UniqueViolation => new(DatabaseErrorKind.Refused, $"a row already exists ({words})"),
+            PostgresErrorCodes.RaiseException or PostgresErrorCodes.UniqueViolation =>
+                new(DatabaseErrorKind.Refused, $"a row was refused ({words})"),
             PostgresErrorCodes.DiskFull => new(DatabaseErrorKind.Transient, "the server's disk is full"),
             PostgresErrorCodes.DataCorrupted or PostgresErrorCodes.IndexCorrupted =>
                 new(DatabaseErrorKind.Corrupt, $"the server reports damaged data ({words})"),

@@ -21,52 +21,47 @@ internal static class RetryPolicy
         double backoff = Math.Min(Math.ScaleB(FirstPauseMillis, failures - 1), LongestPauseMillis);
         return TimeSpan.FromMilliseconds(Math.Min(backoff, (timeout - elapsed).TotalMilliseconds));
     }
-}
 
-/// <summary>Applies the <see cref="RetryPolicy"/> to the attempts at one write, and keeps the user informed.</summary>
-/// <param name="database">The database.</param>
-/// <param name="during">What the write is part of, such as "while a run was created".</param>
-internal sealed class Retries(Database database, string during)
-{
-    private int _failures;
-    private long _since;
-    private string? _reported;
+    /// <summary>Repeats a short request of a writer.</summary>
+    /// <exception cref="StoreException">The request was given up.</exception>
+    public static Task<T> RetryAsync<T>(
+        this Database database, string during, Func<Session, Task<T>> request, CancellationToken stop) =>
+        database.AttemptAsync(during, _ => database.RequestAsync(during, request, stop), stop);
 
-    public bool HasFailed => _failures > 0;
-
-    private StoreOptions Options => database.Options;
-
-    private TimeSpan Elapsed => Options.Clock.GetElapsedTime(_since);
-
-    /// <summary>Waits until the next attempt is due.</summary>
-    /// <exception cref="StoreException">There is no next attempt.</exception>
-    public Task PauseAsync(Exception failure, CancellationToken cancellation)
+    /// <summary>Repeats a write, which is told whether it has failed before, and keeps the user informed.</summary>
+    /// <exception cref="StoreException">The write was given up.</exception>
+    public static async Task<T> AttemptAsync<T>(
+        this Database database, string during, Func<bool, Task<T>> attempt, CancellationToken stop)
     {
-        if (++_failures == 1)
+        (TimeProvider clock, TimeSpan timeout) = (database.Options.Clock, database.Options.RetryTimeout);
+        (long since, string? reported) = (0, null);
+        for (int failures = 0; ; failures++)
         {
-            _since = Options.Clock.GetTimestamp();
-        }
+            try
+            {
+                T answer = await attempt(failures > 0);
+                if (failures > 0)
+                {
+                    database.Report($"has recovered after {clock.GetElapsedTime(since).TotalSeconds:0.0} s ({during})");
+                }
 
-        DatabaseError error = database.Explain(failure);
-        TimeSpan pause = RetryPolicy.PauseAfter(error.Kind, _failures, Elapsed, Options.RetryTimeout)
-            ?? throw database.Translate(failure, during);
-        if (error.Words != _reported)
-        {
-            _reported = error.Words;
-            Options.OnTrouble?.Invoke(string.Create(CultureInfo.InvariantCulture,
-                $"The store {database.Address} failed ({during}): {error.Words}. "
-                + $"Retrying for up to {Options.RetryTimeout.TotalSeconds:0.#} s."));
-        }
+                return answer;
+            }
+            catch (Exception e) when (DatabaseError.IsFailure(e))
+            {
+                database.ForgetFailedHosts();
+                since = failures == 0 ? clock.GetTimestamp() : since;
+                (DatabaseErrorKind kind, string words) = database.Explain(e);
+                TimeSpan pause = PauseAfter(kind, failures + 1, clock.GetElapsedTime(since), timeout)
+                    ?? throw database.Translate(e, during);
+                if (words != reported)
+                {
+                    reported = words;
+                    database.Report($"failed ({during}): {words}. Retrying for up to {timeout.TotalSeconds:0.#} s");
+                }
 
-        return Task.Delay(pause, Options.Clock, cancellation);
-    }
-
-    public void Succeed()
-    {
-        if (HasFailed)
-        {
-            Options.OnTrouble?.Invoke(string.Create(CultureInfo.InvariantCulture,
-                $"The store {database.Address} has recovered after {Elapsed.TotalSeconds:0.0} s ({during})."));
+                await Task.Delay(pause, clock, stop);
+            }
         }
     }
 }

@@ -4,9 +4,9 @@ namespace TaskSwarm.Store.Databases;
 
 /// <summary>The tables of both databases, in PostgreSQL's types.</summary>
 /// <remarks>
-/// Each database adds triggers for fencing: an epoch is inserted only if its writer owns the run and its number is the
-/// next one. The same commit updates the number of epochs and bytes in the run's row. The triggers also replace
-/// Akka.Persistence's wall time by a constant, so that every byte of a row can be verified.
+/// Triggers keep the catalogue in step with the plugin's commits: they count a run's epochs and bytes, and reject rows
+/// of a run that is sealed or deleted. Snapshots replace each other, so no sequence number fences them: their trigger
+/// compares the owner. Both replace the plugin's wall time by a constant, so that every byte of a row can be verified.
 /// </remarks>
 internal static class Schema
 {
@@ -19,6 +19,14 @@ internal static class Schema
         CREATE TABLE taskswarm_pieces(
           run text NOT NULL, id bytea NOT NULL, number integer NOT NULL, content bytea NOT NULL,
           PRIMARY KEY(run, id, number));
+        """;
+
+    public const string IsClosed =
+        "NOT EXISTS(SELECT 1 FROM taskswarm_runs WHERE id = NEW.persistence_id AND seal IS NULL)";
+
+    public const string Count = """
+        UPDATE taskswarm_runs SET epochs = epochs + 1, bytes = bytes + length(NEW.message)
+          WHERE id = NEW.persistence_id AND NEW.manifest = 'epoch-1';
         """;
 
     public static readonly string Tables = $"""
@@ -37,8 +45,6 @@ internal static class Schema
         CREATE TABLE taskswarm_blobs(
           run text NOT NULL, name text NOT NULL, sum bytea NOT NULL, content bytea NOT NULL,
           PRIMARY KEY(run, name));
-        {Layouts}
-        {Pieces}
         CREATE TABLE taskswarm_journal(
           ordering bigserial PRIMARY KEY,
           persistence_id text NOT NULL, sequence_number bigint NOT NULL, deleted boolean NOT NULL,
@@ -60,7 +66,20 @@ internal static class SqliteSchema
     public const int ApplicationId = 0x5453574D;
 
     /// <summary>The steps from each version to the next; see <see cref="Database.MigrateAsync"/>.</summary>
-    public static readonly string[] Migrations = [Translate(Schema.Layouts), Translate(Schema.Pieces)];
+    public static readonly string[] Migrations =
+    [
+        Translate(Schema.Layouts),
+        Translate(Schema.Pieces),
+        $"""
+        DROP TRIGGER IF EXISTS taskswarm_journal_fence;
+        CREATE TRIGGER IF NOT EXISTS taskswarm_journal_count AFTER INSERT ON taskswarm_journal
+        WHEN NEW.identifier = {StoreSerializer.Id} BEGIN
+          {Schema.Count}
+          SELECT RAISE(ABORT, 'taskswarm: the run is closed') WHERE {Schema.IsClosed};
+          UPDATE taskswarm_journal SET created = {Database.Created} WHERE ordering = NEW.ordering;
+        END;
+        """,
+    ];
 
     private static readonly string SnapshotFence = $"""
         BEGIN
@@ -75,13 +94,6 @@ internal static class SqliteSchema
     public static readonly string Create = $"""
         PRAGMA application_id = {ApplicationId};
         {Translate(Schema.Tables)}
-        CREATE TRIGGER taskswarm_journal_fence AFTER INSERT ON taskswarm_journal BEGIN
-          UPDATE taskswarm_runs SET epochs = epochs + 1, bytes = bytes + length(NEW.message)
-            WHERE id = NEW.persistence_id AND owner = substr(NEW.message, 5, 16)
-              AND epochs - fork_epoch = NEW.sequence_number - 1;
-          SELECT RAISE(ABORT, 'taskswarm: not the owner of the run, or not the next epoch') WHERE changes() = 0;
-          UPDATE taskswarm_journal SET created = {Database.Created} WHERE ordering = NEW.ordering;
-        END;
         CREATE TRIGGER taskswarm_snapshots_fence AFTER INSERT ON taskswarm_snapshots {SnapshotFence}
         CREATE TRIGGER taskswarm_snapshots_refence AFTER UPDATE ON taskswarm_snapshots {SnapshotFence}
         """;
@@ -100,28 +112,28 @@ internal static class PostgresSchema
     [
         Schema.Layouts + Grants("taskswarm_layouts"),
         Schema.Pieces + Uncompressed("taskswarm_pieces", "content") + Grants("taskswarm_pieces"),
+        $"""
+        DROP FUNCTION IF EXISTS taskswarm_journal_fence, taskswarm_journal_count CASCADE;
+        CREATE FUNCTION taskswarm_journal_count() RETURNS trigger LANGUAGE plpgsql AS $count$
+        BEGIN
+          {Schema.Count}
+          IF {Schema.IsClosed} THEN
+            RAISE EXCEPTION 'taskswarm: the run is closed';
+          END IF;
+          NEW.created := {Database.Created};
+          RETURN NEW;
+        END $count$;
+        CREATE TRIGGER taskswarm_journal_count BEFORE INSERT ON taskswarm_journal
+          FOR EACH ROW WHEN (NEW.identifier = {StoreSerializer.Id}) EXECUTE FUNCTION taskswarm_journal_count();
+        """,
     ];
 
     /// <summary>The triggers lock the run's row, so a writer that takes the run over waits for a running commit.
     /// </summary>
     public static readonly string Create = $"""
         {Schema.Tables}
-        {Uncompressed("taskswarm_pieces", "content")}
         {Uncompressed("taskswarm_journal", "message")}
         {Uncompressed("taskswarm_snapshots", "snapshot")}
-        CREATE FUNCTION taskswarm_journal_fence() RETURNS trigger LANGUAGE plpgsql AS $fence$
-        BEGIN
-          UPDATE taskswarm_runs SET epochs = epochs + 1, bytes = bytes + length(NEW.message)
-            WHERE id = NEW.persistence_id AND owner = substring(NEW.message from 5 for 16)
-              AND epochs - fork_epoch = NEW.sequence_number - 1;
-          IF NOT FOUND THEN
-            RAISE EXCEPTION 'taskswarm: not the owner of the run, or not the next epoch';
-          END IF;
-          NEW.created := {Database.Created};
-          RETURN NEW;
-        END $fence$;
-        CREATE TRIGGER taskswarm_journal_fence BEFORE INSERT ON taskswarm_journal
-          FOR EACH ROW EXECUTE FUNCTION taskswarm_journal_fence();
         CREATE FUNCTION taskswarm_snapshots_fence() RETURNS trigger LANGUAGE plpgsql AS $fence$
         BEGIN
           PERFORM 1 FROM taskswarm_runs WHERE id = NEW.persistence_id

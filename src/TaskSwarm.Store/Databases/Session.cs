@@ -1,27 +1,35 @@
-using System.Data;
-
 namespace TaskSwarm.Store.Databases;
 
-/// <summary>An open connection for the statements of one request.</summary>
-internal sealed record Session(Database Database, DbConnection Connection, CancellationToken Cancellation)
+/// <summary>The statements of one request.</summary>
+/// <param name="Database">The database.</param>
+/// <param name="During">What the request is part of, such as "while runs were listed".</param>
+/// <param name="Connection">Null for a reader, whose statements each take one from the driver's pool, and throw the
+/// store's exceptions.</param>
+/// <param name="Cancellation">Cancels the request.</param>
+internal sealed record Session(
+    Database Database, string During, DbConnection? Connection, CancellationToken Cancellation)
 {
     /// <summary>Prepares a statement. It is part of the connection's transaction, if there is one.</summary>
-    public Statement Sql(string sql, params ReadOnlySpan<(string Name, object? Value)> parameters)
+    public Statement Sql(string sql, params (string Name, object? Value)[] parameters) => new(this, sql, parameters);
+
+    public ValueTask<DbTransaction> BeginAsync() => Connection!.BeginTransactionAsync(Cancellation);
+
+    /// <summary>Reads through Akka.Persistence.</summary>
+    public Task<T> QueryAsync<T>(Func<PersistenceSystem, Task<T>> query) =>
+        Database.ReadAsync(During, () => Database.AskAsync(During, query, Cancellation));
+
+    /// <summary>Reads a part of a run, and reports values that make no sense as its damage.</summary>
+    public async Task<T> VerifyAsync<T>(string run, string place, Func<Task<T>> read)
     {
-        DbCommand command = Connection.CreateCommand();
-        command.CommandText = sql;
-        foreach ((string name, object? value) in parameters)
+        try
         {
-            DbParameter parameter = command.CreateParameter();
-            parameter.ParameterName = name;
-            parameter.Value = value ?? DBNull.Value;
-            command.Parameters.Add(parameter);
+            return await read();
         }
-
-        return new Statement(command, Cancellation);
+        catch (Exception e) when (Columns.IsDamage(e.GetBaseException()))
+        {
+            throw Damaged(run, e.GetBaseException().Message, place);
+        }
     }
-
-    public ValueTask<DbTransaction> BeginAsync() => Connection.BeginTransactionAsync(Cancellation);
 
     /// <param name="run">The damaged run.</param>
     /// <param name="what">The damage, worded as the end of a sentence.</param>
@@ -30,30 +38,18 @@ internal sealed record Session(Database Database, DbConnection Connection, Cance
         new($"Run {run} in {Database.Address} is damaged{place}: {what.TrimEnd('.')}.");
 }
 
-/// <summary>A command that is executed once, and then disposed.</summary>
-internal sealed record Statement(DbCommand Command, CancellationToken Cancellation)
+internal sealed record Statement(Session Session, string Text, (string Name, object? Value)[] Parameters)
 {
-    /// <summary>Sequential access saves a copy of large values, but columns must then be read in order.</summary>
-    public CommandBehavior Behavior { get; init; }
+    public bool IsUnlimited { get; init; }
 
     /// <returns>The number of changed rows.</returns>
-    public async Task<int> RunAsync()
-    {
-        await using (Command)
-        {
-            return await Command.ExecuteNonQueryAsync(Cancellation);
-        }
-    }
+    public Task<int> RunAsync() => ExecuteAsync(command => command.ExecuteNonQueryAsync(Session.Cancellation));
 
     /// <summary>The number in the first column of the first row; null if there is none.</summary>
-    public async Task<long?> NumberAsync()
-    {
-        await using (Command)
-        {
-            object? value = await Command.ExecuteScalarAsync(Cancellation);
-            return value is null or DBNull ? null : Convert.ToInt64(value, CultureInfo.InvariantCulture);
-        }
-    }
+    public async Task<long?> NumberAsync() =>
+        await ExecuteAsync(c => c.ExecuteScalarAsync(Session.Cancellation)) is not (null or DBNull) and var value
+            ? Convert.ToInt64(value, CultureInfo.InvariantCulture)
+            : null;
 
     public Task<List<string>> TextsAsync() => RowsAsync(static r => r.GetString(0));
 
@@ -61,25 +57,45 @@ internal sealed record Statement(DbCommand Command, CancellationToken Cancellati
     public async Task<T?> RowAsync<T>(Func<DbDataReader, T> read)
         where T : class => (await RowsAsync(read)).SingleOrDefault();
 
-    public async Task<List<T>> RowsAsync<T>(Func<DbDataReader, T> read)
+    public Task<List<T>> RowsAsync<T>(Func<DbDataReader, T> read) => ExecuteAsync(async command =>
     {
         var rows = new List<T>();
-        await using (Command)
+        await using DbDataReader reader = await command.ExecuteReaderAsync(Session.Cancellation);
+        while (await reader.ReadAsync(Session.Cancellation))
         {
-            await using DbDataReader reader = await Command.ExecuteReaderAsync(Behavior, Cancellation);
-            while (await reader.ReadAsync(Cancellation))
-            {
-                rows.Add(read(reader));
-            }
+            rows.Add(read(reader));
         }
 
         return rows;
+    });
+
+    private async Task<T> ExecuteAsync<T>(Func<DbCommand, Task<T>> execute)
+    {
+        (Database database, string during, DbConnection? connection, CancellationToken stop) = Session;
+        if (connection is null)
+        {
+            return await database.ReadAsync(
+                during, () => database.RequestAsync(during, s => s.Sql(Text, Parameters).ExecuteAsync(execute), stop));
+        }
+
+        using DbCommand command = connection.CreateCommand();
+        (command.CommandText, command.CommandTimeout) = (Text, IsUnlimited ? 0 : command.CommandTimeout);
+        foreach ((string name, object? value) in Parameters)
+        {
+            DbParameter parameter = command.CreateParameter();
+            (parameter.ParameterName, parameter.Value) = (name, value ?? DBNull.Value);
+            command.Parameters.Add(parameter);
+        }
+
+        return await execute(command);
     }
 }
 
 /// <summary>Reads columns, whose type must be checked: SQLite stores any type in any column.</summary>
 internal static class Columns
 {
+    public const string Differ = "a column beside it differs from what was written";
+
     /// <exception cref="InvalidDataException">The value is not binary.</exception>
     public static byte[] Bytes(this DbDataReader reader, int column) => reader.GetValue(column) as byte[]
         ?? throw new InvalidDataException($"there are no bytes in its {reader.GetName(column)}");
@@ -94,5 +110,6 @@ internal static class Columns
 
     /// <summary>Whether an exception from reading a row means that its values are damaged.</summary>
     public static bool IsDamage(Exception e) =>
-        e is InvalidDataException or InvalidCastException or FormatException or OverflowException or ArgumentException;
+        e is InvalidDataException or InvalidCastException or FormatException or OverflowException or ArgumentException
+            or System.Runtime.Serialization.SerializationException or TypeLoadException or LinqToDB.LinqToDBException;
 }

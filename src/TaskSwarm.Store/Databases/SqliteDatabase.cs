@@ -1,4 +1,3 @@
-using LinqToDB;
 using Microsoft.Data.Sqlite;
 using SQLitePCL;
 
@@ -10,40 +9,18 @@ namespace TaskSwarm.Store.Databases;
 /// epochs, so a valid prefix remains from which the run can be resumed. The run's last commit uses synchronous=FULL,
 /// which makes all earlier ones durable as well.
 /// </remarks>
-internal sealed class SqliteDatabase : Database
+internal sealed class SqliteDatabase(StoreAddress address, StoreOptions options) : Database(address, options)
 {
     private const int MaxReadings = 10;
 
-    private readonly string _path;
-    private readonly string _connectionString;
-    private readonly string _setUp;
+    private readonly string _path = address.SqlitePath!;
     private bool _isThere;
 
     /// <summary>Why the file is read-only, worded as the end of a sentence; null if it is writable.</summary>
     private string? _obstacle;
 
-    public SqliteDatabase(StoreAddress address, StoreOptions options)
-        : base(address, options)
-    {
-        _path = address.SqlitePath!;
-        _connectionString = new SqliteConnectionStringBuilder
-        {
-            DataSource = _path,
-            Mode = SqliteOpenMode.ReadWrite,
-            Pooling = true,
-            DefaultTimeout = 1,
-        }.ToString();
-        _setUp = string.Create(CultureInfo.InvariantCulture,
-            $"PRAGMA busy_timeout = {(long)options.SqliteLockWait.TotalMilliseconds}; PRAGMA synchronous = NORMAL;")
-            + (options.SqlitePageLimit is int pages
-                ? string.Create(CultureInfo.InvariantCulture, $"PRAGMA max_page_count = {pages};")
-                : "");
-        DataOptions = new DataOptions()
-            .UseConnectionString(ProviderName, _connectionString)
-            .UseAfterConnectionOpened(SetUp, SetUpAsync);
-    }
-
-    public override DataOptions DataOptions { get; }
+    public override string ConnectionString =>
+        new SqliteConnectionStringBuilder { DataSource = _path, Mode = SqliteOpenMode.ReadWrite }.ToString();
 
     public override string ProviderName => LinqToDB.ProviderName.SQLiteMS;
 
@@ -73,21 +50,14 @@ internal sealed class SqliteDatabase : Database
         }
     }
 
-    protected override async Task<DbConnection> OpenAsync(CancellationToken cancellation)
-    {
-        var connection = new SqliteConnection(_obstacle is null ? _connectionString : ReadOnlyConnection());
-        try
-        {
-            await connection.OpenAsync(cancellation);
-            await SetUpAsync(connection, cancellation);
-            return connection;
-        }
-        catch
-        {
-            await connection.DisposeAsync();
-            throw;
-        }
-    }
+    public override DbConnection Connect() =>
+        _obstacle is null ? Connect(_path, SqliteOpenMode.ReadWrite, isPooled: true) : ConnectReadOnly();
+
+    public override Task SetUpAsync(DbConnection opened, CancellationToken cancellation) =>
+        new Session(this, "", opened, cancellation).Sql(FormattableString.Invariant($"""
+            PRAGMA busy_timeout = {(long)Options.SqliteLockWait.TotalMilliseconds}; PRAGMA synchronous = NORMAL;
+            {(Options.SqlitePageLimit is int pages ? $"PRAGMA max_page_count = {pages};" : "")}
+            """)).RunAsync();
 
     public override Task MakeDurableAsync(Session session) => session.Sql("PRAGMA synchronous = FULL").RunAsync();
 
@@ -95,11 +65,11 @@ internal sealed class SqliteDatabase : Database
     /// A read-only file cannot be locked: if the file changes during a read, the result may mix two states, and the
     /// read is repeated.
     /// </summary>
-    public override async Task<T> ReadAsync<T>(Func<Session, Task<T>> read, CancellationToken cancellation)
+    protected override async Task<T> RepeatAsync<T>(Func<Task<T>> read)
     {
         if (_obstacle is null)
         {
-            return await UseAsync(read, cancellation);
+            return await read();
         }
 
         for (int reading = 0; reading < MaxReadings; reading++)
@@ -107,13 +77,13 @@ internal sealed class SqliteDatabase : Database
             (long, DateTime) before = Stamp();
             try
             {
-                T value = await UseAsync(read, cancellation);
+                T value = await read();
                 if (Stamp() == before)
                 {
                     return value;
                 }
             }
-            catch (Exception e) when (e is DbException or StoreException && Stamp() != before)
+            catch (Exception e) when (e is not OperationCanceledException && Stamp() != before)
             {
                 // A read of the next state may succeed.
             }
@@ -125,7 +95,7 @@ internal sealed class SqliteDatabase : Database
 
     public override bool Reopen()
     {
-        using var connection = new SqliteConnection(_connectionString);
+        using SqliteConnection connection = Connect(_path, SqliteOpenMode.ReadWrite, isPooled: true);
         SqliteConnection.ClearPool(connection);
         return true;
     }
@@ -138,37 +108,28 @@ internal sealed class SqliteDatabase : Database
             ? new(DatabaseErrorKind.Permanent, _obstacle)
         : Classify(exception);
 
-    public override Task ReclaimAsync(CancellationToken cancellation) => UseAsync(async session =>
-    {
-        // A commit in the mode FULL frees all pages at once; incremental_vacuum searches the free list for each, which
-        // takes quadratic time.
-        await session.Sql("PRAGMA auto_vacuum = FULL; PRAGMA auto_vacuum = INCREMENTAL").RunAsync();
-        return await session.Sql("PRAGMA wal_checkpoint(TRUNCATE)").RunAsync();
-    }, cancellation);
+    /// <summary>A commit in the mode FULL frees all pages at once; incremental_vacuum searches the free list for each,
+    /// which takes quadratic time.</summary>
+    public override Task ReclaimAsync(Session session) => session
+        .Sql("PRAGMA auto_vacuum = FULL; PRAGMA auto_vacuum = INCREMENTAL; PRAGMA wal_checkpoint(TRUNCATE)").RunAsync();
 
-    public override Task<long> SizeAsync(CancellationToken cancellation) => Task.FromResult(
+    public override Task<long> SizeAsync(Session session) => Task.FromResult(
         new[] { _path, _path + "-wal" }.Where(File.Exists).Sum(p => new FileInfo(p).Length));
 
-    public override ValueTask DisposeAsync()
+    public override async ValueTask DisposeAsync()
     {
+        await base.DisposeAsync();
         Reopen();
         if (_isThere)
         {
             _isThere = false;
             SqliteFiles.Leave(_path);
         }
-
-        return ValueTask.CompletedTask;
     }
 
-    private void SetUp(DbConnection connection)
-    {
-        using DbCommand command = new Session(this, connection, default).Sql(_setUp).Command;
-        command.ExecuteNonQuery();
-    }
-
-    private Task<int> SetUpAsync(DbConnection connection, CancellationToken cancellation) =>
-        new Session(this, connection, cancellation).Sql(_setUp).RunAsync();
+    private static SqliteConnection Connect(string source, SqliteOpenMode mode, bool isPooled = false) => new(
+        new SqliteConnectionStringBuilder { DataSource = source, Mode = mode, Pooling = isPooled, DefaultTimeout = 1 }
+            .ToString());
 
     private async Task LookAndOpenAsync(CancellationToken cancellation)
     {
@@ -223,33 +184,19 @@ internal sealed class SqliteDatabase : Database
 
         return Options.CreateIfMissing
             ? throw new StoreException($"No run can be stored in {Address}: {_obstacle}. Give another address.")
-            : await ReadAsync(InspectAsync, cancellation);
+            : await RepeatAsync(() => UseAsync(InspectAsync, cancellation));
     }
 
     /// <summary>
-    /// The connection string for reading without any write: by default SQLite would create a log and its index beside
+    /// A connection for reading without any write: by default SQLite would create a log and its index beside
     /// the file, with permissions that prevent other users from writing later.
     /// </summary>
-    private string ReadOnlyConnection()
-    {
-        var builder = new SqliteConnectionStringBuilder(_connectionString)
-        {
-            Mode = SqliteOpenMode.ReadOnly,
-            Pooling = false,
-        };
-        if (!SqliteFiles.HasLog(_path))
-        {
-            builder.DataSource = $"file:{Uri.EscapeDataString(_path).Replace("%2F", "/", StringComparison.Ordinal)}"
-                + "?immutable=1";
-        }
-        else if (!File.Exists(_path + "-shm"))
-        {
-            throw new StoreException($"{Address} is read-only, and its last changes are still in {_path}-wal, which "
-                + "cannot be read without write access. Copy both files to a writable folder, and give that address.");
-        }
-
-        return builder.ToString();
-    }
+    private SqliteConnection ConnectReadOnly() => Connect(
+        !SqliteFiles.HasLog(_path) ? $"file:{Uri.EscapeDataString(_path).Replace("%2F", "/")}?immutable=1"
+        : File.Exists(_path + "-shm") ? _path
+        : throw new StoreException($"{Address} is read-only, and its last changes are still in {_path}-wal, which "
+            + "cannot be read without write access. Copy both files to a writable folder, and give that address."),
+        SqliteOpenMode.ReadOnly);
 
     private (long Length, DateTime Written) Stamp() =>
         new FileInfo(_path) is { Exists: true } file ? (file.Length, file.LastWriteTimeUtc) : default;
@@ -272,10 +219,9 @@ internal sealed class SqliteDatabase : Database
 
     private async Task<bool> InspectAsync(SqliteOpenMode mode, CancellationToken cancellation)
     {
-        string once = new SqliteConnectionStringBuilder(_connectionString) { Mode = mode, Pooling = false }.ToString();
-        await using var connection = new SqliteConnection(once);
+        await using SqliteConnection connection = Connect(_path, mode);
         await connection.OpenAsync(cancellation);
-        return await InspectAsync(new Session(this, connection, cancellation));
+        return await InspectAsync(new Session(this, "", connection, cancellation));
     }
 
     /// <summary>SQLite takes its write lock at the beginning of a transaction.</summary>
@@ -296,17 +242,12 @@ internal sealed class SqliteDatabase : Database
             throw new StoreException($"{Address} cannot be created: {e.Message}", e);
         }
 
-        string create = new SqliteConnectionStringBuilder(_connectionString)
-        {
-            Mode = SqliteOpenMode.ReadWriteCreate,
-        }.ToString();
-        await using var connection = new SqliteConnection(create);
+        await using SqliteConnection connection = Connect(_path, SqliteOpenMode.ReadWriteCreate);
         await connection.OpenAsync(cancellation);
         await SetUpAsync(connection, cancellation);
-        var session = new Session(this, connection, cancellation);
+        var session = new Session(this, "", connection, cancellation);
         await session.Sql("PRAGMA auto_vacuum = INCREMENTAL; PRAGMA journal_mode = WAL").RunAsync();
         await CreateAsync(session, SqliteSchema.Create);
-        SqliteConnection.ClearPool(connection);
     }
 
     private static DatabaseError Classify(Exception e) =>
@@ -314,9 +255,7 @@ internal sealed class SqliteDatabase : Database
 
     private static DatabaseError Classify(SqliteException cause) => cause.SqliteErrorCode switch
     {
-        raw.SQLITE_CONSTRAINT when cause.Message.Contains(Database.Refusal, StringComparison.Ordinal) =>
-            new(DatabaseErrorKind.Refused, "another writer owns the run"),
-        raw.SQLITE_CONSTRAINT => new(DatabaseErrorKind.Refused, $"a row already exists ({cause.Message})"),
+        raw.SQLITE_CONSTRAINT => new(DatabaseErrorKind.Refused, $"a row was refused ({cause.Message})"),
         // The tables existed when the store was opened.
         raw.SQLITE_ERROR when cause.Message.Contains("no such table", StringComparison.Ordinal) =>
             new(DatabaseErrorKind.Corrupt, "its tables are gone"),

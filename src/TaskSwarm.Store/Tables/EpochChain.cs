@@ -1,10 +1,14 @@
 using System.Buffers;
+using Akka.Persistence.Query;
 
 namespace TaskSwarm.Store.Tables;
 
 /// <summary>Follows the chain of a run's epochs, for a fork through its parents, and verifies the checksums.</summary>
 internal static class EpochChain
 {
+    /// <summary>Few, since a row can have 32 MB.</summary>
+    private const int PageRows = 8;
+
     /// <summary>The runs that hold a run's epochs, oldest first, each with its range of epochs.</summary>
     public static async Task<List<Stretch>> StretchesAsync(Session session, string runId)
     {
@@ -41,8 +45,8 @@ internal static class EpochChain
     {
         if (epoch > row.ForkEpoch)
         {
-            EpochRecord? head = await JournalTable.HeadAsync(session, row.Id, epoch - row.ForkEpoch);
-            return head?.Link ?? throw Damaged(session, row, epoch, "the row is missing");
+            (long sequence, EpochRecord record) = await JournalTable.FindAsync(session, row, epoch);
+            return record.Link with { Sequence = sequence };
         }
 
         if (row.Record.Parent is null || row.ForkEpoch == 0)
@@ -51,7 +55,7 @@ internal static class EpochChain
         }
 
         ChainLink inherited = await LinkAsync(session, await ParentAsync(session, row), epoch);
-        return epoch == row.ForkEpoch ? inherited with { Sum = row.Genesis } : inherited;
+        return epoch == row.ForkEpoch ? new ChainLink(row.Genesis, inherited.Events) : inherited;
     }
 
     /// <summary>The checksum to which a run's snapshot is bound: its epoch's, or the genesis of a fork that took it
@@ -59,67 +63,82 @@ internal static class EpochChain
     public static async Task<byte[]> SnapshotSumAsync(Session session, RunRow row, long epoch) =>
         (await LinkAsync(session, row, Math.Max(epoch, row.ForkEpoch))).Sum;
 
-    /// <summary>The next epochs of a run's own journal, at least one, verified and without their pieces.</summary>
-    /// <param name="session">The connection; it is not used while the result is enumerated.</param>
-    /// <param name="stretch">The run, and the last epoch to read.</param>
-    /// <param name="from">The first epoch to read.</param>
-    /// <param name="before">The chain before that epoch; null to read it.</param>
-    public static async Task<IEnumerable<(EpochBlock Block, ChainLink Link)>> PageAsync(
-        Session session, Stretch stretch, long from, ChainLink? before = null)
+    /// <summary>The epochs of a stretch, from one on, verified.</summary>
+    public static async IAsyncEnumerable<EpochBlock> ReadAsync(Session session, Stretch stretch, long from)
     {
-        RunRow row = stretch.Row;
-        ChainLink link = before ?? await LinkAsync(session, row, from - 1);
-        List<EpochRecord> page =
-            await JournalTable.PageAsync(session, row.Id, from - row.ForkEpoch, stretch.To - row.ForkEpoch);
-        return page.Count > 0
-            ? Open(link)
-            : throw session.Damaged(row.Id, "the row is missing", $" at row {from - row.ForkEpoch}");
-
-        // One at a time: the epochs of a page are much larger once they are decompressed.
-        IEnumerable<(EpochBlock, ChainLink)> Open(ChainLink previous)
+        (RunRow row, long last) = stretch;
+        long next = Math.Max(from, row.ForkEpoch + 1);
+        ChainLink head = await LinkAsync(session, row, next - 1);
+        var page = new Queue<EventEnvelope>();
+        for (long sequence = head.Sequence + 1; next <= last; sequence++)
         {
-            foreach ((int index, EpochRecord record) in page.Index())
+            if (page.Count == 0)
             {
-                yield return (OpenEpoch(session, row, record, from + index, previous.Sum), record.Link);
-                previous = record.Link;
+                long to = sequence + Math.Min(last - next, PageRows - 1);
+                page = new(await session.VerifyAsync(row.Id, $" in rows {sequence} to {to}",
+                    () => session.QueryAsync(system => system.EventsAsync(row.Id, sequence, to))));
+            }
+
+            bool isThere = page.TryDequeue(out EventEnvelope? item) && item.SequenceNr == sequence;
+            if (!isThere || item is not { Timestamp: Database.Created, Tags: [], Event: EpochRecord or RunState })
+            {
+                throw session.Damaged(row.Id, isThere ? Columns.Differ : "the row is missing", $" at row {sequence}");
+            }
+
+            if (item.Event is EpochRecord record)
+            {
+                yield return await OpenAsync(session, row, record, next++, head);
+                head = record.Link;
             }
         }
-    }
 
-    /// <summary>Reads the payload of an epoch that is stored in pieces.</summary>
-    public static async Task<EpochBlock> JoinAsync(Session session, RunRow row, EpochBlock block)
-    {
-        try
+        if (last == row.Record.Epochs)
         {
-            ReadOnlySequence<byte> payload = await PieceTable.ReadAsync(session, row.Id, block.Pieces!);
-            return block with { Payload = payload.ToArray(), Pieces = null };
-        }
-        catch (InvalidDataException e)
-        {
-            throw Damaged(session, row, block.Number, e.Message);
+            row.RequireEnd(session, head);
         }
     }
 
-    /// <summary>Verifies the last epoch, and the number of journal rows against the run's row.</summary>
+    /// <summary>Verifies an epoch against the chain before it, and reads its pieces.</summary>
+    public static Task<EpochBlock> OpenAsync(
+        Session session, RunRow row, EpochRecord record, long number, ChainLink before) =>
+        session.VerifyAsync(row.Id, $" at epoch {number}", async () => record.Open(before.Sum) switch
+        {
+            _ when record.Epoch != number => throw new InvalidDataException("it is another epoch"),
+            { Pieces: PieceList pieces } block => block with
+            {
+                Payload = (await PieceTable.ReadAsync(session, row.Id, pieces)).ToArray(),
+                Pieces = null,
+            },
+            var block => block,
+        });
+
+    /// <summary>Verifies the number of epochs against the run's row, and its own epochs from one on.</summary>
     /// <returns>The end of the chain.</returns>
-    public static async Task<ChainLink> CheckTailAsync(Session session, RunRow row)
+    public static async Task<ChainLink> CheckTailAsync(Session session, RunRow row, long from)
     {
-        long last = row.Record.Epochs;
-        long own = last - row.ForkEpoch;
-        (long count, long highest) = await JournalTable.ExtentAsync(session, row.Id);
-        if (count != own || highest != own)
+        // In one statement, since a writer may be adding epochs.
+        long own = row.Record.Epochs - row.ForkEpoch;
+        long? missing = await session.Sql(
+            """
+            SELECT r.epochs - r.fork_epoch - (SELECT count(*) FROM taskswarm_journal
+              WHERE persistence_id = r.id AND manifest = 'epoch-1') FROM taskswarm_runs r WHERE r.id = @run
+            """,
+            ("run", row.Id)).NumberAsync();
+        if (missing != 0)
         {
-            throw session.Damaged(
-                row.Id, $"it should have {own} epochs of its own, and has {count}, the last numbered {highest}");
+            throw session.Damaged(row.Id, $"it should have {own} epochs of its own, and has {own - missing ?? 0}");
         }
 
-        ChainLink head = await LinkAsync(session, row, last);
-        if (own > 0 && (await OwnEpochAsync(session, row, last)).Block is { Pieces: not null } large)
+        from = Math.Max(from, row.ForkEpoch + 1);
+        ChainLink head = await LinkAsync(session, row, from - 1);
+        for (long epoch = from; epoch <= row.Record.Epochs; epoch++)
         {
-            await JoinAsync(session, row, large);
+            EpochRecord record = (await JournalTable.FindAsync(session, row, epoch)).Record;
+            await OpenAsync(session, row, record, epoch, head);
+            head = record.Link;
         }
 
-        row.RequireEnd(head, session.Database.Address);
+        row.RequireEnd(session, head);
         return head;
     }
 
@@ -140,49 +159,32 @@ internal static class EpochChain
                 row = await ParentAsync(session, row);
             }
 
-            (EpochBlock last, ChainLink link) = await OwnEpochAsync(session, row, run.Epochs);
+            EpochRecord last = (await JournalTable.FindAsync(session, row, run.Epochs)).Record;
+            last.Open((await LinkAsync(session, row, run.Epochs - 1)).Sum);
             return run with
             {
                 SimulatedMicros = last.UntilMicros,
-                Events = link.Events,
+                Events = last.Link.Events,
                 Digest = run.State == RunState.Interrupted ? last.Digest : "",
             };
         }
-        catch (Exception e) when (e is RunNotFoundException || session.Database.IsDamage(e))
+        catch (Exception e) when (e is RunNotFoundException or StoreCorruptException or InvalidDataException)
         {
             // The run's row is sound; whoever reads its epochs reports their damage.
             return run;
         }
     }
 
-    private static async Task<(EpochBlock Block, ChainLink Link)> OwnEpochAsync(
-        Session session, RunRow row, long epoch) => (await PageAsync(session, new Stretch(row, epoch), epoch)).First();
-
-    private static EpochBlock OpenEpoch(Session session, RunRow row, EpochRecord record, long number, byte[] previous)
-    {
-        try
-        {
-            EpochBlock block = record.Open(previous);
-            return block.Number == number ? block : throw new InvalidDataException("it is another epoch");
-        }
-        catch (Exception e) when (Columns.IsDamage(e))
-        {
-            throw Damaged(session, row, number, e.Message);
-        }
-    }
-
     private static async Task<RunRow> ParentAsync(Session session, RunRow row) =>
         await RunTable.GetAsync(session, row.Record.Parent!)
             ?? throw session.Damaged(row.Id, $"its parent {row.Record.Parent} is missing");
-
-    private static StoreCorruptException Damaged(Session session, RunRow row, long epoch, string what) =>
-        session.Damaged(row.Id, what, $" at epoch {epoch}");
 }
 
 /// <summary>The chain of a run after an epoch.</summary>
 /// <param name="Sum">The checksum that the next epoch continues.</param>
 /// <param name="Events">Number of events up to there.</param>
-internal sealed record ChainLink(byte[] Sum, long Events);
+/// <param name="Sequence">The last sequence number of the run's own journal up to there.</param>
+internal sealed record ChainLink(byte[] Sum, long Events, long Sequence = 0);
 
 /// <summary>The epochs of a run's own journal, from its fork epoch up to and including <c>To</c>.</summary>
 internal sealed record Stretch(RunRow Row, long To);

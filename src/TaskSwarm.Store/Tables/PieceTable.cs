@@ -15,86 +15,90 @@ internal static class PieceTable
     /// <summary>The schema version that added the table.</summary>
     public const int FirstVersion = 3;
 
-    /// <summary>No row that ends with a <see cref="PieceList"/> is longer.</summary>
+    /// <summary>No row with a single <see cref="PieceList"/> is longer.</summary>
     private const int LongestReference = 512;
 
+    /// <summary>The same for a snapshot with a part from each of the most regions.</summary>
+    private const int LongestWithParts = 256 << 10;
+
     /// <summary>Adds a piece; a repetition changes nothing.</summary>
-    /// <returns>False if the writer does not own the run.</returns>
+    /// <exception cref="StoreException">The run has no writer, or another than a given one.</exception>
     public static async Task<bool> AddAsync(
-        Session session, string run, byte[] owner, PieceKey key, byte[] content) => await session.Sql(
+        Session session, string run, byte[]? owner, PieceKey key, byte[] content) => await session.Sql(
         """
         INSERT INTO taskswarm_pieces(run, id, number, content)
-        SELECT r.id, @id, @number, @content FROM taskswarm_runs r WHERE r.id = @run AND r.owner = @owner
+        SELECT r.id, @id, @number, @content FROM taskswarm_runs r
+        WHERE r.id = @run AND r.owner = coalesce(@owner, r.owner)
         ON CONFLICT(run, id, number) DO UPDATE SET number = excluded.number
         """,
-        ("id", key.Id), ("number", key.Number), ("content", content), ("run", run), ("owner", owner)).RunAsync() == 1;
+        ("id", key.Id), ("number", key.Number), ("content", content), ("run", run), ("owner", owner)).RunAsync() == 1
+        ? true
+        : throw await RunTable.LossAsync(session, run);
 
-    /// <summary>Reads a value, and verifies it.</summary>
+    /// <summary>Commits the pieces of a value, one by one.</summary>
+    public static Task<PieceList> WriteAsync(
+        Database database, string run, byte[]? owner, ReadOnlySequence<byte> value, CancellationToken stop) =>
+        PieceList.WriteAsync(value, database.Options.PieceBytes, (key, piece) =>
+            database.RetryAsync(Database.WhileWriting(run), s => AddAsync(s, run, owner, key, piece), stop));
+
+    /// <summary>Reads a value, and verifies it. Without content, it is not held.</summary>
     /// <exception cref="InvalidDataException">A piece is missing or damaged.</exception>
-    public static async Task<ReadOnlySequence<byte>> ReadAsync(Session session, string run, PieceList list)
+    public static async Task<ReadOnlySequence<byte>> ReadAsync(
+        Session session, string run, PieceList value, bool withContent = true)
     {
         (Segment? first, Segment? last) = (null, null);
-        await VisitAsync(session, run, list, piece =>
+        for (PieceList? list = value; list is not null; list = PieceList.In(list.Following))
         {
-            last = new Segment(Packing.Unpack(piece), last);
-            first ??= last;
-        });
+            var sum = new Checksum(PieceList.Purpose);
+            for (int number = 0; number < list.Count; number++)
+            {
+                byte[] piece = await session.Sql(
+                    "SELECT content FROM taskswarm_pieces WHERE run = @run AND id = @id AND number = @number",
+                    ("run", run), ("id", list.Id), ("number", number)).RowAsync(static r => r.Bytes(0))
+                    ?? throw new InvalidDataException($"piece {number + 1} of {list.Count} is missing");
+                sum.Add(piece);
+                last = withContent ? new Segment(Packing.Unpack(piece), last) : null;
+                first ??= last;
+            }
+
+            if (!Checksum.Equal(sum.Finish(), list.Sum))
+            {
+                throw new InvalidDataException("the checksum of its pieces differs");
+            }
+        }
+
         return last is null ? ReadOnlySequence<byte>.Empty : new(first!, 0, last, last.Memory.Length);
     }
 
-    /// <summary>Verifies a value without holding it.</summary>
-    /// <exception cref="InvalidDataException">A piece is missing or damaged.</exception>
-    public static Task CheckAsync(Session session, string run, PieceList list) =>
-        VisitAsync(session, run, list, static _ => { });
-
     public static async Task<List<PieceKey>> AllAsync(Session session, string run) =>
-        await session.Database.VersionAsync(session) < FirstVersion ? [] : await KeysAsync(session, run, "");
+        await session.Database.VersionAsync(session) < FirstVersion ? [] : await session
+            .Sql("SELECT id, number FROM taskswarm_pieces WHERE run = @run", ("run", run))
+            .RowsAsync(static r => new PieceKey(r.Bytes(0), r.GetInt32(1)));
 
     /// <summary>The pieces of a run to which no committed row refers.</summary>
-    public static Task<List<PieceKey>> UnusedAsync(Session session, string run) => KeysAsync(
-        session, run,
-        $"""
-        AND id NOT IN ({Ids("taskswarm_snapshots", "snapshot", "persistence_id")}
-          UNION ALL {Ids("taskswarm_journal", "message", "persistence_id")}
-          UNION ALL {Ids("taskswarm_blobs", "content", "run")})
-        """);
+    public static async Task<List<PieceKey>> UnusedAsync(Session session, string run)
+    {
+        List<PieceKey> pieces = await AllAsync(session, run);
+        List<byte[]> rows = pieces.Count == 0 ? [] : await session.Sql(
+            $"""
+            SELECT content FROM taskswarm_blobs WHERE run = @run AND length(content) <= {LongestReference}
+            UNION ALL SELECT snapshot FROM taskswarm_snapshots
+              WHERE persistence_id = @run AND length(snapshot) <= {LongestWithParts}
+            UNION ALL SELECT message FROM taskswarm_journal
+              WHERE persistence_id = @run AND length(message) <= {LongestReference}
+            """,
+            ("run", run)).RowsAsync(static r => r.Bytes(0));
+        return pieces.FindAll(piece => !rows.Exists(piece.IsNamedBy));
+    }
 
     /// <summary>Deletes a piece, if the writer owns the run: the pieces of its successor look unused until they are all
     /// written. Without a writer, the run is being deleted.</summary>
-    public static Task<int> DeleteAsync(Session session, string run, byte[]? owner, PieceKey key) =>
+    public static Task<int> DeleteAsync(Session session, string run, Owner? owner, PieceKey key) =>
         session.Sql(
             "DELETE FROM taskswarm_pieces WHERE run = @run AND id = @id AND number = @number" + (owner is null
                 ? ""
                 : " AND EXISTS(SELECT 1 FROM taskswarm_runs r WHERE r.id = @run AND r.owner = @owner)"),
-            ("run", run), ("id", key.Id), ("number", key.Number), ("owner", owner ?? [])).RunAsync();
-
-    private static string Ids(string table, string column, string run) => $"""
-        SELECT substr(t.{column}, length(t.{column}) - {PieceList.IdSize - 1}) FROM {table} t
-        WHERE t.{run} = @run AND length(t.{column}) <= {LongestReference}
-        """;
-
-    private static Task<List<PieceKey>> KeysAsync(Session session, string run, string condition) =>
-        session.Sql($"SELECT id, number FROM taskswarm_pieces WHERE run = @run {condition}", ("run", run))
-            .RowsAsync(static r => new PieceKey(r.Bytes(0), r.GetInt32(1)));
-
-    private static async Task VisitAsync(Session session, string run, PieceList list, Action<byte[]> visit)
-    {
-        var sum = new Checksum(PieceList.Purpose);
-        for (int number = 0; number < list.Count; number++)
-        {
-            byte[] piece = await session.Sql(
-                "SELECT content FROM taskswarm_pieces WHERE run = @run AND id = @id AND number = @number",
-                ("run", run), ("id", list.Id), ("number", number)).RowAsync(static r => r.Bytes(0))
-                ?? throw new InvalidDataException($"piece {number + 1} of {list.Count} is missing");
-            sum.Add(piece);
-            visit(piece);
-        }
-
-        if (!Checksum.Equal(sum.Finish(), list.Sum))
-        {
-            throw new InvalidDataException("the checksum of its pieces differs");
-        }
-    }
+            ("run", run), ("id", key.Id), ("number", key.Number), ("owner", owner?.Token ?? [])).RunAsync();
 
     private sealed class Segment : ReadOnlySequenceSegment<byte>
     {
@@ -110,23 +114,29 @@ internal static class PieceTable
 /// <summary>A piece of a run.</summary>
 /// <param name="Id">The value to which it belongs.</param>
 /// <param name="Number">Its place in the value, from 0.</param>
-internal sealed record PieceKey(byte[] Id, int Number);
+internal sealed record PieceKey(byte[] Id, int Number)
+{
+    public bool IsNamedBy(byte[] row) => row.AsSpan().IndexOf(Id) >= 0;
+}
 
 /// <summary>What a row holds instead of a value that is stored in pieces.</summary>
-/// <remarks>Layout: <see cref="Mark"/>, the count (4, little endian), the checksum (16), the id (16). The id ends the
-/// row, where SQL finds it.</remarks>
+/// <remarks>Layout: <see cref="Mark"/>, the count (4, little endian), the checksum (16), the id (16).</remarks>
 /// <param name="Count">Number of pieces.</param>
 /// <param name="Sum">Checksum of the pieces as stored, in order.</param>
 /// <param name="Id">Random, so that a value which is written again does not touch the stored one.</param>
 internal sealed record PieceList(int Count, byte[] Sum, byte[] Id)
 {
-    public const int IdSize = 16;
     public const string Purpose = "pieces-1";
 
     /// <summary>Stands where other values name their method of compression.</summary>
     private const byte Mark = 2;
+    private const int IdSize = 16;
     private const int SumOffset = 1 + sizeof(int);
     private const int IdOffset = SumOffset + Checksum.Size;
+    private const int Size = IdOffset + IdSize;
+
+    /// <summary>The packed lists of the parts with which the value goes on.</summary>
+    public byte[] Following { get; init; } = [];
 
     /// <summary>Compresses a value piece by piece.</summary>
     /// <param name="value">The value.</param>
@@ -136,7 +146,7 @@ internal sealed record PieceList(int Count, byte[] Sum, byte[] Id)
         ReadOnlySequence<byte> value, int pieceBytes, Func<PieceKey, byte[], Task> add)
     {
         byte[] id = RandomNumberGenerator.GetBytes(IdSize);
-        byte[] plain = GC.AllocateUninitializedArray<byte>(pieceBytes);
+        byte[] plain = GC.AllocateUninitializedArray<byte>((int)Math.Min(pieceBytes, value.Length));
         var sum = new Checksum(Purpose);
         int count = 0;
         while (!value.IsEmpty)
@@ -153,15 +163,18 @@ internal sealed record PieceList(int Count, byte[] Sum, byte[] Id)
     }
 
     /// <summary>The list that a packed value is; null if it holds its content itself.</summary>
-    public static PieceList? In(ReadOnlySpan<byte> packed) => packed.Length == IdOffset + IdSize && packed[0] == Mark
+    public static PieceList? In(ReadOnlySpan<byte> packed) => packed.Length >= Size && packed[0] == Mark
         ? new(BinaryPrimitives.ReadInt32LittleEndian(packed[1..]), packed[SumOffset..IdOffset].ToArray(),
-            packed[IdOffset..].ToArray())
+            packed[IdOffset..Size].ToArray())
+        {
+            Following = packed[Size..].ToArray(),
+        }
         : null;
 
     /// <summary>The list as a packed value, after <c>offset</c> free bytes.</summary>
     public byte[] Pack(int offset)
     {
-        byte[] packed = [.. new byte[offset], Mark, 0, 0, 0, 0, .. Sum, .. Id];
+        byte[] packed = [.. new byte[offset], Mark, 0, 0, 0, 0, .. Sum, .. Id, .. Following];
         BinaryPrimitives.WriteInt32LittleEndian(packed.AsSpan(offset + 1), Count);
         return packed;
     }

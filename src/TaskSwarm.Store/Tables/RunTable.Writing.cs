@@ -1,5 +1,3 @@
-using TaskSwarm.Store.Writing;
-
 namespace TaskSwarm.Store.Tables;
 
 /// <content>Updates of a run's row, each in one commit.</content>
@@ -59,19 +57,17 @@ internal static partial class RunTable
     public static async Task<bool> TakeOverAsync(Session session, string id, byte[]? formerToken, Owner owner)
     {
         await using DbTransaction transaction = await session.BeginAsync();
-        long endingBytes = await session.Sql(
-            "SELECT coalesce(sum(length(content)), 0) FROM taskswarm_blobs WHERE run = @id AND name = @name",
-            ("id", id), ("name", Ending)).NumberAsync() ?? 0;
         bool taken = await session.Sql(
             """
             UPDATE taskswarm_runs SET state = @state, owner = @owner, owner_machine = @machine,
               owner_process = @process, lease_until = @lease, ended_at = NULL, digest = '', events = 0, simulated = 0,
-              head_sum = @noSum, seal = NULL, bytes = bytes - @endingBytes
-            WHERE id = @id AND owner IS NOT DISTINCT FROM @former
+              head_sum = @noSum, seal = NULL, bytes = bytes
+                - (SELECT coalesce(sum(length(content)), 0) FROM taskswarm_blobs WHERE run = @id AND name = @name)
+            WHERE id = @id AND coalesce(owner, @noSum) = @former
             """,
             ("state", (int)RunState.Running), ("owner", owner.Token), ("machine", owner.Machine),
             ("process", owner.Process), ("lease", LeaseUntil(session)), ("noSum", Array.Empty<byte>()),
-            ("endingBytes", endingBytes), ("id", id), ("former", formerToken)).RunAsync() == 1;
+            ("name", Ending), ("id", id), ("former", formerToken)).RunAsync() == 1;
         if (taken)
         {
             await session.Sql(
@@ -89,10 +85,16 @@ internal static partial class RunTable
             "UPDATE taskswarm_runs SET lease_until = @lease WHERE id = @id AND owner = @owner",
             ("lease", LeaseUntil(session)), ("id", id), ("owner", owner.Token)).RunAsync() == 1;
 
-    /// <summary>The owner of a run, and its last committed epoch. Null if there is no such run.</summary>
-    public static Task<RunOwnership?> OwnershipAsync(Session session, string id) =>
-        session.Sql("SELECT owner, epochs FROM taskswarm_runs WHERE id = @id", ("id", id))
-            .RowAsync(static r => new RunOwnership(r.BytesOrNull(0), r.GetInt64(1)));
+    /// <summary>The token of a run's writer; empty if it has none, and null if there is no such run.</summary>
+    public static Task<byte[]?> OwnerAsync(Session session, string id) => session
+        .Sql("SELECT owner FROM taskswarm_runs WHERE id = @id", ("id", id)).RowAsync(r => r.BytesOrNull(0) ?? []);
+
+    /// <summary>Why a writer no longer owns a run.</summary>
+    public static async Task<StoreException> LossAsync(Session session, string id) =>
+        await OwnerAsync(session, id) is null
+            ? session.Database.Lost(id)
+            : new RunOwnedException($"Run {id} in {session.Database.Address} was taken over by another writer; this "
+                + "one stops. Its earlier commits remain part of the run.");
 
     /// <summary>
     /// Stores the ending, seals the run and releases it, in one durable commit. False if the writer no longer owns the
@@ -181,18 +183,14 @@ internal static partial class RunTable
         }
 
         await using DbTransaction transaction = await session.BeginAsync();
-        string[] statements =
-        [
-            "DELETE FROM taskswarm_runs WHERE id = @id",
-            "DELETE FROM taskswarm_blobs WHERE run = @id",
-            "DELETE FROM taskswarm_snapshots WHERE persistence_id = @id",
-            "DELETE FROM taskswarm_journal WHERE persistence_id = @id",
-        ];
-        foreach (string statement in statements)
-        {
-            await session.Sql(statement, ("id", id)).RunAsync();
-        }
-
+        await session.Sql(
+            """
+            DELETE FROM taskswarm_runs WHERE id = @id;
+            DELETE FROM taskswarm_blobs WHERE run = @id;
+            DELETE FROM taskswarm_snapshots WHERE persistence_id = @id;
+            DELETE FROM taskswarm_journal WHERE persistence_id = @id
+            """,
+            ("id", id)).RunAsync();
         await transaction.CommitAsync(session.Cancellation);
     }
 
@@ -215,10 +213,4 @@ internal static partial class RunTable
 
     private static long LeaseUntil(Session session) =>
         Micros(session.Database.Options.Clock.GetUtcNow() + session.Database.Options.Lease);
-}
-
-/// <summary>Which writer owns a run, if any, and the run's last committed epoch.</summary>
-internal sealed record RunOwnership(byte[]? Token, long Epochs)
-{
-    public bool IsOf(Owner owner) => Token.AsSpan().SequenceEqual(owner.Token);
 }

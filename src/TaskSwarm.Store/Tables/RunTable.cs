@@ -1,5 +1,4 @@
 using System.Buffers;
-using TaskSwarm.Store.Writing;
 
 namespace TaskSwarm.Store.Tables;
 
@@ -55,40 +54,29 @@ internal static partial class RunTable
     /// <summary>All rows, unordered. Damaged rows are reported separately.</summary>
     public static async Task<RunListing> ListAsync(Session session)
     {
-        var damaged = new List<DamagedRun>();
-        string select = await SelectAsync(session);
-        List<RunRecord?> runs = await session.Sql(select).RowsAsync(reader =>
+        try
         {
-            try
-            {
-                return Read(session, reader).Record;
-            }
-            catch (StoreCorruptException e)
-            {
-                damaged.Add(new DamagedRun(reader.GetString(0), e.Message));
-                return null;
-            }
-        });
-        return new RunListing([.. runs.OfType<RunRecord>()], damaged);
-    }
+            return new(await session.Sql(await SelectAsync(session)).RowsAsync(r => Read(session, r).Record), []);
+        }
+        catch (StoreCorruptException)
+        {
+            // With one query per run, a damaged row or page affects only its own runs.
+        }
 
-    /// <summary>The same, with one query per run: a malformed page then affects only its own runs.</summary>
-    public static async Task<RunListing> ListOneByOneAsync(Session session)
-    {
         var runs = new List<RunRecord>();
         var damaged = new List<DamagedRun>();
         foreach (string id in await IdsAsync(session, ""))
         {
             try
             {
-                if (await GetAsync(session, id) is RunRow row)
+                if (await GetAsync(session with { During = $"at run {id}" }, id) is RunRow row)
                 {
                     runs.Add(row.Record);
                 }
             }
-            catch (Exception e) when (session.Database.IsDamage(e))
+            catch (StoreCorruptException e)
             {
-                damaged.Add(new DamagedRun(id, session.Database.Translate(e, $"at run {id}").Message));
+                damaged.Add(new DamagedRun(id, e.Message));
             }
         }
 
@@ -116,16 +104,9 @@ internal static partial class RunTable
             throw session.Damaged(id, $"its {name} differs from what was written");
         }
 
-        try
-        {
-            return PieceList.In(content) is PieceList pieces
-                ? (await PieceTable.ReadAsync(session, id, pieces)).ToArray()
-                : Packing.Unpack(content);
-        }
-        catch (InvalidDataException e)
-        {
-            throw session.Damaged(id, $"its {name} differs from what was written ({e.Message})");
-        }
+        return await session.VerifyAsync(id, $" in its {name}", async () => PieceList.In(content) is PieceList pieces
+            ? (await PieceTable.ReadAsync(session, id, pieces)).ToArray()
+            : Packing.Unpack(content));
     }
 
     private static byte[] BlobSum(byte[] content) => new Checksum("blob-1").Add(content).Finish();
@@ -240,12 +221,11 @@ internal sealed record RunRow(
     }
 
     /// <exception cref="StoreCorruptException">The run was sealed with another last epoch.</exception>
-    public void RequireEnd(ChainLink head, StoreAddress address)
+    public void RequireEnd(Session session, ChainLink head)
     {
         if (Seal is not null && !Checksum.Equal(head.Sum, HeadSum))
         {
-            throw new StoreCorruptException($"Run {Id} in {address} is damaged at epoch {Record.Epochs}: it is not the "
-                + "epoch that the run ended with.");
+            throw session.Damaged(Id, "it is not the epoch that the run ended with", $" at epoch {Record.Epochs}");
         }
     }
 

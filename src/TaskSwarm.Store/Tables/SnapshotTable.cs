@@ -1,8 +1,9 @@
-using TaskSwarm.Store.Writing;
+using Akka.Actor;
+using Akka.Persistence;
 
 namespace TaskSwarm.Store.Tables;
 
-/// <summary>Reads the rows of the snapshot store, without starting an actor.</summary>
+/// <summary>Lists snapshots, which the plugin cannot, and loads them through it.</summary>
 internal static class SnapshotTable
 {
     /// <summary>A run's own snapshots, newest first.</summary>
@@ -48,56 +49,37 @@ internal static class SnapshotTable
     public static async Task<SnapshotBlock?> OpenAsync(Session session, SnapshotPlace place, bool withContent = true)
     {
         byte[] sum = await EpochChain.SnapshotSumAsync(session, place.Run, place.Epoch);
-        SnapshotBlock? block = await RowAsync(session, place, sum);
-        if (block?.Pieces is not PieceList pieces)
-        {
-            return block;
-        }
-
+        PieceList? pieces = null;
         try
         {
-            if (!withContent)
+            SnapshotBlock? block = await LoadAsync(session, place, sum);
+            pieces = block?.Pieces;
+            return pieces is null ? block : block! with
             {
-                await PieceTable.CheckAsync(session, place.Run.Id, pieces);
-                return block;
-            }
-
-            return block with { Content = await PieceTable.ReadAsync(session, place.Run.Id, pieces), Pieces = null };
+                Content = await PieceTable.ReadAsync(session, place.Run.Id, pieces, withContent),
+                Pieces = null,
+            };
         }
-        catch (InvalidDataException e)
+        catch (Exception e) when (Columns.IsDamage(e.GetBaseException()))
         {
             // The run's writer may have deleted the snapshot while its pieces were read.
-            SnapshotBlock? now = await RowAsync(session, place, sum);
-            return pieces.Id.AsSpan().SequenceEqual(now?.Pieces?.Id) ? throw Damaged(session, place, e.Message) : null;
+            return pieces is null || Checksum.Equal((await LoadAsync(session, place, sum))?.Pieces?.Id, pieces.Id)
+                ? throw Damaged(session, place, e.GetBaseException().Message)
+                : null;
         }
     }
 
-    private static Task<SnapshotBlock?> RowAsync(Session session, SnapshotPlace place, byte[] epochSum) => session.Sql(
-        """
-        SELECT serializer_id, manifest, created, snapshot FROM taskswarm_snapshots
-        WHERE persistence_id = @run AND sequence_number = @sequence
-        """,
-        ("run", place.Run.Id), ("sequence", place.Sequence)).RowAsync(r => Read(session, r, place, epochSum));
-
-    private static SnapshotBlock Read(Session session, DbDataReader reader, SnapshotPlace place, byte[] epochSum)
-    {
-        try
-        {
-            if (reader.GetInt32(0) != StoreSerializer.Id
-                || reader.GetString(1) != SnapshotRecord.SnapshotFormat.Manifest
-                || reader.GetInt64(2) != Database.Created)
+    private static Task<SnapshotBlock?> LoadAsync(Session session, SnapshotPlace place, byte[] epochSum) =>
+        session.QueryAsync(async system =>
+            await system.Snapshots.Ask(new LoadSnapshot(place.Run.Id, new(place.Sequence), place.Sequence)) switch
             {
-                throw new InvalidDataException("a column beside it differs from what was written");
-            }
-
-            SnapshotBlock block = new SnapshotRecord(reader.Bytes(3)).Open(epochSum);
-            return block.Epoch == place.Epoch ? block : throw new InvalidDataException("it belongs to another epoch");
-        }
-        catch (Exception e) when (Columns.IsDamage(e))
-        {
-            throw Damaged(session, place, e.Message);
-        }
-    }
+                LoadSnapshotFailed failed => throw failed.Cause,
+                LoadSnapshotResult { Snapshot: { } found } when found.Metadata.SequenceNr == place.Sequence =>
+                    (found.Snapshot as SnapshotRecord)?.Open(epochSum) is { } block && block.Epoch == place.Epoch
+                        ? block
+                        : throw new InvalidDataException("it belongs to another epoch"),
+                _ => null,
+            });
 
     private static StoreCorruptException Damaged(Session session, SnapshotPlace place, string what) => new(
         $"The snapshot of run {place.Run.Id} in {session.Database.Address} after epoch {place.Epoch} is damaged: "
@@ -109,7 +91,7 @@ internal static class SnapshotTable
 
 /// <summary>The position of a stored snapshot.</summary>
 /// <param name="Run">The run that has saved it.</param>
-/// <param name="Sequence">Sequence number in that run's own journal.</param>
+/// <param name="Sequence">Its epoch, counted from that run's fork epoch.</param>
 /// <param name="UntilMicros">Simulated time, not verified; null if the header cannot be read.</param>
 internal sealed record SnapshotPlace(RunRow Run, long Sequence, long? UntilMicros)
 {

@@ -2,6 +2,8 @@ using System.Buffers;
 using System.Buffers.Binary;
 using System.IO.Hashing;
 using System.Text;
+using Akka.Actor;
+using Akka.Serialization;
 using K4os.Compression.LZ4;
 
 namespace TaskSwarm.Store.Tables;
@@ -12,8 +14,7 @@ namespace TaskSwarm.Store.Tables;
 /// </summary>
 /// <remarks>
 /// Layout, little endian: 0 magic number, 4 owner (16), 20 checksum (16), 36 the numbers (8 each), the digest's length
-/// (2), the digest, the compressed payload. The owner has a fixed offset because the database compares it with the
-/// run's row on every insert.
+/// (2), the digest, the compressed payload. SQL finds the owner and the first number at their offsets.
 /// </remarks>
 /// <exception cref="InvalidDataException">The bytes have another header; their checksum is not verified.</exception>
 internal abstract class StoredRecord(RecordFormat format, byte[] bytes)
@@ -98,6 +99,8 @@ internal sealed class EpochRecord(byte[] bytes) : StoredRecord(EpochFormat, byte
 {
     public static readonly RecordFormat EpochFormat = new("TSE1", "epoch-1", "an epoch", 6);
 
+    public long Epoch => Number(0);
+
     public long UntilMicros => Number(3);
 
     public ChainLink Link => new(Sum, Number(5));
@@ -111,7 +114,7 @@ internal sealed class EpochRecord(byte[] bytes) : StoredRecord(EpochFormat, byte
     public EpochBlock Open(byte[] previous)
     {
         (byte[] payload, PieceList? pieces) = Unpack(previous);
-        return new(Number(0), Number(1), Number(2), UntilMicros, Number(4), Digest, payload) { Pieces = pieces };
+        return new(Epoch, Number(1), Number(2), UntilMicros, Number(4), Digest, payload) { Pieces = pieces };
     }
 }
 
@@ -132,6 +135,26 @@ internal sealed class SnapshotRecord(byte[] bytes) : StoredRecord(SnapshotFormat
         (byte[] payload, PieceList? pieces) = Unpack(epochSum);
         return new SnapshotBlock(Number(0), Number(1), UntilMicros, Digest, payload) { Pieces = pieces };
     }
+}
+
+/// <summary>Passes records through as bytes, and the states that mark a new writer or the end as one byte.</summary>
+internal sealed class StoreSerializer(ExtendedActorSystem system) : SerializerWithStringManifest(system)
+{
+    public const int Id = 174_001;
+
+    private const string State = "state-1";
+
+    public override int Identifier => Id;
+
+    public override string Manifest(object o) => (o as StoredRecord)?.Format.Manifest ?? State;
+
+    public override byte[] ToBinary(object obj) => (obj as StoredRecord)?.Bytes ?? [(byte)(RunState)obj];
+
+    public override object FromBinary(byte[] bytes, string manifest) =>
+        manifest == EpochRecord.EpochFormat.Manifest ? new EpochRecord(bytes)
+        : manifest == SnapshotRecord.SnapshotFormat.Manifest ? new SnapshotRecord(bytes)
+        : manifest == State && bytes is [byte state] ? (RunState)state
+        : throw new InvalidDataException(Columns.Differ);
 }
 
 /// <summary>

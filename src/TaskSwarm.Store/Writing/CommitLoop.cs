@@ -1,5 +1,4 @@
 using System.Threading.Channels;
-using TaskSwarm.Store.Tables;
 
 namespace TaskSwarm.Store.Writing;
 
@@ -9,7 +8,6 @@ namespace TaskSwarm.Store.Writing;
 /// </summary>
 internal sealed class CommitLoop
 {
-    private static readonly TimeSpan ProbeTime = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan ReleaseLimit = TimeSpan.FromSeconds(5);
 
     private readonly Database _database;
@@ -54,13 +52,25 @@ internal sealed class CommitLoop
     public Task AddAsync(SnapshotBlock block, byte[]? epochSum, CancellationToken cancellation) =>
         EnqueueAsync(stop => CommitAsync(block, epochSum ?? _head.Sum, stop), cancellation);
 
-    /// <summary>Waits until everything that is queued has been committed.</summary>
-    public async Task DrainAsync(CancellationToken cancellation)
+    /// <summary>Once the queue is committed, deletes the pieces whose row was thinned out or never came.</summary>
+    /// <returns>How many were spared, since a row that is coming names them.</returns>
+    public async Task<int> SweepAsync(byte[] coming, CancellationToken cancellation)
     {
-        var reached = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        await EnqueueAsync(_ => Task.FromResult(reached.TrySetResult()), cancellation);
-        await Task.WhenAny(reached.Task, Ended).WaitAsync(cancellation);
+        var swept = new TaskCompletionSource<int>(TaskCreationOptions.RunContinuationsAsynchronously);
+        await EnqueueAsync(async stop =>
+        {
+            List<PieceKey> unused = await _database.RetryAsync(_run.During, s => PieceTable.UnusedAsync(s, Id), stop);
+            int spared = unused.RemoveAll(key => key.IsNamedBy(coming));
+            foreach (PieceKey key in unused)
+            {
+                await _database.RetryAsync(_run.During, s => PieceTable.DeleteAsync(s, Id, _run.Owner, key), stop);
+            }
+
+            swept.SetResult(spared);
+        }, cancellation);
+        await Task.WhenAny(swept.Task, Ended).WaitAsync(cancellation);
         ThrowIfFailed();
+        return await swept.Task;
     }
 
     /// <summary>Has the run sealed once the queue is committed; without an ending, as interrupted.</summary>
@@ -100,19 +110,18 @@ internal sealed class CommitLoop
     private async Task RunAsync(CancellationToken closing)
     {
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(closing);
-        _ = _journal.WarmUpAsync(stop.Token);
         Task leasing = KeepLeaseAsync(stop.Token);
         Task writing = WriteAsync(stop.Token);
         Task first = await Task.WhenAny(writing, leasing);
         await stop.CancelAsync();
         await writing.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        _journal.Stop();
+        _journal.Dispose();
         StoreException? failure = writing.IsCompletedSuccessfully ? null
             : !closing.IsCancellationRequested && first.Exception?.InnerException is Exception e ? await GiveUpAsync(e)
             : new StoreException($"The store {_database.Address} was closed {_run.During}.");
 
         // Whoever learns of the failure may resume the run at once.
-        LiveOwners.Remove(_run.Owner);
+        _run.Owner.Leave();
         _failure = failure;
         _queue.Writer.TryComplete();
     }
@@ -127,27 +136,30 @@ internal sealed class CommitLoop
             _queue.Reader.TryRead(out _);
         }
 
+        if (_ending is { State: not RunState.Interrupted } && _head.Sequence > 0)
+        {
+            // Tells those who follow the journal that nothing more will come.
+            await AppendAsync(_ending.State, stop);
+        }
+
         _isSealing = true;
-        await RetryAsync(_ => _database.RequestAsync(_run.During, s => SealAsync(s, _ending), stop), stop);
+        await _database.RetryAsync(_run.During, s => SealAsync(s, _ending), stop);
     }
 
     private async Task CommitAsync(EpochBlock block, CancellationToken stop)
     {
         var record = EpochRecord.Of(block, _run.Owner.Token, _head);
         block.OnPacked?.Invoke();
-        await RetryAsync(async isRepeated =>
-        {
-            // A failed attempt may have been committed nevertheless.
-            if (!isRepeated || await StoredEpochsAsync(stop) < block.Number)
-            {
-                await _journal.AppendAsync(block.Number - _run.Record.ForkEpoch, record, stop);
-            }
-        }, stop);
-        _head = record.Link;
+        _head = record.Link with { Sequence = await AppendAsync(record, stop) };
         Volatile.Write(ref _committed, block.Number);
     }
 
-    private Task CommitAsync(SnapshotBlock block, byte[] epochSum, CancellationToken stop)
+    /// <returns>The event's sequence number.</returns>
+    private Task<long> AppendAsync(object item, CancellationToken stop) => RetryAsync(
+        highest => highest > _head.Sequence ? Task.CompletedTask : _journal.AppendAsync(_head.Sequence + 1, item, stop),
+        stop);
+
+    private async Task CommitAsync(SnapshotBlock block, byte[] epochSum, CancellationToken stop)
     {
         var record = SnapshotRecord.Of(block, _run.Owner.Token, epochSum);
         long sequence = block.Epoch - _run.Record.ForkEpoch;
@@ -156,50 +168,19 @@ internal sealed class CommitLoop
         _snapshots.Add(sequence);
         List<long> surplus = SnapshotThinning.Surplus([.. _snapshots.Where(s => s <= sequence)]);
         _snapshots.ExceptWith(surplus);
-        return RetryAsync(async isRepeated =>
-        {
-            if (isRepeated)
-            {
-                await StoredEpochsAsync(stop);
-            }
+        await RetryAsync(_ => _journal.SaveAsync(sequence, record, surplus, stop), stop);
+    }
 
-            // The plugin is slow at first, so the hang watch cannot time it. It times a renewal instead.
-            using var probe = new Timer(_ => _ = RenewAsync(), null, ProbeTime, Timeout.InfiniteTimeSpan);
-            await _journal.SaveAsync(sequence, record, surplus, stop);
+    /// <summary>Repeats a write while this writer owns the run. It is given the highest sequence number, since a failed
+    /// attempt may have been committed nevertheless.</summary>
+    private Task<long> RetryAsync(Func<long, Task> write, CancellationToken stop) =>
+        _database.AttemptAsync(_run.During, async isRepeated =>
+        {
+            await write(isRepeated
+                ? await _database.UseAsync(s => JournalTable.HighestAsync(s, Id, _run.Owner), stop)
+                : _head.Sequence);
+            return _head.Sequence + 1;
         }, stop);
-    }
-
-    /// <param name="attempt">Makes an attempt, given whether an earlier one has failed.</param>
-    /// <param name="stop">Ends the attempts.</param>
-    private async Task RetryAsync(Func<bool, Task> attempt, CancellationToken stop)
-    {
-        var retries = new Retries(_database, _run.During);
-        while (true)
-        {
-            try
-            {
-                await attempt(retries.HasFailed);
-                retries.Succeed();
-                return;
-            }
-            catch (Exception e) when (e is not StoreException && !stop.IsCancellationRequested)
-            {
-                await retries.PauseAsync(e, stop);
-            }
-        }
-    }
-
-    /// <summary>The number of the last epoch in the database.</summary>
-    /// <exception cref="StoreException">This writer has lost the run.</exception>
-    private Task<long> StoredEpochsAsync(CancellationToken stop) => _database.UseAsync(
-        async session => await RunTable.OwnershipAsync(session, Id) is { } stored && stored.IsOf(_run.Owner)
-            ? stored.Epochs
-            : throw await LossAsync(session),
-        stop);
-
-    /// <summary>Why this writer no longer owns the run.</summary>
-    private async Task<StoreException> LossAsync(Session session) =>
-        await RunTable.OwnershipAsync(session, Id) is null ? _database.Lost(Id) : _database.TakenOver(Id);
 
     /// <summary>Seals the run; without an ending, as interrupted after the last epoch in the database, whose commit may
     /// not have been acknowledged.</summary>
@@ -208,8 +189,9 @@ internal sealed class CommitLoop
         byte[] sum = _head.Sum;
         if (ending is null)
         {
-            long own = ((await RunTable.OwnershipAsync(session, Id))?.Epochs ?? 0) - _run.Record.ForkEpoch;
-            EpochRecord? last = own > 0 ? await JournalTable.HeadAsync(session, Id, own) : null;
+            EpochRecord? last = await RunTable.GetAsync(session, Id) is RunRow row && row.Record.Epochs > row.ForkEpoch
+                ? (await JournalTable.FindAsync(session, row, row.Record.Epochs)).Record
+                : null;
             sum = last?.Sum ?? _run.Head.Sum;
             ending = new RunEnding(
                 RunState.Interrupted, last?.Digest ?? "", last?.Link.Events ?? 0, last?.UntilMicros ?? 0, default);
@@ -218,7 +200,7 @@ internal sealed class CommitLoop
         _endedAt ??= _database.Options.Clock.GetUtcNow();
         return await RunTable.SealAsync(session, Id, _run.Owner, ending, _endedAt.Value, sum)
             ? true
-            : throw await LossAsync(session);
+            : throw await RunTable.LossAsync(session, Id);
     }
 
     /// <summary>Releases the run if the database allows it.</summary>
@@ -259,7 +241,8 @@ internal sealed class CommitLoop
             // An open connection would keep writing to a deleted file.
             _database.Reopen();
             return await _database.RequestAsync(
-                _run.During, async s => await RunTable.RenewAsync(s, Id, _run.Owner) ? null : await LossAsync(s),
+                _run.During,
+                async s => await RunTable.RenewAsync(s, Id, _run.Owner) ? null : await RunTable.LossAsync(s, Id),
                 CancellationToken.None);
         }
         catch (Exception e)

@@ -16,15 +16,22 @@ internal sealed record Owner(byte[] Token, string Machine, string Process)
     private static readonly string ThisProcess = string.Create(
         CultureInfo.InvariantCulture, $"{Environment.ProcessId}:{StartOf(Environment.ProcessId)}");
 
+    /// <summary>The writers of this process, whose state is known exactly.</summary>
+    private static readonly ConcurrentDictionary<string, bool> Live = [];
+
     public static Owner Create() =>
-        new(RandomNumberGenerator.GetBytes(Tables.StoredRecord.OwnerSize), ThisMachine, ThisProcess);
+        new(RandomNumberGenerator.GetBytes(StoredRecord.OwnerSize), ThisMachine, ThisProcess);
+
+    public void Enter() => Live[Convert.ToHexString(Token)] = true;
+
+    public void Leave() => Live.TryRemove(Convert.ToHexString(Token), out _);
 
     /// <summary>Whether it may still be writing, given the remaining time of its lease. For another machine, only the
     /// lease shows that.</summary>
     public bool IsAlive(TimeSpan leaseLeft) => leaseLeft > TimeSpan.Zero && (Machine != ThisMachine || IsRunningHere());
 
     private bool IsRunningHere() => Process == ThisProcess
-        ? LiveOwners.Contains(Token)
+        ? Live.ContainsKey(Convert.ToHexString(Token))
         : Process.Split(':', 2) is [var number, var start]
             && int.TryParse(number, NumberStyles.None, CultureInfo.InvariantCulture, out int id)
             && StartOf(id) == start;
@@ -64,16 +71,4 @@ internal sealed record Owner(byte[] Token, string Machine, string Process)
         const string Link = "/proc/self/ns/pid";
         return OperatingSystem.IsLinux() && new FileInfo(Link).LinkTarget is string target ? " " + target : "";
     }
-}
-
-/// <summary>The writers of this process, whose state is known exactly.</summary>
-internal static class LiveOwners
-{
-    private static readonly ConcurrentDictionary<string, bool> Tokens = new(StringComparer.Ordinal);
-
-    public static void Add(Owner owner) => Tokens[Convert.ToHexString(owner.Token)] = true;
-
-    public static void Remove(Owner owner) => Tokens.TryRemove(Convert.ToHexString(owner.Token), out _);
-
-    public static bool Contains(byte[] token) => Tokens.ContainsKey(Convert.ToHexString(token));
 }

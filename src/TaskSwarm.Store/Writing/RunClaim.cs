@@ -1,12 +1,9 @@
-using TaskSwarm.Store.Tables;
-
 namespace TaskSwarm.Store.Writing;
 
 /// <summary>Makes a new writer the owner of a run. A failed attempt can be repeated: it may have been committed, which
 /// the next one recognises by the owner's token.</summary>
-internal sealed class RunClaim
+internal sealed class RunClaim(Owner owner)
 {
-    private readonly Owner _owner = Owner.Create();
     private string _newId = RunIds.Create();
 
     public async Task<ClaimedRun> CreateAsync(Session session, RunDraft draft)
@@ -22,15 +19,15 @@ internal sealed class RunClaim
                 StartedAt = RunTable.Time(RunTable.Micros(session.Database.Options.Clock.GetUtcNow())),
                 Epochs = draft.ForkEpoch,
             };
-            if (await RunTable.AddAsync(session, record, draft, parent.Sum, _owner) is byte[] genesis)
+            if (await RunTable.AddAsync(session, record, draft, parent.Sum, owner) is byte[] genesis)
             {
-                return Claimed(record, parent with { Sum = genesis });
+                return new ClaimedRun(record, owner, new ChainLink(genesis, parent.Events));
             }
 
-            if ((await RunTable.OwnershipAsync(session, record.Id))?.IsOf(_owner) == true)
+            if (Checksum.Equal(await RunTable.OwnerAsync(session, record.Id), owner.Token))
             {
                 RunRow row = await RunTable.RequireAsync(session, record.Id);
-                return Claimed(row.Record, parent with { Sum = row.Genesis });
+                return new ClaimedRun(row.Record, owner, new ChainLink(row.Genesis, parent.Events));
             }
 
             _newId = draft.Id is null
@@ -40,12 +37,37 @@ internal sealed class RunClaim
         }
     }
 
-    /// <summary>Takes over a run whose writer is gone.</summary>
-    public async Task<ClaimedRun> ContinueAsync(Session session, string id)
+    /// <summary>Takes over a run whose writer is gone. In case that is only slow, an event takes the next sequence
+    /// number, with which its next epoch collides.</summary>
+    public async Task<ClaimedRun> ContinueAsync(Database database, string id, CancellationToken stop)
     {
+        const string During = "while a run was resumed";
+        using var journal = new RunJournal(database, id);
+        await database.RetryAsync(During, s => TakeOverAsync(s, id), stop);
+        long fence = await database.AttemptAsync(During, async _ =>
+        {
+            long next = 1 + await database.RequestAsync(During, s => JournalTable.HighestAsync(s, id, owner), stop);
+            await journal.AppendAsync(next, RunState.Running, stop);
+            return next;
+        }, stop);
+
+        // Read again: only from now on can no other writer add epochs.
+        return await database.RetryAsync(During, async session =>
+        {
+            RunRow row = await RunTable.RequireAsync(session, id);
+            ChainLink head = await EpochChain.CheckTailAsync(session, row, row.Record.Epochs);
+            return new ClaimedRun(row.Record, owner, head with { Sequence = fence })
+            {
+                Snapshots = await SnapshotTable.PlacesAsync(session, row),
+            };
+        }, stop);
+    }
+
+    private async Task<RunRow> TakeOverAsync(Session session, string id)
+    {
+        byte[]? former = await RunTable.OwnerAsync(session, id);
         RunRow row = await RunTable.RequireAsync(session, id);
-        RunOwnership? former = await RunTable.OwnershipAsync(session, id);
-        if (former?.IsOf(_owner) != true)
+        if (!Checksum.Equal(former, owner.Token))
         {
             StoreAddress address = session.Database.Address;
             row.RequireUnowned(address);
@@ -56,21 +78,16 @@ internal sealed class RunClaim
             }
 
             // Check before any change: a damaged run stays as it is.
-            await EpochChain.CheckTailAsync(session, row);
+            await EpochChain.CheckTailAsync(session, row, row.Record.Epochs);
             await session.Database.MigrateAsync(session);
             // If another writer has taken the run meanwhile, the former owner does not match and no row changes.
-            if (!await RunTable.TakeOverAsync(session, id, former?.Token, _owner))
+            if (!await RunTable.TakeOverAsync(session, id, former, owner))
             {
                 throw new RunOwnedException($"Run {id} in {address} was just taken by another writer.");
             }
         }
 
-        // Read again: only from now on can no other writer add epochs.
-        row = await RunTable.RequireAsync(session, id);
-        ChainLink head = await EpochChain.CheckTailAsync(session, row);
-        List<SnapshotPlace> places = await SnapshotTable.PlacesAsync(session, row);
-        bool hasPieces = (await PieceTable.AllAsync(session, id)).Count > 0;
-        return Claimed(row.Record, head) with { Snapshots = places, HasPieces = hasPieces };
+        return row;
     }
 
     /// <summary>Where a fork's chain continues that of its parent.</summary>
@@ -89,12 +106,6 @@ internal sealed class RunClaim
             : throw new StoreException($"Run {draft.Parent} in {session.Database.Address} is stored up to epoch "
                 + $"{parent.Record.Epochs}, so it cannot be forked at epoch {draft.ForkEpoch}.");
     }
-
-    private ClaimedRun Claimed(RunRecord record, ChainLink head)
-    {
-        LiveOwners.Add(_owner);
-        return new ClaimedRun(record, _owner, head);
-    }
 }
 
 /// <summary>A run as its new writer finds it.</summary>
@@ -104,9 +115,6 @@ internal sealed class RunClaim
 internal sealed record ClaimedRun(RunRecord Record, Owner Owner, ChainLink Head)
 {
     public IReadOnlyList<SnapshotPlace> Snapshots { get; init; } = [];
-
-    /// <summary>Whether an earlier writer stored pieces of it.</summary>
-    public bool HasPieces { get; init; }
 
     public string During => Database.WhileWriting(Record.Id);
 }

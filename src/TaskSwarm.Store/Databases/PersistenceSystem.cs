@@ -1,0 +1,124 @@
+using System.Collections.Concurrent;
+using Akka.Actor;
+using Akka.Configuration;
+using Akka.Persistence;
+using Akka.Persistence.Query;
+using Akka.Persistence.Sql;
+using Akka.Persistence.Sql.Config;
+using Akka.Persistence.Sql.Query;
+using Akka.Persistence.Sql.Snapshot;
+using Akka.Streams.Dsl;
+using LinqToDB;
+using LinqToDB.Interceptors;
+
+namespace TaskSwarm.Store.Databases;
+
+/// <summary>Akka.Persistence.Sql on a store's database, in an actor system that outlives those of runs.</summary>
+/// <remarks>Each instance of the plugin compiles its queries anew, which takes longer than a short run. So a store
+/// that is closed leaves its system to the next.</remarks>
+internal sealed class PersistenceSystem : IEntityServiceInterceptor
+{
+    private static readonly ConcurrentDictionary<string, ConcurrentStack<PersistenceSystem>> Idle = [];
+
+    private readonly Lazy<SqlReadJournal> _queries;
+    private volatile Database? _database;
+    private int _unanswered;
+
+    private PersistenceSystem(string provider)
+    {
+        Config plugin = Plugin(provider, "set by code");
+        Config config = Settings()
+            .WithFallback(At(SqlPersistence.JournalConfigPath, plugin))
+            .WithFallback(At(SqlPersistence.SnapshotStoreConfigPath, plugin))
+            .WithFallback(At(SqlPersistence.QueryConfigPath, plugin));
+        DataOptions options = new DataOptions().UseProvider(provider).UseInterceptor(this)
+            .UseDataProvider(LinqToDB.Data.DataConnection.GetDataProvider(provider, "")!)
+            .UseConnectionFactory(_ => Database.Connect())
+            .UseAfterConnectionOpened(_ => { }, (opened, stop) => Database.SetUpAsync(opened, stop));
+        Actors = ActorSystem.Create("taskswarm-store", BootstrapSetup.Create()
+            .WithConfig(config.WithFallback(SqlPersistence.DefaultConfiguration)).And(new DataOptionsSetup(options)));
+        Journal = Persistence.Instance.Apply(Actors).JournalFor(SqlPersistence.JournalConfigPath);
+        _queries = new(() => Actors.ReadJournalFor<SqlReadJournal>(SqlReadJournal.Identifier));
+    }
+
+    public ActorSystem Actors { get; }
+
+    public IActorRef Journal { get; }
+
+    public IActorRef Snapshots =>
+        Persistence.Instance.Apply(Actors).SnapshotStoreFor(SqlPersistence.SnapshotStoreConfigPath);
+
+    private Database Database => _database ?? throw new StoreException("The store is closed.");
+
+    public static PersistenceSystem Rent(Database database)
+    {
+        PersistenceSystem system = Idle.GetOrAdd(database.ProviderName, _ => []).TryPop(out PersistenceSystem? idle)
+            ? idle
+            : new PersistenceSystem(database.ProviderName);
+        system._database = database;
+        return system;
+    }
+
+    /// <inheritdoc cref="RunStore.AddJournalAsync"/>
+    public static string AddJournal(ActorSystem system, Database database)
+    {
+        string id = $"taskswarm-journal-{Guid.NewGuid():N}";
+        system.Settings.InjectTopLevelFallback(At(id, Plugin(database.ProviderName, database.ConnectionString)
+            .WithFallback(SqlPersistence.DefaultJournalConfiguration)));
+        return id;
+    }
+
+    public void Return()
+    {
+        ConcurrentStack<PersistenceSystem> idle = Idle[Database.ProviderName];
+        _database = null;
+
+        // A request that failed or was given up may still be queued, and must not reach another database.
+        if (Volatile.Read(ref _unanswered) > 0)
+        {
+            _ = Actors.Terminate();
+            return;
+        }
+
+        idle.Push(this);
+    }
+
+    /// <summary>Makes a request of the plugin, unless the system has been returned.</summary>
+    public async Task<T> UseAsync<T>(Database user, Func<PersistenceSystem, Task<T>> request)
+    {
+        Interlocked.Increment(ref _unanswered);
+        ObjectDisposedException.ThrowIf(_database != user, user);
+        T answer = await request(this);
+        Interlocked.Decrement(ref _unanswered);
+        return answer;
+    }
+
+    public async Task<IReadOnlyList<EventEnvelope>> EventsAsync(string run, long from, long to)
+    {
+        // The read journal gives the journal five seconds to start, too few on a busy machine.
+        await Journal.Ask(new Identify(run));
+        return await _queries.Value.CurrentEventsByPersistenceId(run, from, to)
+            .RunWith(Sink.Seq<EventEnvelope>(), Actors);
+    }
+
+    /// <summary>Verifies the constant that stands for a snapshot's time, which is too large for a date.</summary>
+    public object EntityCreated(EntityCreatedEventData eventData, object entity)
+    {
+        if (entity is LongSnapshotRow row)
+        {
+            row.Created = row.Created == Database.Created ? 0 : throw new InvalidDataException(Columns.Differ);
+        }
+
+        return entity;
+    }
+
+    private static Config Settings() => ConfigurationFactory.FromResource<PersistenceSystem>("persistence.conf");
+
+    private static Config At(string path, Config config) =>
+        Enumerable.Reverse(path.Split('.')).Aggregate(config, (inner, key) => inner.Root.AtKey(key));
+
+    private static Config Plugin(string provider, string connection) => Settings().GetConfig("plugin").WithFallback($"""
+        provider-name = "{provider}"
+        connection-string = "{connection.Replace(@"\", @"\\").Replace("\"", "\\\"")}"
+        """);
+}
