@@ -22,6 +22,13 @@ internal static class JournalTable
             ?? throw new InvalidDataException("the row is missing"));
     }
 
+    /// <summary>The run of an epoch. It scans the journal; the length spares reading most rows.</summary>
+    public static async Task<string> RunOfAsync(Session session, EpochRecord record) => await session.Sql(
+        "SELECT persistence_id FROM taskswarm_journal WHERE length(message) = @length AND message = @bytes LIMIT 1",
+        ("length", record.Bytes.Length), ("bytes", record.Bytes)).RowAsync(static r => r.GetString(0))
+        ?? throw new RunNotFoundException($"No run in {session.Database.Address} has this epoch: it was deleted, or "
+            + "the journal is that of another store.");
+
     /// <summary>The highest sequence number, at a moment when a writer still owns the run.</summary>
     /// <exception cref="StoreException">It has lost the run.</exception>
     public static async Task<long> HighestAsync(Session session, string run, Owner owner) => await session.Sql(

@@ -30,6 +30,8 @@ internal abstract class StoredRecord(RecordFormat format, byte[] bytes)
     public byte[] Bytes { get; } =
         format.Begins(bytes) ? bytes : throw new InvalidDataException($"it is not {format.Name}");
 
+    public string Writer => Convert.ToHexString(Bytes, OwnerOffset, OwnerSize);
+
     public byte[] Sum => Bytes.AsSpan(SumOffset, Checksum.Size).ToArray();
 
     public string Digest => Encoding.UTF8.GetString(Bytes.AsSpan(Format.HeadSize, DigestLength));
