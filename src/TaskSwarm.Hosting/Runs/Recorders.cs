@@ -170,6 +170,7 @@ internal sealed class StoreRecorder(
         return new SnapshotBlock(epoch, commit.Window.Number, commit.Window.End.Micros, digest, default)
         {
             Content = state,
+            Parts = run.StoredParts,
         };
     }
 

@@ -9,6 +9,9 @@ internal sealed class StoredState
     /// scenario.</summary>
     private const int Mark = -1;
 
+    /// <summary>The same for one of which other nodes have stored parts.</summary>
+    private const int DividedMark = -2;
+
     private ReadOnlySequence<byte> _states;
 
     /// <summary>Reads what is in front of the states.</summary>
@@ -17,13 +20,14 @@ internal sealed class StoredState
         (Epoch, Until) = (block.Epoch, new SimTime(block.UntilMicros));
         var reader = StateReader.Of(block.Content);
         Part = reader.ReadInt32();
-        if (Part == Mark)
+        bool isDivided = Part == DividedMark;
+        if (Part is Mark or DividedMark)
         {
             Layout = reader.ReadString();
             Part = reader.ReadInt32();
         }
 
-        _states = reader.TakeRest();
+        _states = isDivided ? DividedState.Join(reader) : reader.TakeRest();
     }
 
     /// <summary>The epoch after which it was taken.</summary>
@@ -49,10 +53,12 @@ internal sealed class StoredState
     public static ReadOnlySequence<byte> Capture(RunCore run, int part, string layout, int pieceBytes)
     {
         var writer = new StateWriter { PieceBytes = pieceBytes };
-        writer.Write(Mark);
+        bool isDivided = run.StoredParts.Count > 0;
+        writer.Write(isDivided ? DividedMark : Mark);
         writer.Write(layout);
         writer.Write(part);
-        run.Capture(writer);
+        Action<StateWriter> capture = isDivided ? run.CaptureDivided : run.Capture;
+        capture(writer);
         return writer.Content;
     }
 
