@@ -164,18 +164,30 @@ public sealed class FaultTests : IDisposable
     [Fact]
     public async Task An_epoch_whose_commit_was_not_acknowledged_is_not_written_twice()
     {
-        await using RunStore store = await RunStore.OpenAsync(_folder.Address);
+        var troubled = new Trouble();
+        await using RunStore store = await RunStore.OpenAsync(
+            _folder.Address, troubled.Options() with { SqliteLockWait = TimeSpan.FromSeconds(30) });
         await using RunWriter writer = await store.CreateAsync(Some.Draft("once"));
+        await writer.WriteAsync(Some.Epoch(1));
+        while (writer.CommittedEpoch < 1)
+        {
+            await Task.Yield();
+        }
 
-        // The insert of epoch 1 reports a failure, and keeps its changes.
-        _folder.Execute("""
-            CREATE TRIGGER unheard AFTER UPDATE OF created ON taskswarm_journal WHEN NEW.sequence_number = 1
-            BEGIN SELECT RAISE(FAIL, 'the answer is lost'); END
-            """);
-        await Some.WriteUpToAsync(writer, 1);
-        await writer.CompleteAsync(Some.Ending(1));
+        // The plugin waits for the lock, and commits when the actor that it would answer is dead.
+        using (Lock())
+        {
+            await writer.WriteAsync(Some.Epoch(2));
+            await Should.ThrowAsync<TimeoutException>(troubled.First.WaitAsync(TimeSpan.FromMilliseconds(200)));
+            while (!troubled.First.IsCompleted)
+            {
+                (await store.Database.StartAsync()).Actors.ActorSelection("/user/$*").Tell(Kill.Instance);
+            }
+        }
 
-        (await Some.CountAsync(store, "once")).ShouldBe(1);
+        await writer.CompleteAsync(Some.Ending(2));
+        (await Some.CountAsync(store, "once")).ShouldBe(2);
+        await store.CheckAsync("once");
     }
 
     private static async Task WriteAsync(RunWriter writer, long from, long to)

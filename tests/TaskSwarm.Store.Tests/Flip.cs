@@ -43,7 +43,7 @@ internal static class Flip
     /// <summary>Drops the triggers, since disk corruption does not run them.</summary>
     public static void DropTriggers(SqliteConnection connection)
     {
-        foreach (string name in new[] { "journal_fence", "snapshots_fence", "snapshots_refence" })
+        foreach (string name in new[] { "journal_count", "snapshots_fence", "snapshots_refence" })
         {
             using SqliteCommand drop = connection.CreateCommand();
             drop.CommandText = $"DROP TRIGGER IF EXISTS taskswarm_{name}";

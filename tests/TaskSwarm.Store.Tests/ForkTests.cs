@@ -22,7 +22,7 @@ public sealed class ForkTests : IDisposable
         blocks.Take(6).All(b => Some.Same(b, Some.Epoch(b.Number))).ShouldBeTrue();
         blocks.Skip(6).All(b => Some.Same(b, Other(b.Number))).ShouldBeTrue();
         (await ReadAsync(store, "grandchild", 8)).Select(b => b.Number).ShouldBe([8, 9, 10, 11, 12]);
-        _folder.Execute("SELECT count(*) FROM taskswarm_journal").ShouldBe(10 + 3 + 4);
+        _folder.Execute("SELECT count(*) FROM taskswarm_journal WHERE manifest = 'epoch-1'").ShouldBe(10 + 3 + 4);
         RunRecord run = await store.FindAsync("grandchild");
         run.ShouldSatisfyAllConditions(
             () => run.Parent.ShouldBe("child"), () => run.ForkEpoch.ShouldBe(8), () => run.Epochs.ShouldBe(12));
@@ -101,9 +101,7 @@ public sealed class ForkTests : IDisposable
         await Some.RunAsync(store, 5, "root");
         await ForkAsync(store, "child", "root", 4, 6);
         await Should.ThrowAsync<RunNotFoundException>(() => store.DeleteAsync("nobody"));
-        _folder.Execute("UPDATE taskswarm_journal SET message = (SELECT message FROM taskswarm_journal "
-            + "WHERE sequence_number = 3 AND persistence_id = 'root') "
-            + "WHERE sequence_number = 4 AND persistence_id = 'root'");
+        Flip.Blob(_folder, "taskswarm_journal", "message", "sequence_number = 4 AND persistence_id = 'root'", 25);
         (await Should.ThrowAsync<StoreCorruptException>(() => ReadAsync(store, "child", 1))).Message
             .ShouldContain("its parent root is not what it forked from");
     }

@@ -35,6 +35,7 @@ public sealed class MigrationTests : IDisposable
     [Theory]
     [InlineData(1)]
     [InlineData(2)]
+    [InlineData(3)]
     public async Task The_first_new_run_migrates_the_store_and_all_former_runs_read_as_before(int version)
     {
         Released.CopyTo(_folder, version);
@@ -66,6 +67,7 @@ public sealed class MigrationTests : IDisposable
     [Theory]
     [InlineData(1)]
     [InlineData(2)]
+    [InlineData(3)]
     public async Task A_migrated_schema_equals_a_new_one(int version)
     {
         Released.CopyTo(_folder, version);

@@ -63,8 +63,8 @@ public sealed class OpeningTests : IDisposable
         {
         }
 
-        _folder.Execute("UPDATE taskswarm_schema SET version = 4");
-        await RefuseAsync("a newer version of TaskSwarm: its schema is version 4, this program's is 3");
+        _folder.Execute("UPDATE taskswarm_schema SET version = 5");
+        await RefuseAsync("a newer version of TaskSwarm: its schema is version 5, this program's is 4");
     }
 
     [Theory]

@@ -10,6 +10,7 @@ public sealed class PostgresMigrationTests(PostgresFixture postgres) : IClassFix
     [SkippableTheory]
     [InlineData(1)]
     [InlineData(2)]
+    [InlineData(3)]
     public async Task A_migrated_schema_equals_a_new_one(int version)
     {
         StoreAddress old = postgres.NewDatabase();

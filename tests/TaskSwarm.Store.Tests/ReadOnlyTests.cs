@@ -66,6 +66,25 @@ public sealed class ReadOnlyTests : IDisposable
         Directory.GetFiles(_folder.Root).ShouldBe([_folder.File]);
     }
 
+    [SkippableTheory]
+    [InlineData(1)]
+    [InlineData(2)]
+    [InlineData(3)]
+    public async Task All_epochs_and_snapshots_of_each_released_format_are_read(int version)
+    {
+        Released.CopyTo(_folder, version);
+        Show();
+        await using RunStore store = await RunStore.OpenAsync(Shown, Reading);
+
+        string[] parts = (await Released.ContentAsync(store)).Split('\n');
+
+        foreach ((string type, string table) in new[] { ("EpochBlock", "journal"), ("SnapshotBlock", "snapshots") })
+        {
+            parts.LongCount(part => part.StartsWith(type, StringComparison.Ordinal))
+                .ShouldBeGreaterThanOrEqualTo(_folder.Execute($"SELECT count(*) FROM taskswarm_{table}"));
+        }
+    }
+
     [SkippableFact]
     public async Task What_a_writer_has_committed_is_seen_while_it_writes()
     {

@@ -19,7 +19,7 @@ internal static class Released
         "DROP TABLE taskswarm_layouts; DROP TABLE taskswarm_pieces; UPDATE taskswarm_schema SET version = 1";
 
     /// <summary>A release with each schema version, from 1.</summary>
-    private static readonly string[] Releases = ["edeebfbd", "a860a5f3"];
+    private static readonly string[] Releases = ["edeebfbd", "a860a5f3", "5d60ef75"];
 
     /// <summary>The schema in PostgreSQL.</summary>
     public static string PostgresSchema(int version) => File.ReadAllText(At(version, "postgres.sql"));
