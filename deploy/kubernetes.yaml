@@ -35,6 +35,7 @@ spec:
           image: taskswarm:latest
           # With the tag "latest" the default is Always, which ignores a loaded image.
           imagePullPolicy: IfNotPresent
+          # For jobs that outlast the nodes, add "--store", "postgresql://USER@HOST/DATABASE", and PGPASSWORD below.
           args: ["node", "--host", "$(POD).taskswarm", "--port", "4053",
                  "--seed-nodes", "taskswarm-0.taskswarm:4053,taskswarm-1.taskswarm:4053,taskswarm-2.taskswarm:4053",
                  "--join-timeout", "10min",

@@ -82,7 +82,7 @@ internal static class CommandLine
             ShippedScenarios.ByName(new CompareCommand(terminal, catalog).Build(), severalAreRuns: true),
             ShippedScenarios.ByName(new SweepCommand(terminal, catalog).Build()),
             ShippedScenarios.ByName(new StressCommand(terminal, catalog).Build()),
-            new NodeCommand(terminal, catalog).Build(),
+            new NodeCommand(terminal, catalog).Build(), new JobsCommand(terminal, catalog).Build(),
             new ClusterCommand(terminal).Build(), ShippedScenarios.ByName(ScenarioCommands.Validate(terminal, catalog)),
             ScenarioCommands.New(terminal, catalog), ScenarioCommands.Import(terminal, catalog),
             ScenarioCommands.Kinds(terminal, catalog), ScenarioCommands.Schema(terminal, catalog),

@@ -87,8 +87,7 @@ internal static class Options
     public static Option<string?> Strategy() =>
         Text("--strategy", "S", "Allocation strategy (default: the scenario's)");
 
-    public static Option<int?> ParallelRuns() =>
-        WholeNumber("--workers", HostSettings.MaxWorkers, "Number of parallel runs (default: number of processors)");
+    public static Option<bool> Detach() => Flag("--detach", "With --seed-nodes: submit a job, print its id and exit");
 
     public static Option<bool> Force() => Flag("--force", "Overwrite existing files");
 

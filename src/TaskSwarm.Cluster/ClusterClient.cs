@@ -13,13 +13,14 @@ public sealed class ClusterClient : IAsyncDisposable
     private readonly ClusterSettings _settings;
     private ActorSystem _system;
     private IActorRef _coordinator;
+    private IActorRef _queue;
     private IReadOnlyList<string> _nodes = [];
     private bool _isDisposed;
 
     private ClusterClient(ClusterSettings settings)
     {
         _settings = settings;
-        (_system, _coordinator) = Join(settings, isAgain: false);
+        (_system, _coordinator, _queue) = Join(settings, isAgain: false);
     }
 
     private bool Joined => _settings.SeedNodes.Count > 0;
@@ -78,8 +79,34 @@ public sealed class ClusterClient : IAsyncDisposable
             }
 
             // The run continues on the other side of a partition, or on nodes that are restarted. Ask for it there.
-            (_system, _coordinator) = Join(
-                _settings with { SeedNodes = [.. _settings.SeedNodes.Union(_nodes)] }, isAgain: true);
+            Rejoin();
+        }
+    }
+
+    private void Rejoin() => (_system, _coordinator, _queue) = Join(
+        _settings with { SeedNodes = [.. _settings.SeedNodes.Union(_nodes)] }, isAgain: true);
+
+    /// <summary>Repeats a request to the queue of jobs, also while nodes are restarted.</summary>
+    /// <returns>Null if stopped, or after the timeout, which is longer once the queue has answered.</returns>
+    /// <exception cref="ClusterSetupException">The cluster runs another version.</exception>
+    internal async Task<JobNews?> AskQueueAsync(ClusterMessage request, TimeSpan timeout, CancellationToken stop)
+    {
+        timeout = _nodes.Count > 0 && timeout < RunOrder.RecoveryTime ? RunOrder.RecoveryTime : timeout;
+        var clock = Stopwatch.StartNew();
+        JobNews? news = null;
+        bool IsOver() => stop.IsCancellationRequested || clock.Elapsed > timeout || VersionObjection() is not null;
+        while (true)
+        {
+            await WaitAsMemberAsync(AskAsync(
+                self => MessageFragment.Send(_queue, request, self),
+                answer => (news ??= answer as JobNews) is not null, IsOver, AnswerTimeout));
+            if (news is not null || IsOver() || !Joined)
+            {
+                _nodes = NodesNow() is { Length: > 0 } nodes ? nodes : _nodes;
+                return VersionObjection() is string objection ? throw new ClusterSetupException(objection) : news;
+            }
+
+            Rejoin();
         }
     }
 
@@ -121,23 +148,11 @@ public sealed class ClusterClient : IAsyncDisposable
     public async Task<SingleRunAnswer?> MakeAsync(string node, SingleRun run, CancellationToken stop)
     {
         var order = new MakeRun(RunOrder.UniqueNumber(), run);
-        var made = new TaskCompletionSource<SingleRunAnswer>(TaskCreationOptions.RunContinuationsAsynchronously);
-        Action<IActorRef> ask = self => NodeActor.Send(_system, node, order, self);
-        Action<ClusterMessage> take = answer =>
-        {
-            if (answer is RunMade done && done.Number == order.Number)
-            {
-                made.TrySetResult(done.Answer);
-            }
-        };
-        IActorRef asker = _system.ActorOf(Props.Create(() => new QueryActor(AskTime, ask, take)));
-        while (!made.Task.IsCompleted && !stop.IsCancellationRequested && !HasEnded && Nodes().ContainsKey(node))
-        {
-            await Task.WhenAny(made.Task, Task.Delay(AskTime, stop));
-        }
-
-        _system.Stop(asker);
-        return made.Task.IsCompleted ? await made.Task : null;
+        RunMade? made = null;
+        await AskAsync(
+            self => NodeActor.Send(_system, node, order, self), answer => (made ??= answer as RunMade) is not null,
+            () => stop.IsCancellationRequested || !Nodes().ContainsKey(node), AskTime);
+        return made?.Answer;
     }
 
     /// <summary>The cluster's status. Waits until a coordinator answers.</summary>
@@ -146,7 +161,8 @@ public sealed class ClusterClient : IAsyncDisposable
         RunStatus? status = null;
         await AskAsync(
             self => MessageFragment.Send(_coordinator, new AskStatus(), self),
-            answer => (status ??= answer as RunStatus) is not null, Timeout.InfiniteTimeSpan);
+            answer => (status ??= answer as RunStatus) is not null, static () => false, AskTime);
+        _ = status ?? throw new TimeoutException("This process is no longer a member of the cluster.");
         ClusterEvent.CurrentClusterState state = Cluster.State;
         ClusterMember Describe(Member m) => new(
             ClusterMember.At(m.Address), string.Join(",", m.Roles.Order(StringComparer.Ordinal)),
@@ -167,46 +183,37 @@ public sealed class ClusterClient : IAsyncDisposable
             : new NodeStatus(Describe(node), null);
 
         return new ClusterStatus(
-            [.. state.Members.Select(Describe)], status!.RunId, status.Progress, [.. nodes.Select(StatusOf)]);
+            [.. state.Members.Select(Describe)], status.RunId, status.Progress, [.. nodes.Select(StatusOf)]);
     }
 
     /// <summary>The status reports of the nodes that answer before the timeout.</summary>
     private async Task<IReadOnlyDictionary<string, NodeReport>> HearAsync(IReadOnlyList<string> nodes)
     {
         var reports = new ConcurrentDictionary<string, NodeReport>();
-        if (nodes.Count > 0)
-        {
-            await AskAsync(
-                self =>
-                {
-                    foreach (string node in nodes.Where(n => !reports.ContainsKey(n)))
-                    {
-                        NodeActor.Send(_system, node, new AskNode(), self);
-                    }
-                },
-                answer => answer is NodeReport report && reports.TryAdd(report.Node, report)
-                    && reports.Count == nodes.Count,
-                AnswerTimeout);
-        }
-
+        var clock = Stopwatch.StartNew();
+        await AskAsync(
+            self => nodes.Except(reports.Keys).ToList().ForEach(n => NodeActor.Send(_system, n, new AskNode(), self)),
+            answer => answer is NodeReport own && reports.TryAdd(own.Node, own) && reports.Count == nodes.Count,
+            () => nodes.Count == 0 || clock.Elapsed > AnswerTimeout, AskTime);
         return reports;
     }
 
-    /// <summary>Repeats a query until the answers are complete or the timeout expires.</summary>
-    private async Task AskAsync(Action<IActorRef> ask, Func<ClusterMessage, bool> completes, TimeSpan timeout)
+    /// <summary>Repeats a query until the answers are complete, it is given up, or this member has ended.</summary>
+    private async Task AskAsync(
+        Action<IActorRef> ask, Func<ClusterMessage, bool> completes, Func<bool> givesUp, TimeSpan interval)
     {
         var complete = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        Action<ClusterMessage> take = answer =>
+        Action<ClusterMessage> take = answer => _ = completes(answer) && complete.TrySetResult();
+        Task over = Task.WhenAny(complete.Task, _system.WhenTerminated);
+        IActorRef? asker = CoordinatedShutdown.Get(_system).ShutdownReason is null && !HasEnded
+            ? _system.ActorOf(Props.Create(() => new QueryActor(interval, ask, take)))
+            : null;
+        while (!over.IsCompleted && !givesUp())
         {
-            if (completes(answer))
-            {
-                complete.TrySetResult();
-            }
-        };
+            await Task.WhenAny(over, Task.Delay(AskTime));
+        }
 
-        IActorRef asker = _system.ActorOf(Props.Create(() => new QueryActor(AskTime, ask, take)));
-        await Task.WhenAny(complete.Task, Task.Delay(timeout));
-        _system.Stop(asker);
+        asker?.Tell(PoisonPill.Instance);
     }
 
     /// <summary>Asks all nodes to leave.</summary>
@@ -227,11 +234,12 @@ public sealed class ClusterClient : IAsyncDisposable
             : _system.Terminate());
     }
 
-    private static (ActorSystem System, IActorRef Coordinator) Join(ClusterSettings settings, bool isAgain) =>
+    private static (ActorSystem, IActorRef, IActorRef) Join(ClusterSettings settings, bool isAgain) =>
         ClusterSystem.Start(settings, isNode: false, static _ => { }, system =>
         {
             ClusterSystem.Join(system, settings);
-            return (system, ClusterNode.ProxyOf(system));
+            IActorRef coordinator = ClusterNode.ProxyOf(system, ClusterNode.CoordinatorName);
+            return (system, coordinator, ClusterNode.ProxyOf(system, JobQueue.Name));
         }, checksSeeds: !isAgain);
 
     private static ClusterRunOutcome OutcomeOf(ClusterMessage message, int divisionsBefore) => message is RunEnded how

@@ -2,7 +2,6 @@ using Akka.Cluster.Sharding;
 using Akka.Cluster.Tools.Singleton;
 using Akka.Configuration;
 using Akka.DistributedData;
-using TaskSwarm.Cluster.Runs;
 using TaskSwarm.Cluster.Tls;
 using Values = System.Collections.Generic.Dictionary<string, object>;
 
@@ -22,9 +21,9 @@ internal static class ClusterConfiguration
     /// <remarks>A member that still remembers it, and connects while the new node does, writes to the connection that
     /// the new node has stopped reading (https://github.com/akka/akka-core/issues/24393). Each then finds the other
     /// unreachable, and both are downed.</remarks>
-    public static readonly TimeSpan RestartPause = TimeSpan.FromSeconds(1.5);
+    public static readonly TimeSpan RestartPause = TimeSpan.FromSeconds(2.5);
 
-    private const string Defaults = """
+    private static readonly string Defaults = $$"""
         taskswarm.nodes-share-files = off
         akka {
           loggers = []
@@ -32,19 +31,25 @@ internal static class ClusterConfiguration
           stdout-loglevel = OFF
           log-dead-letters = off
           log-dead-letters-during-shutdown = off
-          coordinated-shutdown.exit-clr = off
           coordinated-shutdown.run-by-clr-shutdown-hook = off
           # Threads of the shared pool: pools of their own spin for work, and several nodes may share a machine.
           actor.internal-dispatcher.executor = thread-pool-executor
           remote.default-remote-dispatcher.executor = thread-pool-executor
           remote.backoff-remote-dispatcher.executor = thread-pool-executor
+          # No window waits for a timer, and each tick costs an idle node processor time.
+          scheduler.tick-duration = 50ms
           actor.provider = cluster
+          actor.serializers.taskswarm-fragment = "{{NameOf(typeof(FragmentSerializer))}}"
+          # Akka's own messages have their own serializers; no type is resolved by name.
+          actor.serialization-bindings { "System.Object" = taskswarm-fragment }
           remote.dot-netty.tcp {
             # .NET takes it for SO_REUSEPORT: two nodes would share one port, and make two clusters.
             tcp-reuse-addr = off
             maximum-frame-size = 400000b
             send-buffer-size = 2m
             receive-buffer-size = 2m
+            server-socket-worker-pool { pool-size-min = 1, pool-size-max = 1 }
+            client-socket-worker-pool { pool-size-min = 1, pool-size-max = 1 }
             batching.enabled = false
           }
           # Lets nodes answer a client that they cannot connect to; see RestartPause for the price.
@@ -54,18 +59,16 @@ internal static class ClusterConfiguration
             seed-node-timeout = 1s
             # A restarted node's first attempt to join only has its predecessor removed.
             retry-unsuccessful-join-after = 3s
-            min-nr-of-members = 1
             run-coordinated-shutdown-when-down = on
             gossip-interval = 300ms
             leader-actions-interval = 300ms
             periodic-tasks-initial-delay = 300ms
-            failure-detector {
-              heartbeat-interval = 500ms
-              acceptable-heartbeat-pause = 4s
-            }
+            failure-detector.acceptable-heartbeat-pause = 4s
             downing-provider-class = "Akka.Cluster.SBR.SplitBrainResolverProvider, Akka.Cluster"
+            # config/cluster.conf says why these differ from Akka's defaults.
             split-brain-resolver {
               active-strategy = keep-majority
+              keep-majority.role = {{ClusterNode.Role}}
               stable-after = 3s
               down-all-when-unstable = off
             }
@@ -73,9 +76,6 @@ internal static class ClusterConfiguration
             singleton-proxy.singleton-identification-interval = 300ms
           }
         }
-        """;
-
-    private const string Sharding = """
         akka.cluster.sharding {
           remember-entities = on
           state-store-mode = ddata
@@ -88,13 +88,10 @@ internal static class ClusterConfiguration
           waiting-for-state-timeout = 1s
           updating-state-timeout = 1s
           shard-region-query-timeout = 1s
-          verbose-debug-logging = off
           # What was known of shards is no use to a cluster that is started anew.
           distributed-data {
             durable.keys = []
             majority-min-cap = 1
-            gossip-interval = 300ms
-            notify-subscribers-interval = 100ms
           }
         }
         """;
@@ -126,26 +123,8 @@ internal static class ClusterConfiguration
                     ? NameOf(typeof(TlsTransport))
                     : "Akka.Remote.Transport.DotNetty.TcpTransport, Akka.Remote",
             }))
-            .WithFallback(Under("akka.cluster", new()
-            {
-                ["roles"] = Roles(settings.Roles, isNode),
-                ["split-brain-resolver"] = new Values
-                {
-                    ["keep-majority"] = new Values { ["role"] = ClusterNode.Role },
-                },
-            }))
-            .WithFallback(Under("akka.actor", new()
-            {
-                ["serializers"] = new Values { ["taskswarm-fragment"] = NameOf(typeof(FragmentSerializer)) },
-                ["serialization-bindings"] = new Values
-                {
-                    [NameOf(typeof(MessageFragment))] = "taskswarm-fragment",
-                    [NameOf(typeof(LocateRegion))] = "taskswarm-fragment",
-                    // Akka's own messages have their own serializers; no type is resolved by name.
-                    ["System.Object"] = "taskswarm-fragment",
-                },
-            }))
-            .WithFallback(ConfigurationFactory.ParseString(Defaults + "\n" + Sharding))
+            .WithFallback(Under("akka.cluster", new() { ["roles"] = Roles(settings.Roles, isNode) }))
+            .WithFallback(ConfigurationFactory.ParseString(Defaults))
             .WithFallback(ClusterSharding.DefaultConfig())
             .WithFallback(DistributedData.DefaultConfig())
             .WithFallback(ClusterSingleton.DefaultConfig());

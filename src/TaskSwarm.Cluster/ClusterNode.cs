@@ -1,6 +1,7 @@
 using Akka.Actor;
 using Akka.Cluster.Sharding;
 using Akka.Cluster.Tools.Singleton;
+using Akka.Pattern;
 using Serilog;
 using TaskSwarm.Cluster.Runs;
 using TaskSwarm.Cluster.Tls;
@@ -92,7 +93,7 @@ public sealed class ClusterNode : IAsyncDisposable
         var links = new ReportLinks(
             system.Settings.Config.GetString(ClusterConfiguration.Transport + ".hostname"),
             system.Settings.Setup.Get<TlsSetup>().GetOrElse(null!)?.Credentials,
-            reports => current.Deliver(reports, isDirect: true));
+            reports => current.Deliver(reports, isDirect: true), settings.ExchangePort);
         current.Links = links;
         system.RegisterOnTermination(links.Dispose);
         IActorRef? node = null;
@@ -101,22 +102,27 @@ public sealed class ClusterNode : IAsyncDisposable
             order, nodes, load, loader, log,
             started => new DividedRun(order, nodes, placement, current, Send, started));
         IActorRef shards = ShardsOf(system, placement);
-        system.ActorOf(
-            ClusterSingletonManager.Props(
-                Props.Create(() => new CoordinatorActor(drive, nodes, placement, shards, settings.Version)),
-                PoisonPill.Instance, ClusterSingletonManagerSettings.Create(system).WithRole(Role)),
-            CoordinatorName);
-        IActorRef proxy = ProxyOf(system);
+        ClusterSingletonManagerSettings oldest = ClusterSingletonManagerSettings.Create(system).WithRole(Role);
+        void Singleton(string name, Props props) =>
+            system.ActorOf(ClusterSingletonManager.Props(props, PoisonPill.Instance, oldest), name);
+        Singleton(
+            CoordinatorName,
+            Props.Create(() => new CoordinatorActor(drive, nodes, placement, shards, settings.Version)));
+        IActorRef proxy = ProxyOf(system, CoordinatorName);
+        string journal = settings.Store?.AddJournalAsync(system).GetAwaiter().GetResult() ?? "";
+        Singleton(JobQueue.Name, BackoffSupervisor.Props(Backoff.OnStop(
+            Props.Create(() => new JobQueue(settings.Store, journal, nodes, proxy, log)), "queue",
+            TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(10), randomFactor: 0.2, maxNrOfRetries: -1)));
         var fate = new NodeFate();
         Action leave = () => LeaveNow(system, settings, fate);
-        var singles = new SingleRuns(loader, log);
+        var singles = new SingleRuns(loader, settings, log);
         node = system.ActorOf(
             Props.Create(() => new NodeActor(current, singles, nodes, proxy, leave, settings)), "node");
         Action<string> warn = problem => log.Warning("{Problem:l}", problem);
-        system.ActorOf(Props.Create(() => new VersionActor(settings.Version, fate, warn)));
+        system.ActorOf(Props.Create(() => new FateActor(settings.Version, fate, warn)));
         // Before the node counts as ended, so that the exporter still receives its last spans.
         system.RegisterOnTermination(current.Observation.Dispose);
-        Join(system, settings, fate, other =>
+        Join(system, settings, other =>
         {
             if (current.Part is null && fate.OtherCluster.Count == 0 && !fate.IsAskedToLeave)
             {
@@ -127,10 +133,8 @@ public sealed class ClusterNode : IAsyncDisposable
         return new ClusterNode(system, node, fate, current.Observation);
     }
 
-    private static void Join(
-        ActorSystem system, ClusterSettings settings, NodeFate fate, Action<IReadOnlyList<string>> giveWay)
+    private static void Join(ActorSystem system, ClusterSettings settings, Action<IReadOnlyList<string>> giveWay)
     {
-        system.ActorOf(Props.Create(() => new RemovalActor(fate)));
         Akka.Cluster.Cluster.Get(system).RegisterOnMemberRemoved(() => system.Terminate());
         IReadOnlyList<Address> seeds = ClusterSystem.Join(system, settings);
         if (!settings.EndsWithClients)
@@ -181,8 +185,6 @@ public sealed class ClusterNode : IAsyncDisposable
             new RegionExtractor(), new RegionAllocationStrategy(placement, me), PoisonPill.Instance);
     }
 
-    internal static IActorRef ProxyOf(ActorSystem system) => system.ActorOf(
-        ClusterSingletonProxy.Props(
-            "/user/" + CoordinatorName, ClusterSingletonProxySettings.Create(system).WithRole(Role)),
-        "coordinator-proxy");
+    internal static IActorRef ProxyOf(ActorSystem system, string name) => system.ActorOf(
+        ClusterSingletonProxy.Props("/user/" + name, ClusterSingletonProxySettings.Create(system).WithRole(Role)));
 }

@@ -28,6 +28,15 @@ public sealed record ClusterSettings
     /// <summary>The file of <see cref="Configuration"/>, for messages; null if it was not read from a file.</summary>
     public string? ConfigurationFile { get; init; }
 
+    /// <summary>The store of a node's jobs; null to keep them in memory.</summary>
+    internal Store.RunStore? Store { get; init; }
+
+    /// <summary>Starts this program again, for a node's trials; null to make them on threads.</summary>
+    internal Func<ProcessStartInfo>? Worker { get; init; }
+
+    /// <summary>The port of a node's direct connections; 0 for any free port.</summary>
+    internal int ExchangePort { get; init; }
+
     /// <summary>The version that the process announces; tests pretend to be others.</summary>
     internal ProgramVersion Version { get; init; } = ProgramVersion.Own;
 }

@@ -54,11 +54,11 @@ internal static class ClusterSystem
             ReadSettings(system, ofNodes: isNode || seeds.Length == 0);
             return member(system);
         }
-        catch (Exception e) when (e is not ClusterSetupException)
+        catch (Exception e)
         {
             // Otherwise it would go on to join the cluster, as a member that does nothing.
             _ = system?.Terminate();
-            throw Unusable(settings, e);
+            throw e is ClusterSetupException or Store.StoreException ? e : Unusable(settings, e);
         }
     }
 

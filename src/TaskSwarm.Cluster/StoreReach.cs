@@ -14,7 +14,10 @@ internal static class StoreReach
     /// <param name="nodes">Nodes, as <c>HOST:PORT</c>.</param>
     /// <exception cref="ClusterSetupException">The settings are invalid.</exception>
     public static string? Objection(RunOrder order, ClusterSettings client, IEnumerable<string> nodes) =>
-        FileOf(order) is string file && !ClusterConfiguration.NodesShareFiles(client)
+        Objection(FileOf(order), client, nodes);
+
+    public static string? Objection(string? file, ClusterSettings client, IEnumerable<string> nodes) =>
+        file is not null && !ClusterConfiguration.NodesShareFiles(client)
         && nodes.FirstOrDefault(node => !IsHere(MemberAddress.Parse(node).Host)) is string far
             ? $"The store {file} is a file on this machine, and node {far} is on another. Use a database that all "
                 + "reach (--store postgresql://USER@HOST/DATABASE), or --store none. If the nodes see this very file, "

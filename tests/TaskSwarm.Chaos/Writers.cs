@@ -48,7 +48,8 @@ internal sealed class Writers
 
     /// <summary>Number of committed epochs.</summary>
     public long Epochs() =>
-        Read("SELECT count(*) FROM taskswarm_journal", static r => r.GetInt64(0)).FirstOrDefault();
+        Read("SELECT count(*) FROM taskswarm_journal WHERE manifest = 'epoch-1'", static r => r.GetInt64(0))
+            .FirstOrDefault();
 
     /// <summary>The error if other processes did not take over from an isolated coordinator for good; null if they
     /// did.</summary>
@@ -64,8 +65,9 @@ internal sealed class Writers
     public void Judge(Func<int, string> nameOf)
     {
         List<(long Epoch, string Token)> epochs = Read(
-            "SELECT sequence_number, hex(substr(message, 5, 16)) FROM taskswarm_journal ORDER BY ordering",
-            static r => (r.GetInt64(0), r.GetString(1)));
+            "SELECT substr(message, 37, 8), hex(substr(message, 5, 16)) FROM taskswarm_journal "
+            + "WHERE manifest = 'epoch-1' ORDER BY ordering",
+            static r => (BitConverter.ToInt64((byte[])r.GetValue(0)), r.GetString(1)));
         var turns = new List<(string Token, long First, long Last)>();
         Fault = epochs.Count == 0 ? "nothing is stored" : null;
         for (int i = 0; i < epochs.Count; i++)

@@ -2,6 +2,7 @@ using Akka.Actor;
 using FsCheck;
 using FsCheck.Fluent;
 using Shouldly;
+using TaskSwarm.Cluster.Jobs;
 using TaskSwarm.Cluster.Messages;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Codec;
@@ -107,6 +108,9 @@ public sealed class MessageFragmentTests
             "vee.yaml", "taskswarm: 1", new Dictionary<string, string> { ["a"] = "text" }, ["network.loss=1%"], "5",
             "1h", null, true, "drill", "0.1.0")),
         new RunMade(7, new SingleRunAnswer("{}", null)),
+        new SubmitJob(new byte[] { 1 }), new CancelJob("k7"), new AskJobs("k7", 3, true),
+        new JobNews("sqlite:/a.db", [new JobRow("k7", "sweep", "vee", Trials: 4)], new byte[] { 2 }, 1, ["lost"]),
+        new KeepRuns([7, 8]), new RunsKept("a", 2, [8]),
         new NodeReport(
             "a", new NodeStatus(new ClusterMember("a", "node", "up"), "carrying") { Regions = [2] }, 1, [0.5]),
     ];

@@ -61,7 +61,7 @@ public sealed class DependencyTests
     [InlineData("Microsoft.ML.OnnxRuntime", "TaskSwarm.Learning")]
     [InlineData("Akka", "TaskSwarm.Actors TaskSwarm.Cluster TaskSwarm.Hosting TaskSwarm.Store")]
     [InlineData("Akka.Cluster", "TaskSwarm.Cluster")]
-    [InlineData("Akka.Persistence", "TaskSwarm.Store")]
+    [InlineData("Akka.Persistence", "TaskSwarm.Cluster TaskSwarm.Store")]
     [InlineData("Microsoft.Data.Sqlite", "TaskSwarm.Store")]
     [InlineData("Npgsql", "TaskSwarm.Store")]
     [InlineData("K4os.Compression.LZ4", "TaskSwarm.Store")]

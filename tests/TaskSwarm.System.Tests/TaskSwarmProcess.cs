@@ -42,7 +42,8 @@ internal sealed class TaskSwarmProcess : IDisposable
         StartWithData(Data, program, folder, args);
 
     /// <summary>Starts a program whose default store is its own, so that no other test makes its last run.</summary>
-    public static TaskSwarmProcess StartWithData(string data, string program, string folder, string[] args)
+    public static TaskSwarmProcess StartWithData(
+        string data, string program, string folder, string[] args, long? heapBytes = null)
     {
         var start = new ProcessStartInfo(Launcher[0], [.. Launcher[1..], program, .. args])
         {
@@ -52,6 +53,11 @@ internal sealed class TaskSwarmProcess : IDisposable
             RedirectStandardInput = true,
         };
         start.Environment["XDG_DATA_HOME"] = data;
+        if (heapBytes is not null)
+        {
+            start.Environment["DOTNET_GCHeapHardLimit"] = $"{heapBytes:x}";
+        }
+
         // Profile-guided recompilation comes too late for runs of seconds and takes a third of their time.
         start.Environment["DOTNET_TieredPGO"] = "0";
         start.Environment["DOTNET_TC_CallCountingDelayMs"] = "1000";

@@ -141,6 +141,8 @@ internal sealed record ClusterRunSettings(ClusterSettings Cluster, int Nodes, Ti
     /// <summary>Whether to report when nodes start executing the run.</summary>
     public bool IsVerbose { get; init; }
 
+    public LocalNodes? StartNodes(ClusterClient of) => JoinsCluster ? null : new(of.Seed, Nodes, Cluster, JoinTimeout);
+
     /// <summary>The options that resume a run on the same cluster; none for local nodes, which are gone by then.
     /// </summary>
     public string[] ToResume() => !JoinsCluster ? [] :

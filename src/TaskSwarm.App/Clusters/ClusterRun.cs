@@ -65,8 +65,7 @@ internal sealed class ClusterRun(Terminal terminal, ClusterRunSettings settings,
         RunOrder order, Simulation simulation, Action<RunProgress> started, CancellationToken interrupts)
     {
         await using var client = ClusterClient.Start(settings.Cluster);
-        using LocalNodes? nodes = settings.JoinsCluster ? null : new LocalNodes(
-            client.Seed, settings.Nodes, settings.Cluster, settings.JoinTimeout);
+        using LocalNodes? nodes = settings.StartNodes(client);
         try
         {
             var progress = new RunProgress();

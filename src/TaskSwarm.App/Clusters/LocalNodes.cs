@@ -113,22 +113,14 @@ internal sealed class LocalNodes : IDisposable
     private async Task WatchAsync(Process node)
     {
         bool isUp = false;
-        var last = new Queue<string>();
-        node.OutputDataReceived += (_, read) =>
+        string[] last = [];
+        while (await node.StandardOutput.ReadLineAsync() is string line)
         {
-            if (read.Data is string line)
-            {
-                isUp |= line.EndsWith(NodeCommand.IsUp, StringComparison.Ordinal);
-                last.Enqueue(line);
-                if (last.Count > MaxLines)
-                {
-                    last.Dequeue();
-                }
-            }
-        };
-        node.BeginOutputReadLine();
+            isUp |= line.EndsWith(NodeCommand.IsUp, StringComparison.Ordinal);
+            last = [.. last.Append(line).TakeLast(MaxLines)];
+        }
 
-        // Never on the thread that is starting the nodes. The wait includes the end of the output.
+        // Never on the thread that is starting the nodes.
         await node.WaitForExitAsync().ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
         OnExited(node, isUp, last);
     }
@@ -162,21 +154,18 @@ internal sealed class LocalNodes : IDisposable
         }
     }
 
-    private void StartNode()
+    /// <summary>Starts this same program, for its kinds and strategies. The end of its input signals to it that this
+    /// process has exited.</summary>
+    public static ProcessStartInfo Again(string[] arguments)
     {
-        // Nodes run this same program, so that they have the same kinds and strategies.
         string program = Environment.ProcessPath!;
         string[] head = Invocation.IsDotnet(program) ? [Assembly.GetEntryAssembly()!.Location] : [];
-        var node = new Process
-        {
-            StartInfo = new ProcessStartInfo(program, [.. head, .. _arguments])
-            {
-                RedirectStandardOutput = true,
-                // Nothing is written to it: its end signals to the node that this process has exited.
-                RedirectStandardInput = true,
-            },
-        };
-        node.Start();
+        return new(program, [.. head, .. arguments]) { RedirectStandardOutput = true, RedirectStandardInput = true };
+    }
+
+    private void StartNode()
+    {
+        Process node = Process.Start(Again(_arguments))!;
         _nodes.Add(node);
         _ = WatchAsync(node);
     }

@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using Serilog.Core;
+using TaskSwarm.Cluster.Jobs;
 using TaskSwarm.Cluster.Members;
 using TaskSwarm.Cluster.Messages;
 using TaskSwarm.Hosting.Telemetry;
@@ -19,6 +20,12 @@ internal sealed class NodeCommand(Terminal terminal, ScenarioCatalog catalog)
 
     private readonly Option<int?> _port = Options.WholeNumber(
         "--port", 65535, "TCP port for other nodes (default: any free port)");
+
+    private readonly Option<int?> _exchange = Options.WholeNumber(
+        "--exchange-port", 65535, "TCP port for the direct exchange between nodes (default: any free port)");
+
+    private readonly Option<string?> _store = Options.Text(
+        "--store", "URI", "Store for jobs and detached runs; use the same on all nodes (default: none)");
 
     private readonly ClusterOptions _cluster = new(
         "Cluster members to join; use the same list on all nodes (default: start a new cluster)");
@@ -48,16 +55,27 @@ internal sealed class NodeCommand(Terminal terminal, ScenarioCatalog catalog)
         "node --host 10.0.0.2 --port 4053 --seed-nodes 10.0.0.1:4053,10.0.0.2:4053 --config config/cluster.conf",
         "node status --seed-nodes 10.0.0.1:4053")
     {
-        _host, _port, _cluster.SeedNodes, _joinTimeout, _roles, _cluster.Config, _health, _healthHost, _otlp, _once,
-        _log.All, new NodeStatusCommand(terminal).Build(),
+        _host, _port, _exchange, _cluster.SeedNodes, _store, _joinTimeout, _roles, _cluster.Config, _health,
+        _healthHost, _otlp, _once, _log.All, new NodeStatusCommand(terminal).Build(),
     }.Does(Run);
 
     private int Run(ParseResult parsed)
     {
+        if (SingleRuns.IsWorker)
+        {
+            // Signals to the whole group are meant for the node, with which a worker ends.
+            using var ignored = new TerminationSignals(static () => { });
+            using TelemetryExport? export = TelemetryOptions.Start(parsed.GetValue(_otlp));
+            SingleRuns.Serve(catalog.Loader);
+            return ExitCode.Done;
+        }
+
         ClusterSettings settings = _cluster.Read(parsed) with
         {
             Host = parsed.GetValue(_host) ?? "127.0.0.1",
             Port = parsed.GetValue(_port) ?? 0,
+            ExchangePort = parsed.GetValue(_exchange) ?? 0,
+            Worker = static () => LocalNodes.Again(Environment.GetCommandLineArgs()[1..]),
             Roles = ClusterOptions.Words(parsed.GetValue(_roles)),
             EndsWithClients = parsed.GetValue(_once),
             NameTimeout = parsed.GetValue(_joinTimeout) ?? RunOrder.UsualJoinTimeout,
@@ -76,6 +94,12 @@ internal sealed class NodeCommand(Terminal terminal, ScenarioCatalog catalog)
 
     private async Task<int> ServeAsync(ClusterSettings settings, ParseResult parsed, Logger log)
     {
+        await using RunStore? store = parsed.GetValue(_store) is string uri and not StoreOption.None
+            ? await StoreOption.OpenAsync(terminal, uri, create: true)
+            : null;
+        settings = StoreReach.Objection(store?.Address.SqlitePath, settings, settings.SeedNodes) is string objection
+            ? throw new UsageException(objection)
+            : settings with { Store = store };
         await using var serving = new ServingNode(settings, other => ClusterNode.Start(other, catalog.Loader, log));
         await using HealthEndpoint? health = parsed.GetValue(_health) is int port
             ? await HealthEndpoint.StartAsync(

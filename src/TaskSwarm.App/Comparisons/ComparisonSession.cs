@@ -1,15 +1,15 @@
 using System.Reflection;
-using Serilog.Core;
 using TaskSwarm.App.Clusters;
 using TaskSwarm.App.Scenarios;
+using TaskSwarm.Cluster.Jobs;
 using TaskSwarm.Cluster.Messages;
+using TaskSwarm.Experiments.Stress;
 using TaskSwarm.Experiments.Sweeps;
-using TaskSwarm.Hosting.Telemetry;
 using TaskSwarm.Kernel.Random;
 
 namespace TaskSwarm.App.Comparisons;
 
-/// <summary>The options shared by <c>compare</c> and <c>sweep</c>.</summary>
+/// <summary>The options shared by <c>compare</c>, <c>sweep</c>, <c>stress</c> and <c>jobs attach</c>.</summary>
 internal sealed class ComparisonOptions
 {
     private readonly Option<IReadOnlyList<ulong>?> _seeds = Options.Of(
@@ -31,22 +31,63 @@ internal sealed class ComparisonOptions
     public Option<string?> Duration { get; } = Options.Text(
         "--duration", "T", "Simulated time of each run (default: the scenario's)");
 
-    public Option<int?> Workers { get; } = Options.ParallelRuns();
+    public Option<int?> Workers { get; } = Options.WholeNumber(
+        "--workers", HostSettings.MaxWorkers, "Number of parallel runs (default: number of processors)");
+
+    public Option<bool> Detach { get; } = Options.Detach();
+
+    public Option<bool> Strict { get; } = Options.Flag("--strict", "Exit as 'run --strict' or 'stress --strict' would");
+
+    public Option<string?> Plot { get; } = Options.Text(
+        "--plot", "FILE", "Plot the metrics to a .png or .svg file, or write the curves to a .csv file");
+
+    public Option<string?> Over { get; } = Options.Text(
+        "--over", "path", "Setting on the plot's x axis (default: the first range)");
 
     public Option<string?> Results { get; } = Options.Text(
         "--results", "FILE", "Save each finished run to a file; repeating the command skips the saved runs");
 
-    public Option<string?> Format { get; } = Options.Choice(
+    public Option<string?> Format { get; init; } = Options.Choice(
         "--format", "Output format (default: text)", "text", "json", "csv", "markdown");
 
     public Option<string?> Out { get; } = Options.Text(
         "--out", "FILE", "Write the report to a file (default: standard output)");
 
-    public IReadOnlyList<Option> All =>
-    [
-        _seeds, Duration, _metric, Workers, Results, Format, Out, _nodes, _cluster.SeedNodes, _cluster.Config,
-        _joinTimeout,
-    ];
+    public Option[] All => [_seeds, Duration, _metric, Results, Format, Out, .. OfNodes];
+
+    public Option[] OfNodes => [Workers, _nodes, _cluster.SeedNodes, _cluster.Config, _joinTimeout, Detach];
+
+    public Option[] OfReport => [_metric, Results, Format, Out, Plot, Over, Strict];
+
+    /// <summary>Refuses what the report of <c>run</c> or <c>stress</c> does not have.</summary>
+    public void RequireOnly(ParseResult parsed, string command, params Option[] known)
+    {
+        string[]? other = Options.Given(parsed, OfReport.Except([Strict, .. known]))
+            .FirstOrDefault(words => words is not ["--format", "text" or "json"]);
+        UsageException.ThrowIf(other is not null, $"{string.Join(' ', other ?? [])}: not for a job of '{command}'");
+    }
+
+    /// <summary>Checks that a report can be written, and returns the plot of a sweep; null for none.</summary>
+    public SweepPlot? Check(ParseResult parsed, SweepDesign? sweep, int? stressRuns)
+    {
+        (string? file, string? over) = (parsed.GetValue(Plot), parsed.GetValue(Over));
+        OutputFile.Require(parsed.GetValue(Out), mayReplace: true, "--out");
+        OutputFile.RequirePlot(file);
+        UsageException.ThrowIf(file is null && over is not null, $"--over {over}: requires --plot FILE");
+        RequireOnly(parsed, "stress", stressRuns is null ? OfReport : [Plot]);
+        if (file is null || stressRuns is not null)
+        {
+            return null;
+        }
+
+        SweepDesign design = sweep ?? throw new UsageException(
+            $"--plot {file}: cannot plot seeds or strategies; expected another setting to --set or --vary");
+        string[] paths = [.. design.Parameters.Select(p => p.Path)];
+        over ??= design.Parameters.OrderBy(p => p.IsFixed).ThenByDescending(p => p is RangeParameter).First().Path;
+        return paths.Contains(over)
+            ? new SweepPlot(file, Array.IndexOf(paths, over))
+            : throw new UsageException($"--over {over}: expected one of {string.Join(", ", paths)}");
+    }
 
     public IReadOnlyList<ulong> Seeds(ParseResult parsed) => parsed.GetValue(_seeds) ?? SeedList.Parse("1..10")!;
 
@@ -64,7 +105,7 @@ internal sealed class ComparisonOptions
         return (parsed.GetValue(_nodes), cluster.SeedNodes.Count > 0) switch
         {
             (null, false) => null,
-            (null, true) => new ClusterRunSettings(cluster, FreeNodes.MaxNodes, timeout ?? RunOrder.UsualJoinTimeout),
+            (null, true) => new ClusterRunSettings(cluster, 1, timeout ?? RunOrder.UsualJoinTimeout),
             (int nodes, false) => new ClusterRunSettings(cluster, nodes, timeout ?? ClusterRunOptions.LocalJoinTimeout),
             _ => throw new UsageException("--nodes starts local nodes and --seed-nodes joins a cluster; use only one"),
         };
@@ -81,93 +122,138 @@ internal sealed class ComparisonSession(
 
     private const int MaxHints = 8;
 
+    private (JobClient Client, string Job)? _attached;
+
     /// <summary>The design of a sweep; null for a comparison of strategies.</summary>
     public SweepDesign? Design { get; init; }
 
     /// <summary>The seeds, if they are not those of <c>--seeds</c>.</summary>
     public IReadOnlyList<ulong>? Seeds { get; init; }
 
-    public SweepPlot? Plot { get; init; }
+    public int? StressRuns { get; init; }
 
     /// <summary>Executes a comparison. A column is a <c>strategy</c> or a <c>setting</c>.</summary>
     /// <returns>The exit code.</returns>
     public int Make(string file, string columnWord, IReadOnlyList<ComparisonColumn> columns)
     {
-        OutputFile.Require(parsed.GetValue(options.Out), mayReplace: true, "--out");
+        _ = options.Check(parsed, Design, StressRuns);
         ClusterRunSettings? nodes = options.Nodes(parsed);
+        bool detaches = JobClient.Detaches(parsed, options.Detach, nodes);
         UsageException.ThrowIf(columns is [], "--strategies: found none; expected names, such as contract-net,static");
 
-        string? duration = parsed.GetValue(options.Duration), resultsFile = parsed.GetValue(options.Results);
+        string? duration = parsed.GetValue(options.Duration);
         columns = [.. columns.Select(c => c with { Overrides = c.Overrides with { Duration = duration } })];
-        ReplacedSettings.Check(terminal, columns);
-        ScenarioLoader loader = catalog.Loader;
-        ComparisonPlan plan = Plan(loader, file, columnWord, columns);
-        using Logger log = RunLog.Open(LogSettings.Quiet, terminal.Error);
-        using var signals = TerminationSignals.Announced(terminal, "Stopping the active runs");
+        ReplacedSettings.Check(terminal, StressRuns is null ? columns : []);
+        ComparisonPlan plan = Plan(catalog.Loader, file, columnWord, columns);
+        int? workers = parsed.GetValue(options.Workers);
+        if (nodes is null)
+        {
+            var here = new ComparisonService(catalog.Loader, plan.File, plan.Text, plan.Companions);
+            return Make(plan, (made, stop) => here.Run(plan, workers ?? Environment.ProcessorCount, made, stop));
+        }
+
+        var job = new JobChange(
+            new JobRow(RunStore.NewId(), parsed.CommandResult.Command.Name, plan.Scenario, Trials: plan.Runs), [],
+            new Job(plan, null, SingleRun.VersionOf(catalog.Loader, plan.Kind), workers));
+        using var client = new JobClient(terminal, nodes);
+        return detaches
+            ? client.Detach(job, parsed.GetValue(options.Format) == "json")
+            : Make(plan, (made, stop) => Follow(client, job with { Results = [.. made.Results] }, made, stop));
+    }
+
+    /// <summary>Waits for a job of another command, and reports it as that would have.</summary>
+    public int Attach(JobClient client, JobChange job)
+    {
+        _attached = (client, job.Row.Job);
+        ComparisonPlan plan = job.Job!.Plan!;
+        return Make(plan with { Metrics = options.Metrics(parsed) is [_, ..] own ? own : plan.Metrics }, (made, stop) =>
+        {
+            Array.ForEach(job.Results, result => made.End(result.Key, result.Value));
+            made.Earlier = made.Ended;
+            Follow(client, job with { Job = null }, made, stop);
+        });
+    }
+
+    private void Follow(JobClient client, JobChange job, ComparisonProgress progress, CancellationToken stop)
+    {
+        void Hear(JobChange page, int running)
+        {
+            Array.ForEach(page.Results, result => progress.End(result.Key, result.Value));
+            progress.UnderWay = running;
+        }
+
+        try
+        {
+            if (client.Follow(job, Hear, stop).Row is ({ State: "cancelled" } or { Detail: not "" }) and var row)
+            {
+                throw row.Detail == "" ? new($"Job {row.Job} was cancelled.") : ClusterException.Usage(row.Detail);
+            }
+        }
+        catch (ClusterException e) when (progress.Ended > 0)
+        {
+            // The runs so far are still reported.
+            terminal.Error.WriteLines(e.Messages);
+        }
+        catch (OperationCanceledException)
+        {
+            if (_attached is null)
+            {
+                client.Interrupt(job.Row.Job);
+            }
+        }
+    }
+
+    private int Make(ComparisonPlan plan, Action<ComparisonProgress, CancellationToken> make)
+    {
+        SweepPlot? plot = options.Check(parsed, plan.Design, plan.StressRuns);
+        string? resultsFile = parsed.GetValue(options.Results);
+        using var signals = TerminationSignals.Announced(
+            terminal, _attached is null ? "Stopping the active runs" : "Detaching from the job, which goes on");
         bool isKept = true;
-        ComparisonResult result;
+        ComparisonProgress progress;
         using (ResultsFile? results = OpenResults(plan, reason =>
         {
             isKept = false;
             terminal.Error.WriteLine($"{resultsFile}: cannot be written ({reason}); continuing without saving runs");
         }))
         {
-            var progress = new ComparisonProgress(plan.Runs, results?.Runs.Count ?? 0);
+            progress = new ComparisonProgress(plan.Runs, results);
             using var display = new ProgressDisplay(
                 terminal, (elapsed, width) => StatusLine.Of(plan.Scenario, progress, elapsed, width));
-            result = nodes is not null
-                ? RunOnNodesAsync(plan, nodes, log, progress, results, signals.Token).GetAwaiter().GetResult()
-                : new ComparisonService(loader, log).Run(
-                    plan, parsed.GetValue(options.Workers) ?? Environment.ProcessorCount, progress, results,
-                    signals.Token);
+            make(progress, signals.Token);
         }
 
-        int code = Show(result);
+        int code = plan.StressRuns is null ? Show(plan.ResultOf(progress.Results), plot) : Show(plan, progress.Results);
         if (!signals.Token.IsCancellationRequested)
         {
             return isKept ? code : ExitCode.Failed;
         }
 
-        terminal.Error.WriteLine(resultsFile is not null && isKept
-            ? $"The finished runs are saved in {resultsFile}; repeat the command to run the rest."
-            : "Use --results FILE to save finished runs and resume after an interruption.");
+        terminal.Error.WriteIfAny(plan.StressRuns is not null || _attached is not null ? null
+            : resultsFile is not null && isKept
+                ? $"The finished runs are saved in {resultsFile}; repeat the command to run the rest."
+                : "Use --results FILE to save finished runs and resume after an interruption.");
         return ExitCode.Interrupted;
     }
 
-    /// <summary>Executes the runs on the nodes of a cluster, or on node processes that end with them.</summary>
-    private async Task<ComparisonResult> RunOnNodesAsync(
-        ComparisonPlan plan, ClusterRunSettings settings, Logger log, ComparisonProgress progress,
-        ResultsFile? results, CancellationToken interrupts)
+    /// <summary>Reports a search for troubles.</summary>
+    private int Show(ComparisonPlan plan, IReadOnlyDictionary<int, ResultsLine> results)
     {
-        await using var client = ClusterClient.Start(settings.Cluster);
-        using LocalNodes? local = settings.JoinsCluster ? null : new LocalNodes(
-            client.Seed, settings.Nodes, settings.Cluster, settings.JoinTimeout);
-        using var stop = CancellationTokenSource.CreateLinkedTokenSource(interrupts, local?.AllGone ?? default);
-        try
+        if (results.GetValueOrDefault(0) is not { Outcome: not "interrupted" } calm)
         {
-            var nodes = new FreeNodes(terminal, client, catalog.Loader);
-            nodes.WaitForFirst(settings, stop.Token);
-            ComparisonResult result = new ComparisonService(catalog.Loader, log) { Elsewhere = nodes.Make }.Run(
-                plan, parsed.GetValue(options.Workers) ?? settings.Nodes, progress, results, stop.Token);
-            if (nodes.Objection is string objection)
-            {
-                // Runs that were made before the nodes changed are still reported.
-                terminal.Error.WriteLine(result.All.Any(run => run.Digest is not null)
-                    ? objection
-                    : throw ClusterException.Usage(objection));
-            }
-
-            return local?.StartFailure is string failure ? throw new ClusterException(failure) : result;
+            return ExitCode.Interrupted;
         }
-        finally
-        {
-            if (local is { AllGone.IsCancellationRequested: true, StartFailure: null })
-            {
-                terminal.Error.WriteLine("All node processes exited before the runs finished.");
-            }
 
-            await (local?.EndAsync() ?? Task.CompletedTask);
-        }
+        StressResult result = StressSearch.Of(plan, results) ?? throw new UsageException(
+            $"{plan.File}: " + (calm.Facts is { Error: null }
+                ? $"does no task, so there is no work to lose; '{CommandLine.Program} sweep' compares any metric"
+                : $"fails without any trouble: {calm.Facts?.Error ?? calm.Reason}"));
+        var report = new StressReport(plan, calm.Facts!, result);
+        terminal.Out.WriteLines(parsed.GetValue(options.Format) == "json" ? [report.Json()] : report.Lines());
+        string? plot = parsed.GetValue(options.Plot);
+        int written = plot is null ? ExitCode.Done : OutputFile.SavePlot(terminal, plot, report.Plot());
+        bool loses = result.Worst.Any(trial => trial.Harm is { Fails: true } or { Undone: > 0 });
+        return plan.Next(results) is not [] || (loses && parsed.GetValue(options.Strict)) ? ExitCode.Failed : written;
     }
 
     /// <summary>Opens the file that keeps the runs; null if none is wanted.</summary>
@@ -205,10 +291,10 @@ internal sealed class ComparisonSession(
 
     /// <summary>Reports a finished comparison.</summary>
     /// <returns>The exit code.</returns>
-    public int Show(ComparisonResult result)
+    public int Show(ComparisonResult result, SweepPlot? plot = null)
     {
         result = FindMetrics(result);
-        int written = Math.Max(Report(result), Plot?.Save(terminal, result) ?? ExitCode.Done);
+        int written = Math.Max(Report(result), plot?.Save(terminal, result) ?? ExitCode.Done);
         ComparisonPlan plan = result.Plan;
         foreach (ComparedRun run in result.All.Where(r => r.Outcome == "failed"))
         {
@@ -219,7 +305,9 @@ internal sealed class ComparisonSession(
                 :
                 [
                     $"{plan.ColumnWord} {column.Name}, seed {seed}: {run.Reason}",
-                    "  " + ShellCommand.Run(plan.File, column.Overrides, seed),
+                    "  " + (_attached is var (client, job)
+                        ? client.CommandOf("replay", job, $"{plan.NumberOf(run.Column, run.Seed)}")
+                        : ShellCommand.Run(plan.File, column.Overrides, seed)),
                 ]);
         }
 
@@ -230,8 +318,8 @@ internal sealed class ComparisonSession(
     private ComparisonPlan Plan(
         ScenarioLoader loader, string file, string columnWord, IReadOnlyList<ComparisonColumn> columns)
     {
-        IReadOnlyList<ulong> seeds = Seeds ?? options.Seeds(parsed);
-        string seed = seeds[0].ToString(CultureInfo.InvariantCulture);
+        IReadOnlyList<ulong>? seeds = StressRuns is null ? Seeds ?? options.Seeds(parsed) : null;
+        string? seed = seeds?[0].ToString(CultureInfo.InvariantCulture) ?? columns[0].Overrides.Seed;
         var notes = new List<string>();
         string text = loader.TextOf(file, notes, out IReadOnlyList<Problem> unreadable)
             ?? throw new UsageException(unreadable);
@@ -268,15 +356,17 @@ internal sealed class ComparisonSession(
         return reasons.Length > 0 || first.Simulation is not Simulation simulation
             ? throw new UsageException(reasons)
             : new ComparisonPlan(
-                file, simulation.Name, simulation.Kind, columnWord, columns, seeds, options.Metrics(parsed))
+                file, simulation.Name, simulation.Kind, columnWord, columns, seeds ?? [simulation.Seed],
+                options.Metrics(parsed))
             {
                 Text = first.WithTables ?? text,
                 Companions = companions,
                 Hash = first.Hash,
                 Goals = simulation.MetricGoals,
                 Design = Design,
+                StressRuns = StressRuns,
                 // Between the many settings of a sample they say nothing.
-                HasDivergences = Design is null or { Method: DesignMethod.Grid },
+                HasDivergences = StressRuns is null && Design is null or { Method: DesignMethod.Grid },
             };
     }
 

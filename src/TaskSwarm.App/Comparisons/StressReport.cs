@@ -1,22 +1,18 @@
+using System.Text.Json;
+using TaskSwarm.App.Scenarios;
 using TaskSwarm.Experiments.Stress;
 using TaskSwarm.Reports.Pictures;
 
 namespace TaskSwarm.App.Comparisons;
 
 /// <summary>The result of <c>stress</c> as text, JSON and plot.</summary>
-/// <param name="calm">The run without a trouble.</param>
-/// <param name="result">What the search has found.</param>
-/// <param name="commandOf">The command that repeats a trouble.</param>
-internal sealed class StressReport(RunResult calm, StressResult result, Func<Trouble, string> commandOf)
+internal sealed class StressReport(ComparisonPlan plan, StressFacts calm, StressResult result)
 {
-    /// <summary>Whether the scenario has links that the troubles of the whole network may not reach.</summary>
-    private bool HasOwnLinks => calm.Simulation.Network.Groups > 1;
-
-    private string LateThing => calm.Metrics.Find("stops.late") is null ? "task" : "stop";
+    private string LateThing => calm.HasStops ? "stop" : "task";
 
     public IEnumerable<string> Lines()
     {
-        string name = calm.Simulation.Name;
+        string name = plan.Scenario;
         if (result.Calm.Failure is string failure)
         {
             yield return $"{name} fails without any trouble: {failure}";
@@ -31,39 +27,32 @@ internal sealed class StressReport(RunResult calm, StressResult result, Func<Tro
             yield return $"  {Readable.Count(result.Untried)} more were not tried; raise --runs for them";
         }
 
-        if (HasOwnLinks)
+        if (calm.HasOwnLinks)
         {
             yield return "  links that state their own loss or jitter have kept it";
         }
 
         yield return $"  without trouble: {Readable.Count(result.Calm.Done)} of "
-            + $"{Readable.Of(calm.Ledger.Count, "task")} done in {Readable.Time(result.Calm.Seconds)}"
+            + $"{Readable.Of(calm.Tasks, "task")} done in {Readable.Time(result.Calm.Seconds)}"
             + (result.Calm.Late > 0 ? $", {Readable.Of(result.Calm.Late, LateThing)} late" : "");
         foreach (Trial trial in result.Worst)
         {
             yield return "";
             yield return trial.Trouble.Text;
             yield return "  " + string.Join(", ", CostOf(trial));
-            yield return "  " + commandOf(trial.Trouble);
+            yield return "  " + CommandOf(trial.Trouble);
         }
     }
 
     public string Json() => RunJson.Text(new
     {
-        scenario = calm.Simulation.Name,
-        seed = calm.Simulation.Seed,
+        scenario = plan.Scenario,
+        seed = plan.Seeds[0],
         version = RunReport.Version,
-        tasks = calm.Ledger.Count,
-        calm = new
-        {
-            done = result.Calm.Done,
-            undone = result.Calm.Undone,
-            late = result.Calm.Late,
-            seconds = result.Calm.Seconds,
-            failure = result.Calm.Failure,
-        },
+        tasks = calm.Tasks,
+        calm = JsonSerializer.SerializeToElement(result.Calm, ResultsFile.Json),
         untried = result.Untried,
-        hasOwnLinks = HasOwnLinks,
+        hasOwnLinks = calm.HasOwnLinks,
         worst = result.Worst.Select(Fields),
         tried = result.Tried.Select(Fields),
     });
@@ -75,15 +64,20 @@ internal sealed class StressReport(RunResult calm, StressResult result, Func<Tro
             .Select(static trial => (Loss: trial.Trouble as Trouble.Loss, trial.Achievement))
             .Where(static point => point.Loss is not null)
             .Select(static point => new BandPoint(point.Loss!.Percent, PercentDone(point.Achievement), 0))
-            .Append(new BandPoint(100 * calm.Simulation.Network.Link(0, 0).Loss, PercentDone(result.Calm), 0));
+            .Append(new BandPoint(100 * calm.Loss, PercentDone(result.Calm), 0));
         return new RunPlot(
-            $"{calm.Simulation.Name}, seed {calm.Simulation.Seed}",
+            $"{plan.Scenario}, seed {plan.Seeds[0]}",
             [
                 new BandPanel(
                     "Work done on a lossy network", "messages lost (%)", "tasks done (%)",
                     [new Band("", [.. points.OrderBy(static point => point.X)])]),
             ]);
     }
+
+    private string CommandOf(Trouble trouble) => ShellCommand.Run(
+        ShippedScenarios.AsTyped(plan.File),
+        plan.Columns[0].Overrides with { Set = [.. plan.Columns[0].Overrides.Set, .. trouble.Settings] },
+        plan.Seeds[0]);
 
     private static double PercentDone(Achievement run) => 100.0 * run.Done / Math.Max(1, run.Done + run.Undone);
 
@@ -96,7 +90,7 @@ internal sealed class StressReport(RunResult calm, StressResult result, Func<Tro
         late = trial.Achievement.Late,
         seconds = trial.Achievement.Seconds,
         failure = trial.Achievement.Failure,
-        command = commandOf(trial.Trouble),
+        command = CommandOf(trial.Trouble),
     };
 
     private IEnumerable<string> CostOf(Trial trial)

@@ -31,12 +31,6 @@ internal sealed class SweepCommand(Terminal terminal, ScenarioCatalog catalog)
 
     private readonly Option<string?> _strategy = Options.Strategy();
 
-    private readonly Option<string?> _plot = Options.Text(
-        "--plot", "FILE", "Plot the metrics to a .png or .svg file, or write the curves to a .csv file");
-
-    private readonly Option<string?> _over = Options.Text(
-        "--over", "path", "Setting on the plot's x axis (default: the first range)");
-
     private readonly ComparisonOptions _common = new();
 
     public Command Build() => new DocumentedCommand(
@@ -45,7 +39,7 @@ internal sealed class SweepCommand(Terminal terminal, ScenarioCatalog catalog)
         "sweep scenario.yaml --vary faults[0].at=10s..90s --points 9 --plot faults.png",
         "sweep scenario.yaml --vary network.loss=0%..5% --vary faults[0].at=10s..90s --design morris")
     {
-        _file, _set, _vary, _design, _points, _designSeed, _strategy, _plot, _over, _common.All,
+        _file, _set, _vary, _design, _points, _designSeed, _strategy, _common.Plot, _common.Over, _common.All,
     }.Does(Sweep);
 
     private int Sweep(ParseResult parsed)
@@ -61,7 +55,9 @@ internal sealed class SweepCommand(Terminal terminal, ScenarioCatalog catalog)
             (lists, ranges) = ([.. lists.Where(text => !IsSeed(text))], [.. ranges.Where(text => !IsSeed(text))]);
             if (lists.Length + ranges.Length == 0)
             {
-                return SweepSeeds(parsed, given, seeds);
+                return new ComparisonSession(terminal, catalog, _common, parsed) { Seeds = seeds }.Make(
+                    parsed.GetRequiredValue(_file), "setting",
+                    [new ComparisonColumn(given, new ScenarioOverrides { Strategy = parsed.GetValue(_strategy) })]);
             }
         }
 
@@ -71,12 +67,7 @@ internal sealed class SweepCommand(Terminal terminal, ScenarioCatalog catalog)
         bool namesFixed = design.Parameters.All(p => p.IsFixed);
         string NameOf(IEnumerable<string> set) =>
             string.Join(' ', set.Where((_, p) => namesFixed || !design.Parameters[p].IsFixed));
-        return new ComparisonSession(terminal, catalog, _common, parsed)
-        {
-            Seeds = seeds,
-            Design = design,
-            Plot = Plot(parsed, design),
-        }.Make(
+        return new ComparisonSession(terminal, catalog, _common, parsed) { Seeds = seeds, Design = design }.Make(
             parsed.GetRequiredValue(_file), "setting",
             [
                 .. design.Points.Select(point => design.Parameters.Zip(point, (p, v) => $"{p.Path}={v}").ToArray())
@@ -86,19 +77,6 @@ internal sealed class SweepCommand(Terminal terminal, ScenarioCatalog catalog)
     }
 
     private static bool IsSeed(string setting) => setting.StartsWith(SeedIs, StringComparison.Ordinal);
-
-    /// <summary>Runs the scenario as it is written, with each seed.</summary>
-    private int SweepSeeds(ParseResult parsed, string name, IReadOnlyList<ulong> seeds)
-    {
-        if (parsed.GetValue(_plot) is string plot)
-        {
-            throw new UsageException($"--plot {plot}: cannot plot seeds; expected another setting to --set or --vary");
-        }
-
-        return new ComparisonSession(terminal, catalog, _common, parsed) { Seeds = seeds }.Make(
-            parsed.GetRequiredValue(_file), "setting",
-            [new ComparisonColumn(name, new ScenarioOverrides { Strategy = parsed.GetValue(_strategy) })]);
-    }
 
     private SweepDesign Design(ParseResult parsed, string[] lists, string[] ranges)
     {
@@ -142,23 +120,5 @@ internal sealed class SweepCommand(Terminal terminal, ScenarioCatalog catalog)
         };
         return design ?? throw new UsageException(
             $"{parameters[0].Path}: found more than {MaxColumns} combinations; expected fewer values or --points");
-    }
-
-    private SweepPlot? Plot(ParseResult parsed, SweepDesign design)
-    {
-        if (parsed.GetValue(_plot) is not string file)
-        {
-            return parsed.GetValue(_over) is string axis
-                ? throw new UsageException($"--over {axis}: requires --plot FILE")
-                : null;
-        }
-
-        OutputFile.RequirePlot(file);
-        string[] paths = [.. design.Parameters.Select(p => p.Path)];
-        string over = parsed.GetValue(_over) ?? design.Parameters.OrderBy(p => p.IsFixed)
-            .ThenByDescending(p => p is RangeParameter).First().Path;
-        return paths.Contains(over)
-            ? new SweepPlot(file, Array.IndexOf(paths, over))
-            : throw new UsageException($"--over {over}: expected one of {string.Join(", ", paths)}");
     }
 }

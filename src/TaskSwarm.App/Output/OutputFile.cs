@@ -138,11 +138,8 @@ internal static class OutputFile
     /// <returns>The exit code.</returns>
     public static int Report(Terminal terminal, string file, string? reason, string? written = "written")
     {
-        if ((reason is null ? written : $"cannot be written ({reason})") is string message)
-        {
-            terminal.Error.WriteLine($"{file}: {message}");
-        }
-
+        string? message = reason is null ? written : $"cannot be written ({reason})";
+        terminal.Error.WriteIfAny(message is null ? null : $"{file}: {message}");
         return reason is null ? ExitCode.Done : ExitCode.Failed;
     }
 

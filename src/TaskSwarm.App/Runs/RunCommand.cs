@@ -4,6 +4,7 @@ using TaskSwarm.App.Clusters;
 using TaskSwarm.App.Learning;
 using TaskSwarm.App.Scenarios;
 using TaskSwarm.App.Viewing;
+using TaskSwarm.Cluster.Jobs;
 using TaskSwarm.Hosting.Telemetry;
 using TaskSwarm.Reports;
 using TaskSwarm.Reports.Pictures;
@@ -65,6 +66,7 @@ internal sealed class RunCommand(Terminal terminal, ScenarioCatalog catalog)
     private readonly Option<bool> _restart = Options.Flag(
         "--restart", "With nodes and --store none: restart the run when a node is lost");
 
+    private readonly Option<bool> _detach = Options.Detach();
     private readonly Option<Uri?> _otlp = TelemetryOptions.Otlp();
 
     private readonly LogOptions _log = new(hasDebug: true);
@@ -81,7 +83,7 @@ internal sealed class RunCommand(Terminal terminal, ScenarioCatalog catalog)
     {
         _file, _tables.Vehicles, _tables.Choices, _matrix, Fleet.All, _seed, _strategy, _effort, _duration, _set,
         _training.Policy, _view, _host.All, _format, _all, _strict, _plot, _plan, _store, _keep, _nodes.All, _restart,
-        _otlp, _log.All,
+        _detach, _otlp, _log.All,
     }.Does(parsed => Make(parsed, Read(parsed) with
     {
         Tables = (parsed.GetValue(_tables.Vehicles), _tables.Read(parsed), _tables.Words(parsed)),
@@ -102,7 +104,7 @@ internal sealed class RunCommand(Terminal terminal, ScenarioCatalog catalog)
     private int Make(ParseResult parsed, RunOptions options)
     {
         using TelemetryExport? export = TelemetryOptions.Start(parsed.GetValue(_otlp));
-        return new ScenarioRun(terminal, catalog, options).Make();
+        return new ScenarioRun(terminal, catalog, options, JobClient.Detaches(parsed, _detach, options.Nodes)).Make();
     }
 
     private RunOptions Read(ParseResult parsed)
@@ -184,7 +186,7 @@ internal sealed record RunOptions(string File, ScenarioOverrides Overrides, Host
 }
 
 /// <summary>One run from the command line: validates the input, shows progress, and reports the result.</summary>
-internal sealed class ScenarioRun(Terminal terminal, ScenarioCatalog catalog, RunOptions options)
+internal sealed class ScenarioRun(Terminal terminal, ScenarioCatalog catalog, RunOptions options, bool detaches)
 {
     private readonly RunOutput _output = new(terminal, options.Json, options.ShowsAll, options.Store)
     {
@@ -210,7 +212,7 @@ internal sealed class ScenarioRun(Terminal terminal, ScenarioCatalog catalog, Ru
         OutputFile.Require(options.TrainedPolicy, mayReplace: true, "--out");
 
         // Open the database and the log while the scenario is loaded: each takes about as long.
-        Task<RunStore>? opening = options.Store == StoreOption.None
+        Task<RunStore>? opening = options.Store == StoreOption.None || detaches
             ? null
             : Task.Run(() => StoreOption.OpenAsync(terminal, options.Store, create: true));
         Task<Logger> logging = Task.Run(() => RunLog.Open(options.Log, terminal.Error));
@@ -290,8 +292,17 @@ internal sealed class ScenarioRun(Terminal terminal, ScenarioCatalog catalog, Ru
                     .Select(word => " " + ShellCommand.Quote(word))),
         };
         var request = new RunRequest(spec, HostOptions.For(host, simulation));
-        int Execute() => Report(options.Nodes is ClusterRunSettings nodes
-            ? OnNodes(nodes, request, loaded)
+        var scenario = new ScenarioSegment(0, loaded.Document, loaded.Companions, []);
+        ClusterRun? cluster = options.Nodes is null ? null : new(terminal, options.Nodes, options.Store);
+        if (detaches)
+        {
+            using var client = new JobClient(terminal, options.Nodes!);
+            var job = new Job(null, cluster!.Order(spec, scenario) with { Store = null });
+            return client.Detach(new(new(spec.Id, "run", simulation.Name), [], job), options.Json, options.Store);
+        }
+
+        int Execute() => Report(cluster is not null
+            ? cluster.Make(request, cluster.Order(spec, scenario), simulation)
             : _output.Follow(
                 request, simulation,
                 followed => archive?.RunAsync(loaded, followed) ?? Task.FromResult(service.Run(simulation, followed)),
@@ -306,15 +317,8 @@ internal sealed class ScenarioRun(Terminal terminal, ScenarioCatalog catalog, Ru
     {
         if (lines.Any(line => !options.Json || line.StartsWith("  warning", StringComparison.Ordinal)))
         {
-            (options.Json ? terminal.Error : terminal.Out).WriteLines([.. lines, ""]);
+            (options.Json || detaches ? terminal.Error : terminal.Out).WriteLines([.. lines, ""]);
         }
-    }
-
-    private RunReport OnNodes(ClusterRunSettings nodes, RunRequest request, ScenarioResult loaded)
-    {
-        var cluster = new ClusterRun(terminal, nodes, options.Store);
-        var scenario = new ScenarioSegment(0, loaded.Document, loaded.Companions, []);
-        return cluster.Make(request, cluster.Order(request.Spec, scenario), loaded.Simulation!);
     }
 
     /// <summary>The store, if the run is to be stored. Throws if it cannot be used.</summary>

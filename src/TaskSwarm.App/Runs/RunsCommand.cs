@@ -105,21 +105,21 @@ internal static class RunListText
     private static readonly string[] Headers =
         ["run", "scenario", "kind", "strategy", "seed", "state", "started", "simulated", "size"];
 
-    /// <summary>One line per run, never wrapped, for tools such as grep and cut.</summary>
-    public static string Table(RunListing runs)
-    {
-        string[][] lines =
+    public static string Table(RunListing runs) => Table(Headers,
+    [
+        .. runs.Runs.Select(run => (string[])
         [
-            Headers,
-            .. runs.Runs.Select(run => (string[])
-            [
-                run.Id, run.Scenario, run.Kind, run.Strategy, run.Seed.ToString(CultureInfo.InvariantCulture),
-                run.State.Word(), When(run.StartedAt), Readable.Time(run.SimulatedMicros / 1e6),
-                Readable.Bytes(run.Bytes),
-            ]),
-            .. runs.Damaged.Select(run => (string[])[run.Id, "?", "?", "?", "?", "damaged", "?", "?", "?"]),
-        ];
-        int[] widths = [.. Headers.Select((_, column) => lines.Max(line => line[column].Length))];
+            run.Id, run.Scenario, run.Kind, run.Strategy, run.Seed.ToString(CultureInfo.InvariantCulture),
+            run.State.Word(), When(run.StartedAt), Readable.Time(run.SimulatedMicros / 1e6), Readable.Bytes(run.Bytes),
+        ]),
+        .. runs.Damaged.Select(run => (string[])[run.Id, "?", "?", "?", "?", "damaged", "?", "?", "?"]),
+    ]);
+
+    /// <summary>One line per row, never wrapped, for tools such as grep and cut.</summary>
+    public static string Table(string[] headers, IEnumerable<string[]> rows)
+    {
+        string[][] lines = [headers, .. rows];
+        int[] widths = [.. headers.Select((_, column) => lines.Max(line => line[column].Length))];
         return string.Join(Environment.NewLine, lines.Select(
             line => string.Join("  ", line.Select((text, i) => text.PadRight(widths[i]))).TrimEnd()));
     }

@@ -36,19 +36,19 @@ internal sealed class StoreOption : Option<string?>
     public static Task<RunStore> OpenAsync(Terminal terminal, string? uri, bool create) => RunStore.OpenAsync(
         AddressOf(uri), new StoreOptions { CreateIfMissing = create, OnTrouble = terminal.Error.WriteLine });
 
-    /// <summary>Opens the store for an action.</summary>
-    /// <param name="parsed">The command line.</param>
-    /// <param name="use">The action; returns the exit code.</param>
-    /// <param name="missing">The action if there is no store yet; null to report an error.</param>
-    /// <returns>The exit code.</returns>
+    public int Use(ParseResult parsed, Func<RunArchive, int> use, Func<int>? missing = null) =>
+        Use(parsed.GetValue(this), use, missing);
+
+    /// <summary>Opens a store for an action, and returns its exit code. A store that does not exist is created, or left
+    /// to <paramref name="missing"/>, or else an error.</summary>
     /// <exception cref="StoreException">The store cannot be opened, or the action failed.</exception>
-    public int Use(ParseResult parsed, Func<RunArchive, int> use, Func<int>? missing = null)
+    public int Use(string? uri, Func<RunArchive, int> use, Func<int>? missing = null, bool create = false)
     {
         using Logger log = RunLog.Open(LogSettings.Quiet, _terminal.Error);
         RunStore store;
         try
         {
-            store = OpenAsync(_terminal, parsed.GetValue(this), create: false).GetAwaiter().GetResult();
+            store = OpenAsync(_terminal, uri, create).GetAwaiter().GetResult();
         }
         catch (StoreMissingException) when (missing is not null)
         {

@@ -16,7 +16,7 @@ internal abstract class ClusterActor : ReceiveActor, IWithTimers
                 OnMessage(message);
             }
         });
-        Receive<Elapsed>(static interval => interval.Action());
+        Receive<Action>(static own => own());
     }
 
     public ITimerScheduler Timers { get; set; } = null!;
@@ -28,10 +28,7 @@ internal abstract class ClusterActor : ReceiveActor, IWithTimers
     protected void Answer(ClusterMessage message) => Send(Sender, message);
 
     /// <summary>Repeats an action as messages to this actor; the first time after one interval.</summary>
-    protected void Every(TimeSpan interval, Action action) =>
-        Timers.StartPeriodicTimer(action, new Elapsed(action), interval);
-
-    private sealed record Elapsed(Action Action);
+    protected void Every(TimeSpan interval, Action action) => Timers.StartPeriodicTimer(action, action, interval);
 }
 
 /// <summary>Repeats a query to other members until it is stopped, and passes on the answers.</summary>

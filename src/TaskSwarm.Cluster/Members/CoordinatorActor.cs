@@ -7,29 +7,18 @@ namespace TaskSwarm.Cluster.Members;
 /// <summary>
 /// The cluster's coordinator, a singleton on the oldest node: executes one run at a time and answers status queries.
 /// </summary>
-internal sealed class CoordinatorActor : ClusterActor
+internal sealed class CoordinatorActor(
+    Func<RunOrder, RunDriver> drive, AvailableNodes nodes, RegionPlacement placement, IActorRef shards,
+    ProgramVersion version) : ClusterActor
 {
     private static readonly TimeSpan LocateTime = TimeSpan.FromMilliseconds(100);
-    private const int AllEvery = 20;
+    private const int AllEvery = 100;
 
-    private readonly Func<RunOrder, RunDriver> _drive;
-    private readonly AvailableNodes _nodes;
-    private readonly RegionPlacement _placement;
-    private readonly IActorRef _shards;
-    private readonly ProgramVersion _version;
     private readonly Akka.Cluster.Cluster _cluster = Akka.Cluster.Cluster.Get(Context.System);
     private readonly Dictionary<string, Ended> _ended = [];
     private int _questions;
     private RunDriver? _driver;
     private string? _run;
-
-    public CoordinatorActor(
-        Func<RunOrder, RunDriver> drive, AvailableNodes nodes, RegionPlacement placement, IActorRef shards,
-        ProgramVersion version)
-    {
-        (_drive, _nodes, _placement, _shards, _version) = (drive, nodes, placement, shards, version);
-        Receive<Ended>(OnEnded);
-    }
 
     protected override void PreStart() => Every(LocateTime, LocateRegions);
 
@@ -55,10 +44,10 @@ internal sealed class CoordinatorActor : ClusterActor
                 _driver?.OnLost(lost);
                 break;
             case RegionLocated shard:
-                _placement.Note(shard);
+                placement.Note(shard);
                 break;
             case Depart depart:
-                _nodes.Depart(depart.Node);
+                nodes.Depart(depart.Node);
                 break;
             case AskStatus:
                 Answer(_driver?.Status ?? new RunStatus(null, ClusterProgress.None));
@@ -70,9 +59,9 @@ internal sealed class CoordinatorActor : ClusterActor
     private void LocateRegions()
     {
         bool all = _questions++ % AllEvery == 0;
-        foreach (int region in all ? Enumerable.Range(0, _placement.Regions) : _placement.Misplaced)
+        foreach (int region in all ? Enumerable.Range(0, placement.Regions) : placement.Misplaced)
         {
-            _shards.Tell(new LocateRegion(region), Self);
+            shards.Tell(new LocateRegion(region), Self);
         }
     }
 
@@ -85,11 +74,11 @@ internal sealed class CoordinatorActor : ClusterActor
             return;
         }
 
-        if (ProgramVersion.Of(sender) is var theirs && !_version.Suits(theirs))
+        if (ProgramVersion.Of(sender) is var theirs && !version.Suits(theirs))
         {
             Answer(new RunFailed(
                 order.RunId,
-                $"The cluster runs version {_version}, and this is version {theirs with { Name = order.Version }}. "
+                $"The cluster runs version {version}, and this is version {theirs with { Name = order.Version }}. "
                 + ProgramVersion.Remedy, RunFailureKind.Invalid));
             return;
         }
@@ -104,8 +93,8 @@ internal sealed class CoordinatorActor : ClusterActor
         {
             _run = order.RunId;
             IActorRef self = Self;
-            _driver = _drive(order);
-            _driver.Start(how => self.Tell(new Ended(order, how)));
+            _driver = drive(order);
+            _driver.Start(how => self.Tell(() => OnEnded(new Ended(order, how))));
         }
 
         AnswerFor(order.RunId);

@@ -62,6 +62,8 @@ internal sealed class NodeActor : ClusterActor
     {
         _cluster.Unsubscribe(Self);
         _current.Drop("this node stops");
+        _singles.Keep([]);
+        _singles.Release();
     }
 
     protected override void OnMessage(ClusterMessage message)
@@ -78,6 +80,7 @@ internal sealed class NodeActor : ClusterActor
                 _current.Links?.Take(offer);
                 break;
             case TakePart part:
+                _singles.Release();
                 Take(part);
                 break;
             case DropPart drop:
@@ -97,6 +100,9 @@ internal sealed class NodeActor : ClusterActor
             case MakeRun order when !_departing:
                 (IActorRef client, IActorRef self) = (Sender, Self);
                 _singles.Make(order, made => MessageFragment.Send(client, made, self));
+                break;
+            case KeepRuns keep:
+                Answer(new RunsKept(Address, _departing ? 0 : _singles.Cores, _singles.Keep(keep.Numbers)));
                 break;
             case LeaveCluster:
                 // Hand over the regions before leaving.
@@ -217,7 +223,6 @@ internal sealed class NodeActor : ClusterActor
     {
         _current.Exchange?.Remind();
         _current.Links?.Offer();
-        _singles.DropForgotten();
         // The coordinator's node keeps a part without regions. Its successor needs a store to go on from.
         if (_departing && _current.Part is null or { Me: 0, MyRegions: [], Order.Store: not null })
         {

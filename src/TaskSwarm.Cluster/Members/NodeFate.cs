@@ -6,62 +6,56 @@ namespace TaskSwarm.Cluster.Members;
 /// <summary>Why a node ends: Akka ends its actor system in the same way for every reason. Thread-safe.</summary>
 internal sealed class NodeFate
 {
-    private volatile bool _isAskedToLeave;
-    private volatile string? _removal;
-    private volatile string? _refusal;
-    private volatile IReadOnlyList<string> _otherCluster = [];
-
-    public bool IsAskedToLeave
-    {
-        get => _isAskedToLeave;
-        set => _isAskedToLeave = value;
-    }
+    internal volatile bool IsAskedToLeave;
 
     /// <summary>Why the cluster has marked the node as down, for users; null if it has not.</summary>
-    public string? Removal
-    {
-        get => _removal;
-        set => _removal = value;
-    }
+    internal volatile string? Removal;
 
     /// <summary>Why the node's version does not suit its cluster, for users; null if it does.</summary>
-    public string? Refusal
-    {
-        get => _refusal;
-        set => _refusal = value;
-    }
+    internal volatile string? Refusal;
 
     /// <summary>The nodes of the cluster for which the node leaves its own; empty if it does not.</summary>
-    public IReadOnlyList<string> OtherCluster
-    {
-        get => _otherCluster;
-        set => _otherCluster = value;
-    }
+    internal volatile IReadOnlyList<string> OtherCluster = [];
 }
 
-/// <summary>Records why the cluster removes this node.</summary>
-internal sealed class RemovalActor : ReceiveActor
+/// <summary>Records why the cluster removes this node, and keeps all nodes at the version of the oldest.</summary>
+/// <remarks>A node of another version leaves by itself, and the oldest makes it leave too, since the first versions did
+/// not check. Akka has no way to refuse a member before it joins.</remarks>
+internal sealed class FateActor(ProgramVersion own, NodeFate fate, Action<string> warn) : UntypedActor
 {
     private readonly Akka.Cluster.Cluster _cluster = Akka.Cluster.Cluster.Get(Context.System);
     private readonly SortedSet<string> _unreachable = new(StringComparer.Ordinal);
+    private readonly HashSet<UniqueAddress> _refused = [];
 
-    public RemovalActor(NodeFate fate)
+    protected override void OnReceive(object message)
     {
-        Receive<ClusterEvent.UnreachableMember>(e => _unreachable.Add(ClusterMember.At(e.Member.Address)));
-        Receive<ClusterEvent.ReachableMember>(e => _unreachable.Remove(ClusterMember.At(e.Member.Address)));
-        Receive<ClusterEvent.MemberRemoved>(e => _unreachable.Remove(ClusterMember.At(e.Member.Address)));
-        Receive<ClusterEvent.MemberDowned>(e =>
+        switch (message)
         {
-            if (e.Member.UniqueAddress == _cluster.SelfUniqueAddress)
-            {
+            case ClusterEvent.UnreachableMember e:
+                _unreachable.Add(ClusterMember.At(e.Member.Address));
+                break;
+            case ClusterEvent.ReachableMember e:
+                _unreachable.Remove(ClusterMember.At(e.Member.Address));
+                break;
+            case ClusterEvent.MemberRemoved e:
+                _unreachable.Remove(ClusterMember.At(e.Member.Address));
+                break;
+            case ClusterEvent.MemberDowned e when e.Member.UniqueAddress == _cluster.SelfUniqueAddress:
                 fate.Removal ??= Reason();
-            }
-        });
+                break;
+            case ClusterEvent.IMemberEvent:
+                // Events come member by member; only the whole state tells which is the oldest.
+                _cluster.SendCurrentClusterState(Self);
+                break;
+            case ClusterEvent.CurrentClusterState state when ProgramVersion.OldestNode(state) is Member oldest:
+                Check(state, oldest);
+                break;
+        }
     }
 
     protected override void PreStart() => _cluster.Subscribe(
         Self, ClusterEvent.InitialStateAsEvents, typeof(ClusterEvent.ReachabilityEvent),
-        typeof(ClusterEvent.MemberRemoved), typeof(ClusterEvent.MemberDowned));
+        typeof(ClusterEvent.IMemberEvent));
 
     protected override void PostStop() => _cluster.Unsubscribe(Self);
 
@@ -71,5 +65,25 @@ internal sealed class RemovalActor : ReceiveActor
         return others.Length > 0
             ? $"it could not reach {string.Join(" and ", others)}, and was on the losing side of the partition"
             : "other members could not reach it for too long";
+    }
+
+    private void Check(ClusterEvent.CurrentClusterState state, Member oldest)
+    {
+        if (own.ObjectionTo(oldest) is string objection)
+        {
+            fate.Refusal ??= objection;
+            _cluster.Leave(_cluster.SelfAddress);
+        }
+        else if (oldest.UniqueAddress == _cluster.SelfUniqueAddress)
+        {
+            foreach (Member node in state.Members.Where(static m => m.HasRole(ClusterNode.Role)))
+            {
+                if (own.ObjectionTo(node) is string other && _refused.Add(node.UniqueAddress))
+                {
+                    warn($"Refused a node: {other}");
+                    _cluster.Leave(node.Address);
+                }
+            }
+        }
     }
 }

@@ -17,16 +17,7 @@ internal sealed class NodeObservation : IDisposable
     private Activity? _span;
     private PartWatch? _watch;
 
-    public int Regions
-    {
-        get
-        {
-            lock (_lock)
-            {
-                return _watch?.Part.MyRegions.Length ?? 0;
-            }
-        }
-    }
+    public int Regions => Volatile.Read(ref _watch)?.Part.MyRegions.Length ?? 0;
 
     /// <summary>Starts the span of a division.</summary>
     /// <returns>The parent span for the other nodes' parts; null without tracing.</returns>
@@ -82,13 +73,8 @@ internal sealed class NodeObservation : IDisposable
     }
 
     /// <summary>Adds the state of the node's part to its status.</summary>
-    public NodeReport Report(string node, NodeStatus status)
-    {
-        lock (_lock)
-        {
-            return _watch?.Report(node, status) ?? new NodeReport(node, status, 0, []);
-        }
-    }
+    public NodeReport Report(string node, NodeStatus status) =>
+        Volatile.Read(ref _watch)?.Report(node, status) ?? new NodeReport(node, status, 0, []);
 
     public void Dispose()
     {

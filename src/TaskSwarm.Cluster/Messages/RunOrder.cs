@@ -33,7 +33,7 @@ public sealed record RunOrder(
     public static readonly TimeSpan UsualJoinTimeout = TimeSpan.FromMinutes(1);
 
     /// <summary>Minimum timeout of a run that has started: enough for the cluster to replace a lost node.</summary>
-    private static readonly TimeSpan RecoveryTime = TimeSpan.FromMinutes(2);
+    internal static readonly TimeSpan RecoveryTime = TimeSpan.FromMinutes(2);
 
     /// <summary>How long the run waits for an answer, or for another node to join, before it is given up.</summary>
     [Transient]

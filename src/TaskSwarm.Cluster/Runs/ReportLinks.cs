@@ -32,15 +32,16 @@ internal sealed class ReportLinks : IDisposable
     private bool[] _connecting = [];
     private int _unknown;
 
-    /// <summary>Listens on any free port.</summary>
+    /// <summary>Listens for links.</summary>
     /// <param name="host">The address to listen on; if it is not an address of this machine, there are no
     /// links.</param>
     /// <param name="credentials">TLS credentials of the links; null for unencrypted links.</param>
     /// <param name="deliver">Receives the reports, on any thread.</param>
-    public ReportLinks(string host, TlsCredentials? credentials, Action<WindowReports> deliver)
+    /// <param name="port">The port; 0 for any free one.</param>
+    public ReportLinks(string host, TlsCredentials? credentials, Action<WindowReports> deliver, int port = 0)
     {
         (_deliver, _credentials) = (deliver, credentials);
-        _listener = Listen(host);
+        _listener = Listen(host, port);
         if (_listener is not null)
         {
             Begin("links", Accept);
@@ -152,20 +153,21 @@ internal sealed class ReportLinks : IDisposable
         _listener?.Dispose();
     }
 
-    private static Socket? Listen(string host)
+    private static Socket? Listen(string host, int port)
     {
         try
         {
             IPAddress address = MemberAddress.Resolve(host);
             var listener = new Socket(address.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
-            listener.Bind(new IPEndPoint(address, 0));
+            listener.Bind(new IPEndPoint(address, port));
             listener.Listen();
             return listener;
         }
-        catch (SocketException)
+        catch (SocketException e)
         {
             // The node's public address is not an address of this machine.
-            return null;
+            return port == 0 ? null : throw new ClusterSetupException(
+                $"exchange port {port}: cannot be listened on at {host} ({e.Message}); expected a free port", e);
         }
     }
 

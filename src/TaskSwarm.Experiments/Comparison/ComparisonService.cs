@@ -1,5 +1,7 @@
+using System.Collections.Concurrent;
 using System.Globalization;
-using Serilog;
+using Serilog.Core;
+using TaskSwarm.Experiments.Stress;
 using TaskSwarm.Experiments.Sweeps;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Events;
@@ -14,101 +16,82 @@ namespace TaskSwarm.Experiments.Comparison;
 /// instance, so that its result does not depend on the others. Runs with the same seed are paired (common random
 /// numbers): arrivals, faults and every agent's random streams depend only on the seed, not on the strategy.
 /// </summary>
-/// <param name="loader">Loads the scenario for each run.</param>
-/// <param name="log">Receives an entry at the start and the end of each run.</param>
-internal sealed class ComparisonService(ScenarioLoader loader, ILogger log)
+internal sealed class ComparisonService(
+    ScenarioLoader loader, string file, string text, IReadOnlyDictionary<string, string> companions)
 {
-    /// <summary>Stack size of threads that make runs.</summary>
-    public const int StackBytes = 16 * 1024 * 1024;
+    private const int StackBytes = 16 * 1024 * 1024;
 
-    /// <summary>Makes the runs elsewhere; null to make them in this process.</summary>
-    public RemoteMaker? Elsewhere { get; init; }
+    /// <summary>The first trial of a search for troubles, of which the others are forks.</summary>
+    private CalmPast? _calm;
 
-    /// <summary>Executes all runs.</summary>
-    /// <param name="plan">What is compared.</param>
-    /// <param name="workers">Number of concurrent runs, at least 1.</param>
-    /// <param name="progress">Receives the progress.</param>
-    /// <param name="results">Receives each run as it ends; the runs that it holds already are not made again; null for
-    /// none.</param>
-    /// <param name="cancellation">Stops the current runs between two windows, and starts no others.</param>
-    public ComparisonResult Run(
-        ComparisonPlan plan, int workers, ComparisonProgress progress, ResultsFile? results,
-        CancellationToken cancellation)
+    /// <summary>Starts a thread that can make runs.</summary>
+    public static Thread Start(ThreadStart work)
     {
-        ComparedRun[][] runs = [.. plan.Columns.Select((_, c) => plan.Seeds.Select((_, s) => new ComparedRun(c, s))
-            .ToArray())];
-        foreach (ComparedRun run in results?.Runs ?? [])
-        {
-            runs[run.Column][run.Seed] = run;
-        }
+        var thread = new Thread(work, StackBytes) { IsBackground = true, Name = "taskswarm-trial" };
+        thread.Start();
+        return thread;
+    }
 
-        // Seed by seed, so that an interrupted comparison still has complete pairs.
-        ComparedRun[] open =
-        [
-            .. Enumerable.Range(0, plan.Seeds.Count).SelectMany(s => runs.Select(column => column[s]))
-                .Where(run => run.Digest is null),
-        ];
-        ComparedRun MakeHere(int column, int seed)
+    /// <summary>Makes the trials that have no result yet. Cancellation stops them between two windows.</summary>
+    public void Run(ComparisonPlan plan, int workers, ComparisonProgress progress, CancellationToken cancellation)
+    {
+        while (!cancellation.IsCancellationRequested && plan.Next(progress.Results) is [_, ..] next)
         {
-            progress.Begin();
-            return Make(plan, column, seed, cancellation);
-        }
+            var open = new ConcurrentQueue<PlannedTrial>(next);
+            void Work()
+            {
+                while (!cancellation.IsCancellationRequested && open.TryDequeue(out PlannedTrial? trial))
+                {
+                    progress.Begin();
+                    progress.End(trial.Number, Make(trial, cancellation));
+                }
+            }
 
-        void MakeOne(int i)
-        {
-            ComparedRun run = Elsewhere is null
-                ? MakeHere(open[i].Column, open[i].Seed)
-                : Elsewhere(plan, open[i], progress.Begin, cancellation);
-            runs[run.Column][run.Seed] = run;
-            results?.Add(run);
-            progress.End(run.IsComplete);
+            next.Take(workers).Select(_ => Start(Work)).ToList().ForEach(static thread => thread.Join());
         }
-
-        RunThreads.ForEach(open.Length, workers, MakeOne, cancellation);
-        return ComparisonResult.Of(plan, runs);
     }
 
     /// <summary>Executes one run. Any failure is part of the result.</summary>
-    public ComparedRun Make(ComparisonPlan plan, int column, int seed, CancellationToken cancellation)
+    public ResultsLine Make(PlannedTrial trial, CancellationToken cancellation)
     {
-        var run = new ComparedRun(column, seed);
         try
         {
-            ScenarioOverrides overrides = plan.Columns[column].Overrides with
+            ScenarioResult loaded = loader.LoadText(file, text, trial.Overrides, companions);
+            if (loaded.Simulation is not Simulation own)
             {
-                Seed = plan.Seeds[seed].ToString(CultureInfo.InvariantCulture),
+                return trial.Failure(loaded.Problems[0].ToString());
+            }
+
+            AwardLog? awards = trial.HasAwards ? new AwardLog() : null;
+            Simulation all = awards is null ? own : own with { CreateReaders = () => [.. own.CreateReaders(), awards] };
+            _calm ??= trial.HasFacts ? new CalmPast(own) : null;
+            RunResult result = new RunService(Logger.None).Carry(
+                _calm?.Fork(all, trial.SameUntil) ?? new RunCore(all, regions: 1),
+                new HostSettings(HostKind.Sequential, 1, 1), _ => { }, cancellation);
+            ComparedRun run = new ComparedRun(0, 0).Ended(result, awards is null ? null : () => awards.Awards(result));
+            return new ResultsLine(
+                trial.Name, trial.Seed, run.Outcome, run.Reason, run.Digest,
+                new(run.Metrics.ToDictionary(), StringComparer.Ordinal), run.Awards?.Select(ResultsAward.Of).ToArray())
+            {
+                Facts = trial.HasFacts ? StressFacts.Of(result) : null,
             };
-            ScenarioResult loaded = loader.LoadText(plan.File, plan.Text, overrides, plan.Companions);
-            return loaded.Simulation is Simulation simulation
-                ? Make(plan, run, simulation, cancellation)
-                : run with { Outcome = "failed", Reason = loaded.Problems[0].ToString() };
         }
         catch (Exception e)
         {
             // A bug in one run must not discard the results of the others.
-            return run with { Outcome = "failed", Reason = $"{e.GetType().Name}: {e.Message.ReplaceLineEndings(" ")}" };
+            return trial.Failure($"{e.GetType().Name}: {e.Message.ReplaceLineEndings(" ")}");
         }
-    }
-
-    private ComparedRun Make(
-        ComparisonPlan plan, ComparedRun run, Simulation simulation, CancellationToken cancellation)
-    {
-        AwardLog? awards = run.Seed == 0 && plan.HasDivergences ? new AwardLog() : null;
-        Func<IReadOnlyList<IRunReader>> own = simulation.CreateReaders;
-        RunResult result = new RunService(log).Run(
-            awards is null ? simulation : simulation with { CreateReaders = () => [.. own(), awards] },
-            new HostSettings(HostKind.Sequential, 1, 1), _ => { }, cancellation);
-        return run.Ended(result, awards is null ? null : () => awards.Awards(result));
     }
 }
 
-/// <summary>Makes a run in another process.</summary>
-/// <param name="plan">The comparison.</param>
-/// <param name="run">The run, without a result.</param>
-/// <param name="begun">Called when the run begins; until then it waits for a free process.</param>
-/// <param name="cancellation">Stops waiting; the run then has no result.</param>
-internal delegate ComparedRun RemoteMaker(
-    ComparisonPlan plan, ComparedRun run, Action begun, CancellationToken cancellation);
+/// <summary>One run of a plan, with its seed among the overrides, and what its result has beside metrics.</summary>
+internal sealed record PlannedTrial(
+    int Number, string Name, ScenarioOverrides Overrides, bool HasAwards, bool HasFacts, SimTime SameUntil = default)
+{
+    public ulong Seed => ulong.Parse(Overrides.Seed!, CultureInfo.InvariantCulture);
+
+    public ResultsLine Failure(string reason) => new(Name, Seed, "failed", reason, null, [], null);
+}
 
 /// <summary>A validated comparison: every column can run.</summary>
 /// <param name="File">The scenario file.</param>
@@ -141,7 +124,35 @@ internal sealed record ComparisonPlan(
     /// <summary>Whether the first different awards are reported.</summary>
     public bool HasDivergences { get; init; } = true;
 
-    public int Runs => Columns.Count * Seeds.Count;
+    /// <summary>For a search for troubles of the only column and seed: most runs with one. Else null.</summary>
+    public int? StressRuns { get; init; }
+
+    public int Runs => StressRuns + 1 ?? (Columns.Count * Seeds.Count);
+
+    /// <summary>Trials are numbered seed by seed, so that an interrupted comparison still has complete pairs.</summary>
+    public int NumberOf(int column, int seed) => (seed * Columns.Count) + column;
+
+    /// <summary>The trials in order, as far as the results so far determine them.</summary>
+    public IEnumerable<PlannedTrial> Trials(IReadOnlyDictionary<int, ResultsLine> results)
+    {
+        IEnumerable<PlannedTrial> trials = Seeds.SelectMany((seed, s) => Columns.Select((column, c) => new PlannedTrial(
+            NumberOf(c, s), column.Name, column.Overrides with { Seed = seed.ToString(CultureInfo.InvariantCulture) },
+            HasDivergences && s == 0, StressRuns is not null)));
+        ScenarioOverrides calm = trials.First().Overrides;
+        return trials.Concat(StressSearch.Of(this, results)?.Wanted.Select((trouble, i) => new PlannedTrial(
+            i + 1, trouble.Text, calm with { Set = [.. calm.Set, .. trouble.Settings] }, HasAwards: false,
+            HasFacts: true, trouble.SameUntil)) ?? []);
+    }
+
+    /// <summary>The trials to make before asking again; none at the end.</summary>
+    public PlannedTrial[] Next(IReadOnlyDictionary<int, ResultsLine> results) =>
+        [.. Trials(results).Where(trial => !results.ContainsKey(trial.Number))];
+
+    public ComparisonResult ResultOf(IReadOnlyDictionary<int, ResultsLine> results) => ComparisonResult.Of(this,
+    [
+        .. Columns.Select((_, c) => Seeds.Select(
+            (_, s) => results.GetValueOrDefault(NumberOf(c, s))?.ToRun(c, s, this) ?? new ComparedRun(c, s)).ToArray()),
+    ]);
 }
 
 /// <summary>One alternative of a comparison: a strategy, or a set of scenario values.</summary>
@@ -151,35 +162,35 @@ internal sealed record ComparisonColumn(string Name, ScenarioOverrides Overrides
 
 /// <summary>The progress of a comparison. Thread-safe.</summary>
 /// <param name="total">Total number of runs.</param>
-/// <param name="kept">Number of runs that had ended before; their results are known.</param>
-internal sealed class ComparisonProgress(int total, int kept = 0)
+/// <param name="file">Has the runs that had ended before, and receives the others; null for none.</param>
+internal sealed class ComparisonProgress(int total, ResultsFile? file = null)
 {
     private int _begun;
-    private int _made;
-    private int _failed;
+
+    /// <summary>The results by the numbers of their trials.</summary>
+    public ConcurrentDictionary<int, ResultsLine> Results { get; } = new(file?.Runs ?? []);
 
     public int Total => total;
 
-    public int Ended => kept + Made;
+    public int Ended => Results.Count;
 
-    /// <summary>Number of runs that have ended since the start of this process.</summary>
-    public int Made => Volatile.Read(ref _made);
+    /// <summary>Number of runs that had ended before this process watched.</summary>
+    public int Earlier { get; set; } = file?.Runs.Count ?? 0;
 
-    public int UnderWay => Math.Max(0, Volatile.Read(ref _begun) - Made);
+    public int Made => Ended - Earlier;
 
-    /// <summary>Number of runs that did not complete.</summary>
-    public int Failed => Volatile.Read(ref _failed);
+    public int UnderWay { get => Math.Max(0, Volatile.Read(ref _begun) - Made); set => _begun = Made + value; }
 
-    internal void Begin() => Interlocked.Increment(ref _begun);
+    public int Failed => Results.Count(static result => !result.Value.IsComplete);
 
-    internal void End(bool isComplete)
+    public void Begin() => Interlocked.Increment(ref _begun);
+
+    public void End(int trial, ResultsLine result)
     {
-        if (!isComplete)
+        if (Results.TryAdd(trial, result))
         {
-            Interlocked.Increment(ref _failed);
+            file?.Add(result);
         }
-
-        Interlocked.Increment(ref _made);
     }
 }
 

@@ -5,6 +5,7 @@ using System.Text;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using TaskSwarm.Experiments.Stress;
 using TaskSwarm.Hosting;
 using TaskSwarm.Kernel.Random;
 
@@ -37,8 +38,8 @@ internal sealed class ResultsFile : IDisposable
     private ResultsFile(ComparisonPlan plan, string version, FileStream file, Action<string> failed) =>
         (_plan, _version, _headVersion, _file, _failed) = (plan, version, version, file, failed);
 
-    /// <summary>The runs that the file held when it was opened, each once.</summary>
-    public IReadOnlyList<ComparedRun> Runs { get; private set; } = [];
+    /// <summary>The runs that the file held when it was opened, by the numbers of their trials.</summary>
+    public Dictionary<int, ResultsLine> Runs { get; } = [];
 
     /// <summary>How many of <see cref="Runs"/> other builds of the program have made, in this version or another.
     /// </summary>
@@ -86,14 +87,15 @@ internal sealed class ResultsFile : IDisposable
 
     /// <summary>Appends a run. Runs that were interrupted, or that the machine failed, are left out: they have no
     /// result, and are made again. Thread-safe.</summary>
-    public void Add(ComparedRun run)
+    public void Add(ResultsLine run)
     {
         if (run.Digest is null || run.Outcome == "interrupted")
         {
             return;
         }
 
-        byte[] line = LineOf(ResultsLine.Of(_plan, run, _version == _headVersion ? null : _version));
+        run = run with { Version = _version == _headVersion ? null : _version };
+        byte[] line = LineOf(run with { Check = run.Checksum() });
         lock (_lock)
         {
             if (_isBroken)
@@ -183,17 +185,15 @@ internal sealed class ResultsFile : IDisposable
         // Behind the last line feed is what a killed process had begun to write.
         _file.SetLength(whole);
         _headVersion = version;
-        Runs = ReadRuns();
+        ReadRuns();
         _file.Position = whole;
         return "";
     }
 
-    private List<ComparedRun> ReadRuns()
+    private void ReadRuns()
     {
         var columns = _plan.Columns.Select((c, i) => (c.Name, i)).ToDictionary();
         var seeds = _plan.Seeds.Select((s, i) => (s, i)).ToDictionary();
-        var known = new HashSet<(int Column, int Seed)>();
-        var runs = new List<ComparedRun>();
         foreach (string line in Lines().Skip(1))
         {
             if (Parse<ResultsLine>(line) is not { IsWhole: true } result
@@ -202,14 +202,11 @@ internal sealed class ResultsFile : IDisposable
             {
                 DamagedLines++;
             }
-            else if (known.Add((column, seed)))
+            else if (Runs.TryAdd(_plan.NumberOf(column, seed), result))
             {
-                runs.Add(result.ToRun(column, seed, _plan));
                 RunsOfOtherBuilds += (result.Version ?? _headVersion) == _version ? 0 : 1;
             }
         }
-
-        return runs;
     }
 
     private IEnumerable<string> Lines()
@@ -323,7 +320,7 @@ internal sealed record ResultsHeader(
     }
 }
 
-/// <summary>One run in a <see cref="ResultsFile"/>.</summary>
+/// <summary>The summary of a trial, as a <see cref="ResultsFile"/> and the jobs of a cluster keep it.</summary>
 internal sealed record ResultsLine(
     string Setting, ulong Seed, string Outcome, string Reason, string? Digest, SortedDictionary<string, double> Metrics,
     IReadOnlyList<ResultsAward>? Awards)
@@ -339,17 +336,12 @@ internal sealed record ResultsLine(
     [JsonIgnore]
     public bool IsWhole => Check == Checksum();
 
-    public static ResultsLine Of(ComparisonPlan plan, ComparedRun run, string? version = null)
-    {
-        var line = new ResultsLine(
-            plan.Columns[run.Column].Name, plan.Seeds[run.Seed], run.Outcome, run.Reason, run.Digest,
-            new SortedDictionary<string, double>(run.Metrics.ToDictionary(), StringComparer.Ordinal),
-            run.Awards?.Select(ResultsAward.Of).ToArray())
-        { Version = version };
-        return line with { Check = line.Checksum() };
-    }
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public StressFacts? Facts { get; init; }
 
-    private string Checksum() => StableHash.Of((this with { Check = "" }).ToJson())
+    internal bool IsComplete => Outcome == "completed";
+
+    public string Checksum() => StableHash.Of((this with { Check = "" }).ToJson())
         .ToString("x16", CultureInfo.InvariantCulture);
 
     public string ToJson() => JsonSerializer.Serialize(this, ResultsFile.Json);

@@ -10,19 +10,16 @@ internal sealed record Trial(Trouble Trouble, Achievement Achievement, Harm Harm
 /// <param name="Tried">Every trial, in the order of the search.</param>
 /// <param name="Worst">The troubles that cost most, each as mild as the search could make it; the worst first.</param>
 /// <param name="Untried">How many single troubles the limit on runs has left out.</param>
+/// <param name="Wanted">The troubles of the trials from 1 on, up to the first round that lacks a result.</param>
 internal sealed record StressResult(
-    Achievement Calm, IReadOnlyList<Trial> Tried, IReadOnlyList<Trial> Worst, int Untried);
+    Achievement Calm, IReadOnlyList<Trial> Tried, IReadOnlyList<Trial> Worst, int Untried, List<Trouble> Wanted);
 
 /// <summary>
 /// Searches for what breaks a swarm: tries single troubles, then pairs of the worst, and shrinks those that cost most,
 /// as property testing does (Claessen and Hughes, ICFP 2000). The result does not depend on the number of workers.
 /// </summary>
-/// <param name="run">Runs the scenario with a trouble; called on several threads.</param>
-/// <param name="budget">Most runs with a trouble.</param>
-/// <param name="workers">Number of concurrent runs.</param>
-/// <param name="cancellation">Ends the search with the trials so far.</param>
-internal sealed class StressSearch(
-    Func<Trouble, RunResult> run, int budget, int workers, CancellationToken cancellation)
+/// <remarks>It runs nothing, but is repeated on the results so far, so that any process can continue it.</remarks>
+internal sealed class StressSearch(int budget, IReadOnlyDictionary<int, ResultsLine> results)
 {
     private const int MaxReported = 5;
     private const int MaxPaired = 3;
@@ -31,13 +28,19 @@ internal sealed class StressSearch(
     private const double ForSingles = 0.65;
 
     private readonly List<Trial> _tried = [];
+    private readonly List<Trouble> _wanted = [];
 
-    /// <summary>Searches.</summary>
-    public StressResult From(RunResult calm)
+    /// <returns>Null if the plan is no search, or has no calm run with work to lose.</returns>
+    public static StressResult? Of(ComparisonPlan plan, IReadOnlyDictionary<int, ResultsLine> results) =>
+        results.GetValueOrDefault(0)
+            is { Outcome: not "interrupted", Facts: { Error: null, Achievement.Done: > 0 } calm }
+            ? new StressSearch(plan.StressRuns ?? 0, results).From([.. calm.FirstTroubles()], calm.Achievement)
+            : null;
+
+    private StressResult From(Trouble[] singles, Achievement reference)
     {
-        var reference = Achievement.Of(calm);
-        Trouble[] singles = [.. FirstTroubles.For(calm)];
-        int tried = Try(singles.Take((int)Math.Ceiling(ForSingles * budget)), reference).Count;
+        Try(singles.Take((int)Math.Ceiling(ForSingles * budget)), reference);
+        int untried = singles.Length - _tried.Count;
         Trial[] paired = [.. WorstOf(_tried).Take(MaxPaired)];
         Try(
             paired.SelectMany((first, i) => paired.Skip(i + 1).Select(
@@ -47,7 +50,7 @@ internal sealed class StressSearch(
         Trial[] worst = [.. WorstOf(_tried.Where(IsWorseThanItsParts)).Take(MaxReported)];
         Shrink(worst, reference);
         return new StressResult(
-            reference, _tried, [.. worst.OrderByDescending(static trial => trial.Harm.Rank)], singles.Length - tried);
+            reference, _tried, [.. worst.OrderByDescending(static trial => trial.Harm.Rank)], untried, _wanted);
     }
 
     private static IEnumerable<Trial> WorstOf(IEnumerable<Trial> trials) => trials
@@ -79,34 +82,18 @@ internal sealed class StressSearch(
     }
 
     /// <summary>Tries those of some troubles that are new, as far as the budget goes.</summary>
-    private List<Trial> Try(IEnumerable<Trouble> troubles, Achievement calm)
+    private void Try(IEnumerable<Trouble> troubles, Achievement calm)
     {
-        Trouble[] open = [.. troubles.Distinct().Where(trouble => Find(trouble) is null).Take(budget - _tried.Count)];
-        var trials = new Trial?[open.Length];
-        RunThreads.ForEach(open.Length, workers, number =>
+        int left = _tried.Count == _wanted.Count ? budget - _tried.Count : 0;
+        foreach (Trouble trouble in troubles.Except(_wanted).Take(left).ToArray())
         {
-            if (AchievementUnder(open[number], calm) is Achievement achievement)
+            _wanted.Add(trouble);
+            if (results.GetValueOrDefault(_wanted.Count) is { Outcome: not "interrupted" } line)
             {
-                trials[number] = new Trial(open[number], achievement, Harm.Of(achievement, calm));
+                // A bug that one trouble reveals is a finding.
+                Achievement achieved = line.Facts?.Achievement ?? new(0, calm.Done + calm.Undone, 0, 0, line.Reason);
+                _tried.Add(new Trial(trouble, achieved, Harm.Of(achieved, calm)));
             }
-        }, cancellation);
-        List<Trial> made = [.. trials.OfType<Trial>()];
-        _tried.AddRange(made);
-        return made;
-    }
-
-    /// <returns>Null if the run was interrupted.</returns>
-    private Achievement? AchievementUnder(Trouble trouble, Achievement calm)
-    {
-        try
-        {
-            RunResult result = run(trouble);
-            return result.Outcome == RunOutcome.Interrupted ? null : Achievement.Of(result);
-        }
-        catch (Exception e)
-        {
-            // A bug that one trouble reveals is a finding, and must not discard the others.
-            return new Achievement(0, calm.Done + calm.Undone, 0, 0, e.Message.ReplaceLineEndings(" "));
         }
     }
 }

@@ -1,10 +1,13 @@
 using System.Globalization;
+using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
 
 namespace TaskSwarm.Experiments.Sweeps;
 
 /// <summary>A setting of the scenario that a sweep varies.</summary>
 /// <param name="Path">The setting, such as <c>faults[0].at</c>.</param>
+[JsonDerivedType(typeof(ListedParameter), "list")]
+[JsonDerivedType(typeof(RangeParameter), "range")]
 internal abstract record SweepParameter(string Path)
 {
     public virtual bool IsFixed => false;

@@ -4,8 +4,10 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Experiments.Stress;
 
-/// <summary>The single troubles with which a search begins, chosen by what happens in the calm run.</summary>
-internal static class FirstTroubles
+/// <summary>What a search for troubles and its report need of a run, which another machine may have made.</summary>
+internal sealed record StressFacts(
+    Achievement Achievement, string? Error, int Tasks, bool HasStops, bool HasOwnLinks, double Loss,
+    double DelaySeconds, string[] Victims, string[][] Sides)
 {
     /// <summary>The names of more agents would not fit on a command line.</summary>
     private const int MaxCutOff = 50;
@@ -15,23 +17,29 @@ internal static class FirstTroubles
     /// <summary>Shares of the time until the last task is done.</summary>
     private static readonly double[] Instants = [0.3, 0.05, 0.6, 0.85, 0.15, 0.45];
 
-    /// <summary>The troubles, in an order of which any beginning has all sorts.</summary>
-    public static IEnumerable<Trouble> For(RunResult calm)
+    public static StressFacts Of(RunResult run)
     {
-        double span = Math.Max(Achievement.Of(calm).Seconds, 1e-3);
-        LinkSpec link = calm.Simulation.Network.Link(0, 0);
+        LinkSpec link = run.Simulation.Network.Link(0, 0);
+        return new StressFacts(
+            Achievement.Of(run), run.Failure?.Message, run.Ledger.Count, run.Metrics.Find("stops.late") is not null,
+            run.Simulation.Network.Groups > 1, link.Loss, (link.Latency + link.Jitter).Seconds, [.. VictimsOf(run)],
+            [.. SidesOf(run.Simulation)]);
+    }
+
+    /// <summary>The single troubles for this calm run, in an order of which any beginning has all sorts.</summary>
+    public IEnumerable<Trouble> FirstTroubles()
+    {
+        double span = Math.Max(Achievement.Seconds, 1e-3);
         IEnumerable<Trouble> network =
         [
-            .. Losses.Where(percent => percent > 100 * link.Loss).Select(static percent => new Trouble.Loss(percent)),
-            new Trouble.Delay(RoundTime.Of(Math.Max(1, 10 * (link.Latency + link.Jitter).Seconds))),
+            .. Losses.Where(percent => percent > 100 * Loss).Select(static percent => new Trouble.Loss(percent)),
+            new Trouble.Delay(RoundTime.Of(Math.Max(1, 10 * DelaySeconds))),
         ];
-        string[] victims = [.. Victims(calm)];
-        string[][] sides = [.. Sides(calm.Simulation)];
         SimDuration outage = RoundTime.Of(span / 4);
         IEnumerable<Trouble> At(SimDuration at) =>
         [
-            .. victims.Select(agent => new Trouble.Crash(agent, at, outage, IsPermanent: true)),
-            .. sides.Select(side => new Trouble.Cut(side, at, outage)),
+            .. Victims.Select(agent => new Trouble.Crash(agent, at, outage, IsPermanent: true)),
+            .. Sides.Select(side => new Trouble.Cut(side, at, outage)),
         ];
 
         Trouble[] timed = [.. Instants.SelectMany(share => At(RoundTime.Of(span * share)))];
@@ -40,7 +48,7 @@ internal static class FirstTroubles
 
     /// <summary>The leaders, and of each sort of the others the one that does most tasks; the busiest first. Agents are
     /// of one sort if their names differ only in the number at the end.</summary>
-    private static IEnumerable<string> Victims(RunResult calm)
+    private static IEnumerable<string> VictimsOf(RunResult calm)
     {
         var done = calm.Ledger.Tasks.Where(static task => task.State == TaskState.Done)
             .CountBy(static task => task.Holder.Index).ToDictionary();
@@ -52,7 +60,7 @@ internal static class FirstTroubles
     }
 
     /// <summary>The first leader alone, and the smaller half of the others.</summary>
-    private static IEnumerable<string[]> Sides(Simulation simulation)
+    private static IEnumerable<string[]> SidesOf(Simulation simulation)
     {
         ILookup<bool, AgentBlueprint> agents =
             simulation.Agents.Where(static agent => !agent.IsEnvironment).ToLookup(static agent => agent.IsLeader);

@@ -1,0 +1,128 @@
+using System.CommandLine.Parsing;
+using TaskSwarm.Cluster.Jobs;
+using TaskSwarm.Cluster.Messages;
+
+namespace TaskSwarm.App.Clusters;
+
+/// <summary>A connection to the jobs of a cluster, or of node processes that end with it.</summary>
+internal sealed class JobClient : IDisposable
+{
+    private static readonly TimeSpan AskTime = TimeSpan.FromMilliseconds(500);
+
+    private readonly Terminal _terminal;
+    private readonly ClusterRunSettings _settings;
+    private readonly ClusterClient _client;
+    private readonly LocalNodes? _local;
+
+    public JobClient(Terminal terminal, ClusterRunSettings settings)
+    {
+        (_terminal, _settings, _client) = (terminal, settings, ClusterClient.Start(settings.Cluster));
+        _local = settings.StartNodes(_client);
+    }
+
+    /// <summary>Whether the command detaches.</summary>
+    /// <exception cref="UsageException">Other options need it to stay.</exception>
+    public static bool Detaches(ParseResult parsed, Option<bool> detach, ClusterRunSettings? nodes)
+    {
+        string? staying = parsed.CommandResult.Children.OfType<OptionResult>().Where(static given => !given.Implicit)
+            .Select(static given => given.Option.Name)
+            .Intersect(["--out", "--plot", "--plan", "--view", "--results", "--strict"]).FirstOrDefault();
+        string? objection = nodes is not { JoinsCluster: true }
+            ? "the job would end with this command; expected --seed-nodes HOST:PORT of a cluster"
+            : staying is null ? null
+            : $"nobody waits for the result; expected no {staying} (see '{CommandLine.Program} jobs attach --help')";
+        UsageException.ThrowIf(parsed.GetValue(detach) && objection is not null, $"--detach: {objection}");
+        return parsed.GetValue(detach);
+    }
+
+    /// <exception cref="ClusterException">The cluster does not answer.</exception>
+    /// <exception cref="OperationCanceledException">The wait was stopped.</exception>
+    public JobNews Ask(ClusterMessage request, CancellationToken stop = default)
+    {
+        using var over = CancellationTokenSource.CreateLinkedTokenSource(stop, _local?.AllGone ?? default);
+        JobNews? news = _client.AskQueueAsync(request, _settings.JoinTimeout, over.Token).GetAwaiter().GetResult();
+        stop.ThrowIfCancellationRequested();
+        return news ?? throw new ClusterException(
+            over.IsCancellationRequested ? _local!.StartFailure ?? "All node processes exited before the runs finished."
+            : _client.Nodes().Count > 0 ? "The cluster's queue does not answer; its store may be down."
+            : _local is not null ? "No node has joined."
+            : $"No node is up at {string.Join(" or ", _settings.Cluster.SeedNodes)}, or its TLS settings differ.");
+    }
+
+    /// <summary>Submits a job that is to outlast this process, and prints its id once it is stored.</summary>
+    public int Detach(JobChange job, bool json, string? store = null)
+    {
+        string kept = Ask(new AskJobs(job.Row.Job)).Store ?? throw new UsageException(
+            "--detach: the cluster has no store to keep the job; start all its nodes with --store URI");
+        UsageException.ThrowIf(
+            store is StoreOption.None || (store is not null && StoreOption.AddressOf(store).ToString() != kept),
+            $"--store: a detached run is kept in the cluster's store, {kept}; expected that or no --store");
+        Ask(new SubmitJob(job.ToBytes()));
+        _terminal.Out.WriteLine(json ? RunJson.Text(new { job = job.Row.Job }) : job.Row.Job);
+        _terminal.Error.WriteLines(["Follow it with:", "  " + CommandOf("attach", job.Row.Job)]);
+        return ExitCode.Done;
+    }
+
+    public string CommandOf(params string[] words) => ShellCommand.AsStarted(
+        _terminal, ShellCommand.Of(["jobs", .. words, .. (_settings with { Role = null }).ToResume()]));
+
+    /// <summary>Follows a job, and returns it with its results.</summary>
+    /// <param name="job">The job. If it has its input, it is submitted whenever the cluster does not know it, with the
+    /// results so far: without a store, jobs are lost with the coordinator.</param>
+    /// <param name="heard">Receives each answer, and the number of trials under way. If null, the job's end is not
+    /// waited for.</param>
+    /// <param name="stop">Stops following, with an <see cref="OperationCanceledException"/>.</param>
+    public JobChange Follow(JobChange job, Action<JobChange, int>? heard = null, CancellationToken stop = default)
+    {
+        var results = new OrderedDictionary<int, ResultsLine>(job.Results);
+        var said = new HashSet<string>();
+        (JobRow row, Job? input) = (job.Row, job.Job);
+        for (bool isFirst = true; ; isFirst = false)
+        {
+            JobNews news = Ask(new AskJobs(row.Job, results.Count, input is null), stop);
+            if (news.Change.IsEmpty)
+            {
+                _terminal.Error.WriteIfAny(
+                    job.Job is null ? throw new ClusterException($"Job {row.Job} was lost with the coordinator.")
+                    : isFirst ? null : "The coordinator was lost; its run moves to another node.");
+                row = job.Row with { Ended = results.Count, Failed = results.Values.Count(line => !line.IsComplete) };
+                Ask(new SubmitJob(new JobChange(row, [.. results], input).ToBytes()), stop);
+                continue;
+            }
+
+            var page = JobChange.Read(news.Change);
+            (row, input) = (page.Row, input ?? page.Job);
+            _terminal.Error.WriteLines(news.Notes.Where(said.Add));
+            heard?.Invoke(page, news.Running);
+            if (!page.Results.All(result => results.TryAdd(result.Key, result.Value)))
+            {
+                // Another coordinator has them in another order.
+                results.Clear();
+            }
+
+            if (input is not null && results.Count >= row.Ended && (heard is null || !row.IsOpen))
+            {
+                return new JobChange(row, [.. results], input);
+            }
+
+            stop.WaitHandle.WaitOne(page.Results.Length == JobQueue.PageSize ? TimeSpan.Zero : AskTime);
+        }
+    }
+
+    /// <summary>Cancels a job at an interruption, which must not wait for an unreachable cluster.</summary>
+    public void Interrupt(string job)
+    {
+        using var limit = new CancellationTokenSource(_client.Nodes().Count == 0 ? TimeSpan.Zero : 10 * AskTime);
+        if (_local is null && _client.AskQueueAsync(new CancelJob(job), TimeSpan.MaxValue, limit.Token).Result is null)
+        {
+            _terminal.Error.WriteLine($"The cluster does not answer; job {job} may not have stopped.");
+        }
+    }
+
+    public void Dispose()
+    {
+        _local?.EndAsync().GetAwaiter().GetResult();
+        _local?.Dispose();
+        _client.DisposeAsync().AsTask().GetAwaiter().GetResult();
+    }
+}
