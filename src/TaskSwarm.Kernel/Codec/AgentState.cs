@@ -28,10 +28,10 @@ public static class AgentState
         HashSet<Type> seen = [];
         while (open.TryDequeue(out object? part))
         {
-            foreach ((FieldInfo field, FieldRole role) in
-                ObjectLayout.IsImmutable(part.GetType()) ? [] : ObjectLayout.StateOf(part.GetType()))
+            Type type = part.GetType();
+            foreach (FieldInfo field in ObjectLayout.IsImmutable(type) ? [] : ObjectLayout.StateOf(type))
             {
-                if (role != FieldRole.Part)
+                if (ObjectLayout.RoleOf(field) != FieldRole.Part)
                 {
                     ObjectLayout.RequireValue(field.FieldType, field, seen);
                 }

@@ -1,23 +1,9 @@
 using System.Collections.Immutable;
-using System.Linq.Expressions;
 using System.Runtime.InteropServices;
 
 namespace TaskSwarm.Kernel.Codec;
 
 internal sealed record Codec<T>(Action<StateWriter, T> Write, Func<StateReader, T> Read);
-
-/// <summary>Compiles readers when they are first used, since few runs restore anything.</summary>
-internal static class LateReader
-{
-    /// <summary>A function that restores the fields of an object.</summary>
-    public static Action<StateReader, T> Fill<T>(
-        Expression filled, ParameterExpression reader, ParameterExpression value)
-    {
-        var compiled = new Lazy<Action<StateReader, T>>(
-            () => Expression.Lambda<Action<StateReader, T>>(filled, reader, value).Compile());
-        return (from, to) => compiled.Value(from, to);
-    }
-}
 
 /// <summary>The codecs of types that contain other values.</summary>
 internal static class Composite
@@ -154,25 +140,19 @@ internal static class Collections
     public static bool Contains(Type type) =>
         type.IsGenericType && Codecs.ContainsKey(type.GetGenericTypeDefinition());
 
-    public static CollectionCodec<List<T>> OfList<T>() => Of<List<T>, T>(
-        static c => c, static c => c.Count, static c => c.Clear(), static (c, i) => c.Add(i));
+    public static CollectionCodec<List<T>> OfList<T>() => Of<List<T>, T>(static c => c);
 
-    public static CollectionCodec<HashSet<T>> OfHashSet<T>() => Of<HashSet<T>, T>(
-        static c => InOrder(c, static i => i), static c => c.Count, static c => c.Clear(), static (c, i) => c.Add(i));
+    public static CollectionCodec<HashSet<T>> OfHashSet<T>() => Of<HashSet<T>, T>(static c => InOrder(c, i => i));
 
-    public static CollectionCodec<SortedSet<T>> OfSortedSet<T>() => Of<SortedSet<T>, T>(
-        static c => c, static c => c.Count, static c => c.Clear(), static (c, i) => c.Add(i),
-        static () => new SortedSet<T>(OrderOf<T>()));
+    public static CollectionCodec<SortedSet<T>> OfSortedSet<T>() =>
+        Of<SortedSet<T>, T>(static c => c, static () => new(OrderOf<T>()));
 
     public static CollectionCodec<Dictionary<TKey, TValue>> OfDictionary<TKey, TValue>()
-        where TKey : notnull => Of<Dictionary<TKey, TValue>, KeyValuePair<TKey, TValue>>(
-        static c => InOrder(c, static i => i.Key), static c => c.Count, static c => c.Clear(),
-        static (c, i) => c.Add(i.Key, i.Value));
+        where TKey : notnull => Of<Dictionary<TKey, TValue>, KeyValuePair<TKey, TValue>>(c => InOrder(c, i => i.Key));
 
     public static CollectionCodec<SortedDictionary<TKey, TValue>> OfSortedDictionary<TKey, TValue>()
-        where TKey : notnull => Of<SortedDictionary<TKey, TValue>, KeyValuePair<TKey, TValue>>(
-        static c => c, static c => c.Count, static c => c.Clear(), static (c, i) => c.Add(i.Key, i.Value),
-        static () => new SortedDictionary<TKey, TValue>(OrderOf<TKey>()));
+        where TKey : notnull =>
+        Of<SortedDictionary<TKey, TValue>, KeyValuePair<TKey, TValue>>(static c => c, () => new(OrderOf<TKey>()));
 
     public static CollectionCodec<Queue<T>> OfQueue<T>() => Of<Queue<T>, T>(
         static c => c, static c => c.Count, static c => c.Clear(), static (c, i) => c.Enqueue(i));
@@ -203,6 +183,9 @@ internal static class Collections
         FieldCodec<T>.Write(writer, value);
         return Convert.ToHexString(writer.Written.Span);
     }
+
+    private static CollectionCodec<TAll> Of<TAll, T>(Func<TAll, IEnumerable<T>> items, Func<TAll>? create = null)
+        where TAll : ICollection<T>, new() => Of(items, c => c.Count, c => c.Clear(), (c, i) => c.Add(i), create);
 
     private static CollectionCodec<TCollection> Of<TCollection, T>(
         Func<TCollection, IEnumerable<T>> items, Func<TCollection, int> count, Action<TCollection> clear,

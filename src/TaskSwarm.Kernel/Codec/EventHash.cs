@@ -32,45 +32,37 @@ public static class EventHash
         return fields(Fold(hash, name), value);
     }
 
-    private static (long Name, Func<ulong, object, ulong> Fields) Make(Type type)
+    private static (long Name, Func<ulong, object, ulong> Fields) Make(Type type) =>
+        ((long)StableHash.Of(type.Name), Compile<object>(type, Parts));
+
+    private static Func<ulong, T, ulong> Compile<T>(Type type, Func<Expression, Expression, Expression> fold)
     {
         ParameterExpression hash = Expression.Parameter(typeof(ulong));
-        ParameterExpression any = Expression.Parameter(typeof(object));
+        ParameterExpression any = Expression.Parameter(typeof(T));
         ParameterExpression whole = Expression.Variable(type);
-        return (
-            (long)StableHash.Of(type.Name),
-            Expression.Lambda<Func<ulong, object, ulong>>(
-                Expression.Block([whole], Expression.Assign(whole, Expression.Convert(any, type)), Parts(hash, whole)),
-                hash, any).Compile());
+        return Expression.Lambda<Func<ulong, T, ulong>>(
+            Expression.Block([whole], Expression.Assign(whole, Expression.Convert(any, type)), fold(hash, whole)),
+            hash, any).Compile();
     }
 
     private static Expression Parts(Expression hash, Expression value) => FieldTypes.IsTuple(value.Type)
         ? value.Type.GetFields().Aggregate(hash, (h, f) => FoldOf(h, Expression.Field(value, f)))
         : RecordLayout.Of(value.Type).All.Aggregate(hash, (h, p) => FoldOf(h, Expression.Property(value, p)));
 
-    private static Expression FoldOf(Expression hash, Expression value)
+    private static Expression FoldOf(Expression hash, Expression value) => FieldTypes.KindOf(value.Type) switch
     {
-        Type type = value.Type;
-        MethodInfo? simple = type.IsEnum ? Method(typeof(long)) : Method(type);
-        if (simple is not null)
-        {
-            return Expression.Call(simple, hash, type.IsEnum ? Expression.Convert(value, typeof(long)) : value);
-        }
-
-        return FieldTypes.KindOf(type) switch
-        {
-            FieldKind.List => Expression.Call(
-                typeof(EventHash), nameof(FoldList), type.GetGenericArguments(), hash, value),
-            FieldKind.Plain when type.IsPrimitive && type != typeof(ulong) =>
-                FoldOf(hash, Expression.Convert(value, typeof(long))),
-            FieldKind.Struct or FieldKind.Plain => Parts(hash, value),
-            FieldKind.Open => Expression.Call(typeof(EventHash), nameof(FoldOpen), null, hash, value),
-            FieldKind.Nullable => Optional(hash, value, Expression.Property(value, "Value")),
-            FieldKind.Record => Optional(hash, value, value),
-            _ => throw new NotSupportedException(
-                $"{type} cannot stand in a domain event: take numbers, texts, instants, records and IReadOnlyLists."),
-        };
-    }
+        _ when !value.Type.IsEnum && Method(value.Type) is { } simple => Expression.Call(simple, hash, value),
+        FieldKind.List => Expression.Call(
+            typeof(EventHash), nameof(FoldList), value.Type.GetGenericArguments(), hash, value),
+        FieldKind.Plain when value.Type.IsEnum || (value.Type.IsPrimitive && value.Type != typeof(ulong)) =>
+            FoldOf(hash, Expression.Convert(value, typeof(long))),
+        FieldKind.Struct or FieldKind.Plain => Parts(hash, value),
+        FieldKind.Open => Expression.Call(typeof(EventHash), nameof(FoldOpen), null, hash, value),
+        FieldKind.Nullable => Optional(hash, value, Expression.Property(value, "Value")),
+        FieldKind.Record => Optional(hash, value, value),
+        _ => throw new NotSupportedException(
+            $"{value.Type} cannot stand in a domain event: take numbers, texts, instants, records and IReadOnlyLists."),
+    };
 
     private static ConditionalExpression Optional(Expression hash, Expression value, Expression there) =>
         Expression.Condition(
@@ -123,13 +115,6 @@ public static class EventHash
 
     private static class Item<T>
     {
-        public static readonly Func<ulong, T, ulong> Fold = Compile();
-
-        private static Func<ulong, T, ulong> Compile()
-        {
-            ParameterExpression hash = Expression.Parameter(typeof(ulong));
-            ParameterExpression item = Expression.Parameter(typeof(T));
-            return Expression.Lambda<Func<ulong, T, ulong>>(FoldOf(hash, item), hash, item).Compile();
-        }
+        public static readonly Func<ulong, T, ulong> Fold = Compile<T>(typeof(T), FoldOf);
     }
 }

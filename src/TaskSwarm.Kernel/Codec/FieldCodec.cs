@@ -58,12 +58,9 @@ internal static class FieldCodecs
         ParameterExpression value = Expression.Parameter(type);
         Expression[] writes = Plain.Contains(type)
             ? [Plain.WriteCall(type, writer, value)]
-            : [.. MembersOf(type).Select(m => WriteOf(Expression.MakeMemberAccess(value, m)))];
-        return Expression.Lambda(
-            function, writes.Length == 0 ? Expression.Empty() : Expression.Block(typeof(void), writes), writer, value)
-            .Compile();
-
-        Expression WriteOf(Expression member) => FieldTypes.WriteOf(member.Type, writer, member);
+            : [.. MembersOf(type).Select(
+                m => FieldTypes.WriteOf(TypeOf(m), writer, Expression.MakeMemberAccess(value, m)))];
+        return Expression.Lambda(function, Expression.Block(typeof(void), writes), writer, value).Compile();
     }
 
     /// <summary>A delegate that reads the fields and creates the value. Few runs restore anything, so it is compiled
@@ -74,36 +71,38 @@ internal static class FieldCodecs
         return Expression.Lambda(function, Create(type, reader), reader).Compile();
     }
 
+    /// <summary>Compiles a statement for each field of an object that is passed as a <typeparamref name="T"/>, when it
+    /// is first needed: few runs restore anything.</summary>
+    public static Lazy<Action<TStream, T>> ForEach<TStream, T>(
+        Type type, IEnumerable<FieldInfo> fields, Func<Expression, MemberExpression, Expression> statement) => new(() =>
+    {
+        ParameterExpression stream = Expression.Parameter(typeof(TStream));
+        ParameterExpression any = Expression.Parameter(typeof(T));
+        ParameterExpression value = Expression.Variable(type);
+        IEnumerable<Expression> body = fields.Select(field => statement(stream, Expression.Field(value, field)))
+            .Prepend(Expression.Assign(value, Expression.Convert(any, type)));
+        return Expression.Lambda<Action<TStream, T>>(Expression.Block([value], body), stream, any).Compile();
+    });
+
     private static Expression Create(Type type, Expression reader) => Plain.Contains(type)
         ? Plain.ReadCall(type, reader)
         : FieldTypes.IsTuple(type) ? Expression.New(
             type.GetConstructor([.. type.GetFields().Select(static f => f.FieldType)])!,
             type.GetFields().Select(f => FieldTypes.ReadOf(f.FieldType, reader)))
-        : IsMutableStruct(type) ? SetFields(type, reader)
+        : IsMutableStruct(type) ? Assign(Expression.New(type), FieldTypes.FieldsOf(type), reader)
         : Construct(type, RecordLayout.Of(type), reader);
 
     private static object ByMethod(string name, params Type[] arguments) => typeof(Composite)
         .GetMethod(name, BindingFlags.Static | BindingFlags.Public)!.MakeGenericMethod(arguments).Invoke(null, null)!;
 
     /// <summary>What is written of a value, in order.</summary>
-    public static IEnumerable<MemberInfo> MembersOf(Type type)
-    {
-        if (FieldTypes.IsTuple(type))
-        {
-            return type.GetFields();
-        }
-
-        if (!IsMutableStruct(type))
-        {
-            return RecordLayout.Of(type).All;
-        }
-
-        FieldInfo[] fields = [.. FieldTypes.FieldsOf(type)];
-        return fields.FirstOrDefault(static f => f.IsInitOnly) is FieldInfo constant
+    public static IEnumerable<MemberInfo> MembersOf(Type type) =>
+        FieldTypes.IsTuple(type) ? type.GetFields()
+        : !IsMutableStruct(type) ? RecordLayout.Of(type).All
+        : FieldTypes.FieldsOf(type).FirstOrDefault(static f => f.IsInitOnly) is FieldInfo constant
             ? throw new NotSupportedException(
                 $"{type} holds {constant.Name} beside what it shows as properties: make it a record struct.")
-            : fields;
-    }
+        : FieldTypes.FieldsOf(type);
 
     public static Type TypeOf(MemberInfo member) =>
         member is FieldInfo field ? field.FieldType : ((PropertyInfo)member).PropertyType;
@@ -111,17 +110,8 @@ internal static class FieldCodecs
     private static bool IsMutableStruct(Type type) =>
         type.IsValueType && FieldTypes.IsOfAgents(type) && RecordLayout.HiddenFieldOf(type) is not null;
 
-    private static BlockExpression SetFields(Type type, Expression reader)
-    {
-        ParameterExpression made = Expression.Variable(type);
-        return Expression.Block(
-            [made],
-            [
-                .. FieldTypes.FieldsOf(type).Select(
-                    f => Expression.Assign(Expression.Field(made, f), FieldTypes.ReadOf(f.FieldType, reader))),
-                made,
-            ]);
-    }
+    private static MemberInitExpression Assign(NewExpression made, IEnumerable<MemberInfo> all, Expression reader) =>
+        Expression.MemberInit(made, all.Select(m => Expression.Bind(m, FieldTypes.ReadOf(TypeOf(m), reader))));
 
     private static Expression Construct(Type type, RecordLayout layout, Expression reader)
     {
@@ -145,9 +135,6 @@ internal static class FieldCodecs
             ? Expression.New(type)
             : Expression.New(
                 layout.Constructor, layout.Parameters.Select(p => FieldTypes.ReadOf(p.PropertyType, reader)));
-        return layout.Others.Length == 0
-            ? created
-            : Expression.MemberInit(created, layout.Others.Select(
-                p => Expression.Bind(p, FieldTypes.ReadOf(p.PropertyType, reader))));
+        return Assign(created, layout.Others, reader);
     }
 }

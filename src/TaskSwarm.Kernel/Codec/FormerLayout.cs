@@ -103,14 +103,10 @@ public sealed class FormerLayout(StoredLayout stored, StoredLayout current)
     internal bool TryConvert(object? value, Type target, out object? converted)
     {
         value = (value as FormerRecord)?.Current ?? value;
-        if (value is FormerRecord former && stored.Find(former.TypeName) is TypeShape shape
-            && Bind(shape, target, [.. former.Fields.Select(static f => f.Value)]) is object bound)
-        {
-            converted = bound;
-            return true;
-        }
-
-        return ValueConversion.TryConvert(value, target, TryConvert, out converted);
+        converted = value is FormerRecord former && stored.Find(former.TypeName) is TypeShape shape
+            ? Bind(shape, target, [.. former.Fields.Select(static f => f.Value)])
+            : null;
+        return converted is not null || ValueConversion.TryConvert(value, target, TryConvert, out converted);
     }
 
     private static object? Shown(object? value) => value switch
@@ -132,16 +128,14 @@ public sealed class FormerLayout(StoredLayout stored, StoredLayout current)
     /// <summary>Whether this program lays out the type, and each type in it, in the same way.</summary>
     private bool IsCurrentType(TypeShape type)
     {
-        if (_isCurrent.TryGetValue(type, out bool known))
-        {
-            return known;
-        }
-
         static IEnumerable<string> WordsOf(TypeShape shape) => shape.Fields.SelectMany(static f => f.Shape.AllWords);
 
         // An object that may be of any type is read by name, since its type may be gone.
-        return _isCurrent[type] = Sequences.Reachable([type], t => WordsOf(t).Select(stored.Find).OfType<TypeShape>())
-            .All(part => current.FindLike(part)?.Text == part.Text && !WordsOf(part).Contains(FieldShape.Any));
+        return _isCurrent.GetOrAdd(type, IsSame, (stored, current));
+
+        static bool IsSame(TypeShape type, (StoredLayout Then, StoredLayout Now) layouts) =>
+            Sequences.Reachable([type], t => WordsOf(t).Select(layouts.Then.Find).OfType<TypeShape>())
+                .All(part => layouts.Now.FindLike(part)?.Text == part.Text && !WordsOf(part).Contains(FieldShape.Any));
     }
 
     private object? Bind(TypeShape shape, Type target, object?[] values) => _binders.GetOrAdd(
@@ -223,13 +217,12 @@ public sealed class FormerLayout(StoredLayout stored, StoredLayout current)
 
     private static object? ReadReference(StateReader reader, Func<StateReader, object> read)
     {
-        if (!References.Read(reader, out object? known, out int number))
+        if (References.Read(reader, out object? value, out int number))
         {
-            return known;
+            value = read(reader);
+            reader.Objects?.Set(number, (value as FormerRecord)?.Current ?? value);
         }
 
-        object value = read(reader);
-        reader.Objects?.Set(number, (value as FormerRecord)?.Current ?? value);
         return value;
     }
 

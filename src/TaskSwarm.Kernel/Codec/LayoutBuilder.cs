@@ -4,19 +4,14 @@ using TaskSwarm.Kernel.Runs;
 namespace TaskSwarm.Kernel.Codec;
 
 /// <summary>Describes how this program lays out types: the counterpart of the codecs, from the same rules.</summary>
-internal sealed class LayoutBuilder
+internal sealed class LayoutBuilder(Assembly root, Predicate<Type>? isAbsent = null)
 {
-    private readonly Type[] _known;
+    private readonly Type[] _known = [.. RecordTypes.ConcreteTypes([root])
+        .Except([typeof(FormerEvent), typeof(FormerMessage)]).Where(type => isAbsent?.Invoke(type) != true)];
+
     private readonly Dictionary<Type, TypeShape> _types = [];
     private readonly Dictionary<Type, TypeShape> _states = [];
     private readonly HashSet<Type> _met = [];
-    private readonly List<Type> _open = [];
-
-    private LayoutBuilder(Assembly assembly, Predicate<Type>? isAbsent = null) => _known =
-    [
-        .. RecordTypes.ConcreteTypes([assembly]).Except([typeof(FormerEvent), typeof(FormerMessage)])
-            .Where(type => isAbsent?.Invoke(type) != true),
-    ];
 
     public static IEnumerable<TypeShape> OfRecords(
         Assembly assembly, IEnumerable<Type> records, Predicate<Type>? isAbsent = null)
@@ -57,18 +52,9 @@ internal sealed class LayoutBuilder
 
     private IEnumerable<Type> SubtypesOf(Type parent) => _known.Where(t => t.IsAssignableTo(parent));
 
-    private void Add(IEnumerable<Type> types)
-    {
-        _open.AddRange(types);
-        for (int i = 0; i < _open.Count; i++)
-        {
-            AddType(_open[i]);
-        }
+    private void Add(IEnumerable<Type> types) => types.ToList().ForEach(AddType);
 
-        _open.Clear();
-    }
-
-    /// <summary>Describes a type by its members, and queues the types that it contains.</summary>
+    /// <summary>Describes a type by its members, and then the types that it contains.</summary>
     private void AddType(Type type)
     {
         if (!_met.Add(type) || Plain.WordOf(type) is not null)
@@ -80,7 +66,7 @@ internal sealed class LayoutBuilder
         if (kind == FieldKind.Open)
         {
             // The field may hold any subtype. Of the subtypes of object, events and messages are described anyway.
-            _open.AddRange(type == typeof(object) ? [] : SubtypesOf(type));
+            Add(type == typeof(object) ? [] : SubtypesOf(type));
             if (type.IsAbstract || type == typeof(object))
             {
                 return;
@@ -88,7 +74,7 @@ internal sealed class LayoutBuilder
         }
         else if (type.HasElementType || (type.IsGenericType && !FieldTypes.IsOfAgents(type)))
         {
-            _open.AddRange(FieldTypes.ArgumentsOf(type));
+            Add(FieldTypes.ArgumentsOf(type));
             return;
         }
 
@@ -99,15 +85,13 @@ internal sealed class LayoutBuilder
 
         IEnumerable<FieldLayout> fields = type.IsEnum
             ? Enum.GetNames(type).Select(n => new FieldLayout(n, new(Enum.Format(type, Enum.Parse(type, n), "d"))))
-            : members.Select(static m => new FieldLayout(m.Name, FieldShape.Of(m.Type)));
+            : members.Select(static m => new FieldLayout(ObjectLayout.NameOf(m), FieldShape.Of(FieldCodecs.TypeOf(m))));
         _types.Add(type, new TypeShape(KindOf(type), FieldShape.NameOf(type), [.. fields]) { Type = type });
-        _open.AddRange(members.Select(static m => m.Type));
+        Add(members.Select(FieldCodecs.TypeOf));
     }
 
-    private static IEnumerable<(string Name, Type Type)> MembersOf(Type type, FieldKind kind) =>
-        type.IsEnum ? []
-        : kind == FieldKind.Object ? ObjectLayout.AllOf(type).Select(static f => (ObjectLayout.NameOf(f), f.FieldType))
-        : FieldCodecs.MembersOf(type).Select(static m => (ObjectLayout.NameOf(m), FieldCodecs.TypeOf(m)));
+    private static IEnumerable<MemberInfo> MembersOf(Type type, FieldKind kind) =>
+        type.IsEnum ? [] : kind == FieldKind.Object ? ObjectLayout.AllOf(type) : FieldCodecs.MembersOf(type);
 
     /// <summary>Adds the state of a type, and of the objects that its constructor makes.</summary>
     private void AddState(Type type)
@@ -119,21 +103,17 @@ internal sealed class LayoutBuilder
             return;
         }
 
-        _states.Add(type, new TypeShape(
-            TypeKind.State, FieldShape.NameOf(type),
-            [.. fields.Select(static f => new FieldLayout(ObjectLayout.NameOf(f.Field), ShapeOf(f.Field, f.Role)))])
-        {
-            Type = type,
-        });
-        Add(fields.Where(static f => f.Role != FieldRole.Part).Select(static f => f.Field.FieldType));
-        foreach (Type part in fields.Where(static f => f.Role == FieldRole.Part)
-            .SelectMany(f => SubtypesOf(f.Field.FieldType).Prepend(f.Field.FieldType)))
+        FieldLayout[] described = [.. fields.Select(static f => new FieldLayout(ObjectLayout.NameOf(f), ShapeOf(f)))];
+        _states.Add(type, new TypeShape(TypeKind.State, FieldShape.NameOf(type), described) { Type = type });
+        FieldInfo[] parts = [.. fields.TakeWhile(static f => ObjectLayout.RoleOf(f) == FieldRole.Part)];
+        Add(fields.Skip(parts.Length).Select(static f => f.FieldType));
+        foreach (Type part in parts.SelectMany(f => SubtypesOf(f.FieldType).Prepend(f.FieldType)))
         {
             AddState(part);
         }
     }
 
-    private static FieldShape ShapeOf(FieldInfo field, FieldRole role) => role switch
+    private static FieldShape ShapeOf(FieldInfo field) => ObjectLayout.RoleOf(field) switch
     {
         FieldRole.Part => new FieldShape(FieldShape.Part, new FieldShape(FieldShape.NameOf(field.FieldType))),
         FieldRole.Contents when field.FieldType.IsArray =>

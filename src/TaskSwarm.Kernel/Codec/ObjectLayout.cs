@@ -28,28 +28,8 @@ internal static class ObjectLayout
 {
     /// <summary>The state fields of an object that a constructor creates.</summary>
     /// <exception cref="NotSupportedException">A field can be neither saved nor skipped.</exception>
-    public static IEnumerable<(FieldInfo Field, FieldRole Role)> StateOf(Type type)
-    {
-        // Loops, because LINQ on structs would be compiled anew in every process.
-        FieldInfo[] fields = [.. FieldTypes.FieldsOf(type)];
-        var roles = new FieldRole[fields.Length];
-        for (int i = 0; i < fields.Length; i++)
-        {
-            roles[i] = RoleOf(fields[i]);
-            if (roles[i] == FieldRole.Part)
-            {
-                yield return (fields[i], FieldRole.Part);
-            }
-        }
-
-        for (int i = 0; i < fields.Length; i++)
-        {
-            if (roles[i] is not (FieldRole.None or FieldRole.Part))
-            {
-                yield return (fields[i], roles[i]);
-            }
-        }
-    }
+    public static IEnumerable<FieldInfo> StateOf(Type type) => FieldTypes.FieldsOf(type)
+        .Where(static f => RoleOf(f) != FieldRole.None).OrderBy(static f => RoleOf(f) == FieldRole.Part ? 0 : 1);
 
     /// <summary>The fields written for an object that a mutable field refers to: all but configuration.</summary>
     /// <exception cref="NotSupportedException">A field cannot be saved.</exception>
@@ -57,15 +37,12 @@ internal static class ObjectLayout
 
     /// <summary>Throws if an object cannot be recreated from its written fields because it refers to
     /// configuration.</summary>
+    /// <returns>True, so that the check can be cached.</returns>
     /// <exception cref="NotSupportedException">The message names the field.</exception>
-    public static void RequireWhole(Type type)
-    {
-        if (NonTransientOf(type).FirstOrDefault(IsConfiguration) is { } field)
-        {
-            throw Unkept(field, $"a {type.Name} is made anew from the state, which holds no configuration; give it to "
-                + "the methods that need it, or let the constructor of the agent make the object");
-        }
-    }
+    public static bool RequireWhole(Type type) => NonTransientOf(type).FirstOrDefault(IsConfiguration) is { } field
+        ? throw Unkept(field, $"a {type.Name} is made anew from the state, which holds no configuration; give it to "
+            + "the methods that need it, or let the constructor of the agent make the object")
+        : true;
 
     /// <summary>Creates an object to be restored, by its parameterless constructor if it has one.</summary>
     public static object Create(Type type) =>
@@ -122,30 +99,18 @@ internal static class ObjectLayout
             _ => false,
         };
 
-    private static FieldRole RoleOf(FieldInfo field)
+    public static FieldRole RoleOf(FieldInfo field) => FieldTypes.KindOf(field.FieldType) switch
     {
-        if (IsTransient(field))
-        {
-            return FieldRole.None;
-        }
-
-        FieldKind kind = FieldTypes.KindOf(field.FieldType);
-        if (!IsReadOnly(field))
-        {
-            return kind != FieldKind.None
-                ? FieldRole.Value
-                : throw Unkept(field, "use a type that can, or mark it [Transient] and set it in OnRestored");
-        }
-
-        return kind switch
-        {
-            FieldKind.Array or FieldKind.Collection => IsParameter(field) ? FieldRole.None : FieldRole.Contents,
-            FieldKind.Open or FieldKind.Object or FieldKind.Record when !IsImmutable(field.FieldType) => FieldRole.Part,
-            FieldKind.None when !IsKnownToBeConstant(field.FieldType) =>
-                throw Unkept(field, "use a type that can, or mark it [Transient] if no reaction depends on it"),
-            _ => FieldRole.None,
-        };
-    }
+        _ when IsTransient(field) => FieldRole.None,
+        var kind when !IsReadOnly(field) => kind != FieldKind.None
+            ? FieldRole.Value
+            : throw Unkept(field, "use a type that can, or mark it [Transient] and set it in OnRestored"),
+        FieldKind.Array or FieldKind.Collection => IsParameter(field) ? FieldRole.None : FieldRole.Contents,
+        FieldKind.Open or FieldKind.Object or FieldKind.Record when !IsImmutable(field.FieldType) => FieldRole.Part,
+        FieldKind.None when !IsKnownToBeConstant(field.FieldType) =>
+            throw Unkept(field, "use a type that can, or mark it [Transient] if no reaction depends on it"),
+        _ => FieldRole.None,
+    };
 
     private static bool IsParameter(FieldInfo field) => field.Name.EndsWith(">P", StringComparison.Ordinal);
 
@@ -202,14 +167,14 @@ internal static class ObjectLayout
 
 /// <summary>Writes all fields of an object, and recreates the object from them.</summary>
 internal static class ObjectCodec<T>
-    where T : class
 {
-    private static readonly Lazy<(Action<StateWriter, T> Write, Action<StateReader, T> Fill)> Fields = new(Make);
-    private static readonly Lazy<bool> CanBeMade = new(static () =>
-    {
-        ObjectLayout.RequireWhole(typeof(T));
-        return true;
-    });
+    private static readonly Lazy<Action<StateWriter, T>> Writer = FieldCodecs.ForEach<StateWriter, T>(
+        typeof(T), ObjectLayout.AllOf(typeof(T)), static (writer, held) => FieldTypes.WriteOf(held.Type, writer, held));
+
+    private static readonly Lazy<Action<StateReader, T>> Reader =
+        FieldCodecs.ForEach<StateReader, T>(typeof(T), ObjectLayout.AllOf(typeof(T)), ReadOf);
+
+    private static readonly Lazy<bool> CanBeMade = new(static () => ObjectLayout.RequireWhole(typeof(T)));
 
     private static readonly Func<T> New = typeof(T).GetConstructor(FieldTypes.Instance, []) is { } made
         ? Expression.Lambda<Func<T>>(Expression.New(made)).Compile()
@@ -218,7 +183,7 @@ internal static class ObjectCodec<T>
     public static void Write(StateWriter writer, T value)
     {
         _ = CanBeMade.Value;
-        Fields.Value.Write(writer, value);
+        Writer.Value(writer, value);
     }
 
     public static T Create()
@@ -239,7 +204,7 @@ internal static class ObjectCodec<T>
     {
         if (References.Write(writer, value))
         {
-            Fields.Value.Write(writer, value!);
+            Writer.Value(writer, value!);
         }
     }
 
@@ -253,31 +218,18 @@ internal static class ObjectCodec<T>
         }
 
         T value = made ?? Create();
-        reader.Objects!.Set(number, value);
-        Fields.Value.Fill(reader, value);
+        reader.Objects!.Set(number, value!);
+        Reader.Value(reader, value);
         return value;
     }
 
-    public static void Fill(StateReader reader, T value) => Fields.Value.Fill(reader, value);
+    public static void Fill(StateReader reader, T value) => Reader.Value(reader, value);
 
-    private static (Action<StateWriter, T> Write, Action<StateReader, T> Fill) Make()
-    {
-        ParameterExpression writer = Expression.Parameter(typeof(StateWriter));
-        ParameterExpression reader = Expression.Parameter(typeof(StateReader));
-        ParameterExpression value = Expression.Parameter(typeof(T));
-        FieldInfo[] fields = [.. ObjectLayout.AllOf(typeof(T))];
-        return (
-            Expression.Lambda<Action<StateWriter, T>>(Expression.Block([
-                .. fields.Select(f => FieldTypes.WriteOf(f.FieldType, writer, Expression.Field(value, f))),
-                Expression.Empty()]), writer, value).Compile(),
-            LateReader.Fill<T>(Expression.Block([
-                .. fields.Select(f => Assign(value, f, FieldTypes.ReadOf(f.FieldType, reader))),
-                Expression.Empty()]), reader, value));
-    }
-
-    private static Expression Assign(Expression target, FieldInfo field, Expression value) => field.IsInitOnly
-        ? Expression.Invoke(Expression.Constant(SetterOf(field)), target, value)
-        : Expression.Assign(Expression.Field(target, field), value);
+    private static Expression ReadOf(Expression reader, MemberExpression held) =>
+        held.Member is FieldInfo { IsInitOnly: true } f
+            ? Expression.Invoke(
+                Expression.Constant(SetterOf(f)), held.Expression!, FieldTypes.ReadOf(held.Type, reader))
+            : Expression.Assign(held, FieldTypes.ReadOf(held.Type, reader));
 
     /// <summary>Emits IL, since expression trees cannot assign to read-only fields.</summary>
     private static Delegate SetterOf(FieldInfo field)
@@ -297,31 +249,17 @@ internal sealed class PartCodec
 {
     private static readonly ConcurrentDictionary<Type, PartCodec> Known = new();
 
-    private readonly Action<StateWriter, object>? _write;
-    private readonly Action<StateReader, object>? _read;
+    private readonly Lazy<Action<StateWriter, object>>? _write;
+    private readonly Lazy<Action<StateReader, object>>? _read;
 
     private PartCodec(Type type)
     {
-        if (ObjectLayout.IsImmutable(type))
+        FieldInfo[]? fields = ObjectLayout.IsImmutable(type) ? null : [.. ObjectLayout.StateOf(type)];
+        if (fields is not null && (fields.Length > 0 || type.IsAssignableTo(typeof(IRestorable))))
         {
-            return;
+            _write = FieldCodecs.ForEach<StateWriter, object>(type, fields, Transfer);
+            _read = FieldCodecs.ForEach<StateReader, object>(type, fields, Transfer);
         }
-
-        (FieldInfo Field, FieldRole Role)[] fields = [.. ObjectLayout.StateOf(type)];
-        if (fields.Length == 0 && !type.IsAssignableTo(typeof(IRestorable)))
-        {
-            return;
-        }
-
-        ParameterExpression writer = Expression.Parameter(typeof(StateWriter));
-        ParameterExpression reader = Expression.Parameter(typeof(StateReader));
-        ParameterExpression any = Expression.Parameter(typeof(object));
-        ParameterExpression value = Expression.Variable(type);
-        BinaryExpression cast = Expression.Assign(value, Expression.Convert(any, type));
-        _write = Expression.Lambda<Action<StateWriter, object>>(
-            Expression.Block([value], [cast, .. fields.Select(f => WriteOf(f, writer, value))]), writer, any).Compile();
-        _read = LateReader.Fill<object>(
-            Expression.Block([value], [cast, .. fields.Select(f => ReadOf(f, reader, value))]), reader, any);
     }
 
     public static void Write(StateWriter writer, object? part)
@@ -330,7 +268,7 @@ internal sealed class PartCodec
             && Of(part)._write is { } write && writer.Objects!.TryAdd(part, writer.Objects.Count))
         {
             (part as IRestorable)?.OnSaving();
-            write(writer, part);
+            write.Value(writer, part);
         }
     }
 
@@ -340,7 +278,7 @@ internal sealed class PartCodec
             && reader.Former?.ReadState(reader, part) != true
             && Of(part)._read is { } read && reader.Objects!.TryAddPart(part))
         {
-            read(reader, part);
+            read.Value(reader, part);
         }
     }
 
@@ -379,38 +317,24 @@ internal sealed class PartCodec
 
     private static PartCodec Of(object part) => Known.GetOrAdd(part.GetType(), static t => new PartCodec(t));
 
-    private static Expression WriteOf((FieldInfo Field, FieldRole Role) field, Expression writer, Expression value)
+    /// <summary>The statement that writes a field to a writer, or reads it from a reader.</summary>
+    private static Expression Transfer(Expression stream, MemberExpression held)
     {
-        MemberExpression held = Expression.Field(value, field.Field);
-        return IsHeldObject(field)
-            ? Expression.Call(
-                typeof(ObjectCodec<>).MakeGenericType(held.Type), nameof(ObjectCodec<>.WriteHeld), null, writer, held)
-            : field.Role == FieldRole.Value ? FieldTypes.WriteOf(held.Type, writer, held)
-            : Call(field.Role, held.Type, isWrite: true, writer, held);
-    }
-
-    private static Expression ReadOf((FieldInfo Field, FieldRole Role) field, Expression reader, Expression value)
-    {
-        MemberExpression held = Expression.Field(value, field.Field);
-        return IsHeldObject(field)
-            ? Expression.Assign(held, Expression.Call(
-                typeof(ObjectCodec<>).MakeGenericType(held.Type), nameof(ObjectCodec<>.ReadHeld), null, reader, held))
-            : field.Role == FieldRole.Value ? Expression.Assign(held, FieldTypes.ReadOf(held.Type, reader))
-            : Call(field.Role, held.Type, isWrite: false, reader, held);
-    }
-
-    private static bool IsHeldObject((FieldInfo Field, FieldRole Role) field) =>
-        field.Role == FieldRole.Value && FieldTypes.KindOf(field.Field.FieldType) == FieldKind.Object;
-
-    private static MethodCallExpression Call(
-        FieldRole role, Type type, bool isWrite, Expression stream, Expression held)
-    {
-        (string write, string read) = role == FieldRole.Part ? (nameof(Write), nameof(Read))
-            : type.IsArray ? (nameof(WriteFixed), nameof(ReadFixed))
-            : (nameof(WriteContents), nameof(ReadContents));
-        MethodInfo method = typeof(PartCodec).GetMethod(isWrite ? write : read)!;
-        return Expression.Call(
-            role == FieldRole.Part ? method : method.MakeGenericMethod(type.IsArray ? type.GetElementType()! : type),
-            stream, held);
+        (Type type, bool isWrite) = (held.Type, stream.Type == typeof(StateWriter));
+        Expression Call(Type owner, string write, string read, params Type[] generic) =>
+            Expression.Call(owner, isWrite ? write : read, generic, stream, held);
+        FieldRole role = ObjectLayout.RoleOf((FieldInfo)held.Member);
+        Expression call = role switch
+        {
+            FieldRole.Part => Call(typeof(PartCodec), nameof(Write), nameof(Read)),
+            FieldRole.Contents when type.IsArray =>
+                Call(typeof(PartCodec), nameof(WriteFixed), nameof(ReadFixed), type.GetElementType()!),
+            FieldRole.Contents => Call(typeof(PartCodec), nameof(WriteContents), nameof(ReadContents), type),
+            _ when FieldTypes.KindOf(type) == FieldKind.Object => Call(
+                typeof(ObjectCodec<>).MakeGenericType(type),
+                nameof(ObjectCodec<>.WriteHeld), nameof(ObjectCodec<>.ReadHeld)),
+            _ => isWrite ? FieldTypes.WriteOf(type, stream, held) : FieldTypes.ReadOf(type, stream),
+        };
+        return role == FieldRole.Value && !isWrite ? Expression.Assign(held, call) : call;
     }
 }

@@ -13,26 +13,16 @@ internal sealed class RecordBinder
 {
     private readonly Type _type;
     private readonly RecordLayout? _layout;
-    private readonly Member[] _parameters = [];
-    private readonly Member[] _others;
+    private readonly Member[] _members;
 
     /// <summary>Matches each current field of a type with a stored field.</summary>
     public RecordBinder(TypeShape stored, Type type)
     {
         _type = type;
-        if (FieldTypes.KindOf(type) == FieldKind.Object)
-        {
-            _others = [.. ObjectLayout.AllOf(type).Select(f => Member.Of(stored, f, f.FieldType, f.SetValue))];
-            return;
-        }
-
-        _layout = RecordLayout.Of(type);
-        ParameterInfo[] parameters = _layout.Constructor?.GetParameters() ?? [];
-        _parameters =
-        [
-            .. _layout.Parameters.Select((p, i) => Member.Of(stored, p, p.PropertyType, null, parameters[i])),
-        ];
-        _others = [.. _layout.Others.Select(p => Member.Of(stored, p, p.PropertyType, p.SetValue))];
+        _layout = FieldTypes.KindOf(type) == FieldKind.Object ? null : RecordLayout.Of(type);
+        ParameterInfo[] parameters = _layout?.Constructor?.GetParameters() ?? [];
+        IEnumerable<MemberInfo> members = _layout is null ? ObjectLayout.AllOf(type) : _layout.All;
+        _members = [.. members.Select((member, i) => Member.Of(stored, member, parameters.ElementAtOrDefault(i)))];
     }
 
     /// <summary>Whether a member has a name, or had it in an earlier version, in which not all private fields
@@ -45,24 +35,18 @@ internal sealed class RecordBinder
     /// <returns>The object; null if a value cannot be converted exactly.</returns>
     public object? Bind(object?[] values, Conversion convert)
     {
-        object?[] arguments = new object?[_parameters.Length];
-        for (int i = 0; i < arguments.Length; i++)
+        object?[] found = Array.ConvertAll(_members, m => m.Index < 0 ? m.Default : values[m.Index]);
+        if (ValueConversion.All(found, i => FieldCodecs.TypeOf(_members[i].Info), convert) is null)
         {
-            if (!_parameters[i].TryFind(values, convert, out arguments[i]))
-            {
-                return null;
-            }
+            return null;
         }
 
-        object made = Make(arguments);
-        foreach (Member member in _others)
+        int parameters = _layout?.Parameters.Length ?? 0;
+        object made = Make(found[..parameters]);
+        for (int i = parameters; i < found.Length; i++)
         {
-            if (!member.TryFind(values, convert, out object? value))
-            {
-                return null;
-            }
-
-            member.Set!(made, value);
+            (_members[i].Info as FieldInfo)?.SetValue(made, found[i]);
+            (_members[i].Info as PropertyInfo)?.SetValue(made, found[i]);
         }
 
         return made;
@@ -71,29 +55,20 @@ internal sealed class RecordBinder
     private object Make(object?[] arguments) =>
         _layout is null ? ObjectLayout.Create(_type)
         : _layout.Constructor is not ConstructorInfo constructor ? RuntimeHelpers.GetUninitializedObject(_type)
-        : arguments.Length > 0 || _others.Length > 0 ? constructor.Invoke(arguments)
+        : _members.Length > 0 ? constructor.Invoke(arguments)
         : RecordTypes.CodecOf(_type).Read(new StateReader(default));
 
     /// <summary>A field of the object.</summary>
     /// <param name="Index">The index of the stored field; -1 if none was stored.</param>
-    /// <param name="Type">Its type.</param>
+    /// <param name="Info">The field or property.</param>
     /// <param name="Default">Its value if none was stored.</param>
-    /// <param name="Set">Assigns it; null for a parameter of the constructor.</param>
-    private sealed record Member(int Index, Type Type, object? Default, Action<object, object?>? Set)
+    private sealed record Member(int Index, MemberInfo Info, object? Default)
     {
-        public static Member Of(
-            TypeShape stored, MemberInfo member, Type type, Action<object, object?>? set,
-            ParameterInfo? parameter = null)
+        public static Member Of(TypeShape stored, MemberInfo member, ParameterInfo? parameter)
         {
             int index = stored.Fields.ToList().FindIndex(f => HasName(member, f.Name)
                 || parameter?.GetCustomAttributes<FormerNameAttribute>().Any(a => a.Name == f.Name) == true);
-            return new Member(index, type, DefaultOf(member, type, parameter), set);
-        }
-
-        public bool TryFind(object?[] values, Conversion convert, out object? value)
-        {
-            value = Default;
-            return Index < 0 || convert(values[Index], Type, out value);
+            return new Member(index, member, DefaultOf(member, FieldCodecs.TypeOf(member), parameter));
         }
 
         /// <summary>The parameter's default; else an empty text or list where null is not allowed.</summary>

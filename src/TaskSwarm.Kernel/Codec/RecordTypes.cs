@@ -48,17 +48,11 @@ public static class RecordTypes
     /// hexadecimal digits.</summary>
     public static string LayoutOf(Assembly assembly)
     {
-        ulong hash = 0;
-        IEnumerable<Type> types = ConcreteTypes([assembly])
+        return ConcreteTypes([assembly])
             .Where(static t => typeof(IMessage).IsAssignableFrom(t) || typeof(DomainEvent).IsAssignableFrom(t))
-            .OrderBy(static t => t.FullName, StringComparer.Ordinal);
-        foreach (Type type in types)
-        {
-            hash = StableHash.Combine(hash, NumberOf(type.FullName!));
-            hash = StableHash.Combine(hash, StableHash.Of(RecordLayout.Describe(type)));
-        }
-
-        return hash.ToString("x16", CultureInfo.InvariantCulture);
+            .OrderBy(static t => t.FullName, StringComparer.Ordinal)
+            .SelectMany(static t => new[] { NumberOf(t), StableHash.Of(RecordLayout.Describe(t)) })
+            .Aggregate(0UL, StableHash.Combine).ToString("x16", CultureInfo.InvariantCulture);
     }
 
     internal static bool UsesKernel(Assembly assembly) => Users.GetOrAdd(assembly, static a =>
@@ -75,8 +69,7 @@ public static class RecordTypes
 
     internal static Codec CodecOf(Type type) => Codecs.GetOrAdd(type, static t =>
     {
-        Type generic = t.IsValueType ? typeof(StructCodec<>) : typeof(Codec<>);
-        var codec = (Codec)Activator.CreateInstance(generic.MakeGenericType(t), NumberOf(t.FullName!))!;
+        var codec = (Codec)Activator.CreateInstance(typeof(Codec<>).MakeGenericType(t), NumberOf(t.FullName!))!;
         Codec first = Numbers.GetOrAdd(codec.Number, codec);
         return first.Type == t
             ? codec
@@ -123,16 +116,7 @@ public static class RecordTypes
         public abstract object Read(StateReader reader);
     }
 
-    private sealed class StructCodec<T>(uint number) : Codec(typeof(T), number)
-        where T : struct
-    {
-        public override void Write(StateWriter writer, object record) => FieldCodec<T>.WriteBody(writer, (T)record);
-
-        public override object Read(StateReader reader) => FieldCodec<T>.ReadBody(reader);
-    }
-
     private sealed class Codec<T>(uint number) : Codec(typeof(T), number)
-        where T : class
     {
         private static readonly bool IsObject = FieldTypes.KindOf(typeof(T)) == FieldKind.Object;
 

@@ -53,20 +53,11 @@ internal static class References
     /// <returns>Whether the object's own fields must follow.</returns>
     public static bool Write(StateWriter writer, object? value)
     {
-        if (value is null)
-        {
-            writer.Write(Null);
-            return false;
-        }
-
-        if (writer.Objects is { } known && !known.TryAdd(value, known.Count))
-        {
-            writer.Write(FirstKnown + known[value]);
-            return false;
-        }
-
-        writer.Write(New);
-        return true;
+        int mark = value is null ? Null
+            : writer.Objects is { } known && !known.TryAdd(value, known.Count) ? FirstKnown + known[value]
+            : New;
+        writer.Write(mark);
+        return mark == New;
     }
 
     /// <summary>Reads a reference.</summary>
@@ -77,16 +68,11 @@ internal static class References
     public static bool Read(StateReader reader, out object? value, out int number)
     {
         int mark = reader.ReadInt32();
-        (value, number) = (null, -1);
-        if (mark == New)
-        {
-            number = reader.Objects?.Reserve() ?? -1;
-            return true;
-        }
+        number = mark == New ? reader.Objects?.Reserve() ?? -1 : -1;
 
-        value = mark == Null ? null
+        value = mark is Null or New ? null
             : reader.Objects is ReadObjects known ? known[mark - FirstKnown]
             : throw new InvalidOperationException($"{mark} stands where an object or nothing should.");
-        return false;
+        return mark == New;
     }
 }

@@ -3,23 +3,6 @@ namespace TaskSwarm.Kernel.Codec;
 /// <summary>Type names in C# syntax, for error messages.</summary>
 internal static class SourceNames
 {
-    private static readonly Dictionary<Type, string> Keywords = new()
-    {
-        [typeof(bool)] = "bool",
-        [typeof(byte)] = "byte",
-        [typeof(char)] = "char",
-        [typeof(decimal)] = "decimal",
-        [typeof(double)] = "double",
-        [typeof(float)] = "float",
-        [typeof(int)] = "int",
-        [typeof(long)] = "long",
-        [typeof(object)] = "object",
-        [typeof(short)] = "short",
-        [typeof(string)] = "string",
-        [typeof(uint)] = "uint",
-        [typeof(ulong)] = "ulong",
-    };
-
     /// <summary>A type without its namespace: <c>List&lt;(AgentId, double)&gt;</c>.</summary>
     public static string Of(Type type)
     {
@@ -29,9 +12,12 @@ internal static class SourceNames
         }
 
         string arguments = string.Join(", ", type.GenericTypeArguments.Select(Of));
-        return arguments.Length == 0 ? Keywords.GetValueOrDefault(type, type.Name)
+        return arguments.Length == 0 ? KeywordOf(type) ?? type.Name
             : Nullable.GetUnderlyingType(type) is not null ? arguments + "?"
             : FieldTypes.IsTuple(type) ? $"({arguments})"
             : $"{type.Name.Split('`')[0]}<{arguments}>";
     }
+
+    private static string? KeywordOf(Type type) => type.IsPrimitive ? Plain.WordOf(type)
+        : type.FullName is "System.String" or "System.Object" or "System.Decimal" ? type.Name.ToLowerInvariant() : null;
 }

@@ -118,30 +118,24 @@ internal sealed class FieldShape(string word, params IReadOnlyList<FieldShape> p
     public static FieldShape Parse(string text)
     {
         int at = 0;
-        FieldShape shape = Parse(text, ref at);
-        return at == text.Length ? shape : throw new FormatException($"\"{text}\" is not a valid field type.");
+        FieldShape shape = Next();
+        return at == text.Length ? shape : throw Invalid();
+
+        FormatException Invalid() => new($"\"{text}\" is not a valid field type.");
+        FieldShape Next()
+        {
+            string name = text.IndexOfAny(['(', ')', ','], at) is >= 0 and var end ? text[at..end] : text[at..];
+            List<FieldShape> inner = [];
+            for (at += name.Length; at < text.Length && text[at] == (inner.Count == 0 ? '(' : ',');)
+            {
+                at++;
+                inner.Add(Next());
+            }
+
+            at += inner.Count > 0 ? 1 : 0;
+            return name.Length > 0 && at <= text.Length ? new FieldShape(name, inner) : throw Invalid();
+        }
     }
 
     public override string ToString() => parts.Count == 0 ? word : $"{word}({string.Join(',', parts)})";
-
-    private static FieldShape Parse(string text, ref int at)
-    {
-        string word = text.IndexOfAny(['(', ')', ','], at) is >= 0 and var end ? text[at..end] : text[at..];
-        at += word.Length;
-        var parts = new List<FieldShape>();
-        if (at < text.Length && text[at] == '(')
-        {
-            do
-            {
-                at++;
-                parts.Add(Parse(text, ref at));
-            }
-            while (at < text.Length && text[at] == ',');
-            at++;
-        }
-
-        return word.Length > 0 && at <= text.Length
-            ? new FieldShape(word, parts)
-            : throw new FormatException($"\"{text}\" is not a valid field type.");
-    }
 }

@@ -41,40 +41,26 @@ internal static class ValueConversion
         FieldKind.List or FieldKind.ImmutableArray or FieldKind.Array or FieldKind.Collection or FieldKind.Map;
 
     /// <summary>Creates a collection from items that have been converted already.</summary>
-    public static object Sequence(IReadOnlyList<object?> items, Type type)
+    public static object Sequence(object?[] items, Type type) => FieldTypes.KindOf(type) switch
     {
-        string name = FieldTypes.KindOf(type) switch
-        {
-            FieldKind.ImmutableArray => nameof(ImmutableArrayOf),
-            FieldKind.List or FieldKind.Array => nameof(ArrayOf),
-            FieldKind.Map => nameof(MapOf),
-            _ => "",
-        };
-        return name.Length > 0
-            ? typeof(ValueConversion).GetMethod(name, BindingFlags.Static | BindingFlags.NonPublic)!
-                .MakeGenericMethod(FieldTypes.ArgumentsOf(type)).Invoke(null, [items])!
-            : CollectionItems.Replace(CollectionItems.Create(type), items);
-    }
+        FieldKind.Collection => CollectionItems.Replace(CollectionItems.Create(type), items),
+        FieldKind.Map => Sequence(items, typeof(Dictionary<,>).MakeGenericType(type.GenericTypeArguments)),
+        var kind => typeof(ValueConversion).GetMethod(nameof(ArrayOf), BindingFlags.Static | BindingFlags.NonPublic)!
+            .MakeGenericMethod(FieldTypes.ArgumentsOf(type)).Invoke(null, [items, kind == FieldKind.ImmutableArray])!,
+    };
 
     /// <summary>Converts each item into what a collection holds; those of dictionaries into tuples.</summary>
     /// <returns>The items; null if one cannot be converted exactly.</returns>
-    public static List<object?>? Items(IEnumerable items, Type target, Conversion parts)
+    public static object?[]? Items(IEnumerable items, Type target, Conversion parts)
     {
         Type[] arguments = FieldTypes.ArgumentsOf(target);
         Type itemType = arguments is [Type only] ? only : typeof(ValueTuple<,>).MakeGenericType(arguments);
-        var converted = new List<object?>();
-        foreach (object? item in items)
-        {
-            if (!parts(item, itemType, out object? one))
-            {
-                return null;
-            }
-
-            converted.Add(one);
-        }
-
-        return converted;
+        return All([.. items], _ => itemType, parts);
     }
+
+    /// <summary>Converts values in place, each into the type for its index; null if one is not exact.</summary>
+    public static object?[]? All(object?[] values, Func<int, Type> typeAt, Conversion convert) =>
+        Enumerable.Range(0, values.Length).All(i => convert(values[i], typeAt(i), out values[i])) ? values : null;
 
     private static bool IsNumber(Type type) => type.IsPrimitive && type != typeof(bool) && type != typeof(char);
 
@@ -138,36 +124,15 @@ internal static class ValueConversion
             ? only.GetValue(value)
             : null;
 
-    /// <summary>Makes a tuple or a pair, whose fields are private.</summary>
-    private static object? Tuple(object?[] values, Type target, Conversion parts)
-    {
-        FieldInfo[] fields = [.. FieldTypes.FieldsOf(target)];
-        if (fields.Length != values.Length)
-        {
-            return null;
-        }
+    /// <summary>Makes a tuple or a pair.</summary>
+    private static object? Tuple(object?[] values, Type target, Conversion parts) =>
+        target.GenericTypeArguments is var types && types.Length == values.Length
+        && All([.. values], i => types[i], parts) is { } converted
+            ? target.GetConstructor(types)!.Invoke(converted)
+            : null;
 
-        object tuple = RuntimeHelpers.GetUninitializedObject(target);
-        for (int i = 0; i < fields.Length; i++)
-        {
-            if (!parts(values[i], fields[i].FieldType, out object? converted))
-            {
-                return null;
-            }
-
-            fields[i].SetValue(tuple, converted);
-        }
-
-        return tuple;
-    }
-
-    private static T[] ArrayOf<T>(IReadOnlyList<object?> items) => [.. items.Select(static i => (T)i!)];
-
-    private static ImmutableArray<T> ImmutableArrayOf<T>(IReadOnlyList<object?> items) => [.. ArrayOf<T>(items)];
-
-    private static Dictionary<TKey, TValue> MapOf<TKey, TValue>(IReadOnlyList<object?> items)
-        where TKey : notnull =>
-        items.Cast<(TKey Key, TValue Value)>().ToDictionary(static i => i.Key, static i => i.Value);
+    private static object ArrayOf<T>(object?[] items, bool isImmutable) =>
+        isImmutable ? items.Cast<T>().ToImmutableArray() : items.Cast<T>().ToArray();
 }
 
 /// <summary>Fills mutable collections of any type.</summary>
