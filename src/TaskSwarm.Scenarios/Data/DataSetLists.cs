@@ -10,19 +10,9 @@ internal static class DataSetLists
 
     /// <summary>The same scenario with these lists; null if a problem was reported. Only the first is, as the other
     /// lists would repeat it.</summary>
-    public static MapNode? Read(MapNode root, IReadOnlyList<IScenarioImporter> importers, Problems problems)
-    {
-        MapNode? read = root;
-        foreach (MapEntry entry in root.Entries)
-        {
-            if (read is not null && NameIn(entry) is { } name)
-            {
-                read = ListOf(entry.Key, name, importers, problems) is { } list ? read.With(entry.Key, list) : null;
-            }
-        }
-
-        return read;
-    }
+    public static MapNode? Read(MapNode root, IReadOnlyList<IScenarioImporter> importers, Problems problems) =>
+        root.Entries.Aggregate((MapNode?)root, (read, entry) => read is null || NameIn(entry) is not { } name ? read
+            : ListOf(entry.Key, name, importers, problems) is { } list ? read.With(entry.Key, list) : null);
 
     private static ScalarNode? NameIn(MapEntry entry) =>
         entry.Value is MapNode { Entries: [{ Key: Key, Value: ScalarNode { Kind: ScalarKind.Text } name }] }

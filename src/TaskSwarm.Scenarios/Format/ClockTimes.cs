@@ -44,7 +44,6 @@ internal sealed partial class ClockTimes(
     public static MapNode Read(
         MapNode root, Func<SimDuration> planning, Problems problems, out RunCalendar? calendar, out SimTime? midnight)
     {
-        calendar = null;
         TimeZoneInfo? zone =
             Parse(root, ZoneKey, ZoneOf, "a time zone of the IANA list, such as Europe/Berlin", problems);
         TimeSpan? offset = null;
@@ -60,10 +59,7 @@ internal sealed partial class ClockTimes(
             SimDuration? written = root.Find(PlanningKey)?.Value is ScalarNode own ? TimeText.Parse(own.Text) : null;
             return new RunCalendar(day.Value.At(SimTime.Zero - (written ?? planning())), zone);
         });
-        if (start is not null)
-        {
-            calendar = run.Value;
-        }
+        calendar = start is null ? null : run.Value;
 
         var read = new MapNode(root.Place, [.. root.Entries.Select(entry => entry.Key switch
         {

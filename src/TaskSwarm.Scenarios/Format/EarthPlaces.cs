@@ -64,29 +64,16 @@ internal static class EarthPlaces
 
     private static void Collect(SourceNode node, NodePath path, List<Located<GeoPoint>> places, Problems problems)
     {
-        switch (node)
+        if (node is not MapNode map || !IsPlace(map))
         {
-            case MapNode map when IsPlace(map):
-                if ((PointOf(map) ?? Refuse(map, path, problems)) is { } place)
-                {
-                    places.Add(new(place, map.Place, path.ToString()));
-                }
-
-                break;
-            case MapNode map:
-                foreach (MapEntry entry in map.Entries)
-                {
-                    Collect(entry.Value, path.Field(entry.Key), places, problems);
-                }
-
-                break;
-            case ListNode list:
-                for (int i = 0; i < list.Items.Count; i++)
-                {
-                    Collect(list.Items[i], path.Item(i), places, problems);
-                }
-
-                break;
+            foreach ((SourceNode child, NodePath inner) in node.Children(path))
+            {
+                Collect(child, inner, places, problems);
+            }
+        }
+        else if ((PointOf(map) ?? Refuse(map, path, problems)) is { } place)
+        {
+            places.Add(new(place, map.Place, path.ToString()));
         }
     }
 

@@ -81,13 +81,11 @@ internal sealed record FileFields(MapNode Root, CompanionFiles Companions, Probl
         int before = Problems.Count;
         var read = (MapNode)fields.Aggregate<FileField, SourceNode>(
             Root, (node, field) => Replace(node, field.Path.Split('.'), NodePath.Root, field));
-        if (read.Weight > Math.Max(Root.Weight, ScenarioLimits.Nodes))
-        {
-            // A stored run with more could not be read again.
-            Problems.Add(
-                Root.Place, "", "more values than the limit in the files that it names",
-                FormattableString.Invariant($"at most {ScenarioLimits.Nodes}"));
-        }
+
+        // A stored run with more could not be read again.
+        Problems.RefuseIf(read.Weight > Math.Max(Root.Weight, ScenarioLimits.Nodes), new Problem(
+            Root.Place, "", "more values than the limit in the files that it names",
+            Invariant($"at most {ScenarioLimits.Nodes}")));
 
         return Problems.Count > before ? null : Map is null ? read : EarthPlaces.WithOrigin(read, Map);
     }

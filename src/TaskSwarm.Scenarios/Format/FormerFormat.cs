@@ -16,20 +16,7 @@ public sealed record FormerFormat(string Kind, string Path, string Word, Type Se
 public sealed class IgnoredAttribute() : FieldAttribute("has no effect")
 {
     /// <inheritdoc/>
-    protected internal override Shape ShapeOf(Type type) => new AnyShape();
-
-    private sealed class AnyShape : Shape
-    {
-        internal override string Expected => "any value";
-
-        internal override JsonObject Schema() => [];
-
-        internal override bool TryReadAny(SourceNode node, NodePath path, Problems problems, out object? value)
-        {
-            value = null;
-            return true;
-        }
-    }
+    protected internal override Shape ShapeOf(Type type) => new ValueShape<object>("any value", () => [], _ => null);
 }
 
 /// <summary>A kind under the name and with the fields of its <see cref="FormerFormat"/>.</summary>

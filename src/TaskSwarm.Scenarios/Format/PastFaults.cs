@@ -28,13 +28,8 @@ internal static class PastFaults
     }
 
     /// <summary>The first value of a tree that an override has set; null if there is none.</summary>
-    private static SourceNode? ChangeIn(SourceNode node) => node switch
-    {
-        { Place.Line: 0 } => node,
-        MapNode map => map.Entries.Select(entry => ChangeIn(entry.Value)).FirstOrDefault(c => c is not null),
-        ListNode list => list.Items.Select(ChangeIn).FirstOrDefault(c => c is not null),
-        _ => null,
-    };
+    private static SourceNode? ChangeIn(SourceNode node) => node.Place.Line == 0 ? node
+        : node.Children(NodePath.Root).Select(child => ChangeIn(child.Node)).FirstOrDefault(c => c is not null);
 
     /// <summary>A crash is one instant, whatever its repair takes; others last until their end, if they have one.
     /// </summary>

@@ -194,7 +194,7 @@ internal static class QuantityShape
 {
     /// <summary>Declares a quantity with bounds written as in a file; by default, its own bounds.</summary>
     /// <typeparam name="T">The type of the value, which is in the quantity's base unit.</typeparam>
-    public static ScalarShape<T> Of<T>(
+    public static Shape<T> Of<T>(
         Quantity quantity, string number, Func<string, Unit, T?> scale, string? min, string? above, string? max)
         where T : struct, INumber<T>
     {
@@ -203,7 +203,7 @@ internal static class QuantityShape
         string sign = range.Min is { } low && !T.IsNegative(low.Value) ? "" : "-?";
         string pattern = $@"{sign}{number}\s*(?:{quantity.UnitPattern})";
         Lazy<Regex> written = ScalarShapes.Whole(pattern);
-        return new(
+        return ScalarShapes.Of<T>(
             $"{quantity.Name}{range.Words}, such as {quantity.Examples}", Schema,
             scalar => Parse(scalar) is T value ? range.Admit(value) : null, Hint);
 
@@ -213,7 +213,7 @@ internal static class QuantityShape
             JsonObject? bare = quantity.AllowsBare ? range.Schema("number")
                 : range.Admit(T.Zero) is not null ? ScalarShapes.SchemaOf("number", ("minimum", 0), ("maximum", 0))
                 : null;
-            return bare is null ? withUnit : new JsonObject { ["anyOf"] = new JsonArray(withUnit, bare) };
+            return bare is null ? withUnit : CompositeShapes.AnyOf(withUnit, bare);
         }
 
         T? Parse(ScalarNode scalar) => scalar.Kind switch

@@ -114,18 +114,13 @@ internal sealed class SectionFields(ConstructorInfo constructor, string what, Se
             record.GetCustomAttribute<SectionAttribute>() is { } section ? section.What + ": " : "",
             [
                 .. PropertiesOf(properties.Where(property => property.DeclaringType != record)),
-                .. constructor.GetParameters().Select(parameter => MemberOf(
-                        parameter, parameter.Name!, parameter.ParameterType, nullability.Create(parameter))
-                    ?? throw new InvalidOperationException($"[{record}.{parameter.Name}] needs a [Field].")),
+                .. constructor.GetParameters().Select(p => MemberOf(p, p.Name!, p.ParameterType, nullability.Create(p))
+                    ?? throw new InvalidOperationException($"[{record}.{p.Name}] needs a [Field].")),
                 .. PropertiesOf(properties.Where(property => property.DeclaringType == record)),
             ]);
 
-        IEnumerable<Member> PropertiesOf(IEnumerable<PropertyInfo> declared) => declared
-            .Select(property => MemberOf(
-                property, property.Name, property.PropertyType, nullability.Create(property)) is { } member
-                    ? member with { Property = property }
-                    : null)
-            .OfType<Member>();
+        IEnumerable<Member> PropertiesOf(IEnumerable<PropertyInfo> declared) =>
+            declared.Select(p => MemberOf(p, p.Name, p.PropertyType, nullability.Create(p))).OfType<Member>();
     }
 
     private IEnumerable<Member> All => members.SelectMany(member => member.Group?.All ?? [member]);
@@ -140,13 +135,17 @@ internal sealed class SectionFields(ConstructorInfo constructor, string what, Se
 
     public string KeyOf(string member) => All.First(known => known.Name == member).Field!.Name;
 
-    public JsonObject Schema() => new()
-    {
-        ["type"] = "object",
-        ["properties"] = new JsonObject(Fields.Select(f => KeyValuePair.Create<string, JsonNode?>(f.Name, f.Schema()))),
-        ["required"] = new JsonArray([.. Fields.Where(f => f.IsRequired).Select(f => JsonValue.Create(f.Name))]),
-        ["additionalProperties"] = false,
-    };
+    public Shape<T> ToShape<T>() =>
+        new ValueShape<T>(Expected, Schema, at => Read<T>(at, null)) { Empty = place => new MapNode(place, []) };
+
+    public T? Read<T>(ShapeInput at, string? ignoredKey) => at.Node is not MapNode map ? at.Refuse<T>()
+        : TryRead(map, at.Path, at.Problems, key => key == ignoredKey, out object? made) ? (T)made : default;
+
+    public JsonObject Schema() => ScalarShapes.SchemaOf(
+        "object",
+        ("properties", new JsonObject(Fields.Select(f => KeyValuePair.Create<string, JsonNode?>(f.Name, f.Schema())))),
+        ("required", new JsonArray([.. Fields.Where(f => f.IsRequired).Select(f => JsonValue.Create(f.Name))])),
+        ("additionalProperties", false));
 
     /// <summary>Reads a map that may contain keys of other sections.</summary>
     public bool TryRead(
@@ -204,7 +203,7 @@ internal sealed class SectionFields(ConstructorInfo constructor, string what, Se
     {
         if (declared.IsDefined(typeof(InlineAttribute), inherit: true))
         {
-            return new Member(name, null, Of(type));
+            return new Member(name, declared as PropertyInfo, null, Of(type));
         }
         if (declared.GetCustomAttributes(typeof(FieldAttribute), inherit: true) is not [FieldAttribute field])
         {
@@ -215,8 +214,8 @@ internal sealed class SectionFields(ConstructorInfo constructor, string what, Se
         string key = field.Key ?? JsonNamingPolicy.CamelCase.ConvertName(name);
         try
         {
-            Shape shape = TypeShapes.Of(type, field);
-            return new Member(name, new Field(key, field.Description, shape, isRequired, or, field.Reason), null);
+            var read = new Field(key, field.Description, TypeShapes.Of(type, field), isRequired, or, field.Reason);
+            return new Member(name, declared as PropertyInfo, read, null);
         }
         catch (Exception e) when (e is ArgumentException or FormatException or InvalidOperationException)
         {
@@ -225,70 +224,37 @@ internal sealed class SectionFields(ConstructorInfo constructor, string what, Se
     }
 
     /// <summary>A parameter or property: a field, or a record whose fields are included in the same map.</summary>
-    internal sealed record Member(string Name, Field? Field, SectionFields? Group)
-    {
-        /// <summary>The property to set after construction; null for a parameter.</summary>
-        public PropertyInfo? Property { get; init; }
-    }
-}
-
-internal sealed class RecordShape<T>(SectionFields section, string? ignoredKey = null) : Shape<T>
-{
-    internal override string Expected => section.Expected;
-
-    internal override SourceNode? Empty(SourcePlace place) => new MapNode(place, []);
-
-    internal override JsonObject Schema() => section.Schema();
-
-    internal override bool TryRead(
-        SourceNode node, NodePath path, Problems problems, [MaybeNullWhen(false)] out T value)
-    {
-        object? made = null;
-        bool isGood = node is MapNode map
-            ? section.TryRead(map, path, problems, key => key == ignoredKey, out made)
-            : Refuse(node, path, problems);
-        value = isGood ? (T?)made : default;
-        return isGood;
-    }
+    /// <remarks>A property is set after construction; a parameter has none.</remarks>
+    internal sealed record Member(string Name, PropertyInfo? Property, Field? Field, SectionFields? Group);
 }
 
 /// <summary>A map that is one of several sections; see <see cref="VariantsAttribute"/>.</summary>
-internal sealed class VariantShape<T> : Shape<T>
+internal static class VariantShape
 {
     private const int KeysCompared = 10;
 
-    private readonly VariantsAttribute _declared;
-    private readonly (string Word, SectionFields Fields)[] _variants;
-    private readonly Shape<SectionFields> _choice;
-
-    public VariantShape(VariantsAttribute declared)
+    public static Shape<T> Of<T>(VariantsAttribute declared)
     {
-        _declared = declared;
-        var sections = declared.Types.Select(SectionFields.Of).ToList();
-        _variants = declared.Key is null
-            ? [.. sections.Select(section => (OwnKeyOf(section, sections), section))]
-            : [.. declared.Types.Select(type => type.GetCustomAttribute<SectionAttribute>()!.Word!).Zip(sections)];
-        _choice = Choice(_variants);
-    }
+        SectionFields[] sections = [.. declared.Types.Select(SectionFields.Of)];
+        string? key = declared.Key;
+        string[] words = [.. declared.Types.Select((type, i) =>
+            key is null ? OwnKeyOf(sections[i], sections) : type.GetCustomAttribute<SectionAttribute>()!.Word!)];
+        var choice = Shape.Choice([.. words.Zip(sections)]);
+        string expected = key is null ? $"one of {string.Join(", ", words)}" : $"{key}: {choice.Expected}";
+        return new ValueShape<T>(
+            $"{declared.What}: a map with {expected}",
+            () => CompositeShapes.AnyOf(words.Zip(sections, (word, fields) => SchemaOf(declared, word, fields))),
+            at => Choose(at) is { } section ? section.Read<T>(at, key) : default)
+        {
+            Empty = place => new MapNode(place, []),
+        };
 
-    internal override string Expected => _declared.Key is { } key
-        ? $"{_declared.What}: a map with {key}: {_choice.Expected}"
-        : $"{_declared.What}: a map with one of {string.Join(", ", _variants.Select(variant => variant.Word))}";
-
-    internal override SourceNode? Empty(SourcePlace place) => new MapNode(place, []);
-
-    internal override JsonObject Schema() => new()
-    {
-        ["anyOf"] = new JsonArray([.. _variants.Select(SchemaOf)]),
-    };
-
-    internal override bool TryRead(
-        SourceNode node, NodePath path, Problems problems, [MaybeNullWhen(false)] out T value)
-    {
-        value = default;
-        return node is not MapNode map ? Refuse(node, path, problems)
-            : TryChoose(map, path, problems, out SectionFields? section)
-                && new RecordShape<T>(section, _declared.Key).TryRead(map, path, problems, out value);
+        // A missing word is refused like an empty one.
+        SectionFields? Choose(ShapeInput at) => at.Node is not MapNode map ? at.Refuse<SectionFields>()
+            : key is not null ? at.Field(key, map.Find(key)?.Value ?? new ScalarNode(map.Place, "", false)).As(choice)
+            : sections.Where((_, i) => map.Find(words[i]) is not null).FirstOrDefault()
+                ?? at.Refuse<SectionFields>(map.Entries.Take(KeysCompared)
+                    .Select(entry => Suggestion.DidYouMean(entry.Key, words)).FirstOrDefault(hint => hint is not null));
     }
 
     private static string OwnKeyOf(SectionFields section, IReadOnlyList<SectionFields> all)
@@ -298,36 +264,15 @@ internal sealed class VariantShape<T> : Shape<T>
         return section.Fields.First(field => field.IsRequired && !others.Contains(field.Name)).Name;
     }
 
-    private bool TryChoose(
-        MapNode map, NodePath path, Problems problems, [MaybeNullWhen(false)] out SectionFields section)
+    private static JsonObject SchemaOf(VariantsAttribute declared, string word, SectionFields fields)
     {
-        if (_declared.Key is { } key)
-        {
-            if (map.Find(key) is { } word)
-            {
-                return _choice.TryRead(word.Value, path.Field(key), problems, out section);
-            }
-            problems.Add(map.Place, path.Field(key).ToString(), "nothing", _choice.Expected);
-            section = null;
-            return false;
-        }
-        section = _variants.FirstOrDefault(variant => map.Find(variant.Word) is not null).Fields;
-        IEnumerable<string> keys = _variants.Select(variant => variant.Word);
-        return section is not null || Refuse(map, path, problems, map.Entries
-            .Take(KeysCompared)
-            .Select(entry => Suggestion.DidYouMean(entry.Key, keys))
-            .FirstOrDefault(suggestion => suggestion is not null));
-    }
-
-    private JsonObject SchemaOf((string Word, SectionFields Fields) variant)
-    {
-        JsonObject schema = variant.Fields.Schema();
-        if (_declared.Key is { } key)
+        JsonObject schema = fields.Schema();
+        if (declared.Key is { } key)
         {
             schema["properties"]!.AsObject().Insert(0, key, new JsonObject
             {
-                ["enum"] = new JsonArray(variant.Word),
-                ["description"] = _declared.Description,
+                ["enum"] = new JsonArray(word),
+                ["description"] = declared.Description,
             });
             schema["required"]!.AsArray().Insert(0, key);
         }

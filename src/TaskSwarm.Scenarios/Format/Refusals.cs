@@ -20,4 +20,12 @@ internal static class Refusals
             scenario.Problem(problem);
         }
     }
+
+    public static void RefuseIf(this Problems problems, bool isWrong, Problem problem)
+    {
+        if (isWrong)
+        {
+            problems.Add(problem);
+        }
+    }
 }

@@ -1,29 +1,4 @@
-using System.Diagnostics.CodeAnalysis;
-
 namespace TaskSwarm.Scenarios.Format;
-
-/// <summary>A single word or number.</summary>
-/// <param name="expected">See <see cref="Shape.Expected"/>.</param>
-/// <param name="schema">Creates its JSON Schema.</param>
-/// <param name="parse">The value of a scalar; null if it is invalid.</param>
-/// <param name="hint">Advice for an invalid scalar, if there is any.</param>
-internal sealed class ScalarShape<T>(
-    string expected, Func<JsonObject> schema, Func<ScalarNode, object?> parse, Func<ScalarNode, string?>? hint = null)
-    : Shape<T>
-{
-    internal override string Expected => expected;
-
-    internal override string? Note => expected;
-
-    internal override JsonObject Schema() => schema();
-
-    internal override bool TryRead(
-        SourceNode node, NodePath path, Problems problems, [MaybeNullWhen(false)] out T value)
-    {
-        (bool isValid, value) = node is ScalarNode scalar && parse(scalar) is T read ? (true, read) : (false, default!);
-        return isValid || Refuse(node, path, problems, node is ScalarNode refused ? hint?.Invoke(refused) : null);
-    }
-}
 
 internal static class ScalarShapes
 {
@@ -31,6 +6,20 @@ internal static class ScalarShapes
 
     // Beyond 2^53 a floating-point text may represent several integers.
     private const double ExactUpTo = 9007199254740992;
+
+    /// <summary>A single word or number.</summary>
+    /// <param name="expected">See <see cref="Shape.Expected"/>.</param>
+    /// <param name="schema">Creates its JSON Schema.</param>
+    /// <param name="parse">The value of a scalar; null if it is invalid.</param>
+    /// <param name="hint">Advice for an invalid scalar, if there is any.</param>
+    public static Shape<T> Of<T>(
+        string expected, Func<JsonObject> schema, Func<ScalarNode, object?> parse,
+        Func<ScalarNode, string?>? hint = null)
+    {
+        T? Read(ShapeInput at) => at.Node is not ScalarNode scalar ? at.Refuse<T>()
+            : parse(scalar) is T value ? value : at.Refuse<T>(hint?.Invoke(scalar));
+        return new ValueShape<T>(expected, schema, Read) { Note = expected };
+    }
 
     /// <summary>A pattern for the parser: unlike <c>$</c>, <c>\z</c> rejects a final line break. It is compiled on
     /// demand, since a file uses few of its kind's fields.</summary>
@@ -45,10 +34,10 @@ internal static class ScalarShapes
         keywords.Prepend((Key: "type", Value: type)).Where(keyword => keyword.Value is not null)
             .Select(keyword => KeyValuePair.Create(keyword.Key, keyword.Value)));
 
-    public static ScalarShape<string> Text(string what, string? pattern = null)
+    public static Shape<string> Text(string what, string? pattern = null)
     {
         Lazy<Regex>? regex = pattern is null ? null : Whole(pattern);
-        return new(
+        return Of<string>(
             what,
             () => SchemaOf("string", ("minLength", 1), ("maxLength", LongestText), ("pattern", ForSchema(pattern))),
             scalar => scalar is { Kind: ScalarKind.Text, Text.Length: > 0 and <= LongestText }
@@ -61,14 +50,14 @@ internal static class ScalarShapes
     /// <summary>One of several keywords.</summary>
     /// <param name="words">The keywords.</param>
     /// <param name="objection">Why a known keyword is not permitted here; null for an unknown one.</param>
-    public static ScalarShape<string> Word(string[] words, Func<string, string?>? objection = null) => new(
+    public static Shape<string> Word(string[] words, Func<string, string?>? objection = null) => Of<string>(
         (words.Length == 1 ? "" : "one of ") + string.Join(", ", words),
         () => SchemaOf("string", ("enum", new JsonArray([.. words]))),
         scalar => scalar.Kind == ScalarKind.Text && words.Contains(scalar.Text) ? scalar.Text : null,
         scalar => objection?.Invoke(scalar.Text) ?? Suggestion.DidYouMean(scalar.Text, words));
 
     /// <summary>An integer without a unit. <c>12.0</c> and <c>1e3</c> are integers too.</summary>
-    public static ScalarShape<long> WholeNumber(ValueRange<long> range) => new(
+    public static Shape<long> WholeNumber(ValueRange<long> range) => Of<long>(
         range.Min is { } only && only == range.Max ? $"the number {only.Text}" : "a whole number" + range.Words,
         () => range.Schema("integer"),
         scalar => scalar.Kind != ScalarKind.Number ? null
@@ -78,7 +67,7 @@ internal static class ScalarShapes
 
     /// <summary>A finite number without a unit. Adding 0.0 converts -0.0 to 0.0, so that it prints and hashes like
     /// zero.</summary>
-    public static ScalarShape<double> Number(ValueRange<double> range) => new(
+    public static Shape<double> Number(ValueRange<double> range) => Of<double>(
         "a number" + range.Words,
         () => range.Schema("number"),
         scalar => scalar.Kind == ScalarKind.Number && scalar.Number is var number && double.IsFinite(number)

@@ -93,9 +93,7 @@ internal static partial class OverrideApplier
             .Where(i => AtOf(faults.Items[i]) is { } at && !IsOverride(at) && at.AsTime() > end).ToArray();
         notes = [.. late.Select(i => Invariant(
             $"{duration.Place}: left out faults[{i}] at {AtOf(faults.Items[i])!.Text}, after the end of the run"))];
-        var kept = new ListNode(faults.Place, [.. faults.Items.Where((_, i) => !late.Contains(i))]);
-        return new MapNode(map.Place, [.. map.Entries.Select(
-            entry => entry.Value == faults ? entry with { Value = kept } : entry)]);
+        return map.With("faults", new ListNode(faults.Place, [.. faults.Items.Where((_, i) => !late.Contains(i))]));
     }
 
     private static ScalarNode? AtOf(SourceNode fault) => (fault as MapNode)?.Find("at")?.Value as ScalarNode;
@@ -147,14 +145,9 @@ internal static partial class OverrideApplier
         }
         string[] steps = StepPattern().Matches(path).Select(match => match.Value).ToArray();
         SourceNode changed = Replace(root, steps, NodePath.Root, value, problems) ?? root;
-        if (changed.Height <= ScenarioLimits.Depth)
-        {
-            return changed;
-        }
-        problems.Add(
-            source.Start, path, "lists or maps nested deeper than the limit",
-            Invariant($"at most {ScenarioLimits.Depth} levels"));
-        return root;
+        bool isTooDeep = changed.Height > ScenarioLimits.Depth;
+        problems.RefuseIf(isTooDeep, YamlReader.TooDeep(source.Start).Problem with { Path = path });
+        return isTooDeep ? root : changed;
     }
 
     // Null if the path is invalid. The pattern limits the number of steps, and so the recursion depth.

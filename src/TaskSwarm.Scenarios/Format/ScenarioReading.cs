@@ -92,8 +92,7 @@ public abstract partial class ScenarioReading
     {
         if (_allocation.Directory.IsAutomatic && IsByAwardRule && !HasPeers && agents > directoryAbove)
         {
-            DirectoryOptions directory =
-                first is { } count ? new DirectoryOptions { First = count } : new DirectoryOptions();
+            DirectoryOptions directory = first is { } count ? new() { First = count } : new();
             Allocation = Allocation with { ContractNet = Allocation.ContractNet with { Directory = directory } };
         }
         return Allocation;
@@ -270,12 +269,12 @@ public abstract partial class ScenarioReading
         }
 
         var roster = new Roster(names, _problems);
-        SupervisionPolicy supervision = _common.Supervision.ToPolicy();
-        var squads = new SquadPlan(_common.Squads, supervision, _problems);
+        var squads = new SquadPlan(_common.Squads, _problems);
+        IReadOnlyList<SquadSpec> declared = squads.ToSpecs(_common.Supervision.ToPolicy());
         IReadOnlyList<AgentBlueprint> members = squads.Assign(agents, roster);
-        SquadSpec top = squads.Specs.First(squad => squad.Name == SquadSpec.DefaultName);
-        IEnumerable<string> added = OwnSquads.Except(squads.Specs.Select(squad => squad.Name));
-        SquadSpec[] specs = [.. squads.Specs, .. added.Select(name => top with { Name = name, Parent = top.Name })];
+        SquadSpec top = declared.First(squad => squad.Name == SquadSpec.DefaultName);
+        IEnumerable<string> added = OwnSquads.Except(declared.Select(squad => squad.Name));
+        SquadSpec[] specs = [.. declared, .. added.Select(name => top with { Name = name, Parent = top.Name })];
         RequireDeclared(members, specs);
         _allocation.RequireRule(Allocation.Strategy.Rules, _problems);
         roster.Find([.. _allocation.Table.Select(entry => entry.Value)]);

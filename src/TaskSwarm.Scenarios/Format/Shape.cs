@@ -26,10 +26,10 @@ public abstract class Shape
     internal abstract string Expected { get; }
 
     /// <summary>An addition to the description in editors, such as the units; null if there is none.</summary>
-    internal virtual string? Note => null;
+    internal string? Note { get; init; }
 
     /// <summary>The empty list or map for which a key without a value stands; null if a value is needed.</summary>
-    internal virtual SourceNode? Empty(SourcePlace place) => null;
+    internal Func<SourcePlace, SourceNode?> Empty { get; init; } = _ => null;
 
     /// <summary>Creates the JSON Schema of the shape.</summary>
     internal abstract JsonObject Schema();
@@ -42,10 +42,10 @@ public abstract class Shape
     public static Shape<T> Of<T>() => TypeShapes.Of<T>();
 
     /// <summary>The map of a record's fields, for a record that also has other forms.</summary>
-    public static Shape<T> Fields<T>() => new RecordShape<T>(SectionFields.Of(typeof(T)));
+    public static Shape<T> Fields<T>() => SectionFields.Of(typeof(T)).ToShape<T>();
 
     /// <summary>A boolean: only true or false, as in YAML 1.2, not yes or on.</summary>
-    public static Shape<bool> Truth() => new ScalarShape<bool>(
+    public static Shape<bool> Truth() => ScalarShapes.Of<bool>(
         "true or false", () => ScalarShapes.SchemaOf("boolean"),
         scalar => scalar.Kind == ScalarKind.Truth ? bool.Parse(scalar.Text) : null);
 
@@ -80,11 +80,11 @@ public abstract class Shape
 
     /// <summary>A list of values of one shape.</summary>
     public static Shape<IReadOnlyList<T>> List<T>(Shape<T> item, int min = 0, int max = LongestList) =>
-        new ListShape<T>(item, min, max);
+        CompositeShapes.List(item, min, max);
 
     /// <summary>A value with two or three forms, distinguished by node type: scalar, list or map.</summary>
     public static Shape<T> Form<T>(Shape<T>? scalar = null, Shape<T>? list = null, Shape<T>? map = null) =>
-        new FormShape<T>(scalar, list, map);
+        CompositeShapes.Form(scalar, list, map);
 
     /// <summary>A simulated duration, exact to the microsecond. Only 0 may be without a unit.</summary>
     public static Shape<SimDuration> Duration(string? min = null, string? above = null, string? max = null) =>
@@ -103,7 +103,7 @@ public abstract class Shape
     public static Shape<long> Count(string unit, string? min = null, string? above = null, string? max = null) =>
         Exact(Quantity.In(unit), min, above, max);
 
-    private static ScalarShape<long> Exact(Quantity quantity, string? min, string? above, string? max) =>
+    private static Shape<long> Exact(Quantity quantity, string? min, string? above, string? max) =>
         QuantityShape.Of(quantity, QuantityScale.ExactNumber, QuantityScale.Exact, min, above, max);
 }
 
@@ -134,18 +134,18 @@ public abstract class Shape<T> : Shape
     }
 
     /// <summary>The same shape with a converted value. The function must accept every value of this shape.</summary>
-    public Shape<TOut> Select<TOut>(Func<T, TOut> convert) =>
-        new SelectShape<T, TOut>(this, (value, _, _) => convert(value));
+    public Shape<TOut> Select<TOut>(Func<T, TOut> convert) => Select((value, _, _) => convert(value));
 
     /// <summary>The same shape, with the source location of each value.</summary>
-    public Shape<Located<T>> Located() =>
-        new SelectShape<T, Located<T>>(this, (value, place, path) => new Located<T>(value, place, path.ToString()));
+    public Shape<Located<T>> Located() => Select((value, place, path) => new Located<T>(value, place, path.ToString()));
 
-    internal bool Refuse(SourceNode node, NodePath path, Problems problems, string? hint = null)
+    private ValueShape<TOut> Select<TOut>(Func<T, SourcePlace, NodePath, TOut> convert) => new(
+        Expected, Schema,
+        at => TryRead(at.Node, at.Path, at.Problems, out T? read) ? convert(read, at.Node.Place, at.Path) : default)
     {
-        problems.Add(node.Place, path.ToString(), node.Describe(), Expected, YamlMistakes.HintFor(node) ?? hint);
-        return false;
-    }
+        Note = Note,
+        Empty = Empty,
+    };
 }
 
 /// <summary>Derives shapes from types and <see cref="FieldAttribute"/>s.</summary>
@@ -157,8 +157,8 @@ internal static class TypeShapes
     public static Shape<T> Of<T>() => (Shape<T>)Known.GetOrAdd(typeof(T), static type =>
         typeof(IShaped<>).MakeGenericType(type) is var shaped && shaped.IsAssignableFrom(type)
             ? (Shape)type.GetProperty(nameof(IShaped<>.Shaped))!.GetValue(null)!
-        : type.GetCustomAttribute<VariantsAttribute>() is { } variants ? new VariantShape<T>(variants)
-        : new RecordShape<T>(SectionFields.Of(type)));
+        : type.GetCustomAttribute<VariantsAttribute>() is { } variants ? VariantShape.Of<T>(variants)
+        : Shape.Fields<T>());
 
     /// <summary>The shape of a field, or of a type within it. The field's limits on length do not apply to an item of a
     /// list.</summary>
@@ -172,7 +172,7 @@ internal static class TypeShapes
             : type == typeof(int) ? Whole(field, int.MaxValue).Select(number => (int)number)
             : type == typeof(long) ? Count(field)
             : type == typeof(double) ? Number(field)
-            : type == typeof(Vec3) ? new PlaceShape((Shape<double>)Of(typeof(double), field), field)
+            : type == typeof(Vec3) ? PlaceShape.Of((Shape<double>)Of(typeof(double), field), field)
             : type == typeof(SimDuration) ? Shape.Duration(Written(field.Min), Written(field.Above), Written(field.Max))
             : Call(nameof(Of), type));
 
@@ -213,8 +213,8 @@ internal static class TypeShapes
         return field.OrSingle ? Shape.Form(scalar: item.Select<IReadOnlyList<T>>(one => [one]), list: list) : list;
     }
 
-    private static MapShape<T> Map<T>(Shape<T> item, FieldAttribute field) =>
-        new(Shape.Name(), item, field.MinItems, field.MaxItems);
+    private static ValueShape<IReadOnlyList<KeyValuePair<string, T>>> Map<T>(Shape<T> item, FieldAttribute field) =>
+        CompositeShapes.Map(item, field.MinItems, field.MaxItems);
 
     private static Shape<T> Words<T>() where T : struct, Enum =>
         Shape.Choice([.. Enum.GetValues<T>().Select(value => (WordOf(value), value))]);

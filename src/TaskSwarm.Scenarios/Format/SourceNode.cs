@@ -21,6 +21,11 @@ internal abstract class SourceNode(SourcePlace place, long weight, int height)
 
     public abstract JsonNode? ToJson();
 
+    /// <summary>The values of a map or the items of a list, with their paths.</summary>
+    public IEnumerable<(SourceNode Node, NodePath Path)> Children(NodePath path) => this is MapNode map
+        ? map.Entries.Select(entry => (entry.Value, path.Field(entry.Key)))
+        : (this as ListNode)?.Items.Select((item, i) => (item, path.Item(i))) ?? [];
+
     /// <summary>The same tree with some values replaced. Parts without a change are not copied.</summary>
     /// <param name="change">Returns the replacement of a value, or null to descend into it.</param>
     public SourceNode Rewrite(Func<SourceNode, SourceNode?> change) => change(this) ?? this switch

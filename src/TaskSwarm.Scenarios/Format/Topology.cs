@@ -35,13 +35,12 @@ public sealed class Topology : IShaped<Topology>
 
         int Find(Located<string> name)
         {
-            int place = places[name.Value].FirstOrDefault(-1);
-            if (place < 0)
+            if (!places.Contains(name.Value))
             {
                 scenario.Problem(name.Problem(
                     $"no agent \"{name.Value}\"", "the name of an agent", Suggestion.DidYouMean(name.Value, names)));
             }
-            return Math.Max(0, place);
+            return places[name.Value].FirstOrDefault();
         }
     }
 }

@@ -119,24 +119,18 @@ internal sealed class YamlReader(SourceText source, Problems problems, Func<stri
             // Null marks an anchor whose value is still being read: an alias to it would be recursive.
             _anchors[anchor] = null;
         }
-        SourceNode node = ReadValue(start, place, path, depth);
-        if (node.Weight > ScenarioLimits.Nodes)
+        SourceNode node = start switch
         {
-            throw TooManyNodes(place);
-        }
+            Scalar scalar => new ScalarNode(place, scalar.Value, scalar.Style != ScalarStyle.Plain),
+            SequenceStart => ReadList(place, path, depth),
+            _ => ReadMap(place, path, depth),
+        };
         if (anchor is not null)
         {
             _anchors[anchor] = node;
         }
-        return node;
+        return node.Weight <= ScenarioLimits.Nodes ? node : throw TooManyNodes(place);
     }
-
-    private SourceNode ReadValue(NodeEvent start, SourcePlace place, NodePath path, int depth) => start switch
-    {
-        Scalar scalar => new ScalarNode(place, scalar.Value, scalar.Style != ScalarStyle.Plain),
-        SequenceStart => ReadList(place, path, depth),
-        _ => ReadMap(place, path, depth),
-    };
 
     private ListNode ReadList(SourcePlace place, NodePath path, int depth)
     {
@@ -181,7 +175,12 @@ internal sealed class YamlReader(SourceText source, Problems problems, Func<stri
             }
             else if (scalar is { Text: MergeKey, IsQuoted: false })
             {
-                CollectMerged(value, valuePath, merged);
+                IReadOnlyList<SourceNode> items = (value as ListNode)?.Items ?? [value];
+                merged.AddRange(items.OfType<MapNode>());
+                foreach (SourceNode item in items.Where(item => item is not MapNode))
+                {
+                    problems.Add(item.Place, $"{valuePath}", item.Describe(), "a map, or a list of maps, to merge");
+                }
             }
             else if (YamlMistakes.InKey(scalar, value, own.Values.LastOrDefault()?.Value, path) is { } mistake)
             {
@@ -199,21 +198,6 @@ internal sealed class YamlReader(SourceText source, Problems problems, Func<stri
             CountNode(place);
         }
         return new MapNode(place, [.. own.Values]);
-    }
-
-    private void CollectMerged(SourceNode value, NodePath path, List<MapNode> merged)
-    {
-        foreach (SourceNode item in value is ListNode list ? list.Items : [value])
-        {
-            if (item is MapNode map)
-            {
-                merged.Add(map);
-            }
-            else
-            {
-                problems.Add(item.Place, path.ToString(), item.Describe(), "a map, or a list of maps, to merge");
-            }
-        }
     }
 
     private void CountNode(SourcePlace place)
@@ -248,7 +232,7 @@ internal sealed class YamlReader(SourceText source, Problems problems, Func<stri
 
     private SourcePlace PlaceOf(Mark mark) => source.PlaceAt(mark.Line, mark.Column);
 
-    private static FileRefusedException TooDeep(SourcePlace place) =>
+    public static FileRefusedException TooDeep(SourcePlace place) =>
         Refuse(place, "lists or maps nested deeper than the limit",
             Invariant($"at most {ScenarioLimits.Depth} levels"));
 

@@ -25,14 +25,9 @@ public sealed class InteractionGraph
                 $"Edge [{a}, {b}] does not join two different vertices of 0 to {count - 1}.", nameof(edges));
         }
 
-        List<int>[] lists = Enumerable.Range(0, count).Select(_ => new List<int>()).ToArray();
-        foreach ((int a, int b) in Edges)
-        {
-            lists[a].Add(b);
-            lists[b].Add(a);
-        }
-
-        _neighbours = [.. lists.Select(list => list.Order().ToArray())];
+        // The edges are in order, so the neighbours are too.
+        ILookup<int, int> lower = Edges.ToLookup(e => e.B, e => e.A), higher = Edges.ToLookup(e => e.A, e => e.B);
+        _neighbours = [.. Enumerable.Range(0, count).Select(vertex => lower[vertex].Concat(higher[vertex]).ToArray())];
     }
 
     /// <summary>Creates a complete graph, without the sorting that would take ten times its memory.</summary>

@@ -51,24 +51,16 @@ public static class InstanceFile
                 : FileFormat.OfBinary(PackedFile.HeadOrNothing(path, 1 << 16));
             found += format is null ? "" : $", in {format.Name}";
         }
-        catch (Exception e) when (e is FileNotFoundException or DirectoryNotFoundException)
+        catch (Exception e) when (PackedFile.IsUnreadable(e) || e is NotSupportedException)
         {
-            (found, expected) = ("no such file", $"the path of {what}");
-        }
-        catch (InvalidDataException e)
-        {
-            found = e.Message;
-            expected = e.InnerException is null
-                ? "one file in it: unpack the one to read"
-                : $"a complete {(PackedFile.IsZip(path) ? "zip" : "gzip")} file";
-        }
-        catch (IOException e)
-        {
-            (found, expected) = ($"a read error ({e.Message})", "a readable file");
-        }
-        catch (Exception e) when (e is UnauthorizedAccessException or NotSupportedException or ArgumentException)
-        {
-            (found, expected) = ("something that cannot be read", "a readable file");
+            (found, expected) = e switch
+            {
+                FileNotFoundException or DirectoryNotFoundException => ("no such file", $"the path of {what}"),
+                InvalidDataException { InnerException: null } => (e.Message, "one file in it: unpack the one to read"),
+                InvalidDataException => (e.Message, $"a complete {(PackedFile.IsZip(path) ? "zip" : "gzip")} file"),
+                IOException => ($"a read error ({e.Message})", "a readable file"),
+                _ => ("something that cannot be read", "a readable file"),
+            };
         }
 
         error = new Problem(new SourcePlace(path, 0, 0), "file", found, expected);

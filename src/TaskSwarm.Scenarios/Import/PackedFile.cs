@@ -90,7 +90,7 @@ public static class PackedFile
 
     internal static bool IsZip(string path) => path.EndsWith(".zip", StringComparison.OrdinalIgnoreCase);
 
-    private static bool IsUnreadable(Exception e) =>
+    internal static bool IsUnreadable(Exception e) =>
         e is IOException or InvalidDataException or UnauthorizedAccessException or ArgumentException;
 
     /// <summary>Checks the magic number, since browsers unpack a download and keep its name.</summary>

@@ -64,11 +64,12 @@ internal sealed record AllocationSection(
             word => strategies.All.FirstOrDefault(known => known.Name == word) is { } known ? objection(known) : null);
 
         IEnumerable<string> rules = strategies.All.SelectMany(strategy => strategy.Rules).Distinct();
-        return new RecordShape<AllocationSection>(SectionFields.Of(typeof(AllocationSection))
+        return SectionFields.Of(typeof(AllocationSection))
             .With(
                 "strategy", Among(kind.StrategiesFrom(strategies), kind.Objection).Located(), or: kind.DefaultStrategy)
             .With("rule", ScalarShapes.Word([.. rules]).Located(), or: null)
-            .With("arms", Shape.List(Among(kind.ArmsFrom(strategies), kind.ArmObjection), 0, 100), or: "[]"));
+            .With("arms", Shape.List(Among(kind.ArmsFrom(strategies), kind.ArmObjection), 0, 100), or: "[]")
+            .ToShape<AllocationSection>();
     }
 
     public AllocationSettings ToSettings(Strategy strategy) => new(

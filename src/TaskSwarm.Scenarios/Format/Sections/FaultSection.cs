@@ -37,11 +37,8 @@ internal sealed record CutFault(
     [Field("links that are cut, in both directions")] CutSides Cut,
     [Field("duration (default: until the end)", Above = "0s")] SimDuration? For) : FaultDeclaration
 {
-    public override void AddTo(FaultPlan plan)
-    {
-        IReadOnlyList<AgentId> sideA = plan.Find(Cut.Between);
-        plan.AddCut(sideA, Cut.And is null ? null : plan.Find(Cut.And), Cut.And, plan.Span(At, For));
-    }
+    public override void AddTo(FaultPlan plan) =>
+        plan.AddCut(plan.Find(Cut.Between), Cut.And is null ? null : plan.Find(Cut.And), Cut.And, plan.Span(At, For));
 }
 
 [Section("the sides of a cut")]
@@ -108,14 +105,7 @@ internal sealed record RandomFault(
     [Field("mean time to repair, exponentially distributed", Above = "0s")] SimDuration Mttr,
     [Agents("agents that fail at random")] Names Agents) : FaultDeclaration
 {
-    public override void AddTo(FaultPlan plan)
-    {
-        foreach ((Located<string> name, AgentId id) in Agents.SelectMany(n => plan.Find([n]), (n, id) => (n, id)))
-        {
-            plan.RequireFirstRate(id, name);
-            plan.Faults.Add(new Fault.RandomCrashes(id, Mtbf, Mttr));
-        }
-    }
+    public override void AddTo(FaultPlan plan) => plan.AddRates(Agents, Mtbf, Mttr);
 }
 
 /// <summary>Converts declared faults to the kernel's; checks them against agents and run time.</summary>
@@ -143,10 +133,7 @@ internal sealed class FaultPlan(Roster roster, SimTime end, Problems problems)
     public (SimTime From, SimTime Until) Span(Located<SimDuration> at, SimDuration? length)
     {
         SimTime from = SimTime.Zero + at.Value;
-        if (from > end)
-        {
-            problems.Add(at.Problem(at.Value.ToString(), $"a time up to the end of the run at {end}"));
-        }
+        problems.RefuseIf(from > end, at.Problem(at.Value.ToString(), $"a time up to the end of the run at {end}"));
         return (from, length is { } time ? from + time : SimTime.Never);
     }
 
@@ -161,13 +148,14 @@ internal sealed class FaultPlan(Roster roster, SimTime end, Problems problems)
         }
     }
 
-    /// <summary>Marks an agent as failing at random; reports a second failure rate.</summary>
-    public void RequireFirstRate(AgentId agent, Located<string> name)
+    /// <summary>Adds random crashes; an agent can have only one failure rate.</summary>
+    public void AddRates(Names names, SimDuration mtbf, SimDuration mttr)
     {
-        if (!_withRate.Add(agent))
+        foreach ((Located<string> name, AgentId id) in names.SelectMany(n => Find([n]), (n, id) => (n, id)))
         {
-            problems.Add(name.Problem(
+            problems.RefuseIf(!_withRate.Add(id), name.Problem(
                 $"\"{name.Value}\", which has a failure rate already", "one failure rate an agent"));
+            Faults.Add(new Fault.RandomCrashes(id, mtbf, mttr));
         }
     }
 }

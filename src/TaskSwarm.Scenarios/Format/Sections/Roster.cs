@@ -79,11 +79,8 @@ public sealed class Roster
 
     private IEnumerable<string> Known => _names.OfType<string>();
 
-    private string Listed => _indexes.Count <= NamesShown
-        ? string.Join(", ", Known)
-        : string.Create(
-            CultureInfo.InvariantCulture,
-            $"{string.Join(", ", Known.Take(NamesShown))} and {_indexes.Count - NamesShown} more");
+    private string Listed => string.Join(", ", Known.Take(NamesShown))
+        + (_indexes.Count <= NamesShown ? "" : Invariant($" and {_indexes.Count - NamesShown} more"));
 
     /// <summary>Whether a name matches a pattern with the wildcards * (any characters) and ? (one character).</summary>
     public static bool Matches(string pattern, string name) =>

@@ -13,15 +13,11 @@ internal sealed record SquadDeclaration(
     [Field("effect of an escalated failure on the whole squad")] SupervisionSection? OnEscalation);
 
 /// <summary>Converts declared squads to the kernel's, and assigns agents to them.</summary>
-internal sealed class SquadPlan
+internal sealed class SquadPlan(IReadOnlyList<SquadDeclaration> declared, Problems problems)
 {
-    private readonly IReadOnlyList<SquadDeclaration> _declared;
-    private readonly Problems _problems;
-
-    public SquadPlan(IReadOnlyList<SquadDeclaration> declared, SupervisionPolicy common, Problems problems)
+    /// <summary>The squads, including the default one.</summary>
+    public IReadOnlyList<SquadSpec> ToSpecs(SupervisionPolicy common)
     {
-        _declared = declared;
-        _problems = problems;
         RefuseBadNames();
         foreach (SourcePlace place in declared
             .Where(squad => squad.OnEscalation is { Succession: not null } or { Standby.Count: > 0 }
@@ -39,25 +35,22 @@ internal sealed class SquadPlan
             Parent = squad.Parent?.Value,
             OnEscalation = squad.OnEscalation?.ToPolicy() ?? SupervisionPolicy.Default,
         }).ToList();
-        Specs = specs.Exists(squad => squad.Name == SquadSpec.DefaultName)
+        return specs.Exists(squad => squad.Name == SquadSpec.DefaultName)
             ? specs
             : [new SquadSpec(SquadSpec.DefaultName, common), .. specs];
     }
-
-    /// <summary>The squads, including the default one.</summary>
-    public IReadOnlyList<SquadSpec> Specs { get; }
 
     /// <summary>The agents with their squads: as declared in the file, otherwise as set by the kind.</summary>
     public IReadOnlyList<AgentBlueprint> Assign(IReadOnlyList<AgentBlueprint> agents, Roster roster)
     {
         string?[] squadOf = new string?[agents.Count];
-        foreach (SquadDeclaration squad in _declared)
+        foreach (SquadDeclaration squad in declared)
         {
             foreach (AgentId id in roster.Find(squad.Agents))
             {
                 if (squadOf[id.Index] is { } other && other != squad.Name.Value)
                 {
-                    _problems.Add(squad.Agents[0].Problem(
+                    problems.Add(squad.Agents[0].Problem(
                         $"{agents[id.Index].Name}, which is in squad {other} already", "agents of one squad only"));
                     break;
                 }
@@ -71,27 +64,24 @@ internal sealed class SquadPlan
     {
         var seen = new HashSet<string>(StringComparer.Ordinal);
         var parents = new Dictionary<string, string?>(StringComparer.Ordinal) { [SquadSpec.DefaultName] = null };
-        foreach (SquadDeclaration squad in _declared)
+        foreach (SquadDeclaration squad in declared)
         {
             parents[squad.Name.Value] = squad.Parent?.Value;
-            if (!seen.Add(squad.Name.Value))
-            {
-                _problems.Add(squad.Name.Problem(
-                    $"\"{squad.Name.Value}\", the name of another squad", "a unique name for every squad"));
-            }
+            problems.RefuseIf(!seen.Add(squad.Name.Value), squad.Name.Problem(
+                $"\"{squad.Name.Value}\", the name of another squad", "a unique name for every squad"));
         }
         foreach (Located<string> parent in
-            _declared.Select(squad => squad.Parent).OfType<Located<string>>().TakeWhile(_ => !_problems.IsFull))
+            declared.Select(squad => squad.Parent).OfType<Located<string>>().TakeWhile(_ => !problems.IsFull))
         {
             if (!parents.ContainsKey(parent.Value))
             {
-                _problems.Add(parent.Problem(
+                problems.Add(parent.Problem(
                     $"\"{parent.Value}\", which is no squad", "the name of a squad",
                     Suggestion.DidYouMean(parent.Value, parents.Keys)));
             }
             else if (IsOnCycle(parent.Value, parents))
             {
-                _problems.Add(parent.Problem(
+                problems.Add(parent.Problem(
                     $"\"{parent.Value}\", which is its own ancestor", "squads without a cycle of parents"));
             }
         }
