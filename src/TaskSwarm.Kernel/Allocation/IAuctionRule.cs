@@ -32,28 +32,22 @@ public sealed record BundleBid(AgentId Bidder, IReadOnlyList<TaskId> Tasks, doub
 /// bundles are ranked by mean cost per task. Bundles that cost at least as much as leaving their tasks undone are not
 /// bid for.
 /// </summary>
-public sealed class BundleBidder
+/// <param name="problem">The problem.</param>
+/// <param name="schedule">The agent's schedule, updated by its owner.</param>
+/// <param name="trial">A scratch schedule of the same agent.</param>
+/// <param name="ready">When all inputs of a task are at the agent, in microseconds.</param>
+public sealed class BundleBidder(
+    AllocationProblem problem, AgentSchedule schedule, AgentSchedule trial, Func<int, long> ready)
 {
     /// <summary>Number of cheapest tasks from which bundles are formed.</summary>
     public const int Pool = 7;
 
-    private readonly AllocationProblem _problem;
-    private readonly Func<int, long> _ready;
-    private readonly AgentSchedule _schedule;
-    private readonly AgentSchedule _trial;
-    private readonly double[] _cost;
+    private readonly AllocationProblem _problem = problem;
+    private readonly Func<int, long> _ready = ready;
+    private readonly AgentSchedule _schedule = schedule;
+    private readonly AgentSchedule _trial = trial;
+    private readonly double[] _cost = new double[problem.Tasks.Count];
     private readonly SortedSet<(double Cost, int Task)> _singles = [];
-
-    /// <summary>A bidder without open tasks.</summary>
-    /// <param name="problem">The problem.</param>
-    /// <param name="schedule">The agent's schedule, updated by its owner.</param>
-    /// <param name="trial">A scratch schedule of the same agent.</param>
-    /// <param name="ready">When all inputs of a task are at the agent, in microseconds.</param>
-    public BundleBidder(AllocationProblem problem, AgentSchedule schedule, AgentSchedule trial, Func<int, long> ready)
-    {
-        (_problem, _schedule, _trial, _ready) = (problem, schedule, trial, ready);
-        _cost = new double[problem.Tasks.Count];
-    }
 
     /// <summary>Number of placements tried.</summary>
     public long Tried { get; private set; }

@@ -8,29 +8,20 @@ namespace TaskSwarm.Kernel.Allocation;
 /// the bid of <see cref="PlacementBid"/> in mean durations: the most urgent task goes to the agent that finishes it
 /// first.
 /// </summary>
-public sealed class PathScore
+/// <param name="basis">The parameters shared by all agents.</param>
+/// <param name="agent">The agent.</param>
+/// <param name="ready">When all inputs of a task are available if this agent does it, in microseconds, or
+/// <see cref="Timetable.Impossible"/>.</param>
+public sealed class PathScore(PathScoreBasis basis, int agent, Func<int, long> ready)
 {
-    private readonly PathScoreBasis _basis;
-    private readonly AllocationProblem _problem;
-    private readonly Func<int, long> _ready;
-    private readonly int _agent;
-    private readonly AgentSchedule _base;
-    private readonly AgentSchedule _schedule;
+    private readonly PathScoreBasis _basis = basis;
+    private readonly AllocationProblem _problem = basis.Problem;
+    private readonly Func<int, long> _ready = ready;
+    private readonly int _agent = agent;
+    private readonly AgentSchedule _base = new(basis.Problem, agent, basis.HasTravel);
+    private readonly AgentSchedule _schedule = new(basis.Problem, agent, basis.HasTravel);
     private readonly List<TaskId> _path = [];
     private readonly List<(long Start, long End)> _times = [];
-
-    /// <summary>Scores of an agent with an empty path and slots busy as in
-    /// <see cref="AllocationAgent.FreeFrom"/>.</summary>
-    /// <param name="basis">The parameters shared by all agents.</param>
-    /// <param name="agent">The agent.</param>
-    /// <param name="ready">When all inputs of a task are available if this agent does it, in microseconds, or
-    /// <see cref="Timetable.Impossible"/>.</param>
-    public PathScore(PathScoreBasis basis, int agent, Func<int, long> ready)
-    {
-        (_basis, _problem, _agent, _ready) = (basis, basis.Problem, agent, ready);
-        _base = new AgentSchedule(_problem, agent, basis.HasTravel);
-        _schedule = new AgentSchedule(_problem, agent, basis.HasTravel);
-    }
 
     /// <summary>Number of path positions tried.</summary>
     public long Tried { get; private set; }
@@ -106,13 +97,7 @@ public sealed class PathScore
 
     private void Turn(IReadOnlyList<TaskId> path)
     {
-        bool same = path.Count == _path.Count;
-        for (int at = 0; same && at < path.Count; at++)
-        {
-            same = path[at] == _path[at];
-        }
-
-        if (!same)
+        if (!path.SequenceEqual(_path))
         {
             _path.Clear();
             _path.AddRange(path);

@@ -1,5 +1,4 @@
 using System.Collections;
-using System.Globalization;
 using TaskSwarm.Kernel.Runs;
 
 namespace TaskSwarm.Kernel.Monitors;
@@ -58,17 +57,10 @@ public sealed class ViolationList : IReadOnlyList<Violation>
     /// <summary>Adds a violation, up to the limit.</summary>
     public void Add(Violation violation)
     {
-        if (_items.Count < MaxKept)
+        if (_items.Count <= MaxKept)
         {
-            _items.Add(violation);
-        }
-        else if (_items.Count == MaxKept)
-        {
-            _items.Add(violation with
-            {
-                Message = violation.Message + string.Create(
-                    CultureInfo.InvariantCulture, $" (only the first {MaxKept} violations are listed)"),
-            });
+            string last = FormattableString.Invariant($" (only the first {MaxKept} violations are listed)");
+            _items.Add(_items.Count < MaxKept ? violation : violation with { Message = violation.Message + last });
         }
     }
 

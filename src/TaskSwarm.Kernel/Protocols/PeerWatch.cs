@@ -104,12 +104,7 @@ public sealed class PeerWatch(SimDuration patience)
         SimTime oldest = now - patience;
         AgentId[] silent =
             [.. _peers.Where(p => !p.Value.IsSuspected && p.Value.Heard < oldest).Select(static p => p.Key)];
-        foreach (AgentId peer in silent)
-        {
-            Suspect(peer);
-        }
-
-        return silent;
+        return Array.FindAll(silent, Suspect);
     }
 
     /// <summary>Since when a peer is watched, and from when its silence counts; null if it is not watched, or

@@ -115,21 +115,18 @@ public sealed class TaskLedger : IRunMonitor
         {
             Add(record, taskEvent.Task.ToString(), $"{taskEvent.Name} before it was announced");
         }
-        else if (task.IsFinal)
-        {
-            // A start event that was overtaken by the end of the task is not a second execution.
-            if (taskEvent is TaskStarted)
-            {
-                _overtaken++;
-            }
-            else if (!HasRivalInitiators || taskEvent is not (TaskAwarded or TaskReannounced))
-            {
-                Forbid(record, task, taskEvent);
-            }
-        }
-        else
+        else if (!task.IsFinal)
         {
             Step(record, task, taskEvent);
+        }
+        else if (taskEvent is TaskStarted)
+        {
+            // A start event that was overtaken by the end of the task is not a second execution.
+            _overtaken++;
+        }
+        else if (!HasRivalInitiators || taskEvent is not (TaskAwarded or TaskReannounced))
+        {
+            Forbid(record, task, taskEvent);
         }
     }
 
@@ -147,17 +144,12 @@ public sealed class TaskLedger : IRunMonitor
         if (IsOfFork && known is { IsFinal: false } && (known.Release, known.Due) != (announced.Release, announced.Due))
         {
             (known.Release, known.Due) = (announced.Release, announced.Due);
-            return;
         }
-
-        if (known is not null)
+        else if (!_tasks.TryAdd(announced.Task.Number, new TaskRecord(
+            announced.Task, announced.TaskName, announced.Release, announced.Due, record.Time)))
         {
             Add(record, announced.Task.ToString(), "announced a second time");
-            return;
         }
-
-        _tasks.Add(announced.Task.Number, new TaskRecord(
-            announced.Task, announced.TaskName, announced.Release, announced.Due, record.Time));
     }
 
     private void Step(in EventRecord record, TaskRecord task, TaskEvent step)

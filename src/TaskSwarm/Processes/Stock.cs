@@ -56,7 +56,11 @@ public sealed class Stock : Agent
         if (request.Ticket == StockRequest.Unanswered || _last.GetValueOrDefault(sender).Ticket != request.Ticket)
         {
             (request.Change < 0 ? _takers : _givers).Enqueue((sender, request));
-            Note(sender, request, null);
+            if (request.Ticket != StockRequest.Unanswered)
+            {
+                _last[sender] = (request.Ticket, null);
+            }
+
             while (TryServe(context, _givers) || TryServe(context, _takers))
             {
             }
@@ -92,19 +96,11 @@ public sealed class Stock : Agent
         if (first.Request.Ticket != StockRequest.Unanswered)
         {
             var answer = new StockAnswer(first.Request.Ticket, taken);
-            Note(first.From, first.Request, answer);
+            _last[first.From] = (answer.Ticket, answer);
             context.Send(first.From, answer);
         }
 
         return true;
-    }
-
-    private void Note(AgentId from, StockRequest request, StockAnswer? answer)
-    {
-        if (request.Ticket != StockRequest.Unanswered)
-        {
-            _last[from] = (request.Ticket, answer);
-        }
     }
 }
 

@@ -6,35 +6,26 @@ namespace TaskSwarm.Traffic;
 
 /// <summary>The fixed facts of a run, which all its agents and readers share.</summary>
 [Immutable]
-internal sealed record TrafficPlan
+internal sealed record TrafficPlan(
+    RoadNetwork Network, IReadOnlyList<VehicleType> Types, SignalSection Signals, SignalMethod Control,
+    RouteChoice Routes, IReadOnlyList<Incident> Incidents, RouteFinder Finder)
 {
-    public required RoadNetwork Network { get; init; }
-
-    public required IReadOnlyList<SectionPlan> Sections { get; init; }
-
-    public required IReadOnlyList<VehicleType> Types { get; init; }
+    public IReadOnlyList<SectionPlan> Sections { get; } =
+        [.. Network.Crossings.Select(crossing => new SectionPlan(Network, crossing))];
 
     /// <summary>The vehicles, in the order in which they start.</summary>
     public required IReadOnlyList<PlannedTrip> Trips { get; init; }
 
-    public required SignalSection Signals { get; init; }
-
-    public required SignalMethod Control { get; init; }
-
-    public required RouteChoice Routes { get; init; }
-
-    public required IReadOnlyList<Incident> Incidents { get; init; }
-
     /// <summary>The incidents by the number of their crossing.</summary>
-    public required ILookup<int, Incident> IncidentsAt { get; init; }
+    public ILookup<int, Incident> IncidentsAt { get; } = Incidents.ToLookup(incident => incident.Crossing);
 
     /// <summary>The agents: for each crossing its controller and its roads, and between them the vehicles.</summary>
     public required AgentNumbers Agents { get; init; }
 
     /// <summary>The agent that knows the travel times; null if drivers do not ask.</summary>
-    public required AgentId? Information { get; init; }
-
-    public required RouteFinder Finder { get; init; }
+    public AgentId? Information => Routes is RouteChoice.Current or RouteChoice.Booked && !IsTraining
+        ? new AgentId(Agents.Count + (Learning?.Learner is null ? 0 : 1))
+        : null;
 
     /// <summary>How signals decide and learn; null with other strategies.</summary>
     public LearningPlan? Learning { get; init; }
@@ -49,7 +40,7 @@ internal sealed record TrafficPlan
         Math.Min(1, 0.3 + (1.4 * (StableHash.Mix((ulong)episode) % 1000 / 1000.0)));
 
     /// <summary>Length of an episode, s.</summary>
-    public required int EpisodeSeconds { get; init; }
+    public int EpisodeSeconds => (int)End.Seconds;
 
     /// <summary>Whether vehicles must know on which road they are.</summary>
     public bool InformsVehicles => Information is not null
@@ -68,9 +59,6 @@ internal sealed record TrafficPlan
     /// <summary>How many times the vehicles a crossing's detectors count.</summary>
     public double DetectorFactor(int crossing, int second) => IncidentsAt[crossing].OfType<Incident.LyingDetector>()
         .Where(i => i.IsOn(second)).Select(i => i.Factor).FirstOrDefault(1);
-
-    /// <summary>How long a trip takes on empty roads without signals.</summary>
-    public SimDuration FreeTime(PlannedTrip trip) => SimDuration.FromSeconds(FreeSeconds(trip).Sum());
 
     /// <summary>The part of <see cref="FreeTime"/> for each road.</summary>
     public IEnumerable<double> FreeSeconds(PlannedTrip trip) =>

@@ -43,24 +43,10 @@ internal sealed class TrafficPlanBuilder(ScenarioReading<TrafficSections> scenar
             return null;
         }
 
-        return new TrafficPlan
+        return new(network, trips.Types, _sections.Signals, control, _sections.Routes, incidents!, trips.Finder)
         {
-            Network = network,
-            Sections = [.. network.Crossings.Select(c => new SectionPlan(network, c))],
-            Types = trips.Types,
             Trips = vehicles,
-            Signals = _sections.Signals,
-            Control = control,
             Learning = learning,
-            Information = _sections.Routes is RouteChoice.Current or RouteChoice.Booked
-                && learning is not { IsTraining: true }
-                ? new AgentId(agents.Count + (learning?.Learner is null ? 0 : 1))
-                : null,
-            Finder = trips.Finder,
-            EpisodeSeconds = (int)scenario.End.Seconds,
-            Routes = _sections.Routes,
-            Incidents = incidents!,
-            IncidentsAt = incidents.OfType<Incident>().ToLookup(incident => incident.Crossing),
             Agents = agents,
             End = scenario.End,
         };

@@ -139,12 +139,8 @@ internal sealed class TripBuilder(
 
     private ImmutableArray<int> Checked(Located<string> place, ImmutableArray<int> way)
     {
-        if (way.IsEmpty)
-        {
-            scenario.Problem(place.Problem(
-                $"no way at \"{place.Value}\"", "roads that are connected", "lanes must serve the turns"));
-        }
-
+        scenario.RefuseIf(way.IsEmpty, place.Problem(
+            $"no way at \"{place.Value}\"", "roads that are connected", "lanes must serve the turns"));
         return way;
     }
 }

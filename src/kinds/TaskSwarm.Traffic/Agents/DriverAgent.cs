@@ -117,9 +117,7 @@ internal sealed class DriverAgent(TrafficPlan plan, int number) : Agent
                 break;
             case TripEnded ended:
                 SimDuration travel = (ended.Second - _trip.Start).Seconds();
-                SimDuration free = _free.Length > 0
-                    ? SimDuration.FromSeconds(_unhindered.Sum())
-                    : plan.FreeTime(_trip with { Route = _given });
+                var free = SimDuration.FromSeconds((_free.Length > 0 ? _unhindered : FreeSeconds()).Sum());
                 (_free, _unhindered) = ([], []);
                 context.Emit(new VehicleArrived(travel, travel - free, ended.Log));
                 context.Emit(new TaskCompleted(Trip, 1, context.Self, context.Now));

@@ -24,15 +24,16 @@ internal sealed class CityFlowImporter : IScenarioImporter
     public ImportResult Import(string text, string file, string otherText, string otherFile)
     {
         var roadnet = new RoadnetFile(text, file);
-        var flows = new FlowFile(otherText, otherFile, roadnet);
-        if (roadnet.Json.Problems.Count + flows.Json.Problems.Count > 0)
+        var flowJson = new JsonInstance(otherFile);
+        Flow[] flows = new FlowFile(roadnet).Read(flowJson, otherText);
+        if (roadnet.Json.Problems.Count + flowJson.Problems.Count > 0)
         {
-            return new ImportResult(null, [.. roadnet.Json.Problems, .. flows.Json.Problems]);
+            return new ImportResult(null, [.. roadnet.Json.Problems, .. flowJson.Problems]);
         }
 
         var notes = new ImportNotes();
-        var network = new CityFlowNetwork(roadnet, flows.Flows, notes);
-        var vehicles = new CityFlowVehicles(flows.Flows, network, notes);
+        var network = new CityFlowNetwork(roadnet, flows, notes);
+        var vehicles = new CityFlowVehicles(flows, network, notes);
         var yaml = new StringBuilder();
         string name = InstanceFile.NameOf(otherFile).Replace("flow_", "", StringComparison.Ordinal);
         yaml.Append(Invariant($"""
@@ -41,7 +42,6 @@ internal sealed class CityFlowImporter : IScenarioImporter
             name: {ImportText.SafeName(name)}
             description: {ImportText.Quoted($"CityFlow: {InstanceFile.NameOf(file)}, {InstanceFile.NameOf(otherFile)}")}
             duration: {vehicles.Hours}h
-
 
             """));
         network.Write(yaml);

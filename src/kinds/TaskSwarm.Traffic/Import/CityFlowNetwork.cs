@@ -52,24 +52,14 @@ internal sealed class CityFlowNetwork
         yaml.Append("roads:\n");
         foreach (Road road in _roads.Values)
         {
-            yaml.Append(Invariant($"  - {{ name: {road.Name}, from: {road.From.Name}, to: {road.To.Name}"));
-            yaml.Append(", limit: ").Append(ImportText.Number(road.Limit)).Append("m/s");
-            if (!road.Lanes.SequenceEqual([LaneUse.Left, LaneUse.Straight, LaneUse.Right]))
-            {
-                yaml.Append(", lanes: ").Append(ImportText.List(road.Lanes.Select(use => WordOf(use))));
-            }
-
-            if (road.Shape.LaneWidth != 4)
-            {
-                yaml.Append(", laneWidth: ").Append(ImportText.Number(road.Shape.LaneWidth)).Append('m');
-            }
-
-            if (road.Shape.Bends.Count > 0)
-            {
-                yaml.Append(", bends: ").Append(ImportText.List(road.Shape.Bends.Select(PointOf)));
-            }
-
-            yaml.Append(" }\n");
+            (IReadOnlyList<LaneUse> lanes, double limit, double width, IReadOnlyList<Vec3> bends) = road.Shape;
+            bool hasUsualLanes = lanes is [LaneUse.Left, LaneUse.Straight, LaneUse.Right];
+            yaml.Append(Invariant($"  - {{ name: {road.Name}, from: {road.From.Name}, to: {road.To.Name}"))
+                .Append(Invariant($", limit: {ImportText.Number(limit)}m/s"))
+                .Append(hasUsualLanes ? "" : $", lanes: {ImportText.List(lanes.Select(use => WordOf(use)))}")
+                .Append(width == 4 ? "" : $", laneWidth: {ImportText.Number(width)}m")
+                .Append(bends.Count == 0 ? "" : $", bends: {ImportText.List(bends.Select(PointOf))}")
+                .Append(" }\n");
         }
     }
 

@@ -3,22 +3,13 @@ using TaskSwarm.Scenarios.Import;
 namespace TaskSwarm.Traffic.Import;
 
 /// <summary>Reads flows of vehicles as <c>docs/source/flow.rst</c> of CityFlow describes them.</summary>
-internal sealed class FlowFile
+internal sealed class FlowFile(RoadnetFile roadnet)
 {
     private const int MaxFlows = 200_000;
     private const double LongestRun = 3650 * 86_400.0;
 
-    private readonly RoadnetFile _roadnet;
-
-    public FlowFile(string text, string file, RoadnetFile roadnet)
-    {
-        (_roadnet, Json) = (roadnet, new JsonInstance(file));
-        Flows = [.. Json.OpenList(text, MaxFlows).Select((flow, i) => FlowOf(flow, Invariant($"[{i}]")))];
-    }
-
-    public JsonInstance Json { get; }
-
-    public IReadOnlyList<Flow> Flows { get; }
+    public Flow[] Read(JsonInstance json, string text) =>
+        [.. json.OpenList(text, MaxFlows).Select((flow, i) => FlowOf(flow, Invariant($"[{i}]")))];
 
     private Flow FlowOf(JsonPart flow, string field)
     {
@@ -40,12 +31,12 @@ internal sealed class FlowFile
         var route = new List<RoadnetRoad>();
         foreach (JsonPart item in flow["route"].List(10_000))
         {
-            RoadnetRoad? road = _roadnet.RoadOf(item.Value.ToString());
+            RoadnetRoad? road = roadnet.RoadOf(item.Value.ToString());
             if (road is not null && !ReferenceEquals(road, route.LastOrDefault()))
             {
                 route.Add(road);
             }
-            else if (road is null && _roadnet.Json.Problems.Count == 0)
+            else if (road is null && roadnet.Json.Problems.Count == 0)
             {
                 item.Refuse("the id of a road of the network", $"\"{item.Value}\"");
             }

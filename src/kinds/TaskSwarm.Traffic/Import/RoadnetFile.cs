@@ -88,12 +88,8 @@ internal sealed class RoadnetFile
     private Intersection? EndOf(JsonPart name)
     {
         string id = name.Word();
-        if (!_intersections.TryGetValue(id, out Intersection? end) && Json.Problems.Count == 0)
-        {
-            name.Refuse("the id of an intersection", $"\"{id}\"");
-        }
-
-        return end;
+        return _intersections.TryGetValue(id, out Intersection? end) || Json.Problems.Count > 0 ? end
+            : name.Instead(end, "the id of an intersection", $"\"{id}\"");
     }
 
     private void AddLinks(Intersection here, JsonPart item)
@@ -120,8 +116,7 @@ internal sealed class RoadnetFile
         {
             (string key, string id, string verb) =
                 from?.To != here ? ("startRoad", start, "ends") : ("endRoad", end, "begins");
-            item[key].Refuse($"the id of a road that {verb} at {here.Id}", $"\"{id}\"");
-            return null;
+            return item[key].Instead<RoadLink?>(null, $"the id of a road that {verb} at {here.Id}", $"\"{id}\"");
         }
 
         JsonPart[] paths = item["laneLinks"].List(MaxItems);

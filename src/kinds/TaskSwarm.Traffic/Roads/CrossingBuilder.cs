@@ -45,13 +45,9 @@ internal sealed class CrossingBuilder(ScenarioReading<TrafficSections> scenario)
         {
             Road[] known = [.. roads.Where(road => end(road) == junction)];
             Road? found = Array.Find(known, road => road.Name == name.Value);
-            if (found is null)
-            {
-                scenario.Problem(name.Problem(
-                    $"\"{name.Value}\"",
-                    $"a road that {verb} at {junction.Name}: {string.Join(", ", known.Select(road => road.Name))}"));
-            }
-
+            scenario.RefuseIf(found is null, name.Problem(
+                $"\"{name.Value}\"",
+                $"a road that {verb} at {junction.Name}: {string.Join(", ", known.Select(road => road.Name))}"));
             return found;
         }
 
@@ -63,15 +59,11 @@ internal sealed class CrossingBuilder(ScenarioReading<TrafficSections> scenario)
 
         var movement = new TurnMovement(number, from, to, turn.Turn);
         movement = turn.Lanes.Count == 0 ? movement : movement with { Lanes = [.. turn.Lanes.Select(l => l - 1)] };
-        if (movement.Lanes.IsEmpty || movement.Lanes.Max() >= from.Lanes.Count)
-        {
-            scenario.Problem(turn.From.Problem(
-                $"\"{from.Name}\" without a lane for this turn",
-                Invariant($"lanes, with numbers from 1 to {from.Lanes.Count}")));
-            return null;
-        }
-
-        return movement;
+        bool hasLanes = !movement.Lanes.IsEmpty && movement.Lanes.Max() < from.Lanes.Count;
+        scenario.RefuseIf(!hasLanes, turn.From.Problem(
+            $"\"{from.Name}\" without a lane for this turn",
+            Invariant($"lanes, with numbers from 1 to {from.Lanes.Count}")));
+        return hasLanes ? movement : null;
     }
 
     private SignalCrossing? WithProgram(Junction junction, TurnMovement[] movements, IReadOnlyList<StepSection> program)

@@ -91,15 +91,12 @@ internal sealed class NetworkBuilder(ScenarioReading<TrafficSections> scenario)
     private static IEnumerable<(int Column, int Row)> Cells(GridSection grid) =>
         Enumerable.Range(1, grid.Rows).SelectMany(row => Enumerable.Range(1, grid.Columns).Select(c => (c, row)));
 
-    private bool AddJunctions()
-    {
-        bool[] added =
-        [
-            .. _sections.Crossings.Select(crossing => Add(crossing.Name.Value, crossing.At, crossing.Width)),
-            .. _sections.Exits.Select(exit => Add(exit.Name, exit.At, 0)),
-        ];
-        return !added.Contains(false);
-    }
+    /// <summary>Goes on after a problem, to report all.</summary>
+    private static bool Each<T>(IReadOnlyList<T> items, Func<T, bool> add) => items.Count(add) == items.Count;
+
+    private bool AddJunctions() =>
+        Each(_sections.Crossings, crossing => Add(crossing.Name.Value, crossing.At, crossing.Width))
+        & Each(_sections.Exits, exit => Add(exit.Name, exit.At, 0));
 
     private bool Add(string name, Vec3 at, double width)
     {
@@ -114,18 +111,9 @@ internal sealed class NetworkBuilder(ScenarioReading<TrafficSections> scenario)
         return true;
     }
 
-    private bool AddRoads()
-    {
-        bool isGood = true;
-        foreach (RoadSection road in _sections.Roads)
-        {
-            (int from, int to) = (JunctionOf(road.From), JunctionOf(road.To));
-            isGood &= from >= 0 && to >= 0
-                && Add(road.Name, _junctions[from], _junctions[to], road.Lanes.ToShape(road.Bends));
-        }
-
-        return isGood;
-    }
+    private bool AddRoads() => Each(_sections.Roads, road =>
+        (JunctionOf(road.From), JunctionOf(road.To)) is (int from and >= 0, int to and >= 0)
+        && Add(road.Name, _junctions[from], _junctions[to], road.Lanes.ToShape(road.Bends)));
 
     private bool Add(string? given, Junction from, Junction to, RoadShape shape)
     {

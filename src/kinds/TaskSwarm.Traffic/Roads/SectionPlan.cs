@@ -42,9 +42,11 @@ internal sealed class SectionPlan
                     [.. Drivables.Take(LaneCount).Where(s => s.Road!.From == j).Select(s => s.Index)],
                     [.. Drivables.Take(LaneCount).Where(s => s.Road!.To == j).Select(s => s.Index)])),
         ];
-        Greens = [.. crossing.Phases.Select(GreenPaths)];
-        Waiting = [.. crossing.Phases.Select(phase => LanesOf(phase, path => path.From))];
-        Behind = [.. crossing.Phases.Select(phase => LanesOf(phase, path => path.To))];
+        Drivable[][] greens = [.. crossing.Phases.Select(
+            phase => Array.FindAll(Drivables, path => path.IsPath && phase.IsGreen[path.Movement!.Number]))];
+        Greens = [.. greens.Select(green => Array.ConvertAll(green, path => (path.From, path.To)))];
+        Waiting = [.. greens.Select(green => LanesOf(green, path => path.From))];
+        Behind = [.. greens.Select(green => LanesOf(green, path => path.To))];
     }
 
     public SignalCrossing Crossing { get; }
@@ -96,7 +98,7 @@ internal sealed class SectionPlan
         double width = Crossing.Junction.Width;
         foreach (TurnMovement movement in Crossing.Movements)
         {
-            foreach (Drivable from in lanes.Where(l => l.Road == movement.From && movement.IsServedBy(l)))
+            foreach (Drivable from in lanes.Where(l => l.Road == movement.From && movement.Lanes.Contains(l.Lane)))
             {
                 foreach (Drivable to in lanes.Where(l => l.Road == movement.To))
                 {
@@ -119,13 +121,9 @@ internal sealed class SectionPlan
     }
 
     /// <summary>Numbers of the roads onto which a lane leads.</summary>
-    private static ImmutableArray<int> OnwardsOf(RoadNetwork network, Drivable lane) => lane.Road!.To.IsExit
-        ? []
-        :
-        [
-            .. network.Crossings[lane.Road.To.Number].Movements.Where(m => m.From == lane.Road && m.IsServedBy(lane))
-                .Select(m => m.To.Number),
-        ];
+    private static ImmutableArray<int> OnwardsOf(RoadNetwork network, Drivable lane) => lane.Road!.To.IsExit ? []
+        : [.. network.Crossings[lane.Road.To.Number].Movements
+            .Where(m => m.From == lane.Road && m.Lanes.Contains(lane.Lane)).Select(m => m.To.Number)];
 
     private void FindConflicts()
     {
@@ -147,22 +145,12 @@ internal sealed class SectionPlan
 
         foreach (Drivable path in Drivables.AsSpan(LaneCount))
         {
-            ConflictPoint[] ordered = [.. path.Conflicts.OrderBy(c => c.At)];
-            path.Conflicts.Clear();
-            path.Conflicts.AddRange(ordered);
+            path.Conflicts.Sort((a, b) => (a.At, a.Own).CompareTo((b.At, b.Own)));
         }
     }
 
-    private ImmutableArray<int> LanesOf(SignalPhase phase, Func<Drivable, int> lane) =>
-    [
-        .. Drivables.Skip(LaneCount)
-            .Where(p => phase.IsGreen[p.Movement!.Number] && !Crossing.IsFree(p.Movement)).Select(lane).Distinct(),
-    ];
-
-    private (int From, int To)[] GreenPaths(SignalPhase phase) =>
-    [
-        .. Drivables.Skip(LaneCount).Where(p => phase.IsGreen[p.Movement!.Number]).Select(p => (p.From, p.To)),
-    ];
+    private ImmutableArray<int> LanesOf(Drivable[] green, Func<Drivable, int> lane) =>
+        [.. green.Where(path => !Crossing.IsFree(path.Movement!)).Select(lane).Distinct()];
 }
 
 /// <summary>A lane, or a path through a crossing: vehicles drive on it in single file (CityFlow's term). Its length is
@@ -224,8 +212,6 @@ internal sealed record AdjacentSection(int Crossing, ImmutableArray<int> Entranc
 
 internal static class LaneUses
 {
-    public static bool IsServedBy(this TurnMovement movement, Drivable lane) => movement.Lanes.Contains(lane.Lane);
-
     public static bool IsServedBy(this Turn turn, LaneUse use) => use switch
     {
         LaneUse.Left => turn == Turn.Left,

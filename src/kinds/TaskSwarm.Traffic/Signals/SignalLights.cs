@@ -4,21 +4,24 @@ namespace TaskSwarm.Traffic.Signals;
 /// The lights of a crossing. They show phases as the controller orders, with yellow before each change, or the fixed
 /// program if there is no controller or it is silent.
 /// </summary>
-internal sealed class SignalLights
+internal sealed class SignalLights(SignalCrossing crossing, SignalSection signals, int timeout)
 {
     /// <summary>Instead of a phase: yellow, with free turns only.</summary>
     public const int Yellow = -1;
 
+    /// <summary>The movements that may go: at yellow, in each phase, and at a dark signal.</summary>
     [Transient]
-    private readonly bool[][] _greens;
+    private readonly bool[][] _greens =
+    [
+        [.. crossing.Movements.Select(m => crossing.StaysGreen(m, signals))],
+        .. crossing.Phases.Select(p => p.IsGreen.ToArray()),
+        [.. crossing.Movements.Select(_ => true)],
+    ];
 
-    private readonly int _green;
-    private readonly int _yellow;
-    private readonly int _cycle;
-    private readonly int _timeout;
-
-    [Transient]
-    private readonly SignalProgram? _program;
+    private readonly int _green = (int)signals.Green.Seconds;
+    private readonly int _yellow = (int)signals.Yellow.Seconds;
+    private readonly int _cycle = crossing.Cycle;
+    private readonly SignalProgram? _program = crossing.Program;
 
     /// <summary>The step of that program in this second; null while a controller decides.</summary>
     [Transient]
@@ -28,18 +31,6 @@ internal sealed class SignalLights
     private int _lastOrder;
     private int _next;
     private int _yellowLeft;
-
-    /// <summary>Creates lights that show the first phase. After <paramref name="timeout"/> seconds without an order
-    /// the fixed program runs; with 0 it always does.</summary>
-    public SignalLights(SignalCrossing crossing, SignalSection signals, int timeout)
-    {
-        _program = crossing.Program;
-        bool[] yellow = [.. crossing.Movements.Select(m => crossing.StaysGreen(m, signals))];
-        bool[] dark = [.. crossing.Movements.Select(_ => true)];
-        _greens = [yellow, .. crossing.Phases.Select(p => p.IsGreen.ToArray()), dark];
-        (_green, _yellow) = ((int)signals.Green.Seconds, (int)signals.Yellow.Seconds);
-        (_cycle, _timeout) = (crossing.Cycle, timeout);
-    }
 
     /// <summary>The phase that is shown, or <see cref="Yellow"/>.</summary>
     public int Shown { get; private set; }
@@ -57,16 +48,16 @@ internal sealed class SignalLights
 
     public void Advance(int second)
     {
-        IsAlone = _timeout > 0 && second - _lastOrder > _timeout;
+        IsAlone = timeout > 0 && second - _lastOrder > timeout;
         _step = null;
-        if ((_timeout == 0 || IsAlone) && _program is not null)
+        if ((timeout == 0 || IsAlone) && _program is not null)
         {
             (_step, _next) = _program.At(second);
             (Shown, _yellowLeft) = (_step.IsClearing ? Yellow : _next, 0);
             return;
         }
 
-        if (_timeout == 0 || IsAlone)
+        if (timeout == 0 || IsAlone)
         {
             int at = second % (_cycle * (_green + _yellow));
             Shown = at % (_green + _yellow) < _green ? at / (_green + _yellow) : Yellow;
