@@ -151,8 +151,26 @@ public static class PackedFile
 
         // A truncated file uncompresses without an error, and would silently lose its last lines.
         return bytes is null || !packed.CanSeek || StatedLength(packed) == bytes.Length
-            ? bytes
-            : throw new EndOfStreamException();
+            || HasWholeMembers(packed, bytes.Length, max) ? bytes : throw new EndOfStreamException();
+    }
+
+    /// <summary>Whether a file of several members, which states only the length of its last, is complete. Only then
+    /// does one more member, appended to it, unpack as itself.</summary>
+    private static bool HasWholeMembers(FileStream packed, int length, int max)
+    {
+        ReadOnlySpan<byte> mark = "the end of the file"u8;
+        using var longer = new MemoryStream();
+        packed.Position = 0;
+        bool isCopied = packed.Length > 0 && TryCopy(packed, longer, 2L * max);
+        using (var member = new GZipStream(longer, CompressionMode.Compress, leaveOpen: true))
+        {
+            member.Write(mark);
+        }
+
+        longer.Position = 0;
+        using var content = new GZipStream(longer, CompressionMode.Decompress);
+        return isCopied && ToEnd(content, length + mark.Length) is { } all && all.Length == length + mark.Length
+            && all.AsSpan().EndsWith(mark);
     }
 
     /// <summary>Reads to the end, since pipes, compressed files and some devices have no known length; null if there

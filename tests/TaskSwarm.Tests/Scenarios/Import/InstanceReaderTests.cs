@@ -221,6 +221,29 @@ public sealed class InstanceReaderTests
     }
 
     [Fact]
+    public void A_packed_file_of_several_members_is_read_unless_its_last_is_cut_off()
+    {
+        string path = Path.GetTempFileName();
+        WritePacked(path, "one\n"u8.ToArray());
+        byte[] first = File.ReadAllBytes(path);
+        WritePacked(path, "and two\n"u8.ToArray());
+        byte[] second = File.ReadAllBytes(path);
+        string? Read(byte[] rest)
+        {
+            File.WriteAllBytes(path, [.. first, .. rest]);
+            return InstanceFile.ReadText(path, out Problem? error) ?? error!.Found;
+        }
+
+        // bgzip ends its files with an empty member.
+        byte[] empty = [0x1F, 0x8B, 8, 0, 0, 0, 0, 0, 0, 3, 3, 0, 0, 0, 0, 0, 0, 0, 0, 0];
+        Read(second).ShouldBe("one\nand two\n");
+        Read([.. second, .. empty]).ShouldBe("one\nand two\n");
+        Enumerable.Range(1, second.Length - 1).Select(kept => Read(second[..kept])).Distinct()
+            .ShouldBe(["damaged gzip data"]);
+        File.Delete(path);
+    }
+
+    [Fact]
     public void A_packed_file_that_unpacks_without_end_is_stopped_at_the_limit()
     {
         string folder = Directory.CreateTempSubdirectory("instances").FullName;
