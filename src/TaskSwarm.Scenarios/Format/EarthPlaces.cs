@@ -118,9 +118,16 @@ internal static class EarthPlaces
         return null;
     }
 
-    private static GeoPoint MiddleOf(GeoPoint[] places) => new(
-        Math.Round((places.Min(p => p.Latitude) + places.Max(p => p.Latitude)) / 2, 2),
-        Math.Round((places.Min(p => p.Longitude) + places.Max(p => p.Longitude)) / 2, 2));
+    private static GeoPoint MiddleOf(GeoPoint[] places)
+    {
+        static double Middle(IEnumerable<double> degrees) =>
+            Math.Round(Math.IEEERemainder((degrees.Min() + degrees.Max()) / 2, 360), 2);
+
+        // Places on both sides of the 180th meridian lie together if longitudes are counted from 0 to 360.
+        double[] signed = [.. places.Select(p => p.Longitude)], east = [.. signed.Select(x => x < 0 ? x + 360 : x)];
+        bool isAcross = signed.Max() - signed.Min() > 180 && east.Max() - east.Min() < 180;
+        return new GeoPoint(Middle(places.Select(p => p.Latitude)), Middle(isAcross ? east : signed));
+    }
 
     private static MapEntry EntryOf(MapProjection map, SourcePlace place)
     {

@@ -47,6 +47,21 @@ public sealed class PlacesAndTimesTests
         order.Delivery.ServiceMicros.ShouldBe(300_000_000);
     }
 
+    [Theory]
+    [InlineData("179.97", "-179.99", 179.99)]
+    [InlineData("179.99", "-179.97", -179.99)]
+    [InlineData("-0.01", "0.03", 0.01)]
+    public void Places_on_both_sides_of_a_meridian_have_their_origin_between_them(string west, string east, double lon)
+    {
+        Simulation simulation = Load(Day.Replace("WINDOW", "08:30-12:00", StringComparison.Ordinal)
+            .Replace("11.55", west, StringComparison.Ordinal).Replace("11.56554", east, StringComparison.Ordinal));
+
+        // A degree of longitude is 74.4 km at this latitude.
+        FleetPlan plan = PlanOf(simulation);
+        simulation.Map.ShouldNotBeNull().Origin.Longitude.ShouldBe(lon);
+        (plan.Requests[0].Delivery.Place - plan.Fleet[0].Depot).X.ShouldBe(0.04 * 74_400, 2);
+    }
+
     [Fact]
     public void Places_in_degrees_lie_around_the_middle_of_the_scenario()
     {
