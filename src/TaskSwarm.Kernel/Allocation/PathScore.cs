@@ -9,7 +9,7 @@ namespace TaskSwarm.Kernel.Allocation;
 /// first.
 /// </summary>
 /// <param name="basis">The parameters shared by all agents.</param>
-/// <param name="agent">The agent.</param>
+/// <param name="agent">The agent, with slots busy as in <see cref="AllocationAgent.FreeFrom"/>.</param>
 /// <param name="ready">When all inputs of a task are available if this agent does it, in microseconds, or
 /// <see cref="Timetable.Impossible"/>.</param>
 public sealed class PathScore(PathScoreBasis basis, int agent, Func<int, long> ready)

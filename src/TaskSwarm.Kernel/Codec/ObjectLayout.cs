@@ -321,7 +321,7 @@ internal sealed class PartCodec
     private static Expression Transfer(Expression stream, MemberExpression held)
     {
         (Type type, bool isWrite) = (held.Type, stream.Type == typeof(StateWriter));
-        Expression Call(Type owner, string write, string read, params Type[] generic) =>
+        MethodCallExpression Call(Type owner, string write, string read, params Type[] generic) =>
             Expression.Call(owner, isWrite ? write : read, generic, stream, held);
         FieldRole role = ObjectLayout.RoleOf((FieldInfo)held.Member);
         Expression call = role switch

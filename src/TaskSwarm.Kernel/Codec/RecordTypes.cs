@@ -117,6 +117,7 @@ public static class RecordTypes
     }
 
     private sealed class Codec<T>(uint number) : Codec(typeof(T), number)
+        where T : notnull
     {
         private static readonly bool IsObject = FieldTypes.KindOf(typeof(T)) == FieldKind.Object;
 

@@ -60,7 +60,7 @@ internal sealed record TrafficPlan(
     public double DetectorFactor(int crossing, int second) => IncidentsAt[crossing].OfType<Incident.LyingDetector>()
         .Where(i => i.IsOn(second)).Select(i => i.Factor).FirstOrDefault(1);
 
-    /// <summary>The part of <see cref="FreeTime"/> for each road.</summary>
+    /// <summary>The seconds that a trip takes on each of its roads, if they are empty and green.</summary>
     public IEnumerable<double> FreeSeconds(PlannedTrip trip) =>
         trip.Route.Select(road => (Network.Roads[road].Length + (2 * Network.Roads[road].To.Width))
             / Math.Min(Network.Roads[road].Limit, Types[trip.Type].Speed));

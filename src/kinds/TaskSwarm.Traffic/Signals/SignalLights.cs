@@ -4,6 +4,7 @@ namespace TaskSwarm.Traffic.Signals;
 /// The lights of a crossing. They show phases as the controller orders, with yellow before each change, or the fixed
 /// program if there is no controller or it is silent.
 /// </summary>
+/// <remarks>The timeout is the seconds of silence until the fixed program runs; 0 without a controller.</remarks>
 internal sealed class SignalLights(SignalCrossing crossing, SignalSection signals, int timeout)
 {
     /// <summary>Instead of a phase: yellow, with free turns only.</summary>

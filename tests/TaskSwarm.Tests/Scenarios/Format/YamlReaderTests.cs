@@ -8,7 +8,7 @@ namespace TaskSwarm.Tests.Scenarios.Format;
 public class YamlReaderTests
 {
     private static readonly Shape<IReadOnlyList<KeyValuePair<string, long>>> Counts =
-        new MapShape<long>(Shape.Name(), Shape.WholeNumber(), 0, Shape.LongestList);
+        CompositeShapes.Map(Shape.WholeNumber(), 0, Shape.LongestList);
 
     [Fact]
     public void Anchors_and_aliases_repeat_a_value()
