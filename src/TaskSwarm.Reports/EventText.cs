@@ -2,7 +2,6 @@ using System.Collections;
 using System.Collections.Concurrent;
 using System.Linq.Expressions;
 using System.Reflection;
-using System.Text;
 using System.Text.Json;
 using TaskSwarm.Kernel.Codec;
 
@@ -16,18 +15,8 @@ internal sealed class EventText(RunFacts facts, RunClock? clock = null)
     public string Of(in EventRecord record) => $"{facts.NameOf(record.Agent)}  {Briefly(record.Event)}";
 
     /// <summary>The event's name and fields, with rounded numbers.</summary>
-    public string Briefly(DomainEvent e)
-    {
-        StringBuilder text = new StringBuilder(96).Append(FormerRecord.NameOf(e));
-        string separator = "  ";
-        foreach (RecordProperty property in RecordProperty.Of(e))
-        {
-            text.Append(separator).Append(property.Words).Append(' ').Append(Short(property.Value(e)));
-            separator = ", ";
-        }
-
-        return text.ToString();
-    }
+    public string Briefly(DomainEvent e) => FormerRecord.NameOf(e) + string.Concat(
+        RecordProperty.Of(e).Select((p, i) => $"{(i == 0 ? "  " : ", ")}{p.Words} {Short(p.Value(e))}"));
 
     /// <summary>The event's name and fields, with all digits.</summary>
     public string Exactly(DomainEvent e) => string.Join(
@@ -58,23 +47,24 @@ internal sealed class EventText(RunFacts facts, RunClock? clock = null)
 /// <summary>A property of an event, a message or a nested record. Constructor parameters come first, in their
 /// order.</summary>
 /// <param name="Name">Its name in code.</param>
-/// <param name="Words">Its display name: <c>lost work</c>.</param>
+/// <param name="IsTime">Whether it is an instant or a duration.</param>
 /// <param name="Value">Reads its value from a record.</param>
-internal sealed record RecordProperty(string Name, string Words, Func<object, object?> Value)
+internal sealed record RecordProperty(string Name, bool IsTime, Func<object, object?> Value)
 {
     private static readonly ConcurrentDictionary<Type, IReadOnlyList<RecordProperty>> Known = new();
 
-    /// <summary>Its name in JSON; a time <c>CompletedAt</c> becomes <c>completed_at_s</c>.</summary>
-    public required string JsonName { get; init; }
+    /// <summary>Its display name: <c>lost work</c>.</summary>
+    public string Words { get; } = Readable.Words(Name);
 
-    /// <summary>The properties of a record; of one that another version stored, those that it had.</summary>
+    /// <summary>Its name in JSON; a time <c>CompletedAt</c> becomes <c>completed_at_s</c>.</summary>
+    public string JsonName { get; } = JsonNamingPolicy.SnakeCaseLower.ConvertName(Name) + (IsTime ? "_s" : "");
+
+    /// <summary>The properties of a record, without computed ones; of one that another version stored, those that it
+    /// had.</summary>
     public static IReadOnlyList<RecordProperty> Of(object record) =>
         (record as FormerRecord ?? FormerRecord.Of(record)) is FormerRecord former
-            ? [.. former.Fields.Select(static f => Of(f.Name, f.IsTime, _ => f.Value))]
-            : Of(record.GetType());
-
-    /// <summary>The properties of a type, without computed ones.</summary>
-    public static IReadOnlyList<RecordProperty> Of(Type type) => Known.GetOrAdd(type, static t => [.. Find(t)]);
+            ? [.. former.Fields.Select(static f => new RecordProperty(f.Name, f.IsTime, _ => f.Value))]
+            : Known.GetOrAdd(record.GetType(), static type => [.. Find(type)]);
 
     /// <summary>The value of a property by name; null if there is no such property.</summary>
     public static object? Find(object record, string name) =>
@@ -82,21 +72,14 @@ internal sealed record RecordProperty(string Name, string Words, Func<object, ob
 
     private static IEnumerable<RecordProperty> Find(Type type)
     {
-        PropertyInfo[] properties =
-        [
-            .. type.GetProperties(BindingFlags.Public | BindingFlags.Instance)
-                .Where(p => p.GetIndexParameters().Length == 0)
-                .OrderBy(p => p.Name, StringComparer.Ordinal),
-        ];
-        ParameterInfo[] parameters = type.GetConstructors()
-            .OrderByDescending(c => c.GetParameters().Length)
-            .FirstOrDefault()?.GetParameters() ?? [];
-        PropertyInfo[] first =
-        [
-            .. parameters.SelectMany(parameter => properties.Where(p => p.PropertyType == parameter.ParameterType
-                && string.Equals(p.Name, parameter.Name, StringComparison.OrdinalIgnoreCase))),
-        ];
-        return first.Concat(properties.Where(p => p.SetMethod is not null && !first.Contains(p))).Select(Of);
+        ParameterInfo[] parameters = type.GetConstructors().Select(c => c.GetParameters()).MaxBy(p => p.Length) ?? [];
+        return from property in type.GetProperties(BindingFlags.Public | BindingFlags.Instance)
+                .Where(p => p.GetIndexParameters().Length == 0).OrderBy(p => p.Name, StringComparer.Ordinal)
+            let parameter = Array.Find(parameters, p => p.ParameterType == property.PropertyType
+                && string.Equals(p.Name, property.Name, StringComparison.OrdinalIgnoreCase))
+            where parameter is not null || property.SetMethod is not null
+            orderby parameter?.Position ?? int.MaxValue
+            select Of(property);
     }
 
     private static RecordProperty Of(PropertyInfo property)
@@ -105,17 +88,11 @@ internal sealed record RecordProperty(string Name, string Words, Func<object, ob
 
         // Compiled, since a long run has a hundred million events.
         ParameterExpression record = Expression.Parameter(typeof(object));
-        return Of(
+        return new RecordProperty(
             property.Name, type == typeof(SimTime) || type == typeof(SimDuration),
             Expression.Lambda<Func<object, object?>>(
                 Expression.Convert(
                     Expression.Property(Expression.Convert(record, property.DeclaringType!), property), typeof(object)),
                 record).Compile());
     }
-
-    private static RecordProperty Of(string name, bool isTime, Func<object, object?> value) =>
-        new(name, Readable.Words(name), value)
-        {
-            JsonName = JsonNamingPolicy.SnakeCaseLower.ConvertName(name) + (isTime ? "_s" : ""),
-        };
 }

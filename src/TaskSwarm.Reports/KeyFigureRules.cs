@@ -6,11 +6,16 @@ namespace TaskSwarm.Reports;
 internal static class KeyFigureRules
 {
     /// <summary>Figures that are shown of one run.</summary>
-    public const int MaxFigures = 5;
+    private const int MaxFigures = 5;
 
-    /// <summary>Whether a figure means nothing in a run in which no task is due.</summary>
-    public static bool NeedsDueTimes(this KeyFigure figure) =>
-        figure.Role == FigureRole.Late || figure == KeyFigure.Delay;
+    /// <summary>The first figures that have a value, and mean something for tasks with these due times.</summary>
+    public static T[] Shown<T>(Simulation run, SimTime[] due, int late, Func<KeyFigure, int, T?> show)
+    {
+        bool hasDueTimes = late > 0 || Array.Exists(due, time => time != SimTime.Never);
+        bool Applies(KeyFigure figure) => (hasDueTimes || (figure.Role != FigureRole.Late && figure != KeyFigure.Delay))
+            && (due.Length > 0 || figure.Metric is not null || figure.Role == FigureRole.Faults);
+        return [.. run.KeyFigures.Select((f, i) => Applies(f) ? show(f, i) : default).OfType<T>().Take(MaxFigures)];
+    }
 
     /// <summary>The figure's unit, as of a metric; empty for a count.</summary>
     public static string Unit(this KeyFigure figure) =>

@@ -42,19 +42,16 @@ internal sealed record Difference(FirstDifference? Event, IEnumerable<MetricPair
 {
     public static Difference Of(RunDifference difference)
     {
-        static double? ValueOf(RunFacts run, string metric) =>
-            run.Metrics.TryGetValue(metric, out double value) && double.IsFinite(value) ? value : null;
-        (RunFacts first, RunFacts second) = (difference.First, difference.Second);
-        var goals = new MetricCatalog(first.Simulation.MetricGoals);
+        static double? Finite(double? value) => value is double number && double.IsFinite(number) ? number : null;
+        var goals = new MetricCatalog(difference.First.Simulation.MetricGoals);
         return new Difference(
             difference.Event is EventDifference e
                 ? new FirstDifference(
                     e.At.Seconds, (e.First ?? e.Second)!.Agent, e.First?.Text, e.Second?.Text, e.First?.Sentence,
                     e.Second?.Sentence)
                 : null,
-            first.Metrics.Keys.Union(second.Metrics.Keys).Order(StringComparer.Ordinal).Select(name =>
-                new MetricPair(
-                    name, MetricUnit.Of(name) ?? "", ValueOf(first, name), ValueOf(second, name), goals.Better(name))));
+            difference.AllMetrics.Select(m => new MetricPair(
+                m.Name, MetricUnit.Of(m.Name) ?? "", Finite(m.First), Finite(m.Second), goals.Better(m.Name))));
     }
 }
 

@@ -10,8 +10,6 @@ namespace TaskSwarm.Web;
 /// its start only once.</summary>
 internal sealed class EventPages(RunStore store, PersistedRun read)
 {
-    private readonly string _run = read.Record.Id;
-
     /// <summary>End of each epoch that was read, in microseconds.</summary>
     private ImmutableList<long> _ends = [];
 
@@ -19,54 +17,24 @@ internal sealed class EventPages(RunStore store, PersistedRun read)
     /// </summary>
     public async Task<List<EventRecord>> AfterAsync(SimTime after, int count, CancellationToken cancellation)
     {
-        var found = new List<EventRecord>();
-        await foreach (EpochBlock epoch in store.ReadEpochsAsync(_run, EpochAt(after), cancellation))
-        {
-            Remember(epoch);
-            foreach (EventRecord record in EventsOf(epoch, after, SimTime.Never))
-            {
-                if (found.Count >= count && (count == 0 || record.Time > found[^1].Time))
-                {
-                    return found;
-                }
-
-                found.Add(record);
-            }
-        }
-
-        return found;
+        SimTime last = after;
+        return await EpochsFrom(EpochAt(after), cancellation).SelectMany(e => EventsOf(e, after, SimTime.Never))
+            .TakeWhile((e, i) => e.Time <= (last = i < count ? e.Time : last)).ToListAsync(cancellation);
     }
 
     /// <summary>The last events before a time; more than <paramref name="count"/> only if they are simultaneous.
     /// </summary>
     public async Task<List<EventRecord>> BeforeAsync(SimTime before, int count, CancellationToken cancellation)
     {
+        await EpochsFrom(EpochAt(before), cancellation).AnyAsync(e => e.UntilMicros >= before.Micros, cancellation);
         var found = new List<EventRecord>();
-        long number = EpochAt(before);
-        await foreach (EpochBlock epoch in store.ReadEpochsAsync(_run, number, cancellation))
+        for (long number = EpochAt(before); number > 0 && found.Count <= count; number--)
         {
-            Remember(epoch);
-            number = epoch.Number;
-            if (epoch.UntilMicros >= before.Micros)
-            {
-                break;
-            }
-        }
-
-        for (; number > 0 && found.Count <= count; number--)
-        {
-            EpochBlock? epoch = await store.ReadEpochsAsync(_run, number, cancellation)
-                .FirstOrDefaultAsync(cancellation);
+            EpochBlock? epoch = await EpochsFrom(number, cancellation).FirstOrDefaultAsync(cancellation);
             found.InsertRange(0, epoch is null ? [] : EventsOf(epoch, new SimTime(-1), before));
         }
 
-        int first = Math.Max(0, found.Count - count);
-        while (first > 0 && first < found.Count && found[first - 1].Time == found[first].Time)
-        {
-            first--;
-        }
-
-        return found[first..];
+        return found.Count <= count ? found : found.FindAll(e => e.Time >= found[^count].Time);
     }
 
     private IEnumerable<EventRecord> EventsOf(EpochBlock epoch, SimTime after, SimTime before) =>
@@ -80,6 +48,12 @@ internal sealed class EventPages(RunStore store, PersistedRun read)
     private long EpochAt(SimTime time) =>
         (_ends.BinarySearch(time.Micros) is var index && index < 0 ? ~index : index) + 1;
 
-    private void Remember(EpochBlock epoch) => ImmutableInterlocked.Update(
-        ref _ends, ends => epoch.Number == ends.Count + 1 ? ends.Add(epoch.UntilMicros) : ends);
+    /// <summary>Reads epochs, and remembers where they end.</summary>
+    private IAsyncEnumerable<EpochBlock> EpochsFrom(long number, CancellationToken cancellation) =>
+        store.ReadEpochsAsync(read.Record.Id, number, cancellation).Select(epoch =>
+        {
+            ImmutableInterlocked.Update(
+                ref _ends, ends => epoch.Number == ends.Count + 1 ? ends.Add(epoch.UntilMicros) : ends);
+            return epoch;
+        });
 }

@@ -13,7 +13,8 @@ internal sealed class ReportFile(RunArchive archive)
     /// <summary>Largest size of a file, in bytes.</summary>
     public const int MaxBytes = 5_000_000;
 
-    private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web);
+    /// <summary>What its playbacks may take of that.</summary>
+    private const int PlaybackBytes = 3_500_000;
 
     /// <summary>The file's content.</summary>
     /// <param name="runs">One run, or two to compare.</param>
@@ -26,11 +27,13 @@ internal sealed class ReportFile(RunArchive archive)
         var files = new Dictionary<string, EmbeddedRun>();
         foreach (PersistedRun run in runs)
         {
-            files[run.Record.Id] = new EmbeddedRun(await PlaybackAsync(run, runs.Count), []);
+            using var playback = new RunPlayback(archive, run.Record.Id);
+            byte[] file = await playback.ReadAsync(new PlaybackLimits { PackedBytes = PlaybackBytes / runs.Count });
+            files[run.Record.Id] = new EmbeddedRun(PlaybackFile.Pack(file), []);
         }
 
         string Data() => JsonSerializer.Serialize(
-            new { mode = "file", runs = runs.Select(r => r.Record.Id), files, difference }, Json);
+            new { mode = "file", runs = runs.Select(r => r.Record.Id), files, difference }, JsonSerializerOptions.Web);
         int room = MaxBytes - Encoding.UTF8.GetByteCount(html) - Encoding.UTF8.GetByteCount(Data());
         foreach (PersistedRun run in runs)
         {
@@ -59,15 +62,6 @@ internal sealed class ReportFile(RunArchive archive)
     private static string HashOf(string text) =>
         "sha256-" + Convert.ToBase64String(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
 
-    private async Task<string> PlaybackAsync(PersistedRun run, int runs)
-    {
-        using var playback = new RunPlayback(archive, run.Record.Id);
-        return PlaybackFile.Pack(await playback.ReadAsync(PlaybackLimits.OfFile with
-        {
-            PackedBytes = PlaybackLimits.OfFile.PackedBytes / runs,
-        }));
-    }
-
     private async Task AddStoriesAsync(PersistedRun run, Dictionary<string, Story> stories, int room)
     {
         if (await archive.LastResultAsync(run) is not RunResult result)
@@ -79,7 +73,7 @@ internal sealed class ReportFile(RunArchive archive)
         {
             // A colon and a comma separate the entries.
             room -= JsonSerializer.SerializeToUtf8Bytes(subject).Length
-                + JsonSerializer.SerializeToUtf8Bytes(story, Json).Length + 2;
+                + JsonSerializer.SerializeToUtf8Bytes(story, JsonSerializerOptions.Web).Length + 2;
             if (room < 0)
             {
                 return;

@@ -20,7 +20,7 @@ internal static class RunStories
     public static IEnumerable<(string Subject, Story Story)> Of(IRunHistory run, TaskLedger ledger)
     {
         RunFacts facts = run.Facts;
-        TaskRecord[] tasks = [.. ledger.Tasks.OrderBy(Urgency).ThenBy(t => t.Id.Number).Take(MaxTasks)];
+        TaskRecord[] tasks = [.. ledger.Tasks.OrderByDescending(Urgency).ThenBy(t => t.Id.Number).Take(MaxTasks)];
         AgentId[] agents = [.. facts.AgentNames.Take(MaxAgents).Select((_, i) => new AgentId(i))];
         var explainer = new Explainer(run, tasks.Select(t => t.Id), agents);
 
@@ -29,23 +29,15 @@ internal static class RunStories
             where (explainer.Outages.Find(agent).Count > 0) == wentWrong
             select ($"agent:{facts.NameOf(agent)}", Story.Of(facts, explainer.Explain(agent))),
             from task in tasks
-            where (Urgency(task) < Trouble.None) == wentWrong
+            where (Urgency(task) != default) == wentWrong
             select ($"task:{task.Name}", Story.Of(facts, explainer.Explain(task.Id, task.Name))));
 
         return Stories(wentWrong: true).Concat(Stories(wentWrong: false));
     }
 
-    private static Trouble Urgency(TaskRecord task) =>
-        task.State is TaskState.Failed or TaskState.Expired || !task.IsFinal ? Trouble.NotDone
-        : task.State == TaskState.Done && task.EndedAt > task.Due ? Trouble.Late
-        : task.Reannouncements > 0 ? Trouble.AnnouncedAgain
-        : Trouble.None;
-
-    private enum Trouble
-    {
-        NotDone,
-        Late,
-        AnnouncedAgain,
-        None,
-    }
+    /// <summary>What went wrong, in the order of its weight; the default if nothing did.</summary>
+    private static (bool IsUndone, bool IsLate, bool WasAnnouncedAgain) Urgency(TaskRecord task) =>
+        task.State is TaskState.Failed or TaskState.Expired || !task.IsFinal ? (true, false, false)
+        : task.State == TaskState.Done && task.EndedAt > task.Due ? (false, true, false)
+        : (false, false, task.Reannouncements > 0);
 }

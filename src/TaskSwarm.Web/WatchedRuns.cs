@@ -57,7 +57,7 @@ internal sealed class WatchedRuns(RunArchive archive, ScenarioCatalog catalog, B
 
         // Not at low priority: a playback limits its own time, by the clock.
         byte[] file = await Task.Run(() => run.Playback.ReadAsync(limits, cancellation));
-        return IsKnown(file, after) ? null : file;
+        return after is not null && IsKnown(file, after) ? null : file;
     }
 
     /// <summary>The committed events after a time, or the last ones before it if the count is negative. Events of one
@@ -154,20 +154,14 @@ internal sealed class WatchedRuns(RunArchive archive, ScenarioCatalog catalog, B
     }
 
     /// <summary>Whether a file is the one that the page has.</summary>
-    private static bool IsKnown(byte[] file, string? after)
+    private static bool IsKnown(byte[] file, string after)
     {
-        int dash = after?.LastIndexOf('-') ?? -1;
-        if (dash <= 0
-            || !double.TryParse(
-                after.AsSpan(0, dash), NumberStyles.Float, CultureInfo.InvariantCulture, out double end))
-        {
-            return false;
-        }
-
+        int dash = Math.Max(0, after.LastIndexOf('-'));
         using var header = JsonDocument.Parse(PlaybackFile.HeaderOf(file));
 
         // Numbers are compared, not texts: JavaScript writes some of them otherwise.
-        return header.RootElement.GetProperty("end").GetDouble().Equals(end)
+        return double.TryParse(after.AsSpan(0, dash), NumberStyles.Float, CultureInfo.InvariantCulture, out double end)
+            && header.RootElement.GetProperty("end").GetDouble().Equals(end)
             && header.RootElement.GetProperty("run").GetProperty("state").ValueEquals(after.AsSpan(dash + 1));
     }
 

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.CommandLine.Completions;
 using System.Diagnostics.Metrics;
 using System.Reflection;
@@ -27,40 +28,25 @@ internal static class InterfaceCommand
         new(
             [
                 .. root.Options.Select(o => "command " + o.Name),
-                .. root.Subcommands.SelectMany(c => CommandLines.Of(c, "")), .. ExitCodes(), .. Columns(),
+                .. root.Subcommands.SelectMany(c => CommandLines.Of(c, "")),
+                .. typeof(ExitCode).GetFields(BindingFlags.Public | BindingFlags.Static)
+                    .Select(code => $"exit code {code.GetRawConstantValue()} {code.Name.ToLowerInvariant()}"),
+                .. ExportTables.All.SelectMany(table => table.Columns, (table, c) => $"column {table.Name}.{c.Name} "
+                    + $"{c.Type.Name.ToLowerInvariant()}{(c.IsOptional ? "?" : "")} {c.Unit}".TrimEnd()),
                 .. Instruments(), .. RunRequests.Routes.Select(r => "route page " + r),
                 .. HealthEndpoint.Routes.Select(r => "route node GET " + r),
                 .. FieldLines.Of(catalog.Schema()), .. DeclaredLines(),
             ],
             StringComparer.Ordinal);
 
-    private static IEnumerable<string> ExitCodes() => typeof(ExitCode)
-        .GetFields(BindingFlags.Public | BindingFlags.Static)
-        .Select(code => $"exit code {code.GetRawConstantValue()} {code.Name.ToLowerInvariant()}");
-
-    private static IEnumerable<string> Columns() =>
-        from table in ExportTables.All
-        from column in table.Columns
-        let type = column.Type.Name.ToLowerInvariant()
-        select $"column {table.Name}.{column.Name} {type}{(column.IsOptional ? "?" : "")} {column.Unit}".TrimEnd();
-
     /// <summary>The metrics for OpenTelemetry and Prometheus.</summary>
-    private static List<string> Instruments()
+    private static IEnumerable<string> Instruments()
     {
         RuntimeHelpers.RunClassConstructor(typeof(RunInstruments).TypeHandle);
-        var lines = new List<string>();
-        using var listener = new MeterListener
-        {
-            InstrumentPublished = (instrument, _) =>
-            {
-                if (instrument.Meter == SwarmTelemetry.Meter)
-                {
-                    lines.Add($"telemetry {instrument.Name} {instrument.Unit}");
-                }
-            },
-        };
+        var all = new ConcurrentQueue<Instrument>();
+        using var listener = new MeterListener { InstrumentPublished = (instrument, _) => all.Enqueue(instrument) };
         listener.Start();
-        return lines;
+        return all.Where(i => i.Meter == SwarmTelemetry.Meter).Select(i => $"telemetry {i.Name} {i.Unit}");
     }
 
     /// <summary>What no definition lists. Tests compare it with runs and sources.</summary>

@@ -3,28 +3,23 @@ using TaskSwarm.Policies;
 namespace TaskSwarm.App.Learning;
 
 /// <summary>Shows the learning curve of a training while it goes on.</summary>
-internal sealed class LearningDisplay
+internal sealed class LearningDisplay(Simulation simulation)
 {
     private const int Columns = 30;
     private const string Heights = "▁▂▃▄▅▆▇█";
 
     private volatile LearningLog? _log;
 
-    public LearningDisplay(Simulation simulation)
-    {
-        Simulation = simulation with
-        {
-            CreateReaders = () =>
-            {
-                IReadOnlyList<IRunReader> readers = simulation.CreateReaders();
-                _log = readers.OfType<LearningLog>().FirstOrDefault();
-                return readers;
-            },
-        };
-    }
-
     /// <summary>The simulation to run, whose readers the display knows.</summary>
-    public Simulation Simulation { get; }
+    public Simulation Simulation => field ??= simulation with
+    {
+        CreateReaders = () =>
+        {
+            IReadOnlyList<IRunReader> readers = simulation.CreateReaders();
+            _log = readers.OfType<LearningLog>().FirstOrDefault();
+            return readers;
+        },
+    };
 
     /// <summary>The status line.</summary>
     /// <param name="elapsed">Real time since the start.</param>

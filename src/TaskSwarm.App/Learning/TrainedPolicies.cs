@@ -9,18 +9,12 @@ internal static class TrainedPolicies
     /// its problems are reported instead.</summary>
     public static IReadOnlyList<string>? Objection(ScenarioCatalog catalog, RunOptions options, string text)
     {
-        if (options.Overrides.Strategy != LearningPlan.Strategy)
-        {
-            return null;
-        }
-
-        ScenarioResult plain = catalog.Loader.LoadText(options.File, text, ScenarioOverrides.None);
-        return plain.Simulation is { } simulation && !CanLearn(catalog.Kinds.Single(k => k.Name == simulation.Kind))
-            ?
-            [
-                $"{options.File}: found a scenario of kind {simulation.Kind}, whose agents do not learn; expected one "
-                    + $"of kind {string.Join(" or ", catalog.Kinds.Where(CanLearn).Select(k => k.Name))}",
-            ]
+        IEnumerable<string> kinds = catalog.Kinds.Where(CanLearn).Select(k => k.Name);
+        return options.Overrides.Strategy == LearningPlan.Strategy
+            && catalog.Loader.LoadText(options.File, text, ScenarioOverrides.None).Simulation is { Kind: var kind }
+            && !kinds.Contains(kind)
+            ? [$"{options.File}: found a scenario of kind {kind}, whose agents do not learn; expected one of kind "
+                + string.Join(" or ", kinds)]
             : null;
     }
 

@@ -58,7 +58,7 @@ internal sealed class DataCommand(Terminal terminal)
         {
             try
             {
-                terminal.Out.WriteLine(PublicDataSets.Named(each) is { } set ? Get(set, from) : GetMnist(from));
+                terminal.Out.WriteLine(Install(each, from));
             }
             catch (InvalidDataException error)
             {
@@ -70,28 +70,24 @@ internal sealed class DataCommand(Terminal terminal)
         return code;
     }
 
-    private string Get(PublicData set, string? from)
+    private string Install(string name, string? from)
     {
-        if (from is null && set.FindIn(set.InstalledPath) is not null)
+        PublicData? set = PublicDataSets.Named(name);
+        string path = set?.InstalledPath ?? DataFolder.Of(name);
+        if (from is null && (set is null ? DataSetDownload.MnistObstacle() is null : set.FindIn(path) is not null))
         {
-            return $"{set.Name} is already installed in {set.InstalledPath}";
+            return $"{name} is already installed in {path}";
         }
 
-        DataSetDownload.Install(set, from, terminal.Error.WriteLine);
-        return $"{set.Name}: installed in {set.InstalledPath}{Environment.NewLine}  {set.Credit}";
-    }
-
-    private string GetMnist(string? from)
-    {
-        string folder = DataFolder.Of(DataSets.Mnist);
-        if (from is null && DataSetDownload.MnistObstacle() is null)
+        if (set is not null)
         {
-            return $"{DataSets.Mnist} is already installed in {folder}";
+            DataSetDownload.Install(set, from, terminal.Error.WriteLine);
+            return $"{name}: installed in {path}{Environment.NewLine}  {set.Credit}";
         }
 
         DataSetDownload.InstallMnist(from, terminal.Error.WriteLine);
-        DataSet data = DataSets.Open(DataSets.Mnist);
-        return $"{DataSets.Mnist}: {data.Training.Count} training and {data.Testing.Count} test images in {folder}";
+        DataSet data = DataSets.Open(name);
+        return $"{name}: {data.Training.Count} training and {data.Testing.Count} test images in {path}";
     }
 }
 

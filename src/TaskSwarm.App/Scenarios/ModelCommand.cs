@@ -46,40 +46,35 @@ internal sealed class ModelCommand(Terminal terminal)
         new DocumentedCommand("train", "Train a multilayer perceptron and save it as ONNX")
         {
             _file, _data, _hidden, _epochs, _rate, _seed, _classes, _force,
-        }.Does(parsed => Train(
-            parsed.GetRequiredValue(_file),
-            new TrainingOrder(
-                parsed.GetValue(_data) ?? DataSets.Subset, [.. (parsed.GetValue(_hidden) ?? [64]).Where(n => n > 0)],
-                new SgdSettings(parsed.GetValue(_rate) ?? 0.1, Epochs: parsed.GetValue(_epochs) ?? 5),
-                (ulong)(parsed.GetValue(_seed) ?? 1), parsed.GetValue(_classes)),
-            parsed.GetValue(_force))),
-        new DocumentedCommand("show", "Show an ONNX model and its test accuracy")
-        {
-            _file, _data, _with,
-        }.Does(parsed => Show(
-            parsed.GetRequiredValue(_file), parsed.GetValue(_data) ?? DataSets.Subset, parsed.GetValue(_with))),
+        }.Does(Train),
+        new DocumentedCommand("show", "Show an ONNX model and its test accuracy") { _file, _data, _with }.Does(Show),
     };
 
-    private int Train(string file, TrainingOrder order, bool mayReplace)
+    private int Train(ParseResult parsed)
     {
-        OutputFile.Require(file, mayReplace);
-        DataSet data = Open(order.Data);
+        string file = parsed.GetRequiredValue(_file), name = parsed.GetValue(_data) ?? DataSets.Subset;
+        OutputFile.Require(file, parsed.GetValue(_force));
+        DataSet data = Open(name);
+        IReadOnlyList<int>? classes = parsed.GetValue(_classes);
         int[] members = [.. Enumerable.Range(0, data.Training.Count).Where(
-            image => order.Classes?.Contains(data.Training.Labels[image]) ?? true)];
-        if (order.Classes?.Except([.. data.Training.Labels]).ToArray() is [int unknown, ..])
+            image => classes?.Contains(data.Training.Labels[image]) ?? true)];
+        if (classes?.Except([.. data.Training.Labels]).ToArray() is [int unknown, ..])
         {
             throw new UsageException(
                 $"--classes: found {unknown}; expected classes from 0 to {data.Training.Classes - 1}");
         }
 
-        double parameters = PerceptronShape.CountParameters(order.SizesFor(data.Training));
+        IEnumerable<int> hidden = (parsed.GetValue(_hidden) ?? [64]).Where(n => n > 0);
+        int[] sizes = [data.Training.Inputs, .. hidden, data.Training.Classes];
+        double parameters = PerceptronShape.CountParameters(sizes);
         UsageException.ThrowIf(parameters > PerceptronShape.MaxParameters, string.Create(
             CultureInfo.InvariantCulture,
             $"--hidden: found layers with {parameters:N0} parameters; expected at most "
             + $"{PerceptronShape.MaxParameters:N0}"));
 
-        TrainedPerceptron model = order.Train(data.Training, members);
-        string Cure(bool hasDiverged) => TrainingAdvice.Cure(data.Training, order.Settings.Rate, hasDiverged, "--");
+        var sgd = new SgdSettings(parsed.GetValue(_rate) ?? 0.1, Epochs: parsed.GetValue(_epochs) ?? 5);
+        TrainedPerceptron model = Fit(sizes, data.Training, members, sgd, (ulong)(parsed.GetValue(_seed) ?? 1));
+        string Cure(bool hasDiverged) => TrainingAdvice.Cure(data.Training, sgd.Rate, hasDiverged, "--");
         if (!Perceptron.AreFinite(model.Parameters))
         {
             terminal.Error.WriteLine($"{file}: not written: training diverged; {Cure(hasDiverged: true)}");
@@ -89,7 +84,7 @@ internal sealed class ModelCommand(Terminal terminal)
         string? reason = OutputFile.WriteStream(file, stream => stream.Write(OnnxFile.Of(model)));
         if (reason is null)
         {
-            terminal.Out.WriteLine($"{model.Shape} trained on {members.Length} images of {order.Data}; test accuracy: "
+            terminal.Out.WriteLine($"{model.Shape} trained on {members.Length} images of {name}; test accuracy: "
                 + Accuracy(model, data.Testing));
             if (TrainingAdvice.AsGuessing(Evaluation.Of(model, data.Testing).Accuracy, data.Testing) is string guessing)
             {
@@ -100,10 +95,11 @@ internal sealed class ModelCommand(Terminal terminal)
         return OutputFile.Report(terminal, file, reason);
     }
 
-    private int Show(string file, string name, string? fields)
+    private int Show(ParseResult parsed)
     {
+        string file = parsed.GetRequiredValue(_file), name = parsed.GetValue(_data) ?? DataSets.Subset;
         var problems = new Problems();
-        OnnxSettings settings = PretrainedModel.ReadSettings("--with", fields ?? "", problems)
+        OnnxSettings settings = PretrainedModel.ReadSettings("--with", parsed.GetValue(_with) ?? "", problems)
             ?? throw new UsageException(problems.InOrder());
         DataSet data = Open(name);
         try
@@ -144,9 +140,9 @@ internal sealed class ModelCommand(Terminal terminal)
         if (model.Output == OnnxOutput.Features)
         {
             Write($"features    {model.Outputs}");
-            var order = new TrainingOrder(name, [], new SgdSettings(0.1, Epochs: 5), 1, null);
             LabelledImages features = FeatureClassifier.FeaturesOf(model, data.Training);
-            TrainedPerceptron head = order.Train(features, [.. Enumerable.Range(0, features.Count)]);
+            int[] all = [.. Enumerable.Range(0, features.Count)];
+            TrainedPerceptron head = Fit([features.Inputs, features.Classes], features, all, new(0.1, Epochs: 5), 1);
             string accuracy = Accuracy(new FeatureClassifier(model, head), data.Testing);
             Write($"accuracy    {accuracy} on {name}, by softmax regression on the features");
             return;
@@ -188,18 +184,11 @@ internal sealed class ModelCommand(Terminal terminal)
             $"{found.Right} of {found.Count} correct ({found.Accuracy:P1}), cross-entropy {found.Loss:0.000}");
     }
 
-    private sealed record TrainingOrder(
-        string Data, int[] Hidden, SgdSettings Settings, ulong Seed, IReadOnlyList<int>? Classes)
+    private static TrainedPerceptron Fit(int[] sizes, LabelledImages images, int[] members, SgdSettings sgd, ulong seed)
     {
-        public int[] SizesFor(LabelledImages images) => [images.Inputs, .. Hidden, images.Classes];
-
-        public TrainedPerceptron Train(LabelledImages images, int[] members)
-        {
-            var shape = new PerceptronShape(SizesFor(images));
-            float[] first = Perceptron.Draw(shape, new RandomStream(Seed, "model", "weights"));
-            TrainedModel trained = SgdTrainer.Train(
-                shape, first, images, members, Settings, new RandomStream(Seed, "model", "training"));
-            return new TrainedPerceptron(shape, trained.Parameters);
-        }
+        var shape = new PerceptronShape(sizes);
+        float[] first = Perceptron.Draw(shape, new RandomStream(seed, "model", "weights"));
+        var order = new RandomStream(seed, "model", "training");
+        return new TrainedPerceptron(shape, SgdTrainer.Train(shape, first, images, members, sgd, order).Parameters);
     }
 }

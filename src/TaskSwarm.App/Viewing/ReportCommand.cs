@@ -34,25 +34,15 @@ internal sealed class ReportCommand(Terminal terminal, ScenarioCatalog catalog)
         OutputFile.Require(page, mayReplace, "--out");
         return _store.Use(parsed, archive =>
         {
+            PersistedRun Find(string id) => ViewCommand.Watchable(archive.FindAsync(id).GetAwaiter().GetResult());
+            string?[] ids = [parsed.GetRequiredValue(_run), parsed.GetValue(_second)];
+            Task<string> Html() => new ReportFile(archive).WriteAsync([.. ids.OfType<string>().Select(Find)]);
             int code = page is null
                 ? ExitCode.Done
-                : OutputFile.Create(terminal, page, Write(archive, parsed).GetAwaiter().GetResult(), mayReplace);
+                : OutputFile.Create(terminal, page, Html().GetAwaiter().GetResult(), mayReplace);
             return code == ExitCode.Done && wantsVideo
                 ? _video.Write(terminal, archive, parsed.GetRequiredValue(_run), parsed)
                 : code;
         });
-    }
-
-    private async Task<string> Write(RunArchive archive, ParseResult parsed)
-    {
-        var runs = new List<PersistedRun>();
-        foreach (string id in new[] { parsed.GetRequiredValue(_run), parsed.GetValue(_second) }.OfType<string>())
-        {
-            PersistedRun run = await archive.FindAsync(id);
-            _ = ViewCommand.Watchable(run);
-            runs.Add(run);
-        }
-
-        return await new ReportFile(archive).WriteAsync(runs);
     }
 }

@@ -11,9 +11,6 @@ internal sealed class RunPage(Terminal terminal, PageServer server) : IDisposabl
 {
     private static readonly TimeSpan BetweenLooks = TimeSpan.FromMilliseconds(50);
 
-    private readonly CancellationTokenSource _over = new();
-    private Task _opening = Task.CompletedTask;
-
     /// <summary>Starts to serve the page.</summary>
     /// <param name="terminal">Receives the address.</param>
     /// <param name="catalog">The kinds of scenarios and strategies.</param>
@@ -47,14 +44,17 @@ internal sealed class RunPage(Terminal terminal, PageServer server) : IDisposabl
         Terminal terminal, ScenarioCatalog catalog, RunArchive archive, string? store, string run, Func<int> make)
     {
         using RunPage page = Start(terminal, catalog, archive, store, [run]);
-        page.OpenOnceStored(archive.Store, run);
-        int code = make();
-        if (code != ExitCode.Interrupted)
+        using var over = new CancellationTokenSource();
+        var opening = Task.Run(() => page.OpenOnceStoredAsync(archive.Store, run, over.Token));
+        try
         {
-            page.Stay();
+            return make() is var code && code == ExitCode.Interrupted ? code : page.Stay(code);
         }
-
-        return code;
+        finally
+        {
+            over.Cancel();
+            opening.GetAwaiter().GetResult();
+        }
     }
 
     public void Open(bool inBrowser = true)
@@ -63,47 +63,39 @@ internal sealed class RunPage(Terminal terminal, PageServer server) : IDisposabl
         terminal.Error.WriteLine($"{(isOpen || !inBrowser ? "Watch it at" : "Open in a browser:")} {server.Address}");
     }
 
-    private void OpenOnceStored(RunStore store, string run) => _opening = Task.Run(async () =>
+    private async Task OpenOnceStoredAsync(RunStore store, string run, CancellationToken over)
     {
-        while (!_over.IsCancellationRequested)
+        while (!over.IsCancellationRequested)
         {
             try
             {
-                await store.FindIdAsync(run, _over.Token);
+                await store.FindIdAsync(run, over);
                 Open();
                 return;
             }
             catch (Exception e) when (e is StoreException or OperationCanceledException)
             {
-                await Task.Delay(BetweenLooks, _over.Token).ContinueWith(static _ => { }, TaskScheduler.Default);
+                await Task.Delay(BetweenLooks, over).ContinueWith(static _ => { }, TaskScheduler.Default);
             }
         }
-    });
+    }
 
-    /// <summary>Serves the page until the user presses Ctrl-C.</summary>
-    public void Stay()
+    /// <summary>Serves the page until the user presses Ctrl-C, and then returns an exit code.</summary>
+    public int Stay(int code)
     {
         using var signals = new TerminationSignals(static () => { });
         terminal.Error.WriteLine("Press Ctrl-C to stop the server.");
         signals.Token.WaitHandle.WaitOne();
+        return code;
     }
 
-    public void Dispose()
-    {
-        _over.Cancel();
-        _opening.GetAwaiter().GetResult();
-        server.DisposeAsync().AsTask().GetAwaiter().GetResult();
-        _over.Dispose();
-    }
+    public void Dispose() => server.DisposeAsync().AsTask().GetAwaiter().GetResult();
 }
 
 internal static class Browser
 {
     /// <summary>Whether the user sits at a screen of this machine. Over ssh they do not, even with a forwarded display.
     /// </summary>
-    public static bool IsAtHand() => IsAtHand(Environment.GetEnvironmentVariable);
-
-    /// <inheritdoc cref="IsAtHand()"/>
     /// <param name="variable">Reads a variable of the environment.</param>
     public static bool IsAtHand(Func<string, string?> variable) =>
         string.IsNullOrEmpty(variable("SSH_CONNECTION") + variable("SSH_TTY"))

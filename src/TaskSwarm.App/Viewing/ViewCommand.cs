@@ -22,7 +22,8 @@ internal sealed class ViewCommand(Terminal terminal, ScenarioCatalog catalog)
 
     /// <summary>Whether the program without a command opens the start page. Scripts and pipes get its help.</summary>
     public static bool IsDefault(Terminal terminal) =>
-        ShippedScenarios.Exist && terminal.In is not null && !Console.IsOutputRedirected && Browser.IsAtHand();
+        ShippedScenarios.Exist && terminal.In is not null && !Console.IsOutputRedirected
+        && Browser.IsAtHand(Environment.GetEnvironmentVariable);
 
     public Command Build() => new DocumentedCommand(
         "view", "Open a run or the start page in the browser", "view",
@@ -39,7 +40,14 @@ internal sealed class ViewCommand(Terminal terminal, ScenarioCatalog catalog)
             (var run, null) => [run ?? RunStore.Last],
             (var run, string with) => [run ?? RunStore.Last, with],
         };
-        int Show(RunArchive archive) => View(archive, parsed, runs);
+        int Show(RunArchive archive)
+        {
+            string[] ids = [.. runs.Select(id => Watchable(archive.FindAsync(id).GetAwaiter().GetResult()).Record.Id)];
+            using var page = RunPage.Start(
+                terminal, catalog, archive, parsed.GetValue(_store), ids, parsed.GetValue(_port));
+            page.Open(inBrowser: !parsed.GetValue(_noBrowser));
+            return page.Stay(ExitCode.Done);
+        }
 
         // The start page is what a new user sees first, before any run has made a store.
         int InNewStore()
@@ -54,20 +62,10 @@ internal sealed class ViewCommand(Terminal terminal, ScenarioCatalog catalog)
         return _store.Use(parsed, Show, runs.Length == 0 ? InNewStore : null);
     }
 
-    private int View(RunArchive archive, ParseResult parsed, string[] runs)
-    {
-        string[] ids = [.. runs.Select(run => Watchable(archive.FindAsync(run).GetAwaiter().GetResult()))];
-        using var page = RunPage.Start(
-            terminal, catalog, archive, parsed.GetValue(_store), ids, parsed.GetValue(_port));
-        page.Open(inBrowser: !parsed.GetValue(_noBrowser));
-        page.Stay();
-        return ExitCode.Done;
-    }
-
-    /// <summary>The id of a run whose events are stored.</summary>
+    /// <summary>A run whose events are stored.</summary>
     /// <exception cref="RunArchiveException">They are not.</exception>
-    public static string Watchable(PersistedRun run) => run.Gap is not string gap
-        ? run.Record.Id
+    public static PersistedRun Watchable(PersistedRun run) => run.Gap is not string gap
+        ? run
         : throw new RunArchiveException(run.Ending is StoredEnding ending
             ? $"{gap} To watch it, repeat it with all events stored: {ending.Reproduce}"
             : gap);

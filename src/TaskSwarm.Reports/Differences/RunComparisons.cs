@@ -71,7 +71,8 @@ internal sealed class EventComparison(RunFacts first, RunFacts second)
 internal sealed class TrajectoryComparison(RunFacts first, RunFacts second)
 {
     private readonly Queue<WindowRecord>[] _samples = [new(), new()];
-    private readonly SortedDictionary<AgentId, Separation> _separations = [];
+    private readonly HashSet<AgentId> _inFirst = [], _inSecond = [];
+    private readonly Dictionary<AgentId, TrajectoryDifference> _apart = [];
 
     /// <summary>Adds the samples of a window of the first run (0) or the second (1), if it has any.</summary>
     public void Add(int run, WindowRecord window)
@@ -105,52 +106,25 @@ internal sealed class TrajectoryComparison(RunFacts first, RunFacts second)
         }
     }
 
-    public IReadOnlyList<TrajectoryDifference> Differences() =>
-    [
-        .. _separations.Where(s => s.Value.FirstApart < SimTime.Never || s.Value.IsInFirst != s.Value.IsInSecond)
-            .Select(s => new TrajectoryDifference(
-                (s.Value.IsInFirst ? first : second).NameOf(s.Key), s.Value.FirstApart, s.Value.Largest,
-                s.Value.LargestAt,
-                s.Value.IsInFirst == s.Value.IsInSecond ? null : (s.Value.IsInFirst ? first : second).Name)),
-    ];
+    public IEnumerable<TrajectoryDifference> Differences() =>
+        from agent in _inFirst.Union(_inSecond).Order()
+        let only = !_inSecond.Contains(agent) ? first : !_inFirst.Contains(agent) ? second : null
+        where only is not null || _apart.ContainsKey(agent)
+        select only is null ? _apart[agent]
+            : new TrajectoryDifference(only.NameOf(agent), SimTime.Never, double.NaN, SimTime.Never, only.Name);
 
     private void Compare(WindowRecord one, WindowRecord other)
     {
         var there = other.Bodies.ToDictionary(b => b.Agent, b => b.Position);
-        foreach (BodySample here in one.Bodies)
+        _inSecond.UnionWith(there.Keys);
+        foreach ((AgentId agent, Vec3 here) in one.Bodies)
         {
-            Separation separation = SeparationOf(here.Agent);
-            separation.IsInFirst = true;
-            if (there.Remove(here.Agent, out Vec3 position))
+            _inFirst.Add(agent);
+            TrajectoryDifference? known = _apart.GetValueOrDefault(agent);
+            double metres = (there.GetValueOrDefault(agent, here) - here).Length;
+            if (metres > (known?.Largest ?? RunDifference.Apart))
             {
-                separation.IsInSecond = true;
-                separation.Add(one.BodiesAt, (position - here.Position).Length);
-            }
-        }
-
-        foreach (AgentId agent in there.Keys)
-        {
-            SeparationOf(agent).IsInSecond = true;
-        }
-    }
-
-    private Separation SeparationOf(AgentId agent) => _separations.GetOrAdd(agent, static _ => new Separation());
-
-    /// <summary>The distance between a body's positions in the two runs, in metres.</summary>
-    private sealed class Separation
-    {
-        public bool IsInFirst { get; set; }
-        public bool IsInSecond { get; set; }
-        public SimTime FirstApart { get; private set; } = SimTime.Never;
-        public double Largest { get; private set; } = double.NaN;
-        public SimTime LargestAt { get; private set; } = SimTime.Never;
-
-        public void Add(SimTime at, double distance)
-        {
-            FirstApart = distance > RunDifference.Apart ? SimTime.Min(FirstApart, at) : FirstApart;
-            if (!(distance <= Largest))
-            {
-                (Largest, LargestAt) = (distance, at);
+                _apart[agent] = new(first.NameOf(agent), known?.FirstApart ?? one.BodiesAt, metres, one.BodiesAt, null);
             }
         }
     }

@@ -2,13 +2,17 @@ namespace TaskSwarm.Reports.Differences;
 
 /// <summary>How two runs differ: the first such event, trajectories by agent number, and metrics by name.</summary>
 internal sealed record RunDifference(
-    RunFacts First, RunFacts Second, EventDifference? Event, IReadOnlyList<TrajectoryDifference> Trajectories,
-    IReadOnlyList<MetricDifference> Metrics)
+    RunFacts First, RunFacts Second, EventDifference? Event, IReadOnlyList<TrajectoryDifference> Trajectories)
 {
     /// <summary>Tolerance: bodies at most this far apart are at the same position, m.</summary>
     public const double Apart = 0.001;
 
     private RunFacts[] Runs => [First, Second];
+
+    public IEnumerable<MetricDifference> AllMetrics => First.Metrics.Keys.Union(Second.Metrics.Keys)
+        .Order(StringComparer.Ordinal).Select(m => new MetricDifference(m, ValueOf(First, m), ValueOf(Second, m)));
+
+    public IReadOnlyList<MetricDifference> Metrics => [.. AllMetrics.Where(m => m.First != m.Second)];
 
     /// <summary>The runs of the two that are forks, of each other or of a third run.</summary>
     public IEnumerable<RunFacts> Forks => Runs.Where(r => r.Fork is not null);
@@ -22,30 +26,17 @@ internal sealed record RunDifference(
     /// a few windows, and a few numbers for each body.</summary>
     public static RunDifference Between(IRunHistory first, IRunHistory second)
     {
-        (RunFacts one, RunFacts other) = (first.Facts, second.Facts);
-        var events = new EventComparison(one, other);
-        var bodies = new TrajectoryComparison(one, other);
-        if (one.HasEvents && other.HasEvents)
+        if (!first.Facts.HasEvents || !second.Facts.HasEvents)
         {
-            Compare(first, second, events, bodies);
+            return new RunDifference(first.Facts, second.Facts, null, []);
         }
 
-        static double? ValueOf(RunFacts run, string name) => run.Metrics.TryGetValue(name, out double v) ? v : null;
-        return new RunDifference(one, other, events.Difference, bodies.Differences(),
-        [
-            .. one.Metrics.Keys.Union(other.Metrics.Keys).Order(StringComparer.Ordinal)
-                .Select(name => new MetricDifference(name, ValueOf(one, name), ValueOf(other, name)))
-                .Where(m => m.First != m.Second),
-        ]);
-    }
-
-    private static void Compare(
-        IRunHistory first, IRunHistory second, EventComparison events, TrajectoryComparison bodies)
-    {
         static SimTime StartOfNext(IEnumerator<WindowRecord> run) => run.MoveNext()
             ? run.Current.Window.Start
             : SimTime.Never;
 
+        var events = new EventComparison(first.Facts, second.Facts);
+        var bodies = new TrajectoryComparison(first.Facts, second.Facts);
         using IEnumerator<WindowRecord> one = first.Windows(SimTime.Zero, SimTime.Never).GetEnumerator();
         using IEnumerator<WindowRecord> other = second.Windows(SimTime.Zero, SimTime.Never).GetEnumerator();
         IEnumerator<WindowRecord>[] runs = [one, other];
@@ -65,7 +56,11 @@ internal sealed record RunDifference(
             events.Compare(next);
             bodies.Compare();
         }
+
+        return new RunDifference(first.Facts, second.Facts, events.Difference, [.. bodies.Differences()]);
     }
+
+    private static double? ValueOf(RunFacts run, string name) => run.Metrics.TryGetValue(name, out double v) ? v : null;
 
     /// <summary>The differences as text, in order of time, with a final line break.</summary>
     public string ToText(RunClock? clock = null) => string.Concat(Lines().Select(line => line.ToText(clock) + "\n"));

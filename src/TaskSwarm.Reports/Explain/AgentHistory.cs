@@ -25,8 +25,7 @@ internal sealed class AgentHistory(RunFacts facts, RunTimes times, AgentId agent
 
     public Explanation Explain()
     {
-        AgentPart[] parts =
-            [.. _tasks.Values.Select(t => new AgentTaskTimeline(facts, agent, t, times.Outages, _timeline).Add())];
+        AgentPart[] parts = [.. _tasks.Values.Select(AddPart)];
         foreach (Outage outage in times.Outages.Find(agent))
         {
             _timeline.Add(outage.From, EntryKind.Failure, agent, outage.Describe(facts));
@@ -82,35 +81,30 @@ internal sealed class AgentHistory(RunFacts facts, RunTimes times, AgentId agent
 
         return shortened;
     }
-}
 
-/// <summary>What came of a task for an agent; <paramref name="Lost"/> says why a call led to no award.</summary>
-internal readonly record struct AgentPart(bool IsAsked, bool HasBid, bool HasWon, Cause Lost);
+    /// <summary>What came of a task for an agent; <paramref name="Lost"/> says why a call led to no award.</summary>
+    private readonly record struct AgentPart(bool IsAsked, bool HasBid, bool HasWon, Cause Lost);
 
-/// <summary>One agent's part in the history of one task.</summary>
-internal sealed class AgentTaskTimeline(
-    RunFacts facts, AgentId agent, TaskLife history, Outages outages, Timeline timeline)
-{
-    private readonly string _name = history.Name ?? history.Spec?.Name ?? facts.NameOf(history.Id);
-
-    public AgentPart Add()
+    /// <summary>Adds the agent's part in the history of one task.</summary>
+    private AgentPart AddPart(TaskLife history)
     {
+        string name = history.Name ?? history.Spec?.Name ?? facts.NameOf(history.Id);
         Exchange[] asked = [.. history.Rounds.Where(r => r.Initiator != agent).Select(r => r.Find(agent))
             .OfType<Exchange>().Where(e => e.Call.SentAt < SimTime.Never)];
-        Cause lost = asked.Aggregate(Cause.Other, (before, exchange) => AddExchange(exchange) ?? before);
+        Cause lost = asked.Aggregate(Cause.Other, (before, e) => AddExchange(history, name, e) ?? before);
 
         AwardRecord[] won = [.. history.Awards.Where(a => a.Winner == agent)];
-        Array.ForEach(won, AddAward);
+        Array.ForEach(won, award => AddAward(history, name, award));
         return new AgentPart(
             asked.Length > 0, asked.Any(e => e.Answer is { IsBid: true }), won.Length > 0,
             asked.Length > 0 && won.Length == 0 ? lost : Cause.None);
     }
 
-    private Cause? AddExchange(Exchange exchange)
+    private Cause? AddExchange(TaskLife history, string name, Exchange exchange)
     {
         if (exchange.Call.IsLost)
         {
-            return AddLoss($"is called for {_name}, but the call", exchange.Round.Initiator, agent, exchange.Call);
+            return AddLoss($"is called for {name}, but the call", exchange.Round.Initiator, agent, exchange.Call);
         }
 
         if (exchange.Answer is not Reply answer)
@@ -121,35 +115,35 @@ internal sealed class AgentTaskTimeline(
         if (!answer.IsBid)
         {
             Quote refusal = Refusal(answer);
-            timeline.Add(exchange.Answered.SentAt, EntryKind.Refusal, agent, $"refuses {_name}: {refusal}", refusal);
+            _timeline.Add(exchange.Answered.SentAt, EntryKind.Refusal, agent, $"refuses {name}: {refusal}", refusal);
             return answer.Cause;
         }
 
-        timeline.Add(exchange.Answered.SentAt, EntryKind.Bid, agent,
-            $"bids {Number(answer.Cost)} for {_name}{Terms(answer)}");
+        _timeline.Add(exchange.Answered.SentAt, EntryKind.Bid, agent,
+            $"bids {Number(answer.Cost)} for {name}{Terms(answer)}");
         if (exchange.Answered.IsLost)
         {
-            return AddLoss($"its bid for {_name}", agent, exchange.Round.Initiator, exchange.Answered);
+            return AddLoss($"its bid for {name}", agent, exchange.Round.Initiator, exchange.Answered);
         }
 
         if (exchange.IsLate)
         {
-            timeline.Add(exchange.Answered.HeardAt, EntryKind.Loss, agent,
-                $"its bid for {_name} {TooLate(exchange.Round)}");
+            _timeline.Add(exchange.Answered.HeardAt, EntryKind.Loss, agent,
+                $"its bid for {name} {TooLate(exchange.Round)}");
             return Cause.BidTooLate;
         }
 
-        return AddDefeat(exchange);
+        return AddDefeat(history, name, exchange);
     }
 
     private Cause AddLoss(Sentence what, AgentId from, AgentId to, Passage message)
     {
-        Diagnosis fate = outages.FateOf(facts, what, from, to, message.SentAt);
-        timeline.Add(message.SentAt, EntryKind.Loss, agent, fate.Clause);
+        Diagnosis fate = times.Outages.FateOf(facts, what, from, to, message.SentAt);
+        _timeline.Add(message.SentAt, EntryKind.Loss, agent, fate.Clause);
         return fate.Cause;
     }
 
-    private Cause? AddDefeat(Exchange exchange)
+    private Cause? AddDefeat(TaskLife history, string name, Exchange exchange)
     {
         AwardRecord? award = history.Awards.FirstOrDefault(a => a.At >= exchange.Answered.HeardAt);
         if (award is null || award.Winner == agent || exchange.Rejection == RejectionReason.Joined)
@@ -157,48 +151,44 @@ internal sealed class AgentTaskTimeline(
             return null;
         }
 
-        if (exchange.Round.Market.Length == 0 && exchange.Answer!.Cost < award.Cost)
-        {
-            timeline.Add(award.At, EntryKind.Defeat, agent,
-                $"does not get {_name}: it goes to {facts.NameOf(award.Winner)} at {Number(award.Cost)}, "
-                + $"though {Number(exchange.Answer.Cost)} is less; it was decided together with others");
-            return Cause.Plan;
-        }
-
-        bool isOutbid = exchange.Round.Market.Length > 0 || exchange.Rejection is RejectionReason.Outbid or null;
-        timeline.Add(award.At, EntryKind.Defeat, agent, isOutbid
-            ? $"loses {_name} to {facts.NameOf(award.Winner)}: {Number(exchange.Answer!.Cost)} against "
-                + $"{Number(award.Cost)}"
-            : (Sentence)$"does not get {_name}: no bid was taken in that round");
-        return isOutbid ? Cause.Outbid : Cause.Other;
+        (string winner, string won) = (facts.NameOf(award.Winner), Number(award.Cost));
+        (bool isAuction, double own) = (exchange.Round.Market.Length > 0, exchange.Answer!.Cost);
+        Diagnosis why = !isAuction && own < award.Cost
+            ? new(Cause.Plan, $"does not get {name}: it goes to {winner} at {won}, though {Number(own)} is less; "
+                + $"it was decided together with others")
+            : isAuction || exchange.Rejection is RejectionReason.Outbid or null
+                ? new(Cause.Outbid, $"loses {name} to {winner}: {Number(own)} against {won}")
+                : new(Cause.Other, $"does not get {name}: no bid was taken in that round");
+        _timeline.Add(award.At, EntryKind.Defeat, agent, why.Clause);
+        return why.Cause;
     }
 
-    private void AddAward(AwardRecord award)
+    private void AddAward(TaskLife history, string name, AwardRecord award)
     {
-        timeline.Add(award.At, EntryKind.Award, agent,
-            award.IsDirect ? (Sentence)$"is assigned {_name}" : $"wins {_name} for {Number(award.Cost)}");
+        _timeline.Add(award.At, EntryKind.Award, agent,
+            award.IsDirect ? (Sentence)$"is assigned {name}" : $"wins {name} for {Number(award.Cost)}");
         if (award.Message.IsLost)
         {
             AddLoss($"is not told so: the assignment", award.Initiator, agent, award.Message);
         }
 
-        timeline.AddIfReached(award.StartedAt, EntryKind.Work, agent, $"begins {_name}");
+        _timeline.AddIfReached(award.StartedAt, EntryKind.Work, agent, $"begins {name}");
 
         if (award.GivenUp is Reason reason)
         {
-            timeline.Add(SimTime.Min(award.OverAt, facts.SimulatedTime), EntryKind.Failure, agent,
-                $"cannot do {_name} after all: {Plainly(reason, "it")}");
+            _timeline.Add(SimTime.Min(award.OverAt, facts.SimulatedTime), EntryKind.Failure, agent,
+                $"cannot do {name} after all: {Plainly(reason, "it")}");
         }
         else if (award.Reason is Reason taken)
         {
-            timeline.Add(award.OverAt, EntryKind.Reannouncement, agent,
-                $"{_name} is taken back: {Plainly(taken, facts.NameOf(agent))}");
+            _timeline.Add(award.OverAt, EntryKind.Reannouncement, agent,
+                $"{name} is taken back: {Plainly(taken, facts.NameOf(agent))}");
         }
 
         if (history.End is TaskCompleted completed && completed.By == agent && completed.Attempt == award.Attempt)
         {
             string late = history.Late.Micros > 0 ? $", {history.Late} late" : "";
-            timeline.Add(completed.CompletedAt, EntryKind.End, agent, $"has done {_name}{late}");
+            _timeline.Add(completed.CompletedAt, EntryKind.End, agent, $"has done {name}{late}");
         }
     }
 }

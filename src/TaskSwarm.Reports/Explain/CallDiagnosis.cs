@@ -16,9 +16,10 @@ internal sealed class CallDiagnosis(RunFacts facts, Outages outages)
             .. rounds.SelectMany(r => r.Exchanges).Where(e => e.Call.SentAt < SimTime.Never)
                 .GroupBy(e => e.Agent).OrderBy(g => g.Key).Select(g => g.MaxBy(Progress)!),
         ];
-        return furthest.Length == 0
-            ? Uncalled(task, reason)
-            : Heard(furthest) ?? Lost(furthest) ?? Refused(furthest)
+        AgentId[] heard = [.. furthest.Where(e => e.Counts).Select(e => e.Agent)];
+        return furthest.Length == 0 ? Uncalled(task, reason)
+            : heard.Length > 0 ? new Diagnosis(Cause.Other, $"the bids of {Names(facts, heard)} did not suffice")
+            : Lost(furthest) ?? Refused(furthest)
                 ?? new Diagnosis(Cause.Other, reason is null ? (Sentence)$"nobody answered" : $"{reason}");
     }
 
@@ -29,11 +30,6 @@ internal sealed class CallDiagnosis(RunFacts facts, Outages outages)
         : exchange.Answer is not null && !exchange.Answered.IsLost ? 2
         : exchange.Answer is not null ? 1
         : 0;
-
-    private Diagnosis? Heard(Exchange[] furthest) =>
-        furthest.Where(e => e.Counts).Select(e => e.Agent).ToArray() is [_, ..] bidders
-            ? new Diagnosis(Cause.Other, $"the bids of {Names(facts, bidders)} did not suffice")
-            : null;
 
     /// <summary>Agents whose bid or call was lost, or whose bid was late, could have taken the task.</summary>
     private Diagnosis? Lost(Exchange[] furthest)
@@ -55,16 +51,10 @@ internal sealed class CallDiagnosis(RunFacts facts, Outages outages)
         }
 
         Exchange[] unheard = [.. furthest.Where(e => e.Call.IsLost)];
-        if (unheard.Length == 0)
-        {
-            return null;
-        }
-
-        (Cause cause, Sentence text) = unheard
-            .Select(e => outages.FateOf(facts, e.Round.Initiator, e.Agent, e.Call.SentAt))
-            .GroupBy(f => f).OrderByDescending(g => g.Count()).First().Key;
-        return new Diagnosis(
-            cause, $"the call to {Names(facts, [.. unheard.Select(e => e.Agent)])} was {text}");
+        return unheard.CountBy(e => outages.FateOf(facts, e.Round.Initiator, e.Agent, e.Call.SentAt))
+            .OrderByDescending(fate => fate.Value).Select(Diagnosis? (fate) => new Diagnosis(
+                fate.Key.Cause, $"the call to {Names(facts, [.. unheard.Select(e => e.Agent)])} was {fate.Key.Clause}"))
+            .FirstOrDefault();
     }
 
     private Diagnosis? Refused(Exchange[] furthest)

@@ -18,13 +18,12 @@ internal sealed record CallRound(string Market, int Announcement, int Number, Ag
     /// <summary>The exchange with each agent, by agent number.</summary>
     public IReadOnlyCollection<Exchange> Exchanges => _exchanges.Values;
 
+    /// <summary>All bids, also lost and late ones, best first.</summary>
+    public IEnumerable<Exchange> Offers =>
+        Exchanges.Where(e => e.Answer is { IsBid: true }).OrderBy(e => HighestWins ? -e.Answer!.Cost : e.Answer!.Cost);
+
     /// <summary>The bids that arrived in time, best first.</summary>
-    public IReadOnlyList<Exchange> Bids =>
-    [
-        .. Exchanges.Where(e => e.Counts)
-            .OrderBy(e => HighestWins ? -e.Answer!.Cost : e.Answer!.Cost)
-            .ThenBy(e => e.Agent.Index),
-    ];
+    public IReadOnlyList<Exchange> Bids => [.. Offers.Where(e => e.Counts)];
 
     /// <summary>The exchange with an agent; null if there was none.</summary>
     public Exchange? Find(AgentId agent) => _exchanges.GetValueOrDefault(agent.Index);
@@ -63,7 +62,7 @@ internal sealed record Exchange(CallRound Round, AgentId Agent)
     public Passage Call { get; } = new();
 
     /// <summary>The last reply; null if there is none.</summary>
-    public Reply? Answer { get; set; }
+    public Reply? Answer { get; private set; }
 
     /// <summary>The times of that reply.</summary>
     public Passage Answered { get; private set; } = new();

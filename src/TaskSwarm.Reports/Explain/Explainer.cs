@@ -32,23 +32,13 @@ internal sealed class Explainer
         {
             foreach (EventRecord record in window.Events)
             {
-                if (record.Event is TaskAnnounced announced && announced.TaskName == name)
-                {
-                    _tasks.Add(announced.Task);
-                }
-
-                OnEvent(record);
+                OnEvent(record, name);
             }
 
             foreach (MessageRecord record in window.Messages)
             {
                 OnMessage(record);
             }
-        }
-
-        foreach (TaskLife life in _account.Lives.Values)
-        {
-            life.Complete(_facts.Simulation.Facts);
         }
     }
 
@@ -86,7 +76,7 @@ internal sealed class Explainer
                 new TaskDiagnosis(_facts, _times).Conclude(life));
     }
 
-    private void OnEvent(in EventRecord record)
+    private void OnEvent(in EventRecord record, string? name)
     {
         if (record.Event is TaskEvent step and not (TaskAnnounced or TaskStarted))
         {
@@ -98,6 +88,9 @@ internal sealed class Explainer
         _times.OnEvent(record);
         switch (record.Event)
         {
+            case TaskAnnounced announced when announced.TaskName == name:
+                _tasks.Add(announced.Task);
+                break;
             case TaskAwarded awarded:
                 _agents.GetValueOrDefault(awarded.Winner)?.Add(_account.Of(awarded.Task));
                 break;
@@ -154,14 +147,8 @@ internal sealed class Explainer
     private TaskLife? Find(TaskId task, AgentId participant)
     {
         AgentHistory? agent = _agents.GetValueOrDefault(participant);
-        if (agent is null && !_tasks.Contains(task))
-        {
-            return null;
-        }
-
-        TaskLife life = _account.Of(task);
-        agent?.Add(life);
-        return life;
+        agent?.Add(_account.Of(task));
+        return agent is not null || _tasks.Contains(task) ? _account.Of(task) : null;
     }
 
     internal static Explanation Unknown(RunFacts facts, string has, string subject) => new(

@@ -35,7 +35,7 @@ internal sealed class RunAccount(IScenarioFacts? facts = null)
     public TaskLife? Find(TaskId task) => _lives.GetValueOrDefault(task.Number);
 
     /// <summary>The life of a task, which may not have begun.</summary>
-    public TaskLife Of(TaskId task) => _lives.GetOrAdd(task.Number, _ => new TaskLife(task));
+    public TaskLife Of(TaskId task) => _lives.GetOrAdd(task.Number, _ => new TaskLife(task, facts));
 
     public void Forget(TaskId task) => _lives.Remove(task.Number);
 }

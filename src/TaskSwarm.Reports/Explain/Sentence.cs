@@ -7,12 +7,9 @@ namespace TaskSwarm.Reports.Explain;
 /// sheets show clock times, the page plain words. A string does not convert to it, since that would have lost them.
 /// </summary>
 [InterpolatedStringHandler]
-internal sealed record Sentence
+internal sealed record Sentence(int LiteralLength, int FormattedCount)
 {
-    private readonly List<object?> _parts;
-
-    public Sentence(int literalLength, int formattedCount) =>
-        _parts = new(literalLength == 0 ? formattedCount : (2 * formattedCount) + 1);
+    private readonly List<object?> _parts = new(LiteralLength == 0 ? FormattedCount : (2 * FormattedCount) + 1);
 
     public void AppendLiteral(string text) => _parts.Add(text);
 

@@ -92,12 +92,8 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
         }
 
         CallRound[] after = [.. task.Rounds.Where(r => r.At > award.At)];
-        return after.Length == 0
-            ? diagnosis
-            : diagnosis with
-            {
-                Clause = $"{diagnosis.Clause}, and afterwards {_calls.Of(task, after, LastReason(task)).Clause}",
-            };
+        return after.Length == 0 ? diagnosis : new Diagnosis(
+            diagnosis.Cause, $"{diagnosis.Clause}, and afterwards {_calls.Of(task, after, LastReason(task)).Clause}");
     }
 
     /// <summary>Why the task was last announced again; null if it was not.</summary>
@@ -167,13 +163,8 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
     /// <summary>Why a completed task was announced more than once.</summary>
     private Diagnosis Reannounced(TaskLife task)
     {
-        (SimDuration Took, Diagnosis Why)[] failed =
-        [
-            .. Failed(task).Select(a => (a.Next - _awards.LostFrom(a.Award), _awards.Of(a.Award))),
-            .. task.Awards is [var first, ..] && IsInVain(task, first)
-                ? (ReadOnlySpan<(SimDuration, Diagnosis)>)[(first.At - task.AnnouncedAt, BeforeAward(task))]
-                : [],
-        ];
+        IEnumerable<(SimDuration Took, Diagnosis Why)> failed = Failed(task).Concat(task.Awards.Take(1)
+            .Where(first => IsInVain(task, first)).Select(first => (first.At - task.AnnouncedAt, BeforeAward(task))));
         return failed.Where(f => f.Took.Micros > 0).OrderByDescending(f => f.Took).Select(f => f.Why)
             .Append(new Diagnosis(Cause.Other, $"{task.Reannouncements[^1].Reason}")).First();
     }
@@ -211,8 +202,7 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
         string other = longest.Task is TaskId about ? times.NameOf(about) : "";
         return use switch
         {
-            TimeUse.Lost => Failed(task).OrderByDescending(a => a.Next - _awards.LostFrom(a.Award))
-                .Select(a => _awards.Of(a.Award)).First(),
+            TimeUse.Lost => Failed(task).MaxBy(failed => failed.Took).Why,
             TimeUse.Release => new(Cause.Window, $"it was released only at {longest.Until}"),
             TimeUse.Window => new(Cause.Window, $"its window opened only at {longest.Until}"),
             TimeUse.Work or TimeUse.Traffic when Slowing(task, then.Winner, time, use) is { } slow =>
@@ -244,17 +234,10 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
 
     private Diagnosis? LostBetterBid(TaskLife task, AwardRecord last)
     {
-        if (task.RoundOf(last) is not CallRound round)
-        {
-            return null;
-        }
-
-        double won = round.With(last.Winner).Answer?.Cost ?? last.Cost;
-        Exchange? best = round.Exchanges
-            .Where(e => e.Answer is { IsBid: true } && e.Agent != last.Winner && !e.Counts)
-            .Where(e => round.HighestWins ? e.Answer!.Cost > won : e.Answer!.Cost < won)
-            .OrderBy(e => e.Answer!.Cost).FirstOrDefault();
-        if (best is null)
+        CallRound? round = task.RoundOf(last);
+        double won = round?.With(last.Winner).Answer?.Cost ?? last.Cost;
+        if (round?.Offers.FirstOrDefault(e => e.Agent != last.Winner && !e.Counts
+            && (round.HighestWins ? e.Answer!.Cost > won : e.Answer!.Cost < won)) is not Exchange best)
         {
             return null;
         }
@@ -266,10 +249,10 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
             : times.Outages.FateOf(facts, bid, best.Agent, round.Initiator, best.Answered.SentAt);
     }
 
-    /// <summary>The awards that came to nothing, each with the time of the next.</summary>
-    private static IEnumerable<(AwardRecord Award, SimTime Next)> Failed(TaskLife task) =>
-        task.Awards.Zip(task.Awards.Skip(1), (award, next) => (award, next.At))
-            .Where(a => a.award.Reason is not null || a.award.GivenUp is not null);
+    /// <summary>The awards that came to nothing: how much time each has cost, and why.</summary>
+    private IEnumerable<(SimDuration Took, Diagnosis Why)> Failed(TaskLife task) =>
+        task.Awards.Zip(task.Awards.Skip(1)).Where(a => a.First.Reason is not null || a.First.GivenUp is not null)
+            .Select(a => (a.Second.At - _awards.LostFrom(a.First), _awards.Of(a.First)));
 
     private static bool IsInVain(TaskLife task, AwardRecord first) =>
         InVain(task, first).Length > 0 || task.Reannouncements.Any(r => r.At <= first.At);

@@ -19,23 +19,11 @@ internal sealed partial class TaskLife
         ? null
         : Rounds.LastOrDefault(r => r.At <= award.At && r.Exchanges.Any(e => e.Answer is { IsBid: true }));
 
-    /// <summary>Adds the scenario's constraints for agents that gave no reason for their refusal.</summary>
-    public void Complete(IScenarioFacts? scenario)
-    {
-        foreach (Exchange exchange in Rounds.SelectMany(r => r.Exchanges))
-        {
-            if (exchange.Answer is { IsBid: false, UnmetConstraint: null } answer)
-            {
-                exchange.Answer = answer with { UnmetConstraint = scenario?.WhyUnable(exchange.Agent, Id) };
-            }
-        }
-    }
-
     /// <summary>Reads a message between the initiator and a participant.</summary>
     public void OnMessage(in MessageRecord record, ContractNetMessage message, AgentId participant)
     {
         (AgentId initiator, _, int announcement) = message.Conversation;
-        CallRound Round() => RoundOf((announcement, message.Round, ""), initiator);
+        CallRound Round() => RoundOf(announcement, message.Round, "", initiator);
         switch (message)
         {
             case CallForProposals call:
@@ -46,13 +34,13 @@ internal sealed partial class TaskLife
                 Round().With(participant).OnAnswer(record, new Reply(propose.Cost, 1, propose.Terms));
                 break;
             case Refuse refuse:
-                Round().With(participant).OnAnswer(record, new Reply(double.NaN, 1, null, refuse.Reason)
-                {
-                    UnmetConstraint = refuse.UnmetConstraint,
-                });
+                Round().With(participant).OnAnswer(record, Refusal(record, refuse.Reason, refuse.UnmetConstraint));
                 break;
             case RejectProposal reject when record.IsSent:
-                Reject(announcement, reject, participant);
+                // A bid is binding until it is rejected, so the rejection may arrive in a later round.
+                _rounds?.Values.Where(r => r.Announcement == announcement && r.Number <= reject.Round)
+                    .Select(r => r.Find(participant)).LastOrDefault(e => e is { Answer.IsBid: true })
+                    ?.Rejection ??= reject.Reason;
                 break;
             case AcceptProposal accept:
                 Spec = accept.Task;
@@ -76,7 +64,7 @@ internal sealed partial class TaskLife
     public void OnMessage(in MessageRecord record, AuctionContent talk, AgentId participant)
     {
         AgentId initiator = record.Agent == participant ? record.Peer : record.Agent;
-        CallRound round = RoundOf((0, talk.Round, talk.Market), initiator);
+        CallRound round = RoundOf(0, talk.Round, talk.Market, initiator);
         if (talk.IsCall)
         {
             round.HighestWins = talk.HighestWins;
@@ -87,20 +75,17 @@ internal sealed partial class TaskLife
         AuctionOffer[] bids = [.. talk.Offers.Where(o => o.Task == Id).OrderBy(o => o.Value / o.Together)];
         round.With(participant).OnAnswer(record,
             bids is [var best, ..] ? new Reply(best.Value, best.Together, best.Terms)
-            : talk.HighestWins ? new Reply(double.NaN, 1, null, "does not claim it") { IsOutbid = true }
-            : new Reply(double.NaN, 1, null, "does not bid for it"));
+            : talk.HighestWins ? Refusal(record, "does not claim it") with { IsOutbid = true }
+            : Refusal(record, "does not bid for it"));
     }
 
-    /// <summary>A bid is binding until it is rejected, so the rejection may arrive in a later round.</summary>
-    private void Reject(int announcement, RejectProposal reject, AgentId participant)
-    {
-        Exchange? bid = _rounds?.Values.Where(r => r.Announcement == announcement && r.Number <= reject.Round)
-            .Select(r => r.Find(participant)).LastOrDefault(e => e is { Answer.IsBid: true });
-        bid?.Rejection ??= reject.Reason;
-    }
+    /// <summary>A refusal, with the scenario's constraint if the agent has named none.</summary>
+    private Reply Refusal(in MessageRecord record, string reason, UnmetConstraint? unmet = null) =>
+        new(double.NaN, 1, null, reason)
+        {
+            UnmetConstraint = unmet ?? (record.IsSent ? scenario?.WhyUnable(record.Agent, Id) : null),
+        };
 
-    private CallRound RoundOf((int Announcement, int Number, string Market) key, AgentId initiator) =>
-        (_rounds ??= []).GetOrAdd(
-            (key.Announcement, key.Number, key.Market, initiator.Index),
-            k => new CallRound(k.Market, k.Announcement, k.Number, initiator));
+    private CallRound RoundOf(int announcement, int number, string market, AgentId by) => (_rounds ??= []).GetOrAdd(
+        (announcement, number, market, by.Index), _ => new CallRound(market, announcement, number, by));
 }

@@ -17,7 +17,7 @@ internal enum TaskChangeKind : byte
 }
 
 /// <summary>The life of one task as its events tell it, and the negotiations for it as its messages do.</summary>
-internal sealed partial class TaskLife(TaskId id)
+internal sealed partial class TaskLife(TaskId id, IScenarioFacts? scenario)
 {
     private Dictionary<AgentId, MissedLevel>? _misses;
 
@@ -96,10 +96,8 @@ internal sealed partial class TaskLife(TaskId id)
                 break;
             case TaskAwarded awarded:
                 CloseAward(record.Time, null);
-                Awards.Add(new AwardRecord(awarded.Attempt, record.Time, awarded.Winner, awarded.Cost)
-                {
-                    Initiator = record.Agent,
-                });
+                Awards.Add(
+                    new(awarded.Attempt, record.Time, awarded.Winner, awarded.Cost) { Initiator = record.Agent });
                 Change(record.Time, TaskChangeKind.Awarded, awarded.Winner);
                 break;
             case TaskStarted started when Find(started.Attempt, record.Agent) is AwardRecord award:

@@ -64,9 +64,8 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
 
     private void AddAnswers(CallRound round)
     {
-        Exchange[] bidders = [.. round.Exchanges.Where(e => e.Answer is { IsBid: true })];
-        IEnumerable<Exchange> told = bidders.OrderBy(e => e.Answer!.Cost).ThenBy(e => e.Agent.Index).Take(MaxBids);
-        foreach (Exchange bid in told)
+        Exchange[] bidders = [.. round.Offers];
+        foreach (Exchange bid in bidders.Take(MaxBids))
         {
             string name = facts.NameOf(bid.Agent);
             string score = round.HighestWins ? "claims it with a score of" : "bids";
@@ -118,11 +117,7 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
             ? $"passed on from {facts.NameOf(before.Winner)} to {name}"
             : award.IsDirect ? $"assigned to {name}" : $"assigned to {name} for {Number(award.Cost)}";
         _timeline.Add(award.At, EntryKind.Award, award.Winner, $"{what}{Margin(award, round)}");
-        if (round is not null)
-        {
-            AddDefeats(award, round);
-        }
-
+        AddDefeats(award, round);
         AddIfLost($"the assignment to {name}", award.Initiator, award.Winner, award.Message, award.Winner);
         _timeline.AddIfReached(award.StartedAt, EntryKind.Work, award.Winner, $"{name} begins");
         var until = SimTime.Min(award.OverAt, facts.SimulatedTime);
@@ -156,10 +151,10 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
         };
     }
 
-    private void AddDefeats(AwardRecord award, CallRound round)
+    private void AddDefeats(AwardRecord award, CallRound? round)
     {
-        IReadOnlyList<Exchange> bids = round.Bids;
-        double won = round.With(award.Winner).Answer?.Cost ?? award.Cost;
+        IReadOnlyList<Exchange> bids = round?.Bids ?? [];
+        double won = round?.With(award.Winner).Answer?.Cost ?? award.Cost;
         foreach ((int rank, Exchange bid) in bids.Take(MaxBids).Index().Where(b => b.Item.Agent != award.Winner))
         {
             Sentence text = bid.Rejection == RejectionReason.Joined

@@ -7,9 +7,7 @@ internal sealed class TimeDivision
 {
     private readonly List<TimeSpent> _spans = [];
     private readonly List<TimeSpent> _counted = [];
-    private readonly TaskLife _task;
-    private readonly RunTimes _times;
-    private readonly long[] _micros = new long[Enum.GetValues<TimeUse>().Length];
+    private readonly SortedDictionary<TimeUse, SimDuration> _took = [];
 
     /// <summary>Divides the time of a task.</summary>
     /// <param name="task">The task.</param>
@@ -19,13 +17,16 @@ internal sealed class TimeDivision
     /// <param name="until">Divides only the time up to this instant.</param>
     public TimeDivision(TaskLife task, RunTimes times, RunFacts facts, AwardDiagnosis awards, SimTime? until = null)
     {
-        (_task, _times) = (task, times);
         From = task.AnnouncedAt;
         Until = SimTime.Max(From, SimTime.Min(until ?? task.EndedAt, facts.SimulatedTime));
         Add(TimeUse.Planned, From, Until);
         Add(TimeUse.Release, From, task.Release);
         Add(TimeUse.Window, From, facts.Simulation.Facts?.OpeningOf(task.Id) ?? SimTime.Zero);
-        AddInputs();
+        foreach (TaskId input in task.Spec?.After ?? [])
+        {
+            Add(TimeUse.Input, task.Release, times.DoneAt(input) ?? Until, input);
+        }
+
         Add(TimeUse.Unplaced, From, task.Awards.Count > 0 ? task.Awards[0].At : Until);
         for (int i = 0; i < task.Awards.Count; i++)
         {
@@ -44,7 +45,10 @@ internal sealed class TimeDivision
                 Add(TimeUse.Lost, carriedUntil ?? awards.LostFrom(award), next);
             }
 
-            AddHolder(award, over, isCarried: carriedUntil is not null);
+            foreach (TimeSpent part in OfHolder(task.Id, times, award, over, isCarried: carriedUntil is not null))
+            {
+                Add(part.Use, SimTime.Max(part.From, award.At), SimTime.Min(part.Until, over), part.Task);
+            }
         }
 
         Sum();
@@ -58,12 +62,9 @@ internal sealed class TimeDivision
 
     /// <summary>The parts that are not zero, the longest first.</summary>
     public IReadOnlyList<(TimeUse Use, SimDuration Took)> Parts =>
-    [
-        .. _micros.Select((micros, use) => (Use: (TimeUse)use, Took: new SimDuration(micros)))
-            .Where(p => p.Took.Micros > 0).OrderByDescending(p => p.Took),
-    ];
+        [.. _took.Select(p => (Use: p.Key, Took: p.Value)).OrderByDescending(p => p.Took)];
 
-    public SimDuration Of(TimeUse use) => new(_micros[(int)use]);
+    public SimDuration Of(TimeUse use) => _took.GetValueOrDefault(use);
 
     /// <summary>What was counted as one use, in order of time; some of it may count as another use.</summary>
     public IEnumerable<TimeSpent> Spans(TimeUse use) => _spans.Where(s => s.Use == use).OrderBy(s => s.From);
@@ -95,55 +96,38 @@ internal sealed class TimeDivision
         _ => $"waiting to begin as planned",
     };
 
-    private void AddInputs()
+    /// <summary>What the holder of an award did until it finished the task or lost it.</summary>
+    private static IEnumerable<TimeSpent> OfHolder(
+        TaskId task, RunTimes run, AwardRecord award, SimTime until, bool isCarried)
     {
-        var from = SimTime.Max(From, _task.Release);
-        foreach (TaskId input in _task.Spec?.After ?? [])
+        TimeSpent[] ForTask(TimeSpent time) => time switch
         {
-            Add(TimeUse.Input, from, _times.DoneAt(input) ?? Until, input);
-        }
+            // Work in batches names no task: it is for others until this one has begun.
+            { Use: TimeUse.Work, Task: null } =>
+            [
+                new(TimeUse.Busy, time.From, SimTime.Min(time.Until, award.StartedAt)),
+                new(TimeUse.Work, SimTime.Max(time.From, award.StartedAt), time.Until),
+            ],
+            { Use: TimeUse.Work or TimeUse.Window or TimeUse.SetUp, Task: TaskId other } when other != task =>
+                [time with { Use = TimeUse.Busy }],
+            _ => [time],
+        };
+
+        TimeSpent[] times = [.. run.TimesOf(award.Winner, award.At, until)];
+        bool Has(TimeUse use) => times.Any(t => t.Task == task && t.Use == use);
+        bool isTold = isCarried || award.StartedAt >= until || run.TookNoTime(award.Winner, task) || Has(TimeUse.Work);
+
+        // A task that is itself a drive stands still in between; other kinds do not say when they work.
+        var begun = new TimeSpent(Has(TimeUse.Travel) ? TimeUse.Traffic : TimeUse.Work, award.StartedAt, until, task);
+        return times.SelectMany(ForTask)
+            .Concat(isTold ? [] : run.WithoutPauses(begun).Select(part => part with { Task = task }));
     }
 
-    /// <summary>Adds what the holder of an award did until it finished the task or lost it.</summary>
-    private void AddHolder(AwardRecord award, SimTime until, bool isCarried)
+    /// <summary>Adds a span as far as it lies within the time of the task.</summary>
+    private void Add(TimeUse use, SimTime from, SimTime until, TaskId? task = null)
     {
-        TimeSpent[] times = [.. _times.TimesOf(award.Winner, award.At, until)];
-        foreach (TimeSpent time in times)
-        {
-            if (time is { Use: TimeUse.Work, Task: null })
-            {
-                // Work in batches names no task: it is for others until this one has begun.
-                Add(TimeUse.Busy, time.From, SimTime.Min(time.Until, award.StartedAt), null, award.At, until);
-                Add(TimeUse.Work, SimTime.Max(time.From, award.StartedAt), time.Until, null, award.At, until);
-                continue;
-            }
-
-            bool isOther = time.Task is TaskId task && task != _task.Id
-                && time.Use is TimeUse.Work or TimeUse.Window or TimeUse.SetUp;
-            Add(isOther ? TimeUse.Busy : time.Use, time.From, time.Until, time.Task, award.At, until);
-        }
-
-        if (!isCarried && award.StartedAt < until && !_times.TookNoTime(award.Winner, _task.Id)
-            && !times.Any(t => t.Task == _task.Id && t.Use == TimeUse.Work))
-        {
-            // A task that is itself a drive stands still in between; other kinds do not say when they work.
-            bool drives = times.Any(t => t.Task == _task.Id && t.Use == TimeUse.Travel);
-            var begun = new TimeSpent(drives ? TimeUse.Traffic : TimeUse.Work, award.StartedAt, until, _task.Id);
-            foreach (TimeSpent part in _times.WithoutPauses(begun))
-            {
-                Add(part.Use, part.From, part.Until, _task.Id, award.At, until);
-            }
-        }
-    }
-
-    private void Add(TimeUse use, SimTime from, SimTime until, TaskId? task = null) =>
-        Add(use, from, until, task, From, Until);
-
-    /// <summary>Adds a span as far as it lies between two instants.</summary>
-    private void Add(TimeUse use, SimTime from, SimTime until, TaskId? task, SimTime least, SimTime most)
-    {
-        from = SimTime.Max(SimTime.Max(from, least), From);
-        until = SimTime.Min(SimTime.Min(until, most), Until);
+        from = SimTime.Max(from, From);
+        until = SimTime.Min(until, Until);
         if (until > from)
         {
             _spans.Add(new TimeSpent(use, from, until, task));
@@ -153,7 +137,7 @@ internal sealed class TimeDivision
     /// <summary>Counts each instant once: for the first use among those that apply.</summary>
     private void Sum()
     {
-        int[] active = new int[_micros.Length];
+        int[] active = new int[Enum.GetValues<TimeUse>().Length];
         SimTime last = From;
         foreach ((SimTime at, TimeUse use, int change) in _spans
             .SelectMany(s => new[] { (At: s.From, s.Use, Change: 1), (At: s.Until, s.Use, Change: -1) })
@@ -161,9 +145,9 @@ internal sealed class TimeDivision
         {
             if (at > last)
             {
-                int first = Array.FindIndex(active, static count => count > 0);
-                _micros[first] += (at - last).Micros;
-                _counted.Add(new TimeSpent((TimeUse)first, last, at));
+                var first = (TimeUse)Array.FindIndex(active, static count => count > 0);
+                _took[first] = Of(first) + (at - last);
+                _counted.Add(new TimeSpent(first, last, at));
                 last = at;
             }
 

@@ -128,17 +128,15 @@ internal sealed record ExportTable<TRow>(string Name, string Description) : Tabl
     public object?[] ValuesOf(TRow row) => [.. _values.Select(value => value(row))];
 
     public ExportTable<TRow> Column<T>(string column, string description, Func<TRow, T> value, string unit = "") =>
-        Add(new ExportColumn(column, typeof(T), false, unit, description), row => value(row));
+        Add(new ExportColumn(column, typeof(T), false, unit, description), value);
 
     public ExportTable<TRow> Optional<T>(string column, string description, Func<TRow, T?> value, string unit = "") =>
-        Add(
-            new ExportColumn(column, Nullable.GetUnderlyingType(typeof(T)) ?? typeof(T), true, unit, description),
-            row => value(row));
+        Add(new(column, Nullable.GetUnderlyingType(typeof(T)) ?? typeof(T), true, unit, description), value);
 
-    private ExportTable<TRow> Add(ExportColumn column, Func<TRow, object?> value)
+    private ExportTable<TRow> Add<T>(ExportColumn column, Func<TRow, T> value)
     {
         Columns.Add(column);
-        _values.Add(value);
+        _values.Add(row => value(row));
         return this;
     }
 }

@@ -19,29 +19,14 @@ internal sealed class RecordJson(RunFacts facts)
         // A call for proposals is one object sent to many agents: reuse its text.
         if (!ReferenceEquals(record, _last))
         {
-            (_last, _lastText) = (record, ObjectOf(record, isNested: false).ToJsonString(PlainJson.Compact));
+            (_last, _lastText) = (record, new JsonObject(FieldsOf(record)).ToJsonString(PlainJson.Compact));
         }
 
         return _lastText;
     }
 
-    private JsonObject ObjectOf(object record, bool isNested)
-    {
-        var json = new JsonObject();
-
-        // Nested messages and events are polymorphic, so their type name is included.
-        if (isNested && record is IMessage or DomainEvent)
-        {
-            json.Add("type", FormerRecord.NameOf(record));
-        }
-
-        foreach (RecordProperty property in RecordProperty.Of(record))
-        {
-            json.Add(property.JsonName, NodeOf(property.Value(record)));
-        }
-
-        return json;
-    }
+    private IEnumerable<KeyValuePair<string, JsonNode?>> FieldsOf(object record) =>
+        RecordProperty.Of(record).Select(p => KeyValuePair.Create(p.JsonName, NodeOf(p.Value(record))));
 
     private JsonNode? NodeOf(object? value) => value switch
     {
@@ -61,6 +46,9 @@ internal sealed class RecordJson(RunFacts facts)
         Vec3 point => new JsonArray(point.X, point.Y, point.Z),
         IEnumerable items => new JsonArray([.. items.Cast<object?>().Select(NodeOf)]),
         ITuple tuple => new JsonArray([.. Enumerable.Range(0, tuple.Length).Select(i => NodeOf(tuple[i]))]),
-        _ => ObjectOf(value, isNested: true),
+
+        // Nested messages and events are polymorphic, so their type name is included.
+        IMessage or DomainEvent => new JsonObject(FieldsOf(value).Prepend(new("type", FormerRecord.NameOf(value)))),
+        _ => new JsonObject(FieldsOf(value)),
     };
 }

@@ -64,15 +64,11 @@ internal sealed class RunExporter(RunArchive archive, PersistedRun run)
         if (result is not null)
         {
             await folder.WriteAsync(ExportTables.Metrics, result.Metrics.Values.Select(Row));
-        }
-
-        await folder.WriteAsync(ExportTables.Agents, facts.AgentNames.Select((_, i) => Row(new AgentId(i))));
-        if (result is not null)
-        {
             await folder.WriteAsync(
                 ExportTables.Tasks, result.Ledger.Tasks.Where(static t => t.AnnouncedAt < SimTime.Never).Select(Row));
         }
 
+        await folder.WriteAsync(ExportTables.Agents, facts.AgentNames.Select((_, i) => Row(new AgentId(i))));
         ExportedFile[] files = await folder.CommitAsync();
         string?[] notes =
         [
@@ -188,7 +184,7 @@ internal sealed class ExportFolder(ExportRequest request, RunRecord run, Cancell
     /// <summary>Adds rows to a table, whose file is begun at the first call.</summary>
     public async Task WriteAsync<TRow>(ExportTable<TRow> table, IEnumerable<TRow> rows)
     {
-        Draft draft = _drafts.GetOrAdd(table.Name, name => new Draft(table, new FileStream(
+        Draft draft = _drafts.GetOrAdd(table.Name, name => new Draft(new FileStream(
             PathOf($".{Environment.ProcessId}-draft-{name}"), FileMode.Create, FileAccess.Write, FileShare.Read,
             bufferSize: 1 << 16)));
         draft.Writer ??= request.Format switch
@@ -215,7 +211,8 @@ internal sealed class ExportFolder(ExportRequest request, RunRecord run, Cancell
         }
 
         cancellation.ThrowIfCancellationRequested();
-        ExportedFile[] files = [.. _drafts.Values.Select(d => new ExportedFile(d.Table, PathOf(d.Table.Name), d.Rows))];
+        ExportedFile[] files = [.. ExportTables.All.Where(table => _drafts.ContainsKey(table.Name))
+            .Select(table => new ExportedFile(table, PathOf(table.Name), _drafts[table.Name].Rows))];
         Array.ForEach([.. Earlier().Except(files.Select(file => file.Path))], File.Delete);
         Array.ForEach(files, file => File.Move(_drafts[file.Table.Name].Stream.Name, file.Path, overwrite: true));
         _isNew = false;
@@ -258,7 +255,7 @@ internal sealed class ExportFolder(ExportRequest request, RunRecord run, Cancell
             .Select(c => KeyValuePair.Create("taskswarm.unit." + c.Name, c.Unit)),
     ];
 
-    private sealed record Draft(TableSchema Table, FileStream Stream)
+    private sealed record Draft(FileStream Stream)
     {
         public IRowWriter? Writer { get; set; }
 

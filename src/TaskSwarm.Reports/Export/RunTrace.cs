@@ -27,8 +27,7 @@ internal sealed class RunTrace(IRunHistory history)
         var account = new RunAccount(facts.Simulation.Facts);
         var work = new TracedWork(account, run, tracks, writer);
         var messages = new TracedMessages(facts, run, account.Outages, tracks, writer);
-        writer.Begin();
-        writer.NameProcess(TraceTracks.WholeRun, $"{facts.Simulation.Name} ({facts.Name})");
+        writer.Begin($"{facts.Simulation.Name} ({facts.Name})");
         work.AddFaults(facts.Simulation);
 
         // What is open at the start of the interval follows from the events before it.
@@ -88,28 +87,41 @@ internal sealed class TracedWork(RunAccount account, ExportedRun run, TraceTrack
         AgentId agent = record.Agent;
         Count(record.Time);
         account.OnEvent(record);
+        TaskLife? task = record.Event is TaskEvent step ? account.Find(step.Task) : null;
         switch (record.Event)
         {
-            case TaskEvent step:
-                OnStep(record, step);
+            case TaskAnnounced announced:
+                run.Add(announced);
+                WriteInstant(record);
+                break;
+            case TaskStarted started when task is not null:
+                _begun.Add(new Attempt(task.Id, started.Attempt, agent, record.Time));
+                break;
+            case TaskCompleted completed when task is not null:
+                OnCompleted(task, completed);
+                break;
+            case TaskFailed or TaskExpired or TaskCancelled or TaskReannounced when task is not null:
+                End(a => a.Task == task.Id, record.Time, Words(record.Event));
+                Mark(record, $"{run.NameOf(task.Id)} {Words(record.Event)}");
                 break;
             case AgentCrashed or AgentStopped:
                 End(a => a.Agent == agent, record.Time, "interrupted by a crash");
                 Mark(record, $"{run.NameOf(agent)} {(record.Event is AgentCrashed ? "crashed" : "stopped")}");
                 break;
-            case AgentRestarted:
-                if (account.Outages.Find(agent) is [.., Outage outage])
-                {
-                    WriteOutage(agent, outage, record.Time);
-                }
-
+            case AgentRestarted when account.Outages.Find(agent) is [.., Outage outage]:
+                WriteOutage(agent, outage, record.Time);
                 break;
-            case IExplainedEvent explained when explained.Work() is WorkInterval interval:
+            case IExplainedEvent explained and not TaskEvent when explained.Work() is WorkInterval interval:
                 OnWork(record, interval);
                 break;
-            default:
+            case not AgentRestarted:
                 WriteInstant(record);
                 break;
+        }
+
+        if (task?.End is not null)
+        {
+            account.Forget(task.Id);
         }
     }
 
@@ -121,37 +133,6 @@ internal sealed class TracedWork(RunAccount account, ExportedRun run, TraceTrack
         foreach ((AgentId agent, Outage outage) in account.Outages.All.Where(o => o.Outage.Until == SimTime.Never))
         {
             WriteOutage(agent, outage, end);
-        }
-    }
-
-    private void OnStep(in EventRecord record, TaskEvent step)
-    {
-        if (step is TaskAnnounced announced)
-        {
-            run.Add(announced);
-        }
-
-        TaskLife? task = account.Find(step.Task);
-        switch (step)
-        {
-            case TaskStarted started when task is not null:
-                _begun.Add(new Attempt(step.Task, started.Attempt, record.Agent, record.Time));
-                break;
-            case TaskCompleted completed when task is not null:
-                OnCompleted(task, completed);
-                break;
-            case TaskFailed or TaskExpired or TaskCancelled or TaskReannounced when task is not null:
-                End(a => a.Task == task.Id, record.Time, Words(step));
-                Mark(record, $"{run.NameOf(step.Task)} {Words(step)}");
-                break;
-            default:
-                WriteInstant(record);
-                break;
-        }
-
-        if (task?.End is not null)
-        {
-            account.Forget(task.Id);
         }
     }
 
@@ -190,13 +171,8 @@ internal sealed class TracedWork(RunAccount account, ExportedRun run, TraceTrack
     private void WriteOutage(AgentId agent, Outage outage, SimTime end) =>
         WriteSlice(agent, "down", outage.From, end, run.JsonOf(outage.Start));
 
-    private void End(Func<Attempt, bool> which, SimTime at, string result)
-    {
-        foreach (Attempt attempt in _begun.Where(which).OrderBy(a => a.Task).ToArray())
-        {
-            End(attempt, at, result, SimDuration.Zero);
-        }
-    }
+    private void End(Func<Attempt, bool> which, SimTime at, string result) =>
+        _begun.Where(which).OrderBy(a => a.Task).ToList().ForEach(a => End(a, at, result, SimDuration.Zero));
 
     private void End(Attempt attempt, SimTime at, string result, SimDuration late)
     {
@@ -232,13 +208,8 @@ internal sealed class TracedWork(RunAccount account, ExportedRun run, TraceTrack
     /// <summary>Writes the counters as they stood before an instant, if they have changed.</summary>
     private void Count(SimTime now)
     {
-        if (now <= _countedAt)
-        {
-            return;
-        }
-
         (int, int, int) counted = (account.Lives.Count, _begun.Count, account.Outages.Down);
-        if (counted != _counted)
+        if (now > _countedAt && counted != _counted)
         {
             _counted = counted;
             writer.WriteCounter("open tasks", _countedAt, _counted.Open);
@@ -246,7 +217,7 @@ internal sealed class TracedWork(RunAccount account, ExportedRun run, TraceTrack
             writer.WriteCounter("agents down", _countedAt, _counted.Down);
         }
 
-        _countedAt = now;
+        _countedAt = SimTime.Max(_countedAt, now);
     }
 
     private static string Words(DomainEvent e)

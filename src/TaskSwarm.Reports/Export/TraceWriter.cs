@@ -15,25 +15,20 @@ internal sealed class TraceWriter(Stream output, SimTime from, SimTime to) : IDi
     private readonly Utf8JsonWriter _json = new(output, PlainJson.Streamed);
     private long _flows;
 
-    public void Begin()
+    public void Begin(string run)
     {
         _json.WriteStartObject();
         _json.WriteString("displayTimeUnit", "ms");
         _json.WriteStartArray("traceEvents");
+        Name(new TraceTrack(TraceTracks.WholeRun, TraceTracks.WholeRun), run, TraceTracks.WholeRun);
     }
 
-    /// <summary>Names a process; processes are shown in the order of their numbers.</summary>
-    public void NameProcess(int process, string name)
+    /// <summary>Names a track, or a process by its main thread, and says where among the others it is shown.</summary>
+    public void Name(TraceTrack track, string name, int order)
     {
-        WriteMetadata("process_name", new TraceTrack(process, process), "name", name);
-        WriteMetadata("process_sort_index", new TraceTrack(process, process), "sort_index", process);
-    }
-
-    /// <summary>Names a track, and says where in its process it is shown.</summary>
-    public void NameTrack(TraceTrack track, string name, int order)
-    {
-        WriteMetadata("thread_name", track, "name", name);
-        WriteMetadata("thread_sort_index", track, "sort_index", order);
+        string what = track.Thread == track.Process ? "process" : "thread";
+        Write("M", track, $"{what}_name", default, ("args", JsonSerializer.Serialize(new { name })));
+        Write("M", track, $"{what}_sort_index", default, ("args", $"{{\"sort_index\":{order}}}"));
     }
 
     /// <summary>Slices of one track must be nested or disjoint: viewers drop others. Those with the same name have the
@@ -86,9 +81,6 @@ internal sealed class TraceWriter(Stream output, SimTime from, SimTime to) : IDi
     }
 
     public void Dispose() => _json.Dispose();
-
-    private void WriteMetadata<T>(string what, TraceTrack track, string property, T value) =>
-        Write("M", track, what, SimTime.Zero, ("args", $"{{\"{property}\":{JsonSerializer.Serialize(value)}}}"));
 
     private void Write(
         string phase, TraceTrack track, string name, SimTime at, params ReadOnlySpan<(string Key, string Json)> fields)
@@ -177,7 +169,7 @@ internal sealed class TraceTracks(ExportedRun run, TraceWriter writer)
         string what = content == TrackContent.Work ? "" : " " + content.Word();
         var track = new TraceTrack(isOfRun ? WholeRun : ProcessOf(agent), ++_threads);
         int order = (3 * (isOfRun ? 0 : agent.Index + 1)) + (int)content;
-        writer.NameTrack(
+        writer.Name(
             track, name + what + (number > 0 ? $" ({number + 1})" : ""),
             (order * MaxInOrder) + Math.Min(number, MaxInOrder - 1));
         return track;
@@ -186,7 +178,7 @@ internal sealed class TraceTracks(ExportedRun run, TraceWriter writer)
     private int ProcessOf(AgentId agent) => _processes.GetOrAdd(run.SquadOf(agent) ?? "spawned agents", squad =>
     {
         int process = WholeRun + 1 + _processes.Count;
-        writer.NameProcess(process, squad);
+        writer.Name(new TraceTrack(process, process), squad, process);
         return process;
     });
 

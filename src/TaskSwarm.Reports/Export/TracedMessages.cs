@@ -24,19 +24,14 @@ internal sealed class TracedMessages(
     {
         // An agent's next reaction ends the slice of the one before: so look at the window from its end.
         var next = new Dictionary<int, SimTime>();
-        for (int end = window.Messages.Count; end > 0;)
+        foreach (MessageRecord[] all in Adjacent(window.Messages, (a, b) => a.Time == b.Time && a.Agent == b.Agent)
+            .Reverse())
         {
-            (SimTime at, AgentId agent) = (window.Messages[end - 1].Time, window.Messages[end - 1].Agent);
-            int first = end - 1;
-            while (first > 0 && window.Messages[first - 1].Time == at && window.Messages[first - 1].Agent == agent)
-            {
-                first--;
-            }
-
+            (SimTime at, AgentId agent) = (all[0].Time, all[0].Agent);
             var until = SimTime.Min(at + _shownLength, next.GetValueOrDefault(agent.Index, window.Window.End));
             next[agent.Index] = at;
-            WriteReaction([.. window.Messages.Skip(first).Take(end - first)], until);
-            end = first;
+            string names = string.Join(", ", all.Select(m => FormerRecord.NameOf(m.Message)).Distinct());
+            writer.WriteSlice(TrackOf(agent), names, at, until, Describe(all));
         }
 
         foreach (MessageRecord message in window.Messages)
@@ -54,30 +49,23 @@ internal sealed class TracedMessages(
     /// <summary>Writes the messages that have not arrived by the end.</summary>
     public void Complete() => WriteLost(SimTime.Never);
 
-    private void WriteReaction(IReadOnlyList<MessageRecord> messages, SimTime until)
+    /// <summary>Divides messages into runs of those that belong together.</summary>
+    private static IEnumerable<MessageRecord[]> Adjacent(
+        IReadOnlyList<MessageRecord> all, Func<MessageRecord, MessageRecord, bool> areAlike)
     {
-        string[] names = [.. messages.Select(m => FormerRecord.NameOf(m.Message)).Distinct()];
-        writer.WriteSlice(
-            TrackOf(messages[0].Agent), string.Join(", ", names), messages[0].Time, until,
-            Describe(messages));
+        int[] starts = [.. Enumerable.Range(0, all.Count).Where(i => i == 0 || !areAlike(all[i - 1], all[i]))];
+        return starts.Zip(starts.Skip(1).Append(all.Count), (first, end) => all.Take(first..end).ToArray());
     }
 
     /// <summary>The messages as JSON; one that went to several agents appears once.</summary>
-    private string Describe(IReadOnlyList<MessageRecord> messages)
+    private string Describe(MessageRecord[] messages)
     {
-        List<string> described = [];
-        for (int i = 0; i < messages.Count && described.Count < MaxDescribed;)
-        {
-            MessageRecord record = messages[i];
-            MessageRecord[] same = [.. messages.Skip(i).TakeWhile(
-                m => m.IsSent == record.IsSent && ReferenceEquals(m.Message, record.Message))];
-            IEnumerable<string> peers = same.Take(MaxDescribed).Select(m => run.NameOf(m.Peer));
-            described.Add($"{{\"{FormerRecord.NameOf(record.Message)}\":{run.JsonOf(record.Message)},"
-                + $"\"{(record.IsSent ? "to" : "from")}\":{JsonSerializer.Serialize(string.Join(", ", peers))}}}");
-            i += same.Length;
-        }
-
-        return $"{{\"messages\":[{string.Join(',', described)}],\"count\":{messages.Count}}}";
+        IEnumerable<string> described =
+            from same in Adjacent(messages, (a, b) => a.IsSent == b.IsSent && ReferenceEquals(a.Message, b.Message))
+            let peers = string.Join(", ", same.Take(MaxDescribed).Select(m => run.NameOf(m.Peer)))
+            select $"{{\"{FormerRecord.NameOf(same[0].Message)}\":{run.JsonOf(same[0].Message)},"
+                + $"\"{(same[0].IsSent ? "to" : "from")}\":{JsonSerializer.Serialize(peers)}}}";
+        return $"{{\"messages\":[{string.Join(',', described.Take(MaxDescribed))}],\"count\":{messages.Length}}}";
     }
 
     private void Match(in MessageRecord record)

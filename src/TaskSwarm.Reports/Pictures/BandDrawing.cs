@@ -46,9 +46,9 @@ internal static class BandDrawing
                 Palette.Ink.WithAlpha(0.4));
         }
 
-        for (int i = 0; i < panel.Bands.Count; i++)
+        foreach ((int i, Band band) in panel.Bands.Index().Where(band => band.Item.Points.Count > 0))
         {
-            DrawBand(plot, panel.Bands[i].Points, i, isJoined: panel.Categories.Count == 0);
+            DrawBand(plot, band.Points, i, isJoined: panel.Categories.Count == 0);
         }
 
         BandPoint[] all = [.. panel.Bands.SelectMany(b => b.Points), .. panel.Dots];
@@ -70,11 +70,6 @@ internal static class BandDrawing
 
     private static void DrawBand(Plot plot, IReadOnlyList<BandPoint> points, int number, bool isJoined)
     {
-        if (points.Count == 0)
-        {
-            return;
-        }
-
         double[] xs = [.. points.Select(p => p.X)];
         double[] means = [.. points.Select(p => p.Mean)];
         Color colour = Palette.Colour(number);
@@ -87,12 +82,10 @@ internal static class BandDrawing
         }
         else
         {
-            ScottPlot.Plottables.ErrorBar bars = plot.Add.ErrorBar(xs, means, [.. points.Select(p => p.HalfWidth)]);
-            bars.Color = colour;
+            plot.Add.ErrorBar(xs, means, [.. points.Select(p => p.HalfWidth)]).Color = colour;
         }
 
-        ScottPlot.Plottables.Scatter line = plot.Add.Scatter(xs, means);
-        line.Color = colour;
+        ScottPlot.Plottables.Scatter line = plot.Add.Scatter(xs, means, colour);
         line.LinePattern = Palette.Pattern(number);
         line.LineWidth = isJoined ? 1.8f : 0;
         line.MarkerSize = PointSize;

@@ -38,7 +38,12 @@ internal static class MapDrawing
         foreach (IGrouping<MarkKind, Mark> marks in map.Marks
             .Where(m => m.Kind != MarkKind.Obstacle || m.Radius <= 0).GroupBy(m => m.Kind).OrderBy(g => g.Key))
         {
-            DrawMarks(plot, marks.Key, [.. marks], unit);
+            (_, MarkerShape shape, float pixels, Color colour) = MarkStyle.Of(marks.Key);
+            MarkerStyle style = plot.Add.Markers(
+                marks.Select(m => new Coordinates(m.At.X / unit, m.At.Y / unit)).ToArray(),
+                shape, marks.Count() > ManyMarks ? pixels * 0.6f : pixels, colour).MarkerStyle;
+            style.LineWidth = 1.5f;
+            style.LineColor = style.OutlineColor = colour;
         }
 
         DrawLabels(plot, map.Marks, unit);
@@ -62,17 +67,6 @@ internal static class MapDrawing
         line.Color = track.IsRoad ? line.Color : line.Color.WithAlpha(many ? 0.35 : 0.85);
         line.LineWidth = track.IsRoad ? 4 : many ? 1 : 1.6f;
         line.LinePattern = track.IsRoad || many ? LinePattern.Solid : line.LinePattern;
-    }
-
-    private static void DrawMarks(Plot plot, MarkKind kind, Mark[] marks, double unit)
-    {
-        var style = MarkStyle.Of(kind);
-        ScottPlot.Plottables.Markers markers = plot.Add.Markers(
-            marks.Select(m => new Coordinates(m.At.X / unit, m.At.Y / unit)).ToArray(),
-            style.Shape, marks.Length > ManyMarks ? style.Size * 0.6f : style.Size, style.Colour);
-        markers.MarkerStyle.LineWidth = 1.5f;
-        markers.MarkerStyle.LineColor = style.Colour;
-        markers.MarkerStyle.OutlineColor = style.Colour;
     }
 
     // Marks at the same place share one label with several lines.

@@ -12,13 +12,13 @@ internal static class PlotFile
     private const int TitleHeight = 48;
     private const float TitleSize = 20;
 
-    public static bool IsSupported(string path) => IsPng(path) || IsTable(path) || HasEnding(path, ".svg");
+    public static bool IsSupported(string path) => Array.Exists([".png", ".csv", ".svg"], e => HasEnding(path, e));
 
     /// <summary>Draws a plot to a file; the extension selects the format. Without a clock, times count from the start
     /// of the run.</summary>
     public static void Save(RunPlot picture, string path, LocalClock? clock = null)
     {
-        if (IsTable(path))
+        if (HasEnding(path, ".csv"))
         {
             CurveTable.Save(picture, path);
             return;
@@ -31,26 +31,23 @@ internal static class PlotFile
         var time = TimeAxis.Of(seconds, clock);
         (Plot Plot, int Height)[] panels = [.. picture.Panels.Select(p => PanelDrawing.Of(p, colours, time, clock))];
         int height = TitleHeight + panels.Sum(p => p.Height);
-        if (IsPng(path))
+        // Skia writes from native code, which cannot propagate exceptions: a full disk would end the process.
+        using var memory = new MemoryStream();
+        if (HasEnding(path, ".png"))
         {
             using var surface = SKSurface.Create(new SKImageInfo(Width, height));
             Draw(surface.Canvas, picture.Title, panels);
             using SKImage image = surface.Snapshot();
             using SKData data = image.Encode(SKEncodedImageFormat.Png, 100);
-            using FileStream file = File.Create(path);
-            data.SaveTo(file);
+            data.SaveTo(memory);
         }
         else
         {
-            // Skia writes from native code, which cannot propagate exceptions: a full disk would end the process.
-            using var memory = new MemoryStream();
-            using (SKCanvas canvas = SKSvgCanvas.Create(new SKRect(0, 0, Width, height), memory))
-            {
-                Draw(canvas, picture.Title, panels);
-            }
-
-            File.WriteAllBytes(path, memory.ToArray());
+            using SKCanvas canvas = SKSvgCanvas.Create(new SKRect(0, 0, Width, height), memory);
+            Draw(canvas, picture.Title, panels);
         }
+
+        File.WriteAllBytes(path, memory.ToArray());
     }
 
     private static void Draw(SKCanvas canvas, string title, IEnumerable<(Plot Plot, int Height)> panels)
@@ -66,10 +63,6 @@ internal static class PlotFile
             top += height;
         }
     }
-
-    private static bool IsTable(string path) => HasEnding(path, ".csv");
-
-    private static bool IsPng(string path) => HasEnding(path, ".png");
 
     private static bool HasEnding(string path, string ending) =>
         path.EndsWith(ending, StringComparison.OrdinalIgnoreCase);
@@ -137,17 +130,11 @@ internal static class TaskChart
         TaskRecord[] tasks =
             [.. result.Ledger.Tasks.Where(t => t.StartedAt < SimTime.Never && t.Holder != AgentId.None)];
         int[] agents = [.. tasks.Select(t => t.Holder.Index).Distinct().Order()];
-        return new RunPlot("Tasks",
-        [
-            new GanttPanel(
-                "Who did what when", [.. agents.Select(a => result.AgentNames[a])],
-                [
-                    .. tasks.Select(t => new GanttBar(
-                        Array.IndexOf(agents, t.Holder.Index), t.StartedAt.Seconds,
-                        SimTime.Min(t.EndedAt, result.SimulatedTime).Seconds,
-                        t.State == TaskState.Done ? "done" : "not done", t.Name)),
-                ],
-                []),
-        ]);
+        IEnumerable<GanttBar> bars = tasks.Select(t => new GanttBar(
+            Array.IndexOf(agents, t.Holder.Index), t.StartedAt.Seconds,
+            SimTime.Min(t.EndedAt, result.SimulatedTime).Seconds, t.State == TaskState.Done ? "done" : "not done",
+            t.Name));
+        string[] rows = Array.ConvertAll(agents, a => result.AgentNames[a]);
+        return new RunPlot("Tasks", [new GanttPanel("Who did what when", rows, [.. bars], [])]);
     }
 }

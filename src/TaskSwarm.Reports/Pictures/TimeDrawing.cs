@@ -150,7 +150,7 @@ internal sealed class TimeAxis(double fromSeconds, double toSeconds)
     /// are on the other axis; the distance is negative if that points down.</summary>
     public void Draw(Plot plot, IReadOnlyList<Moment> moments, double top, double row)
     {
-        foreach ((Moment moment, int level) in Place(moments))
+        foreach ((Moment moment, int level, bool isLeft) in Place(moments))
         {
             ScottPlot.Plottables.VerticalLine line = plot.Add.VerticalLine(Scale(moment.Seconds));
             line.Color = Palette.Alarm.WithAlpha(0.8);
@@ -160,31 +160,26 @@ internal sealed class TimeAxis(double fromSeconds, double toSeconds)
             {
                 AddLabel(
                     plot, Shorten(moment.Label, 28), new Coordinates(Scale(moment.Seconds), top - (level * row)),
-                    IsLate(moment) ? Alignment.UpperRight : Alignment.UpperLeft, IsLate(moment) ? -3 : 3, 4);
+                    isLeft ? Alignment.UpperRight : Alignment.UpperLeft, isLeft ? -3 : 3, 4);
             }
         }
     }
 
     // Each label goes to the first row with free space at its position, or else to the last row.
-    private IEnumerable<(Moment Moment, int Level)> Place(IReadOnlyList<Moment> moments)
+    private IEnumerable<(Moment Moment, int Level, bool IsLeft)> Place(IReadOnlyList<Moment> moments)
     {
         double[] free = new double[Levels];
         foreach (Moment moment in moments.OrderBy(m => m.Seconds))
         {
-            double x = Pixel(moment);
-            double width = WidthOf(moment);
-            double start = IsLate(moment) ? x - width : x;
+            double x = (Scale(moment.Seconds) - From) / (To - From) * DataWidth;
+            double width = Math.Min(moment.Label.Length, 28) * CharacterWidth;
+
+            // Labels near the right edge are drawn to the left of their line.
+            double start = x + width > DataWidth ? x - width : x;
             int level = Array.FindIndex(free, f => f <= start);
             level = level < 0 ? Levels - 1 : level;
             free[level] = start + width + 8;
-            yield return (moment, level);
+            yield return (moment, level, start < x);
         }
     }
-
-    private double Pixel(Moment moment) => (Scale(moment.Seconds) - From) / (To - From) * DataWidth;
-
-    // Labels near the right edge are drawn to the left of their line.
-    private bool IsLate(Moment moment) => Pixel(moment) + WidthOf(moment) > DataWidth;
-
-    private static double WidthOf(Moment moment) => Math.Min(moment.Label.Length, 28) * CharacterWidth;
 }

@@ -1,5 +1,4 @@
 using System.ComponentModel;
-using System.Diagnostics;
 using SkiaSharp;
 using TaskSwarm.Reports.Pictures.Frames;
 
@@ -38,11 +37,13 @@ internal static class VideoFile
     /// <exception cref="IOException">The video could not be encoded or written.</exception>
     public static void Save(byte[] playback, string path, double seconds, CancellationToken cancellation = default)
     {
-        using var drawing = new FrameDrawing(new PlaybackReader(playback), seconds);
+        var drawing = new FrameDrawing(new PlaybackReader(playback), seconds);
         using var surface = SKSurface.Create(new SKImageInfo(Width, Height, SKColorType.Bgra8888));
         using SKPixmap pixels = surface.PeekPixels();
-        using Process encoder = Start(path);
-        Task<string> errors = encoder.StandardError.ReadToEndAsync(CancellationToken.None);
+        string options = $"-loglevel error -y -f rawvideo -pix_fmt bgra -s {Width}x{Height} -r {FramesPerSecond} -i - "
+            + Formats[Path.GetExtension(path)];
+        using var encoder = new ExternalProgram(
+            new(Encoder, [.. options.Split(' '), $"file:{path}"]) { RedirectStandardInput = true });
         try
         {
             int frames = (int)Math.Ceiling(seconds * FramesPerSecond);
@@ -50,56 +51,28 @@ internal static class VideoFile
             {
                 cancellation.ThrowIfCancellationRequested();
                 drawing.Draw(surface.Canvas, i / (double)Math.Max(1, frames - 1));
-                encoder.StandardInput.BaseStream.Write(pixels.GetPixelSpan());
+                encoder.Input.Write(pixels.GetPixelSpan());
             }
 
-            encoder.StandardInput.Close();
+            encoder.Input.Close();
         }
         catch (IOException)
         {
             // The encoder has ended: its own message says why.
         }
-        catch
-        {
-            encoder.Kill();
-            encoder.WaitForExit();
-            throw;
-        }
 
-        encoder.WaitForExit();
-        if (encoder.ExitCode != 0)
+        if (encoder.WaitForExit() is not 0 and int code)
         {
-            string reason = errors.GetAwaiter().GetResult().Split('\n', StringSplitOptions.RemoveEmptyEntries)
-                .LastOrDefault($"exit code {encoder.ExitCode}");
-            throw new IOException($"{Encoder}: {reason}");
+            throw new IOException($"{Encoder}: {encoder.LastError ?? $"exit code {code}"}");
         }
-    }
-
-    private static Process Start(string path)
-    {
-        string input = string.Create(
-            CultureInfo.InvariantCulture,
-            $"-loglevel error -y -f rawvideo -pix_fmt bgra -s {Width}x{Height} -r {FramesPerSecond} -i -");
-        var start = new ProcessStartInfo(
-            Encoder, [.. input.Split(' '), .. Formats[Path.GetExtension(path)].Split(' '), $"file:{path}"])
-        {
-            RedirectStandardInput = true,
-            RedirectStandardError = true,
-        };
-        return Process.Start(start)!;
     }
 
     private static bool IsInstalled()
     {
         try
         {
-            using Process process = Process.Start(new ProcessStartInfo(Encoder, ["-version"])
-            {
-                RedirectStandardOutput = true,
-            })!;
-            process.StandardOutput.ReadToEnd();
-            process.WaitForExit();
-            return process.ExitCode == 0;
+            using var encoder = new ExternalProgram(new(Encoder, ["-version"]));
+            return encoder.WaitForExit() == 0;
         }
         catch (Win32Exception)
         {

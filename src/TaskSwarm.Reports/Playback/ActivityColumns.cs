@@ -11,26 +11,17 @@ internal sealed class ActivityColumns(PlaybackBuilder run, GanttBar[] described)
     private readonly ILookup<(int Agent, double From), GanttBar> _byStart =
         described.ToLookup(b => (b.Row, b.FromSeconds));
 
-    private readonly HashSet<GanttBar> _stated = [];
+    private readonly HashSet<GanttBar?> _stated = [];
     private readonly ActivityColours _colours = new(
         described.Length > 0 ? described : run.Work.Kinds.Select((kind, i) => new GanttBar(0, i, i, NounFor(kind))));
 
     private Dictionary<ActivityLook, byte> Numbers =>
         field ??= _colours.All.Index().ToDictionary(look => look.Item, look => (byte)look.Index);
 
-    /// <summary>Writes the columns.</summary>
-    /// <param name="file">The file.</param>
-    /// <param name="run">What was collected.</param>
-    /// <param name="bars">The bars that the file has, by agent and start.</param>
-    /// <param name="now">The end of the run so far.</param>
-    /// <param name="numberOf">The number of a task in the file; -1 if it is not there.</param>
-    /// <param name="limit">The largest number of bars for states.</param>
-    public static void Write(
-        PlaybackFile file, PlaybackBuilder run, WorkBar[] bars, SimTime now, Func<int, int> numberOf, int limit)
+    /// <summary>Writes the file's bars of work, by agent and start, and at most <paramref name="limit"/> for states.
+    /// <paramref name="numberOf"/> gives the number of a task in the file.</summary>
+    public void Write(PlaybackFile file, WorkBar[] bars, SimTime now, Func<int, int> numberOf, int limit)
     {
-        // A task on several cores of one agent has a bar for each.
-        var columns = new ActivityColumns(
-            run, [.. run.Curves.Activities().Where(b => b.Row >= 0 && b.Row < run.AgentCount).Distinct()]);
         void WriteBars(string name, WorkBar[] all, string kindColumn)
         {
             file.Add($"{name}.agent", all.Select(b => b.Agent));
@@ -41,15 +32,11 @@ internal sealed class ActivityColumns(PlaybackBuilder run, GanttBar[] described)
         }
 
         WriteBars("bar", bars, "kind");
-        file.Add("bar.activity", columns.ActivitiesOf(bars));
-        WorkBar[] states = BarMerger.Merge(
-            [
-                .. columns.States().Concat(columns.ClosedShifts(now).Take(limit)).Where(s => s.To > s.From)
-                    .OrderBy(s => s.Agent).ThenBy(s => s.From),
-            ],
-            now, limit);
-        WriteBars("state", states, "activity");
-        file.Add("activity.looks", JsonSerializer.SerializeToUtf8Bytes(columns._colours.All.Select(look => new
+        file.Add("bar.activity", ActivitiesOf(bars));
+        IEnumerable<WorkBar> states = States().Concat(ClosedShifts(now).Take(limit)).Where(s => s.To > s.From)
+            .OrderBy(s => s.Agent).ThenBy(s => s.From);
+        WriteBars("state", BarMerger.Merge([.. states], now, limit), "activity");
+        file.Add("activity.looks", JsonSerializer.SerializeToUtf8Bytes(_colours.All.Select(look => new
         {
             name = look.Name,
             light = look.Colour.Light,
@@ -59,43 +46,34 @@ internal sealed class ActivityColumns(PlaybackBuilder run, GanttBar[] described)
         })));
     }
 
-    private byte[] ActivitiesOf(WorkBar[] bars)
+    private IEnumerable<byte> ActivitiesOf(WorkBar[] bars)
     {
-        byte[] activities = new byte[bars.Length];
         GanttBar? last = null;
-        foreach ((int i, WorkBar bar) in bars.Index())
+        foreach (WorkBar bar in bars)
         {
             // A kind may describe many short pieces of work without a task by one bar.
             bool goesOn = bar.Task < 0 && last?.Row == bar.Agent && bar.From.Seconds < last.ToSeconds;
             GanttBar? found = bar.Kind == WorkLog.Down ? null : Find(bar) ?? (goesOn ? last : null);
-            last = found ?? last;
-            activities[i] = NumberOf(found?.What ?? (
+            _stated.Add(last = found ?? last);
+            yield return NumberOf(found?.What ?? (
                 described.Length == 0 || bar.Kind == WorkLog.Down ? NounFor(run.Work.Kinds[bar.Kind]) : "work"));
         }
-
-        return activities;
     }
 
     /// <summary>The kind's bar for some work: it begins at the same instant, and may carry the task's name.</summary>
     private GanttBar? Find(WorkBar bar)
     {
         string? task = bar.Task < 0 ? null : run.Account.Find(new TaskId(bar.Task))?.Name;
-        GanttBar? found = _byStart[(bar.Agent, bar.From.Seconds)]
+        return _byStart[(bar.Agent, bar.From.Seconds)]
             .Where(b => b.ToSeconds == bar.To.Seconds || _colours.Of(b.What).Role == ActivityRole.Work)
             .MaxBy(b => (b.Label == task, b.ToSeconds == bar.To.Seconds));
-        if (found is not null)
-        {
-            _stated.Add(found);
-        }
-
-        return found;
     }
 
     /// <summary>The kind's bars that no work accounts for. Times down are left out: every run has those.</summary>
     private IEnumerable<WorkBar> States()
     {
         ILookup<string?, int> tasks = run.Account.Lives.ToLookup(task => task.Value.Name, task => task.Key);
-        return described.Except(_stated)
+        return described.Where(b => !_stated.Contains(b))
             .Where(b => _colours.Of(b.What).Role is not (ActivityRole.Work or ActivityRole.Down))
             .Select(b => new WorkBar(
                 b.Row, InstantOf(b.FromSeconds), InstantOf(b.ToSeconds), tasks[b.Label].FirstOrDefault(-1),

@@ -33,10 +33,9 @@ internal static class DensityColumns
     /// <summary>The instants at which bodies were sampled, or some at equal distances.</summary>
     private static SimTime[] FramesOf(PlaybackBuilder run)
     {
-        var frames = new Thinned<SimTime>(MaxFrames);
-        frames.AddRange(run.Movement.SampledAt);
-        return frames.Kept.Count > 1
-            ? [.. frames.Kept]
+        List<SimTime> frames = new Thinned<SimTime>(MaxFrames).AddRange(run.Movement.SampledAt).Kept;
+        return frames.Count > 1
+            ? [.. frames]
             : [.. Enumerable.Range(0, MaxFrames).Select(i => new SimTime(run.Now.Micros / MaxFrames * i))];
     }
 
@@ -47,11 +46,8 @@ internal static class DensityColumns
             next++;
         }
 
-        return next == 0 ? path[0].Position
-            : next == path.Count ? path[^1].Position
-            : Between(path[next - 1], path[next], at);
+        (Keyframe from, Keyframe to) = (path[Math.Max(0, next - 1)], path[Math.Min(next, path.Count - 1)]);
+        double part = (at - from.At).Micros / (double)Math.Max(1, (to.At - from.At).Micros);
+        return from.Position + ((to.Position - from.Position) * part);
     }
-
-    private static Vec3 Between(in Keyframe from, in Keyframe to, SimTime at) =>
-        from.Position + ((to.Position - from.Position) * ((at - from.At).Micros / (double)(to.At - from.At).Micros));
 }

@@ -26,26 +26,15 @@ internal static class FigureColumns
         var goals = new MetricCatalog(run.Simulation.MetricGoals);
         TaskLife[] tasks = [.. run.Account.Lives.Values.Where(task => task.End is not TaskCancelled)];
         TaskLife[] late = [.. tasks.Where(task => lateBy(task).Micros > 0)];
-        bool hasDueTimes = late.Length > 0 || Array.Exists(tasks, task => task.Due != SimTime.Never);
         PlaybackFigure? Of(KeyFigure figure, int number)
         {
             PlaybackFigure In(string times, string values, int? total = null) =>
                 new(figure.Label, figure.Role.Word(), figure.Unit(), times, values, figure.Better(goals), total);
-            if (!hasDueTimes && figure.NeedsDueTimes())
-            {
-                return null;
-            }
-
             if (figure.Metric is string name)
             {
                 return Array.Find(metrics, metric => metric.Name == name) is { } curve
                     ? In(MetricCurves.Times, curve.Column)
                     : null;
-            }
-
-            if (tasks.Length == 0 && figure.Role != FigureRole.Faults)
-            {
-                return null;
             }
 
             string column = FormattableString.Invariant($"figure.{number}");
@@ -55,7 +44,7 @@ internal static class FigureColumns
             return In($"{column}.time", column, figure.Role == FigureRole.Done ? tasks.Length : null);
         }
 
-        return [.. run.Simulation.KeyFigures.Select(Of).OfType<PlaybackFigure>().Take(KeyFigureRules.MaxFigures)];
+        return KeyFigureRules.Shown(run.Simulation, [.. tasks.Select(task => task.Due)], late.Length, Of);
     }
 
     private static IEnumerable<SimTime> InstantsOf(FigureRole role, TaskLife[] tasks, Outages outages) =>

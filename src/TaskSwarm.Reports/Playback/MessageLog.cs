@@ -20,7 +20,6 @@ internal sealed class MessageLog(NetworkModel network)
     private readonly Thinned<MatchedMessage> _others = new(MaxKept);
     private int _sweepAt = FirstSweep;
     private long _skipped;
-    private bool _isSkipping;
 
     /// <summary>Names of the messages' types, and what was transferred, by <see cref="MatchedMessage.Kind"/>.</summary>
     public IReadOnlyList<string> Kinds => _kinds.Words;
@@ -36,17 +35,12 @@ internal sealed class MessageLog(NetworkModel network)
     public void Skip(int messages, SimTime start)
     {
         _skipped += messages / 2;
-        if (!_isSkipping)
-        {
-            SetLostAside(start);
-            _open.Clear();
-            _isSkipping = true;
-        }
+        SetLostAside(start);
+        _open.Clear();
     }
 
     public void OnMessage(in MessageRecord record)
     {
-        _isSkipping = false;
         if (record.IsSent)
         {
             (record.Message is AcceptProposal ? _awards : _others).Add(_open.Send(record, KindOf(record.Message)));
@@ -75,39 +69,28 @@ internal sealed class MessageLog(NetworkModel network)
     /// <param name="now">The end of the last window.</param>
     public void Sweep(SimTime now)
     {
-        if (_open.Open < _sweepAt)
+        if (_open.Open >= _sweepAt)
         {
-            return;
+            SetLostAside(now);
+            _sweepAt = Math.Max(FirstSweep, 2 * _open.Open);
         }
-
-        SetLostAside(now);
-        _sweepAt = Math.Max(FirstSweep, 2 * _open.Open);
     }
 
     /// <summary>Lost messages, in the order of sending.</summary>
-    public IEnumerable<MatchedMessage> Lost(SimTime now, int limit)
-    {
-        var lost = new Thinned<MatchedMessage>(Math.Max(1, limit));
-        lost.AddRange(_lost.Kept.Concat(_open.Lost(now, forget: false)));
-        return lost.Kept;
-    }
+    public IEnumerable<MatchedMessage> Lost(SimTime now, int limit) => new Thinned<MatchedMessage>(Math.Max(1, limit))
+        .AddRange(_lost.Kept).AddRange(_open.Lost(now, forget: false)).Kept;
 
     /// <summary>A selection of all messages in the order of sending: first awards and losses, then as many others as a
     /// limit allows. Messages on their way are left out.</summary>
     public MatchedMessage[] Take(SimTime now, int limit)
     {
-        MatchedMessage[] first =
-        [
-            .. _awards.Take(limit / 3).Where(m => m.Received < SimTime.Never), .. Lost(now, limit / 3),
-        ];
-        return
-        [
-            .. first.Concat(_others.Take(limit - first.Length).Where(m => m.Received < SimTime.Never))
-                .OrderBy(m => m.Sent).ThenBy(m => m.From),
-        ];
+        static bool HasArrived(MatchedMessage message) => message.Received < SimTime.Never;
+        List<MatchedMessage> taken = [.. _awards.Take(limit / 3).Where(HasArrived), .. Lost(now, limit / 3)];
+        taken.AddRange(_others.Take(limit - taken.Count).Where(HasArrived));
+        return [.. taken.OrderBy(m => m.Sent).ThenBy(m => m.From)];
     }
 
-    private void SetLostAside(SimTime now) => _lost.AddRange(_open.Lost(now, forget: true));
+    private void SetLostAside(SimTime now) => Array.ForEach(_open.Lost(now, forget: true), _lost.Add);
 
     private byte KindOf(INegotiationMessage message) => (byte)_kinds.Of(message is DataTransfer data
         ? data.Content

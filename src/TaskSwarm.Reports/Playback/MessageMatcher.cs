@@ -35,21 +35,14 @@ internal sealed class MessageMatcher(NetworkModel network)
     public MatchedMessage? Receive(in MessageRecord record)
     {
         (Key key, SimTime at) = (Key.Of(record), record.Time);
-        List<MatchedMessage> sent = _open.GetValueOrDefault(key) ?? [];
-        int index = sent.FindLastIndex(m => m.Sent + network.Lookahead <= at);
-        if (index < 0)
-        {
-            return null;
-        }
-
-        MatchedMessage message = sent[index];
-        message.Received = at;
+        MatchedMessage? message = _open.GetValueOrDefault(key)?.FindLast(m => m.Sent + network.Lookahead <= at);
+        message?.Received = at;
         Forget(key, m => ReferenceEquals(m, message));
         return message;
     }
 
     /// <summary>The messages that can no longer arrive, in the order of sending.</summary>
-    public IReadOnlyList<MatchedMessage> Lost(SimTime now, bool forget)
+    public MatchedMessage[] Lost(SimTime now, bool forget)
     {
         bool IsLost(MatchedMessage message) => message.Sent + Slowest < now;
         MatchedMessage[] lost =
@@ -69,8 +62,7 @@ internal sealed class MessageMatcher(NetworkModel network)
 
     private void Forget(in Key key, Predicate<MatchedMessage> which)
     {
-        _open[key].RemoveAll(which);
-        if (_open[key].Count == 0)
+        if (_open.TryGetValue(key, out List<MatchedMessage>? sent) && sent.RemoveAll(which) > 0 && sent is [])
         {
             _open.Remove(key);
         }

@@ -25,8 +25,10 @@ internal sealed class MetricCurves(Simulation simulation)
 
     public bool NeedMessages => _replay.ReadsMessages;
 
-    /// <summary>What agents did so far, according to the readers that compute the metrics.</summary>
-    public IEnumerable<GanttBar> Activities() => _replay.Activities();
+    /// <summary>What agents did so far, according to the readers that compute the metrics. They give a task on several
+    /// cores of one agent a bar for each.</summary>
+    public GanttBar[] Activities(int agents) =>
+        [.. _replay.Activities().Where(b => b.Row >= 0 && b.Row < agents).Distinct()];
 
     public void Add(WindowRecord window)
     {
@@ -70,33 +72,22 @@ internal sealed class MetricCurves(Simulation simulation)
 
     /// <summary>Writes at most a number of curves. They end with the metrics of now, or with those of the result if the
     /// run has ended.</summary>
-    public PlaybackMetric[] Write(
+    public IEnumerable<PlaybackMetric> Write(
         PlaybackFile file, PlaybackClock clock, (SimTime At, IReadOnlyDictionary<string, double> Metrics) last,
         int limit)
     {
-        if (last.Metrics.Count == 0)
-        {
-            last = (_now, _replay.Report().Values);
-        }
-
+        last = last.Metrics.Count == 0 ? (_now, _replay.Report().Values) : last;
         (SimTime At, IReadOnlyDictionary<string, double> Metrics)[] points =
             [.. _points.Where(p => p.At < last.At), last];
-        string[] names =
-        [
-            .. points.SelectMany(p => p.Metrics.Keys).Distinct(StringComparer.Ordinal)
-                .OrderBy(n => simulation.KeyFigures.All(figure => figure.Metric != n))
-                .ThenBy(n => _catalog.Find(n) is null).ThenBy(n => n, StringComparer.Ordinal)
-                .Take(limit).Order(StringComparer.Ordinal),
-        ];
         file.Add(Times, points.Select(p => clock.Of(p.At)));
-        return
-        [
-            .. names.Select((name, i) =>
-            {
-                string column = FormattableString.Invariant($"curve.{i}");
-                file.Add(column, points.Select(p => (float)p.Metrics.GetValueOrDefault(name, double.NaN)));
-                return new PlaybackMetric(name, MetricUnit.Of(name) ?? "", column);
-            }),
-        ];
+        foreach ((int i, string name) in points.SelectMany(p => p.Metrics.Keys).Distinct(StringComparer.Ordinal)
+            .OrderBy(n => simulation.KeyFigures.All(figure => figure.Metric != n))
+            .ThenBy(n => _catalog.Find(n) is null).ThenBy(n => n, StringComparer.Ordinal)
+            .Take(limit).Order(StringComparer.Ordinal).Index())
+        {
+            string column = FormattableString.Invariant($"curve.{i}");
+            file.Add(column, points.Select(p => (float)p.Metrics.GetValueOrDefault(name, double.NaN)));
+            yield return new PlaybackMetric(name, MetricUnit.Of(name) ?? "", column);
+        }
     }
 }

@@ -16,6 +16,10 @@ internal sealed record TimelineMark(SimTime At, string Kind, int Agent, TaskId? 
 /// <param name="account">The account of the run; it reads each event first.</param>
 internal sealed class MomentLog(RunAccount account)
 {
+    /// <summary>Marks the place of the agent's name in a text, which the page and videos fill in: agents that are
+    /// spawned get their names while the run goes on.</summary>
+    public const string AgentsName = "{agent}";
+
     private const int MaxKept = 100_000;
 
     private readonly Thinned<TimelineMark> _awards = new(MaxKept);
@@ -55,8 +59,6 @@ internal sealed class MomentLog(RunAccount account)
     public IEnumerable<TimelineMark> Take(PlaybackLimits limits) => _awards.Take(limits.Awards)
         .Concat(_notes.Take(limits.Awards)).Concat(_faults.Take(limits.Faults)).OrderBy(m => m.At);
 
-    /// <summary>The text marks the place of the agent's name, which the page fills in: agents that are spawned get
-    /// their names while the run goes on.</summary>
     private static TimelineMark Setback(SimTime at, string kind, TaskId task, Reason reason, AgentId? holder) =>
-        new(at, kind, holder?.Index ?? -1, task, PlainWords.Of(reason, holder is null ? null : "{agent}"));
+        new(at, kind, holder?.Index ?? -1, task, PlainWords.Of(reason, holder is null ? null : AgentsName));
 }

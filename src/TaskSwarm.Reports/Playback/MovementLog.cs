@@ -1,3 +1,5 @@
+using System.Numerics;
+
 namespace TaskSwarm.Reports.Playback;
 
 /// <summary>A position at an instant; between two waypoints an agent moves in a straight line. It is a departure if an
@@ -12,7 +14,8 @@ internal sealed class MovementLog
     /// <summary>So many samples between two stated positions show more than a straight line would.</summary>
     private const int ManySamples = 4;
 
-    private readonly List<SampledGroup> _groups = [];
+    /// <summary>Consecutive samples of the bodies of the same agents.</summary>
+    private readonly List<(int[] Agents, List<(SimTime At, Vector3[] Places)> Samples)> _groups = [];
     private readonly SortedDictionary<int, List<Keyframe>> _stated = [];
     private readonly List<Keyframe> _samples = [];
     private long _waypoints;
@@ -21,7 +24,7 @@ internal sealed class MovementLog
     public Extent Extent { get; private set; } = Extent.Empty;
 
     /// <summary>The instants of all samples.</summary>
-    public IEnumerable<SimTime> SampledAt => _groups.SelectMany(g => g.Times);
+    public IEnumerable<SimTime> SampledAt => _groups.SelectMany(g => g.Samples, (_, sample) => sample.At);
 
     /// <summary>Adds a sample of all bodies, ordered by agent.</summary>
     public void OnBodies(SimTime at, IReadOnlyList<BodySample> bodies)
@@ -31,15 +34,19 @@ internal sealed class MovementLog
             return;
         }
 
-        if (_groups is not [.., SampledGroup group] || !group.Has(bodies))
+        IEnumerable<int> agents = bodies.Select(static body => body.Agent.Index);
+        if (_groups is [] || !agents.SequenceEqual(_groups[^1].Agents))
         {
-            _groups.Add(group = new SampledGroup([.. bodies.Select(b => b.Agent.Index)]));
+            _groups.Add(([.. agents], []));
         }
 
-        group.Add(at, bodies);
-        foreach (BodySample body in bodies)
+        var places = new Vector3[bodies.Count];
+        _groups[^1].Samples.Add((at, places));
+        for (int i = 0; i < places.Length; i++)
         {
-            Extent = Extent.With(body.Position);
+            Vec3 place = bodies[i].Position;
+            places[i] = new((float)place.X, (float)place.Y, (float)place.Z);
+            Extent = Extent.With(place);
         }
     }
 
@@ -77,7 +84,8 @@ internal sealed class MovementLog
     }
 
     /// <summary>Whether an agent has ever had a position.</summary>
-    public bool Has(int agent) => _stated.ContainsKey(agent) || _groups.Exists(g => g.Has(agent));
+    public bool Has(int agent) =>
+        _stated.ContainsKey(agent) || _groups.Exists(g => Array.BinarySearch(g.Agents, agent) >= 0);
 
     /// <summary>Adds the positions of an agent to an empty path, in order.</summary>
     public void Read(int agent, List<Keyframe> path)
@@ -114,7 +122,13 @@ internal sealed class MovementLog
     private static bool IsUnexplained(in Keyframe from, in Keyframe to) =>
         !from.IsDeparture && from.Position != to.Position;
 
-    private void ReadSamples(int agent, List<Keyframe> path) => _groups.ForEach(group => group.Read(agent, path));
+    private void ReadSamples(int agent, List<Keyframe> path) => _groups.ForEach(group =>
+    {
+        if (Array.BinarySearch(group.Agents, agent) is >= 0 and int i)
+        {
+            group.Samples.ForEach(s => path.Add(new(s.At, new Vec3(s.Places[i].X, s.Places[i].Y, s.Places[i].Z))));
+        }
+    });
 
     /// <summary>Keeps the memory of a long run within bounds, at the cost of details that cannot be seen.</summary>
     private void Simplify()
@@ -129,45 +143,6 @@ internal sealed class MovementLog
                 .Corners(path.ConvertAll(p => (p.At.Seconds, p.Position)), new Vec3(metres, metres, metres))
                 .ConvertAll(i => path[i] with { IsDeparture = i < path.Count - 1 });
             _waypoints += _stated[agent].Count;
-        }
-    }
-}
-
-/// <summary>Consecutive samples of the bodies of the same agents.</summary>
-internal sealed class SampledGroup(int[] agents)
-{
-    private readonly List<(SimTime At, float[] Coordinates)> _samples = [];
-
-    public IEnumerable<SimTime> Times => _samples.Select(s => s.At);
-
-    /// <summary>Whether it is a group of the same agents.</summary>
-    public bool Has(IReadOnlyList<BodySample> bodies) =>
-        bodies.Count == agents.Length && bodies.Select(static body => body.Agent.Index).SequenceEqual(agents);
-
-    public bool Has(int agent) => Array.BinarySearch(agents, agent) >= 0;
-
-    public void Add(SimTime at, IReadOnlyList<BodySample> bodies)
-    {
-        float[] coordinates = new float[3 * agents.Length];
-        for (int i = 0; i < agents.Length; i++)
-        {
-            (double x, double y, double z) = bodies[i].Position;
-            (coordinates[3 * i], coordinates[(3 * i) + 1], coordinates[(3 * i) + 2]) = ((float)x, (float)y, (float)z);
-        }
-
-        _samples.Add((at, coordinates));
-    }
-
-    /// <summary>Adds the positions of an agent to a path.</summary>
-    public void Read(int agent, List<Keyframe> path)
-    {
-        int i = 3 * Array.BinarySearch(agents, agent);
-        if (i >= 0)
-        {
-            foreach ((SimTime at, float[] from) in _samples)
-            {
-                path.Add(new Keyframe(at, new Vec3(from[i], from[i + 1], from[i + 2])));
-            }
         }
     }
 }

@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.IO.Compression;
 using System.Runtime.InteropServices;
 using System.Text.Json;
@@ -15,14 +16,18 @@ internal sealed class PlaybackFile
     private const int Start = 12;
     private const int Alignment = 8;
 
-    private readonly List<(string Name, string Type, int Length, byte[] Bytes)> _columns = [];
+    private readonly OrderedDictionary<string, PlaybackColumn> _columns = [];
+    private readonly ArrayBufferWriter<byte> _data = new();
 
     /// <summary>Adds a column of whole numbers or floats.</summary>
     public void Add<T>(string name, IEnumerable<T> values)
         where T : unmanaged
     {
         T[] column = values as T[] ?? [.. values];
-        _columns.Add((name, TypeOf<T>(), column.Length, MemoryMarshal.AsBytes<T>(column).ToArray()));
+        _columns.Add(name, new PlaybackColumn(TypeOf<T>(), _data.WrittenCount, column.Length));
+        ReadOnlySpan<byte> bytes = MemoryMarshal.AsBytes<T>(column);
+        bytes.CopyTo(_data.GetSpan(Aligned(bytes.Length)));
+        _data.Advance(Aligned(bytes.Length));
     }
 
     /// <summary>Adds the column <c>NAME.first</c>: where each group begins among the rows, which it returns.</summary>
@@ -50,18 +55,11 @@ internal sealed class PlaybackFile
             json = Serialize(header, at);
         }
 
-        byte[] file = new byte[at + _columns.Sum(c => Aligned(c.Bytes.Length))];
-        "TSPB"u8.CopyTo(file);
-        BitConverter.TryWriteBytes(file.AsSpan(4), Version);
-        BitConverter.TryWriteBytes(file.AsSpan(8), json.Length);
-        json.CopyTo(file, Start);
-        foreach ((_, _, _, byte[] bytes) in _columns)
-        {
-            bytes.CopyTo(file, at);
-            at += Aligned(bytes.Length);
-        }
-
-        return file;
+        return
+        [
+            .. "TSPB"u8, .. BitConverter.GetBytes(Version), .. BitConverter.GetBytes(json.Length), .. json,
+            .. new byte[at - Start - json.Length], .. _data.WrittenSpan,
+        ];
     }
 
     /// <summary>The header of a file, as JSON in UTF-8.</summary>
@@ -81,13 +79,7 @@ internal sealed class PlaybackFile
 
     private byte[] Serialize(PlaybackHeader header, int offset)
     {
-        var columns = new Dictionary<string, PlaybackColumn>(_columns.Count, StringComparer.Ordinal);
-        foreach ((string name, string type, int length, byte[] bytes) in _columns)
-        {
-            columns.Add(name, new PlaybackColumn(type, offset, length));
-            offset = checked(offset + Aligned(bytes.Length));
-        }
-
+        var columns = _columns.ToDictionary(c => c.Key, c => c.Value with { Offset = offset + c.Value.Offset });
         return JsonSerializer.SerializeToUtf8Bytes(header with { Columns = columns }, JsonSerializerOptions.Web);
     }
 
@@ -110,29 +102,15 @@ internal sealed record PlaybackHeader(
     int AgentCount, IReadOnlyList<string> Agents, IReadOnlyList<string> Squads, IReadOnlyList<string> Tasks,
     IReadOnlyList<string> ChangeKinds, IReadOnlyList<string> BarKinds, IReadOnlyList<string> MomentKinds,
     IReadOnlyList<string> MessageKinds, IReadOnlyList<string> Texts, long MessageTotal,
-    IReadOnlyList<PlaybackMetric> Metrics, IReadOnlyList<PlaybackFigure> Figures, PlaybackDensity? Density)
-{
-    public IReadOnlyDictionary<string, PlaybackColumn> Columns { get; init; } =
-        new Dictionary<string, PlaybackColumn>();
-}
+    IReadOnlyList<PlaybackMetric> Metrics, IReadOnlyList<PlaybackFigure> Figures, PlaybackDensity? Density,
+    Dictionary<string, PlaybackColumn> Columns);
 
-/// <summary>A run's identity and state.</summary>
+/// <summary>A run's identity and state: what its scenario is about, what it did not achieve in a few words, the first
+/// findings of the audit in a sentence each, and why tasks are not done. What does not apply is empty.</summary>
 internal sealed record PlaybackRun(
     string Id, string Name, string Kind, string Strategy, string Seed, string State, string EndReason, string Reproduce,
-    PlaybackFork? Fork)
-{
-    /// <summary>What the scenario is about; empty if it does not say.</summary>
-    public string Description { get; init; } = "";
-
-    /// <summary>What it did not achieve, in a few words; empty if it did everything, or still runs.</summary>
-    public string Shortfall { get; init; } = "";
-
-    /// <summary>The first findings of the audit, a sentence each.</summary>
-    public IReadOnlyList<string> Findings { get; init; } = [];
-
-    /// <summary>Why tasks are not done.</summary>
-    public IReadOnlyList<PlaybackUndone> Undone { get; init; } = [];
-}
+    PlaybackFork? Fork, string Description, string Shortfall, IReadOnlyList<string> Findings,
+    IReadOnlyList<PlaybackUndone> Undone);
 
 /// <summary>A number of tasks that are not done for the same reason.</summary>
 internal sealed record PlaybackUndone(string Reason, int Count);
@@ -144,18 +122,14 @@ internal sealed record PlaybackBox(double[] Min, double[] Max);
 
 internal sealed record PlaybackMark(string Name, string Kind, double[] At, double Radius);
 
-internal sealed record PlaybackArea(string Name, string Form, double[] Low, double[] High, bool IsObstacle)
+/// <summary>An area. Only a polygon has corners, east and north; only one that is not always there has the seconds from
+/// and until which it is.</summary>
+internal sealed record PlaybackArea(
+    string Name, string Form, double[] Low, double[] High, bool IsObstacle, double[][]? Corners = null,
+    double[]? During = null, bool IsWalled = false)
 {
-    /// <summary>East and north of each corner of a polygon; null for other forms.</summary>
-    public double[][]? Corners { get; init; }
-
-    /// <summary>From and until when it is there, s; null for always.</summary>
-    public double[]? During { get; init; }
-
     /// <summary>Whether the area is there at a time, in seconds.</summary>
     public bool HoldsAt(double seconds) => During is not [var from, var until] || (from <= seconds && seconds < until);
-
-    public bool IsWalled { get; init; }
 }
 
 internal sealed record PlaybackMetric(string Name, string Unit, string Column);

@@ -3,9 +3,6 @@ namespace TaskSwarm.Reports.Playback;
 /// <summary>What the receiver of a playback can show: a playback holds no more detail.</summary>
 internal sealed record PlaybackLimits
 {
-    /// <summary>For a file that is sent around: 5 MB with everything else in it.</summary>
-    public static readonly PlaybackLimits OfFile = new() { PackedBytes = 3_500_000 };
-
     /// <summary>Width of the screen in pixels.</summary>
     public int Width { get; init; } = 1920;
 

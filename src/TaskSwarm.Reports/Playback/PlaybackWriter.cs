@@ -15,13 +15,8 @@ internal sealed class PlaybackWriter(PlaybackBuilder run, RunFacts facts, Playba
     /// <exception cref="ArgumentException">The limit of the file's size is below the least one.</exception>
     public static byte[] Write(PlaybackBuilder run, RunFacts facts, PlaybackState state, PlaybackLimits limits)
     {
-        if (limits.PackedBytes < PlaybackLimits.LeastPackedBytes)
-        {
-            throw new ArgumentException(
-                $"A playback needs at least {PlaybackLimits.LeastPackedBytes} bytes, not {limits.PackedBytes}.",
-                nameof(limits));
-        }
-
+        ArgumentOutOfRangeException.ThrowIfLessThan(
+            limits.PackedBytes ?? int.MaxValue, PlaybackLimits.LeastPackedBytes);
         var now = SimTime.Max(run.Now, facts.SimulatedTime);
         byte[] file = new PlaybackWriter(run, facts, limits, now).Write(state);
         while (limits.PackedBytes is int max && PlaybackFile.Pack(file).Length is var length && length > max)
@@ -44,18 +39,20 @@ internal sealed class PlaybackWriter(PlaybackBuilder run, RunFacts facts, Playba
         if (!_isCrowd)
         {
             WriteAgents(stage);
-            ActivityColumns.Write(_file, run, _bars, now, NumberOf, limits.Bars);
+            new ActivityColumns(run, run.Curves.Activities(run.AgentCount))
+                .Write(_file, _bars, now, NumberOf, limits.Bars);
         }
 
         WriteTasks(stage);
-        string[] texts = WriteMoments(out string[] momentKinds);
+        WordTable momentKinds = new(byte.MaxValue), texts = new(int.MaxValue, "");
+        WriteMoments(momentKinds, texts);
         WriteMessages();
         if (run.Instants is { } instants && instants.Count <= limits.Instants)
         {
             _file.Add("event.time", instants);
         }
 
-        PlaybackMetric[] metrics = run.Curves.Write(_file, run.Clock, (now, facts.Metrics), limits.Metrics);
+        PlaybackMetric[] metrics = [.. run.Curves.Write(_file, run.Clock, (now, facts.Metrics), limits.Metrics)];
         PlaybackFigure[] figures = FigureColumns.Write(_file, run, metrics, LateBy);
         Simulation simulation = run.Simulation;
         LocalClock? clock = LocalClock.Of(simulation, simulation.End) ?? LocalClock.Of(simulation, now);
@@ -66,30 +63,24 @@ internal sealed class PlaybackWriter(PlaybackBuilder run, RunFacts facts, Playba
             [.. stage.Areas.Select(AreaOf)], SceneColumns.Write(_file, run, stage.Grid, limits), run.AgentCount,
             Agents: [.. Enumerable.Range(0, _isCrowd ? 0 : run.AgentCount).Select(a => facts.NameOf(new AgentId(a)))],
             Squads: [.. simulation.Squads.Select(s => s.Name)],
-            Tasks: [.. _tasks.Select(t => NameOf(new TaskId(t)))],
+            Tasks: [.. _tasks.Select(t => run.Account.Lives[t].Name ?? facts.NameOf(new TaskId(t)))],
             ChangeKinds: [.. Enum.GetValues<TaskChangeKind>().Select(kind => kind.Word())],
-            run.Work.Kinds, momentKinds, run.Messages.Kinds, texts, run.Messages.Total, metrics, figures, density));
+            run.Work.Kinds, momentKinds.Words, run.Messages.Kinds, texts.Words, run.Messages.Total, metrics, figures,
+            density, Columns: []));
     }
 
     private PlaybackRun RunOf(Simulation simulation, PlaybackState state) => new(
         facts.Name, simulation.Name, simulation.Kind, simulation.Strategy,
         FormattableString.Invariant($"{simulation.Seed}"), state.Word, state.EndReason, state.Reproduce,
-        facts.Fork is RunFork fork ? new PlaybackFork(fork.Parent, fork.At.Seconds, fork.Changes) : null)
-    {
-        Description = simulation.Description,
-        Shortfall = RecordedText.Spans(state.Shortfall?.Text ?? ""),
-        Findings = [.. (state.Shortfall?.Findings ?? []).Take(MaxFindings).Select(RecordedText.Spans)],
-        Undone = [.. (state.Shortfall?.Undone ?? []).Select(
-            undone => new PlaybackUndone(PlainWords.Undone(undone.Why), undone.Tasks.Count))],
-    };
+        facts.Fork is RunFork fork ? new PlaybackFork(fork.Parent, fork.At.Seconds, fork.Changes) : null,
+        simulation.Description, RecordedText.Spans(state.Shortfall?.Text ?? ""),
+        [.. (state.Shortfall?.Findings ?? []).Take(MaxFindings).Select(RecordedText.Spans)],
+        [.. (state.Shortfall?.Undone ?? []).Select(u => new PlaybackUndone(PlainWords.Undone(u.Why), u.Tasks.Count))]);
 
-    private static PlaybackArea AreaOf(SceneArea a) =>
-        new(a.Name, a.Form.Word(), Numbers(a.Low), Numbers(a.High), a.IsObstacle)
-        {
-            Corners = a.Form == AreaForm.Polygon ? [.. a.Corners.Select(c => new[] { c.X, c.Y })] : null,
-            During = a.During is var (from, until) ? [from.Seconds, until.Seconds] : null,
-            IsWalled = a.IsWalled,
-        };
+    private static PlaybackArea AreaOf(SceneArea a) => new(
+        a.Name, a.Form.Word(), Numbers(a.Low), Numbers(a.High), a.IsObstacle,
+        a.Form == AreaForm.Polygon ? [.. a.Corners.Select(c => new[] { c.X, c.Y })] : null,
+        a.During is var (from, until) ? [from.Seconds, until.Seconds] : null, a.IsWalled);
 
     /// <summary>The second from which a run is worth watching: shortly before the first movement, work or crash, if
     /// the run waits long for that, as one does that counts from midnight.</summary>
@@ -169,33 +160,29 @@ internal sealed class PlaybackWriter(PlaybackBuilder run, RunFacts facts, Playba
         _file.Add("change.time", changes.Select(c => run.Clock.Of(c.At)));
         _file.Add("change.kind", changes.Select(c => (byte)c.Kind));
         _file.Add("change.agent", changes.Select(c => Math.Max(-1, c.Agent.Index)));
-        TaskPrecedence[] edges =
-        [
-            .. run.Scene.Precedences.Where(p => NumberOf(p.Before.Number) >= 0 && NumberOf(p.After.Number) >= 0),
-        ];
-        _file.Add("edge.from", edges.Select(e => NumberOf(e.Before.Number)));
-        _file.Add("edge.to", edges.Select(e => NumberOf(e.After.Number)));
-        AgentLink[] links = _isCrowd ? [] : [.. run.Scene.Links];
-        _file.Add("link.from", links.Select(l => l.First.Index));
-        _file.Add("link.to", links.Select(l => l.Second.Index));
+        AddPairs("edge", run.Scene.Precedences.Select(p => (NumberOf(p.Before.Number), NumberOf(p.After.Number)))
+            .Where(edge => edge is (>= 0, >= 0)));
+        AddPairs("link", _isCrowd ? [] : run.Scene.Links.Select(l => (l.First.Index, l.Second.Index)));
     }
 
-    private string[] WriteMoments(out string[] kinds)
+    private void AddPairs(string name, IEnumerable<(int From, int To)> pairs)
+    {
+        _file.Add($"{name}.from", pairs.Select(pair => pair.From));
+        _file.Add($"{name}.to", pairs.Select(pair => pair.To));
+    }
+
+    private void WriteMoments(WordTable words, WordTable texts)
     {
         TimelineMark[] moments =
         [
             .. run.Moments.Take(limits).Concat(run.Messages.Lost(now, limits.Faults / 4).Select(Loss))
                 .OrderBy(m => m.At),
         ];
-        var words = new WordTable(byte.MaxValue);
-        var texts = new WordTable(int.MaxValue, "");
         _file.Add("moment.time", moments.Select(m => run.Clock.Of(m.At)));
         _file.Add("moment.kind", moments.Select(m => (byte)words.Of(m.Kind)));
         _file.Add("moment.agent", moments.Select(m => Math.Max(-1, m.Agent)));
         _file.Add("moment.task", moments.Select(m => m.Task is TaskId task ? NumberOf(task.Number) : -1));
         _file.Add("moment.text", moments.Select(m => (uint)texts.Of(m.Text)));
-        kinds = [.. words.Words];
-        return [.. texts.Words];
     }
 
     private TimelineMark Loss(MatchedMessage message) => new(
@@ -204,15 +191,12 @@ internal sealed class PlaybackWriter(PlaybackBuilder run, RunFacts facts, Playba
 
     private SimDuration LateBy(TaskLife task) => LateTasks.DelayOf(task, facts.Metrics);
 
-    private string NameOf(TaskId task) => run.Account.Find(task)?.Name ?? facts.NameOf(task);
-
     private void WriteMessages()
     {
         MatchedMessage[] messages = run.Messages.Take(now, limits.Messages);
         _file.Add("message.sent", messages.Select(m => run.Clock.Of(m.Sent)));
         _file.Add("message.received", messages.Select(m => run.Clock.Of(m.Received)));
-        _file.Add("message.from", messages.Select(m => Math.Max(-1, m.From.Index)));
-        _file.Add("message.to", messages.Select(m => Math.Max(-1, m.To.Index)));
+        AddPairs("message", messages.Select(m => (Math.Max(-1, m.From.Index), Math.Max(-1, m.To.Index))));
         _file.Add("message.kind", messages.Select(m => m.Kind));
         _file.Add("message.task", messages.Select(m => NumberOf(m.Task)));
     }
@@ -227,8 +211,5 @@ internal sealed class PlaybackWriter(PlaybackBuilder run, RunFacts facts, Playba
 /// <param name="Word"><c>running</c>, <c>completed</c>, <c>failed</c> or <c>interrupted</c>.</param>
 /// <param name="EndReason">Why it ended; empty while it runs.</param>
 /// <param name="Reproduce">The command that repeats it; empty while it runs.</param>
-internal sealed record PlaybackState(string Word, string EndReason, string Reproduce)
-{
-    /// <summary>What the run did not achieve; null while it runs.</summary>
-    public Shortfall? Shortfall { get; init; }
-}
+/// <param name="Shortfall">What it did not achieve; null while it runs.</param>
+internal sealed record PlaybackState(string Word, string EndReason, string Reproduce, Shortfall? Shortfall = null);

@@ -62,34 +62,27 @@ internal sealed class RunPlayback(RunArchive archive, string id) : IDisposable
         }
 
         _builder ??= new PlaybackBuilder(run.Simulation);
-        await ReadAsync(_builder, run, isGoingOn, cancellation);
-        _facts = new StoredHistory(archive, run).Facts;
-        _state = isGoingOn
-            ? new PlaybackState(run.Record.State.Word(), "", "")
-            : new PlaybackState(run.Record.State.Word(), _facts.EndReason, run.Ending?.Reproduce ?? "")
-            {
-                Shortfall = run.Ending is StoredEnding ending ? Shortfall.Of(ending.Result) : null,
-            };
-        _files.Clear();
-    }
-
-    private async Task ReadAsync(
-        PlaybackBuilder builder, PersistedRun run, bool isGoingOn, CancellationToken cancellation)
-    {
         await foreach (EpochBlock epoch in archive.Store.ReadEpochsAsync(run.Record.Id, _epoch + 1, cancellation))
         {
             _spent.Start();
             foreach (ReadOnlyMemory<byte> window in WindowCodec.Split(epoch))
             {
-                builder.Add(run, window);
+                _builder.Add(run, window);
             }
 
             _epoch = epoch.Number;
             _spent.Stop();
             if (isGoingOn && !HasTimeLeft)
             {
-                return;
+                break;
             }
         }
+
+        _facts = new StoredHistory(archive, run).Facts;
+        StoredEnding? ending = isGoingOn ? null : run.Ending;
+        _state = new PlaybackState(
+            run.Record.State.Word(), isGoingOn ? "" : _facts.EndReason, ending?.Reproduce ?? "",
+            ending is null ? null : Shortfall.Of(ending.Result));
+        _files.Clear();
     }
 }

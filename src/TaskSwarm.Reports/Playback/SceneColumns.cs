@@ -14,7 +14,11 @@ internal static class SceneColumns
         AgentRole[] roles = [.. scene.Roles.Take(byte.MaxValue)];
         if (run.AgentCount <= limits.Agents)
         {
-            WriteAgents(file, run, roles);
+            IEnumerable<AgentId> agents = Enumerable.Range(0, run.AgentCount).Select(a => new AgentId(a));
+            ILookup<AgentId, byte> numbers = roles.SelectMany((r, i) => r.Agents.Select(agent => (agent, i)))
+                .ToLookup(role => role.agent, role => (byte)role.i);
+            file.Add("coordinates", agents.Select(a => (byte)(run.Coordinates(a.Index) ? 1 : 0)));
+            file.Add("role", roles is [] ? [] : agents.Select(a => numbers[a].LastOrDefault()));
         }
 
         if (scene.Roads.Count > 0)
@@ -42,18 +46,6 @@ internal static class SceneColumns
             [scene.TaskEnds.At, scene.TaskEnds.To],
             picture is null ? null : new PlaybackBox(
                 [picture.Low.X, picture.Low.Y, 0], [picture.High.X, picture.High.Y, 0]));
-    }
-
-    private static void WriteAgents(PlaybackFile file, PlaybackBuilder run, AgentRole[] roles)
-    {
-        file.Add("coordinates", Enumerable.Range(0, run.AgentCount).Select(a => (byte)(run.Coordinates(a) ? 1 : 0)));
-        byte[] numbers = new byte[roles.Length > 0 ? run.AgentCount : 0];
-        foreach ((int role, int agent) in roles.SelectMany((r, i) => r.Agents.Select(a => (i, a.Index))))
-        {
-            numbers[agent] = (byte)role;
-        }
-
-        file.Add("role", numbers);
     }
 
     /// <summary>Floats, since lines may leave the box; from its corner, so that they keep their precision.</summary>

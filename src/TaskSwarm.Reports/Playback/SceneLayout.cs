@@ -41,11 +41,7 @@ internal sealed class SceneLayout
     private void FollowLinks(IReadOnlyList<int> agents, IReadOnlyList<AgentLink> links)
     {
         ILookup<int, int> neighbours = Neighbours(agents, links);
-        int[] hubs =
-        [
-            .. neighbours.Where(n => n.Count() > 2 && n.Count() == agents.Count - 1).Select(n => n.Key).Take(2),
-        ];
-        if (hubs is [int hub])
+        if (agents.Count > 3 && agents.Where(a => neighbours[a].Count() == agents.Count - 1).ToArray() is [int hub])
         {
             Places.Add(hub, Vec3.Zero);
             int[] others = [.. agents.Where(a => a != hub)];

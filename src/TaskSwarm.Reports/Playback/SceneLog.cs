@@ -7,21 +7,20 @@ internal sealed class SceneLog : ISceneChanges
     private readonly int[] _firstLanes;
     private readonly StepLog _lights;
     private readonly StepLog _absences;
-    private readonly StepLog _work;
     private readonly StepLog _speeds;
     private readonly StepLog _signals;
 
     public SceneLog(Scene scene, PlaybackClock clock)
     {
-        (_lights, _absences, _work, _speeds, _signals) = (new(clock), new(clock), new(clock), new(clock), new(clock));
+        (_lights, _absences, Work, _speeds, _signals) = (new(clock), new(clock), new(clock), new(clock), new(clock));
         _firstLanes = scene.Roads.Select(road => road.Lanes).PrefixSums();
 
         _reader = scene.CreateReader?.Invoke();
         _reader?.OnStart(this);
     }
 
-    /// <summary>Whether any agent was stated to be busy.</summary>
-    public bool HasWork => !_work.IsEmpty;
+    /// <summary>The ticks at which each agent begins (1) and ceases (0) to be busy, in turn.</summary>
+    public StepLog Work { get; }
 
     public void OnEvent(in EventRecord record)
     {
@@ -43,7 +42,7 @@ internal sealed class SceneLog : ISceneChanges
 
     public void SetActivity(AgentId agent, SimTime from, AgentActivity activity)
     {
-        _work.Set(agent.Index, from, activity == AgentActivity.Busy ? 1 : 0);
+        Work.Set(agent.Index, from, activity == AgentActivity.Busy ? 1 : 0);
         _absences.Set(agent.Index, from, activity == AgentActivity.Absent ? 1 : 0);
     }
 
@@ -55,9 +54,6 @@ internal sealed class SceneLog : ISceneChanges
 
     /// <summary>Whether an agent is absent at any time.</summary>
     public bool ComesAndGoes(int agent) => _absences.Of(agent).Count > 0;
-
-    /// <summary>The ticks at which an agent begins (1) and ceases (0) to be busy, in turn.</summary>
-    public IReadOnlyList<(uint Tick, int Value)> WorkOf(int agent) => _work.Of(agent);
 
     /// <summary>Writes the columns of agents, each with about a number of changes at most.</summary>
     public void WriteAgents(PlaybackFile file, int agents, int limit)

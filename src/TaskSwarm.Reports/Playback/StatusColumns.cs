@@ -39,13 +39,13 @@ internal static class StatusColumns
     {
         ILookup<int, (AgentId Agent, SimTime From, SimTime Until)> held =
             run.Account.Lives.Values.SelectMany(task => task.Held).ToLookup(h => h.Agent.Index);
-        bool hasWork = run.Account.Lives.Count > 0 || run.Changes.HasWork;
+        bool hasWork = run.Account.Lives.Count > 0 || !run.Changes.Work.IsEmpty;
         Change[] During(WorkBar bar, int busy, int down) =>
             [(run.Clock.Of(bar.From), busy, down, 0, 0), (run.Clock.Of(bar.To), -busy, -down, 0, 0)];
 
         for (int agent = 0; agent < run.AgentCount; agent++)
         {
-            IReadOnlyList<(uint Tick, int Value)> work = run.Changes.WorkOf(agent);
+            IReadOnlyList<(uint Tick, int Value)> work = run.Changes.Work.Of(agent);
             Change[] changes =
             [
                 (0, hasWork && run.Coordinates(agent) ? 1 : 0, 0, 0, 0),

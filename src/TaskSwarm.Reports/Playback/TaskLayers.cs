@@ -16,7 +16,6 @@ internal sealed class TaskLayers(int count, (int Before, int After)[] edges)
 
     private readonly ILookup<int, int> _before = edges.ToLookup(edge => edge.After, edge => edge.Before);
     private readonly ILookup<int, int> _after = edges.ToLookup(edge => edge.Before, edge => edge.After);
-    private readonly int[] _layer = new int[count];
     private readonly double[] _y = new double[count];
     private readonly List<int[]> _columns = [];
 
@@ -29,7 +28,6 @@ internal sealed class TaskLayers(int count, (int Before, int After)[] edges)
         ];
         var layers = new TaskLayers(tasks.Length, [.. precedences.Select(p => (
             Array.BinarySearch(tasks, p.Before.Number), Array.BinarySearch(tasks, p.After.Number)))]);
-        layers.FindLayers();
         layers.FillColumns();
         for (int sweep = 0; sweep < Sweeps; sweep++)
         {
@@ -39,20 +37,18 @@ internal sealed class TaskLayers(int count, (int Before, int After)[] edges)
         return layers.Places(tasks);
     }
 
-    /// <summary>Vertices on a cycle do not push their successors into later layers.</summary>
-    private void FindLayers()
-    {
-        foreach (int vertex in TopologicalOrder.Of(_layer.Length, v => [.. _after[v]]))
-        {
-            _after[vertex].ToList().ForEach(after => _layer[after] = Math.Max(_layer[after], _layer[vertex] + 1));
-        }
-    }
-
     /// <summary>A layer that is much higher than the picture takes several columns.</summary>
     private void FillColumns()
     {
-        ILookup<int, int> layers = Enumerable.Range(0, _layer.Length).ToLookup(v => _layer[v]);
-        int highest = (int)Math.Ceiling(Math.Max(12, 1.5 * Math.Sqrt(_layer.Length)));
+        // Vertices on a cycle do not push their successors into later layers.
+        int[] depth = new int[_y.Length];
+        foreach (int vertex in TopologicalOrder.Of(depth.Length, v => [.. _after[v]]))
+        {
+            _after[vertex].ToList().ForEach(after => depth[after] = Math.Max(depth[after], depth[vertex] + 1));
+        }
+
+        ILookup<int, int> layers = Enumerable.Range(0, depth.Length).ToLookup(v => depth[v]);
+        int highest = (int)Math.Ceiling(Math.Max(12, 1.5 * Math.Sqrt(depth.Length)));
         for (int layer = 0; layers.Contains(layer); layer++)
         {
             int[] members = [.. layers[layer]];

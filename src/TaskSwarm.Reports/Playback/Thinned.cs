@@ -11,12 +11,10 @@ internal sealed class Thinned<T>(int max)
 
     public List<T> Kept { get; } = [];
 
-    public void AddRange(IEnumerable<T> entries)
+    public Thinned<T> AddRange(IEnumerable<T> entries)
     {
-        foreach (T entry in entries)
-        {
-            Add(entry);
-        }
+        entries.ToList().ForEach(Add);
+        return this;
     }
 
     public void Add(T entry)

@@ -4,7 +4,6 @@ using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Kernel.Time;
 using TaskSwarm.Reports;
 
 namespace TaskSwarm.Web.Start;
@@ -43,13 +42,10 @@ internal sealed class RunOutcomes(RunArchive archive)
         var goals = new MetricCatalog(result.Simulation.MetricGoals);
         TaskRecord[] tasks = [.. result.Ledger.Tasks.Where(task => task.State != TaskState.Cancelled)];
         int late = LateTasks.CountOf(result);
-        bool hasDueTimes = late > 0 || Array.Exists(tasks, task => task.Due != SimTime.Never);
         double? ValueOf(KeyFigure figure) => figure switch
         {
-            _ when !hasDueTimes && figure.NeedsDueTimes() => null,
             { Metric: string name } => result.Metrics.Find(name),
             { Role: FigureRole.Faults } => result.Metrics.Find("failures.total") ?? 0,
-            _ when tasks.Length == 0 => null,
             { Role: FigureRole.Late } => late,
             _ => tasks.Count(task => task.State == TaskState.Done),
         };
@@ -58,6 +54,6 @@ internal sealed class RunOutcomes(RunArchive archive)
             : null;
         return new FinalOutcome(
             shortfall.Text, shortfall.Count,
-            [.. result.Simulation.KeyFigures.Select(Final).OfType<FinalFigure>().Take(KeyFigureRules.MaxFigures)]);
+            KeyFigureRules.Shown(result.Simulation, [.. tasks.Select(t => t.Due)], late, (f, _) => Final(f)));
     }
 }

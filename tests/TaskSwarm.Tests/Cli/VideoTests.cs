@@ -2,6 +2,10 @@ using System.Diagnostics;
 using Shouldly;
 using SkiaSharp;
 using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Reports.Pictures;
 using TaskSwarm.Reports.Pictures.Frames;
@@ -57,12 +61,32 @@ public sealed class VideoTests : IDisposable
     public void Only_formats_that_can_be_written_are_taken() =>
         VideoFile.Objection("run.avi").ShouldBe("expected a name that ends in .mp4, .webm or .gif");
 
+    [Fact]
+    public void Captions_name_the_agent_that_lost_a_task_and_no_empty_cause()
+    {
+        (AgentId van, TaskId job, SimTime at) = (new(0), new(0), SimTime.FromSeconds(1));
+        DomainEvent[] events =
+        [
+            new TaskAnnounced(job, "job", at, SimTime.Never), new TaskAwarded(job, 1, van, 0),
+            new AgentCrashed(Reason.ScriptedCrash, default, SimTime.Never),
+            new TaskFailed(job, ReasonCode.HolderCrashed),
+        ];
+        var run = new PlaybackBuilder(Shipped.LoadTemplate("assignment", "contract-net").Simulation!);
+        run.Add(new WindowRecord(new(1, at, at), 0, [.. events.Select(e => new EventRecord(at, van, 0, e))], [], []));
+        var facts = new RunFacts { Name = "r", Simulation = run.Simulation, AgentNames = ["van"], SimulatedTime = at };
+
+        byte[] file = PlaybackWriter.Write(run, facts, new PlaybackState("completed", "", ""), new PlaybackLimits());
+
+        FrameDrawing.IncidentsOf(new PlaybackReader(file)).Select(incident => incident.Text)
+            .ShouldBe(["van crashes", "job: van crashed"]);
+    }
+
     [SkippableFact]
     public void Every_agent_is_drawn_where_it_is_and_looks_otherwise_when_it_is_down()
     {
         var run = new PlaybackReader(Playback.Value);
         var camera = new Camera(run.Header, FrameDrawing.Area);
-        using var drawing = new FrameDrawing(run, length: 30);
+        var drawing = new FrameDrawing(run, length: 30);
         int victim = run.Header.Agents.ToList().IndexOf("medium-2");
 
         run.StatusAt(victim, TickAt(0.8)).Status.ShouldBeOneOf(PlaybackStatus.Down, PlaybackStatus.Gone);

@@ -50,11 +50,8 @@ internal static class RouteFile
     private static Format? Find(string path) =>
         Array.Find(Formats, f => path.EndsWith(f.Ending, StringComparison.OrdinalIgnoreCase));
 
-    private static string InWords(IEnumerable<Format> formats)
-    {
-        string[] endings = [.. formats.Select(f => f.Ending)];
-        return $"{string.Join(", ", endings[..^1])} or {endings[^1]}";
-    }
+    private static string InWords(IEnumerable<Format> formats) =>
+        $"{string.Join(", ", formats.SkipLast(1).Select(f => f.Ending))} or {formats.Last().Ending}";
 
     private sealed record Format(string Ending, bool NeedsDegrees, Action<RouteSheet, Stream> Write);
 }

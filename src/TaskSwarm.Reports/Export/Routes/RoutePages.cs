@@ -30,71 +30,51 @@ internal static class RoutePages
         var text = new StringBuilder("<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n");
         text.Append("<meta name=\"viewport\" content=\"width=device-width\">\n");
         text.Append(CultureInfo.InvariantCulture, $"<title>{Escape(sheet.Name)}: routes</title>\n").Append(Head);
-        if (sheet.Findings.Count > 0)
-        {
-            text.Append("<section>\n<h1>Audit findings</h1>\n")
-                .AppendJoin("", sheet.Findings.Select(finding => $"<p>{Escape(finding)}</p>\n")).Append("</section>\n");
-        }
-
-        foreach (IGrouping<string, DrivenTour> vehicle in sheet.Vehicles)
-        {
-            WriteVehicle(text, sheet, vehicle.Key, [.. RouteTable.StopsOf(vehicle)]);
-        }
-
-        if (sheet.Undone.Count > 0)
-        {
-            WriteTable(
-                text, "Not done", Readable.Of(sheet.Undone.Count, "order"), [("Order", false), ("Reason", false)],
-                sheet.Undone.Select(undone => new[] { (undone.Order.Name, false), (undone.Reason, false) }));
-        }
-
+        string findings = string.Concat(sheet.Findings.Select(finding => $"<p>{Escape(finding)}</p>\n"));
+        text.Append(findings == "" ? "" : $"<section>\n<h1>Audit findings</h1>\n{findings}</section>\n");
+        text.AppendJoin("", sheet.Vehicles.Select(tours => PageOf(sheet, tours.Key, [.. RouteTable.StopsOf(tours)])));
+        text.Append(sheet.Undone.Count == 0 ? "" : Page(
+            "Not done", Readable.Of(sheet.Undone.Count, "order"), sheet.Undone,
+            [("Order", false, undone => undone.Order.Name), ("Reason", false, undone => undone.Reason)]));
         stream.Write(Encoding.UTF8.GetBytes(text.Append("</body>\n</html>\n").ToString()));
     }
 
-    private static void WriteVehicle(StringBuilder text, RouteSheet sheet, string vehicle, RouteRow[] rows)
+    private static string PageOf(RouteSheet sheet, string vehicle, RouteRow[] rows)
     {
         DateTime? day = sheet.Clock.DateOf(rows[0].Stop!.Arrived)?.Date;
         string date = day?.ToString(", yyyy-MM-dd", CultureInfo.InvariantCulture) ?? "";
         int served = rows.Count(r => r.IsServed);
         string way = Kilometres(rows[^1].Metres!.Value);
-        (string, bool)[] heads =
-        [
-            ("", true), ("Arrival", false), ("Departure", false), ("What", false), ("Order", false), ("Window", false),
-            .. sheet.Routes.Dimensions.Select(d => ("Load " + d, true)), ("km", true), ("Place", false),
-        ];
 
         // Only a time on another day than that of the heading has its date.
         string Time(SimTime? time) => time is SimTime at ? sheet.Clock.TextOf(at, day) : "";
-        (string, bool)[] CellsOf(RouteRow row)
-        {
-            RouteStop stop = row.Stop!;
-            string window = stop.Opens is null && stop.Closes is null
-                ? ""
-                : $"{Time(stop.Opens)} – {Time(stop.Closes)}";
-            string? address = stop.TakenFrom is null ? row.Address : $"{row.Address}: {PlaceOf(sheet, stop)}";
-            string late = row.LateMinutes > 0 ? $", {Readable.Time(stop.Late.Seconds)} late" : "";
-            return
-            [
-                ($"{row.Number}", true), (Time(row.Arrival), false),
-                (Time(stop.Left), false), (row.What, false), (row.Order?.Name ?? "", false), (window + late, false),
-                .. stop.Aboard.Select(amount => (Readable.Digits(amount), true)),
-                (Kilometres(stop.Metres), true), (address ?? PlaceOf(sheet, stop), false),
-            ];
-        }
-
-        string line = $"{sheet.Name}{date}: {Readable.Of(served, "stop")}, {way} km";
-        WriteTable(text, vehicle, line, heads, rows.Select(CellsOf));
+        string Window(RouteStop s) => (s.Opens ?? s.Closes) is null ? "" : $"{Time(s.Opens)} – {Time(s.Closes)}";
+        static string Late(RouteRow r) => r.LateMinutes > 0 ? $", {Readable.Time(r.Stop!.Late.Seconds)} late" : "";
+        static Func<RouteRow, string> Load(int dimension) => r => Readable.Digits(r.Stop!.Aboard[dimension]);
+        return Page(vehicle, $"{sheet.Name}{date}: {Readable.Of(served, "stop")}, {way} km", rows,
+        [
+            ("", true, r => $"{r.Number}"),
+            ("Arrival", false, r => Time(r.Arrival)),
+            ("Departure", false, r => Time(r.Stop!.Left)),
+            ("What", false, r => r.What),
+            ("Order", false, r => r.Order?.Name ?? ""),
+            ("Window", false, r => Window(r.Stop!) + Late(r)),
+            .. sheet.Routes.Dimensions.Select((name, d) => ("Load " + name, true, Load(d))),
+            ("km", true, r => Kilometres(r.Stop!.Metres)),
+            ("Place", false, r => r.Stop!.TakenFrom is null ? r.Address ?? PlaceOf(sheet, r.Stop)
+                : $"{r.Address}: {PlaceOf(sheet, r.Stop)}"),
+        ]);
     }
 
-    private static void WriteTable(
-        StringBuilder text, string title, string line, (string, bool)[] heads, IEnumerable<(string, bool)[]> rows) =>
-        text.Append(CultureInfo.InvariantCulture, $"<section>\n<h1>{Escape(title)}</h1>\n<p>{Escape(line)}</p>\n")
-            .Append(CultureInfo.InvariantCulture, $"<table>\n<thead>\n{Row("th", heads)}</thead>\n<tbody>\n")
-            .AppendJoin("", rows.Select(cells => Row("td", cells))).Append("</tbody>\n</table>\n</section>\n");
-
-    private static string Row(string element, (string Text, bool IsNumber)[] cells) => "<tr>" + string.Concat(
-        cells.Select(c => $"<{element}{(c.IsNumber ? " class=\"number\"" : "")}>{Escape(c.Text)}</{element}>"))
-        + "</tr>\n";
+    private static string Page<T>(
+        string title, string line, IEnumerable<T> rows, (string Head, bool IsNumber, Func<T, string> Of)[] columns)
+    {
+        string Row(string tag, IEnumerable<string> cells) => "<tr>" + string.Concat(columns.Zip(
+            cells, (c, text) => $"<{tag}{(c.IsNumber ? " class=\"number\"" : "")}>{Escape(text)}</{tag}>")) + "</tr>\n";
+        string body = string.Concat(rows.Select(row => Row("td", columns.Select(c => c.Of(row)))));
+        return $"<section>\n<h1>{Escape(title)}</h1>\n<p>{Escape(line)}</p>\n<table>\n<thead>\n"
+            + $"{Row("th", columns.Select(c => c.Head))}</thead>\n<tbody>\n{body}</tbody>\n</table>\n</section>\n";
+    }
 
     private static string PlaceOf(RouteSheet sheet, RouteStop stop) =>
         sheet.Map is { } map && RouteTable.OnEarth(map, stop.Place) is var point

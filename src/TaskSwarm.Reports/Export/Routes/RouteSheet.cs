@@ -37,17 +37,12 @@ internal sealed record RouteSheet(
         DrivenRoutes routes = reader.Routes;
         var clock = new RunClock(simulation.Calendar, routes.Day);
         RouteOrder[] open = [.. routes.Orders.Where(o => !settled.Contains(o.Task))];
-        return new RouteSheet(simulation, routes, clock, open.Length == 0 ? [] : Explain(run, clock, open))
+        Explainer? explainer = open.Length == 0 ? null : new Explainer(run, open.Select(o => o.Task), []);
+        string Reason(RouteOrder order) => explainer!.Explain(order.Task, order.Name).Conclusion.Sentence.ToText(clock);
+        return new RouteSheet(simulation, routes, clock, [.. open.Select(o => new UndoneOrder(o, Reason(o)))])
         {
             Findings = Shortfall.Sentences(run.Facts.Audit?.Findings, clock),
         };
-    }
-
-    private static UndoneOrder[] Explain(IRunHistory run, RunClock clock, RouteOrder[] orders)
-    {
-        var explainer = new Explainer(run, orders.Select(o => o.Task), []);
-        string Reason(RouteOrder order) => explainer.Explain(order.Task, order.Name).Conclusion.Sentence.ToText(clock);
-        return [.. orders.Select(o => new UndoneOrder(o, Reason(o)))];
     }
 }
 

@@ -52,14 +52,11 @@ internal static class RouteSolution
     /// <summary>The stops that nobody served. An order with a pickup has two.</summary>
     private static IEnumerable<object> Unassigned(RouteSheet sheet)
     {
-        HashSet<RouteOrder> fetched =
-        [
-            .. sheet.Routes.Tours.SelectMany(t => t.Stops).Where(s => s.Kind == RouteStopKind.Pickup)
-                .Select(s => s.Order!),
-        ];
+        ILookup<RouteOrder?, RouteStopKind> served =
+            sheet.Routes.Tours.SelectMany(t => t.Stops).ToLookup(s => s.Order, s => s.Kind);
         foreach ((RouteOrder order, string reason) in sheet.Undone)
         {
-            if (order.Pickup is Vec3 pickup && !fetched.Contains(order))
+            if (order.Pickup is Vec3 pickup && !served[order].Contains(RouteStopKind.Pickup))
             {
                 yield return Object([.. Stop(sheet, "pickup", order, order.PickupLabel, pickup), ("reason", reason)]);
             }

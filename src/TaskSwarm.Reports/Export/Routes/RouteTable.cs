@@ -27,12 +27,10 @@ internal static class RouteTable
             .Optional("window_from", "Earliest permitted start of service.", r => r.Stop?.Opens)
             .Optional("window_to", "Latest permitted start of service.", r => r.Stop?.Closes)
             .Optional("late_min", "Lateness of the start of service.", r => r.LateMinutes, "min");
-        for (int d = 0; d < dimensions.Count; d++)
+        foreach ((int d, string name) in dimensions.Index())
         {
-            int dimension = d;
             table.Optional(
-                "load_" + dimensions[d], "Load aboard after the stop; one column per load dimension.",
-                r => r.Stop?.Aboard[dimension]);
+                "load_" + name, "Load aboard after the stop; one column per load dimension.", r => r.Stop?.Aboard[d]);
         }
 
         table.Optional("leg_km", "Distance from the previous stop.", r => Kilometres(r.Stop?.Metres), "km")
@@ -70,14 +68,9 @@ internal static class RouteTable
     public static IEnumerable<RouteRow> StopsOf(IEnumerable<DrivenTour> tours)
     {
         double metres = 0;
-        foreach (DrivenTour tour in tours)
-        {
-            for (int i = 0; i < tour.Stops.Count; i++)
-            {
-                metres += tour.Stops[i].Metres;
-                yield return new RouteRow(tour, i, tour.Stops[i], metres, null);
-            }
-        }
+        return [.. from tour in tours
+            from stop in tour.Stops.Index()
+            select new RouteRow(tour, stop.Index, stop.Item, metres += stop.Item.Metres, null)];
     }
 
     public static double? Kilometres(double? metres) => metres is double m ? Math.Round(m / 1000, MetreDigits) : null;

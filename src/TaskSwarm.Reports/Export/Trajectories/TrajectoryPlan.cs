@@ -84,12 +84,6 @@ internal sealed class TrajectoryPlan(MapProjection map, double fastest)
             PlainJson.Indented);
     }
 
-    /// <summary>The points between which the agent moves in a straight line at one speed, within the tolerance.
-    /// </summary>
-    private static List<TrajectoryPoint> Corners(List<TrajectoryPoint> points) => SwingFilter
-        .Corners(points.ConvertAll(p => (p.Seconds, p.Body.Position)), new Vec3(Tolerance, Tolerance, Tolerance))
-        .ConvertAll(i => points[i]);
-
     /// <summary>A flight into a valley passes the height of its pad too, but not at rest.</summary>
     private static bool IsLanded(TrajectoryPoint point) =>
         Math.Abs(point.Body.Position.Z) < 0.1 && point.Body.Velocity.Length < Slowest;
@@ -121,7 +115,9 @@ internal sealed class TrajectoryPlan(MapProjection map, double fastest)
         _at = start with { Z = 0 };
         double share = above.Z / (above.Z + above.DistanceTo(entry));
         FlyTo(Takeoff, above, double.Lerp(_seconds, points[first].Seconds, share), 0);
-        List<TrajectoryPoint> way = keepsAll ? points[first..(last + 1)] : Corners(points[first..(last + 1)]);
+        List<TrajectoryPoint> clear = points[first..(last + 1)], way = keepsAll ? clear : SwingFilter
+            .Corners(clear.ConvertAll(p => (p.Seconds, p.Body.Position)), new Vec3(Tolerance, Tolerance, Tolerance))
+            .ConvertAll(i => clear[i]);
         for (int i = 0; i < way.Count; i++)
         {
             TrajectoryPoint to = way[i];

@@ -4,7 +4,7 @@ using static TaskSwarm.Reports.Pictures.Frames.Frame;
 namespace TaskSwarm.Reports.Pictures.Frames;
 
 /// <summary>Draws the agents of a frame, with their trails and names.</summary>
-internal sealed class AgentDrawing(PlaybackReader run, Camera camera) : IDisposable
+internal sealed class AgentDrawing(PlaybackReader run, Camera camera)
 {
     private const int MaxNames = 40;
     private const int MaxTrails = 3000;
@@ -12,11 +12,11 @@ internal sealed class AgentDrawing(PlaybackReader run, Camera camera) : IDisposa
     /// <summary>How long a trail lasts, in seconds of the video.</summary>
     private const double TrailLasts = 2.5;
 
+    private static readonly SKFont Small = new(EmbeddedFont.Typeface, 14);
     private static readonly SKColor[] Colours = Array.ConvertAll(
         [Hues.Sky.Light, Hues.Green.Dark, Hues.Pink.Dark, Hues.Yellow.Dark, Hues.Blue.Dark, Hues.Orange.Dark],
         SKColor.Parse);
 
-    private readonly SKFont _small = new(EmbeddedFont.Typeface, 14);
     private readonly ushort[] _squads = run.Column<ushort>("squad");
     private readonly List<SKRect> _names = [];
 
@@ -33,18 +33,16 @@ internal sealed class AgentDrawing(PlaybackReader run, Camera camera) : IDisposa
         float width = frame.Places.Length <= MaxNames ? 2.5f : 1.5f;
         for (int agent = 0; agent < frame.Places.Length; agent++)
         {
-            (double Tick, SKPoint At)? before = null;
-            foreach ((double time, SKPoint3 place) in run.PathOf(agent, start, frame.Tick))
+            IEnumerable<(double, SKPoint)> path =
+                [.. run.PathOf(agent, start, frame.Tick).Select(p => (p.Tick, camera.Show(p.At)))];
+            foreach (((double earlier, SKPoint from), (double time, SKPoint at)) in path.Zip(path.Skip(1)))
             {
-                SKPoint at = camera.Show(place);
-                if (before is var (earlier, from) && time > earlier && from != at)
+                if (time > earlier && from != at)
                 {
                     double age = (frame.Tick - ((time + earlier) / 2)) / length;
                     byte alpha = (byte)((run.HasLights ? 70 : 170) * (1 - age));
                     frame.Line(from, at, ColourOf(agent, time).WithAlpha(alpha), width);
                 }
-
-                before = (time, at);
             }
         }
     }
@@ -74,7 +72,10 @@ internal sealed class AgentDrawing(PlaybackReader run, Camera camera) : IDisposa
             }
             else if (run.HasLights)
             {
-                DrawLight(frame, at, radius, run.LightAt(agent, frame.Tick));
+                // A light has a glow; a dark one is small and grey.
+                SKColor? light = run.LightAt(agent, frame.Tick);
+                frame.Circle(at, 1.8f * radius, light?.WithAlpha(50) ?? SKColors.Transparent);
+                frame.Circle(at, light is null ? 0.6f * radius : radius, light ?? Faint);
             }
             else
             {
@@ -98,22 +99,13 @@ internal sealed class AgentDrawing(PlaybackReader run, Camera camera) : IDisposa
         }
     }
 
-    public void Dispose() => _small.Dispose();
-
-    /// <summary>A light with its glow; a dark one is small and grey.</summary>
-    private static void DrawLight(Frame frame, SKPoint at, float radius, SKColor? light)
-    {
-        frame.Circle(at, 1.8f * radius, light?.WithAlpha(50) ?? SKColors.Transparent);
-        frame.Circle(at, light is null ? 0.6f * radius : radius, light ?? Faint);
-    }
-
     /// <summary>Writes a name, with the number of tasks held, where no other name is; if there is no room, not at
     /// all.</summary>
     private void WriteBeside(Frame frame, SKPoint at, string name, int held, SKColor colour)
     {
         const float Away = 13, Height = 17;
         string count = held > 0 ? $"  {held}" : "";
-        float wide = _small.MeasureText(name), width = wide + _small.MeasureText(count);
+        float wide = Small.MeasureText(name), width = wide + Small.MeasureText(count);
         foreach ((float x, float y) in (ReadOnlySpan<(float, float)>)
         [
             (Away, 5), (-Away - width, 5), (-width / 2, -Away), (-width / 2, Away + 10),
@@ -123,8 +115,8 @@ internal sealed class AgentDrawing(PlaybackReader run, Camera camera) : IDisposa
             if (room.Left > 0 && room.Right < VideoFile.Width && !_names.Exists(room.IntersectsWith))
             {
                 _names.Add(room);
-                frame.Text(name, at.X + x, at.Y + y, _small, colour);
-                frame.Text(count, at.X + x + wide, at.Y + y, _small, Faint);
+                frame.Text(name, at.X + x, at.Y + y, Small, colour);
+                frame.Text(count, at.X + x + wide, at.Y + y, Small, Faint);
                 return;
             }
         }

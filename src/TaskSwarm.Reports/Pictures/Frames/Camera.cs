@@ -54,13 +54,9 @@ internal sealed class Camera
     /// <summary>A parallel projection; a volume is turned by 20 degrees and seen from 35 degrees above.</summary>
     private SKPoint Flat(SKPoint3 at)
     {
-        if (!_isVolume)
-        {
-            return new SKPoint(at.X, at.Y);
-        }
-
         const float Cos = 0.940f, Sin = 0.342f, Up = 0.819f, Depth = 0.574f;
-        return new SKPoint((at.X * Cos) + (at.Y * Sin), (((at.Y * Cos) - (at.X * Sin)) * Depth) + (at.Z * Up));
+        return !_isVolume ? new SKPoint(at.X, at.Y)
+            : new SKPoint((at.X * Cos) + (at.Y * Sin), (((at.Y * Cos) - (at.X * Sin)) * Depth) + (at.Z * Up));
     }
 
     private IEnumerable<(SKPoint From, SKPoint To)> Grid(double[] min, double[] max)
@@ -69,14 +65,9 @@ internal sealed class Camera
         double power = Math.Pow(10, Math.Floor(Math.Log10(Math.Max(size, 1e-9))));
         double step = power * (size / power < 2 ? 2 : size / power < 5 ? 5 : 10);
         SKPoint At(double x, double y) => Show(new SKPoint3((float)x, (float)y, (float)Math.Min(0, min[2])));
-        for (double x = Math.Ceiling(min[0] / step) * step; x <= max[0]; x += step)
-        {
-            yield return (At(x, min[1]), At(x, max[1]));
-        }
-
-        for (double y = Math.Ceiling(min[1] / step) * step; y <= max[1]; y += step)
-        {
-            yield return (At(min[0], y), At(max[0], y));
-        }
+        IEnumerable<double> Along(int axis) =>
+            Enumerable.InfiniteSequence(Math.Ceiling(min[axis] / step) * step, step).TakeWhile(at => at <= max[axis]);
+        return Along(0).Select(x => (At(x, min[1]), At(x, max[1])))
+            .Concat(Along(1).Select(y => (At(min[0], y), At(max[0], y))));
     }
 }

@@ -6,7 +6,7 @@ namespace TaskSwarm.Reports.Pictures.Frames;
 /// <summary>Draws the frames of a video: the world and its agents, below a clock, above the incidents.</summary>
 /// <param name="run">The run.</param>
 /// <param name="length">How long the video lasts, s.</param>
-internal sealed class FrameDrawing(PlaybackReader run, double length) : IDisposable
+internal sealed class FrameDrawing(PlaybackReader run, double length)
 {
     private const float Margin = 48;
     private const float Above = 84;
@@ -19,8 +19,8 @@ internal sealed class FrameDrawing(PlaybackReader run, double length) : IDisposa
     /// <summary>Where the world is in a frame.</summary>
     public static readonly SKRect Area = new(Margin, Above, VideoFile.Width - Margin, VideoFile.Height - Below);
 
-    /// <summary>The moments that are incidents; others, such as awards, are too many.</summary>
-    private static readonly string[] IncidentKinds = ["crash", "stop", "recovery", "loss", "fault", "late"];
+    private static readonly SKFont Normal = new(EmbeddedFont.Typeface, 17);
+    private static readonly SKFont Large = new(EmbeddedFont.Typeface, 26);
 
     private readonly PlaybackHeader _header = run.Header;
     private readonly Camera _camera = new(run.Header, Area);
@@ -28,9 +28,7 @@ internal sealed class FrameDrawing(PlaybackReader run, double length) : IDisposa
     private readonly AgentDrawing _agents = new(run, new Camera(run.Header, Area));
     private readonly double _firstTick = run.Header.Begin / run.Header.Tick;
     private readonly double _ticks = (run.Header.End - run.Header.Begin) / run.Header.Tick;
-    private readonly SKFont _text = new(EmbeddedFont.Typeface, 17);
-    private readonly SKFont _title = new(EmbeddedFont.Typeface, 26);
-    private readonly Incident[] _incidents = ReadIncidents(run);
+    private readonly Incident[] _incidents = [.. IncidentsOf(run)];
     private readonly SKPoint?[] _places = new SKPoint?[run.Header.AgentCount];
 
     /// <summary>Draws the frame at a part of the video, from 0 to 1.</summary>
@@ -55,40 +53,28 @@ internal sealed class FrameDrawing(PlaybackReader run, double length) : IDisposa
         DrawTimeBar(frame, part);
     }
 
-    public void Dispose()
-    {
-        _agents.Dispose();
-        _text.Dispose();
-        _title.Dispose();
-    }
-
-    private static Incident[] ReadIncidents(PlaybackReader run)
+    /// <summary>The moments that are incidents; others, such as awards, are too many.</summary>
+    internal static IEnumerable<Incident> IncidentsOf(PlaybackReader run)
     {
         (uint[] times, byte[] kinds) = (run.Column<uint>("moment.time"), run.Column<byte>("moment.kind"));
         (int[] agents, int[] tasks) = (run.Column<int>("moment.agent"), run.Column<int>("moment.task"));
         uint[] texts = run.Column<uint>("moment.text");
-        string Caption(int i)
-        {
-            string who = tasks[i] >= 0 ? run.Header.Tasks[tasks[i]]
-                : agents[i] >= 0 && agents[i] < run.Header.Agents.Count ? run.Header.Agents[agents[i]]
-                : "somebody";
-            string text = run.Header.Texts[(int)texts[i]];
-            return run.Header.MomentKinds[kinds[i]] switch
+        return from i in Enumerable.Range(0, times.Length)
+            let kind = run.Header.MomentKinds[kinds[i]]
+            let agent = run.Header.Agents.ElementAtOrDefault(agents[i]) ?? "somebody"
+            let who = tasks[i] >= 0 ? run.Header.Tasks[tasks[i]] : agent
+            let text = run.Header.Texts[(int)texts[i]].Replace(MomentLog.AgentsName, agent, StringComparison.Ordinal)
+            let caption = kind switch
             {
-                "crash" => $"{who} crashes: {text}",
+                "crash" => text == "" ? $"{who} crashes" : $"{who} crashes: {text}",
                 "recovery" => $"{who} is up again",
                 "stop" => $"{who} does not come back",
                 "late" => $"{who} is late by {text}",
-                _ => $"{who}: {text}",
-            };
-        }
-
-        return
-        [
-            .. times.Select((time, i) => (time, Kind: run.Header.MomentKinds[kinds[i]], i))
-                .Where(m => IncidentKinds.Contains(m.Kind))
-                .Select(m => new Incident(m.time, m.Kind == "recovery" ? Good : Bad, agents[m.i], Caption(m.i))),
-        ];
+                "loss" or "fault" => $"{who}: {text}",
+                _ => null,
+            }
+            where caption is not null
+            select new Incident(times[i], kind == "recovery" ? Good : Bad, agents[i], caption);
     }
 
     private void DrawFlashes(Frame frame)
@@ -105,21 +91,21 @@ internal sealed class FrameDrawing(PlaybackReader run, double length) : IDisposa
 
     private void DrawTexts(Frame frame)
     {
-        frame.Text(_header.Run.Name, Margin, 46, _title, Ink);
-        frame.Text($"{_header.Run.Kind}, {_header.Run.Strategy}", Margin, 70, _text, Faint);
-        frame.Text(Clock(frame.Tick), VideoFile.Width - Margin, 46, _title, Ink, SKTextAlign.Right);
+        frame.Text(_header.Run.Name, Margin, 46, Large, Ink);
+        frame.Text($"{_header.Run.Kind}, {_header.Run.Strategy}", Margin, 70, Normal, Faint);
+        frame.Text(Clock(frame.Tick), VideoFile.Width - Margin, 46, Large, Ink, SKTextAlign.Right);
         if (_header.Tasks.Count is > 0 and int tasks)
         {
             int done = Enumerable.Range(0, tasks).Count(t => run.ChangeOf(t, frame.Tick) == "completed");
             frame.Text(
                 string.Create(CultureInfo.InvariantCulture, $"{done:N0} of {tasks:N0} tasks done"),
-                VideoFile.Width - Margin, 70, _text, Faint, SKTextAlign.Right);
+                VideoFile.Width - Margin, 70, Normal, Faint, SKTextAlign.Right);
         }
 
         float line = VideoFile.Height - 40;
         foreach (Incident incident in Recent(frame, CaptionLasts).TakeLast(2).Reverse())
         {
-            frame.Text($"{Clock(incident.Tick)}  {incident.Text}", Margin, line, _text, incident.Colour);
+            frame.Text($"{Clock(incident.Tick)}  {incident.Text}", Margin, line, Normal, incident.Colour);
             line -= 24;
         }
     }
@@ -157,5 +143,5 @@ internal sealed class FrameDrawing(PlaybackReader run, double length) : IDisposa
     }
 
     /// <summary>A fault, a loss or a recovery.</summary>
-    private readonly record struct Incident(uint Tick, SKColor Colour, int Agent, string Text);
+    internal readonly record struct Incident(uint Tick, SKColor Colour, int Agent, string Text);
 }

@@ -52,8 +52,7 @@ internal sealed class PlaybackReader
         int next = Math.Min(row + 1, to - 1);
         double span = (double)_path.Time[next] - _path.Time[row];
         double part = span > 0 ? Math.Clamp((tick - _path.Time[row]) / span, 0, 1) : 0;
-        return Place(
-            Between(_pathX, row, next, part), Between(_pathY, row, next, part), Between(_pathZ, row, next, part));
+        return Between(row, next, part);
     }
 
     /// <summary>The points at which an agent's path bends between two ticks, with the ends, oldest first. Two points at
@@ -61,18 +60,10 @@ internal sealed class PlaybackReader
     public IEnumerable<(double Tick, SKPoint3 At)> PathOf(int agent, double from, double to)
     {
         (int first, int end) = _path.Of(agent);
-        if (end - first < 2)
-        {
-            yield break;
-        }
-
-        yield return (from, PositionAt(agent, from)!.Value);
-        for (int row = LastUpTo(_path.Time, first, end, from) + 1; row < end && _path.Time[row] < to; row++)
-        {
-            yield return (_path.Time[row], Place(_pathX[row], _pathY[row], _pathZ.Length == 0 ? 0 : _pathZ[row]));
-        }
-
-        yield return (to, PositionAt(agent, to)!.Value);
+        int next = LastUpTo(_path.Time, first, end, from) + 1;
+        return end - first < 2 ? [] : Enumerable.Range(next, end - next).TakeWhile(row => _path.Time[row] < to)
+            .Select(row => ((double)_path.Time[row], Between(row, row, 0)))
+            .Prepend((from, PositionAt(agent, from)!.Value)).Append((to, PositionAt(agent, to)!.Value));
     }
 
     /// <summary>An agent's status and the number of tasks that it holds.</summary>
@@ -114,14 +105,14 @@ internal sealed class PlaybackReader
 
     private SKPoint3 Place(double x, double y, double z) => new(Along(x, 0), Along(y, 1), Along(z, 2));
 
-    private float Along(double stored, int axis)
-    {
-        PlaybackBox box = Header.Box;
-        return (float)(box.Min[axis] + (stored / ushort.MaxValue * (box.Max[axis] - box.Min[axis])));
-    }
+    private float Along(double stored, int axis) =>
+        (float)(Header.Box.Min[axis] + (stored / ushort.MaxValue * (Header.Box.Max[axis] - Header.Box.Min[axis])));
 
-    private static double Between(ushort[] values, int row, int next, double part) =>
-        values.Length == 0 ? 0 : values[row] + (part * (values[next] - values[row]));
+    private SKPoint3 Between(int row, int next, double part)
+    {
+        double Of(ushort[] values) => values.Length == 0 ? 0 : values[row] + (part * (values[next] - values[row]));
+        return Place(Of(_pathX), Of(_pathY), Of(_pathZ));
+    }
 
     /// <summary>Rows in order of their owners and, for each owner, of time.</summary>
     private sealed record Rows(uint[] First, uint[] Time)

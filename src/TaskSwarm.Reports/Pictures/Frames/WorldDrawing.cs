@@ -11,7 +11,10 @@ internal sealed class WorldDrawing(PlaybackReader run, Camera camera)
     /// <summary>How long a message is seen, in seconds of the video.</summary>
     private const double MessageLasts = 0.3;
 
-    private readonly (SKPoint From, SKPoint To)?[] _tasks = ReadTasks(run, camera);
+    private readonly (SKPoint From, SKPoint To)?[] _tasks = [.. run.Column<byte>("task.placed")
+        .Zip(run.Places("task.x", "task.y", "task.z"), run.Places("task.toX", "task.toY", "task.toZ"))
+        .Select(t => t.First == 0 ? ((SKPoint, SKPoint)?)null : (camera.Show(t.Second), camera.Show(t.Third)))];
+
     private readonly (int From, int To)[] _edges = run.Pairs("edge");
     private readonly (int From, int To)[] _links = run.Pairs("link");
     private readonly (int From, int To)[] _messages = run.Pairs("message");
@@ -100,15 +103,5 @@ internal sealed class WorldDrawing(PlaybackReader run, Camera camera)
                 frame.Line(from, to, (_received[i] == PlaybackClock.Never ? Bad : Ink).WithAlpha(alpha), 1);
             }
         }
-    }
-
-    private static (SKPoint From, SKPoint To)?[] ReadTasks(PlaybackReader run, Camera camera)
-    {
-        SKPoint3[] from = run.Places("task.x", "task.y", "task.z"), to = run.Places("task.toX", "task.toY", "task.toZ");
-        return
-        [
-            .. run.Column<byte>("task.placed").Select(
-                (placed, i) => placed == 0 ? ((SKPoint, SKPoint)?)null : (camera.Show(from[i]), camera.Show(to[i]))),
-        ];
     }
 }
