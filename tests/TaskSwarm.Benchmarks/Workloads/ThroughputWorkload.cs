@@ -13,8 +13,9 @@ internal static class ThroughputWorkload
     /// <summary>Prints millions of units per second, for the cases of up to <paramref name="maxAgents"/>.</summary>
     public static int Run(int repeats, int maxAgents)
     {
-        Console.WriteLine("| workload | agents | baseline | threads | actors | two workers | bytes per agent |");
-        Console.WriteLine("|---|---:|---:|---:|---:|---:|---:|");
+        Console.WriteLine(
+            "| workload | agents | baseline | threads | actors | actors / baseline | two workers | bytes per agent |");
+        Console.WriteLine("|---|---:|---:|---:|---:|---:|---:|---:|");
         foreach ((string name, int agents) in Cases.Where(each => each.Agents <= maxAgents))
         {
             var options = new WorkloadOptions
@@ -28,13 +29,13 @@ internal static class ThroughputWorkload
 
             // Also the warm-up, so its rate is not used.
             long bytes = WorkloadRunner.Measure(options with { Repeats = 1, Memory = true }).BytesPerAgent;
-            WorkloadResult threads = WorkloadRunner.Measure(options with { Host = "threads", Peer = true });
-            double actors = WorkloadRunner.Measure(options).PerSecond;
+            double threads = WorkloadRunner.Measure(options with { Host = "threads" }).PerSecond;
+            WorkloadResult actors = WorkloadRunner.Measure(options with { Peer = true });
             double twoWorkers = WorkloadRunner.Measure(options with { Workers = 2 }).PerSecond;
             Console.WriteLine(
-                Invariant($"| {name} | {agents:N0} | {threads.PeerPerSecond / 1e6:0.0} | ")
-                + Invariant($"{threads.PerSecond / 1e6:0.0} | {actors / 1e6:0.0} | {twoWorkers / 1e6:0.0} | ")
-                + Invariant($"{bytes:N0} |"));
+                Invariant($"| {name} | {agents:N0} | {actors.PeerPerSecond / 1e6:0.0} | ")
+                + Invariant($"{threads / 1e6:0.0} | {actors.PerSecond / 1e6:0.0} | {actors.Ratio:0.00} | ")
+                + Invariant($"{twoWorkers / 1e6:0.0} | {bytes:N0} |"));
         }
 
         return 0;
