@@ -162,9 +162,12 @@ internal sealed class SingleRuns(ScenarioLoader loader, ClusterSettings settings
 
         // A container whose processes together exceed its memory is killed as a whole.
         long all = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes;
+        long heap = isAlone ? all : Math.Min(all, Math.Max(LeastHeap, all / Cores));
         ProcessStartInfo start = settings.Worker!();
-        start.Environment["DOTNET_GCHeapHardLimit"] =
-            $"{(isAlone ? all : Math.Min(all, Math.Max(LeastHeap, all / Cores))):x}";
+        start.Environment["DOTNET_GCHeapHardLimit"] = $"{heap:x}";
+
+        // With the address space that it reserves for a small heap, .NET 10 may crash where it should throw.
+        start.Environment["DOTNET_GCRegionRange"] = $"{Math.Max(5 * heap, 4L << 30):x}";
         start.Environment[WorkerVariable] = "1";
         return Process.Start(start)!;
     }
