@@ -2,7 +2,6 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
-using TaskSwarm.App;
 using TaskSwarm.App.Clusters;
 using TaskSwarm.App.Output;
 
@@ -52,7 +51,7 @@ internal static class TrialsWorkload
     private static string Sweep(int trials, params string[] options)
     {
         using var report = new StringWriter();
-        int code = CommandLine.Run(
+        int code = App.CommandLine.Run(
             ["sweep", "scenarios/logistics/city-couriers.yaml", "--set", $"seed=1..{trials}", .. options],
             new Terminal { Out = report, Error = new StatusWriter(Console.Error, watched: false) }, Shipped.Catalog);
         return code == 0 ? report.ToString() : throw new InvalidOperationException("The sweep has failed.");
