@@ -290,6 +290,10 @@ public sealed class ContractNetInitiator
         (open.Announcement, open.Attempt) = (announcements + 1, attempts);
     }
 
+    /// <summary>Takes a result that a former initiator of the task has received and acknowledged.</summary>
+    internal void OnRelayed(AgentContext context, AgentId by, InformDone done) =>
+        ReportAll(context, _holders.Hear(context, by, done, isRelayed: true));
+
     /// <summary>Closes a task as failed and notifies its holder, if any.</summary>
     public void Abandon(AgentContext context, TaskId task, Reason reason)
     {

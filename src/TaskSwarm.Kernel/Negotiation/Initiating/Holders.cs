@@ -11,10 +11,10 @@ internal sealed class Holders(
 {
     private readonly SortedDictionary<int, int> _doneBy = [];
 
-    public IEnumerable<Outcome> Hear(AgentContext context, AgentId by, InformDone done)
+    public IEnumerable<Outcome> Hear(AgentContext context, AgentId by, InformDone done, bool isRelayed = false)
     {
         TaskId task = done.Conversation.Task;
-        if (options.Heartbeat.Micros > 0)
+        if (options.Heartbeat.Micros > 0 && !isRelayed)
         {
             context.Send(by, new Acknowledge(done.Conversation, done.Round, done.Attempt));
         }

@@ -103,7 +103,7 @@ internal sealed class DistrictDispatcher : FleetDispatcher, IInitiatorHost, IDel
                     AwaitCall(task.Id);
                     break;
                 case LateReport late:
-                    ContractNet.OnMessage(context, late.By, late.Report);
+                    ContractNet.OnRelayed(context, late.By, late.Report);
                     break;
                 case Idle idle:
                     _idleAfter[sender] = idle.Closed;

@@ -68,6 +68,7 @@ public sealed class DistrictTests : DispatcherTest
             "{ name: a, delivery: { at: [2km, 0km], service: 10min } }",
             "faults: [{ at: 13min, cut: { between: west }, for: 15min }]"));
 
+        result.Violations.ShouldBeEmpty();
         events.Of<TourBegan>().Count().ShouldBe(2);
         events.Of<StopServed>().ShouldHaveSingleItem();
         result.Ledger.Tasks.ShouldHaveSingleItem().EndedAt.Seconds.ShouldBe(22 * 60);
