@@ -1,4 +1,5 @@
 // Follows a run with Akka.Persistence.Query, from its first event until it ends. Only the serializer is TaskSwarm's.
+// Runs without epochs, and those that ended before format 4 of the store, do not mark their end.
 using System.Text.Json;
 using Akka.Actor;
 using Akka.Configuration;

@@ -18,7 +18,7 @@ public sealed class RunStore : IAsyncDisposable
 
     private readonly Database _database;
     private readonly CancellationTokenSource _closing = new();
-    private ImmutableList<Task> _loops = [];
+    private ImmutableList<Task> _work = [];
 
     private RunStore(Database database) => _database = database;
 
@@ -46,14 +46,15 @@ public sealed class RunStore : IAsyncDisposable
         var store = new RunStore(database);
         try
         {
-            // Who may create a store is about to write: the plugin starts while the run is prepared.
-            _ = database.Options.CreateIfMissing ? database.StartAsync() : null;
             const string During = "while it was opened";
             await database.ReadAsync(During, () => database.WatchAsync(During, async () =>
             {
                 await database.PrepareAsync(cancellation);
                 return true;
             }));
+
+            // Who may create a store is about to write.
+            store._work = database.Options.CreateIfMissing ? [store.WarmUpAsync()] : [];
             return store;
         }
         catch
@@ -282,7 +283,7 @@ public sealed class RunStore : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         await _closing.CancelAsync();
-        await Task.WhenAny(Task.WhenAll(_loops), Task.Delay(CloseLimit));
+        await Task.WhenAny(Task.WhenAll(_work), Task.Delay(CloseLimit));
         await _database.DisposeAsync();
     }
 
@@ -302,6 +303,13 @@ public sealed class RunStore : IAsyncDisposable
 
     internal Session Reading(string during, CancellationToken stop) => new(_database, during, null, stop);
 
+    /// <summary>Starts the plugin while a run is prepared. A failure is left to the first commit.</summary>
+    private async Task WarmUpAsync()
+    {
+        PersistenceSystem system = await _database.StartAsync();
+        await system.UseAsync(_database, s => s.WarmUpAsync(_closing.Token));
+    }
+
     private async Task<RunWriter> StartAsync(Func<RunClaim, Task<ClaimedRun>> claim, string layoutId)
     {
         var owner = Owner.Create();
@@ -310,7 +318,7 @@ public sealed class RunStore : IAsyncDisposable
         {
             ClaimedRun run = await claim(new RunClaim(owner));
             var loop = new CommitLoop(_database, run, new RunJournal(_database, run.Record.Id), _closing.Token);
-            ImmutableInterlocked.Update(ref _loops, all => all.RemoveAll(other => other.IsCompleted).Add(loop.Ended));
+            ImmutableInterlocked.Update(ref _work, all => all.RemoveAll(other => other.IsCompleted).Add(loop.Ended));
             return new RunWriter(_database, run, loop, layoutId, () => ReadBackAsync(run.Record.Id));
         }
         catch

@@ -14,8 +14,8 @@ using LinqToDB.Interceptors;
 namespace TaskSwarm.Store.Databases;
 
 /// <summary>Akka.Persistence.Sql on a store's database, in an actor system that outlives those of runs.</summary>
-/// <remarks>Each instance of the plugin compiles its queries anew, which takes longer than a short run. So a store
-/// that is closed leaves its system to the next.</remarks>
+/// <remarks>Starting and stopping one takes longer than a short run, so a store that is closed leaves its system to
+/// the next.</remarks>
 internal sealed class PersistenceSystem : IEntityServiceInterceptor
 {
     private static readonly ConcurrentDictionary<string, ConcurrentStack<PersistenceSystem>> Idle = [];
@@ -23,6 +23,7 @@ internal sealed class PersistenceSystem : IEntityServiceInterceptor
     private readonly Lazy<SqlReadJournal> _queries;
     private volatile Database? _database;
     private int _unanswered;
+    private bool _isWarm;
 
     private PersistenceSystem(string provider)
     {
@@ -87,10 +88,18 @@ internal sealed class PersistenceSystem : IEntityServiceInterceptor
     public async Task<T> UseAsync<T>(Database user, Func<PersistenceSystem, Task<T>> request)
     {
         Interlocked.Increment(ref _unanswered);
-        ObjectDisposedException.ThrowIf(_database != user, user);
-        T answer = await request(this);
+        T answer = _database == user ? await request(this) : throw new StoreException($"{user.Address} is closed.");
         Interlocked.Decrement(ref _unanswered);
         return answer;
+    }
+
+    /// <summary>Recovers an id without events, since the first query of a process has much to compile.</summary>
+    public async Task<object?> WarmUpAsync(CancellationToken needless)
+    {
+        await Journal.Ask(new Identify(null), CancellationToken.None);
+        return needless.IsCancellationRequested || Interlocked.Exchange(ref _isWarm, true)
+            ? null
+            : await Journal.Ask<object>(asker => new ReplayMessages(1, 0, 0, ":", asker), null, CancellationToken.None);
     }
 
     public async Task<IReadOnlyList<EventEnvelope>> EventsAsync(string run, long from, long to)
