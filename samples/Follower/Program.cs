@@ -7,7 +7,6 @@ using Akka.Persistence.Query;
 using Akka.Persistence.Sql;
 using Akka.Persistence.Sql.Query;
 using Akka.Streams.Dsl;
-using TaskSwarm.Kernel.Events;
 using TaskSwarm.Store;
 
 if (args is not [string store, string run] || !(File.Exists(store) || store.Contains(';', StringComparison.Ordinal)))

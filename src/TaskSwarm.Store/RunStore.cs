@@ -16,16 +16,15 @@ public sealed class RunStore : IAsyncDisposable
 
     private static readonly TimeSpan CloseLimit = TimeSpan.FromSeconds(10);
 
-    private readonly Database _database;
     private readonly CancellationTokenSource _closing = new();
     private ImmutableList<Task> _work = [];
 
-    private RunStore(Database database) => _database = database;
+    private RunStore(Database database) => Database = database;
 
     /// <summary>The store's address.</summary>
-    public StoreAddress Address => _database.Address;
+    public StoreAddress Address => Database.Address;
 
-    internal Database Database => _database;
+    internal Database Database { get; }
 
     /// <summary>Opens a store, and creates missing tables.</summary>
     /// <remarks>A store of an older version is read as it is, and migrated when a run is created or
@@ -82,7 +81,7 @@ public sealed class RunStore : IAsyncDisposable
         }
 
         return await StartAsync(
-            claim => _database.RetryAsync("while a run was created", s => claim.CreateAsync(s, draft), cancellation),
+            claim => Database.RetryAsync("while a run was created", s => claim.CreateAsync(s, draft), cancellation),
             draft.LayoutId);
     }
 
@@ -99,7 +98,7 @@ public sealed class RunStore : IAsyncDisposable
     /// <exception cref="StoreCorruptException">The last epoch is damaged, or epochs are missing.</exception>
     /// <exception cref="StoreUnavailableException">The database failed for longer than the timeout.</exception>
     public Task<RunWriter> ContinueAsync(string runId, CancellationToken cancellation = default) =>
-        StartAsync(claim => claim.ContinueAsync(_database, runId, cancellation), layoutId: "");
+        StartAsync(claim => claim.ContinueAsync(Database, runId, cancellation), layoutId: "");
 
     /// <summary>The runs that match a filter, and the damaged ones.</summary>
     /// <param name="filter">The filter, or null for all runs.</param>
@@ -261,7 +260,7 @@ public sealed class RunStore : IAsyncDisposable
     /// <summary>Size of the whole store on disk, in bytes.</summary>
     /// <param name="cancellation">Cancels the reading.</param>
     public Task<long> SizeAsync(CancellationToken cancellation = default) =>
-        _database.SizeAsync(Reading("while its size was read", cancellation));
+        Database.SizeAsync(Reading("while its size was read", cancellation));
 
     /// <summary>
     /// Deletes a run and reclaims its space. A run with forks cannot be deleted, since they share its epochs.
@@ -272,10 +271,10 @@ public sealed class RunStore : IAsyncDisposable
     /// <exception cref="RunOwnedException">A writer owns it.</exception>
     /// <exception cref="StoreException">The run has forks; the message names them.</exception>
     public Task DeleteAsync(string runId, CancellationToken cancellation = default) =>
-        _database.ReadAsync("while a run was deleted", () => _database.UseAsync(async session =>
+        Database.ReadAsync("while a run was deleted", () => Database.UseAsync(async session =>
         {
             await RunTable.DeleteAsync(session, runId);
-            await _database.ReclaimAsync(session);
+            await Database.ReclaimAsync(session);
             return true;
         }, cancellation));
 
@@ -284,30 +283,30 @@ public sealed class RunStore : IAsyncDisposable
     {
         await _closing.CancelAsync();
         await Task.WhenAny(Task.WhenAll(_work), Task.Delay(CloseLimit));
-        await _database.DisposeAsync();
+        await Database.DisposeAsync();
     }
 
     /// <summary>Gives another actor system a journal in this store, for persistence ids that no run can have.</summary>
     /// <returns>The id of the plugin.</returns>
     internal Task<string> AddJournalAsync(ActorSystem system, CancellationToken cancellation = default) =>
-        _database.RetryAsync("while it was opened", async session =>
+        Database.RetryAsync("while it was opened", async session =>
         {
-            await _database.MigrateAsync(session);
-            return PersistenceSystem.AddJournal(system, _database);
+            await Database.MigrateAsync(session);
+            return PersistenceSystem.AddJournal(system, Database);
         }, cancellation);
 
     /// <summary>Stores a part of a snapshot from any process, while the run has a writer.</summary>
     /// <returns>A reference for <see cref="SnapshotBlock.Parts"/>.</returns>
     internal async Task<byte[]> AddSnapshotPartAsync(string runId, ReadOnlySequence<byte> part) =>
-        (await PieceTable.WriteAsync(_database, runId, null, part, _closing.Token)).Pack(0);
+        (await PieceTable.WriteAsync(Database, runId, null, part, _closing.Token)).Pack(0);
 
-    internal Session Reading(string during, CancellationToken stop) => new(_database, during, null, stop);
+    internal Session Reading(string during, CancellationToken stop) => new(Database, during, null, stop);
 
     /// <summary>Starts the plugin while a run is prepared. A failure is left to the first commit.</summary>
     private async Task WarmUpAsync()
     {
-        PersistenceSystem system = await _database.StartAsync();
-        await system.UseAsync(_database, s => s.WarmUpAsync(_closing.Token));
+        PersistenceSystem system = await Database.StartAsync();
+        await system.UseAsync(Database, s => s.WarmUpAsync(_closing.Token));
     }
 
     private async Task<RunWriter> StartAsync(Func<RunClaim, Task<ClaimedRun>> claim, string layoutId)
@@ -317,9 +316,9 @@ public sealed class RunStore : IAsyncDisposable
         try
         {
             ClaimedRun run = await claim(new RunClaim(owner));
-            var loop = new CommitLoop(_database, run, new RunJournal(_database, run.Record.Id), _closing.Token);
+            var loop = new CommitLoop(Database, run, new RunJournal(Database, run.Record.Id), _closing.Token);
             ImmutableInterlocked.Update(ref _work, all => all.RemoveAll(other => other.IsCompleted).Add(loop.Ended));
-            return new RunWriter(_database, run, loop, layoutId, () => ReadBackAsync(run.Record.Id));
+            return new RunWriter(Database, run, loop, layoutId, () => ReadBackAsync(run.Record.Id));
         }
         catch
         {
@@ -332,10 +331,10 @@ public sealed class RunStore : IAsyncDisposable
     /// <exception cref="StoreCorruptException">Something is missing or damaged.</exception>
     private async Task ReadBackAsync(string run)
     {
-        if (_database.Reopen())
+        if (Database.Reopen())
         {
             Session session = Reading("while a run was checked", CancellationToken.None);
-            RunRow row = await RunTable.GetAsync(session, run) ?? throw _database.Lost(run);
+            RunRow row = await RunTable.GetAsync(session, run) ?? throw Database.Lost(run);
             await FindAsync(run);
             await EpochChain.CheckTailAsync(session, row, 1);
             await SnapshotTable.CheckAsync(session, new Stretch(row, row.Record.Epochs));

@@ -65,7 +65,7 @@ internal abstract partial class Database
         }
     }
 
-    /// <summary>Creates the first schema and migrates it in one transaction, unless another process was first.</summary>
+    /// <summary>Creates and migrates the schema in one transaction, unless another process was first.</summary>
     protected async Task CreateAsync(Session session, string schema)
     {
         await using DbTransaction transaction = await BeginSchemaChangeAsync(session);

@@ -11,10 +11,13 @@ internal abstract partial class Database(StoreAddress address, StoreOptions opti
     public const long Created = 0x4000_0000_0000_0000;
 
     private static readonly TimeSpan ProbeTime = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan Silence = TimeSpan.FromSeconds(5);
 
     private Task<PersistenceSystem>? _persistence;
     private object? _starting;
     private int _closings;
+    private int _overdue;
+    private bool _isReported;
 
     public StoreAddress Address => address;
 
@@ -79,6 +82,46 @@ internal abstract partial class Database(StoreAddress address, StoreOptions opti
     /// <summary>Runs a short request, and reports a database that hangs.</summary>
     public Task<T> RequestAsync<T>(string during, Func<Session, Task<T>> request, CancellationToken cancellation) =>
         WatchAsync(during, () => UseAsync(request, cancellation));
+
+    public void Report(FormattableString trouble) =>
+        Options.OnTrouble?.Invoke($"The store {Address} {FormattableString.Invariant(trouble)}.");
+
+    /// <summary>Runs a request that takes far less than <see cref="Silence"/> if all is well. Otherwise it tells
+    /// the user: once, however many requests wait.</summary>
+    /// <param name="during">What the request is part of, such as "while runs were listed".</param>
+    /// <param name="request">The request; it may block its thread, as SQLite does.</param>
+    public async Task<T> WatchAsync<T>(string during, Func<Task<T>> request)
+    {
+        (long since, int late) = (Options.Clock.GetTimestamp(), 0);
+        using var silence = new CancellationTokenSource(Silence, Options.Clock);
+        T answer;
+        try
+        {
+            // Its disposal waits for a running callback.
+            using CancellationTokenRegistration alarm = silence.Token.Register(() =>
+            {
+                late = 1;
+                Interlocked.Increment(ref _overdue);
+                if (!Interlocked.Exchange(ref _isReported, true))
+                {
+                    Report($"has not answered for {Silence.TotalSeconds} s ({during})");
+                }
+            });
+            answer = await request();
+        }
+        finally
+        {
+            Interlocked.Add(ref _overdue, -late);
+        }
+
+        // After a request that failed, its caller reports how it went on.
+        if (Volatile.Read(ref _overdue) == 0 && Interlocked.Exchange(ref _isReported, false) && late > 0)
+        {
+            Report($"answers again after {Options.Clock.GetElapsedTime(since).TotalSeconds:0.0} s");
+        }
+
+        return answer;
+    }
 
     /// <summary>
     /// Forces new connections, so that they see what other programs would see. False if the database is a server, whose

@@ -128,6 +128,6 @@ internal sealed class PersistenceSystem : IEntityServiceInterceptor
 
     private static Config Plugin(string provider, string connection) => Settings().GetConfig("plugin").WithFallback($"""
         provider-name = "{provider}"
-        connection-string = "{connection.Replace(@"\", @"\\").Replace("\"", "\\\"")}"
+        connection-string = "{string.Concat(connection.Select(c => c is '"' or '\\' ? $"\\{c}" : $"{c}"))}"
         """);
 }

@@ -192,7 +192,8 @@ internal sealed class SqliteDatabase(StoreAddress address, StoreOptions options)
     /// the file, with permissions that prevent other users from writing later.
     /// </summary>
     private SqliteConnection ConnectReadOnly() => Connect(
-        !SqliteFiles.HasLog(_path) ? $"file:{Uri.EscapeDataString(_path).Replace("%2F", "/")}?immutable=1"
+        !SqliteFiles.HasLog(_path)
+            ? $"file:{Uri.EscapeDataString(_path).Replace("%2F", "/", StringComparison.Ordinal)}?immutable=1"
         : File.Exists(_path + "-shm") ? _path
         : throw new StoreException($"{Address} is read-only, and its last changes are still in {_path}-wal, which "
             + "cannot be read without write access. Copy both files to a writable folder, and give that address."),
