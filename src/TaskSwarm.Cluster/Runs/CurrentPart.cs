@@ -144,6 +144,8 @@ internal sealed class CurrentPart(Func<RunOrder, Simulation> load)
                 Direct = TrySend,
                 Borders = new Borders(part, plan: null),
             };
+            using var store = new PartStore(part.Order, exchange.Broken);
+            exchange.StorePart = store.Add;
             run.Distribute(part.MyRegions, commitsEvents: false, exchange);
             run.Stopping = exchange.Broken;
             if (!Open(exchange, send))
