@@ -36,11 +36,11 @@ async Task<int> RunAsync() => (Option("--workload") ?? "") switch
     PersistenceWorkload.Name => await PersistenceWorkload.RunAsync(Count("--repeats", 4), Option("--only") ?? ""),
     LargeStateWorkload.Name => await LargeStateWorkload.RunAsync(
         Option("--store"), Number("--megabytes", 3072), Number("--nodes", 3)),
-    ClusterWorkload.Name => await ClusterWorkload.RunAsync(
-        Number("--nodes", 2), Number("--agents", 50_000), Count("--repeats", 3)),
     BarrierWorkload.Name => await BarrierWorkload.RunAsync(
         Numbers("--nodes", "1,2,3,4,6,8"), Number("--windows", 3000), Count("--repeats", 3)),
-    ScalingWorkload.Name => await ScalingWorkload.RunAsync(Option("--out"), Option("--points"), Count("--repeats", 2)),
+    ScalingWorkload.Name => ScalingWorkload.Run(
+        [.. args.Where(arg => arg.EndsWith(".yaml", StringComparison.Ordinal))], Option("--store") ?? "none"),
+    TrialsWorkload.Name => TrialsWorkload.Run(Count("--nodes", 4), Count("--trials", 400)),
     DirectoryWorkload.Name => DirectoryWorkload.Run(
         Numbers("--agents", "100,300,1000,10000"), Number("--most", 1000), Count("--first", 8), Count("--seeds", 5)),
     IdleWorkload.Name => await IdleWorkload.RunAsync(

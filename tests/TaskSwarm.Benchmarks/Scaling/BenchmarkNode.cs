@@ -15,16 +15,9 @@ internal static class BenchmarkNode
     /// <param name="seed">A member of the cluster.</param>
     public static async Task<int> ServeAsync(string seed)
     {
-        var delay = new DelayLine();
         await using var node = ClusterNode.Start(
             new ClusterSettings { SeedNodes = [seed], EndsWithClients = true, Configuration = Configuration },
-            order =>
-            {
-                var work = Work.Parse(order.Document);
-                delay.Micros = work.DelayMicros;
-                return work.Build();
-            },
-            Shipped.Loader, Logger.None, delay.Arrive);
+            order => Work.Parse(order.Document).Build(), Shipped.Loader, Logger.None);
         await node.Ended;
         return 0;
     }

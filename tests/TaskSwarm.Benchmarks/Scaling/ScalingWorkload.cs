@@ -1,113 +1,86 @@
+using System.Diagnostics;
+using TaskSwarm.Benchmarks.Growth;
+using static System.FormattableString;
+
 namespace TaskSwarm.Benchmarks.Scaling;
 
-/// <summary>
-/// Window time against nodes, agents, activity and latency: measured with 1 to 8 processes, fitted to a part of the
-/// points, validated on the others, and extrapolated to 100 nodes with 10 million agents. <c>--out DIR</c> for the
-/// points (<c>scaling.csv</c>) and a plot (<c>scaling.svg</c>); <c>--points FILE</c> fits earlier measurements.
-/// </summary>
+/// <summary>Scenario files on 1, 4 and 8 nodes of the built program with one worker each, by the processor time and
+/// memory of the busiest. Run it in the root of the working copy.</summary>
 internal static class ScalingWorkload
 {
     public const string Name = "scaling";
 
-    private const int Most = 8;
+    private const int LimitSeconds = 1200;
 
-    private static readonly (int Agents, int SleepMillis, int Windows)[] Loads =
-    [
-        (1_000, 1000, 400), (10_000, 1000, 300), (10_000, 100, 150), (100_000, 1000, 100), (100_000, 250, 60),
-        (300_000, 1000, 60),
-    ];
-
-    private static readonly int[] Counts = [1, 2, 3, 4, 6, Most];
-
-    /// <summary>Measures or reads the points; fits, validates and predicts.</summary>
     /// <returns>0 if all digests agree, else 1.</returns>
-    public static async Task<int> RunAsync(string? folder, string? known, int repeats)
+    public static int Run(string[] files, string store)
     {
-        List<ScalingPoint>? points = known is null ? await MeasureAsync(repeats) : ScalingFile.Read(known);
-        if (points is null)
+        Console.WriteLine("| scenario | one node (s) | gain on 4 | on 8 | estimate for 16 | for 100 | one node (MB) "
+            + "| coordinator of 4, 8 (MB) | others of 4, 8 (MB) |");
+        Console.WriteLine("|---|---:|---:|---:|---:|---:|---:|---:|---:|");
+        foreach (string file in files)
         {
-            return 1;
-        }
+            (Use one, Use four, Use eight) = (On(1, file, store), On(4, file, store), On(8, file, store));
+            if (four.Digest != one.Digest || eight.Digest != one.Digest)
+            {
+                Console.Error.WriteLine($"The digests of {file} differ.");
+                return 1;
+            }
 
-        var fit = new LeastSquares(
-            [.. points.Where(p => !p.IsHeldBack).Select(p => p.Row)],
-            [.. points.Where(p => !p.IsHeldBack).Select(p => p.Milliseconds)]);
-        ScalingReport.Print(points, fit);
-        if (folder is not null)
-        {
-            Directory.CreateDirectory(folder);
-            ScalingFile.Write(Path.Combine(folder, "scaling.csv"), points, fit);
-            ScalingPicture.Draw(points, fit, Path.Combine(folder, "scaling"));
+            // What a node uses beyond its share grows with the number of others, to each of which it reports.
+            double beyond = Math.Max(0, eight.Seconds - (one.Seconds / 8));
+            double slope = Math.Max(0, beyond - (four.Seconds - (one.Seconds / 4))) / 4;
+            double Gain(int nodes) => one.Seconds / ((one.Seconds / nodes) + beyond + (slope * (nodes - 8)));
+            Console.WriteLine(
+                Invariant($"| {Path.GetFileNameWithoutExtension(file)} | {one.Seconds:0.0} ")
+                + Invariant($"| {one.Seconds / four.Seconds:0.0} | {one.Seconds / eight.Seconds:0.0} ")
+                + Invariant($"| {Gain(16):0.0} | {Gain(100):0.0} | {one.Memory[0]} ")
+                + Invariant($"| {four.Memory[0]}, {eight.Memory[0]} ")
+                + Invariant($"| {four.Memory[1..].Max()}, {eight.Memory[1..].Max()} |"));
         }
 
         return 0;
     }
 
-    private static async Task<List<ScalingPoint>?> MeasureAsync(int repeats)
+    /// <summary>The first of two runs compiles the code and shows the memory; the second is timed.</summary>
+    private static Use On(int count, string file, string store)
     {
-        var points = new List<ScalingPoint>();
-        var digests = new Dictionary<string, string>();
-        await using var cluster = new LocalCluster();
-        foreach (int nodes in Counts)
+        string[] ports = [.. Enumerable.Range(0, count).Select(_ => Workloads.TrialsWorkload.FreePort())];
+        string[] seed = ["--seed-nodes", $"127.0.0.1:{ports[0]}"];
+        string Run(string scenario) => (string?)MeasuredRun.OfCommand(
+            LimitSeconds,
+            [
+                "dotnet", MeasuredRun.BuiltProgram, "run", scenario, .. seed, "--nodes", $"{count}", "--workers", "1",
+                "--store", store, "--format", "json",
+            ]).Report?["digest"] ?? throw new InvalidOperationException($"{scenario} failed on {count} nodes.");
+        Process[] nodes = [.. ports.Select(port => Start([MeasuredRun.BuiltProgram, "node", "--port", port, .. seed]))];
+        try
         {
-            cluster.Grow(nodes);
-            // Compiles the code of new nodes before the measurement.
-            await cluster.RunAsync(WorkOf(Loads[2], 0), nodes, 1, nodes);
-            foreach ((int load, long delay) in Cases(nodes))
-            {
-                Work work = WorkOf(Loads[load], delay);
-                var runs = new List<Measurement>();
-                for (int i = 0; i < repeats; i++)
-                {
-                    runs.Add(await cluster.RunAsync(work, nodes, 1, nodes));
-                    string key = (work with { DelayMicros = 0 }).Document;
-                    if (digests.TryAdd(key, runs[^1].Result.Digest) || digests[key] == runs[^1].Result.Digest)
-                    {
-                        continue;
-                    }
-
-                    Console.Error.WriteLine($"The digests differ for {key} with {nodes} nodes.");
-                    return null;
-                }
-
-                // Other load on the machine only adds time, so the fastest run counts.
-                Measurement best = runs.MinBy(static r => r.Milliseconds)!;
-                points.Add(PointOf(best, nodes == 6 || load == 3 || delay == 5000));
-                Console.Error.WriteLine(points[^1].ToCsv(0));
-            }
+            Run("three-tasks");
+            long[] idle = [.. nodes.Select(Peak)];
+            Run(file);
+            long[] memory = [.. nodes.Select((node, i) => Peak(node) - idle[i])];
+            TimeSpan[] before = [.. nodes.Select(node => node.TotalProcessorTime)];
+            string digest = Run(file);
+            double[] used = [.. nodes.Select((node, i) => (node.TotalProcessorTime - before[i]).TotalSeconds)];
+            Console.Error.WriteLine($"{file}: {string.Join(' ', used)} s");
+            return new Use(used.Max(), memory, digest);
         }
-
-        return points;
-    }
-
-    private static IEnumerable<(int Load, long Delay)> Cases(int nodes)
-    {
-        for (int load = 0; load < Loads.Length; load++)
+        finally
         {
-            yield return (load, 0);
-        }
-
-        foreach (long delay in nodes is 2 or 4 or Most ? [2000, 5000, 10_000] : Array.Empty<long>())
-        {
-            yield return (0, delay);
-            yield return (2, delay);
+            Array.ForEach(nodes, node => node.Kill(entireProcessTree: true));
         }
     }
 
-    private static Work WorkOf((int Agents, int SleepMillis, int Windows) load, long delay) => new(
-        "pulse", load.Agents, load.SleepMillis * 1000L, load.Windows, delay);
+    private static Process Start(string[] arguments) =>
+        Process.Start(new ProcessStartInfo("dotnet", arguments) { RedirectStandardOutput = true })!;
 
-    private static ScalingPoint PointOf(Measurement run, bool isHeldBack)
+    private static long Peak(Process node)
     {
-        // In the first window every agent starts; it is not timed.
-        double windows = run.Result.Windows - 1;
-        return new ScalingPoint(
-            run.Nodes, run.Work.Agents, (run.Result.Events - run.Work.Agents) / windows, run.Result.Messages / windows,
-            run.Work.DelayMicros / 1000.0, Environment.ProcessorCount)
-        {
-            IsHeldBack = isHeldBack,
-            Milliseconds = run.Milliseconds,
-            Bytes = run.Cost.BytesSent / windows,
-        };
+        node.Refresh();
+        return node.PeakWorkingSet64 >> 20;
     }
+
+    /// <summary>Processor seconds of the busiest node, and each node's peak MB above idle.</summary>
+    private sealed record Use(double Seconds, long[] Memory, string Digest);
 }

@@ -10,19 +10,17 @@ namespace TaskSwarm.Benchmarks.Scaling;
 /// <param name="Agents">N of the workload.</param>
 /// <param name="SleepMicros">Pulse only: mean time between an agent's wake-ups.</param>
 /// <param name="Windows">Pulse only: approximate number of windows.</param>
-/// <param name="DelayMicros">Delay of each report at its receiver.</param>
-internal sealed record Work(string Name, int Agents, long SleepMicros = 0, int Windows = 0, long DelayMicros = 0)
+internal sealed record Work(string Name, int Agents, long SleepMicros = 0, int Windows = 0)
 {
     public string Document => string.Create(
-        CultureInfo.InvariantCulture, $"{Name} {Agents} {SleepMicros} {Windows} {DelayMicros}");
+        CultureInfo.InvariantCulture, $"{Name} {Agents} {SleepMicros} {Windows}");
 
     public static Work Parse(string document)
     {
         string[] words = document.Split(' ');
         return new Work(
             words[0], int.Parse(words[1], CultureInfo.InvariantCulture),
-            long.Parse(words[2], CultureInfo.InvariantCulture), int.Parse(words[3], CultureInfo.InvariantCulture),
-            long.Parse(words[4], CultureInfo.InvariantCulture));
+            long.Parse(words[2], CultureInfo.InvariantCulture), int.Parse(words[3], CultureInfo.InvariantCulture));
     }
 
     /// <summary>The simulation, with a reader that measures its time.</summary>

@@ -25,7 +25,7 @@ situations:
           pickup: { at: [1km, 1km], window: [1h, 3h] }, delivery: { at: [3km, 2km], window: [2h, 4h] } }
     traffic: [{ during: [30min, 3h], factor: 0.5, area: { centre: [1km, 3km], radius: 4km }, vehicles: van }]
     bestKnown: { vehicles: 2, distance: 30 }
-    x-try: { "traffic[].vehicles": bike, retired: [bike], cancelled: [crate] }
+    x-try: { "traffic[].vehicles": bike, retired: [bike], cancelled: [crate], districts: 2 }
   - &roads
     <<: *base
     name: roads

@@ -1,0 +1,27 @@
+namespace TaskSwarm.App.Clusters;
+
+/// <summary>Tells from a scenario that dividing its run among nodes will not pay.</summary>
+internal static class DivisionAdvice
+{
+    /// <summary>A turn takes microseconds, and the exchange after a window some hundred on each node.</summary>
+    private const int FewAgents = 50;
+
+    /// <returns>A warning with the remedy; null if nothing speaks against it.</returns>
+    public static string? For(Simulation simulation, int nodes)
+    {
+        // Crews and fleets, in which a dispatcher takes part in every award.
+        int dispatchers = simulation is { Forks: not null, PeerWorld: null }
+            ? simulation.Agents.Count(static agent => agent.IsLeader)
+            : 0;
+        string? why = nodes < 2 ? null
+            : dispatchers > 0 && dispatchers < nodes
+                ? $"its tasks pass through {(dispatchers == 1 ? "one dispatcher" : $"{dispatchers} dispatchers")}. "
+                    + $"A large fleet of vehicles gains with --set districts={2 * nodes}."
+            : dispatchers == 0 && simulation.Agents.Count < FewAgents * nodes
+                ? $"its {simulation.Agents.Count} agents have too little work, unless each trains a model. "
+                    + "Runs gain with hundreds of busy agents for each node."
+            : null;
+        return why is null ? null : $"warning: {nodes} nodes will not pay for {simulation.Name}: {why} "
+            + "Any scenario gains with many runs: compare, sweep or stress.";
+    }
+}
