@@ -109,10 +109,8 @@ internal sealed class ActorTree : ITurnCaller, IDisposable
         foreach (int agent in agents)
         {
             ref readonly (AgentActorCell? Cell, AgentActor? Actor) seat = ref _actors[agent];
-            ProcessorCache.ReadObject(seat.Cell, 16);
-            ProcessorCache.ReadObject(seat.Cell, 16 + ProcessorCache.Line);
-            ProcessorCache.ReadObject(seat.Cell, 16 + (2 * ProcessorCache.Line));
-            ProcessorCache.ReadObject(seat.Actor, 16);
+            ProcessorCache.ReadObject(seat.Cell, 176);
+            ProcessorCache.ReadObject(seat.Actor);
         }
     }
 

@@ -10,6 +10,9 @@ internal sealed class DueEvents(RunCore run)
 {
     private const int Few = 16;
 
+    /// <summary>Prefetch distance, in events, and the number of events that stay in the processor's cache.</summary>
+    private const int Ahead = 8, Cached = 1500;
+
     private Envelope[] _events = new Envelope[256];
     private int _count;
     private int _borrowed;
@@ -23,13 +26,13 @@ internal sealed class DueEvents(RunCore run)
     private int[] _firsts = new int[64];
     private int _agentCount;
     private ulong[] _marks = new ulong[16];
-    private int _firstWord = int.MaxValue;
-    private int _lastWord = -1;
 
     private int[] _turn = new int[64];
     private int _turnCount;
     private int _next;
     private int _nextAgent;
+    private int _listed;
+    private int _readAhead;
     private bool _isContinued;
     private Comparison<int>? _byKey;
 
@@ -41,7 +44,7 @@ internal sealed class DueEvents(RunCore run)
     public void Clear()
     {
         Array.Clear(_events, 0, _count);
-        (_count, _agentCount, _borrowed, _nextAgent) = (0, 0, 0, 0);
+        (_count, _agentCount, _borrowed, _nextAgent, _listed) = (0, 0, 0, 0, 0);
     }
 
     /// <summary>Adds a message whose memory belongs to another region. All of these come before any other.</summary>
@@ -91,17 +94,22 @@ internal sealed class DueEvents(RunCore run)
         }
 
         Span<int> receivers = _receivers.AsSpan(0, _count);
-        for (int i = 0; i < receivers.Length; i++)
+        if (_marks.Length <= run.CellCount >> 6)
         {
-            AgentId receiver = _events[i].Receiver;
-            receivers[i] = receiver.Index;
-            if (run.DueOf(receiver)++ == 0)
-            {
-                Mark(receiver.Index);
-            }
+            _marks = new ulong[(run.CellCount >> 5) + 1];
         }
 
-        ListMarked();
+        (int lowest, int highest) = (int.MaxValue, -1);
+        for (int i = 0; i < receivers.Length; i++)
+        {
+            int receiver = receivers[i] = _events[i].Receiver.Index;
+            run.DueOf(new AgentId(receiver))++;
+            _marks[receiver >> 6] |= 1UL << receiver;
+            (lowest, highest) = (Math.Min(lowest, receiver), Math.Max(highest, receiver));
+        }
+
+        ListMarked(lowest >> 6, highest >> 6);
+        (_listed, _readAhead) = (_count, _count > Cached ? 2 * Ahead : _count);
         Span<int> byReceiver = _byReceiver;
         for (int i = 0; i < receivers.Length; i++)
         {
@@ -114,7 +122,7 @@ internal sealed class DueEvents(RunCore run)
     {
         if (_nextAgent == _agentCount || _agents[_nextAgent] != agent.Index)
         {
-            throw new InvalidOperationException($"It is not the turn of agent {agent.Index}.");
+            throw new InvalidOperationException("It is not the turn of agent " + agent.Index + ".");
         }
 
         run.DueOf(agent) = 0;
@@ -126,43 +134,18 @@ internal sealed class DueEvents(RunCore run)
             _turn = new int[_turnCount * 2];
         }
 
-        if (_turnCount == 1)
+        for (int i = 0; i < end - first; i++)
         {
-            _turn[0] = _byReceiver[first];
-            return;
+            _turn[i] = _byReceiver[first + i];
+            if (i > 0 && i < Few)
+            {
+                MoveForward(i, 0);
+            }
         }
 
-        _byReceiver.AsSpan(first, _turnCount).CopyTo(_turn);
-        SortTurn();
-    }
-
-    /// <summary>The end of the shortest range of <see cref="Agents"/> that starts at <paramref name="from"/> and has
-    /// at least the given number of events, or includes the last agent.</summary>
-    public int EndOf(int from, int events)
-    {
-        int to = from + 1;
-        for (int last = _firsts[from] + events; to < _agentCount && _firsts[to] < last; to++)
+        if (_turnCount > Few && !IsInOrder(_turn.AsSpan(0, _turnCount)))
         {
-        }
-
-        return to;
-    }
-
-    /// <summary>Prefetches the events of a range of <see cref="Agents"/>.</summary>
-    public void ReadAhead(int from, int to)
-    {
-        foreach (int place in _byReceiver.AsSpan(_firsts[from].._firsts[to]))
-        {
-            ProcessorCache.ReadValue(_events[place]);
-        }
-    }
-
-    /// <summary>Prefetches the messages of a range of <see cref="Agents"/>, after their events.</summary>
-    public void ReadMessagesAhead(int from, int to)
-    {
-        foreach (int place in _byReceiver.AsSpan(_firsts[from].._firsts[to]))
-        {
-            ProcessorCache.ReadObject(_events[place].Payload);
+            _turn.AsSpan(0, _turnCount).Sort(_byKey ??= (a, b) => _events[a].CompareTo(_events[b]));
         }
     }
 
@@ -180,7 +163,17 @@ internal sealed class DueEvents(RunCore run)
     public bool HasNext => _next < _turnCount;
 
     /// <summary>Takes the next event of the turn. It stays as it is until the window ends.</summary>
-    public ref readonly Envelope Next() => ref _events[_turn[_next++]];
+    public ref readonly Envelope Next()
+    {
+        if (_readAhead < _listed)
+        {
+            // First an event, later its message.
+            ProcessorCache.ReadValue(_events[_byReceiver[_readAhead]]);
+            ProcessorCache.ReadObject(_events[_byReceiver[_readAhead++ - Ahead]].Payload, 24);
+        }
+
+        return ref _events[_turn[_next++]];
+    }
 
     /// <summary>Inserts the agent's own timer, due before the window ends, among the remaining events of the turn.
     /// </summary>
@@ -203,25 +196,12 @@ internal sealed class DueEvents(RunCore run)
         _turn[_turnCount++] = index;
     }
 
-    private void Mark(int agent)
-    {
-        int word = agent >> 6;
-        if (word >= _marks.Length)
-        {
-            Array.Resize(ref _marks, Math.Max(word + 1, _marks.Length * 2));
-        }
-
-        _marks[word] |= 1UL << agent;
-        _firstWord = Math.Min(_firstWord, word);
-        _lastWord = Math.Max(_lastWord, word);
-    }
-
     /// <summary>Lists the marked agents, and replaces the number of events of each with the index of its first.
     /// </summary>
-    private void ListMarked()
+    private void ListMarked(int firstWord, int lastWord)
     {
         int events = 0;
-        for (int word = _firstWord; word <= _lastWord; word++)
+        for (int word = firstWord; word <= lastWord; word++)
         {
             for (ulong bits = _marks[word]; bits != 0; bits &= bits - 1)
             {
@@ -241,23 +221,6 @@ internal sealed class DueEvents(RunCore run)
         }
 
         _firsts[_agentCount] = events;
-        (_firstWord, _lastWord) = (int.MaxValue, -1);
-    }
-
-    private void SortTurn()
-    {
-        Span<int> turn = _turn.AsSpan(0, _turnCount);
-        if (turn.Length <= Few)
-        {
-            for (int i = 1; i < turn.Length; i++)
-            {
-                MoveForward(i, 0);
-            }
-        }
-        else if (!IsInOrder(turn))
-        {
-            turn.Sort(_byKey ??= (a, b) => _events[a].CompareTo(_events[b]));
-        }
     }
 
     /// <summary>Moves an event before those that it precedes; the events in front of it are in order.</summary>

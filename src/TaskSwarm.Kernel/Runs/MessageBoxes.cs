@@ -47,7 +47,7 @@ internal sealed class MessageBoxes
     {
         foreach (Shelf shelf in _shelves)
         {
-            if (shelf.Type == type)
+            if (ReferenceEquals(shelf.Type, type))
             {
                 return shelf;
             }
@@ -90,6 +90,7 @@ internal sealed class MessageBoxes
             }
         }
 
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
         protected object? Take()
         {
             if (_count == 0)
@@ -97,7 +98,7 @@ internal sealed class MessageBoxes
                 return null;
             }
 
-            ProcessorCache.ReadObject(_boxes[Math.Max(0, _count - Ahead)]);
+            ProcessorCache.ReadObject(_boxes[Math.Max(0, _count - Ahead)], 24);
             return _boxes[--_count];
         }
 

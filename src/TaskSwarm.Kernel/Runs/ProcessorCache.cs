@@ -8,28 +8,29 @@ namespace TaskSwarm.Kernel.Runs;
 internal static unsafe class ProcessorCache
 {
     /// <summary>Size of a cache line in bytes.</summary>
-    public const int Line = 64;
+    private const int Line = 64;
 
-    /// <summary>Prefetches an object, which may be null.</summary>
-    /// <param name="reference">The reference to it, which is read now.</param>
-    /// <param name="offset">Bytes from its start.</param>
-    public static void ReadObject<T>(in T? reference, int offset = 0)
-        where T : class
-    {
-        if (Sse.IsSupported)
-        {
-            // Wrong if the object moves at this very moment, but a prefetch has no effect on the program.
-            nint start = Unsafe.As<T?, nint>(ref Unsafe.AsRef(in reference));
-            Sse.Prefetch0((void*)(start + offset));
-        }
-    }
+    /// <summary>Prefetches the first bytes of an object, which may be null. If it moves at this
+    /// very moment the address is wrong, but a prefetch has no effect on the program.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public static void ReadObject(object? item, int bytes = 40) =>
+        Read((byte*)Unsafe.As<object?, nint>(ref item), bytes);
 
     /// <summary>Prefetches a value in an array.</summary>
-    public static void ReadValue<T>(in T value)
+    public static void ReadValue<T>(in T value) => Read((byte*)Unsafe.AsPointer(in value), Unsafe.SizeOf<T>());
+
+    /// <summary>Objects are not aligned to lines, so even a small one may end in the next.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static void Read(byte* start, int bytes)
     {
-        if (Sse.IsSupported)
+        if (Sse.IsSupported && start != null)
         {
-            Sse.Prefetch0(Unsafe.AsPointer(ref Unsafe.AsRef(in value)));
+            for (int at = 0; at < bytes; at += Line)
+            {
+                Sse.Prefetch0(start + at);
+            }
+
+            Sse.Prefetch0(start + bytes - 1);
         }
     }
 }

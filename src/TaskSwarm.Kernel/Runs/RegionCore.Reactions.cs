@@ -58,8 +58,7 @@ public sealed partial class RegionCore
     {
         _reacting = cell;
         _now = now;
-        OpenContext = _lastContext = _lastContext == Contexts - 1 ? 0 : _lastContext + 1;
-        return _contexts[_lastContext];
+        return _contexts[OpenContext = _lastContext = _lastContext == Contexts - 1 ? 0 : _lastContext + 1];
     }
 
     internal void Abandon()
@@ -90,14 +89,14 @@ public sealed partial class RegionCore
     {
         if ((uint)to.Index >= (uint)_run.CellCount && to != AgentId.Outside)
         {
-            throw new ArgumentOutOfRangeException(
-                nameof(to),
-                to.Index,
-                $"{_reacting.Name} sends {message.GetType().Name} to an agent that does not exist.");
+            throw NoReceiver(to, message);
         }
 
         NextOutgoing().Set(to, message, SimTime.Never, _reacting.Sequence++);
     }
+
+    private ArgumentOutOfRangeException NoReceiver(AgentId to, IMessage message) => new(
+        nameof(to), to.Index, $"{_reacting.Name} sends {message.GetType().Name} to an agent that does not exist.");
 
     internal void Intercept(AgentId to, Queue<IMessage> taken)
     {
@@ -261,7 +260,7 @@ public sealed partial class RegionCore
 
         if (_fixedDelay.Micros > 0 && !cell.IsSilent)
         {
-            Deliver(cell, message, _now + _fixedDelay);
+            Deliver(cell, message, new SimTime(SimDuration.Add(_now.Micros, _fixedDelay.Micros)));
         }
         else
         {

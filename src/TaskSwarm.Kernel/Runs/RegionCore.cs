@@ -14,10 +14,11 @@ public sealed partial class RegionCore
     /// slow their threads down (false sharing).</summary>
     private const int Ample = 64;
 
-    private const int EventsAtOnce = 64;
+    /// <summary>Prefetch distance, in turns.</summary>
+    private const int Ahead = 2;
 
     /// <summary>Number of agents whose cells stay in the processor's cache.</summary>
-    private const int CachedCells = 2000;
+    private const int CachedCells = 400;
 
     private readonly RunCore _run;
 
@@ -93,47 +94,24 @@ public sealed partial class RegionCore
         ReadOnlySpan<AgentCell> cells = _run.AllCells;
         RegionCore? outer = EnterThread();
         bool readsAhead = cells.Length > CachedCells;
-        for (int from = 0, to; from < agents.Length; from = to)
+        for (int turn = 0; turn < agents.Length; turn++)
         {
-            to = agents.Length;
-            if (readsAhead)
+            if (readsAhead && turn + (2 * Ahead) < agents.Length)
             {
-                to = Due.EndOf(from, EventsAtOnce);
-                ReadAhead(from, to, cells, caller);
+                // First a cell, later what it refers to. A little in each turn: prefetches in bursts stall.
+                ProcessorCache.ReadObject(cells[agents[turn + (2 * Ahead)]], 120);
+                cells[agents[turn + Ahead]].ReadAhead();
+                caller?.ReadAhead(agents.Slice(turn + Ahead, 1));
             }
 
-            foreach (int agent in agents[from..to])
+            AgentCell cell = cells[agents[turn]];
+            if ((caller is null ? cell.TakeTurn(this) : caller.Call(cell, this)) is AgentCrash crash)
             {
-                AgentCell cell = cells[agent];
-                if ((caller is null ? cell.TakeTurn(this) : caller.Call(cell, this)) is AgentCrash crash)
-                {
-                    _crashed.Add(new CrashedAgent(cell, crash));
-                }
+                _crashed.Add(new CrashedAgent(cell, crash));
             }
         }
 
         LeaveThread(outer);
-    }
-
-    /// <summary>Prefetches what the coming turns access: the loads overlap here, while the turns would stall on each
-    /// cache miss.</summary>
-    private void ReadAhead(int from, int to, ReadOnlySpan<AgentCell> cells, ITurnCaller? caller)
-    {
-        ReadOnlySpan<int> agents = Due.Agents[from..to];
-        caller?.ReadAhead(agents);
-        foreach (int agent in agents)
-        {
-            ProcessorCache.ReadObject(cells[agent], 16);
-            ProcessorCache.ReadObject(cells[agent], 16 + ProcessorCache.Line);
-        }
-
-        Due.ReadAhead(from, to);
-        foreach (int agent in agents)
-        {
-            cells[agent].ReadAhead();
-        }
-
-        Due.ReadMessagesAhead(from, to);
     }
 
     /// <summary>Number of events of the window; events of its last lookahead that come later may be counted too.

@@ -1,5 +1,7 @@
+using System.Numerics;
 using System.Runtime.InteropServices;
 using System.Runtime.Intrinsics;
+using TaskSwarm.Kernel.Runs;
 
 namespace TaskSwarm.Kernel.World;
 
@@ -22,13 +24,13 @@ internal sealed class SpatialGrid(WorldView world, WorldSpec spec)
     private int _columns;
     private int _rows;
 
-    /// <summary>Agents found with their places, which sort by agent.</summary>
+    /// <summary>Keys of the agents found: number and place, so they sort by number.</summary>
     private long[] _hits = new long[FewNeighbours];
     private long[] _sorted = new long[FewNeighbours];
     private int _hitCount;
     private int[] _starts = [];
     private int[] _cellOf = [];
-    private int[] _agents = [];
+    private long[] _keys = [];
     private Vec3[] _velocities = [];
     private bool _isInside;
     private double[] _x = [];
@@ -85,31 +87,38 @@ internal sealed class SpatialGrid(WorldView world, WorldSpec spec)
     /// <summary>Finds the positions within the radius in adjacent cells of one row.</summary>
     private void Compare(Vec3 at, double radius, int firstCell, int lastCell)
     {
-        int end = _starts[lastCell + 1];
+        (int first, int end, int count) = (_starts[firstCell], _starts[lastCell + 1], _hitCount);
+        if (_hits.Length < count + end - first + FewNeighbours)
+        {
+            Array.Resize(ref _hits, 2 * (count + end - first + FewNeighbours));
+        }
 
         // A little more, because positions brought back onto the torus are rounded; the exact comparison follows.
         var limit = Vector256.Create(radius * radius * (1 + 1e-9));
         var x = Vector256.Create(at.X);
         var y = Vector256.Create(at.Y);
         var z = Vector256.Create(at.Z);
-        for (int i = _starts[firstCell]; i < end; i += Vector256<double>.Count)
+        for (int i = first; i < end; i += Vector256<double>.Count)
         {
             Vector256<double> dx = Shortest(Vector256.Create(_x, i) - x, spec.WrapX);
             Vector256<double> dy = Shortest(Vector256.Create(_y, i) - y, spec.WrapY);
             Vector256<double> dz = Vector256.Create(_z, i) - z;
             uint near = Vector256.LessThanOrEqual((dx * dx) + (dy * dy) + (dz * dz), limit)
-                .ExtractMostSignificantBits();
-            if (end - i < Vector256<double>.Count)
+                .ExtractMostSignificantBits() & ~(~0u << Math.Min(end - i, Vector256<double>.Count));
+
+            // No branch depends on who is near, which nothing predicts.
+            Span<long> keys = _keys.AsSpan(i, Vector256<double>.Count), hits = _hits;
+            for (int lane = 0; lane < Vector256<double>.Count; lane++)
             {
-                near &= (1u << (end - i)) - 1;
+                hits[count] = keys[lane];
+                count += (int)(near >> lane) & 1;
             }
 
-            for (; near != 0; near &= near - 1)
-            {
-                int place = i + System.Numerics.BitOperations.TrailingZeroCount(near);
-                AddHit(((long)_agents[place] << 32) | (uint)place);
-            }
+            ProcessorCache.ReadValue(_velocities[i]);
+            ProcessorCache.ReadValue(_velocities[i + 2]);
         }
+
+        _hitCount = count;
     }
 
     /// <summary>Lengths of the shortest ways between coordinates on a torus.</summary>
@@ -213,7 +222,7 @@ internal sealed class SpatialGrid(WorldView world, WorldSpec spec)
         int places = present + Vector256<double>.Count;
         if (_x.Length < places)
         {
-            _agents = new int[places];
+            _keys = new long[places];
             _velocities = new Vec3[places];
             (_x, _y, _z) = (new double[places], new double[places], new double[places]);
         }
@@ -249,7 +258,7 @@ internal sealed class SpatialGrid(WorldView world, WorldSpec spec)
             if (world.Table.IsPresent(i))
             {
                 int place = --_starts[_cellOf[i]];
-                _agents[place] = i;
+                _keys[place] = ((long)i << 32) | (uint)place;
                 Vec3 inside = Inside(bodies[i].Position);
                 _isInside &= inside == bodies[i].Position;
                 (_x[place], _y[place], _z[place]) = inside;
@@ -267,16 +276,6 @@ internal sealed class SpatialGrid(WorldView world, WorldSpec spec)
         return (row * _columns) + column;
     }
 
-    private void AddHit(long hit)
-    {
-        if (_hitCount == _hits.Length)
-        {
-            Array.Resize(ref _hits, _hitCount * 2);
-        }
-
-        _hits[_hitCount++] = hit;
-    }
-
     private ReadOnlySpan<long> SortedHits()
     {
         Span<long> hits = _hits.AsSpan(0, _hitCount);
@@ -287,14 +286,14 @@ internal sealed class SpatialGrid(WorldView world, WorldSpec spec)
         }
 
         // The place of each is the number of smaller ones: no branch depends on the order, which nothing predicts.
-        _hits.AsSpan(hits.Length, FewNeighbours - hits.Length).Fill(long.MaxValue);
+        Vector256.Create(long.MaxValue).CopyTo(_hits, hits.Length);
         foreach (long hit in hits)
         {
             var all = Vector256.Create(hit);
             int smaller = 0;
             for (int i = 0; i < hits.Length; i += Vector256<long>.Count)
             {
-                smaller += System.Numerics.BitOperations.PopCount(
+                smaller += BitOperations.PopCount(
                     Vector256.LessThan(Vector256.Create(_hits, i), all).ExtractMostSignificantBits());
             }
 
