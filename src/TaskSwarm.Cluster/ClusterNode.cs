@@ -73,14 +73,14 @@ public sealed class ClusterNode : IAsyncDisposable
 
     /// <summary>Starts a node with a custom source of runs and a custom delivery of reports.</summary>
     internal static ClusterNode Start(
-        ClusterSettings settings, Func<RunOrder, Simulation> load, ScenarioLoader loader, ILogger log,
-        Action<Action>? arrive = null) => ClusterSystem.Start(
+        ClusterSettings settings, Func<RunOrder, Simulation> load, ScenarioLoader loader, ILogger log) =>
+        ClusterSystem.Start(
             settings, isNode: true, problem => log.Warning("{Problem:l}", problem),
-            system => StartIn(system, settings, load, loader, log, arrive));
+            system => StartIn(system, settings, load, loader, log));
 
     private static ClusterNode StartIn(
         ActorSystem system, ClusterSettings settings, Func<RunOrder, Simulation> load, ScenarioLoader loader,
-        ILogger log, Action<Action>? arrive)
+        ILogger log)
     {
         string me = Akka.Cluster.Cluster.Get(system).SelfAddress.ToString();
         var nodes = new AvailableNodes();
@@ -88,7 +88,6 @@ public sealed class ClusterNode : IAsyncDisposable
         var current = new CurrentPart(load)
         {
             System = system,
-            Arrive = arrive ?? (static deliver => deliver()),
         };
         var links = new ReportLinks(
             system.Settings.Config.GetString(ClusterConfiguration.Transport + ".hostname"),

@@ -20,9 +20,6 @@ internal sealed class CurrentPart(Func<RunOrder, Simulation> load)
     /// <summary>Direct connections to the other nodes of the part; null if there are none.</summary>
     public ReportLinks? Links { get; set; }
 
-    /// <summary>Delivers received reports. A benchmark delays them to emulate a slower network.</summary>
-    public Action<Action> Arrive { get; init; } = static deliver => deliver();
-
     /// <summary>Status and telemetry of the part.</summary>
     public NodeObservation Observation { get; } = new();
 
@@ -78,7 +75,7 @@ internal sealed class CurrentPart(Func<RunOrder, Simulation> load)
             return;
         }
 
-        Arrive(() => Find(reports.Division)?.Receive(reports, isDirect));
+        Find(reports.Division)?.Receive(reports, isDirect);
     }
 
     /// <summary>Ends the work on the part because a node was lost. The part stays, so that a new coordinator learns of

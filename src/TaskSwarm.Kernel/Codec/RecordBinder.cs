@@ -86,7 +86,7 @@ internal sealed class RecordBinder
             return FieldTypes.IsGeneric(type, typeof(ImmutableArray<>))
                 || (!mayBeNull && ValueConversion.IsSequence(type))
                     ? ValueConversion.Sequence([], type)
-                : type.IsValueType ? RuntimeHelpers.GetUninitializedObject(type)
+                : type.IsValueType && !mayBeNull ? RuntimeHelpers.GetUninitializedObject(type)
                 : type == typeof(string) && !mayBeNull ? ""
                 : null;
         }

@@ -39,6 +39,7 @@ public sealed class DistributionLaws
             [
                 .. simulation.Agents.Take(6).Select((agent, number) => agent with
                 {
+                    Body = null,
                     Create = () =>
                     {
                         created.Add(number);
