@@ -114,6 +114,6 @@ internal sealed class RunLoop(
         // Spinning would take the processor from the threads that receive.
         var done = new ManualResetEventSlim(false, spinCount: 0);
         begin(done.Set);
-        done.Wait();
+        done.Wait(Timeout.Infinite);
     }
 }

@@ -71,7 +71,7 @@ public sealed class ClusterNode : IAsyncDisposable
     public static ClusterNode Start(ClusterSettings settings, ScenarioLoader loader, ILogger log) =>
         Start(settings, order => order.Load(loader).Simulation!, loader, log);
 
-    /// <summary>Starts a node with a custom source of runs and a custom delivery of reports.</summary>
+    /// <summary>Starts a node with a custom source of runs.</summary>
     internal static ClusterNode Start(
         ClusterSettings settings, Func<RunOrder, Simulation> load, ScenarioLoader loader, ILogger log) =>
         ClusterSystem.Start(

@@ -29,7 +29,6 @@ internal sealed class ClusterRun(Terminal terminal, ClusterRunSettings settings,
             throw ClusterException.Usage(objection);
         }
 
-        terminal.Error.WriteIfAny(DivisionAdvice.For(simulation, order.Nodes));
         long begun = Stopwatch.GetTimestamp();
         using Activity? span = RunSpan.Begin(simulation);
         ClusterRunOutcome outcome = ProgressDisplay.During(terminal, simulation, (interrupts, started) =>

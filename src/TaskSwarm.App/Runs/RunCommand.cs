@@ -294,6 +294,7 @@ internal sealed class ScenarioRun(Terminal terminal, ScenarioCatalog catalog, Ru
         var request = new RunRequest(spec, HostOptions.For(host, simulation));
         var scenario = new ScenarioSegment(0, loaded.Document, loaded.Companions, []);
         ClusterRun? cluster = options.Nodes is null ? null : new(terminal, options.Nodes, options.Store);
+        terminal.Error.WriteIfAny(DivisionAdvice.For(simulation, options.Nodes?.Nodes ?? 1));
         if (detaches)
         {
             using var client = new JobClient(terminal, options.Nodes!);

@@ -49,6 +49,9 @@ internal sealed class StoreRecorder(
     /// <summary>Index of the run's current scenario; stored with snapshots.</summary>
     public int Part { get; set; }
 
+    /// <summary>The program's version; stored with snapshots.</summary>
+    public string? Version { get; init; }
+
     /// <summary>Receives a sentence for the user about how the run goes on.</summary>
     public Action<string> Notice { get; init; } = static _ => { };
 
@@ -153,7 +156,7 @@ internal sealed class StoreRecorder(
         ReadOnlySequence<byte> state;
         try
         {
-            state = StoredState.Capture(run, Part, RunLayouts.OfSnapshots(kind).Id, settings.PieceBytes);
+            state = StoredState.Capture(run, Part, RunLayouts.OfSnapshots(kind).Id, Version, settings.PieceBytes);
         }
         catch (OutOfMemoryException)
         {

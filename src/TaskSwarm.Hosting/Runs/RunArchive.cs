@@ -206,7 +206,9 @@ internal sealed partial class RunArchive(
     {
         StoredState? state = await BeforeAsync(atOrBeforeMicros);
         bool hasAny = state is not null;
-        while (state is { SuitsAgents: false })
+
+        // Another version may have decided differently before its snapshot, which only repeating the run shows.
+        while (state is not null && (!state.SuitsAgents || (state.Version ?? holder.Version) != request.Spec.Version))
         {
             // This version may have saved an earlier one while it repeated the run.
             state = await BeforeAsync(state.Until.Micros - 1);

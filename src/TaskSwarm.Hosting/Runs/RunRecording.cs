@@ -16,6 +16,7 @@ internal sealed class RunRecording(RunService service, StorageSettings settings,
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(request.Cancellation);
         var recorder = new StoreRecorder(creating, kind, request.Spec.Keep, sampling, settings, past, stop.Cancel)
         {
+            Version = request.Spec.Version,
             Notice = request.Notice,
         };
         RunResult result;

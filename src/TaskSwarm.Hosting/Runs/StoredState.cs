@@ -9,8 +9,8 @@ internal sealed class StoredState
     /// scenario.</summary>
     private const int Mark = -1;
 
-    /// <summary>The same for one of which other nodes have stored parts.</summary>
-    private const int DividedMark = -2;
+    /// <summary>The same for one that also names its version, and says whether nodes have stored parts of it.</summary>
+    private const int VersionMark = -2;
 
     private ReadOnlySequence<byte> _states;
 
@@ -20,8 +20,9 @@ internal sealed class StoredState
         (Epoch, Until) = (block.Epoch, new SimTime(block.UntilMicros));
         var reader = StateReader.Of(block.Content);
         Part = reader.ReadInt32();
-        bool isDivided = Part == DividedMark;
-        if (Part is Mark or DividedMark)
+        bool isDivided = Part == VersionMark && reader.ReadBoolean();
+        Version = Part == VersionMark ? reader.ReadString() : null;
+        if (Part is Mark or VersionMark)
         {
             Layout = reader.ReadString();
             Part = reader.ReadInt32();
@@ -42,6 +43,9 @@ internal sealed class StoredState
     /// <summary>The id of the layout of its states; null for a snapshot by the first version.</summary>
     public string? Layout { get; }
 
+    /// <summary>The version that wrote it; null in formats before 4.</summary>
+    public string? Version { get; }
+
     /// <summary>How the states are laid out; null if as by this version.</summary>
     public FormerLayout? Former { get; set; }
 
@@ -50,11 +54,13 @@ internal sealed class StoredState
     public bool SuitsAgents { get; set; } = true;
 
     /// <summary>Writes a run's states.</summary>
-    public static ReadOnlySequence<byte> Capture(RunCore run, int part, string layout, int pieceBytes)
+    public static ReadOnlySequence<byte> Capture(RunCore run, int part, string layout, string? version, int pieceBytes)
     {
         var writer = new StateWriter { PieceBytes = pieceBytes };
         bool isDivided = run.StoredParts.Count > 0;
-        writer.Write(isDivided ? DividedMark : Mark);
+        writer.Write(VersionMark);
+        writer.Write(isDivided);
+        writer.Write(version);
         writer.Write(layout);
         writer.Write(part);
         Action<StateWriter> capture = isDivided ? run.CaptureDivided : run.Capture;
