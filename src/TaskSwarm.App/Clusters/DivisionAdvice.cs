@@ -7,8 +7,11 @@ internal static class DivisionAdvice
     private const int FewAgents = 50;
 
     /// <returns>A warning with the remedy; null if nothing speaks against it.</returns>
-    public static string? For(Simulation simulation, int nodes)
+    public static string? For(Simulation simulation, ClusterRunSettings? cluster)
     {
+        // How many nodes an existing cluster has is not known yet.
+        int nodes = Math.Max(cluster?.Nodes ?? 1, cluster?.JoinsCluster == true ? 2 : 1);
+
         // Crews and fleets, in which a dispatcher takes part in every award.
         int dispatchers = simulation is { Forks: not null, PeerWorld: null }
             ? simulation.Agents.Count(static agent => agent.IsLeader)
@@ -16,12 +19,12 @@ internal static class DivisionAdvice
         string? why = nodes < 2 ? null
             : dispatchers > 0 && dispatchers < nodes
                 ? $"its tasks pass through {(dispatchers == 1 ? "one dispatcher" : $"{dispatchers} dispatchers")}. "
-                    + $"A large fleet of vehicles gains with --set districts={2 * nodes}."
+                    + "A large fleet in logistics gains with a district or two for each node: --set districts=N."
             : dispatchers == 0 && simulation.Agents.Count < FewAgents * nodes
                 ? $"its {simulation.Agents.Count} agents have too little work, unless each trains a model. "
                     + "Runs gain with hundreds of busy agents for each node."
             : null;
-        return why is null ? null : $"warning: {nodes} nodes will not pay for {simulation.Name}: {why} "
+        return why is null ? null : $"warning: dividing {simulation.Name} among nodes will not pay: {why} "
             + "Any scenario gains with many runs: compare, sweep or stress.";
     }
 }

@@ -76,7 +76,7 @@ internal sealed class JobClient : IDisposable
     {
         var results = new OrderedDictionary<int, ResultsLine>(job.Results);
         var said = new HashSet<string>();
-        (JobRow row, Job? input) = (job.Row, job.Job);
+        (JobRow row, JobOrder? input) = (job.Row, job.Job);
         for (bool isFirst = true; ; isFirst = false)
         {
             JobNews news = Ask(new AskJobs(row.Job, results.Count, input is null), stop);

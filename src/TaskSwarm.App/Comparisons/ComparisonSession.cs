@@ -154,7 +154,7 @@ internal sealed class ComparisonSession(
 
         var job = new JobChange(
             new JobRow(RunStore.NewId(), parsed.CommandResult.Command.Name, plan.Scenario, Trials: plan.Runs), [],
-            new Job(plan, null, SingleRun.VersionOf(catalog.Loader, plan.Kind), workers));
+            new JobOrder(plan, null, SingleRun.VersionOf(catalog.Loader, plan.Kind), workers));
         using var client = new JobClient(terminal, nodes);
         return detaches
             ? client.Detach(job, parsed.GetValue(options.Format) == "json")

@@ -302,7 +302,7 @@ internal sealed class JobQueue(
         /// <summary>Time since the last use; null while only the journal has the job and its results.</summary>
         public Stopwatch? Used { get; set; }
 
-        public Job? Job { get; private set; }
+        public JobOrder? Job { get; private set; }
 
         public OrderedDictionary<int, ResultsLine> Results { get; } = [];
 

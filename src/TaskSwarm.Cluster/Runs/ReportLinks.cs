@@ -220,7 +220,20 @@ internal sealed class ReportLinks : IDisposable
     private (ReportLink Link, long Division, int From) Connect(
         LinkOffer offer, string host, int me, CancellationToken stop)
     {
-        NetworkStream connection = new MemberAddress(host, offer.Port).ConnectAsync(stop).GetAwaiter().GetResult();
+        // After one asynchronous call, .NET would pass every read of the socket through another thread.
+        var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
+        try
+        {
+            using CancellationTokenRegistration limit = stop.Register(socket.Dispose);
+            socket.Connect(host.Trim('[', ']'), offer.Port);
+        }
+        catch (SocketException)
+        {
+            socket.Dispose();
+            throw;
+        }
+
+        var connection = new NetworkStream(socket, ownsSocket: true);
         var link = new ReportLink(connection, _credentials is null
             ? connection
             : _credentials.ConnectAsync(connection, host, stop).GetAwaiter().GetResult());

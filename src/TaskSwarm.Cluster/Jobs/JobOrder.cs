@@ -8,7 +8,7 @@ namespace TaskSwarm.Cluster.Jobs;
 /// <param name="Run">The run, without the store's address, which may have a password.</param>
 /// <param name="Version">The <see cref="SingleRun.Version"/> of the trials.</param>
 /// <param name="Workers">Most trials at a time; null for no limit.</param>
-internal sealed record Job(ComparisonPlan? Plan, RunOrder? Run, string Version = "", int? Workers = null);
+internal sealed record JobOrder(ComparisonPlan? Plan, RunOrder? Run, string Version = "", int? Workers = null);
 
 /// <summary>A job as it is listed. That of a run has the run's id, and no trials.</summary>
 internal sealed record JobRow(
@@ -21,7 +21,7 @@ internal sealed record JobRow(
 /// <summary>A job's new row, with the results that it adds by the numbers of their trials; the first change has the
 /// job. The journal keeps changes as JSON, so the names of all properties below them are part of the store's format.
 /// </summary>
-internal sealed record JobChange(JobRow Row, KeyValuePair<int, ResultsLine>[] Results, Job? Job = null)
+internal sealed record JobChange(JobRow Row, KeyValuePair<int, ResultsLine>[] Results, JobOrder? Job = null)
 {
     public static JobChange Read(ReadOnlyMemory<byte> json) =>
         JsonSerializer.Deserialize<JobChange>(json.Span, ResultsFile.Json)!;
