@@ -65,6 +65,7 @@ internal sealed class ClusterRun(Terminal terminal, ClusterRunSettings settings,
         RunOrder order, Simulation simulation, Action<RunProgress> started, CancellationToken interrupts)
     {
         await using var client = ClusterClient.Start(settings.Cluster);
+        terminal.Error.WriteIfAny(DivisionAdvice.For(simulation, settings));
         using LocalNodes? nodes = settings.StartNodes(client);
         try
         {

@@ -6,11 +6,14 @@ internal static class DivisionAdvice
     /// <summary>A turn takes microseconds, and the exchange after a window some hundred on each node.</summary>
     private const int FewAgents = 50;
 
+    /// <summary>The same for agents that plan routes, which takes far longer.</summary>
+    private const int FewPlanners = 10;
+
     /// <returns>A warning with the remedy; null if nothing speaks against it.</returns>
-    public static string? For(Simulation simulation, ClusterRunSettings? cluster)
+    public static string? For(Simulation simulation, ClusterRunSettings cluster)
     {
         // How many nodes an existing cluster has is not known yet.
-        int nodes = Math.Max(cluster?.Nodes ?? 1, cluster?.JoinsCluster == true ? 2 : 1);
+        int nodes = Math.Max(cluster.Nodes, cluster.JoinsCluster ? 2 : 1);
 
         // Crews and fleets, in which a dispatcher takes part in every award.
         int dispatchers = simulation is { Forks: not null, PeerWorld: null }
@@ -20,7 +23,7 @@ internal static class DivisionAdvice
             : dispatchers > 0 && dispatchers < nodes
                 ? $"its tasks pass through {(dispatchers == 1 ? "one dispatcher" : $"{dispatchers} dispatchers")}. "
                     + "A large fleet in logistics gains with a district or two for each node: --set districts=N."
-            : dispatchers == 0 && simulation.Agents.Count < FewAgents * nodes
+            : simulation.Agents.Count < (dispatchers > 0 ? FewPlanners : FewAgents) * nodes
                 ? $"its {simulation.Agents.Count} agents have too little work, unless each trains a model. "
                     + "Runs gain with hundreds of busy agents for each node."
             : null;

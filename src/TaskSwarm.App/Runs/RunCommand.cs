@@ -294,10 +294,10 @@ internal sealed class ScenarioRun(Terminal terminal, ScenarioCatalog catalog, Ru
         var request = new RunRequest(spec, HostOptions.For(host, simulation));
         var scenario = new ScenarioSegment(0, loaded.Document, loaded.Companions, []);
         ClusterRun? cluster = options.Nodes is null ? null : new(terminal, options.Nodes, options.Store);
-        terminal.Error.WriteIfAny(DivisionAdvice.For(simulation, options.Nodes));
         if (detaches)
         {
             using var client = new JobClient(terminal, options.Nodes!);
+            terminal.Error.WriteIfAny(DivisionAdvice.For(simulation, options.Nodes!));
             var job = new JobOrder(null, cluster!.Order(spec, scenario) with { Store = null });
             return client.Detach(new(new(spec.Id, "run", simulation.Name), [], job), options.Json, options.Store);
         }

@@ -34,7 +34,7 @@ public sealed class ModelCommandTests : CommandLineTest
             "output      probabilities: float[batch, 10]",
             "parameters  6,370",
             "size        25,856 bytes",
-            "SHA-256     ba4a0659ad1251a6e6e68ea000de7622dfed9eed60d099d511baf8243d21d83d",
+            "SHA-256     7fb56c92b8a8d5d7117e608ee715fdf597a0d03eee8480ab36f474e1413acde0",
             "meaning     probabilities",
             "operations  12,740 per image (two per parameter)",
             "classes     10",
