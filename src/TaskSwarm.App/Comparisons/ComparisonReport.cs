@@ -23,14 +23,28 @@ internal static class ComparisonSummary
     /// <summary>One cell: the mean and a mark: * best, = no significant difference from it.</summary>
     public static string Cell(MetricComparison metric, int column) => Mean(metric, column) + Mark(metric, column);
 
-    /// <summary>A column's mean with the half-width of its confidence interval.</summary>
+    /// <summary>A column's mean with the half-width of its confidence interval, and its runs if not all.</summary>
     public static string Mean(MetricComparison metric, int column)
     {
         Estimate estimate = metric.Estimates[column];
         Func<double, string> write = MetricFormat.Of(metric.Metric).Write;
         string half = double.IsNaN(estimate.HalfWidth) ? "" : $" ± {write(estimate.HalfWidth)}";
-        return estimate.Count == 0 ? "-" : write(estimate.Mean) + half;
+        string runs = estimate.Count < metric.Values[column].Count ? $" (n={estimate.Count})" : "";
+        return estimate.Count == 0 ? "-" : write(estimate.Mean) + half + runs;
     }
+
+    /// <summary>A metric's name, with the number of runs that count if not all do.</summary>
+    public static string NameWithRuns(ComparisonResult result, string metric) =>
+        result.Metrics.First(m => m.Metric == metric).Estimates.Sum(e => e.Count) is var runs
+        && runs < result.All.Count()
+            ? $"{NameOf(metric)} ({Readable.Count(runs)} of {Readable.Of(result.All.Count(), "run")})"
+            : NameOf(metric);
+
+    /// <summary>Explains the n of <see cref="Mean"/>; empty if no mean has one.</summary>
+    public static string FewerRuns(ComparisonResult result) =>
+        result.Metrics.SelectMany(m => m.Estimates).Any(e => e.Count > 0 && e.Count < result.Seeds.Count)
+            ? " n: mean of only n runs; the others lack the metric, did not complete, or completed fewer tasks."
+            : "";
 
     /// <summary>The metrics in display order: as requested by the user, or else significant differences first, equal
     /// metrics last.</summary>
@@ -162,7 +176,7 @@ internal static class EffectSummary
         result.Effects.GroupBy(e => e.Metric).Where(IsAffected).SelectMany(metric => metric.Select(
             (effect, i) => (IReadOnlyList<string>)
             [
-                i == 0 ? ComparisonSummary.NameOf(effect.Metric) : "", effect.Parameter,
+                i == 0 ? ComparisonSummary.NameWithRuns(result, effect.Metric) : "", effect.Parameter,
                 Write(effect, effect.MeanSize), Write(effect, effect.Deviation),
             ]));
 
@@ -175,7 +189,7 @@ internal static class EffectSummary
 
     /// <summary>The names of the metrics that depend on no parameter.</summary>
     public static string[] Unaffected(ComparisonResult result) => [.. result.Effects.GroupBy(e => e.Metric)
-        .Where(m => !IsAffected(m)).Select(m => ComparisonSummary.NameOf(m.Key))];
+        .Where(m => !IsAffected(m)).Select(m => ComparisonSummary.NameWithRuns(result, m.Key))];
 
     private static string Write(ParameterEffect effect, double value) =>
         double.IsNaN(value) ? "-" : MetricFormat.Of(effect.Metric).Write(value);
@@ -230,7 +244,8 @@ internal static class ComparisonReport
             .. result.Divergences.Select(d => ComparisonSummary.DivergenceLine(result, d)),
         ];
         return $"{table}\n{result.Plan.Scenario}, {Readable.Of(result.Seeds.Count, "seed")}: mean ± half of its 95 % "
-            + $"confidence interval. Bold: best. =: not significantly worse ({ComparisonSummary.Tests}).\n\n"
+            + $"confidence interval. Bold: best. =: not significantly worse ({ComparisonSummary.Tests})."
+            + $"{ComparisonSummary.FewerRuns(result)}\n\n"
             + string.Concat(findings.Select(line => $"- {Escape(line)}\n"));
     }
 

@@ -49,7 +49,7 @@ internal static class ComparisonText
 
         console.WriteLine();
         console.MarkupLine("[grey]Mean ± half of its 95 % confidence interval; * best, = not significantly worse "
-            + $"({ComparisonSummary.Tests}).[/]");
+            + $"({ComparisonSummary.Tests}).{ComparisonSummary.FewerRuns(result)}[/]");
         int fewest = ComparisonSummary.FewestPairs(result.Columns.Count);
         if (result.Seeds.Count < fewest)
         {

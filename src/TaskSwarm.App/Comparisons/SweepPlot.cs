@@ -28,7 +28,7 @@ internal sealed record SweepPlot(string File, int Over)
                 $"{result.Plan.Scenario}: effects of settings",
                 [
                     .. result.Effects.GroupBy(e => e.Metric).Where(EffectSummary.IsAffected)
-                        .Take(Math.Max(MaxPanels, result.Plan.Metrics.Count)).Select(e => Effects(design, e)),
+                        .Take(Math.Max(MaxPanels, result.Plan.Metrics.Count)).Select(e => Effects(result, e)),
                 ]);
         }
 
@@ -41,16 +41,17 @@ internal sealed record SweepPlot(string File, int Over)
             : "";
         return new RunPlot(
             $"{result.Plan.Scenario}, {Hosting.Readable.Of(result.Seeds.Count, "seed")}{curves}",
-            [.. metrics.Take(Math.Max(MaxPanels, result.Plan.Metrics.Count)).Select(m => Panel(design, axis, m))]);
+            [.. metrics.Take(Math.Max(MaxPanels, result.Plan.Metrics.Count)).Select(m => Panel(result, axis, m))]);
     }
 
     /// <summary>Mu* and sigma of each parameter: what lies right matters; what lies high is not linear or depends on
     /// the other parameters.</summary>
-    private static BandPanel Effects(SweepDesign design, IGrouping<string, ParameterEffect> effects)
+    private BandPanel Effects(ComparisonResult result, IGrouping<string, ParameterEffect> effects)
     {
+        SweepDesign design = result.Plan.Design!;
         string unit = UnitOf(effects.Key);
         return new BandPanel(
-            ComparisonSummary.NameOf(effects.Key), "mu*" + unit, "sigma" + unit,
+            TitleOf(result, effects.Key), "mu*" + unit, "sigma" + unit,
             [
                 // In the same order, and so with the same colours, for every metric.
                 .. design.Parameters.Join(effects.Where(e => e.Count > 1), p => p.Path, e => e.Parameter, (_, e) => e)
@@ -58,17 +59,25 @@ internal sealed record SweepPlot(string File, int Over)
             ]);
     }
 
+    /// <summary>In a table, scripts find a metric by its title.</summary>
+    private string TitleOf(ComparisonResult result, string metric) =>
+        File.EndsWith(".csv", StringComparison.OrdinalIgnoreCase)
+            ? ComparisonSummary.NameOf(metric)
+            : ComparisonSummary.NameWithRuns(result, metric);
+
     private static string UnitOf(string metric) => MetricUnit.Of(metric) is string unit and not "1" ? $" ({unit})" : "";
 
-    private BandPanel Panel(SweepDesign design, SweepAxis axis, MetricComparison metric)
+    private BandPanel Panel(ComparisonResult result, SweepAxis axis, MetricComparison metric)
     {
+        SweepDesign design = result.Plan.Design!;
+        string title = TitleOf(result, metric.Metric);
         int[] known = [.. Enumerable.Range(0, design.Points.Count).Where(c => metric.Estimates[c].Count > 0)
             .OrderBy(c => axis.Places[c])];
         IGrouping<string, int>[] groups = [.. known.GroupBy(c => OthersOf(design, c))];
         string name = ComparisonSummary.NameOf(metric.Metric);
         if (groups.Length == 1 || (design.Method == DesignMethod.Grid && groups.Length <= MaxCurves))
         {
-            return new BandPanel(name, axis.Label, name + UnitOf(metric.Metric),
+            return new BandPanel(title, axis.Label, name + UnitOf(metric.Metric),
             [
                 .. groups.Select(g => new Band(
                     g.Key, [.. g.Select(c => PointOf(axis.Places[c], metric.Estimates[c]))])
@@ -87,7 +96,7 @@ internal sealed record SweepPlot(string File, int Over)
         IEnumerable<(double X, double Mean)[]> bins = dots.DistinctBy(d => d.X).Count() <= MaxBins
             ? dots.GroupBy(d => d.X).Select(g => g.ToArray())
             : dots.Index().GroupBy(d => d.Index * max / dots.Length, d => d.Item).Select(g => g.ToArray());
-        return new BandPanel(name, axis.Label, name + UnitOf(metric.Metric),
+        return new BandPanel(title, axis.Label, name + UnitOf(metric.Metric),
         [
             new Band("mean of settings", [.. bins.Select(bin => PointOf(
                 bin.Average(d => d.X), Estimate.Of([.. bin.Select(d => d.Mean)])))]),

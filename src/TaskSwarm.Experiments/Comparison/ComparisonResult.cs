@@ -92,8 +92,12 @@ internal sealed record MetricComparison(
         MetricGoal? goal = catalog.Find(metric);
         MetricComparison all = Of(metric, runs, goal, isComparable: goal is not { GainsByUndoneTasks: true });
 
-        // Whoever left more undone is not the best at anything: its value then says only how little it did.
-        return all.Best is int best && runs[best].Any(r => r.LeftMoreUndone)
+        // Nobody is the best by leaving more undone. But where that makes a run worse, as in the share of tasks done,
+        // a mean without it would hide the loss.
+        int sign = all.Direction == MetricDirection.Higher ? -1 : 1;
+        bool Gains(int column, int seed) => runs[column][seed].LeftMoreUndone && Enumerable.Range(0, runs.Count).Any(
+            c => !runs[c][seed].LeftMoreUndone && sign * all.Values[column][seed] <= sign * all.Values[c][seed]);
+        return all.Best is int best && Enumerable.Range(0, runs[best].Count).Any(seed => Gains(best, seed))
             ? Of(metric, runs, goal, isComparable: false)
             : all;
     }

@@ -135,6 +135,29 @@ public sealed class CompareTests : CommandLineTest
             result.Columns[result.Metrics.Single(m => m.Metric == metric).Best!.Value].Name;
     }
 
+    [Fact]
+    public void The_share_of_tasks_done_counts_all_runs_and_a_mean_of_fewer_says_so()
+    {
+        static ComparedRun[] Runs(int column, params double[] shares) =>
+        [
+            .. shares.Select((share, seed) => new ComparedRun(column, seed)
+            {
+                Outcome = "completed",
+                Metrics = new Dictionary<string, double> { ["tasks.success.rate"] = share, [$"x{seed / 3}"] = 7 },
+            }),
+        ];
+        ComparisonPlan plan = SomeComparison.Of(["a", "b"], [[], []], seeds: 4).Plan;
+
+        var result = ComparisonResult.Of(
+            plan with { Metrics = ["tasks.success.rate", "x0"] }, [Runs(0, 1, 1, 1, 0.5), Runs(1, 0.5, 0.5, 1, 1)]);
+
+        result.Metrics[0].Estimates.Select(e => e.Mean).ShouldBe([0.875, 0.75], 1e-12);
+        ComparisonSummary.Mean(result.Metrics[0], 0).ShouldNotContain("n=");
+        ComparisonSummary.Mean(result.Metrics[1], 0).ShouldBe("7 ± 0 (n=3)");
+        ComparisonSummary.NameWithRuns(result, "x0").ShouldEndWith("(6 of 8 runs)");
+        ComparisonReport.Markdown(result).ShouldContain("mean of only n runs");
+    }
+
     [Theory]
     [InlineData(0.985, 0.98, true)]
     [InlineData(0.985, 0.9, false)]
