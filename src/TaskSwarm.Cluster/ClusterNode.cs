@@ -109,8 +109,9 @@ public sealed class ClusterNode : IAsyncDisposable
             Props.Create(() => new CoordinatorActor(drive, nodes, placement, shards, settings.Version)));
         IActorRef proxy = ProxyOf(system, CoordinatorName);
         string journal = settings.Store?.AddJournalAsync(system).GetAwaiter().GetResult() ?? "";
+        long life = RunOrder.UniqueNumber();
         Singleton(JobQueue.Name, BackoffSupervisor.Props(Backoff.OnStop(
-            Props.Create(() => new JobQueue(settings.Store, journal, nodes, proxy, log)), "queue",
+            Props.Create(() => new JobQueue(settings.Store, journal, nodes, proxy, loader, life, log)), "queue",
             TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(10), randomFactor: 0.2, maxNrOfRetries: -1)));
         var fate = new NodeFate();
         Action leave = () => LeaveNow(system, settings, fate);

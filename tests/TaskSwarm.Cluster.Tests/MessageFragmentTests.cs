@@ -98,7 +98,7 @@ public sealed class MessageFragmentTests
         new AskRun("k7f2m9"), new RunUnknown("k7f2m9"), new EnsureRun(Order),
         new RunStatus("k7f2m9", ClusterProgress.None with { Nodes = ["a carries 2 regions"], WaitsFor = "b" }),
         new RunEnded("k7f2m9", new byte[] { 1, 2 }, new ClusterCost(3, 2, 7, 900, 0.005)),
-        new RunFailed("k7f2m9", "why", RunFailureKind.Resumable), new StopRun("k7f2m9"),
+        new RunFailed("k7f2m9", "why", RunFailureKind.Resumable), new StopRun("k7f2m9"), new StopQueuedRun("k7f2m9"),
         new TakePart(9, Order, 1, [new NodeRegions("a", [0, 1]), new NodeRegions("b", [2])], 3, true),
         new PartTaken(9, 1, "no"), new DropPart(9), new WindowReports(9, 1, 5, new byte[] { 6 }),
         new ReportsMissing(9, 1, 5), new PartLost(9, "a"), new LeaveCluster(), new AskStatus(), new Depart("a"),

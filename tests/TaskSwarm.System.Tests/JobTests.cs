@@ -122,6 +122,7 @@ public sealed class JobTests : IDisposable
             OnCluster("sweep", file, "--set", "drones.count=5,60000,6", "--seeds", "1", "--format", "json");
 
         ended.Error.ShouldContain("drones.count=60000, seed 1: out of memory in two attempts");
+        ended.Error.ShouldContain("with 100 MB of heap; give the node more memory");
         (ended.Code, (int)ended.Json["completed"]!, _nodes[0].HasEnded(TimeSpan.Zero)).ShouldBe((1, 2, false));
     }
 

@@ -30,6 +30,8 @@ internal sealed class JobClient : IDisposable
         string? objection = nodes is not { JoinsCluster: true }
             ? "the job would end with this command; expected --seed-nodes HOST:PORT of a cluster"
             : staying is null ? null
+            : parsed.CommandResult.Command.Name == "run" && staying != "--strict"
+                ? $"a detached run is only stored; expected no {staying} (use 'view', 'export' or 'policy' afterwards)"
             : $"nobody waits for the result; expected no {staying} (see '{CommandLine.Program} jobs attach --help')";
         UsageException.ThrowIf(parsed.GetValue(detach) && objection is not null, $"--detach: {objection}");
         return parsed.GetValue(detach);

@@ -85,7 +85,8 @@ internal sealed class JobsCommand(Terminal terminal, ScenarioCatalog catalog)
         JobRow? row = client.Ask(new CancelJob(id)).Rows.FirstOrDefault(job => job.Job == id);
         terminal.Out.WriteLine(row is { IsOpen: false, State: not "cancelled" }
             ? throw new ClusterException($"Job {id} has already ended ({row.State}).")
-            : $"cancelled {id}");
+            : row is { IsOpen: false } ? $"cancelled {id}"
+            : $"asked {id} to stop; it was not detached, so check with 'jobs list'");
         return ExitCode.Done;
     }
 
@@ -106,17 +107,26 @@ internal sealed class JobsCommand(Terminal terminal, ScenarioCatalog catalog)
             client.Follow(new JobChange(row, []), (page, _) => row = page.Row);
         }
 
-        if (row.Detail != "" || row.State == "cancelled")
-        {
-            throw new ClusterException($"Job {row.Job}: {row.State}. {row.Detail}".TrimEnd());
-        }
-
+        bool isUndone = row.State is "failed" or "cancelled";
+        terminal.Error.WriteIfAny(isUndone ? $"Job {row.Job}: {row.State}. {row.Detail}".TrimEnd() : null);
         string? store = parsed.GetValue(_store) ?? jobs.Store;
         var output = new RunOutput(terminal, parsed.GetValue(_report.Format) == "json", all: false, store)
         {
             IsStrict = parsed.GetValue(_report.Strict),
+            Nodes = new(_cluster.Read(parsed), 1, RunOrder.UsualJoinTimeout),
         };
-        return _store.Use(store, archive => output.Show(archive.FindAsync(row.Job).GetAwaiter().GetResult()));
+        return _store.Use(store, archive =>
+        {
+            try
+            {
+                int code = output.Show(archive.FindAsync(row.Job).GetAwaiter().GetResult());
+                return isUndone ? ExitCode.Failed : code;
+            }
+            catch (RunNotFoundException) when (isUndone)
+            {
+                throw new ClusterException("The store has nothing of the run to resume; submit it again.");
+            }
+        });
     }
 
     private int Replay(ParseResult parsed, JobClient client, JobNews jobs)

@@ -184,7 +184,8 @@ internal sealed class ComparisonSession(
 
         try
         {
-            if (client.Follow(job, Hear, stop).Row is ({ State: "cancelled" } or { Detail: not "" }) and var row)
+            JobRow row = client.Follow(job, Hear, stop).Row;
+            if (row.State == "cancelled" || (row.Detail != "" && row.Ended < row.Trials))
             {
                 throw row.Detail == "" ? new($"Job {row.Job} was cancelled.") : ClusterException.Usage(row.Detail);
             }

@@ -23,11 +23,19 @@ internal sealed record JobRow(
 /// </summary>
 internal sealed record JobChange(JobRow Row, KeyValuePair<int, ResultsLine>[] Results, JobOrder? Job = null)
 {
+    public RunStart? Start { get; init; }
+
     public static JobChange Read(ReadOnlyMemory<byte> json) =>
         JsonSerializer.Deserialize<JobChange>(json.Span, ResultsFile.Json)!;
 
     public byte[] ToBytes() => JsonSerializer.SerializeToUtf8Bytes(this, ResultsFile.Json);
 }
+
+/// <summary>A start of a run by a new coordinator. It is stored first, since the run may kill the process.</summary>
+/// <param name="Life">Identifies the coordinator's node until it ends.</param>
+/// <param name="Events">How many events of the run were stored.</param>
+/// <param name="Lost">How many coordinators before it have started from the same event.</param>
+internal sealed record RunStart(long Life, long Events, int Lost);
 
 /// <summary>To the queue: add the job of a <see cref="JobChange"/>, unless its id is known.</summary>
 internal sealed record SubmitJob(ReadOnlyMemory<byte> Change) : ClusterMessage;

@@ -2,6 +2,7 @@ using Akka.Actor;
 using Akka.Persistence;
 using Serilog;
 using TaskSwarm.Experiments.Comparison;
+using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Store;
 
@@ -12,13 +13,14 @@ namespace TaskSwarm.Cluster.Jobs;
 /// <remarks>A trial may be made twice, but counts when its result is in the journal, whose sequence numbers fence a
 /// former singleton. At any failure of the journal the actor stops, and its supervisor has it recover.</remarks>
 internal sealed class JobQueue(
-    RunStore? store, string journal, AvailableNodes nodes, IActorRef coordinator, ILogger log)
-    : UntypedPersistentActor, IWithTimers
+    RunStore? store, string journal, AvailableNodes nodes, IActorRef coordinator, ScenarioLoader loader, long life,
+    ILogger log) : UntypedPersistentActor, IWithTimers
 {
     public const string Name = "jobs";
     public const int PageSize = 200;
 
     private const string Tick = "tick";
+    private const int MaxStarts = 5;
 
     /// <summary>How long the input and results of an ended job stay in memory after their last use.</summary>
     private static readonly TimeSpan IdleLimit = TimeSpan.FromMinutes(10);
@@ -90,10 +92,13 @@ internal sealed class JobQueue(
                 Follow(status);
                 break;
             case RunEnded ended:
-                _ = store!.FindAsync(ended.RunId).PipeTo(Self);
+                _ = EndOfAsync(ended.RunId).PipeTo(Self);
                 break;
-            case RunRecord run:
-                Save(Change(run.Id, run.State.ToString().ToLowerInvariant()));
+            case (RunRecord run, string reason):
+                Save(Change(run.Id, run.State.ToString().ToLowerInvariant(), reason));
+                break;
+            case (Entry { Row.IsOpen: true } job, long events) when job.Start?.Life != life:
+                Start(job, events);
                 break;
             case RunFailed { Kind: RunFailureKind.Resumable } or Status.Failure:
                 _request++;
@@ -186,6 +191,8 @@ internal sealed class JobQueue(
 
     private JobRow RowOf(Entry job) => !job.Row.IsOpen ? job.Row
         : job.Row.Job == _divided?.Job ? job.Row with { Detail = _divided.Detail }
+        : job.Job!.Run is not null && _divided is not null
+            ? job.Row with { State = "queued", Detail = $"behind run {_divided.Job} ({_divided.Detail})" }
         : job.Row with { State = Running(job) > 0 ? "running" : "queued" };
 
     private int Running(Entry job) => _running.Values.Count(run => run.Job == job);
@@ -245,7 +252,10 @@ internal sealed class JobQueue(
             {
                 // For stress a failed trial is a finding; it fails itself if it gets no further than the calm run.
                 bool hasFailed = job.Job.Plan.StressRuns is null ? job.Row.Failed > 0 : job.Row.Ended == 1;
-                Save(new(job.Row with { State = hasFailed ? "failed" : "completed", Trials = job.Row.Ended }, []));
+                JobRow row = job.Row with { State = hasFailed ? "failed" : "completed", Trials = job.Row.Ended };
+                string reason = job.Results.Where(static r => !r.Value.IsComplete).OrderBy(static r => r.Key)
+                    .Select(static r => $"trial {r.Key}: {r.Value.Reason}").FirstOrDefault("no trouble to try");
+                Save(new(row with { Detail = hasFailed ? reason : "" }, []));
                 return;
             }
         }
@@ -279,14 +289,53 @@ internal sealed class JobQueue(
         (string? id, ClusterProgress far) = status;
         string detail = far.WaitsFor is null ? $"at {far.Now}" : $"waits for {far.WaitsFor}";
         _divided = id is null ? null : new JobRow(id, "run", "-", "running", Detail: detail);
-        if (id is not null)
+        if (id is not null && _jobs.GetValueOrDefault(id)?.Row.State == "cancelled")
+        {
+            MessageFragment.Send(coordinator, new StopQueuedRun(id), Self);
+        }
+        else if (id is not null)
         {
             Save(far.Divisions > 0 ? Change(id, "running") : null);
         }
         else if (Open.FirstOrDefault(static job => job.Job!.Run is not null) is { Job.Run: RunOrder order } next)
         {
+            if (next.Start?.Life != life)
+            {
+                _ = store?.FindAsync(order.RunId).PipeTo(
+                    Self, success: run => (next, run.Events),
+                    failure: e => e.GetBaseException() is RunNotFoundException ? (next, 0L) : new Status.Failure(e));
+                return;
+            }
+
             order = order with { Store = store?.Address.ForOtherProcess(), HasBegun = next.Row.State == "running" };
             MessageFragment.Send(coordinator, new EnsureRun(order with { Request = _request }), Self);
+        }
+    }
+
+    private void Start(Entry job, long events)
+    {
+        int lost = job.Start?.Events >= events ? job.Start.Lost + 1 : 0;
+        string reason = $"The run lost its coordinator {lost} times without progress, probably for lack of memory; "
+            + "see the nodes' logs.";
+        Save(
+            lost < MaxStarts ? new(job.Row, []) { Start = new(life, events, lost) }
+                : Change(job.Row.Job, "failed", reason),
+            Look);
+    }
+
+    private async Task<(RunRecord Run, string Reason)> EndOfAsync(string id)
+    {
+        RunRecord run = await store!.FindAsync(id);
+        var archive = new RunArchive(store, loader, new RunService(log));
+        try
+        {
+            return (run, run.State != RunState.Failed || (await archive.FindAsync(id)).Ending is not { } ending ? ""
+                : new ComparedRun(0, 0).Ended(ending.Result, null).Reason is [_, ..] reason ? reason
+                : Shortfall.Of(ending.Result).Text);
+        }
+        catch (RunArchiveException e)
+        {
+            return (run, e.Message);
         }
     }
 
@@ -304,6 +353,8 @@ internal sealed class JobQueue(
 
         public JobOrder? Job { get; private set; }
 
+        public RunStart? Start { get; private set; }
+
         public OrderedDictionary<int, ResultsLine> Results { get; } = [];
 
         public Stack<PlannedTrial> Waiting { get; set; } = [];
@@ -314,7 +365,7 @@ internal sealed class JobQueue(
 
         public void Add(JobChange change)
         {
-            (Job, Used) = (Job ?? change.Job, Stopwatch.StartNew());
+            (Job, Start, Used) = (Job ?? change.Job, change.Start ?? Start, Stopwatch.StartNew());
             Array.ForEach(change.Results, result => Results.TryAdd(result.Key, result.Value));
         }
     }

@@ -36,6 +36,8 @@ internal sealed class SingleRuns(ScenarioLoader loader, ClusterSettings settings
 
     public bool IsBusy => !_current.IsEmpty;
 
+    private static long HeapLimit => GC.GetGCMemoryInfo().TotalAvailableMemoryBytes;
+
     /// <summary>Makes the trials that a node writes to this process, until the node is gone.</summary>
     public static void Serve(ScenarioLoader loader)
     {
@@ -146,8 +148,10 @@ internal sealed class SingleRuns(ScenarioLoader loader, ClusterSettings settings
         string reason = code == NoMemory ? "out of memory"
             : code == Killed ? "killed, probably for lack of memory,"
             : $"crashed with exit code {code}";
+        string remedy = code != NoMemory ? ""
+            : $" with {HeapLimit >> 20} MB of heap; give the node more memory, or raise its DOTNET_GCHeapHardLimit";
         return isLast
-            ? order.Trial.Failure($"{reason} in two attempts, the second alone on its node").ToJson()
+            ? order.Trial.Failure($"{reason} in two attempts, the second alone on its node{remedy}").ToJson()
             : Attempt(order, isLast: true, stop);
     }
 
@@ -161,8 +165,7 @@ internal sealed class SingleRuns(ScenarioLoader loader, ClusterSettings settings
         Release();
 
         // A container whose processes together exceed its memory is killed as a whole.
-        long all = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes;
-        long heap = isAlone ? all : Math.Min(all, Math.Max(LeastHeap, all / Cores));
+        long heap = isAlone ? HeapLimit : Math.Min(HeapLimit, Math.Max(LeastHeap, HeapLimit / Cores));
         ProcessStartInfo start = settings.Worker!();
         start.Environment["DOTNET_GCHeapHardLimit"] = $"{heap:x}";
 

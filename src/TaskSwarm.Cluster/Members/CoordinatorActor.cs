@@ -19,6 +19,7 @@ internal sealed class CoordinatorActor(
     private int _questions;
     private RunDriver? _driver;
     private string? _run;
+    private bool _isQueued;
 
     protected override void PreStart() => Every(LocateTime, LocateRegions);
 
@@ -35,6 +36,7 @@ internal sealed class CoordinatorActor(
                 AnswerFor(ask.RunId);
                 break;
             case StopRun stop when stop.RunId == _run:
+            case StopQueuedRun queued when queued.RunId == _run && _isQueued:
                 _driver!.Stop();
                 break;
             case PartTaken taken:
@@ -91,7 +93,7 @@ internal sealed class CoordinatorActor(
 
         if (_run is null && !_ended.ContainsKey(order.RunId))
         {
-            _run = order.RunId;
+            (_run, _isQueued) = (order.RunId, sender.HasRole(ClusterNode.Role));
             IActorRef self = Self;
             _driver = drive(order);
             _driver.Start(how => self.Tell(() => OnEnded(new Ended(order, how))));

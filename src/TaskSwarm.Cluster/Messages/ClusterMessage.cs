@@ -31,6 +31,9 @@ internal sealed record AskStatus : ClusterMessage;
 /// <summary>To the coordinator: end the run after its current window.</summary>
 internal sealed record StopRun(string RunId) : ClusterMessage;
 
+/// <summary>To the coordinator: stop this run if the queue has ordered it, and no client has resumed it.</summary>
+internal sealed record StopQueuedRun(string RunId) : ClusterMessage;
+
 /// <summary>The coordinator's answer to a status query, and to the client while its run goes on.</summary>
 /// <param name="RunId">The run; null if there is none.</param>
 /// <param name="Progress">Its progress.</param>

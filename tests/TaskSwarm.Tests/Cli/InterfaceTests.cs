@@ -119,6 +119,24 @@ public sealed partial class InterfaceTests : CommandLineTest
     }
 
     [Fact]
+    public async Task Jobs_have_the_fields_that_are_listed_and_say_why_they_failed()
+    {
+        await using RunStore store = await RunStore.OpenAsync(StoreAddress.Parse(Store));
+        await using var node = ClusterNode.Start(new() { Store = store }, Drill.Loader, Serilog.Core.Logger.None);
+        JsonNode Ask(params string[] args) =>
+            JsonNode.Parse(Output(Drill, [.. args, "--seed-nodes", node.Seed, "--format", "json"]))!;
+
+        JsonNode run = Ask("run", Scenario("throw"), "--detach");
+        Ask("sweep", Scenario("work"), "--set", "does=work,throw", "--seeds", "1");
+        string error = $"{Ask("jobs", "attach", $"{run["job"]}")["error"]!["message"]}";
+        JsonNode jobs = Ask("jobs", "list"), trials = Ask("jobs", "list", "last");
+
+        $"{jobs["jobs"]![0]!["detail"]}".ShouldEndWith(error);
+        $"{jobs["jobs"]![1]!["detail"]}".ShouldStartWith("trial 1: recruit");
+        ShouldBeListed([.. Fields("--detach", run), .. Fields("jobs list", jobs), .. Fields("jobs list", trials)]);
+    }
+
+    [Fact]
     public void Differences_have_the_fields_that_are_listed()
     {
         string file = Path.Combine(_folder, "town.yaml");
