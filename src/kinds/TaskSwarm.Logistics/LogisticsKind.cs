@@ -200,6 +200,7 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
                 new LogisticsReader(plan, scenario.Name, scenario.Sections.BestKnown)
                 {
                     NewRoutes = () => new RouteReader(plan, scenario.Sections, new WorkingDays(scenario)),
+                    Declared = scenario.Sections.Requests ?? [],
                 },
                 .. plan.Kept is null ? [] : new[] { new MovedOrders(plan.Kept) },
             ],

@@ -48,6 +48,10 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
     [Transient]
     public required Func<RouteReader> NewRoutes { get; init; }
 
+    /// <summary>The requests as they were written; none for a public instance.</summary>
+    [Transient]
+    public IReadOnlyList<RequestDeclaration> Declared { get; init; } = [];
+
     /// <summary>For a fork, the earlier plans, oldest first.</summary>
     [Transient]
     public IReadOnlyList<(SimTime Until, FleetPlan Plan)> Past { get; set; } = [];
@@ -213,7 +217,10 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
 
     private void Count(StopServed stop)
     {
-        _served++;
+        // Loading and unloading in a depot are stops of a route only where vehicles have different depots.
+        bool isInDepot = stop.Node > 0 && (stop.Kind, Declared.ElementAtOrDefault(stop.Request))
+            is (StopKind.Pickup, { Pickup: null }) or (StopKind.Delivery, { Delivery: null });
+        _served += isInDepot ? 0 : 1;
 
         // Fetching a load from a broken vehicle or the depot cannot be late, so it is no credit either.
         _unordered += stop.Node < 0 && stop.LateMicros == 0 ? 1 : 0;
@@ -222,7 +229,7 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
         bool isFetched = stop.Kind == StopKind.Pickup
             || (stop.Kind == StopKind.Collection && stop.At != plan.Requests[stop.Request].Delivery.Place);
         _deliveredAgain += isFetched || _delivered.Add(stop.Request) ? 0 : 1;
-        _onTime += stop.LateMicros == 0 ? 1 : 0;
+        _onTime += stop.LateMicros == 0 && !isInDepot ? 1 : 0;
         _lateMicros += stop.LateMicros;
         if (stop.LateMicros > 0)
         {
