@@ -50,6 +50,26 @@ internal sealed class RemedySearch(FleetPlan plan, LoadUnits units)
                 + RouteShortfall.Of(spare[0], order, plan.Skills)?.Detail;
     }
 
+    /// <summary>The move of another order that would have made room; null if none is found.</summary>
+    public string? MoveFor(TransportRequest order, Route[] routes)
+    {
+        foreach (Route from in routes.Where(route => route.Vehicle.IsSkilledFor(order)))
+        {
+            foreach (TransportRequest other in from.Stops.Where(s => s.Kind != StopKind.Reload).Select(s => s.Request)
+                .Where(r => r.ReleaseMicros <= order.ReleaseMicros).DistinctBy(r => r.Id).TakeWhile(_ => HasEffortLeft))
+            {
+                Route rest = from.Copy();
+                if (rest.Remove(other.Id) && Fits(rest, order)
+                    && Array.Find(routes, r => r != from && Fits(r, other) && r.With(other) is not null) is { } to)
+                {
+                    return $"fits if {other.Name} moves from {from.Vehicle.Name} to {to.Vehicle.Name}";
+                }
+            }
+        }
+
+        return null;
+    }
+
     /// <summary>Whether an order fits into a route, late if the scenario allows that.</summary>
     public bool Fits(Route route, TransportRequest order)
     {

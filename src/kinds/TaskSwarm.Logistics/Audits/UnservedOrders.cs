@@ -44,6 +44,10 @@ internal sealed class UnservedOrders(FleetPlan plan, LoadUnits units) : RunAudit
     public override IEnumerable<TaskCause> Causes(RunResult result)
     {
         var search = new RemedySearch(plan, units);
+
+        // With an effort of its own, so that no order goes without a cause for it.
+        var moves = new RemedySearch(plan, units);
+        string advice = plan.Districts is null ? "" : "; districts do not trade with each other";
         string pins = plan.Terms.Kept.Values.Any(place => place.IsPinned) ? "; it may fit without the pins" : "";
         foreach (TaskRecord task in result.Ledger.Tasks
             .Where(t => t.State is TaskState.Announced or TaskState.Failed && t.AnnouncedAt < SimTime.Never)
@@ -62,7 +66,10 @@ internal sealed class UnservedOrders(FleetPlan plan, LoadUnits units) : RunAudit
                     .Select(van => $"{van.Name} is retired").FirstOrDefault();
             if (search.CauseOf(order, routes) is string cause)
             {
-                cause += pins;
+                Route[] sound = [.. routes.ExceptBy(_broken.Select(van => plan.Fleet[van].Name), r => r.Vehicle.Name)];
+                cause = plan.Kept is null && moves.MoveFor(order, sound) is { } move
+                    ? $"missed by the planning: {move}{advice}"
+                    : cause + pins;
                 yield return new TaskCause(task.Id, absent is null ? cause : $"{absent}; for the others, {cause}");
             }
         }
