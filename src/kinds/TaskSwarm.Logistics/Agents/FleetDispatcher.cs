@@ -47,6 +47,8 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
 
     protected FleetPlan Plan => _plan;
 
+    protected FleetState Fleet => _fleet;
+
     protected override IAllocationProtocol Protocol => _session;
 
     /// <summary>Nobody can be called during a session, and a stated limit of announcements is not spent on that.
@@ -154,7 +156,7 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
 
         _session.SendCalls(context, isAwaited: HasChanges && _waiting.Count == 0);
         _fleet.LastRound = _session.LastRound;
-        if (OpenTasks + _waiting.Count == 0 && !_fleet.IsAnyOnTour(context.Now))
+        if (OpenTasks + _waiting.Count == 0 && !_fleet.IsAnyOnTour(context))
         {
             OnIdle(context);
         }
@@ -169,6 +171,9 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
     /// <summary>Extends a call without bids to more vehicles; false if there are none.</summary>
     protected virtual bool CallsFurther(AgentContext context, TaskSpec task) => false;
 
+    /// <summary>Asks for a load back whose request has passed to another dispatcher; false if it has not.</summary>
+    protected virtual bool Recalls(AgentContext context, AgentId carrier, LoadAboard load) => false;
+
     /// <summary>Queues a request that another dispatcher has announced.</summary>
     protected void AwaitCall(TaskId task)
     {
@@ -177,8 +182,9 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
     }
 
     /// <summary>Whether a load is aboard a vehicle that works or may be repaired.</summary>
-    protected bool IsCarried(AgentContext context, TaskSpec task) =>
-        _plan.Vehicles.Any(vehicle => _fleet.IsAboard(vehicle, task.Id.Number) && !context.World.HasLeft(vehicle));
+    private bool IsCarried(AgentContext context, TaskSpec task) =>
+        _fleet.LastCarrierOf(task.Id.Number).Vehicle is not AuctionState.Nobody and var vehicle
+            && !context.World.HasLeft(FleetDirectory.Vehicle(vehicle));
 
     private void CallIfWaiting(AgentContext context, TaskId task)
     {
@@ -378,7 +384,7 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
         return _kept.Contains(task.Id.Number) ? AllowLateness(context, revised) : revised;
     }
 
-    private bool IsNegotiating(AgentContext context) => _session.IsOpen || _fleet.IsCalling(context);
+    protected bool IsNegotiating(AgentContext context) => _session.IsOpen || _fleet.IsCalling(context);
 
     /// <summary>
     /// Handles a vehicle's return after a breakdown. It gets loads back that are not reassigned; for the others the new
@@ -396,9 +402,13 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
         bool isComplete = true;
         var fetched = new List<int>();
         var kept = new List<LoadAboard>();
-        foreach ((int id, _) in repaired.Aboard)
+        foreach ((int id, int attempt) in repaired.Aboard)
         {
-            if (!_fleet.IsOpen(id) || !_fleet.IsAboard(self, id))
+            if (Recalls(context, self, new LoadAboard(id, attempt)))
+            {
+                isComplete = false;
+            }
+            else if (!_fleet.IsOpen(id) || !_fleet.IsAboard(self, id))
             {
                 fetched.Add(id);
             }
@@ -454,6 +464,10 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
         if (_fleet.IsOpen(id))
         {
             _fleet.RecordLoads(FleetDirectory.IndexOf(by), [new LoadAboard(id, answer.Attempt)]);
+        }
+        else if (Recalls(context, by, new LoadAboard(id, answer.Attempt)))
+        {
+            return;
         }
 
         if (!_fleet.IsOpen(id) || !_fleet.IsAboard(by, id))

@@ -78,9 +78,9 @@ internal sealed class FleetState(FleetPlan plan, ContractNetInitiator contractNe
     public bool IsAvailable(int vehicle) => !contractNet.IsFailed(FleetDirectory.Vehicle(vehicle));
 
     /// <summary>Whether any working vehicle has left its depot.</summary>
-    public bool IsAnyOnTour(SimTime now) => Available.Any(vehicle => IsOnTour(vehicle)
-        && now - _vehicles[vehicle].At <= plan.ContractNet.Heartbeat * Math.Max(
-            MaxMissedReports, 2 * plan.ContractNet.MissedHeartbeats));
+    public bool IsAnyOnTour(AgentContext context) => Available.Any(vehicle => IsOnTour(vehicle)
+        && (context.Now - _vehicles[vehicle].At <= plan.ContractNet.Heartbeat * Math.Max(
+            MaxMissedReports, 2 * plan.ContractNet.MissedHeartbeats) || CannotBeBack(context, vehicle)));
 
     public bool IsOnTour(int vehicle) => _vehicles[vehicle].OnTour;
 
@@ -114,7 +114,11 @@ internal sealed class FleetState(FleetPlan plan, ContractNetInitiator contractNe
     /// <summary>The working vehicle that has a load aboard, regardless of the award's holder; null for none.</summary>
     public int? CarrierOf(int request) =>
         _carriers.TryGetValue(request, out (int Vehicle, int Attempt) carrier)
-            && IsAvailable(carrier.Vehicle) ? carrier.Vehicle : null;
+            && plan.Commands(carrier.Vehicle) && IsAvailable(carrier.Vehicle) ? carrier.Vehicle : null;
+
+    /// <summary>Who has a load aboard, even if broken down or of another district, and under which award.</summary>
+    public (int Vehicle, int Attempt) LastCarrierOf(int request) =>
+        _carriers.GetValueOrDefault(request, (AuctionState.Nobody, 0));
 
     /// <summary>The working vehicle that carries a load, or to which it is pinned; null if any may take it.</summary>
     public int? OnlyVehicleFor(int request) => CarrierOf(request) ?? (plan.Kept?.PinOf(request) is { } name
@@ -149,6 +153,16 @@ internal sealed class FleetState(FleetPlan plan, ContractNetInitiator contractNe
     }
 
     void IRestorable.OnRestored() => _holdings = null;
+
+    /// <summary>With a directory, a vehicle without awards hardly reports on its way home.</summary>
+    private bool CannotBeBack(AgentContext context, int vehicle)
+    {
+        (Vec3 from, _, SimTime at) = _vehicles[vehicle];
+        (VehicleSpec spec, AgentId agent) = (plan.Fleet[vehicle], FleetDirectory.Vehicle(vehicle));
+        return plan.ContractNet.Directory is not null
+            && !context.World.HasLeft(agent) && context.World.DownSince(agent) == SimTime.Never
+            && (context.Now - at).Micros <= spec.TripAt(from, spec.LastPlace, at.Micros).Micros;
+    }
 
     private Holdings IndexHoldings()
     {

@@ -43,11 +43,7 @@ internal sealed class DistrictDispatcher : FleetDispatcher, IInitiatorHost, IDel
             return false;
         }
 
-        string reason = $"passed on to {DistrictMap.NameOf(district)}, whose {Plan.Fleet[vehicle].Name} wins";
-        (int announcements, int attempts) = ContractNet.Release(context, task.Id, reason);
-        _channel.Send(context, Map.DispatcherOf(district), new Handover(task, announcements, attempts));
-        _passed[task.Id.Number] = district;
-        base.OnClosed(context, task, TaskState.Announced);
+        PassOn(context, task, vehicle, "wins");
         return true;
     }
 
@@ -66,12 +62,12 @@ internal sealed class DistrictDispatcher : FleetDispatcher, IInitiatorHost, IDel
         base.OnRestart(context, restored);
     }
 
-    /// <summary>A load stays in the district while the vehicle that has it aboard may come back. Bids for routes that
-    /// are yet to be traded say little, so only vehicles are called then that would serve it alone for less.</summary>
+    /// <summary>Bids for routes that are yet to be traded say little, so only vehicles are called then that would
+    /// serve it alone for less.</summary>
     protected override IEnumerable<AgentId> OthersFor(AgentContext context, TaskSpec task)
     {
         bool IsUp(AgentId leader) => !context.World.HasLeft(leader) && context.World.DownSince(leader) == SimTime.Never;
-        HashSet<int> asked = IsCarried(context, task) ? [] : [.. Enumerable.Range(0, Map.Count)
+        HashSet<int> asked = [.. Enumerable.Range(0, Map.Count)
             .Where(d => d != Plan.District && IsUp(Map.DispatcherOf(d)))
             .OrderBy(d => Map.Centres[d].DistanceTo(task.Locations[^1]))
             .Take(_reach.GetValueOrDefault(task.Id.Number, Neighbours))];
@@ -90,17 +86,48 @@ internal sealed class DistrictDispatcher : FleetDispatcher, IInitiatorHost, IDel
         return ContractNet.CallAlso(task.Id, ParticipantsFor(context, task));
     }
 
+    /// <summary>The carrier keeps asking, so a recall may be lost or ignored.</summary>
+    protected override bool Recalls(AgentContext context, AgentId carrier, LoadAboard load)
+    {
+        int district = _passed.GetValueOrDefault(load.Request, Plan.District);
+        if (district == Plan.District || context.World.HasLeft(Map.DispatcherOf(district)))
+        {
+            return false;
+        }
+
+        context.Send(Map.DispatcherOf(district), new Recall(carrier, load));
+        return true;
+    }
+
+    protected override void CarryOut(AgentContext context, Decision decision)
+    {
+        if (decision is not Decision.Transfer(_, _, var to, _) || Plan.Commands(FleetDirectory.IndexOf(to.Bidder)))
+        {
+            base.CarryOut(context, decision);
+        }
+        else if (ContractNet.Find(decision.Task) is { } task)
+        {
+            PassOn(context, task, FleetDirectory.IndexOf(to.Bidder), "is back with the load");
+        }
+    }
+
     protected override void OnOtherMessage(AgentContext context, AgentId sender, IMessage message)
     {
         base.OnOtherMessage(context, sender, message);
+        if (message is Recall recall && !Recalls(context, recall.Carrier, recall.Load))
+        {
+            GiveBack(context, recall.Carrier, recall.Load);
+        }
+
         foreach (IMessage news in _channel.Receive(context, sender, message))
         {
             switch (news)
             {
-                case Handover(var task, var announcements, var attempts):
+                case Handover(var task, var announcements, var attempts, var carrier, var award):
                     (_passed[task.Id.Number], _reach[task.Id.Number]) = (Plan.District, 0);
                     ContractNet.Adopt(task, announcements, attempts);
                     AwaitCall(task.Id);
+                    Fleet.RecordLoads(carrier, carrier == AuctionState.Nobody ? [] : [new(task.Id.Number, award)]);
                     break;
                 case LateReport late:
                     ContractNet.OnRelayed(context, late.By, late.Report);
@@ -139,7 +166,47 @@ internal sealed class DistrictDispatcher : FleetDispatcher, IInitiatorHost, IDel
         }
     }
 
-    private sealed record Handover(TaskSpec Task, int Announcements, int Attempts) : IUnrecordedMessage;
+    private void PassOn(AgentContext context, TaskSpec task, int vehicle, string why)
+    {
+        int district = _passed[task.Id.Number] = Map.OfVehicle[vehicle];
+        string reason = $"passed on to {DistrictMap.NameOf(district)}, whose {Plan.Fleet[vehicle].Name} {why}";
+        (int carrier, int award) = Fleet.LastCarrierOf(task.Id.Number);
+        (int announcements, int attempts) = ContractNet.Release(context, task.Id, reason);
+        _channel.Send(context, Map.DispatcherOf(district), new Handover(task, announcements, attempts, carrier, award));
+        base.OnClosed(context, task, TaskState.Announced);
+    }
+
+    /// <summary>Returns a request to the district of a vehicle that is back, unless its load has been fetched.
+    /// </summary>
+    private void GiveBack(AgentContext context, AgentId carrier, LoadAboard load)
+    {
+        (var task, int vehicle) = (new TaskId(load.Request), FleetDirectory.IndexOf(carrier));
+        if (!ContractNet.Knows(task) || Plan.Commands(vehicle) || IsNegotiating(context))
+        {
+            return;
+        }
+
+        Fleet.RecordLoads(vehicle, [load]);
+        AgentId holder = ContractNet.HolderOf(task);
+        var back = new Decision.Transfer(task, holder, new Bid(carrier, 0), Reason: null);
+        if (!Fleet.IsAboard(carrier, load.Request))
+        {
+            context.Send(carrier, new LoadIsGone(load.Request));
+        }
+        else if (holder == AgentId.None)
+        {
+            CarryOut(context, back);
+        }
+        else
+        {
+            ContractNet.AskBack(context, task, "its vehicle is back", back);
+        }
+    }
+
+    private sealed record Handover(TaskSpec Task, int Announcements, int Attempts, int Carrier, int CarrierAttempt)
+        : IUnrecordedMessage;
+
+    private sealed record Recall(AgentId Carrier, LoadAboard Load) : IUnrecordedMessage;
 
     private sealed record LateReport(AgentId By, InformDone Report) : IUnrecordedMessage;
 

@@ -56,9 +56,56 @@ public sealed class DistrictTests : DispatcherTest
     public void A_neighbour_fetches_the_load_of_a_lost_vehicle() => ShouldServe(
         Towns(Crate, "faults: [{ at: 19min, crash: west, permanent: true }]"), cost: 9 + 41 + 21 + 50, "east");
 
+    [Theory]
+    [InlineData("20min", "west", 60)]
+    [InlineData("1h", "east", 9 + 9)]
+    [InlineData("24h", "east", 0)]
+    public void A_neighbour_fetches_a_load_unless_its_vehicle_is_repaired_first(string repair, string by, double km)
+    {
+        (RunResult result, SomeTown.EventKeeper events) =
+            SomeTown.Watch(Towns(Crate, $"faults: [{{ at: 19min, crash: west, repair: {repair} }}]"));
+
+        result.Violations.ShouldBeEmpty();
+        (result.Ledger.Done, events.Of<TourBegan>().Count()).ShouldBe((1, 2));
+        events.Records.Where(r => r.Event is StopServed { Node: > 0 })
+            .Select(r => result.Simulation.Agents[r.Agent.Index].Name).ShouldBe([by]);
+        result.Metrics.Values["vehicle.west.distance.km"].ShouldBe(km, 0.01);
+    }
+
+    [Theory]
+    [InlineData("delivery")]
+    [InlineData("pickup")]
+    public void Loading_or_unloading_in_a_depot_is_no_punctual_stop(string end)
+    {
+        IReadOnlyDictionary<string, double> metrics = SequentialHost.Run(SomeTown.Load(Towns(
+            $"{{ name: a, depot: west, load: {{ kg: 1 }}, {end}: {{ at: [0km, 10km], window: [0h, 5min] }} }}")))
+            .Metrics.Values;
+
+        (metrics["stops.served"], metrics["stops.late"], metrics["stops.on.time.share"]).ShouldBe((1, 1, 0));
+    }
+
     [Fact]
-    public void A_load_waits_for_the_repair_of_the_only_vehicle_of_its_district() =>
-        ShouldServe(Towns(Crate, "faults: [{ at: 19min, crash: west, repair: 1h }]"), cost: 2 * 30, "west");
+    public void An_order_that_fits_after_a_move_is_not_blamed_on_a_limit()
+    {
+        string towns = Towns("{ name: a, priority: high, delivery: { at: [41km, 0km] } }, "
+            + "{ name: b, requires: cold, delivery: { at: [45km, 0km] } }");
+        Try("run", Save("towns.yaml", towns.Replace("speed:", "maxStops: 1, speed:", StringComparison.Ordinal)));
+
+        _out.ToString().ShouldContain("missed by the planning: fits if a moves from east to west; districts");
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    public void One_pattern_names_the_dispatchers_of_any_number_of_districts(int count) => SomeTown.Load(
+        Towns(Milk, "faults: [{ at: 1h, crash: 'dispatcher*' }]")
+            .Replace("districts: 2", $"districts: {count}", StringComparison.Ordinal)).Faults.Count.ShouldBe(count);
+
+    [Fact]
+    public void With_a_directory_the_run_lasts_until_a_vehicle_without_awards_is_home() => ShouldServe(
+        Towns(Milk).Replace("districts: 2", "", StringComparison.Ordinal)
+            .Replace("heartbeat: 1min", "heartbeat: 5s, directory: { first: 2 }", StringComparison.Ordinal),
+        cost: 2 * 38, "east");
 
     [Fact]
     public void The_late_report_of_a_vehicle_that_was_cut_off_calls_the_neighbour_back()
