@@ -101,6 +101,8 @@ internal static class Browser
         string.IsNullOrEmpty(variable("SSH_CONNECTION") + variable("SSH_TTY"))
         && (OperatingSystem.IsWindows() || OperatingSystem.IsMacOS() || HasScreen(variable));
 
+    public static bool IsHere => IsAtHand(Environment.GetEnvironmentVariable);
+
     /// <summary>Opens an address.</summary>
     /// <returns>Whether a browser was asked to; false on a machine without a screen.</returns>
     public static bool Open(Uri address)

@@ -22,8 +22,7 @@ internal sealed class ViewCommand(Terminal terminal, ScenarioCatalog catalog)
 
     /// <summary>Whether the program without a command opens the start page. Scripts and pipes get its help.</summary>
     public static bool IsDefault(Terminal terminal) =>
-        ShippedScenarios.Exist && terminal.In is not null && !Console.IsOutputRedirected
-        && Browser.IsAtHand(Environment.GetEnvironmentVariable);
+        ShippedScenarios.Exist && terminal.In is not null && !Console.IsOutputRedirected && Browser.IsHere;
 
     public Command Build() => new DocumentedCommand(
         "view", "Open a run or the start page in the browser", "view",

@@ -41,6 +41,7 @@ public sealed class CaptureTests
             CaptureCheck.Run(simulation, IsEarlyOrLate, IsScratch, seen).Take(20).ShouldBeEmpty(name);
         }
 
+        CheckDistricts(seen);
         seen.ShouldBe(
             Shipped.Kinds.Select(k => k.GetType().Assembly).Append(typeof(CrewPlan).Assembly)
                 .Append(typeof(LearningPlan).Assembly)
@@ -61,6 +62,16 @@ public sealed class CaptureTests
                 CaptureCheck.Run(simulation, n => n % 11 == 0, IsScratch).Take(20).ShouldBeEmpty(strategy);
             }
         }
+    }
+
+    [Fact]
+    public void The_agents_of_districts_are_restored_whole() => CheckDistricts([]);
+
+    private static void CheckDistricts(HashSet<Type> seen)
+    {
+        Simulation? simulation = Shipped.Loader.LoadFile(
+            WorkingCopy.PathOf("scenarios/logistics/city-couriers.yaml"), new() { Set = ["districts=2"] }).Simulation;
+        CaptureCheck.Run(simulation.ShouldNotBeNull(), IsEarlyOrLate, IsScratch, seen).Take(20).ShouldBeEmpty();
     }
 
     /// <summary>Windows 4 to 2048: agents have other state at the start than later.</summary>
