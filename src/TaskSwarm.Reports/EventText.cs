@@ -75,11 +75,11 @@ internal sealed record RecordProperty(string Name, bool IsTime, Func<object, obj
         ParameterInfo[] parameters = type.GetConstructors().Select(c => c.GetParameters()).MaxBy(p => p.Length) ?? [];
         return from property in type.GetProperties(BindingFlags.Public | BindingFlags.Instance)
                 .Where(p => p.GetIndexParameters().Length == 0).OrderBy(p => p.Name, StringComparer.Ordinal)
-            let parameter = Array.Find(parameters, p => p.ParameterType == property.PropertyType
-                && string.Equals(p.Name, property.Name, StringComparison.OrdinalIgnoreCase))
-            where parameter is not null || property.SetMethod is not null
-            orderby parameter?.Position ?? int.MaxValue
-            select Of(property);
+               let parameter = Array.Find(parameters, p => p.ParameterType == property.PropertyType
+                   && string.Equals(p.Name, property.Name, StringComparison.OrdinalIgnoreCase))
+               where parameter is not null || property.SetMethod is not null
+               orderby parameter?.Position ?? int.MaxValue
+               select Of(property);
     }
 
     private static RecordProperty Of(PropertyInfo property)

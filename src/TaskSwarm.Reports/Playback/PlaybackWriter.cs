@@ -161,7 +161,7 @@ internal sealed class PlaybackWriter(PlaybackBuilder run, RunFacts facts, Playba
         _file.Add("change.kind", changes.Select(c => (byte)c.Kind));
         _file.Add("change.agent", changes.Select(c => Math.Max(-1, c.Agent.Index)));
         AddPairs("edge", run.Scene.Precedences.Select(p => (NumberOf(p.Before.Number), NumberOf(p.After.Number)))
-            .Where(edge => edge is (>= 0, >= 0)));
+            .Where(edge => edge is ( >= 0, >= 0)));
         AddPairs("link", _isCrowd ? [] : run.Scene.Links.Select(l => (l.First.Index, l.Second.Index)));
     }
 

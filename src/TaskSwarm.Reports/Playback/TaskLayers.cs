@@ -104,9 +104,9 @@ internal sealed class TaskLayers(int count, (int Before, int After)[] edges)
         double low = _y.Min(), height = Math.Max(1, _y.Max() - low), width = Math.Max(1, _columns.Count - 1);
         // The first task is at the top, where a reader begins.
         return from column in _columns.Index()
-            from vertex in column.Item
-            orderby vertex
-            select new TaskPlace(
-                new TaskId(tasks[vertex]), new(Aspect * column.Index / width, 1 - ((_y[vertex] - low) / height), 0));
+               from vertex in column.Item
+               orderby vertex
+               select new TaskPlace(
+                   new TaskId(tasks[vertex]), new(Aspect * column.Index / width, 1 - ((_y[vertex] - low) / height), 0));
     }
 }

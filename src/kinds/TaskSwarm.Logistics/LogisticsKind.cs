@@ -307,7 +307,8 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
         string SquadOf(FleetPlan part) => map is null ? SquadSpec.DefaultName : $"district-{part.District + 1}";
         AgentBlueprint LeaderOf(FleetPlan part) => new(
             map is null ? FleetDirectory.DispatcherName : DistrictMap.NameOf(part.District),
-            DispatcherOf(scenario, part)) { Body = Body.At(part.Depot), IsLeader = true, Squad = SquadOf(part) };
+            DispatcherOf(scenario, part))
+        { Body = Body.At(part.Depot), IsLeader = true, Squad = SquadOf(part) };
 
         scenario.OwnSquads = parts.Select(SquadOf);
         IEnumerable<AgentBlueprint> vehicles = VehiclesOf(plan, v => new VehicleAgent(PartOf(v), v))

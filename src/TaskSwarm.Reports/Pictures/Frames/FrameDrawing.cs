@@ -60,21 +60,21 @@ internal sealed class FrameDrawing(PlaybackReader run, double length)
         (int[] agents, int[] tasks) = (run.Column<int>("moment.agent"), run.Column<int>("moment.task"));
         uint[] texts = run.Column<uint>("moment.text");
         return from i in Enumerable.Range(0, times.Length)
-            let kind = run.Header.MomentKinds[kinds[i]]
-            let agent = run.Header.Agents.ElementAtOrDefault(agents[i]) ?? "somebody"
-            let who = tasks[i] >= 0 ? run.Header.Tasks[tasks[i]] : agent
-            let text = run.Header.Texts[(int)texts[i]].Replace(MomentLog.AgentsName, agent, StringComparison.Ordinal)
-            let caption = kind switch
-            {
-                "crash" => text == "" ? $"{who} crashes" : $"{who} crashes: {text}",
-                "recovery" => $"{who} is up again",
-                "stop" => $"{who} does not come back",
-                "late" => $"{who} is late by {text}",
-                "loss" or "fault" => $"{who}: {text}",
-                _ => null,
-            }
-            where caption is not null
-            select new Incident(times[i], kind == "recovery" ? Good : Bad, agents[i], caption);
+               let kind = run.Header.MomentKinds[kinds[i]]
+               let agent = run.Header.Agents.ElementAtOrDefault(agents[i]) ?? "somebody"
+               let who = tasks[i] >= 0 ? run.Header.Tasks[tasks[i]] : agent
+               let text = run.Header.Texts[(int)texts[i]].Replace(MomentLog.AgentsName, agent, StringComparison.Ordinal)
+               let caption = kind switch
+               {
+                   "crash" => text == "" ? $"{who} crashes" : $"{who} crashes: {text}",
+                   "recovery" => $"{who} is up again",
+                   "stop" => $"{who} does not come back",
+                   "late" => $"{who} is late by {text}",
+                   "loss" or "fault" => $"{who}: {text}",
+                   _ => null,
+               }
+               where caption is not null
+               select new Incident(times[i], kind == "recovery" ? Good : Bad, agents[i], caption);
     }
 
     private void DrawFlashes(Frame frame)
