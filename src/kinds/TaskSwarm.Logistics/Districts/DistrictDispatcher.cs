@@ -180,7 +180,7 @@ internal sealed class DistrictDispatcher : FleetDispatcher, IInitiatorHost, IDel
     /// </summary>
     private void GiveBack(AgentContext context, AgentId carrier, LoadAboard load)
     {
-        (var task, int vehicle) = (new TaskId(load.Request), FleetDirectory.IndexOf(carrier));
+        (TaskId task, int vehicle) = (new TaskId(load.Request), FleetDirectory.IndexOf(carrier));
         if (!ContractNet.Knows(task) || Plan.Commands(vehicle) || IsNegotiating(context))
         {
             return;

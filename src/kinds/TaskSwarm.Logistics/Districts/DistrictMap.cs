@@ -45,7 +45,8 @@ internal sealed record DistrictMap(int[] OfVehicle, int[] OfRequest, Vec3[] Cent
 
         (Vec3 At, int Site)[] depots =
             [.. sites.SelectMany((vehicles, site) => vehicles.Select(v => (plan.Fleet[v].Depot, site))).Distinct()];
-        (var tree, var places) = (new PointTree(depots.Select(d => d.At)), depots.Select(d => d.At).ToHashSet());
+        var tree = new PointTree(depots.Select(d => d.At));
+        var places = depots.Select(d => d.At).ToHashSet();
         ILookup<int, TransportRequest> near = plan.Requests.ToLookup(r => depots[tree.Nearest(
             r.Pickup is { Place: var from } && places.Contains(from) ? from : r.Delivery.Place).First().Point].Site);
         foreach ((int site, int[] vehicles) in sites.Index())
