@@ -26,6 +26,7 @@ public sealed class BenchmarkPageTests
         ("persistence", Without("pairs", "stored, s", "events")),
         ("start", Without("fastest", "times an empty program")),
         ("barrier", Without("of it waiting", "processor time", "bytes")),
+        ("scaling", Without()),
         ("trials", Without()),
         ("idle", Without("events", "seconds", "ms")),
         ("growth", Without("usual size", "time ratio", "MB ratio", "messages")),
