@@ -5,7 +5,6 @@ using TaskSwarm.Policies;
 namespace TaskSwarm.Policies;
 
 /// <summary>Words for the events of learners.</summary>
-[AttributeUsage(AttributeTargets.Assembly)]
 internal sealed class PolicyWordingAttribute : EventWordingAttribute
 {
     public override FormattableString? Tell(DomainEvent domainEvent) => domainEvent switch

@@ -41,24 +41,17 @@ public sealed class Krum : IAggregationRule
             nameof(updates));
         int count = updates.Count;
         double[] distances = PairDistances.Squared(updates);
-        double[] scores = [.. Enumerable.Range(0, count).Select(i => Score(distances, count, i))];
-        return [.. Enumerable.Range(0, count).OrderBy(i => scores[i]).ThenBy(i => i).Take(_kept).Order()];
+
+        // The smallest distance is that of the model to itself, which adds nothing.
+        double[] scores = [.. distances.Chunk(count).Select(row => row.Order().Take(count - _liars - 1).Sum())];
+        return [.. Enumerable.Range(0, count).OrderBy(i => scores[i]).Take(_kept).Order()];
     }
 
     /// <inheritdoc/>
     public float[] Aggregate(IReadOnlyList<ModelUpdate> updates)
     {
-        IReadOnlyList<int> chosen = Choose(updates);
-        return UpdateList.Mean(
-            [.. chosen.Select(i => updates[i].Parameters)], [.. Enumerable.Repeat(1, chosen.Count)]);
-    }
-
-    private double Score(double[] distances, int count, int model)
-    {
-        // The smallest distance is that of the model to itself, which adds nothing.
-        double[] sorted = [.. distances.AsSpan(model * count, count)];
-        Array.Sort(sorted);
-        return sorted.Take(count - _liars - 1).Sum();
+        float[][] chosen = [.. Choose(updates).Select(i => updates[i].Parameters)];
+        return UpdateList.Mean(chosen, [.. Enumerable.Repeat(1, chosen.Length)]);
     }
 }
 

@@ -1,6 +1,5 @@
 using System.Numerics;
 using System.Runtime.InteropServices;
-using TaskSwarm.Learning.Models;
 
 namespace TaskSwarm.Learning.Aggregation;
 

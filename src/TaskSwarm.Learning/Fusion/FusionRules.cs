@@ -1,5 +1,3 @@
-using TaskSwarm.Learning.Models;
-
 namespace TaskSwarm.Learning.Fusion;
 
 /// <summary>Combines the outputs of an ensemble's members.</summary>

@@ -1,4 +1,3 @@
-using System.Numerics.Tensors;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Learning.Data;
 

@@ -63,13 +63,9 @@ public sealed class TrainedPerceptron : IClassifier
     {
         PixelCount.Require(this, pixels, rows);
         float[] probabilities = new float[rows * Classes];
-        if (rows == 0)
-        {
-            return probabilities;
-        }
 
         // Scratch memory is allocated per call, since calls may come from any thread.
-        var model = new Perceptron(Shape, Math.Min(rows, RowsAtOnce));
+        var model = new Perceptron(Shape, Math.Clamp(rows, 1, RowsAtOnce));
         for (int at = 0; at < rows; at += model.Rows)
         {
             int count = Math.Min(model.Rows, rows - at);

@@ -40,12 +40,6 @@ internal static class ExternalWeights
     {
         // The entries of external_data say where the numbers are; all other fields stay.
         var place = tensor.Repeated(13).GroupBy(part => part[1].Text).ToDictionary(g => g.Key, g => g.Last()[2].Text);
-        var whole = new ProtoWriter();
-        foreach (ProtoValue part in tensor.Fields.Where(part => part.Field is not (13 or 14)))
-        {
-            whole.AddRaw(part.Raw);
-        }
-
         string file = place.GetValueOrDefault("location", "");
         Reject.DataIf(
             file.Length == 0 || Path.IsPathRooted(file) || file.Split('/', '\\').Contains(".."),
@@ -56,7 +50,9 @@ internal static class ExternalWeights
         Reject.DataIf(
             offset < 0 || length < 0 || offset > bytes.Length - length,
             $"it keeps weights at {offset} to {offset + length} of {file}, which has {bytes.Length} bytes");
-        return whole.Add(9, bytes.AsSpan((int)offset, (int)length));
+        return tensor.Fields.Where(part => part.Field is not (13 or 14))
+            .Aggregate(new ProtoWriter(), (whole, part) => whole.AddRaw(part.Raw))
+            .Add(9, bytes.AsSpan((int)offset, (int)length));
     }
 
     private static byte[] ReadWeights(string file, Func<string, byte[]> read)

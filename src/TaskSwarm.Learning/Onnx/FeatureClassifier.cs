@@ -1,5 +1,4 @@
 using TaskSwarm.Learning.Data;
-using TaskSwarm.Learning.Models;
 
 namespace TaskSwarm.Learning.Onnx;
 

@@ -26,8 +26,8 @@ internal sealed class ImageAdapter
         (From, To, _coloursFirst, _white) = (from, to, coloursFirst, (float)settings.White);
         _mean = PerColour(settings.Mean, "mean", 0);
         _deviation = PerColour(settings.Deviation, "deviation", 1);
-        _rows = Tap.Of(from.Height, to.Height);
-        _columns = Tap.Of(from.Width, to.Width);
+        _rows = [.. Enumerable.Range(0, to.Height).Select(row => Tap.Of(row, from.Height, to.Height))];
+        _columns = [.. Enumerable.Range(0, to.Width).Select(column => Tap.Of(column, from.Width, to.Width))];
         IsCopy = from == to && (to.Colours == 1 || !coloursFirst) && _white == 1 && _mean.All(m => m == 0)
             && _deviation.All(d => d == 1);
     }
@@ -101,26 +101,20 @@ internal sealed class ImageAdapter
     /// <summary>The weights of the pixels from which one pixel of a scaled line is made.</summary>
     private sealed record Tap(int First, float[] Weights)
     {
-        public static Tap[] Of(int from, int to)
+        public static Tap Of(int pixel, int from, int to)
         {
             double scale = (double)from / to;
             double reach = Math.Max(scale, 1);
-            var taps = new Tap[to];
-            for (int i = 0; i < to; i++)
-            {
-                double centre = (i + 0.5) * scale;
-                int first = Math.Max(0, (int)Math.Round(centre - reach, MidpointRounding.AwayFromZero));
-                int end = Math.Min(from, (int)Math.Round(centre + reach, MidpointRounding.AwayFromZero));
-                double[] weights =
-                [
-                    .. Enumerable.Range(first, Math.Max(1, end - first))
-                        .Select(p => Math.Max(0, 1 - (Math.Abs(p + 0.5 - centre) / reach))),
-                ];
-                double sum = weights.Sum();
-                taps[i] = new Tap(first, [.. weights.Select(weight => (float)(weight / sum))]);
-            }
-
-            return taps;
+            double centre = (pixel + 0.5) * scale;
+            int first = Math.Max(0, (int)Math.Round(centre - reach, MidpointRounding.AwayFromZero));
+            int end = Math.Min(from, (int)Math.Round(centre + reach, MidpointRounding.AwayFromZero));
+            double[] weights =
+            [
+                .. Enumerable.Range(first, Math.Max(1, end - first))
+                    .Select(p => Math.Max(0, 1 - (Math.Abs(p + 0.5 - centre) / reach))),
+            ];
+            double sum = weights.Sum();
+            return new Tap(first, [.. weights.Select(weight => (float)(weight / sum))]);
         }
 
         public float Sum(ReadOnlySpan<float> line, int step)

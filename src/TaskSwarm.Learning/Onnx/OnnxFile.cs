@@ -1,6 +1,5 @@
 using System.Buffers.Binary;
 using TaskSwarm.Learning.Data;
-using TaskSwarm.Learning.Models;
 
 namespace TaskSwarm.Learning.Onnx;
 

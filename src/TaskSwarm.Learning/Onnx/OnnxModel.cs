@@ -1,7 +1,5 @@
-using System.Numerics.Tensors;
 using System.Security.Cryptography;
 using Microsoft.ML.OnnxRuntime;
-using TaskSwarm.Learning.Models;
 
 namespace TaskSwarm.Learning.Onnx;
 

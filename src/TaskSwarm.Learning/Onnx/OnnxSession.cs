@@ -60,17 +60,15 @@ internal static class OnnxSession
     {
         lock (Gate)
         {
-            if (OrtEnv.IsCreated)
+            if (!OrtEnv.IsCreated)
             {
-                return;
+                var options = new EnvironmentCreationOptions
+                {
+                    logId = "taskswarm",
+                    logLevel = OrtLoggingLevel.ORT_LOGGING_LEVEL_FATAL,
+                };
+                OrtEnv.CreateInstanceWithOptions(ref options).DisableTelemetryEvents();
             }
-
-            var options = new EnvironmentCreationOptions
-            {
-                logId = "taskswarm",
-                logLevel = OrtLoggingLevel.ORT_LOGGING_LEVEL_FATAL,
-            };
-            OrtEnv.CreateInstanceWithOptions(ref options).DisableTelemetryEvents();
         }
     }
 }

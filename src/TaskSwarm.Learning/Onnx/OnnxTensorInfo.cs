@@ -56,24 +56,20 @@ internal sealed record OnnxTensorInfo(string Name, TensorElementType Type, int[]
     public static float[]? Read(OrtValue value) => value.GetTensorTypeAndShape().ElementDataType switch
     {
         TensorElementType.Float => value.GetTensorDataAsSpan<float>().ToArray(),
-        TensorElementType.Double => Read(value.GetTensorDataAsSpan<double>(), number => (float)number),
-        TensorElementType.Float16 => Read(
-            value.GetTensorDataAsSpan<Float16>(), number => (float)BitConverter.UInt16BitsToHalf(number.value)),
+        TensorElementType.Double => Array.ConvertAll(value.GetTensorDataAsSpan<double>().ToArray(), x => (float)x),
+        TensorElementType.Float16 => Array.ConvertAll(
+            value.GetTensorDataAsSpan<Float16>().ToArray(), x => (float)BitConverter.UInt16BitsToHalf(x.value)),
         _ => null,
     };
 
     private static OrtValue Make<T>(float[] numbers, long[] sizes, Converter<float, T> convert) where T : unmanaged =>
         OrtValue.CreateTensorValueFromMemory(Array.ConvertAll(numbers, convert), sizes);
 
-    private static float[] Read<T>(ReadOnlySpan<T> from, Converter<T, float> convert) =>
-        Array.ConvertAll(from.ToArray(), convert);
-
     private static string Describe(TensorElementType type, int[] sizes, string[] symbols)
     {
         IEnumerable<string> texts = sizes.Select((size, i) => size >= 0
             ? size.ToString(CultureInfo.InvariantCulture)
             : symbols[i] is { Length: > 0 } symbol ? symbol : "?");
-        return string.Create(
-            CultureInfo.InvariantCulture, $"{type.ToString().ToLowerInvariant()}[{string.Join(", ", texts)}]");
+        return $"{type.ToString().ToLowerInvariant()}[{string.Join(", ", texts)}]";
     }
 }

@@ -35,23 +35,22 @@ public static class AdvantageEstimation
     }
 
     /// <summary>Shifts and scales some numbers to mean 0 and standard deviation 1.</summary>
-    internal static void Standardise(Span<float> numbers, IReadOnlyList<int> members)
+    internal static void Standardise(Span<float> numbers, List<int> members)
     {
         double sum = 0;
         double squares = 0;
-        for (int i = 0; i < members.Count; i++)
+        foreach (int member in members)
         {
-            double number = numbers[members[i]];
+            double number = numbers[member];
             sum += number;
             squares += number * number;
         }
 
         double mean = sum / members.Count;
         double deviation = Math.Sqrt(Math.Max(0, (squares / members.Count) - (mean * mean)));
-        for (int i = 0; i < members.Count; i++)
+        foreach (int member in members)
         {
-            ref float number = ref numbers[members[i]];
-            number = (float)((number - mean) / (deviation + 1e-8));
+            numbers[member] = (float)((numbers[member] - mean) / (deviation + 1e-8));
         }
     }
 }

@@ -1,5 +1,4 @@
 using TaskSwarm.Kernel.Codec;
-using TaskSwarm.Learning.Models;
 
 namespace TaskSwarm.Learning.Reinforcement;
 

@@ -1,4 +1,3 @@
-using System.Numerics.Tensors;
 using TaskSwarm.Learning.Fusion;
 
 namespace TaskSwarm.Learning.Reinforcement;

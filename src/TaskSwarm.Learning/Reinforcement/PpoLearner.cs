@@ -1,6 +1,4 @@
-using System.Numerics.Tensors;
 using TaskSwarm.Kernel.Codec;
-using TaskSwarm.Learning.Models;
 
 namespace TaskSwarm.Learning.Reinforcement;
 

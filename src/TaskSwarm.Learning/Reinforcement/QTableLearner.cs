@@ -1,5 +1,4 @@
 using System.Runtime.InteropServices;
-using TaskSwarm.Learning.Models;
 
 namespace TaskSwarm.Learning.Reinforcement;
 
@@ -39,7 +38,7 @@ public sealed class QTableLearner(QTableSettings settings, int actions) : IValue
     public int Act(ReadOnlySpan<float> observation, ulong allowed, RandomStream random)
     {
         int row = RowOf(observation);
-        ReadOnlySpan<float> values = CollectionsMarshal.AsSpan(_values).Slice(row * actions, actions);
+        ReadOnlySpan<float> values = ValuesOf(row);
         int best = ActionChoice.Best(values, allowed);
         Learn(values[best]);
 
@@ -57,22 +56,20 @@ public sealed class QTableLearner(QTableSettings settings, int actions) : IValue
     /// <inheritdoc/>
     public void EndEpisode(ReadOnlySpan<float> last)
     {
-        Learn(last.IsEmpty ? 0 : Highest(RowOf(last)));
+        Learn(last.IsEmpty ? 0 : Highest(ValuesOf(RowOf(last))));
         _row = -1;
     }
 
-    private float Highest(int row)
-    {
-        ReadOnlySpan<float> values = CollectionsMarshal.AsSpan(_values).Slice(row * actions, actions);
-        return values[Evaluation.IndexOfHighest(values)];
-    }
+    private Span<float> ValuesOf(int row) => CollectionsMarshal.AsSpan(_values).Slice(row * actions, actions);
+
+    private static float Highest(ReadOnlySpan<float> values) => values[Evaluation.IndexOfHighest(values)];
 
     /// <summary>Moves the value of the last action towards its reward and the value of what followed.</summary>
     private void Learn(float next)
     {
         if (_row >= 0)
         {
-            ref float value = ref CollectionsMarshal.AsSpan(_values)[(_row * actions) + _action];
+            ref float value = ref ValuesOf(_row)[_action];
             double error = _reward + (settings.Discount * next) - value;
             value += (float)(settings.Rate * error);
             _loss += error * error;
