@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Metrics;
-
 namespace TaskSwarm.ModelCollaboration;
 
 /// <summary>Accuracy of the shared model of round-based training, over simulated time.</summary>

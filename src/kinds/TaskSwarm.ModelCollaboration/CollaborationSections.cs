@@ -1,6 +1,3 @@
-using System.Globalization;
-using TaskSwarm.Learning.Data;
-using TaskSwarm.ModelCollaboration.Audits;
 using TaskSwarm.ModelCollaboration.Consensus;
 using TaskSwarm.ModelCollaboration.DataSharing;
 using TaskSwarm.ModelCollaboration.Federated;
@@ -72,7 +69,6 @@ internal enum SplitForm
 }
 
 /// <summary>The field <c>source</c>: the name of a data set.</summary>
-[AttributeUsage(AttributeTargets.Parameter)]
 internal sealed class DataSetAttribute : FieldAttribute
 {
     public DataSetAttribute()
@@ -103,13 +99,12 @@ internal sealed record PerceptronSection(
     /// <summary>Why a model with these layers would not fit into memory; null if it would.</summary>
     public static (string Found, string Expected)? Excess(IReadOnlyList<int> layers) =>
         PerceptronShape.CountParameters(layers) is > PerceptronShape.MaxParameters and var parameters
-            ? (string.Create(CultureInfo.InvariantCulture, $"layers with {parameters:N0} parameters"),
-                string.Create(CultureInfo.InvariantCulture, $"at most {PerceptronShape.MaxParameters:N0}"))
+            ? (Invariant($"layers with {parameters:N0} parameters"),
+                Invariant($"at most {PerceptronShape.MaxParameters:N0}"))
             : null;
 }
 
 /// <summary>Numbers of units in the hidden layers.</summary>
-[AttributeUsage(AttributeTargets.Parameter)]
 internal sealed class LayersAttribute : FieldAttribute
 {
     public LayersAttribute(string description)
@@ -147,7 +142,6 @@ internal sealed record RoundSection(
     [Field("test accuracy at which training ends", Unit = "%", Default = 1)] double Target);
 
 /// <summary>A speed in billions of floating-point operations per second; the record gets operations.</summary>
-[AttributeUsage(AttributeTargets.Parameter)]
 internal sealed class OperationsAttribute(string who)
     : FieldAttribute($"speed of {who}, in billions of floating-point operations per second")
 {
@@ -156,7 +150,6 @@ internal sealed class OperationsAttribute(string who)
 }
 
 /// <summary>The field <c>graph</c> of protocols without a server.</summary>
-[AttributeUsage(AttributeTargets.Parameter)]
 internal sealed class NeighboursAttribute : FieldAttribute
 {
     public NeighboursAttribute()

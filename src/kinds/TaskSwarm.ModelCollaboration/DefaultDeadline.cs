@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Faults;
-
 namespace TaskSwarm.ModelCollaboration;
 
 /// <summary>How long a round waits if the scenario does not say: long enough for every answer that will come, so that

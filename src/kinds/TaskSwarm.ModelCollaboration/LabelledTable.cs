@@ -1,6 +1,4 @@
-using TaskSwarm.Learning.Data;
 using TaskSwarm.Scenarios.Import;
-using static System.FormattableString;
 
 namespace TaskSwarm.ModelCollaboration;
 

@@ -1,7 +1,5 @@
 using System.Numerics.Tensors;
-using TaskSwarm.Kernel.Random;
 using TaskSwarm.Learning.Fusion;
-using TaskSwarm.Scenarios.Graphs;
 
 namespace TaskSwarm.ModelCollaboration;
 

@@ -2,8 +2,6 @@ using System.Numerics.Tensors;
 using System.Text.Json;
 using TaskSwarm.Crews;
 using TaskSwarm.Kernel;
-using TaskSwarm.Kernel.Random;
-using TaskSwarm.Learning.Data;
 using TaskSwarm.Learning.Onnx;
 
 namespace TaskSwarm.ModelCollaboration;

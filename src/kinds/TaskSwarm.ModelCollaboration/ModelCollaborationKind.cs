@@ -1,8 +1,5 @@
 using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Codec;
-using TaskSwarm.Kernel.Metrics;
-using TaskSwarm.ModelCollaboration.Audits;
-using TaskSwarm.Scenarios;
 
 // Files of this kind with the protocol content-delivery are read by the kind of that name.
 [assembly: TypesMovedTo("TaskSwarm.ContentDelivery")]

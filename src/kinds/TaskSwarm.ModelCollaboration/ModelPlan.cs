@@ -1,47 +1,29 @@
-using System.Diagnostics.CodeAnalysis;
 using TaskSwarm.Kernel.Codec;
-using TaskSwarm.Kernel.Random;
-using TaskSwarm.Learning.Data;
 using TaskSwarm.Learning.Fusion;
 using TaskSwarm.Learning.Onnx;
-using TaskSwarm.Scenarios.Graphs;
 
 namespace TaskSwarm.ModelCollaboration;
 
 /// <summary>The static configuration shared by all agents of a collaboration, and the training of members.
 /// Immutable.</summary>
+/// <param name="Seed">The scenario's seed.</param>
+/// <param name="End">The end of the run.</param>
+/// <param name="TalkTime">Maximum delivery time of a small message.</param>
+/// <param name="Members">The members; they have the lowest agent numbers.</param>
+/// <param name="Traits">The group of each member: its device and behaviour.</param>
+/// <param name="Shape">The default layers of a model.</param>
+/// <param name="Training">The images of all members.</param>
+/// <param name="Testing">The images for evaluation.</param>
+/// <param name="HeldOut">Training images for fitting fusion rules and calibration; null if there are none.</param>
+/// <param name="Shards">The image indices of each member.</param>
 [Immutable]
-internal record ModelPlan
+internal record ModelPlan(
+    ulong Seed, SimTime End, SimDuration TalkTime, IReadOnlyList<AgentId> Members, IReadOnlyList<MemberGroup> Traits,
+    PerceptronShape Shape, LabelledImages Training, LabelledImages Testing, LabelledImages? HeldOut,
+    IReadOnlyList<int[]> Shards)
 {
-    public required ulong Seed { get; init; }
-
-    public required SimTime End { get; init; }
-
-    /// <summary>Maximum delivery time of a small message.</summary>
-    public required SimDuration TalkTime { get; init; }
-
-    /// <summary>The members; they have the lowest agent numbers.</summary>
-    public required IReadOnlyList<AgentId> Members { get; init; }
-
-    /// <summary>The group of each member: its device and behaviour.</summary>
-    public required IReadOnlyList<MemberGroup> Traits { get; init; }
-
     /// <summary>The agent after the last member: the server, if the protocol has one.</summary>
     public AgentId Server => new(Members.Count);
-
-    /// <summary>The default layers of a model.</summary>
-    public required PerceptronShape Shape { get; init; }
-
-    public required LabelledImages Training { get; init; }
-
-    /// <summary>The images for evaluation.</summary>
-    public required LabelledImages Testing { get; init; }
-
-    /// <summary>Held-out training images for fitting fusion rules and calibration; null if there are none.</summary>
-    public LabelledImages? HeldOut { get; init; }
-
-    /// <summary>The image indices of each member.</summary>
-    public required IReadOnlyList<int[]> Shards { get; init; }
 
     /// <summary>
     /// Duration of a number of operations at a speed in operations per second; at least a microsecond.
@@ -149,7 +131,6 @@ internal record PeerPlan : ModelPlan
 {
     private const int Directions = 4;
 
-    [SetsRequiredMembers]
     public PeerPlan(ModelPlan common, InteractionGraph graph, SgdSettings settings)
         : base(common)
     {
@@ -173,7 +154,8 @@ internal record PeerPlan : ModelPlan
     /// too, so events need not contain whole models.</summary>
     public IReadOnlyList<ImmutableArray<float>> Projections { get; }
 
-    public double[] Project(ImmutableArray<float> model) => [.. Projections.Select(direction => Dot(direction, model))];
+    public double[] Project(ImmutableArray<float> model) =>
+        [.. Projections.Select(direction => NormalEquations.Dot(direction.AsSpan(), model.AsSpan()))];
 
     /// <summary>Trains from the common initial model.</summary>
     public ImmutableArray<float> Train(AgentContext context, int[] images) =>
@@ -193,9 +175,6 @@ internal record PeerPlan : ModelPlan
     }
 
     protected override LabelledImages ImagesOf(int member) => Training;
-
-    private static double Dot(ImmutableArray<float> direction, ImmutableArray<float> model) =>
-        NormalEquations.Dot(direction.AsSpan(), model.AsSpan());
 
     /// <summary>Flips the labels of poisoned shards in one common set: every image belongs to a single shard.</summary>
     private static LabelledImages WithFlippedLabels(ModelPlan common)

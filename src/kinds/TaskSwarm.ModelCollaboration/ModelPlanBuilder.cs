@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Random;
-using TaskSwarm.Learning.Data;
 using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.ModelCollaboration;
@@ -41,19 +39,10 @@ internal sealed class ModelPlanBuilder(ScenarioReading<CollaborationSections> sc
         }
 
         MemberGroup[] traits = [.. groups.SelectMany(g => Enumerable.Repeat(g, g.Count))];
-        return Split(training, traits) is not { } parts ? null : new ModelPlan
-        {
-            Seed = scenario.Seed,
-            End = scenario.End,
-            TalkTime = scenario.TalkTime,
-            Members = [.. Enumerable.Range(0, traits.Length).Select(i => new AgentId(i))],
-            Traits = traits,
-            Shape = new PerceptronShape(layers),
-            Training = training,
-            HeldOut = heldOut,
-            Testing = data.Testing,
-            Shards = [.. parts.Select((part, member) => Limited(part, traits[member].Images, member))],
-        };
+        IReadOnlyList<AgentId> members = [.. Enumerable.Range(0, traits.Length).Select(i => new AgentId(i))];
+        return Split(training, traits) is not { } parts ? null : new ModelPlan(
+            scenario.Seed, scenario.End, scenario.TalkTime, members, traits, new PerceptronShape(layers), training,
+            data.Testing, heldOut, [.. parts.Select((part, member) => Limited(part, traits[member].Images, member))]);
     }
 
     private DataSet? Open()

@@ -1,6 +1,3 @@
-using TaskSwarm.Kernel.Faults;
-using TaskSwarm.Kernel.Protocols;
-
 namespace TaskSwarm.ModelCollaboration;
 
 /// <summary>

@@ -1,5 +1,3 @@
-using TaskSwarm.Scenarios.Graphs;
-
 namespace TaskSwarm.ModelCollaboration;
 
 /// <summary>The common inputs for building a protocol.</summary>

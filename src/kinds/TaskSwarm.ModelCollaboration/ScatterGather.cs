@@ -1,7 +1,3 @@
-using TaskSwarm.Kernel.Faults;
-using TaskSwarm.Kernel.Protocols;
-using TaskSwarm.Kernel.Random;
-
 namespace TaskSwarm.ModelCollaboration;
 
 /// <summary>

@@ -26,7 +26,7 @@ internal sealed record UpdateRefused(int Round, AgentId Member, bool IsLate) : D
 internal sealed record RoundJudged(int Round, int Updates, double Accuracy, double Loss, long Fingerprint)
     : DomainEvent, INotableEvent
 {
-    EventNote? INotableEvent.Note => new(FormattableString.Invariant($"ends round {Round}: {Accuracy:0.0%} are right"));
+    EventNote? INotableEvent.Note => new(Invariant($"ends round {Round}: {Accuracy:0.0%} are right"));
 }
 
 /// <summary>A member of a decentralised protocol evaluated its model on the test images.</summary>
@@ -35,7 +35,7 @@ internal sealed record RoundJudged(int Round, int Updates, double Accuracy, doub
 /// <param name="Loss">Mean cross-entropy on them, nats; -1 if it is not finite.</param>
 internal sealed record ModelJudged(bool IsFinal, double Accuracy, double Loss) : DomainEvent, INotableEvent
 {
-    EventNote? INotableEvent.Note => new(FormattableString.Invariant(
+    EventNote? INotableEvent.Note => new(Invariant(
         $"{(IsFinal ? "ends" : "begins")} with a model that is right in {Accuracy:0.0%}"));
 }
 

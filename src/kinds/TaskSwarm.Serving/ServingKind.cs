@@ -1,5 +1,4 @@
 using TaskSwarm.Kernel.Metrics;
-using TaskSwarm.Serving.Agents;
 using TaskSwarm.Serving.Fit;
 using TaskSwarm.Serving.Routing;
 using TaskSwarm.Serving.Runs;
@@ -140,30 +139,4 @@ public sealed class ServingKind : IScenarioKind<ServingSections>
             Scene = () => SceneOf(plan),
         };
     }
-}
-
-/// <summary>The requests by name, for explanations.</summary>
-internal sealed partial class ServingFacts(ServingPlan plan, SimTime end) : IScenarioFacts
-{
-    public ServingPlan Plan => plan;
-
-    public IReadOnlyList<AgentId> Workers => plan.Members;
-
-    public TaskId? Find(string taskName) =>
-        plan.Requests.FirstOrDefault(r => plan.NameOf(r) == taskName) is { } request
-            ? new TaskId(request.Number)
-            : null;
-
-    public string? NameOf(TaskId task) =>
-        (uint)task.Number < (uint)plan.Requests.Count ? plan.NameOf(plan.Requests[task.Number]) : null;
-
-    public UnmetConstraint? WhyUnable(AgentId agent, TaskId task) => null;
-
-    public IEnumerable<TaskSpec> Unannounced(Predicate<TaskId> isAnnounced) => plan.ArrivingBefore(end)
-        .Where(request => !isAnnounced(new TaskId(request.Number)))
-        .Select(request => new TaskSpec(new TaskId(request.Number), plan.NameOf(request))
-        {
-            Release = request.Arrival,
-            Due = request.Arrival + plan.StreamOf(request).LevelFor(request.Output),
-        });
 }

@@ -1,74 +1,44 @@
-using TaskSwarm.Serving.Fleet;
 using TaskSwarm.Serving.Routing;
 
 namespace TaskSwarm.Serving;
 
 /// <summary>The fixed facts of a run, which all its agents and readers share.</summary>
+/// <param name="Instances">The instances; they have the lowest agent numbers.</param>
+/// <param name="Models">The models, which instances name by index.</param>
+/// <param name="Streams">The streams, which requests name by index.</param>
+/// <param name="Requests">All requests by number; the turns of a conversation follow one another.</param>
+/// <param name="Routing">The routers, and what they know.</param>
+/// <param name="Scaling">When instances on standby load their models; null: never.</param>
+/// <param name="Allocation">The strategy and its options.</param>
+/// <param name="FirstCalled">How many instances are first called for a request; null: all.</param>
+/// <param name="Learning">The training or the policy of learned bids; null with other strategies.</param>
+/// <param name="Episodes">When each episode of a training ends; empty in other runs.</param>
+/// <param name="TalkTime">The greatest delay of a message.</param>
 [Immutable]
-internal sealed record ServingPlan
+internal sealed record ServingPlan(
+    IReadOnlyList<InstancePlan> Instances, IReadOnlyList<ModelSection> Models, IReadOnlyList<StreamSection> Streams,
+    IReadOnlyList<Request> Requests, RoutingSection Routing, ScalingSection? Scaling, AllocationSettings Allocation,
+    int? FirstCalled, LearningPlan? Learning, IReadOnlyList<SimTime> Episodes, SimDuration TalkTime)
 {
     /// <summary>The largest fleet in which a router considers all instances for each request.</summary>
     public const int SmallFleet = 32;
 
-    /// <summary>The instances; they have the lowest agent numbers.</summary>
-    public required IReadOnlyList<InstancePlan> Instances
-    {
-        get;
-        init
-        {
-            field = value;
-            Members = [.. Enumerable.Range(0, value.Count).Select(i => new AgentId(i))];
-            CacheTokens = value.Sum(i => (long)i.Limits.Blocks * KvCache.BlockTokens);
-            Sorts = [.. value.DistinctBy(KeyOf)];
-            var numbers =
-                Sorts.Index().ToDictionary(sort => KeyOf(sort.Item), sort => sort.Index);
-            SortOf = [.. value.Select(instance => numbers[KeyOf(instance)])];
-
-            static (int, StepConstants, EngineLimits) KeyOf(InstancePlan i) => (i.Model, i.Constants, i.Limits);
-        }
-    }
-
     /// <summary>The first instance of each sort. Instances of a sort serve requests alike.</summary>
-    public IReadOnlyList<InstancePlan> Sorts { get; private init; } = [];
+    public IReadOnlyList<InstancePlan> Sorts { get; } = [.. Instances.DistinctBy(SortKey)];
 
     /// <summary>For each instance, its index in <see cref="Sorts"/>.</summary>
-    public IReadOnlyList<int> SortOf { get; private init; } = [];
+    public IReadOnlyList<int> SortOf { get; } = NumberSorts(Instances);
 
     /// <summary>Tokens that the caches of all instances hold together.</summary>
-    public long CacheTokens { get; private init; }
-
-    public required IReadOnlyList<ModelSection> Models { get; init; }
-
-    public required IReadOnlyList<StreamSection> Streams { get; init; }
-
-    /// <summary>All requests by number; the turns of a conversation follow one another.</summary>
-    public required IReadOnlyList<Request> Requests { get; init; }
-
-    public required RoutingSection Routing { get; init; }
-
-    public ScalingSection? Scaling { get; init; }
-
-    public required AllocationSettings Allocation { get; init; }
-
-    /// <summary>How many instances are first called for a request; null: all.</summary>
-    public int? FirstCalled { get; init; }
-
-    /// <summary>The training or the policy of learned bids; null with other strategies.</summary>
-    public LearningPlan? Learning { get; init; }
-
-    /// <summary>When each episode of a training ends; empty in other runs.</summary>
-    public IReadOnlyList<SimTime> Episodes { get; init; } = [];
+    public long CacheTokens { get; } = Instances.Sum(i => (long)i.Limits.Blocks * KvCache.BlockTokens);
 
     /// <summary>The earliest end of the run: a training goes on until the learner has made its last update.</summary>
     public SimTime EarliestEnd => Episodes.Count == 0 ? SimTime.Zero : Episodes[^1] + Learning!.Closing;
 
-    /// <summary>The greatest delay of a message.</summary>
-    public required SimDuration TalkTime { get; init; }
-
     /// <summary>The longest context that an instance can hold, tokens.</summary>
     public int LongestContext => Sorts.Max(i => i.Context);
 
-    public IReadOnlyList<AgentId> Members { get; private init; } = [];
+    public IReadOnlyList<AgentId> Members { get; } = [.. Instances.Select((_, i) => new AgentId(i))];
 
     /// <summary>The routers, which come after the instances.</summary>
     public IReadOnlyList<AgentId> Routers =>
@@ -139,6 +109,14 @@ internal sealed record ServingPlan
         double used = (expected.FirstToken / stream.FirstToken.Seconds) + (expected.PerToken / stream.PerToken.Seconds);
         return PriceOf(instance).OfThousand(request.Prompt, cached, output)
             + (stream.Worth * (1 - QualityOf(instance.Model, request))) + (stream.Late * used);
+    }
+
+    private static (int, StepConstants, EngineLimits) SortKey(InstancePlan i) => (i.Model, i.Constants, i.Limits);
+
+    private static int[] NumberSorts(IReadOnlyList<InstancePlan> instances)
+    {
+        var numbers = instances.Select(SortKey).Distinct().Index().ToDictionary(sort => sort.Item, sort => sort.Index);
+        return [.. instances.Select(instance => numbers[SortKey(instance)])];
     }
 
     private static double Draw(Request request, ulong purpose) =>

@@ -1,6 +1,3 @@
-using TaskSwarm.Serving.Agents;
-using TaskSwarm.Serving.Fleet;
-
 namespace TaskSwarm.Serving;
 
 internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenario)
@@ -79,22 +76,13 @@ internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenar
         AllocationSettings allocation = isLearned
             ? scenario.Allocation
             : scenario.ForFleet(instances.Length, ServingPlan.SmallFleet, FirstCalled);
-        return new ServingPlan
-        {
-            Instances = instances,
-            Models = _sections.Models,
-            Streams = [.. _sections.Requests.Select(stream => WithinReach(stream, instances))],
-            Requests = requests,
-            Routing = _sections.Routing,
-            Scaling = _sections.Scaling,
+        ContractNetOptions net = allocation.ContractNet;
 
-            // The kernel's directory knows neither loads nor caches, so routers choose whom to call.
-            Allocation = allocation with { ContractNet = allocation.ContractNet with { Directory = null } },
-            FirstCalled = allocation.ContractNet.Directory?.First,
-            Learning = learning,
-            Episodes = episodes > 0 ? ends : [],
-            TalkTime = scenario.TalkTime,
-        };
+        // The kernel's directory knows neither loads nor caches, so routers choose whom to call.
+        return new ServingPlan(
+            instances, _sections.Models, [.. _sections.Requests.Select(s => WithinReach(s, instances))], requests,
+            _sections.Routing, _sections.Scaling, allocation with { ContractNet = net with { Directory = null } },
+            FirstCalled: net.Directory?.First, learning, Episodes: episodes > 0 ? ends : [], scenario.TalkTime);
     }
 
     /// <summary>Reports too many agents, or too many routers for the instances.</summary>
@@ -216,9 +204,9 @@ internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenar
     /// <param name="longest">The longest context that an instance can hold, tokens.</param>
     private List<Request>? DrawRequests(int draw, int longest)
     {
-        if (Excess(draw, longest) is var (found, expected))
+        if (AreTooMany(draw, longest))
         {
-            scenario.Problem(nameof(_sections.Requests), found, expected);
+            scenario.Problem(nameof(_sections.Requests), "more requests", $"1 to {RequestReader.MaxDrawn} in all");
             return null;
         }
 
@@ -249,9 +237,8 @@ internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenar
         return drawn;
     }
 
-    /// <summary>What is too much in the streams that are drawn, found before they take memory; null if nothing.
-    /// </summary>
-    private (string Found, string Expected)? Excess(int draw, int longest)
+    /// <summary>Whether too many requests would be drawn, found before they take memory.</summary>
+    private bool AreTooMany(int draw, int longest)
     {
         StreamSection[] streams = [.. _sections.Requests.Where(s => s.Arrivals is not null)];
         (long requests, long segments) = (streams.Sum(s => (long)s.Arrivals!.Count), 0);
@@ -265,9 +252,7 @@ internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenar
 
         scenario.NoteIf(
             segments > ManySegments, "warning: the prompts of so long conversations may take much time and memory");
-        return requests > RequestReader.MaxDrawn
-            ? ("more requests", Invariant($"1 to {RequestReader.MaxDrawn} in all"))
-            : null;
+        return requests > RequestReader.MaxDrawn;
     }
 
     private RandomStream RandomOf(StreamSection stream, int draw) =>

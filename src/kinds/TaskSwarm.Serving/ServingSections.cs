@@ -1,5 +1,3 @@
-using TaskSwarm.Serving.Fleet;
-
 namespace TaskSwarm.Serving;
 
 internal sealed record ServingSections(

@@ -1,5 +1,4 @@
 using TaskSwarm.Serving;
-using TaskSwarm.Serving.Agents;
 
 [assembly: ServingWording]
 

@@ -1,12 +1,10 @@
 using TaskSwarm.Kernel.Audits;
-using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Forks;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.ModelCollaboration.Consensus;
 using TaskSwarm.ModelCollaboration.Federated;
 using TaskSwarm.ModelCollaboration.Fusion;
 using TaskSwarm.ModelCollaboration.Serving;
-using static System.FormattableString;
 
 namespace TaskSwarm.ModelCollaboration.Audits;
 

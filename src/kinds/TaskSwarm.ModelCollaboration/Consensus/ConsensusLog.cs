@@ -1,6 +1,4 @@
 using TaskSwarm.Kernel;
-using TaskSwarm.Kernel.Metrics;
-using TaskSwarm.Scenarios.Graphs;
 
 namespace TaskSwarm.ModelCollaboration.Consensus;
 
@@ -12,7 +10,7 @@ internal sealed record ModelMoved(
 /// <summary>A member marked a neighbour as failed or live, and changed its links accordingly.</summary>
 internal sealed record LinksChanged(int Step, int Neighbours) : DomainEvent, INotableEvent
 {
-    EventNote? INotableEvent.Note => new(FormattableString.Invariant($"now has {Neighbours} neighbours"));
+    EventNote? INotableEvent.Note => new(Invariant($"now has {Neighbours} neighbours"));
 }
 
 /// <summary>Reads a consensus run: the convergence rate against the prediction from the graph's Laplacian, and accuracy

@@ -1,6 +1,4 @@
 using TaskSwarm.Kernel;
-using TaskSwarm.Kernel.Faults;
-using TaskSwarm.Scenarios.Graphs;
 
 namespace TaskSwarm.ModelCollaboration.Consensus;
 

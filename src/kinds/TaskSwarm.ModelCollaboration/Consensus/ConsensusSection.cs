@@ -1,7 +1,3 @@
-using System.Globalization;
-using TaskSwarm.ModelCollaboration.Audits;
-using TaskSwarm.Scenarios.Graphs;
-
 namespace TaskSwarm.ModelCollaboration.Consensus;
 
 /// <summary>The section <c>collaboration</c> with <c>protocol: consensus</c>: synchronous average consensus on
@@ -25,7 +21,7 @@ internal sealed record ConsensusSection(
     int Heal,
     [Inline] TrainingSection Training) : ProtocolSection
 {
-    internal override TrainingTerms Terms => new(Training.Rate) { Steps = Steps };
+    internal override TrainingTerms Terms => new(Training.Rate, Steps: Steps);
 
     internal override Simulation? Build(ProtocolContext context)
     {
@@ -40,8 +36,7 @@ internal sealed record ConsensusSection(
 
         // A step that is exactly at the limit must not pass by a rounding error.
         context.Scenario.RefuseIf(Step.Value >= limit * (1 - 1e-9), Step.Problem(
-            string.Create(CultureInfo.InvariantCulture, $"{Step.Value}"),
-            string.Create(CultureInfo.InvariantCulture, $"less than 2 / largest eigenvalue = {limit:0.####}"),
+            Invariant($"{Step.Value}"), Invariant($"less than 2 / largest eigenvalue = {limit:0.####}"),
             "a larger step does not converge"));
 
         context.Scenario.RefuseIf(Every.Value <= plan.TalkTime, Every.Problem(

@@ -1,8 +1,3 @@
-using System.Diagnostics.CodeAnalysis;
-using TaskSwarm.Kernel.Random;
-using TaskSwarm.ModelCollaboration.Audits;
-using TaskSwarm.Scenarios.Graphs;
-
 namespace TaskSwarm.ModelCollaboration.DataSharing;
 
 /// <summary>The section <c>collaboration</c> with <c>protocol: data-sharing</c>: anti-entropy (Demers et al., PODC
@@ -61,7 +56,6 @@ internal sealed record SharingPlan : PeerPlan
 {
     private readonly IReadOnlyList<RecordSchema> _schemas;
 
-    [SetsRequiredMembers]
     public SharingPlan(PeerPlan peers, DataSharingSection options, IReadOnlyList<RecordSchema> schemas)
         : base(peers)
     {

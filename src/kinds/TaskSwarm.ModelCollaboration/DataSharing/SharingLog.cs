@@ -1,7 +1,4 @@
-using System.Globalization;
-using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Monitors;
-using TaskSwarm.Scenarios;
 
 namespace TaskSwarm.ModelCollaboration.DataSharing;
 
@@ -110,8 +107,8 @@ internal sealed class RecordMonitor(SharingPlan plan) : IRunMonitor
         }
     }
 
-    private void Add(in EventRecord record, FormattableString message) => _violations.Add(new Violation(
-        Law, record.Time, record.Agent, null, message.ToString(CultureInfo.InvariantCulture)));
+    private void Add(in EventRecord record, FormattableString message) =>
+        _violations.Add(new Violation(Law, record.Time, record.Agent, null, Invariant(message)));
 }
 
 /// <summary>Counts from the events how often each member has taken each record, as an independent check of the members'

@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Random;
-
 namespace TaskSwarm.ModelCollaboration.DataSharing;
 
 /// <summary>A member's version vector, sent to a neighbour to request missing records.</summary>

@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Protocols;
-
 namespace TaskSwarm.ModelCollaboration.Federated;
 
 /// <summary>

@@ -1,6 +1,3 @@
-using TaskSwarm.Kernel.Protocols;
-using TaskSwarm.Learning.Aggregation;
-
 namespace TaskSwarm.ModelCollaboration.Federated;
 
 /// <summary>

@@ -1,6 +1,3 @@
-using TaskSwarm.Kernel.Metrics;
-using TaskSwarm.Scenarios;
-
 namespace TaskSwarm.ModelCollaboration.Federated;
 
 /// <summary>Reads a federated run: learning curve, metrics and plot.</summary>

@@ -1,5 +1,3 @@
-using TaskSwarm.Learning.Aggregation;
-
 namespace TaskSwarm.ModelCollaboration.Federated;
 
 /// <summary>The server requests training of a model on the member's own images.</summary>
@@ -133,7 +131,7 @@ internal sealed record ResendTimer(int Number) : IMessage;
 /// <summary>Accuracy stagnated, so learning rate and participation were adjusted.</summary>
 internal sealed record TermsAdjusted(int Round, double Rate, double Share) : DomainEvent, INotableEvent
 {
-    EventNote? INotableEvent.Note => new(FormattableString.Invariant(
+    EventNote? INotableEvent.Note => new(Invariant(
         $"goes on with learning rate {Rate:0.####} and {Share:0.#%} of the members"));
 }
 
@@ -143,7 +141,7 @@ internal sealed record EdgeAveraged(int Round, int Updates, long Fingerprint) : 
 /// <summary>A server's members changed, since edges failed or recovered.</summary>
 internal sealed record MembersReassigned(int Members) : DomainEvent, INotableEvent
 {
-    EventNote? INotableEvent.Note => new(FormattableString.Invariant($"now serves {Members} members"));
+    EventNote? INotableEvent.Note => new(Invariant($"now serves {Members} members"));
 }
 
 /// <summary>A sum of masked updates was unmasked.</summary>
@@ -154,6 +152,6 @@ internal sealed record SumUnmasked(int Round, int Threshold, IReadOnlyList<int> 
 internal sealed record RoundVoid(int Round, string Step, int Members, int Threshold) : DomainEvent, INotableEvent
 {
     EventNote? INotableEvent.Note => new(
-        FormattableString.Invariant($"loses round {Round}: {Members} members are left, {Threshold} are needed"),
+        Invariant($"loses round {Round}: {Members} members are left, {Threshold} are needed"),
         IsFault: true);
 }

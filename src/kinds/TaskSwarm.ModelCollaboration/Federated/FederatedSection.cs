@@ -1,7 +1,3 @@
-using System.Diagnostics.CodeAnalysis;
-using TaskSwarm.Learning.Aggregation;
-using TaskSwarm.ModelCollaboration.Audits;
-
 namespace TaskSwarm.ModelCollaboration.Federated;
 
 /// <summary>The section <c>collaboration</c> with <c>protocol: federated-averaging</c> (McMahan et al., AISTATS 2017,
@@ -167,7 +163,6 @@ internal sealed record SparsificationSection(
 
 /// <summary>A field with an aggregation rule: a word, or a map for a rule with parameters.</summary>
 /// <param name="description">One sentence for users.</param>
-[AttributeUsage(AttributeTargets.Parameter)]
 internal sealed class AggregationAttribute(string description) : FieldAttribute(description)
 {
     protected internal override Shape? ShapeOf(Type type) => type != typeof(IAggregationRule) ? null : Shape.Form(
@@ -201,7 +196,6 @@ internal sealed record FederatedPlan : ModelPlan
     private const int FractionBits = 24;
     private const int UpdateHead = 72;
 
-    [SetsRequiredMembers]
     public FederatedPlan(ModelPlan common, FederatedSection options)
         : base(common)
     {

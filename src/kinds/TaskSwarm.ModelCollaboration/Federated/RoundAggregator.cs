@@ -1,5 +1,3 @@
-using TaskSwarm.Learning.Aggregation;
-
 namespace TaskSwarm.ModelCollaboration.Federated;
 
 /// <summary>Distributes a server's model to its members, round by round, and aggregates their updates.</summary>

@@ -1,5 +1,3 @@
-using TaskSwarm.Learning.Aggregation;
-
 namespace TaskSwarm.ModelCollaboration.Federated;
 
 /// <summary>

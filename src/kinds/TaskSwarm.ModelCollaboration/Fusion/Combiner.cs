@@ -1,4 +1,3 @@
-using TaskSwarm.Learning.Data;
 using TaskSwarm.Learning.Fusion;
 
 namespace TaskSwarm.ModelCollaboration.Fusion;

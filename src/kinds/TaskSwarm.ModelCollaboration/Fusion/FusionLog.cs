@@ -1,6 +1,4 @@
 using TaskSwarm.Kernel;
-using TaskSwarm.Kernel.Metrics;
-using TaskSwarm.Scenarios;
 
 namespace TaskSwarm.ModelCollaboration.Fusion;
 
@@ -15,7 +13,7 @@ internal sealed record OpinionsFused(
     int Round, int Form, int Members, double Accuracy, double Loss, double Best, double KktResidual, long Fingerprint)
     : DomainEvent, INotableEvent
 {
-    EventNote? INotableEvent.Note => new(FormattableString.Invariant(
+    EventNote? INotableEvent.Note => new(Invariant(
         $"combines {Members} opinions in round {Round}: {Accuracy:0.0%} are right"));
 }
 

@@ -1,6 +1,3 @@
-using TaskSwarm.Kernel.Protocols;
-using TaskSwarm.Learning.Data;
-
 namespace TaskSwarm.ModelCollaboration.Fusion;
 
 /// <summary>

@@ -1,5 +1,3 @@
-using TaskSwarm.ModelCollaboration.Audits;
-
 namespace TaskSwarm.ModelCollaboration.Fusion;
 
 /// <summary>
@@ -31,12 +29,8 @@ internal sealed record FusionSection(
 
     internal override IReadOnlyList<string> Servers { get; } = ["combiner"];
 
-    internal override TrainingTerms Terms => new(Training.Rate, Rounds, Round.Target)
-    {
-        Deadline = Round.Deadline,
-        Patience = Patience,
-        Changes = Otherwise.Count,
-    };
+    internal override TrainingTerms Terms => new(
+        Training.Rate, Rounds, Round.Target, Deadline: Round.Deadline, Patience: Patience, Changes: Otherwise.Count);
 
     internal override Simulation? Build(ProtocolContext context)
     {

@@ -1,8 +1,3 @@
-using TaskSwarm.Kernel.Faults;
-using TaskSwarm.Kernel.Metrics;
-using TaskSwarm.Scenarios;
-using TaskSwarm.Scenarios.Graphs;
-
 namespace TaskSwarm.ModelCollaboration.Gossip;
 
 /// <summary>Reads a gossip run: convergence per exchange against theory, drift of the mean model, and accuracy before

@@ -1,6 +1,3 @@
-using TaskSwarm.ModelCollaboration.Audits;
-using TaskSwarm.Scenarios.Graphs;
-
 namespace TaskSwarm.ModelCollaboration.Gossip;
 
 /// <summary>The section <c>collaboration</c> with <c>protocol: gossip</c> (Boyd, Ghosh, Prabhakar and Shah, IEEE Trans.

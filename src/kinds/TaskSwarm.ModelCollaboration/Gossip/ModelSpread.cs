@@ -1,5 +1,3 @@
-using TaskSwarm.Scenarios.Graphs;
-
 namespace TaskSwarm.ModelCollaboration.Gossip;
 
 /// <summary>

@@ -1,6 +1,4 @@
 using TaskSwarm.Kernel.Codec;
-using TaskSwarm.Kernel.Metrics;
-using TaskSwarm.Scenarios;
 
 namespace TaskSwarm.ModelCollaboration.Serving;
 

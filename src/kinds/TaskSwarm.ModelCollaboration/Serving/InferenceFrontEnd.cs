@@ -1,6 +1,4 @@
 using System.Globalization;
-using TaskSwarm.Kernel.Negotiation;
-using TaskSwarm.Kernel.Tasks;
 
 namespace TaskSwarm.ModelCollaboration.Serving;
 

@@ -1,6 +1,3 @@
-using TaskSwarm.Kernel.Negotiation;
-using TaskSwarm.Kernel.Protocols;
-using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Learning.Fusion;
 
 namespace TaskSwarm.ModelCollaboration.Serving;

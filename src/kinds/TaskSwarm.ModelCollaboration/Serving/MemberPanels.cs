@@ -7,29 +7,19 @@ namespace TaskSwarm.ModelCollaboration.Serving;
 /// Divides a large ensemble among its front ends. The panel of a front end has consecutive members of each group, in
 /// proportion to its rate of requests. It watches only these, and calls a few of each group in turn.
 /// </summary>
+/// <param name="groups">The size of each group, in the order of the members; the panels together have them all.</param>
+/// <param name="rates">Requests a second at each front end; above 0.</param>
+/// <param name="called">Members that are first called for a prediction; rounded up to as many of each group.</param>
 [Immutable]
-internal sealed class MemberPanels
+internal sealed class MemberPanels(IReadOnlyList<int> groups, IReadOnlyList<double> rates, int called)
 {
     /// <summary>Panels that a member belongs to at least, so that a front end can use what its neighbour leaves.
     /// </summary>
     private const int Overlap = 2;
 
-    private readonly (int First, int Count)[] _groups;
-    private readonly double[] _shares;
-    private readonly int _calledOfGroup;
-
-    /// <summary>Panels that together have all members.</summary>
-    /// <param name="groups">The size of each group, in the order of the members.</param>
-    /// <param name="rates">Requests a second at each front end; above 0.</param>
-    /// <param name="called">Members that are first called for a prediction; rounded up to as many of each
-    /// group.</param>
-    public MemberPanels(IReadOnlyList<int> groups, IReadOnlyList<double> rates, int called)
-    {
-        _groups = [.. groups.PrefixSums().Zip(groups)];
-        double total = rates.Sum();
-        _shares = rates.Select(rate => rate / total).PrefixSums();
-        _calledOfGroup = (called + groups.Count - 1) / groups.Count;
-    }
+    private readonly (int First, int Count)[] _groups = [.. groups.PrefixSums().Zip(groups)];
+    private readonly double[] _shares = SharesOf(rates, rates.Sum());
+    private readonly int _calledOfGroup = (called + groups.Count - 1) / groups.Count;
 
     /// <summary>The sizes of all panels together.</summary>
     public long Seats =>
@@ -48,6 +38,8 @@ internal sealed class MemberPanels
         int ofGroup = Math.Max(_calledOfGroup, ((2 * before) + _groups.Length - 1) / _groups.Length);
         return _groups.SelectMany(group => InOrder(front, group, turn).Where(mayCall).Take(ofGroup));
     }
+
+    private static double[] SharesOf(IEnumerable<double> rates, double sum) => rates.Select(r => r / sum).PrefixSums();
 
     private int SizeOf(int front, int members) => Math.Min(members, Math.Max(
         _calledOfGroup, (int)Math.Ceiling(Overlap * (_shares[front + 1] - _shares[front]) * members)));

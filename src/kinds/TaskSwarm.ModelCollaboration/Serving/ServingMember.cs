@@ -1,4 +1,3 @@
-using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Learning.Fusion;
 
 namespace TaskSwarm.ModelCollaboration.Serving;

@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Tasks;
-
 namespace TaskSwarm.ModelCollaboration.Serving;
 
 /// <summary>Additional terms of a call for a prediction: the current class probabilities.</summary>
@@ -80,6 +78,6 @@ internal sealed record CaseDecided(
 internal sealed record MemberDistrusted(AgentId Member, int Agreed, int Asked) : DomainEvent, INotableEvent
 {
     EventNote? INotableEvent.Note => new(
-        FormattableString.Invariant($"no longer asks a member that agreed {Agreed} times of {Asked}"), IsFault: true,
+        Invariant($"no longer asks a member that agreed {Agreed} times of {Asked}"), IsFault: true,
         Member);
 }

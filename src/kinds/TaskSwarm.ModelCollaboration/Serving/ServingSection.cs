@@ -1,10 +1,4 @@
-using System.Diagnostics.CodeAnalysis;
-using System.Globalization;
-using TaskSwarm.Kernel.Negotiation;
-using TaskSwarm.Kernel.Random;
-using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.World;
-using TaskSwarm.ModelCollaboration.Audits;
 
 namespace TaskSwarm.ModelCollaboration.Serving;
 
@@ -132,7 +126,6 @@ internal sealed record EnsemblePlan : ModelPlan
 {
     private readonly ILookup<AgentId, AgentId>? _watchers;
 
-    [SetsRequiredMembers]
     public EnsemblePlan(
         ModelPlan common, ServingSection options, ContractNetOptions net, LinkSpec link, MemberPanels? panels)
         : base(common)
@@ -195,7 +188,7 @@ internal sealed record EnsemblePlan : ModelPlan
     private InferenceRequest[] RequestsTo(AgentId front, SimTime begin)
     {
         RequestSection declared = Traits[front.Index].Cases!;
-        var random = new RandomStream(Seed, "cases", front.Index.ToString(CultureInfo.InvariantCulture));
+        var random = new RandomStream(Seed, "cases", Invariant($"{front.Index}"));
         int[] order = [.. Enumerable.Range(0, Testing.Count)];
         var requests = new InferenceRequest[declared.Count];
         SimTime at = begin;

@@ -1,7 +1,3 @@
-using TaskSwarm.Kernel.Metrics;
-using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Scenarios;
-
 namespace TaskSwarm.ModelCollaboration.ShardTraining;
 
 /// <summary>A member requests the data that it lacks for training on a shard. Rounds count from 1.</summary>

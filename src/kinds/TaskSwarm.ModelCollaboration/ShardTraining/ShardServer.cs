@@ -1,8 +1,3 @@
-using System.Globalization;
-using TaskSwarm.Kernel.Negotiation;
-using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Learning.Aggregation;
-
 namespace TaskSwarm.ModelCollaboration.ShardTraining;
 
 /// <summary>
@@ -127,7 +122,7 @@ internal sealed class ShardServer : Agent, IInitiatorHost
         context.Emit(new RoundBegan(_round, _plan.Pieces.Count, _plan.Options.Training.Rate));
         for (int shard = 0; shard < _plan.Pieces.Count; shard++)
         {
-            string name = string.Create(CultureInfo.InvariantCulture, $"round {_round} shard {shard + 1}");
+            string name = Invariant($"round {_round} shard {shard + 1}");
             _contracts.Announce(context, new TaskSpec(_plan.TaskOf(_round, shard), name)
             {
                 Work = _plan.Operations(shard),

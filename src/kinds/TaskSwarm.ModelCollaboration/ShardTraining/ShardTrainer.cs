@@ -1,7 +1,3 @@
-using TaskSwarm.Kernel.Negotiation;
-using TaskSwarm.Kernel.Protocols;
-using TaskSwarm.Kernel.Tasks;
-
 namespace TaskSwarm.ModelCollaboration.ShardTraining;
 
 /// <summary>

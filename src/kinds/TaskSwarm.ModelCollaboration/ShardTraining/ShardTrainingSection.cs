@@ -1,8 +1,3 @@
-using System.Diagnostics.CodeAnalysis;
-using TaskSwarm.Kernel.Negotiation;
-using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.ModelCollaboration.Audits;
-
 namespace TaskSwarm.ModelCollaboration.ShardTraining;
 
 /// <summary>The section <c>collaboration</c> with <c>protocol: shard-training</c>: shards are not bound to members; a
@@ -47,7 +42,6 @@ internal sealed record ShardPlan : ModelPlan
     private readonly long _bitsPerSecond;
     private readonly int _each;
 
-    [SetsRequiredMembers]
     public ShardPlan(ModelPlan common, ShardTrainingSection options, ScenarioReading scenario)
         : base(common)
     {
@@ -55,7 +49,7 @@ internal sealed record ShardPlan : ModelPlan
         ContractNet = scenario.Allocation.ContractNet;
         TalkTime = new SimDuration(Math.Max(1, scenario.TalkTime.Micros));
         _bitsPerSecond = scenario.Link.BitsPerSecond;
-        _each = (int)options.Shards.Value;
+        _each = options.Shards.Value;
         Pieces = [.. Shards.SelectMany(images => Enumerable.Range(0, _each).Select(part => Part(images, part)))];
     }
 

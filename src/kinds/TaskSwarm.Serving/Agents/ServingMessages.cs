@@ -1,5 +1,3 @@
-using TaskSwarm.Serving.Fleet;
-
 namespace TaskSwarm.Serving.Agents;
 
 /// <summary>The terms of a call or an award for a request.</summary>

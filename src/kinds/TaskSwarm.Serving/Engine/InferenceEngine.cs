@@ -1,5 +1,3 @@
-using TaskSwarm.Serving.Fleet;
-
 namespace TaskSwarm.Serving.Engine;
 
 /// <summary>Limits of an engine, with the names and defaults of vLLM's options.</summary>

@@ -85,7 +85,6 @@ internal sealed record AcceleratorSection(
 }
 
 /// <summary>The field <c>architecture</c>: the name of a public model.</summary>
-[AttributeUsage(AttributeTargets.Parameter)]
 internal sealed class KnownModelAttribute() : FieldAttribute("a public model with the same shape")
 {
     protected internal override Shape? ShapeOf(Type type) =>

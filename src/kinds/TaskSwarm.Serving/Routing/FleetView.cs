@@ -1,6 +1,3 @@
-using TaskSwarm.Serving.Agents;
-using TaskSwarm.Serving.Fleet;
-
 namespace TaskSwarm.Serving.Routing;
 
 /// <summary>
@@ -99,7 +96,7 @@ internal sealed class FleetView(ServingPlan plan, int router)
             }
         }
 
-        return [.. _ready.Where(sort => sort.Count > 0 && IsAllowed(sort[0], request, expectedOutput))];
+        return [.. _ready.Where(sort => sort.Count > 0 && IsAllowed(plan.Instances[sort[0]], request, expectedOutput))];
     }
 
     /// <summary>What an instance is expected to bid for a request of which it has nothing in its cache.</summary>
@@ -181,7 +178,7 @@ internal sealed class FleetView(ServingPlan plan, int router)
     /// <summary>Whether an instance may answer a request as soon as it is up and has its model.</summary>
     public bool MayAnswer(int instance, Request request, double expectedOutput) =>
         (!plan.Instances[instance].IsStandby || plan.Scaling is not null)
-        && IsAllowed(instance, request, expectedOutput);
+        && IsAllowed(plan.Instances[instance], request, expectedOutput);
 
     private bool IsReady(int instance) => _known[instance].Model == ModelState.Ready;
 
@@ -203,9 +200,6 @@ internal sealed class FleetView(ServingPlan plan, int router)
     }
 
     /// <summary>Whether the strategy allows a request on an instance; the same for all instances of a sort.</summary>
-    private bool IsAllowed(int instance, Request request, double output) =>
-        IsAllowed(plan.Instances[instance], request, output);
-
     private bool IsAllowed(InstancePlan its, Request request, double output)
     {
         double price = plan.PriceOf(its).OfThousand(request.Prompt, 0, output);
@@ -224,7 +218,7 @@ internal sealed class FleetView(ServingPlan plan, int router)
         bool isPriceOnly = plan.Allocation.Strategy.Name is RoutingRule.Cheapest or RoutingRule.Cascade;
         return (
             isPriceOnly ? price : plan.CostOf(its, request, expected, 0, output),
-            IsAllowed(instance, request, output)
+            IsAllowed(its, request, output)
                 ? Math.Round((expected.FirstToken + (expected.PerToken * output)) * 1e6)
                 : double.PositiveInfinity);
     }

@@ -1,44 +1,22 @@
-using TaskSwarm.Serving.Agents;
-using TaskSwarm.Serving.Fleet;
-
 namespace TaskSwarm.Serving.Routing;
 
 /// <summary>
 /// One check of a router whether instances on standby should load or give up their models. Requests count only for the
 /// instances that may answer them, so a model is loaded if a single request needs it, however idle the others are.
 /// </summary>
-internal sealed class Scaler
+/// <param name="plan">The plan.</param>
+/// <param name="fleet">What the router knows of the instances.</param>
+/// <param name="open">Its open requests, with their expected tokens of output.</param>
+/// <param name="up">The instances that it believes to be up.</param>
+internal sealed class Scaler(
+    ServingPlan plan, FleetView fleet, IEnumerable<(Request Request, double Output)> open, IEnumerable<int> up)
 {
-    private readonly ServingPlan _plan;
-    private readonly FleetView _fleet;
-    private readonly int[] _up;
-    private readonly Need[] _needs;
+    private readonly int[] _up = [.. up];
+    private readonly Need[] _needs = Merged(
+        open.Select(one => new Need(fleet.AllowedSorts(one.Request, one.Output), 1, one.Request, one.Output)),
+        plan.Routing.Routers);
 
-    /// <param name="plan">The plan.</param>
-    /// <param name="fleet">What the router knows of the instances.</param>
-    /// <param name="open">Its open requests, with their expected tokens of output.</param>
-    /// <param name="up">The instances that it believes to be up.</param>
-    public Scaler(
-        ServingPlan plan, FleetView fleet, IEnumerable<(Request Request, double Output)> open, IEnumerable<int> up)
-    {
-        (_plan, _fleet, _up) = (plan, fleet, [.. up]);
-        Need[] alike =
-        [
-            .. open.Select(one => new Need(fleet.AllowedSorts(one.Request, one.Output), 1, one.Request, one.Output))
-                .Where(need => need.Sorts.Length > 0).GroupBy(need => string.Join(' ', need.Sorts))
-                .Select(group => group.First() with { Requests = group.Count() }),
-        ];
-
-        // The other routers are taken to have as many.
-        int Within(int[] sorts) => alike.Where(need => !need.Sorts.Except(sorts).Any()).Sum(need => need.Requests);
-        _needs =
-        [
-            .. alike.OrderBy(need => need.Sorts.Length)
-                .Select(need => need with { Requests = plan.Routing.Routers * Within(need.Sorts) }),
-        ];
-    }
-
-    private ScalingSection Limits => _plan.Scaling!;
+    private ScalingSection Limits => plan.Scaling!;
 
     /// <summary>Loads an instance for each group of requests that is too large. The first router also unloads one if
     /// none is loaded; the others only load what their requests could not be answered without.</summary>
@@ -52,19 +30,32 @@ internal sealed class Scaler
             {
                 // One that still drains is there at once.
                 isShort |= Order(context, ModelState.Loading, StandbyOf(sorts)
-                    .Where(i => _fleet.ModelOf(i) is ModelState.Unloaded or ModelState.Draining)
-                    .OrderBy(i => _fleet.ModelOf(i) != ModelState.Draining)
-                    .ThenBy(i => _plan.CostOf(_plan.Instances[i], first, expected: default, cached: 0, output))
-                    .ThenBy(i => _plan.Instances[i].PricePerHour));
+                    .Where(i => fleet.ModelOf(i) is ModelState.Unloaded or ModelState.Draining)
+                    .OrderBy(i => fleet.ModelOf(i) != ModelState.Draining)
+                    .ThenBy(i => plan.CostOf(plan.Instances[i], first, expected: default, cached: 0, output))
+                    .ThenBy(i => plan.Instances[i].PricePerHour));
             }
         }
 
         if (isFirstRouter && !isShort)
         {
-            Order(context, ModelState.Draining, StandbyOf([.. Enumerable.Range(0, _plan.Sorts.Count).Where(HasSpare)])
-                .Where(i => _fleet.ModelOf(i) == ModelState.Ready && !IsWorthKeeping(i, context.Now))
-                .OrderBy(i => (_fleet.OutstandingOf(i), -_plan.Instances[i].PricePerHour)));
+            Order(context, ModelState.Draining, StandbyOf([.. Enumerable.Range(0, plan.Sorts.Count).Where(HasSpare)])
+                .Where(i => fleet.ModelOf(i) == ModelState.Ready && !IsWorthKeeping(i, context.Now))
+                .OrderBy(i => (fleet.OutstandingOf(i), -plan.Instances[i].PricePerHour)));
         }
+    }
+
+    private static Need[] Merged(IEnumerable<Need> needs, int routers)
+    {
+        Need[] alike =
+        [
+            .. needs.Where(need => need.Sorts.Length > 0).GroupBy(need => string.Join(' ', need.Sorts))
+                .Select(group => group.First() with { Requests = group.Count() }).OrderBy(need => need.Sorts.Length),
+        ];
+
+        // The other routers are taken to have as many.
+        int Within(int[] sorts) => alike.Where(need => !need.Sorts.Except(sorts).Any()).Sum(need => need.Requests);
+        return [.. alike.Select(need => need with { Requests = routers * Within(need.Sorts) })];
     }
 
     /// <summary>Whether the requests that a sort may answer are few, and would not be too many with an instance less.
@@ -80,23 +71,23 @@ internal sealed class Scaler
     /// between two requests does not cause a cold start.</summary>
     private bool IsWorthKeeping(int instance, SimTime now)
     {
-        InstancePlan its = _plan.Instances[instance];
-        return now - _fleet.UsedAt(instance) < its.Loading && !_up.Any(other => other != instance
-            && _plan.Instances[other].Model == its.Model && _fleet.ModelOf(other) == ModelState.Ready);
+        InstancePlan its = plan.Instances[instance];
+        return now - fleet.UsedAt(instance) < its.Loading && !_up.Any(other => other != instance
+            && plan.Instances[other].Model == its.Model && fleet.ModelOf(other) == ModelState.Ready);
     }
 
     private int LoadedOf(int[] sorts) =>
-        _up.Count(i => _fleet.ModelOf(i) is ModelState.Ready or ModelState.Loading && sorts.Contains(_plan.SortOf[i]));
+        _up.Count(i => fleet.ModelOf(i) is ModelState.Ready or ModelState.Loading && sorts.Contains(plan.SortOf[i]));
 
     private IEnumerable<int> StandbyOf(int[] sorts) =>
-        _up.Where(i => _plan.Instances[i].IsStandby && sorts.Contains(_plan.SortOf[i]));
+        _up.Where(i => plan.Instances[i].IsStandby && sorts.Contains(plan.SortOf[i]));
 
     private bool Order(AgentContext context, ModelState state, IEnumerable<int> candidates)
     {
         int instance = candidates.FirstOrDefault(-1);
         if (instance >= 0)
         {
-            _fleet.NoteOrder(instance, state);
+            fleet.NoteOrder(instance, state);
             context.Send(new AgentId(instance), new ScaleOrder(Loads: state == ModelState.Loading));
         }
 

@@ -1,5 +1,3 @@
-using TaskSwarm.Serving.Agents;
-
 namespace TaskSwarm.Serving.Runs;
 
 /// <summary>Requests that were in an engine when a fork changed their lengths, and are served with the old ones.

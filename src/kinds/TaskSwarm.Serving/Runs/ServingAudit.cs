@@ -1,7 +1,6 @@
 using TaskSwarm.Kernel.Audits;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Forks;
-using TaskSwarm.Serving.Agents;
 
 namespace TaskSwarm.Serving.Runs;
 

@@ -1,8 +1,6 @@
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Forks;
 using TaskSwarm.Kernel.Metrics;
-using TaskSwarm.Serving.Agents;
-using TaskSwarm.Serving.Fleet;
 
 namespace TaskSwarm.Serving.Runs;
 

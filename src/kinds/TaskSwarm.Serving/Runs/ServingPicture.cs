@@ -50,16 +50,13 @@ internal static class ServingPicture
         {
             int instance = own.Key.Instance;
             string label = own.Key.IsLoading ? "loading" : plan.Models[plan.Instances[instance].Model].Name;
-            (double from, double until) = (double.NaN, double.NegativeInfinity);
-            foreach (InstanceSpan span in own.OrderBy(s => s.From))
+            InstanceSpan[] inOrder = [.. own.OrderBy(s => s.From)];
+            (double from, double until) = (inOrder[0].From.Seconds, Math.Min(end.Seconds, inOrder[0].Until.Seconds));
+            foreach (InstanceSpan span in inOrder.Skip(1))
             {
                 if (span.From.Seconds - until > unseen)
                 {
-                    if (double.IsFinite(until))
-                    {
-                        yield return new GanttBar(instance, from, until, label);
-                    }
-
+                    yield return new GanttBar(instance, from, until, label);
                     from = span.From.Seconds;
                 }
 

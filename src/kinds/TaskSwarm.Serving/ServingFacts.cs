@@ -1,0 +1,54 @@
+namespace TaskSwarm.Serving;
+
+/// <summary>The requests by name, for explanations.</summary>
+internal sealed class ServingFacts(ServingPlan plan, SimTime end) : IScenarioFacts, IServiceLevels
+{
+    public ServingPlan Plan => plan;
+
+    public IReadOnlyList<AgentId> Workers => plan.Members;
+
+    public TaskId? Find(string taskName) =>
+        plan.Requests.FirstOrDefault(r => plan.NameOf(r) == taskName) is { } request
+            ? new TaskId(request.Number)
+            : null;
+
+    public string? NameOf(TaskId task) =>
+        (uint)task.Number < (uint)plan.Requests.Count ? plan.NameOf(plan.Requests[task.Number]) : null;
+
+    public UnmetConstraint? WhyUnable(AgentId agent, TaskId task) => null;
+
+    public IEnumerable<TaskSpec> Unannounced(Predicate<TaskId> isAnnounced) => plan.ArrivingBefore(end)
+        .Where(request => !isAnnounced(new TaskId(request.Number)))
+        .Select(request => new TaskSpec(new TaskId(request.Number), plan.NameOf(request))
+        {
+            Release = request.Arrival,
+            Due = request.Arrival + plan.StreamOf(request).LevelFor(request.Output),
+        });
+
+    /// <summary>A request is due after the sum of its two limits, but has to keep each of them.</summary>
+    public MissedLevel? MissedBy(DomainEvent told, SimTime release)
+    {
+        if (told is not RequestAnswered { IsAccepted: true } answer
+            || plan.Requests.ElementAtOrDefault(answer.Task.Number) is not { } request)
+        {
+            return null;
+        }
+
+        StreamSection level = plan.StreamOf(request);
+        int further = Math.Max(1, request.Output - 1);
+        (SimDuration wait, SimDuration rest) = (answer.FirstToken - release, answer.End - answer.FirstToken);
+        long waited = Math.Max(0, (wait - level.FirstToken).Micros);
+        long slowed = Math.Max(0, (rest - (level.PerToken * further)).Micros);
+        if (waited + slowed == 0)
+        {
+            return null;
+        }
+
+        var each = new SimDuration((rest.Micros + further - 1) / further);
+        string first = $"its first token came after {wait} (limit {level.FirstToken})";
+        string others = $"it took {each} per token (limit {level.PerToken})";
+        return new MissedLevel(
+            new SimDuration(waited + slowed), slowed == 0 ? first : waited == 0 ? others : $"{others}, and {first}",
+            waited > 0 ? answer.FirstToken : null);
+    }
+}
