@@ -68,10 +68,7 @@ public sealed class ContentDeliveryKind : IScenarioKind
     /// <inheritdoc/>
     public Simulation? Build(ScenarioReading scenario)
     {
-        (Located<IReadOnlyList<CacheGroup>> groups, DeliverySection options) =
-            scenario is ScenarioReading<FormerSections> former
-                ? former.Sections.Current
-                : ((ScenarioReading<DeliverySections>)scenario).Sections;
+        (Located<IReadOnlyList<CacheGroup>> groups, DeliverySection options) = SectionsOf(scenario);
         int count = groups.Value.Sum(group => group.Count);
         if (count > MaxCaches)
         {
@@ -105,6 +102,10 @@ public sealed class ContentDeliveryKind : IScenarioKind
             },
         };
     }
+
+    internal static DeliverySections SectionsOf(object reading) => reading is ScenarioReading<FormerSections> former
+        ? former.Sections.Current
+        : ((ScenarioReading<DeliverySections>)reading).Sections;
 
     private static bool IsValid(ScenarioReading scenario, DeliverySection options)
     {

@@ -1,6 +1,5 @@
 using TaskSwarm.ContentDelivery;
 using TaskSwarm.Kernel.Forks;
-using TaskSwarm.Scenarios.Format;
 
 [assembly: DeliveryForkLimits]
 
@@ -10,7 +9,8 @@ internal sealed class DeliveryForkLimitsAttribute : ForkLimitsAttribute
 {
     public override void Check(NewFork fork)
     {
-        (DeliverySection before, DeliverySection after) = (SectionOf(fork.Before), SectionOf(fork.After));
+        DeliverySection before = ContentDeliveryKind.SectionsOf(fork.Before.Reading).Delivery;
+        DeliverySection after = ContentDeliveryKind.SectionsOf(fork.After.Reading).Delivery;
         fork.RefuseIf(
             before.Contents.Count != after.Contents.Count, "delivery.contents.count",
             "caches have counted the demand for each content since the start");
@@ -18,9 +18,4 @@ internal sealed class DeliveryForkLimitsAttribute : ForkLimitsAttribute
             before.Placement != PlacementPolicy.Auction && after.Placement == PlacementPolicy.Auction,
             "delivery.placement", "auctions can only begin at the start");
     }
-
-    private static DeliverySection SectionOf(BuiltScenario scenario) =>
-        scenario.Reading is ScenarioReading<FormerSections> former
-            ? former.Sections.Collaboration.Delivery
-            : ((ScenarioReading<DeliverySections>)scenario.Reading).Sections.Delivery;
 }

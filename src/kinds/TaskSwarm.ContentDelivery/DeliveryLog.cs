@@ -1,10 +1,8 @@
 using TaskSwarm.Kernel;
-using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Monitors;
 using TaskSwarm.Kernel.Runs;
-using TaskSwarm.ModelCollaboration.ContentDelivery;
 using TaskSwarm.Scenarios;
 
 namespace TaskSwarm.ContentDelivery;

@@ -1,5 +1,4 @@
 using TaskSwarm.Kernel;
-using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.World;
@@ -9,52 +8,36 @@ namespace TaskSwarm.ContentDelivery;
 
 /// <summary>The static configuration of caches and origin.</summary>
 [Immutable]
-internal sealed class DeliveryPlan
+internal sealed class DeliveryPlan(
+    DeliverySection options, InteractionGraph graph, Simulation simulation, SimDuration talkTime)
 {
     /// <summary>Size of a message without its payload, bytes.</summary>
     public const int HeaderBytes = 64;
 
-    private readonly NetworkModel _network;
-    private readonly IReadOnlyList<int> _groups;
+    private readonly NetworkModel _network = simulation.Network;
+    private readonly IReadOnlyList<int> _groups = [.. simulation.Agents.Select(a => a.NetworkGroup)];
 
-    public DeliveryPlan(DeliverySection options, InteractionGraph graph, Simulation simulation, SimDuration talkTime)
-    {
-        (Options, Graph, End, _network) = (options, graph, simulation.End, simulation.Network);
-        _groups = [.. simulation.Agents.Select(a => a.NetworkGroup)];
-        Caches = [.. Enumerable.Range(0, graph.Count).Select(cache => new AgentId(cache))];
-        Popularity = new Popularity(
-            options.Contents, graph.Count, options.Local, options.Drift?.Value, End, simulation.Seed);
-        var random = new RandomStream(simulation.Seed, "collaboration", "sizes");
-        ContentSize size = options.Contents.Size;
-        (int least, int range) = ((int)size.From, (int)(size.To - size.From));
-        Sizes =
-        [
-            .. Enumerable.Range(0, options.Contents.Count).Select(_ => least + (int)(random.NextDouble() * range)),
-        ];
-        Keep = 1 - (options.Heartbeat.Seconds / options.Memory.Value.Seconds);
-        FailureTimeout = (options.Heartbeat * 3) + talkTime;
-    }
+    public DeliverySection Options { get; } = options;
 
-    public DeliverySection Options { get; }
+    public InteractionGraph Graph { get; } = graph;
 
-    public InteractionGraph Graph { get; }
+    public SimTime End { get; } = simulation.End;
 
-    public SimTime End { get; }
-
-    public IReadOnlyList<AgentId> Caches { get; }
+    public IReadOnlyList<AgentId> Caches { get; } = [.. Enumerable.Range(0, graph.Count).Select(i => new AgentId(i))];
 
     public AgentId Origin => new(Graph.Count);
 
     /// <summary>Size of each content, bytes.</summary>
-    public ImmutableArray<int> Sizes { get; }
+    public ImmutableArray<int> Sizes { get; } = DrawSizes(options.Contents, simulation.Seed);
 
-    public Popularity Popularity { get; }
+    public Popularity Popularity { get; } =
+        new(options.Contents, graph.Count, options.Local, options.Drift?.Value, simulation.End, simulation.Seed);
 
     /// <summary>Decay factor of demand counts per report, 0 to 1.</summary>
-    public double Keep { get; }
+    public double Keep { get; } = 1 - (options.Heartbeat.Seconds / options.Memory.Value.Seconds);
 
     /// <summary>Silence after which a cache counts as failed.</summary>
-    public SimDuration FailureTimeout { get; }
+    public SimDuration FailureTimeout { get; } = (options.Heartbeat * 3) + talkTime;
 
     /// <summary>Time to fetch a content over idle links, seconds. The source may be the origin.</summary>
     public double Seconds(int from, int to, int content)
@@ -62,6 +45,13 @@ internal sealed class DeliveryPlan
         LinkSpec asking = _network.Link(_groups[to], _groups[from]);
         LinkSpec answering = _network.Link(_groups[from], _groups[to]);
         return Travel(asking, HeaderBytes) + Travel(answering, HeaderBytes + Sizes[content]);
+    }
+
+    private static ImmutableArray<int> DrawSizes(ContentSection contents, ulong seed)
+    {
+        var random = new RandomStream(seed, "collaboration", "sizes");
+        (int least, int range) = ((int)contents.Size.From, (int)(contents.Size.To - contents.Size.From));
+        return [.. Enumerable.Range(0, contents.Count).Select(_ => least + (int)(random.NextDouble() * range))];
     }
 
     private static double Travel(LinkSpec link, int bytes) =>
@@ -88,16 +78,14 @@ internal sealed class Popularity
             .Select(rank => StableMath.Pow(rank, -terms.Popularity)).PrefixSums()[1..];
         _everyMicros = drift?.Every.Micros ?? long.MaxValue;
         _contents = new int[Epochs(drift, end)][];
+        int[] ranks = _contents[0] = [.. Enumerable.Range(0, terms.Count)];
         var drifting = new RandomStream(seed, "collaboration", "drift");
-        for (int epoch = 0; epoch < _contents.Length; epoch++)
+        for (int epoch = 1; epoch < _contents.Length; epoch++)
         {
-            _contents[epoch] = epoch == 0
-                ? [.. Enumerable.Range(0, terms.Count)]
-                : Exchanged(_contents[epoch - 1], drift!.Share, drifting);
+            _contents[epoch] = Exchanged(_contents[epoch - 1], drift!.Share, drifting);
         }
 
         var apart = new RandomStream(seed, "collaboration", "local");
-        int[] ranks = [.. Enumerable.Range(0, terms.Count)];
         _localRanks = [.. Enumerable.Range(0, caches).Select(_ => Exchanged(ranks, local, apart))];
     }
 

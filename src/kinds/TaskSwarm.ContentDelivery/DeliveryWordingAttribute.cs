@@ -1,5 +1,4 @@
 using TaskSwarm.ContentDelivery;
-using TaskSwarm.ModelCollaboration.ContentDelivery;
 
 [assembly: DeliveryWording]
 

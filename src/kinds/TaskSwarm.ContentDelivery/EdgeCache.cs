@@ -1,7 +1,4 @@
-using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Protocols;
-using TaskSwarm.Kernel.Random;
-using TaskSwarm.ModelCollaboration.ContentDelivery;
 
 namespace TaskSwarm.ContentDelivery;
 
@@ -130,8 +127,7 @@ internal sealed class EdgeCache(DeliveryPlan plan, int number) : Agent
     /// <summary>Handles a client request. A hit costs neither a message nor an event.</summary>
     private void Ask(AgentContext context)
     {
-        RandomStream random = context.Stream(Clients);
-        int content = plan.Popularity.Draw(number, context.Now, random.NextDouble());
+        int content = plan.Popularity.Draw(number, context.Now, context.Stream(Clients).NextDouble());
         _requests++;
         _demand.Count(content);
         if (_store.Holds(content))

@@ -1,5 +1,4 @@
 using TaskSwarm.Kernel.Protocols;
-using TaskSwarm.ModelCollaboration.ContentDelivery;
 
 namespace TaskSwarm.ContentDelivery;
 
@@ -122,14 +121,12 @@ internal sealed class CacheSummary
     /// <summary>Applies its directory, unless a newer one is known.</summary>
     public void Take(HoldingsChanged holdings)
     {
-        if (holdings.Version < _version)
+        if (holdings.Version >= _version)
         {
-            return;
+            _version = holdings.Version;
+            _holds.Clear();
+            _holds.UnionWith(holdings.Contents);
         }
-
-        _version = holdings.Version;
-        _holds.Clear();
-        _holds.UnionWith(holdings.Contents);
     }
 
     public void Take(CacheReport report)

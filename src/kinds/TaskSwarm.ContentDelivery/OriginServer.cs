@@ -1,7 +1,5 @@
-using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Protocols;
-using TaskSwarm.ModelCollaboration.ContentDelivery;
 
 namespace TaskSwarm.ContentDelivery;
 

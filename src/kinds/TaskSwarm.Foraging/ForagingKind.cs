@@ -112,16 +112,9 @@ public sealed class ForagingKind : IScenarioKind<ForagingSections>
         bool isTraining = learning is { IsTraining: true };
         int episodes = ((isTraining ? sections.Learning.Episodes : sections.Episodes) + fields.Length - 1)
             / fields.Length;
-        var plan = new ForagingPlan
-        {
-            Rules = rules,
-            Fields = sections.Fields,
-            Episodes = episodes,
-            Step = isTraining ? SimDuration.Zero : sections.Step,
-            Patience = sections.Patience,
-            Closing = scenario.TalkTime * 4,
-            Learning = learning is null ? null : learning with { Episodes = episodes },
-        };
+        var plan = new ForagingPlan(
+            rules, sections.Fields, episodes, isTraining ? SimDuration.Zero : sections.Step, sections.Patience,
+            Closing: scenario.TalkTime * 4, learning is null ? null : learning with { Episodes = episodes });
         return Assemble(scenario, plan, fields, players);
     }
 

@@ -54,27 +54,17 @@ public enum HighestLevel
 }
 
 /// <summary>Everything that the agents of a run know from the start.</summary>
-internal sealed record ForagingPlan
+/// <param name="Rules">The rules of every field.</param>
+/// <param name="Fields">Number of fields.</param>
+/// <param name="Episodes">Episodes on each field.</param>
+/// <param name="Step">Time of a step; zero: the next one follows at once.</param>
+/// <param name="Patience">How long a field waits for the players.</param>
+/// <param name="Closing">Time for the last messages after the last episode.</param>
+/// <param name="Learning">How players learn; null if they decide otherwise.</param>
+internal sealed record ForagingPlan(
+    FieldRules Rules, int Fields, int Episodes, SimDuration Step, SimDuration Patience, SimDuration Closing,
+    LearningPlan? Learning)
 {
-    public required FieldRules Rules { get; init; }
-
-    public required int Fields { get; init; }
-
-    /// <summary>Episodes on each field.</summary>
-    public required int Episodes { get; init; }
-
-    /// <summary>Time of a step; zero: the next one follows at once.</summary>
-    public required SimDuration Step { get; init; }
-
-    /// <summary>How long a field waits for the players.</summary>
-    public required SimDuration Patience { get; init; }
-
-    /// <summary>Time for the last messages after the last episode.</summary>
-    public required SimDuration Closing { get; init; }
-
-    /// <summary>How players learn; null if they decide otherwise.</summary>
-    public LearningPlan? Learning { get; init; }
-
     /// <summary>Whether players learn: movements are then not recorded, since there are millions.</summary>
     public bool IsTraining => Learning is { IsTraining: true };
 

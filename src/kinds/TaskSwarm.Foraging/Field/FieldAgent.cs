@@ -54,19 +54,15 @@ internal sealed class FieldAgent(ForagingPlan plan, int number) : Agent
         if (tag is StepTimer)
         {
             Step(context);
-            return;
         }
-
-        if (tag is ClosingTimer)
+        else if (tag is ClosingTimer)
         {
             context.FinishRun("all episodes are over");
-            return;
         }
-
-        // One timer for many steps is much cheaper than one for each; a silent player is noticed after up to twice the
-        // time.
-        if (_episode < plan.Episodes)
+        else if (_episode < plan.Episodes)
         {
+            // One timer for many steps is much cheaper than one for each; a silent player is noticed after up to twice
+            // the time.
             if (_round == _lastRound && _silent > 0)
             {
                 _silent = 0;

@@ -70,5 +70,7 @@ internal readonly record struct Piece(int Row, int Column, int Level)
         _ => this,
     };
 
+    public bool IsInside(int size) => (uint)Row < (uint)size && (uint)Column < (uint)size;
+
     public bool IsAt(Piece other) => Row == other.Row && Column == other.Column;
 }

@@ -178,7 +178,7 @@ internal sealed class FieldState(FieldRules rules)
             int lifters = 0;
             for (int player = 0; player < _players.Length; player++)
             {
-                if (Lifts(actions, player, load))
+                if (actions[player] == PlayerAction.Lift && load.DistanceTo(_players[player]) == 1)
                 {
                     levels += _players[player].Level;
                     lifters |= 1 << player;
@@ -203,9 +203,6 @@ internal sealed class FieldState(FieldRules rules)
         }
     }
 
-    private bool Lifts(ReadOnlySpan<PlayerAction> actions, int player, Piece load) =>
-        actions[player] == PlayerAction.Lift && load.DistanceTo(_players[player]) == 1;
-
     private bool IsNamedOnce(int player)
     {
         int count = 0;
@@ -219,11 +216,6 @@ internal sealed class FieldState(FieldRules rules)
 
     private bool IsPassable(Piece cell)
     {
-        if ((uint)cell.Row >= (uint)rules.Size || (uint)cell.Column >= (uint)rules.Size)
-        {
-            return false;
-        }
-
         foreach (Piece load in _loads)
         {
             if (load.IsAt(cell))
@@ -232,18 +224,13 @@ internal sealed class FieldState(FieldRules rules)
             }
         }
 
-        return true;
+        return cell.IsInside(rules.Size);
     }
 
     private bool PlayerAt(Piece cell) => Array.Exists(_players, player => player.IsAt(cell));
 
     /// <summary>Loads leave room for players between them, so that no cell touches two.</summary>
-    private static bool IsTooNear(Piece load, Piece other)
-    {
-        int rows = Math.Abs(load.Row - other.Row);
-        int columns = Math.Abs(load.Column - other.Column);
-        return Math.Max(rows, columns) <= 1 || rows + columns == 2;
-    }
+    private static bool IsTooNear(Piece load, Piece other) => load.DistanceTo(other) <= 2;
 
     private int DrawLevel(int highest, RandomStream random) => rules.Levels switch
     {

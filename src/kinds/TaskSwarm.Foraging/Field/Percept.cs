@@ -5,8 +5,6 @@ namespace TaskSwarm.Foraging.Field;
 /// allocate no memory.</summary>
 internal readonly record struct Percept(ulong First, ulong Second, ulong Third, ulong Fourth)
 {
-    public const int MaxPieces = 16;
-
     /// <summary>Maximum size of a field: coordinates take 6 bits, and one number stands for pieces that are not seen.
     /// </summary>
     public const int LargestField = 62;

@@ -58,10 +58,8 @@ internal sealed class BiddingPlayer : PlayerStrategy, IParticipantHost
         if (message is HelpWanted wanted)
         {
             _target = wanted.Episode == _episode && _target is null ? wanted.Load : _target;
-            return;
         }
-
-        if (!_participant.OnMessage(context, sender, message))
+        else if (!_participant.OnMessage(context, sender, message))
         {
             _auctioneer?.Initiator.OnMessage(context, sender, message);
         }

@@ -28,8 +28,7 @@ internal sealed class OptimalPlayer(FieldRules rules, int player) : PlayerStrate
     public override PlayerAction Act(AgentContext context, in FieldSeen seen)
     {
         _around.Update(seen);
-        Piece[] players = [.. _around.Others];
-        players = [.. players[..player], _around.Self, .. players[player..]];
+        Piece[] players = [.. _around.Others[..player], _around.Self, .. _around.Others[player..]];
         var search = new JointSearch(rules.Size, players, [.. _around.Loads]);
 
         // A lost message or a slow player makes another state than planned.
@@ -131,11 +130,6 @@ internal sealed class JointSearch(int size, Piece[] players, Piece[] loads)
     private int After(int cell, PlayerAction action, int left)
     {
         Piece to = PieceAt(cell).After(action);
-        if ((uint)to.Row >= (uint)size || (uint)to.Column >= (uint)size)
-        {
-            return cell;
-        }
-
         for (int load = 0; load < loads.Length; load++)
         {
             if ((left >> load & 1) == 1 && loads[load].IsAt(to))
@@ -144,7 +138,7 @@ internal sealed class JointSearch(int size, Piece[] players, Piece[] loads)
             }
         }
 
-        return (to.Row * size) + to.Column;
+        return to.IsInside(size) ? (to.Row * size) + to.Column : cell;
     }
 
     private List<(long State, PlayerAction[] Actions)> Trace(

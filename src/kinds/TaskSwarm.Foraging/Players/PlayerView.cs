@@ -62,7 +62,7 @@ internal sealed class PlayerView(FieldRules rules)
         foreach (PlayerAction move in Moves)
         {
             Piece cell = Self.After(move);
-            int steps = IsInside(cell) ? _steps[IndexOf(cell)] : Far;
+            int steps = cell.IsInside(rules.Size) ? _steps[IndexOf(cell)] : Far;
             equal = steps < least ? 1 : steps == least ? equal + 1 : equal;
             if (steps < least || (steps == least && steps != Far && random.NextInt(equal) == 0))
             {
@@ -93,15 +93,14 @@ internal sealed class PlayerView(FieldRules rules)
         foreach (PlayerAction move in Moves)
         {
             Piece cell = from.After(move);
-            if (IsInside(cell) && _steps[IndexOf(cell)] == Far && !Loads.Exists(cell.IsAt) && !Others.Exists(cell.IsAt))
+            if (cell.IsInside(rules.Size) && _steps[IndexOf(cell)] == Far
+                && !Loads.Exists(cell.IsAt) && !Others.Exists(cell.IsAt))
             {
                 _steps[IndexOf(cell)] = steps;
                 _open.Enqueue(cell);
             }
         }
     }
-
-    private bool IsInside(Piece cell) => (uint)cell.Row < (uint)rules.Size && (uint)cell.Column < (uint)rules.Size;
 
     private int IndexOf(Piece cell) => (cell.Row * rules.Size) + cell.Column;
 }
