@@ -49,11 +49,6 @@ internal sealed class AgentActor : ActorBase
     {
     }
 
-    /// <summary>Skips Akka's default initialisation.</summary>
-    protected override void PostRestart(Exception reason)
-    {
-    }
-
     protected override void PostStop() => _self.Tree.Seat(_agent.Id, null, null);
 }
 

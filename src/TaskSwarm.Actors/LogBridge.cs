@@ -1,7 +1,6 @@
 using Akka.Actor;
 using Akka.Actor.Setup;
 using Akka.Event;
-using Akka.Util;
 
 namespace TaskSwarm.Actors;
 
@@ -10,16 +9,7 @@ namespace TaskSwarm.Actors;
 /// </summary>
 internal sealed class LogBridge : ActorBase
 {
-    private readonly Action<HostLogEntry> _receiver;
-
-    /// <summary>Called by Akka.</summary>
-    public LogBridge()
-    {
-        Option<LogBridgeSetup> setup = Context.System.Settings.Setup.Get<LogBridgeSetup>();
-        _receiver = setup.HasValue
-            ? setup.Value.Receiver
-            : throw new InvalidOperationException("The log bridge works only in an actor system of the actor host.");
-    }
+    private readonly LogBridgeSetup _setup = Context.System.Settings.Setup.Get<LogBridgeSetup>().Value;
 
     protected override bool Receive(object message)
     {
@@ -32,7 +22,7 @@ internal sealed class LogBridge : ActorBase
                 end.Reached.TrySetResult();
                 return true;
             case LogEvent entry:
-                _receiver(new HostLogEntry(
+                _setup.Receiver(new HostLogEntry(
                     LevelOf(entry), entry.LogSource, entry.Message?.ToString() ?? string.Empty, entry.Cause));
                 return true;
             default:

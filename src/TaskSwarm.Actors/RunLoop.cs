@@ -4,20 +4,13 @@ namespace TaskSwarm.Actors;
 /// Executes a run on the calling thread: opens a window, has the workers execute its regions and the supervisors handle
 /// agents that crashed, lets the kernel commit it, and repeats.
 /// </summary>
-/// <param name="run">The run.</param>
-/// <param name="workers">The threads that execute the regions.</param>
-/// <param name="actors">The agents' actors; null if the workers call the agents directly.</param>
-/// <param name="pace">Limits the run to a multiple of real time; null: no limit.</param>
-/// <param name="cancellation">Ends the run after a window, or in a strategy's computation.</param>
+/// <remarks>Without actors the workers call the agents directly; without a pace the speed has no limit.</remarks>
 internal sealed class RunLoop(
     RunCore run, WorkerTeam workers, ActorTree? actors, RunPace? pace, CancellationToken cancellation)
 {
     private ExchangeVerdict _verdict;
 
-    /// <summary>Executes the run.</summary>
-    /// <returns>The result; null if the run was paused, or if another process commits it.</returns>
-    /// <exception cref="ActorRuntimeException">The runtime failed, or with an inner
-    /// <see cref="WindowExchangeException"/>, another process was lost.</exception>
+    /// <inheritdoc cref="ActorHost.CarryPart"/>
     public RunResult? Execute()
     {
         try
@@ -109,7 +102,8 @@ internal sealed class RunLoop(
         return run.CommitsEvents ? run.Finish(interrupted) : null;
     }
 
-    private static void Await(Action<Action> begin)
+    /// <summary>Begins a round of the exchange, and blocks until that calls back.</summary>
+    public static void Await(Action<Action> begin)
     {
         // Spinning would take the processor from the threads that receive.
         var done = new ManualResetEventSlim(false, spinCount: 0);

@@ -15,10 +15,7 @@ internal sealed class RunPace(double speed, SimTime start)
     /// <summary>The simulated time that the clock has reached.</summary>
     public SimTime Now => start + SimDuration.FromSeconds(Stopwatch.GetElapsedTime(_begun).TotalSeconds * speed);
 
-    /// <summary>Waits until the run's next event is due; messages from outside may bring an earlier one.</summary>
-    /// <param name="run">The run, between two windows.</param>
-    /// <param name="actors">The agents' actors; null: nothing comes from outside.</param>
-    /// <param name="cancellation">Ends the wait.</param>
+    /// <summary>Waits between windows for the next event; messages to the actors may bring an earlier one.</summary>
     public void Await(RunCore run, ActorTree? actors, CancellationToken cancellation)
     {
         while (!cancellation.IsCancellationRequested)

@@ -104,7 +104,10 @@ internal sealed class RunSystem
 
         if (System.Settings.Setup.Get<LogBridgeSetup>().HasValue)
         {
-            FlushLog();
+            // A terminating actor system drops unread entries. A blocked log receiver must not prevent the shutdown.
+            var end = new LogEnd();
+            System.EventStream.Publish(end);
+            end.Reached.Task.Wait(StopTimeout);
         }
 
         if (_owner == Owner.Run)
@@ -130,16 +133,6 @@ internal sealed class RunSystem
         {
             return (LocalActorRef)guardian.GetSingleChild(RunsName);
         }
-    }
-
-    /// <summary>Flushes the logger: a terminating actor system drops unread entries.</summary>
-    private void FlushLog()
-    {
-        var end = new LogEnd();
-        System.EventStream.Publish(end);
-
-        // A blocked log receiver must not prevent the shutdown.
-        end.Reached.Task.Wait(StopTimeout);
     }
 }
 

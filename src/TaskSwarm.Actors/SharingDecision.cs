@@ -60,9 +60,7 @@ internal sealed class SharingDecision
     /// <summary>Whether several threads share the next window.</summary>
     public bool IsShared { get; private set; }
 
-    /// <summary>Takes a window into account.</summary>
-    /// <param name="events">Its number of events.</param>
-    /// <param name="time">Its duration, in ticks of <see cref="Stopwatch"/>.</param>
+    /// <summary>Takes a window into account; its time is in ticks of <see cref="Stopwatch"/>.</summary>
     public void Add(int events, long time)
     {
         _windows++;

@@ -18,11 +18,6 @@ internal sealed class SquadSupervisor(SquadTree squads, int squad) : ActorBase
     protected override void PreRestart(Exception reason, object message)
     {
     }
-
-    /// <summary>Skips Akka's default initialisation: the members already exist.</summary>
-    protected override void PostRestart(Exception reason)
-    {
-    }
 }
 
 /// <summary>
@@ -95,9 +90,7 @@ internal sealed class SquadTree
         return child;
     }
 
-    /// <summary>The directive of a squad's supervisor, or of the region, for an escalated failure.</summary>
-    /// <param name="supervisor">The squad whose supervisor decides, or <see cref="Region"/>.</param>
-    /// <param name="crash">The failure of an agent somewhere below it.</param>
+    /// <summary>The directive of a squad's supervisor, or of <see cref="Region"/>, for a crash below it.</summary>
     public Directive Decide(int supervisor, AgentCrashException crash)
     {
         if (supervisor == crash.Squad)
@@ -118,13 +111,10 @@ internal sealed class SquadTree
         return handsOn && supervisor != Region ? Directive.Escalate : Directive.Restart;
     }
 
-    private int NumberOf(string name, string child)
-    {
-        int number = Enumerable.Range(0, _squads.Count).FirstOrDefault(i => _squads[i].Name == name, -1);
-        return number >= 0
+    private int NumberOf(string name, string child) =>
+        _squads.Index().FirstOrDefault(squad => squad.Item.Name == name) is (int number, not null)
             ? number
             : throw new ArgumentException($"Squad {child} has the undeclared parent squad {name}.");
-    }
 }
 
 /// <summary>Converts scenario names to elements of actor paths.</summary>

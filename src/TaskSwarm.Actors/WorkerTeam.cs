@@ -148,11 +148,7 @@ internal sealed class WorkerTeam : IDisposable
     public void Dispose()
     {
         _closing = true;
-        lock (_gate)
-        {
-            Monitor.PulseAll(_gate);
-        }
-
+        WakeAll();
         _helpers.ForEach(static helper => helper.Join());
     }
 
@@ -187,10 +183,7 @@ internal sealed class WorkerTeam : IDisposable
 
         if (Interlocked.Decrement(ref _unfinished) == 0 && Volatile.Read(ref _isAwaited))
         {
-            lock (_gate)
-            {
-                Monitor.PulseAll(_gate);
-            }
+            WakeAll();
         }
 
         return true;
@@ -254,10 +247,15 @@ internal sealed class WorkerTeam : IDisposable
         Interlocked.MemoryBarrier();
         if (Volatile.Read(ref _sleeping) > 0)
         {
-            lock (_gate)
-            {
-                Monitor.PulseAll(_gate);
-            }
+            WakeAll();
+        }
+    }
+
+    private void WakeAll()
+    {
+        lock (_gate)
+        {
+            Monitor.PulseAll(_gate);
         }
     }
 

@@ -36,17 +36,34 @@ internal readonly record struct MemberAddress(string Host, int Port)
     public static bool IsAny(string text) =>
         IPAddress.TryParse(text, out IPAddress? ip) && (ip.Equals(IPAddress.Any) || ip.Equals(IPAddress.IPv6Any));
 
-    /// <summary>The local address to listen on for a host name.</summary>
-    /// <exception cref="SocketException">The name does not resolve.</exception>
-    public static IPAddress Resolve(string host) =>
-        IPAddress.TryParse(host, out IPAddress? ip) ? ip : Dns.GetHostAddresses(host)[0];
+    /// <summary>Listens at the host's first address.</summary>
+    /// <exception cref="SocketException">The name does not resolve, or the address cannot be bound.</exception>
+    public Socket Listen()
+    {
+        IPAddress address = IPAddress.TryParse(Host, out IPAddress? ip) ? ip : Dns.GetHostAddresses(Host)[0];
+        var listener = new Socket(address.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
+        listener.Bind(new IPEndPoint(address, Port));
+        listener.Listen();
+        return listener;
+    }
 
-    public async Task<NetworkStream> ConnectAsync(CancellationToken stop)
+    public Task<NetworkStream> ConnectAsync(CancellationToken stop) =>
+        OpenAsync((socket, host, port) => socket.ConnectAsync(host, port, stop));
+
+    /// <summary>For blocking reads: after one asynchronous call, .NET would pass each through another thread.</summary>
+    public NetworkStream Connect(CancellationToken stop) => OpenAsync((socket, host, port) =>
+    {
+        using CancellationTokenRegistration limit = stop.Register(socket.Dispose);
+        socket.Connect(host, port);
+        return ValueTask.CompletedTask;
+    }).GetAwaiter().GetResult();
+
+    private async Task<NetworkStream> OpenAsync(Func<Socket, string, int, ValueTask> connect)
     {
         var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
         try
         {
-            await socket.ConnectAsync(Host.Trim('[', ']'), Port, stop);
+            await connect(socket, Host.Trim('[', ']'), Port);
             return new NetworkStream(socket, ownsSocket: true);
         }
         catch

@@ -89,12 +89,11 @@ public sealed class ClusterNode : IAsyncDisposable
         {
             System = system,
         };
-        var links = new ReportLinks(
+        current.Links = new ReportLinks(
             system.Settings.Config.GetString(ClusterConfiguration.Transport + ".hostname"),
             system.Settings.Setup.Get<TlsSetup>().GetOrElse(null!)?.Credentials,
             reports => current.Deliver(reports, isDirect: true), settings.ExchangePort);
-        current.Links = links;
-        system.RegisterOnTermination(links.Dispose);
+        system.RegisterOnTermination(current.Links.Dispose);
         IActorRef? node = null;
         void Send(string to, ClusterMessage message) => NodeActor.Send(system, to, message, node);
         Func<RunOrder, RunDriver> drive = order => new RunDriver(
@@ -181,8 +180,9 @@ public sealed class ClusterNode : IAsyncDisposable
     {
         Address me = Akka.Cluster.Cluster.Get(system).SelfAddress;
         return ClusterSharding.Get(system).Start(
-            "regions", RegionEntity.Props(me.ToString()), ClusterShardingSettings.Create(system).WithRole(Role),
-            new RegionExtractor(), new RegionAllocationStrategy(placement, me), PoisonPill.Instance);
+            "regions", Props.Create(() => new RegionEntity(me.ToString())),
+            ClusterShardingSettings.Create(system).WithRole(Role), new RegionExtractor(),
+            new RegionAllocationStrategy(placement, me), PoisonPill.Instance);
     }
 
     internal static IActorRef ProxyOf(ActorSystem system, string name) => system.ActorOf(

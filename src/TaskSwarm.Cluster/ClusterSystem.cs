@@ -103,8 +103,7 @@ internal static class ClusterSystem
 
     /// <summary>Reads the settings that Akka would read later and inside its actors, where a wrong value ends the
     /// process without a word, or only its failure detection.</summary>
-    /// <param name="system">The system.</param>
-    /// <param name="ofNodes">Whether this process is a node, or passes its settings to nodes.</param>
+    /// <remarks>Those of nodes count if this process is one, or passes its settings to nodes.</remarks>
     private static void ReadSettings(ActorSystem system, bool ofNodes)
     {
         var cluster = Akka.Cluster.Cluster.Get(system);

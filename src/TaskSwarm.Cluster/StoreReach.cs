@@ -9,9 +9,7 @@ namespace TaskSwarm.Cluster;
 internal static class StoreReach
 {
     /// <summary>Why the run would not be stored where its client looks for it; null if it would.</summary>
-    /// <param name="order">The run.</param>
-    /// <param name="client">The client's settings.</param>
-    /// <param name="nodes">Nodes, as <c>HOST:PORT</c>.</param>
+    /// <remarks>Nodes are named <c>HOST:PORT</c>.</remarks>
     /// <exception cref="ClusterSetupException">The settings are invalid.</exception>
     public static string? Objection(RunOrder order, ClusterSettings client, IEnumerable<string> nodes) =>
         Objection(FileOf(order), client, nodes);

@@ -10,8 +10,7 @@ internal sealed class AvailableNodes
     /// <summary>Raised after each change, on any thread.</summary>
     public event Action? Changed;
 
-    /// <summary>The addresses of the nodes with a role, in order.</summary>
-    /// <param name="role">The role; null: of all nodes.</param>
+    /// <summary>The addresses of the nodes with a role, or with null of all, in order.</summary>
     public IReadOnlyList<string> With(string? role)
     {
         lock (_lock)

@@ -22,8 +22,7 @@ internal sealed class NodeActor : ClusterActor
     private readonly IActorRef _coordinator;
     private readonly Action _leave;
     private readonly Akka.Cluster.Cluster _cluster = Akka.Cluster.Cluster.Get(Context.System);
-    private readonly bool _endsWithClients;
-    private readonly ProgramVersion _version;
+    private readonly ClusterSettings _settings;
     private bool _departing;
     private RunOrder? _handedOver;
     private long? _brokenDivision;
@@ -33,10 +32,10 @@ internal sealed class NodeActor : ClusterActor
         ClusterSettings settings)
     {
         (_current, _singles, _nodes, _coordinator, _leave) = (current, singles, nodes, coordinator, leave);
-        (_endsWithClients, _version) = (settings.EndsWithClients, settings.Version);
-        Receive<ClusterEvent.MemberUp>(e => Note(e.Member, isUp: true));
+        _settings = settings;
+        Receive<ClusterEvent.MemberUp>(e => NoteUp(e.Member));
         Receive<ClusterEvent.MemberLeft>(e => NoteLeaving(e.Member));
-        Receive<ClusterEvent.MemberRemoved>(e => Note(e.Member, isUp: false));
+        Receive<ClusterEvent.MemberRemoved>(e => NoteRemoved(e.Member));
         Receive<ClusterEvent.IMemberEvent>(_ => { });
     }
 
@@ -77,7 +76,7 @@ internal sealed class NodeActor : ClusterActor
                 Repeat(missing);
                 break;
             case LinkOffer offer:
-                _current.Links?.Take(offer);
+                _current.Links.Take(offer);
                 break;
             case TakePart part:
                 _singles.Release();
@@ -163,9 +162,8 @@ internal sealed class NodeActor : ClusterActor
             return;
         }
 
-        ActorSystem system = Context.System;
         (IActorRef self, IActorRef coordinator) = (Self, _coordinator);
-        IActorRefProvider provider = ((ExtendedActorSystem)system).Provider;
+        IActorRefProvider provider = ((ExtendedActorSystem)Context.System).Provider;
         IActorRef[] peers = [.. part.Nodes.Select(s => provider.ResolveActorRef(PathOf(s.Node)))];
         _current.Start(
             part,
@@ -175,33 +173,31 @@ internal sealed class NodeActor : ClusterActor
 
     private void NoteLeaving(Member member)
     {
-        Note(member, isUp: true);
+        NoteUp(member);
         if (_current.Part is { Me: > 0, Order.Store: not null } part && part.Nodes[0].Node == member.Address.ToString())
         {
             _handedOver = part.Order;
         }
     }
 
-    private void Note(Member member, bool isUp)
+    private void NoteUp(Member member)
+    {
+        if (member.HasRole(ClusterNode.Role) && _settings.Version.Suits(ProgramVersion.Of(member)))
+        {
+            _nodes.Add(member.Address.ToString(), member.Roles);
+        }
+    }
+
+    private void NoteRemoved(Member member)
     {
         if (!member.HasRole(ClusterNode.Role))
         {
             // The client that started this process has left; the node finishes the run first.
-            _departing |= _endsWithClients && !isUp;
+            _departing |= _settings.EndsWithClients;
             return;
         }
 
         string node = member.Address.ToString();
-        if (isUp)
-        {
-            if (_version.Suits(ProgramVersion.Of(member)))
-            {
-                _nodes.Add(node, member.Roles);
-            }
-
-            return;
-        }
-
         _nodes.Remove(node);
         if (_current.Part is TakePart part && part.Me != 0 && part.Nodes.Any(s => s.Node == node))
         {
@@ -222,7 +218,7 @@ internal sealed class NodeActor : ClusterActor
     private void Tick()
     {
         _current.Exchange?.Remind();
-        _current.Links?.Offer();
+        _current.Links.Offer();
         // The coordinator's node keeps a part without regions. Its successor needs a store to go on from.
         if (_departing && _current.Part is null or { Me: 0, MyRegions: [], Order.Store: not null })
         {

@@ -83,10 +83,7 @@ internal sealed class NodeObservation : IDisposable
     }
 }
 
-/// <summary>Observes the part of a run that this node carries.</summary>
-/// <param name="part">The part.</param>
-/// <param name="exchange">Its barrier.</param>
-/// <param name="telemetry">Receives the same events; null for none.</param>
+/// <summary>Observes the part of a run that this node carries, and passes its events on to telemetry.</summary>
 internal sealed class PartWatch(TakePart part, NodeExchange exchange, RunTelemetry? telemetry) : IRunObserver
 {
     private readonly long _begun = Stopwatch.GetTimestamp();

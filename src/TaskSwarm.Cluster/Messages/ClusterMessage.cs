@@ -35,17 +35,13 @@ internal sealed record StopRun(string RunId) : ClusterMessage;
 internal sealed record StopQueuedRun(string RunId) : ClusterMessage;
 
 /// <summary>The coordinator's answer to a status query, and to the client while its run goes on.</summary>
-/// <param name="RunId">The run; null if there is none.</param>
-/// <param name="Progress">Its progress.</param>
+/// <remarks>The id is null if there is no run.</remarks>
 internal sealed record RunStatus(string? RunId, ClusterProgress Progress) : ClusterMessage;
 
 /// <summary>The coordinator's answer about an unknown run: the order has to be sent first.</summary>
 internal sealed record RunUnknown(string RunId) : ClusterMessage;
 
-/// <summary>The coordinator to the client: the run has ended.</summary>
-/// <param name="RunId">The run.</param>
-/// <param name="Ending">Its ending; see <see cref="TaskSwarm.Hosting.Runs.StoredEnding"/>.</param>
-/// <param name="Cost">The cost of synchronising its nodes.</param>
+/// <summary>The coordinator to the client: the run has ended with a <see cref="Hosting.Runs.StoredEnding"/>.</summary>
 internal sealed record RunEnded(string RunId, ReadOnlyMemory<byte> Ending, ClusterCost Cost) : ClusterMessage;
 
 /// <summary>The coordinator to the client: the run cannot be started or completed.</summary>
@@ -66,11 +62,8 @@ internal sealed record SeedReport(string Node, IReadOnlyList<string> Nodes, bool
 /// <summary>To a node: its status?</summary>
 internal sealed record AskNode : ClusterMessage;
 
-/// <summary>A node's answer.</summary>
-/// <param name="Node">The node's address.</param>
-/// <param name="Status">Its status.</param>
-/// <param name="Place">Its index in the division; the coordinator's node is the first.</param>
-/// <param name="WaitedFor">The share of the time spent waiting for each node of the division, by index.</param>
+/// <summary>A node's answer, with its address, its index in the division (the coordinator's node is the first), and
+/// the share of the time spent waiting for the node of each index.</summary>
 internal sealed record NodeReport(string Node, NodeStatus Status, int Place, IReadOnlyList<double> WaitedFor)
     : ClusterMessage;
 
@@ -105,13 +98,8 @@ internal sealed record DropPart(long Division) : ClusterMessage;
 /// <summary>A region's shard to the coordinator: the node on which it is located.</summary>
 internal sealed record RegionLocated(int Region, string Node) : ClusterMessage;
 
-/// <summary>A node to another: the reports of its regions for a window, or a piece of them.</summary>
-/// <param name="Division">The division.</param>
-/// <param name="From">The sender's index in the division.</param>
-/// <param name="Window">The window's number, <see cref="Start"/> or <see cref="End"/>.</param>
-/// <param name="Reports">The bytes of the piece.</param>
-/// <param name="Piece">Its index, from 0.</param>
-/// <param name="Pieces">Number of pieces.</param>
+/// <summary>The node with an index in the division to another: a piece, from 0, of the reports of its regions for a
+/// window, for <see cref="Start"/> or for <see cref="End"/>.</summary>
 internal sealed record WindowReports(
     long Division, int From, long Window, ReadOnlyMemory<byte> Reports, int Piece = 0, int Pieces = 1) : ClusterMessage
 {
@@ -122,12 +110,8 @@ internal sealed record WindowReports(
     public const long End = long.MaxValue;
 }
 
-/// <summary>A node to another: a piece of its reports for a window is missing.</summary>
-/// <param name="Division">The division.</param>
-/// <param name="From">The index in the division of the node that asks.</param>
-/// <param name="Window">The window.</param>
-/// <param name="Piece">The index of the piece.</param>
-/// <param name="IsOverdue">False if it is asked for since the piece before it has come.</param>
+/// <summary>The node with an index in the division to another: a piece of your reports for a window is missing. It is
+/// not overdue if it is asked for since the piece before it has come.</summary>
 internal sealed record ReportsMissing(long Division, int From, long Window, int Piece = 0, bool IsOverdue = true)
     : ClusterMessage;
 

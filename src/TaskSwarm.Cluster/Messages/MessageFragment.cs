@@ -1,5 +1,4 @@
 using System.Buffers.Binary;
-using System.Security.Cryptography;
 using Akka.Actor;
 using Akka.Serialization;
 using TaskSwarm.Cluster.Runs;
@@ -8,10 +7,7 @@ using TaskSwarm.Kernel.Codec;
 namespace TaskSwarm.Cluster.Messages;
 
 /// <summary>A message between members or a fragment of one: the only type sent over the network.</summary>
-/// <param name="Id">The message's number, unique per sender.</param>
-/// <param name="Index">The fragment's index, from 0.</param>
-/// <param name="Count">Number of fragments.</param>
-/// <param name="Bytes">The fragment's content.</param>
+/// <remarks>The id is the message's, unique per sender; the index counts its fragments from 0.</remarks>
 internal sealed record MessageFragment(long Id, int Index, int Count, ReadOnlyMemory<byte> Bytes)
 {
     /// <summary>Maximum size of a fragment: far below Akka's frame size and .NET's threshold for large
@@ -22,7 +18,7 @@ internal sealed record MessageFragment(long Id, int Index, int Count, ReadOnlyMe
     public const int MaxPieces = 33_000;
 
     // A random start: a restarted process must not reuse the numbers of the former one.
-    private static long _last = BitConverter.ToInt64(RandomNumberGenerator.GetBytes(8)) & (long.MaxValue >> 8);
+    private static long _last = RunOrder.UniqueNumber() >> 8;
 
     public static int CountOf(int bytes) => Math.Max(1, (bytes + MaxBytes - 1) / MaxBytes);
 
@@ -48,10 +44,8 @@ internal sealed class FragmentAssembler
 {
     private const int MaxOpen = 256;
 
-    private readonly Dictionary<long, (ReadOnlyMemory<byte>[] Pieces, int Left)> _open = [];
-    private readonly Queue<long> _order = new();
+    private readonly OrderedDictionary<long, (ReadOnlyMemory<byte>[] Pieces, int Left)> _open = [];
 
-    /// <summary>Adds a fragment.</summary>
     /// <returns>The message if it is now complete.</returns>
     /// <exception cref="InvalidOperationException">The bytes are not a valid message.</exception>
     public ClusterMessage? Add(MessageFragment fragment)
@@ -64,9 +58,12 @@ internal sealed class FragmentAssembler
 
         if (!_open.TryGetValue(fragment.Id, out (ReadOnlyMemory<byte>[] Pieces, int Left) message))
         {
-            MakeRoom();
             message = (new ReadOnlyMemory<byte>[fragment.Count], fragment.Count);
-            _order.Enqueue(fragment.Id);
+            if (_open.Count == MaxOpen)
+            {
+                // Incomplete messages are requested again as a whole.
+                _open.RemoveAt(0);
+            }
         }
 
         if (message.Pieces.Length != fragment.Count || !message.Pieces[fragment.Index].IsEmpty)
@@ -83,20 +80,6 @@ internal sealed class FragmentAssembler
 
         _open.Remove(fragment.Id);
         return ClusterMessage.Read(BytePieces.InOne(BytePieces.Join(message.Pieces)));
-    }
-
-    /// <summary>Drops the oldest incomplete message; incomplete messages are requested again as a whole.</summary>
-    private void MakeRoom()
-    {
-        while (_open.Count >= MaxOpen && _order.TryDequeue(out long oldest))
-        {
-            _open.Remove(oldest);
-        }
-
-        while (_order.TryPeek(out long done) && !_open.ContainsKey(done))
-        {
-            _order.Dequeue();
-        }
     }
 }
 

@@ -14,11 +14,11 @@ internal sealed class CurrentPart(Func<RunOrder, Simulation> load)
     private TakePart? _part;
     private StateDownload? _download;
 
-    /// <summary>The node's actor system, in which its agents live; null: each part has one of its own.</summary>
-    public ActorSystem? System { get; init; }
+    /// <summary>The node's actor system, in which its agents live.</summary>
+    public required ActorSystem System { get; init; }
 
-    /// <summary>Direct connections to the other nodes of the part; null if there are none.</summary>
-    public ReportLinks? Links { get; set; }
+    /// <summary>Direct connections to the other nodes of the part. Set right after this is created.</summary>
+    public ReportLinks Links { get; set; } = null!;
 
     /// <summary>Status and telemetry of the part.</summary>
     public NodeObservation Observation { get; } = new();
@@ -39,13 +39,9 @@ internal sealed class CurrentPart(Func<RunOrder, Simulation> load)
         }
     }
 
-    /// <summary>Opens the part for messages.</summary>
-    /// <param name="exchange">The part's exchange.</param>
-    /// <param name="send">Sends a message to the node with an index in the division.</param>
-    /// <returns>False if the part has been dropped meanwhile.</returns>
-    public bool Open(NodeExchange exchange, Action<int, ClusterMessage> send)
+    /// <summary>Opens the part for messages; false if it has been dropped meanwhile.</summary>
+    public bool Open(TakePart part, NodeExchange exchange, Action<int, ClusterMessage> send)
     {
-        TakePart part;
         lock (_lock)
         {
             if (_part?.Division != exchange.Division)
@@ -53,20 +49,14 @@ internal sealed class CurrentPart(Func<RunOrder, Simulation> load)
                 return false;
             }
 
-            part = _part;
             _exchange = exchange;
         }
 
-        Links?.Open(part, send);
+        Links.Open(part, send);
         return true;
     }
 
-    /// <summary>Sends reports over a direct connection, if there is one.</summary>
-    public bool TrySend(int to, WindowReports reports) => Links?.TrySend(to, reports) == true;
-
-    /// <summary>Passes reports to the exchange of their division, if this process carries it.</summary>
-    /// <param name="reports">The reports, or a piece of the state with which the part begins.</param>
-    /// <param name="isDirect">Whether they came over a direct connection.</param>
+    /// <summary>Passes on reports, or a piece of the first state, if this process carries their division.</summary>
     public void Deliver(WindowReports reports, bool isDirect)
     {
         if (reports.Window == WindowReports.Start)
@@ -103,7 +93,7 @@ internal sealed class CurrentPart(Func<RunOrder, Simulation> load)
             (_exchange, _part, _download) = (null, null, null);
         }
 
-        Links?.Close(division);
+        Links.Close(division);
         exchange?.Break(reason);
         if (part is not null)
         {
@@ -138,14 +128,14 @@ internal sealed class CurrentPart(Func<RunOrder, Simulation> load)
             RunCore run = ShareOf(part, state);
             var exchange = new NodeExchange(part, run.Window.Number + 1, send)
             {
-                Direct = TrySend,
+                Direct = Links.TrySend,
                 Borders = new Borders(part, plan: null),
             };
             using var store = new PartStore(part.Order, exchange.Broken);
             exchange.StorePart = store.Add;
             run.Distribute(part.MyRegions, commitsEvents: false, exchange);
             run.Stopping = exchange.Broken;
-            if (!Open(exchange, send))
+            if (!Open(part, exchange, send))
             {
                 return;
             }

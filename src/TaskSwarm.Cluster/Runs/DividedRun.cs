@@ -27,8 +27,8 @@ internal sealed class DividedRun : IDisposable
     private readonly Lock _lock = new();
     private readonly Timer _timer;
     private readonly Timer _stopping;
-    private IReadOnlyList<NodeRegions> _division = [];
-    private List<TakePart> _untaken = [];
+    private volatile IReadOnlyList<NodeRegions> _division = [];
+    private volatile IReadOnlyList<TakePart> _untaken = [];
     private NodeExchange? _exchange;
     private bool _stopped;
 
@@ -43,23 +43,13 @@ internal sealed class DividedRun : IDisposable
         _stopping = new Timer(_ => Volatile.Read(ref _exchange)?.Break("the run is stopped"));
     }
 
-    /// <summary>How many times the run was divided.</summary>
     public int Divisions { get; private set; }
 
     /// <summary>The synchronisation cost of all finished divisions.</summary>
     public ClusterCost Cost { get; private set; } = ClusterCost.None;
 
     /// <summary>The regions of each node, one line per node.</summary>
-    public IReadOnlyList<string> Lines
-    {
-        get
-        {
-            lock (_lock)
-            {
-                return [.. _division.Select(s => $"{s.Node} carries {s.Regions.Length} regions")];
-            }
-        }
-    }
+    public IReadOnlyList<string> Lines => [.. _division.Select(s => $"{s.Node} carries {s.Regions.Length} regions")];
 
     /// <summary>Executes a run to its end.</summary>
     /// <param name="run">The complete run, at its start or restored.</param>
@@ -120,7 +110,7 @@ internal sealed class DividedRun : IDisposable
         lock (_lock)
         {
             // A node that has not answered yet has not received its part.
-            bool wasTaken = _untaken.TrueForAll(p => p.Nodes[p.Me].Node != lost.Node);
+            bool wasTaken = _untaken.All(p => p.Nodes[p.Me].Node != lost.Node);
             exchange = wasTaken && _exchange?.Division == lost.Division ? _exchange : null;
         }
 
@@ -162,7 +152,7 @@ internal sealed class DividedRun : IDisposable
         void Send(int node, ClusterMessage message) => _send(division[node].Node, message);
         var exchange = new NodeExchange(part, run.Window.Number + 1, Send)
         {
-            Direct = _current.TrySend,
+            Direct = _current.Links.TrySend,
             Borders = new Borders(part, new LoadBalance(division).Plan),
             WantsState = () => run.Recorder?.WantsState == true,
         };
@@ -175,7 +165,7 @@ internal sealed class DividedRun : IDisposable
         run.Stopping = exchange.Broken;
         _current.Observation.Watch(run, part, exchange);
         _current.Take(part);
-        _current.Open(exchange, Send);
+        _current.Open(part, exchange, Send);
         lock (_lock)
         {
             Divisions++;
@@ -196,13 +186,7 @@ internal sealed class DividedRun : IDisposable
 
     private void SendParts()
     {
-        List<TakePart> untaken;
-        lock (_lock)
-        {
-            untaken = _untaken;
-        }
-
-        foreach (TakePart part in untaken)
+        foreach (TakePart part in _untaken)
         {
             _send(part.Nodes[part.Me].Node, part);
         }

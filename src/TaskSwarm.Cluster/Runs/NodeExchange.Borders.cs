@@ -1,3 +1,4 @@
+using TaskSwarm.Actors;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.World;
@@ -20,11 +21,9 @@ internal sealed partial class NodeExchange
             return false;
         }
 
-        StateWriter[] to = [.. _part.Nodes.Select(_ => NewWriter())];
-        run.HandOver(Borders.Placement, _part.Nodes.Select(static n => n.Regions).Zip(to).Where((_, i) => Expects(i)));
-        var arrived = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        Dispatch(_awaited, [.. to.Select(static writer => writer.Content)], arrived.SetResult);
-        arrived.Task.GetAwaiter().GetResult();
+        StateWriter[] to = [.. part.Nodes.Select(_ => NewWriter(pieceBytes))];
+        run.HandOver(Borders.Placement, _others.Select(node => (part.Nodes[node].Regions, to[node])));
+        RunLoop.Await(arrived => Dispatch(node => to[node].Content, arrived));
         ThrowIfBroken();
         foreach (ArrivingPieces agents in Awaited.OfType<ArrivingPieces>())
         {
@@ -39,7 +38,7 @@ internal sealed partial class NodeExchange
     /// <summary>Called in the reaction of an agent that looks beyond the halo.</summary>
     private BodyTable FetchBodies(RunCore run)
     {
-        var download = new StateDownload(_part, request => _send(0, request))
+        var download = new StateDownload(part, request => send(0, request))
         {
             Window = -_awaited,
             Overdue = Overdue / 10,
@@ -67,9 +66,9 @@ internal sealed partial class NodeExchange
     {
         if (asked == -_awaited && _whenArrived is not null && !_kept.ContainsKey(asked))
         {
-            StateWriter all = NewWriter();
+            StateWriter all = NewWriter(pieceBytes);
             _bodies!.Write(all, Enumerable.Range(0, _bodies.Count));
-            _kept[asked] = [.. _part.Nodes.Select(_ => all.Content)];
+            _kept[asked] = [.. part.Nodes.Select(_ => all.Content)];
         }
     }
 }

@@ -17,56 +17,40 @@ namespace TaskSwarm.Cluster.Runs;
 /// connection, which makes the sender wait, else each when the receiver asks for it. A handover is a round of the
 /// same barrier, and takes a number like a window.
 /// </remarks>
+/// <param name="part">This node's part.</param>
+/// <param name="firstWindow">The number of the first window to close.</param>
+/// <param name="send">Sends a message to the node with an index in the division.</param>
+/// <param name="pieceBytes">The most bytes of reports in one message.</param>
 [SuppressMessage("Design", "CA1001", Justification = "A source without a timer or wait handle holds nothing.")]
-internal sealed partial class NodeExchange : IMovingExchange
+internal sealed partial class NodeExchange(
+    TakePart part, long firstWindow, Action<int, ClusterMessage> send, int pieceBytes = 1 << 20) : IMovingExchange
 {
     private readonly Lock _lock = new();
     private readonly CancellationTokenSource _breaking = new();
-    private readonly TakePart _part;
-    private readonly Action<int, ClusterMessage> _send;
-    private readonly int _pieceBytes;
-    private readonly StateWriter[][] _reports;
-    private readonly ArrivingPieces?[][] _arrived;
+    private readonly int[] _others = [.. Enumerable.Range(0, part.Nodes.Count).Where(node => node != part.Me)];
+    private readonly StateWriter[][] _reports =
+        [.. part.Nodes.Select(_ => Array.ConvertAll(part.MyRegions, _ => NewWriter(pieceBytes)))];
+    private readonly ArrivingPieces?[][] _arrived =
+        [.. Enumerable.Range(0, 3).Select(_ => new ArrivingPieces?[part.Nodes.Count])];
     private readonly Dictionary<long, ReadOnlySequence<byte>[]> _kept = [];
-    private readonly (long Bytes, long Ticks)[] _told;
+    private readonly (long Bytes, long Ticks)[] _told = new (long, long)[part.Nodes.Count];
+    private readonly TimeSpan[] _waitedFor = new TimeSpan[part.Nodes.Count];
     private long _bytesSent;
     private long _windows;
-    private readonly TimeSpan[] _waitedFor;
     private Action? _whenArrived;
-    private Exception? _broken;
-    private long _awaited;
+    private volatile Exception? _broken;
+    private long _awaited = firstWindow;
     private long _since;
     private StateWish _state;
-    private bool _stopAsked;
-    private bool _pauseAsked;
+    private volatile bool _stopAsked;
+    private volatile bool _pauseAsked;
     private ExchangeVerdict _verdict;
     private StateWish _stateNext;
 
-    /// <summary>Creates the exchange for one node's part.</summary>
-    /// <param name="part">The part.</param>
-    /// <param name="firstWindow">The number of the first window to close.</param>
-    /// <param name="send">Sends a message to the node with an index in the division.</param>
-    /// <param name="pieceBytes">The most bytes of reports in one message.</param>
-    public NodeExchange(TakePart part, long firstWindow, Action<int, ClusterMessage> send, int pieceBytes = 1 << 20)
-    {
-        _pieceBytes = pieceBytes;
-        _part = part;
-        _send = send;
-        _awaited = firstWindow;
-        int nodes = part.Nodes.Count;
-        _waitedFor = new TimeSpan[nodes];
-        _reports = [.. part.Nodes.Select(_ => part.MyRegions.Select(_ => NewWriter()).ToArray())];
-        _told = new (long, long)[nodes];
-        _arrived = [.. Enumerable.Range(0, 3).Select(_ => new ArrivingPieces?[nodes])];
-    }
-
-    public long Division => _part.Division;
+    public long Division => part.Division;
 
     /// <summary>Cancelled once the barrier is aborted: what agents are computing is then of no use.</summary>
     public CancellationToken Broken => _breaking.Token;
-
-    /// <summary>The window that is being closed.</summary>
-    public long Window => Volatile.Read(ref _awaited);
 
     public long BytesSent => Interlocked.Read(ref _bytesSent);
 
@@ -125,9 +109,11 @@ internal sealed partial class NodeExchange : IMovingExchange
         Sent,
     }
 
-    private bool Leads => _part.Me == 0;
+    private bool Leads => part.Me == 0;
 
-    private ArrivingPieces?[] Awaited => _arrived[_awaited == WindowReports.End ? 2 : (int)(_awaited % 2)];
+    private ArrivingPieces?[] Awaited => ArrivedFor(_awaited);
+
+    private ArrivingPieces?[] ArrivedFor(long window) => _arrived[window == WindowReports.End ? 2 : window % 2];
 
     /// <summary>Keeps the state of each node's regions, by index, until the nodes have fetched them.</summary>
     public void Offer(ReadOnlySequence<byte>[] states)
@@ -139,10 +125,10 @@ internal sealed partial class NodeExchange : IMovingExchange
     }
 
     /// <summary>Ends the run, on all nodes after the same window.</summary>
-    public void Stop() => Volatile.Write(ref _stopAsked, true);
+    public void Stop() => _stopAsked = true;
 
     /// <summary>Pauses the run after a window whose reports include the state of all regions.</summary>
-    public void Pause() => Volatile.Write(ref _pauseAsked, true);
+    public void Pause() => _pauseAsked = true;
 
     /// <summary>Aborts the barrier because a node was lost.</summary>
     public void Break(string reason) => Break(new WindowExchangeException(reason));
@@ -166,18 +152,15 @@ internal sealed partial class NodeExchange : IMovingExchange
 
     public void Close(RegionCore region)
     {
-        int place = Array.IndexOf(_part.MyRegions, region.Number);
-        for (int to = 0; to < _part.Nodes.Count; to++)
+        int place = Array.IndexOf(part.MyRegions, region.Number);
+        foreach (int to in _others)
         {
-            if (to != _part.Me)
-            {
-                StateWriter writer = _reports[to][place];
-                writer.Clear();
-                bool whole = to == 0;
-                region.WriteReport(
-                    writer, _part.Nodes[to].Regions, whole, whole && _state != StateWish.None, Borders?.Halos[to],
-                    _state == StateWish.Stored ? StorePart : null);
-            }
+            StateWriter writer = _reports[to][place];
+            writer.Clear();
+            bool whole = to == 0;
+            region.WriteReport(
+                writer, part.Nodes[to].Regions, whole, whole && _state != StateWish.None, Borders?.Halos[to],
+                _state == StateWish.Stored ? StorePart : null);
         }
     }
 
@@ -190,22 +173,13 @@ internal sealed partial class NodeExchange : IMovingExchange
 
         _bodies = run.World.Table;
         BorderNote note = Borders?.Note(run, () => FetchBodies(run)) ?? default;
-        var messages = new ReadOnlySequence<byte>[_part.Nodes.Count];
-        for (int to = 0; to < messages.Length; to++)
-        {
-            if (to != _part.Me)
-            {
-                messages[to] = Compose(note, _reports[to]);
-            }
-        }
-
-        Dispatch(_awaited, messages, arrived);
+        Dispatch(to => Compose(note, _reports[to]), arrived);
     }
 
     public ExchangeVerdict Accept(RunCore run)
     {
         ThrowIfBroken();
-        ArrivingPieces?[] arrived = _arrived[(int)(_awaited % 2)];
+        ArrivingPieces?[] arrived = Awaited;
         for (int from = 0; from < arrived.Length; from++)
         {
             if (arrived[from] is not ArrivingPieces message)
@@ -238,17 +212,11 @@ internal sealed partial class NodeExchange : IMovingExchange
 
     public void SendEnd(RunCore run, Action arrived)
     {
-        StateWriter end = NewWriter();
+        StateWriter end = NewWriter(pieceBytes);
         WriteCost(end);
         run.WriteEnd(end);
-        var messages = new ReadOnlySequence<byte>[_part.Nodes.Count];
-        if (!Leads)
-        {
-            messages[0] = end.Content;
-        }
-
         Volatile.Write(ref _awaited, WindowReports.End);
-        Dispatch(WindowReports.End, messages, arrived);
+        Dispatch(to => to == 0 ? end.Content : default, arrived);
     }
 
     public void AcceptEnd(RunCore run)
@@ -256,7 +224,7 @@ internal sealed partial class NodeExchange : IMovingExchange
         ThrowIfBroken();
         for (int from = 0; from < _told.Length; from++)
         {
-            if (_arrived[2][from] is ArrivingPieces end)
+            if (ArrivedFor(WindowReports.End)[from] is ArrivingPieces end)
             {
                 var reader = StateReader.Of(end.Content);
                 _told[from] = (reader.ReadInt64(), reader.ReadInt64());
@@ -265,9 +233,7 @@ internal sealed partial class NodeExchange : IMovingExchange
         }
     }
 
-    /// <summary>Receives a piece of the reports of another node.</summary>
-    /// <param name="message">The piece.</param>
-    /// <param name="isDirect">Whether it came over a direct connection, where the next follows by itself.</param>
+    /// <summary>Receives a piece of a node's reports. Over a direct connection the next follows by itself.</summary>
     public void Receive(WindowReports message, bool isDirect = false)
     {
         Volatile.Read(ref _download)?.Receive(message);
@@ -276,13 +242,13 @@ internal sealed partial class NodeExchange : IMovingExchange
         lock (_lock)
         {
             bool isEnd = message.Window == WindowReports.End;
-            if ((uint)message.From >= (uint)_part.Nodes.Count || message.From == _part.Me
+            if ((uint)message.From >= (uint)part.Nodes.Count || message.From == part.Me
                 || (!isEnd && (message.Window < _awaited || message.Window > _awaited + 1)))
             {
                 return;
             }
 
-            ArrivingPieces pieces = _arrived[isEnd ? 2 : (int)(message.Window % 2)][message.From] ??= new();
+            ArrivingPieces pieces = ArrivedFor(message.Window)[message.From] ??= new();
             if (!pieces.Add(message))
             {
                 return;
@@ -295,13 +261,17 @@ internal sealed partial class NodeExchange : IMovingExchange
             else if (message.Window == _awaited && _whenArrived is not null)
             {
                 _waitedFor[message.From] += Stopwatch.GetElapsedTime(_since);
-                resume = IsWhole() ? Take() : null;
+                if (!Missing().Any())
+                {
+                    (resume, _whenArrived) = (_whenArrived, null);
+                    Waited += Stopwatch.GetElapsedTime(_since);
+                }
             }
         }
 
         if (next is int piece)
         {
-            _send(message.From, new ReportsMissing(Division, _part.Me, message.Window, piece, IsOverdue: false));
+            send(message.From, new ReportsMissing(Division, part.Me, message.Window, piece, IsOverdue: false));
         }
 
         resume?.Invoke();
@@ -314,7 +284,7 @@ internal sealed partial class NodeExchange : IMovingExchange
         lock (_lock)
         {
             OfferBodies(message.Window);
-            if ((uint)message.From >= (uint)_part.Nodes.Count
+            if ((uint)message.From >= (uint)part.Nodes.Count
                 || !_kept.TryGetValue(message.Window, out ReadOnlySequence<byte>[]? messages))
             {
                 return;
@@ -335,7 +305,7 @@ internal sealed partial class NodeExchange : IMovingExchange
             Traffic.CountResent(MessageFragment.CountOf(piece.Reports.Length));
         }
 
-        _send(message.From, piece);
+        send(message.From, piece);
     }
 
     /// <summary>Requests overdue reports again. Called periodically.</summary>
@@ -353,13 +323,13 @@ internal sealed partial class NodeExchange : IMovingExchange
             missing =
             [
                 .. Missing().Where(node => arrived[node] is not { } some || some.Silence >= Overdue).Select(
-                    node => (node, new ReportsMissing(Division, _part.Me, _awaited, arrived[node]?.Count ?? 0))),
+                    node => (node, new ReportsMissing(Division, part.Me, _awaited, arrived[node]?.Count ?? 0))),
             ];
         }
 
         foreach ((int node, ReportsMissing request) in missing)
         {
-            _send(node, request);
+            send(node, request);
         }
     }
 
@@ -376,8 +346,8 @@ internal sealed partial class NodeExchange : IMovingExchange
 
     private void Decide()
     {
-        bool pause = Volatile.Read(ref _pauseAsked);
-        _verdict = Volatile.Read(ref _stopAsked) ? ExchangeVerdict.Stop
+        bool pause = _pauseAsked;
+        _verdict = _stopAsked ? ExchangeVerdict.Stop
             : pause && _state == StateWish.Sent ? ExchangeVerdict.Pause
             : ExchangeVerdict.Continue;
         _stateNext = _verdict != ExchangeVerdict.Continue ? StateWish.None
@@ -386,11 +356,11 @@ internal sealed partial class NodeExchange : IMovingExchange
             : StateWish.None;
     }
 
-    private StateWriter NewWriter() => new() { PieceBytes = 16 * _pieceBytes };
+    private static StateWriter NewWriter(int pieceBytes) => new() { PieceBytes = 16 * pieceBytes };
 
     private ReadOnlySequence<byte> Compose(BorderNote note, StateWriter[] reports)
     {
-        StateWriter writer = NewWriter();
+        StateWriter writer = NewWriter(pieceBytes);
         writer.Write((int)_verdict);
         writer.Write((int)_stateNext);
         FieldCodec<BorderNote>.Write(writer, note);
@@ -409,38 +379,33 @@ internal sealed partial class NodeExchange : IMovingExchange
         writer.Write(Waited.Ticks);
     }
 
-    private void Dispatch(long window, ReadOnlySequence<byte>[] messages, Action arrived)
+    /// <summary>Sends each other node its message of this round, unless that is empty.</summary>
+    private void Dispatch(Func<int, ReadOnlySequence<byte>> messageTo, Action arrived)
     {
-        bool isWhole;
+        ReadOnlySequence<byte>[] messages = [.. part.Nodes.Select((_, to) => to == part.Me ? default : messageTo(to))];
         lock (_lock)
         {
-            _kept.Remove(window - 2);
-            _kept[window] = messages;
+            _kept.Remove(_awaited - 2);
+            _kept[_awaited] = messages;
         }
 
-        for (int to = 0; to < messages.Length; to++)
+        foreach (int to in _others)
         {
-            if (!messages[to].IsEmpty)
-            {
-                Interlocked.Add(ref _bytesSent, messages[to].Length);
-                Send(to, window, messages[to]);
-            }
+            Interlocked.Add(ref _bytesSent, messages[to].Length);
+            Send(to, _awaited, messages[to]);
         }
 
         lock (_lock)
         {
             _since = Stopwatch.GetTimestamp();
-            isWhole = _broken is not null || IsWhole();
-            if (!isWhole)
+            if (_broken is null && Missing().Any())
             {
                 _whenArrived = arrived;
+                return;
             }
         }
 
-        if (isWhole)
-        {
-            arrived();
-        }
+        arrived();
     }
 
     private void Send(int to, long window, in ReadOnlySequence<byte> reports)
@@ -450,45 +415,30 @@ internal sealed partial class NodeExchange : IMovingExchange
             WindowReports piece = PieceOf(window, reports, i);
             if (!Direct(to, piece))
             {
-                _send(to, piece);
+                send(to, piece);
                 return;
             }
         }
     }
 
-    private int PiecesOf(in ReadOnlySequence<byte> reports) => (int)((reports.Length + _pieceBytes - 1) / _pieceBytes);
+    private int PiecesOf(in ReadOnlySequence<byte> reports) => (int)((reports.Length + pieceBytes - 1) / pieceBytes);
 
     private WindowReports PieceOf(long window, in ReadOnlySequence<byte> reports, int piece)
     {
-        long from = (long)piece * _pieceBytes;
-        ReadOnlySequence<byte> bytes = reports.Slice(from, Math.Min(_pieceBytes, reports.Length - from));
-        return new WindowReports(Division, _part.Me, window, BytePieces.InOne(bytes), piece, PiecesOf(reports));
+        long from = (long)piece * pieceBytes;
+        ReadOnlySequence<byte> bytes = reports.Slice(from, Math.Min(pieceBytes, reports.Length - from));
+        return new WindowReports(Division, part.Me, window, BytePieces.InOne(bytes), piece, PiecesOf(reports));
     }
-
-    private Action? Take()
-    {
-        Action? resume = _whenArrived;
-        _whenArrived = null;
-        Waited += Stopwatch.GetElapsedTime(_since);
-        return resume;
-    }
-
-    private bool IsWhole() => !Missing().Any();
-
-    private IEnumerable<int> Missing() =>
-        Enumerable.Range(0, _part.Nodes.Count).Where(i => Expects(i) && Awaited[i]?.IsWhole != true);
 
     /// <summary>After the last window, only the coordinator waits for the other nodes.</summary>
-    private bool Expects(int node) => node != _part.Me && (_awaited != WindowReports.End || Leads);
+    private IEnumerable<int> Missing() =>
+        _awaited == WindowReports.End && !Leads ? [] : _others.Where(node => Awaited[node]?.IsWhole != true);
 
     private void ThrowIfBroken()
     {
-        lock (_lock)
+        if (_broken is Exception reason)
         {
-            if (_broken is not null)
-            {
-                throw _broken;
-            }
+            throw reason;
         }
     }
 }

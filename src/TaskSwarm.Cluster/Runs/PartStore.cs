@@ -4,8 +4,6 @@ using TaskSwarm.Store;
 namespace TaskSwarm.Cluster.Runs;
 
 /// <summary>Writes a node's parts of snapshots, so that the coordinator neither receives nor holds them.</summary>
-/// <param name="order">The run.</param>
-/// <param name="stop">Ends a wait for the store.</param>
 internal sealed class PartStore(RunOrder order, CancellationToken stop) : IDisposable
 {
     /// <summary>A smaller part is cheaper to send than to commit.</summary>
@@ -16,7 +14,7 @@ internal sealed class PartStore(RunOrder order, CancellationToken stop) : IDispo
 
     private volatile bool _hasFailed;
 
-    /// <summary>Blocks until the part is stored. Thread-safe.</summary>
+    /// <summary>Blocks until the part is stored, or the wait is stopped. Thread-safe.</summary>
     /// <returns>Its reference; null if the coordinator has to store it.</returns>
     public byte[]? Add(ReadOnlySequence<byte> part)
     {

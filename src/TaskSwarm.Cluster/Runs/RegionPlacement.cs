@@ -10,11 +10,9 @@ namespace TaskSwarm.Cluster.Runs;
 /// </summary>
 internal sealed class RegionPlacement
 {
-    private readonly Lock _lock = new();
     private readonly AvailableNodes _nodes;
     private readonly string _me;
-    private string?[] _located = [];
-    private string? _role;
+    private volatile Shards _shards = new(null, []);
 
     public RegionPlacement(AvailableNodes nodes, string me)
     {
@@ -30,8 +28,8 @@ internal sealed class RegionPlacement
     {
         get
         {
-            (string? role, int regions) = Wanted();
-            return Divide(_nodes.With(role), _me, regions);
+            (string? role, string?[] located) = _shards;
+            return Divide(_nodes.With(role), _me, located.Length);
         }
     }
 
@@ -39,22 +37,10 @@ internal sealed class RegionPlacement
     public IReadOnlyList<string> ByRegion => NodesByRegion(Division);
 
     /// <summary>The regions whose shards are not known to be on their assigned node.</summary>
-    public IReadOnlyList<int> Misplaced
-    {
-        get
-        {
-            IReadOnlyList<string> nodes = ByRegion;
-            lock (_lock)
-            {
-                return
-                [
-                    .. Enumerable.Range(0, Math.Min(nodes.Count, _located.Length)).Where(r => _located[r] != nodes[r]),
-                ];
-            }
-        }
-    }
+    public IReadOnlyList<int> Misplaced =>
+        [.. ByRegion.Zip(_shards.Located).Index().Where(r => r.Item.First != r.Item.Second).Select(r => r.Index)];
 
-    public int Regions => Wanted().Regions;
+    public int Regions => _shards.Located.Length;
 
     public static IReadOnlyList<string> NodesByRegion(IReadOnlyList<NodeRegions> division) =>
         [.. division.SelectMany(static n => n.Regions.Select(_ => n.Node))];
@@ -73,40 +59,22 @@ internal sealed class RegionPlacement
         return [.. carries ? [] : new[] { new NodeRegions(me, []) }, .. blocks];
     }
 
-    /// <summary>Sets the number of regions and the role of the nodes that carry them.</summary>
-    /// <param name="role">The role; null: any node.</param>
-    /// <param name="regions">Number of regions; 0 after the run.</param>
-    public void Want(string? role, int regions)
-    {
-        lock (_lock)
-        {
-            (_role, _located) = (role, new string?[regions]);
-        }
-    }
+    /// <summary>Sets the role of the nodes (null: any) and the number of regions (0 after the run).</summary>
+    public void Want(string? role, int regions) => _shards = new Shards(role, new string?[regions]);
 
     /// <summary>Records the node on which a region's shard is located.</summary>
     public void Note(RegionLocated shard)
     {
-        lock (_lock)
+        string?[] located = _shards.Located;
+        if ((uint)shard.Region < (uint)located.Length
+            && Interlocked.Exchange(ref located[shard.Region], shard.Node) != shard.Node)
         {
-            if ((uint)shard.Region >= (uint)_located.Length || _located[shard.Region] == shard.Node)
-            {
-                return;
-            }
-
-            _located[shard.Region] = shard.Node;
-        }
-
-        Changed?.Invoke();
-    }
-
-    private (string? Role, int Regions) Wanted()
-    {
-        lock (_lock)
-        {
-            return (_role, _located.Length);
+            Changed?.Invoke();
         }
     }
+
+    /// <summary>The role that one run asks for, and the node of each of its shards, once that is known.</summary>
+    private sealed record Shards(string? Role, string?[] Located);
 }
 
 /// <summary>The coordinator to a region's shard: report your node.</summary>
@@ -120,8 +88,6 @@ internal sealed class RegionEntity : ReceiveActor
 {
     public RegionEntity(string node) => Receive<LocateRegion>(
         question => MessageFragment.Send(Sender, new RegionLocated(question.Region, node), Self));
-
-    public static Props Props(string node) => Akka.Actor.Props.Create(() => new RegionEntity(node));
 }
 
 /// <summary>One shard per region, placed independently. Both ids are the region's number.</summary>

@@ -41,16 +41,23 @@ internal sealed class ReportLinks : IDisposable
     public ReportLinks(string host, TlsCredentials? credentials, Action<WindowReports> deliver, int port = 0)
     {
         (_deliver, _credentials) = (deliver, credentials);
-        _listener = Listen(host, port);
-        if (_listener is not null)
+        try
         {
+            _listener = new MemberAddress(host, port).Listen();
             Begin("links", Accept);
+        }
+        catch (SocketException e) when (port != 0)
+        {
+            throw new ClusterSetupException(
+                $"exchange port {port}: cannot be listened on at {host} ({e.Message}); expected a free port", e);
+        }
+        catch (SocketException)
+        {
+            // The node's public address is not an address of this machine.
         }
     }
 
-    /// <summary>Accepts links of this division only from now on.</summary>
-    /// <param name="part">This node's part.</param>
-    /// <param name="send">Sends to the node with an index in the division, by remoting.</param>
+    /// <summary>Accepts links of this division only from now on. Offers are sent by remoting, to an index.</summary>
     public void Open(TakePart part, Action<int, ClusterMessage> send)
     {
         Close(null);
@@ -118,11 +125,11 @@ internal sealed class ReportLinks : IDisposable
 
             _connecting[offer.From] = true;
             string host = Address.Parse(_part.Nodes[offer.From].Node).Host;
-            int me = _part.Me;
+            (int me, bool[] connecting) = (_part.Me, _connecting);
             Begin("link", () =>
             {
                 Read(stop => Connect(offer, host, me, stop));
-                Connected(offer);
+                Volatile.Write(ref connecting[offer.From], false);
             });
         }
     }
@@ -151,24 +158,6 @@ internal sealed class ReportLinks : IDisposable
     {
         Close(null);
         _listener?.Dispose();
-    }
-
-    private static Socket? Listen(string host, int port)
-    {
-        try
-        {
-            IPAddress address = MemberAddress.Resolve(host);
-            var listener = new Socket(address.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
-            listener.Bind(new IPEndPoint(address, port));
-            listener.Listen();
-            return listener;
-        }
-        catch (SocketException e)
-        {
-            // The node's public address is not an address of this machine.
-            return port == 0 ? null : throw new ClusterSetupException(
-                $"exchange port {port}: cannot be listened on at {host} ({e.Message}); expected a free port", e);
-        }
     }
 
     private void Accept()
@@ -220,20 +209,7 @@ internal sealed class ReportLinks : IDisposable
     private (ReportLink Link, long Division, int From) Connect(
         LinkOffer offer, string host, int me, CancellationToken stop)
     {
-        // After one asynchronous call, .NET would pass every read of the socket through another thread.
-        var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
-        try
-        {
-            using CancellationTokenRegistration limit = stop.Register(socket.Dispose);
-            socket.Connect(host.Trim('[', ']'), offer.Port);
-        }
-        catch (SocketException)
-        {
-            socket.Dispose();
-            throw;
-        }
-
-        var connection = new NetworkStream(socket, ownsSocket: true);
+        NetworkStream connection = new MemberAddress(host, offer.Port).Connect(stop);
         var link = new ReportLink(connection, _credentials is null
             ? connection
             : _credentials.ConnectAsync(connection, host, stop).GetAwaiter().GetResult());
@@ -249,12 +225,8 @@ internal sealed class ReportLinks : IDisposable
         {
             using var limit = new CancellationTokenSource(ConnectTimeout);
             (link, long division, int from) = open(limit.Token);
-            if (!Keep(division, from, link))
-            {
-                return;
-            }
-
-            while (true)
+            bool isWanted = Keep(division, from, link);
+            while (isWanted)
             {
                 _deliver(link.Read(division, from));
             }
@@ -269,17 +241,6 @@ internal sealed class ReportLinks : IDisposable
             if (link is not null)
             {
                 Forget(link);
-            }
-        }
-    }
-
-    private void Connected(LinkOffer offer)
-    {
-        lock (_lock)
-        {
-            if (_part?.Division == offer.Division)
-            {
-                _connecting[offer.From] = false;
             }
         }
     }
@@ -304,11 +265,7 @@ internal sealed class ReportLinks : IDisposable
     {
         lock (_lock)
         {
-            int place = Array.IndexOf(_links, link);
-            if (place >= 0)
-            {
-                _links[place] = null;
-            }
+            _links.AsSpan().Replace(link, null, comparer: null);
         }
 
         link.Dispose();
@@ -336,9 +293,7 @@ internal sealed class ReportLink : IDisposable
     private readonly Lock _sending = new();
     private readonly byte[] _frame = new byte[BufferBytes];
 
-    /// <summary>Creates a link on an open connection.</summary>
-    /// <param name="connection">The connection.</param>
-    /// <param name="stream">The stream to read and write: the connection, or TLS over it.</param>
+    /// <summary>Reads and writes <paramref name="stream"/>: the open connection itself, or TLS over it.</summary>
     public ReportLink(NetworkStream connection, Stream stream)
     {
         (_connection, _stream) = (connection, stream);

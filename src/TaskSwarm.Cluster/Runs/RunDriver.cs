@@ -11,12 +11,7 @@ namespace TaskSwarm.Cluster.Runs;
 /// <summary>
 /// Executes one run despite node losses: starts it, or resumes it from the store, as often as necessary.
 /// </summary>
-/// <param name="order">The run.</param>
-/// <param name="nodes">The nodes.</param>
-/// <param name="load">Creates the simulation for an order.</param>
-/// <param name="loader">Loads stored scenarios.</param>
-/// <param name="log">Receives the run's progress.</param>
-/// <param name="divide">Creates the division of the run among the nodes; its argument receives progress.</param>
+/// <remarks>The argument of <c>divide</c> receives the progress of each division.</remarks>
 internal sealed class RunDriver(
     RunOrder order, AvailableNodes nodes, Func<RunOrder, Simulation> load, ScenarioLoader loader, ILogger log,
     Func<Action<RunProgress>, DividedRun> divide) : IDisposable
@@ -24,17 +19,17 @@ internal sealed class RunDriver(
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(500);
 
     private readonly CancellationTokenSource _stop = new();
-    private Stage _stage = new(0, null);
-    private RunProgress _progress = new();
+    private volatile Stage _stage = new(0, null);
+    private volatile RunProgress _progress = new();
     private ClusterCost _cost = ClusterCost.None;
-    private bool _otherWriter;
+    private volatile bool _otherWriter;
 
     public RunStatus Status
     {
         get
         {
-            RunProgress progress = Volatile.Read(ref _progress);
-            Stage stage = Volatile.Read(ref _stage);
+            RunProgress progress = _progress;
+            Stage stage = _stage;
             return new RunStatus(order.RunId, new ClusterProgress(
                 progress.Now, progress.Events, progress.Windows, progress.Tasks, progress.TasksDone,
                 progress.Failures, stage.Divisions, stage.Divided?.Lines ?? [])
@@ -48,24 +43,17 @@ internal sealed class RunDriver(
     private int Present => nodes.With(order.Role).Count;
 
     /// <summary>Whether the run was divided among nodes before: if so, it continues with the remaining nodes.</summary>
-    private bool HasBegun => order.HasBegun || Volatile.Read(ref _stage).Divisions > 0;
+    private bool HasBegun => order.HasBegun || _stage.Divisions > 0;
 
     private RunFailureKind FailureOnceLost => (order with { HasBegun = HasBegun }).FailureOnceLost;
 
     private int Wanted => HasBegun ? 1 : order.Nodes;
 
     /// <summary>What the run waits for; null while the nodes prepare it.</summary>
-    private string? WaitsFor
-    {
-        get
-        {
-            (int present, int wanted) = (Present, Wanted);
-            return Volatile.Read(ref _otherWriter) ? "another process that is writing it"
-                : present >= wanted ? null
-                : string.Create(
-                    CultureInfo.InvariantCulture, $"nodes{NodeWait.OfRole(order)} ({present} of {wanted} so far)");
-        }
-    }
+    private string? WaitsFor => _otherWriter ? "another process that is writing it"
+        : (Present, Wanted) is (int present, int wanted) && present < wanted
+            ? FormattableString.Invariant($"nodes{NodeWait.OfRole(order)} ({present} of {wanted} so far)")
+        : null;
 
     /// <summary>Executes the run on its own thread.</summary>
     public void Start(Action<ClusterMessage> ended) =>
@@ -75,9 +63,9 @@ internal sealed class RunDriver(
 
     public void Dispose() => _stop.Dispose();
 
-    public void OnTaken(PartTaken taken) => Volatile.Read(ref _stage).Divided?.OnTaken(taken);
+    public void OnTaken(PartTaken taken) => _stage.Divided?.OnTaken(taken);
 
-    public void OnLost(PartLost lost) => Volatile.Read(ref _stage).Divided?.OnLost(lost);
+    public void OnLost(PartLost lost) => _stage.Divided?.OnLost(lost);
 
     private ClusterMessage See()
     {
@@ -117,7 +105,7 @@ internal sealed class RunDriver(
         StoreCorruptException => RunFailureKind.Damaged,
         NodesMissingException or StoreUnavailableException => FailureOnceLost,
         StoreException or RunArchiveException => RunFailureKind.Invalid,
-        RunLostException or ActorRuntimeException or InvalidOperationException => RunFailureKind.Failed,
+        ActorRuntimeException or InvalidOperationException => RunFailureKind.Failed,
         _ => null,
     };
 
@@ -191,7 +179,7 @@ internal sealed class RunDriver(
                 // The former coordinator may be slow instead of dead: wait for its lease to expire. Or this one was
                 // slow and another has taken the run over: then the ending stored by the other applies.
                 log.Information("{Reason}", e.Message);
-                Volatile.Write(ref _otherWriter, true);
+                _otherWriter = true;
             }
 
             await Task.Delay(Pause);
@@ -228,10 +216,10 @@ internal sealed class RunDriver(
 
     private RunResult Carry(RunCore run, CancellationToken stop)
     {
-        Volatile.Write(ref _otherWriter, false);
-        using DividedRun divided = divide(progress => Volatile.Write(ref _progress, progress));
+        _otherWriter = false;
+        using DividedRun divided = divide(progress => _progress = progress);
         int before = _stage.Divisions;
-        Volatile.Write(ref _stage, new Stage(before, divided));
+        _stage = new Stage(before, divided);
         try
         {
             return divided.Carry(run, stop);
@@ -239,7 +227,7 @@ internal sealed class RunDriver(
         finally
         {
             _cost = _cost.And(divided.Cost);
-            Volatile.Write(ref _stage, new Stage(before + divided.Divisions, null));
+            _stage = new Stage(before + divided.Divisions, null);
         }
     }
 
@@ -254,7 +242,7 @@ internal sealed class RunDriver(
             HostKind.Actors, workers * count, Math.Clamp(regions, 1, Math.Max(1, simulation.Agents.Count)));
     }
 
-    private static RunLostException Lost(string why, Exception? cause) => new(
+    private static InvalidOperationException Lost(string why, Exception? cause) => new(
         $"{char.ToUpperInvariant(why[0])}{why[1..]}, and without a store the run is lost with it. Use a store "
         + "(omit --store none), or restart the run in such a case (--restart).", cause);
 
@@ -280,9 +268,6 @@ internal sealed class RunDriver(
         public int Divisions => DivisionsBefore + (Divided?.Divisions ?? 0);
     }
 }
-
-/// <summary>A run without a store was lost with a node. The message is for users.</summary>
-internal sealed class RunLostException(string message, Exception? cause) : Exception(message, cause);
 
 /// <summary>One wait for the nodes of a run; every change in their number restarts the timeout.</summary>
 internal sealed class NodeWait(RunOrder order)

@@ -4,8 +4,6 @@ namespace TaskSwarm.Cluster.Runs;
 
 /// <summary>Fetches the state of a node's regions from the coordinator's node. It asks for one piece at a time, so that
 /// a state of any size leaves room for heartbeats on the connection.</summary>
-/// <param name="part">The node's part.</param>
-/// <param name="ask">Sends to the coordinator's node.</param>
 internal sealed class StateDownload(TakePart part, Action<ReportsMissing> ask)
 {
     private readonly object _gate = new();

@@ -14,12 +14,11 @@ using Google.Protobuf;
 namespace TaskSwarm.Cluster.Tls;
 
 /// <summary>Passes objects to <see cref="TlsTransport"/> that a configuration cannot hold.</summary>
-/// <param name="credentials">The credentials of this member.</param>
-/// <param name="warn">Receives each kind of refused connection once: the peer, the certificate, the reason.</param>
 internal sealed class TlsSetup(TlsCredentials credentials, Action<string> warn) : Setup
 {
     public TlsCredentials Credentials => credentials;
 
+    /// <summary>Receives each kind of refused connection once: the peer, the certificate, the reason.</summary>
     public Action<string> Warn => warn;
 }
 
@@ -62,7 +61,10 @@ internal sealed class TlsTransport : Transport, IDisposable
         using var limit = new CancellationTokenSource(_timeout);
         try
         {
-            return await OpenAsync(remoteAddress, limit.Token);
+            var peer = new MemberAddress(remoteAddress.Host, remoteAddress.Port ?? 0);
+            NetworkStream connection = await peer.ConnectAsync(limit.Token);
+            SslStream stream = await _setup.Credentials.ConnectAsync(connection, peer.Host, limit.Token);
+            return Keep(connection, stream, remoteAddress);
         }
         catch (AuthenticationException e)
         {
@@ -92,10 +94,7 @@ internal sealed class TlsTransport : Transport, IDisposable
 
     private (Address Me, TaskCompletionSource<IAssociationEventListener> Ready) Bind()
     {
-        IPAddress address = MemberAddress.Resolve(_host);
-        _listener = new Socket(address.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
-        _listener.Bind(new IPEndPoint(address, Config.GetInt("port")));
-        _listener.Listen();
+        _listener = new MemberAddress(_host, Config.GetInt("port")).Listen();
         string known = Config.GetString("public-hostname", "");
         int port = Config.GetInt("public-port", 0);
         var ready = new TaskCompletionSource<IAssociationEventListener>(
@@ -104,12 +103,6 @@ internal sealed class TlsTransport : Transport, IDisposable
         return (
             AddressOf(known.Length > 0 ? known : _host, port > 0 ? port : ((IPEndPoint)_listener.LocalEndPoint!).Port),
             ready);
-    }
-
-    private async Task<AssociationHandle> OpenAsync(Address remote, CancellationToken stop)
-    {
-        NetworkStream connection = await new MemberAddress(remote.Host, remote.Port ?? 0).ConnectAsync(stop);
-        return Keep(connection, await _setup.Credentials.ConnectAsync(connection, remote.Host, stop), remote);
     }
 
     private async Task AcceptAsync(Socket listener, Task<IAssociationEventListener> ready)
@@ -182,7 +175,8 @@ internal sealed class TlsTransport : Transport, IDisposable
 
 /// <summary>One connection of <see cref="TlsTransport"/>. Each frame is its length (4, little endian) and its content.
 /// </summary>
-internal sealed class TlsAssociation : AssociationHandle
+internal sealed class TlsAssociation(SslStream stream, Address local, Address remote, int maxBytes)
+    : AssociationHandle(local, remote)
 {
     private const int HeadBytes = 4;
     private const int BufferBytes = 1 << 16;
@@ -193,17 +187,9 @@ internal sealed class TlsAssociation : AssociationHandle
     /// <summary>Timeout for closing: time to flush the send queue and for the peer to close too.</summary>
     private static readonly TimeSpan EndTime = TimeSpan.FromSeconds(2);
 
-    private readonly SslStream _stream;
-    private readonly int _maxBytes;
     private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly Channel<ByteString> _waiting = Channel.CreateBounded<ByteString>(
         new BoundedChannelOptions(MaxWaiting) { SingleReader = true });
-
-    public TlsAssociation(SslStream stream, Address local, Address remote, int maxBytes)
-        : base(local, remote)
-    {
-        (_stream, _maxBytes) = (stream, maxBytes);
-    }
 
     public override bool Write(ByteString payload) => _waiting.Writer.TryWrite(payload);
 
@@ -225,7 +211,7 @@ internal sealed class TlsAssociation : AssociationHandle
         var both = Task.WhenAll(ReadAsync(), WriteAsync());
         await _ended.Task;
         await Task.WhenAny(both, Task.Delay(EndTime));
-        await _stream.DisposeAsync();
+        await stream.DisposeAsync();
         await both;
     }
 
@@ -239,13 +225,13 @@ internal sealed class TlsAssociation : AssociationHandle
         IHandleEventListener receiver = await ReadHandlerSource.Task;
         try
         {
-            var buffer = new BufferedStream(_stream, BufferBytes);
+            var buffer = new BufferedStream(stream, BufferBytes);
             byte[] head = new byte[HeadBytes];
             while (true)
             {
                 await buffer.ReadExactlyAsync(head);
                 int length = BinaryPrimitives.ReadInt32LittleEndian(head);
-                if (length < 0 || length > _maxBytes)
+                if (length < 0 || length > maxBytes)
                 {
                     throw new IOException($"Received a frame of {length} bytes.");
                 }
@@ -266,7 +252,7 @@ internal sealed class TlsAssociation : AssociationHandle
     {
         try
         {
-            var buffer = new BufferedStream(_stream, BufferBytes);
+            var buffer = new BufferedStream(stream, BufferBytes);
             byte[] head = new byte[HeadBytes];
             while (await _waiting.Reader.WaitToReadAsync())
             {
@@ -280,7 +266,7 @@ internal sealed class TlsAssociation : AssociationHandle
                 await buffer.FlushAsync();
             }
 
-            await _stream.ShutdownAsync();
+            await stream.ShutdownAsync();
         }
         catch (Exception e) when (IsClosed(e))
         {
