@@ -83,28 +83,15 @@ public sealed partial class AgentCell
 
     internal int NextChild() => Rare.Children++;
 
-    internal RandomStream Stream(string purpose, ulong seed)
-    {
-        // Fast path: most agents have at most one stream, and a purpose is usually the same constant object.
-        if (ReferenceEquals(_firstPurpose, purpose))
-        {
-            return _firstStream!;
-        }
-
-        return _firstStream is null ? OpenFirst(purpose, seed) : FindOrOpen(purpose, seed);
-    }
-
-    private RandomStream OpenFirst(string purpose, ulong seed)
-    {
-        _firstPurpose = purpose;
-        return _firstStream = new RandomStream(seed, Name, purpose);
-    }
+    /// <summary>Fast path: most agents have at most one stream, and a purpose is usually the same object.</summary>
+    internal RandomStream Stream(string purpose, ulong seed) =>
+        ReferenceEquals(_firstPurpose, purpose) ? _firstStream! : FindOrOpen(purpose, seed);
 
     private RandomStream FindOrOpen(string purpose, ulong seed)
     {
-        if (_firstPurpose == purpose)
+        if ((_firstPurpose ??= purpose) == purpose)
         {
-            return _firstStream!;
+            return _firstStream ??= new RandomStream(seed, Name, purpose);
         }
 
         foreach ((string known, RandomStream stream) in Rare.OtherStreams ??= [])

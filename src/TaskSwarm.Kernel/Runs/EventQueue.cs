@@ -5,19 +5,17 @@ namespace TaskSwarm.Kernel.Runs;
 /// beyond the year. Taking a window costs constant time per event; events are sorted later, for each receiver, so days
 /// need no sorting.
 /// </summary>
-internal sealed class EventQueue
+internal sealed class EventQueue(SimDuration lookahead)
 {
     private const int Days = 512;
 
-    private readonly long _width;
+    private readonly long _width = lookahead.Micros;
     private readonly Day[] _days = new Day[Days];
     private readonly int[] _counts = new int[Days];
     private readonly PriorityQueue<Envelope, long> _beyond = new();
     private readonly Stack<Envelope[]> _spare = new();
     private long _today;
     private int _held;
-
-    public EventQueue(SimDuration lookahead) => _width = lookahead.Micros;
 
     public SimTime Earliest
     {

@@ -92,7 +92,10 @@ internal sealed class FaultRevision(
         foreach (int number in left)
         {
             Forget(run, number);
-            EndNow(run, number);
+            if (IsOngoing(old[number]))
+            {
+                run.Plan(PlannedCommand.Of(old[number], number)[1] with { At = now });
+            }
         }
 
         int next = old.Count;
@@ -139,14 +142,6 @@ internal sealed class FaultRevision(
         }
 
         run.Plan(commands[1] with { At = SimTime.Max(commands[1].At, now) });
-    }
-
-    private void EndNow(RunCore run, int number)
-    {
-        if (IsOngoing(old[number]))
-        {
-            run.Plan(PlannedCommand.Of(old[number], number)[1] with { At = now });
-        }
     }
 
     private void Begin(RunCore run, Fault fault, int number)

@@ -61,7 +61,7 @@ public sealed partial class RunCore
         if (Array.Exists(_regions, static region => region.Outbox.HasRareOutput))
         {
             CommitSpawns();
-            CommitEscalations();
+            InOrder(o => o.Escalations, e => (e.At, e.Agent)).ForEach(Escalate);
             CommitEnds();
         }
 
@@ -170,12 +170,13 @@ public sealed partial class RunCore
         }
     }
 
+    /// <summary>Rare output of all regions by time and agent, then in the agent's own order.</summary>
+    private List<T> InOrder<T>(Func<Outbox, List<T>> output, Func<T, (SimTime, AgentId)> key) =>
+        [.. _regions.SelectMany(region => output(region.Outbox)).OrderBy(key)];
+
     private void CommitSpawns()
     {
-        IEnumerable<SpawnRequest> inOrder = _regions
-            .SelectMany(r => r.Outbox.Spawns)
-            .OrderBy(s => s.At.Micros).ThenBy(s => s.Parent.Id.Index).ThenBy(s => s.Ordinal);
-        foreach (SpawnRequest spawn in inOrder)
+        foreach (SpawnRequest spawn in InOrder(o => o.Spawns, s => (s.At, s.Parent.Id)))
         {
             string name = $"{spawn.Parent.Name}/{spawn.Blueprint.Name}-{spawn.Ordinal}";
             AgentCell child = AddCell(spawn.Blueprint, name, _regionOf[spawn.Parent.Id.Index]);
@@ -185,16 +186,7 @@ public sealed partial class RunCore
         }
     }
 
-    private void CommitEscalations()
-    {
-        foreach (Escalation escalation in _regions
-            .SelectMany(r => r.Outbox.Escalations).OrderBy(e => e.At.Micros).ThenBy(e => e.Agent.Index))
-        {
-            Escalate(escalation);
-        }
-    }
-
-    private void Escalate(in Escalation escalation)
+    private void Escalate(Escalation escalation)
     {
         int squad = escalation.Squad;
         while (Simulation.Squads[squad].OnEscalation.Directive == SupervisionDirective.Escalate)
@@ -233,14 +225,12 @@ public sealed partial class RunCore
     private void CommitEnds()
     {
         // The first in key order, not in arrival order: the result must not depend on the regions' speed.
-        foreach ((SimTime _, AgentId _, RunFailure failure) in _regions
-            .SelectMany(r => r.Outbox.Failures).OrderBy(f => f.At.Micros).ThenBy(f => f.Agent.Index).Take(1))
+        if (InOrder(o => o.Failures, f => (f.At, f.Agent)) is [(_, _, RunFailure failure), ..])
         {
             Fail(failure);
         }
 
-        foreach ((SimTime _, AgentId _, string reason) in _regions
-            .SelectMany(r => r.Outbox.Finishes).OrderBy(f => f.At.Micros).ThenBy(f => f.Agent.Index).Take(1))
+        if (InOrder(o => o.Finishes, f => (f.At, f.Agent)) is [(_, _, string reason), ..])
         {
             _ended = true;
             _endReason = reason;

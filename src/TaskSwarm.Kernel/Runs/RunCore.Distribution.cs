@@ -31,8 +31,7 @@ public sealed partial class RunCore
         var run = new RunCore(regions, simulation, here);
         if (state is null)
         {
-            run.PushStarts();
-            run.PlanFaults();
+            run.PlanStart();
         }
         else
         {

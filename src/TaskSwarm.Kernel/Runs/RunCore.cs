@@ -33,16 +33,10 @@ public sealed partial class RunCore
     /// <param name="simulation">The simulation.</param>
     /// <param name="regions">Number of regions, at least 1.</param>
     public RunCore(Simulation simulation, int regions)
-        : this(regions, simulation)
-    {
-        PushStarts();
-        PlanFaults();
-    }
+        : this(regions, simulation) => PlanStart();
 
     /// <summary>Creates a run without pending events, into which a snapshot is restored.</summary>
-    /// <param name="regions">Number of regions, at least 1.</param>
-    /// <param name="simulation">The simulation.</param>
-    /// <param name="share">The regions of a process that commits no events; null for a whole run.</param>
+    /// <remarks>A share is the regions of a process that commits no events.</remarks>
     internal RunCore(int regions, Simulation simulation, IReadOnlyList<int>? share = null)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(regions, 1);
@@ -262,8 +256,6 @@ public sealed partial class RunCore
         || (_fragile.Count > 0 && Simulation.Squads.Any(
             static squad => squad.Policy.Directive == SupervisionDirective.Escalate));
 
-    private void PushStarts() => _cells.ForEach(cell => Tell(cell.Id, SimTime.Zero, KernelCommand.Start.Instance));
-
     private AgentCell AddCell(AgentBlueprint blueprint, string name, int region)
     {
         int squad = RequireSquad(blueprint, name);
@@ -398,8 +390,9 @@ public sealed partial class RunCore
         return new WindowTally(_window, _committed, handled, delivered);
     }
 
-    private void PlanFaults()
+    private void PlanStart()
     {
+        _cells.ForEach(cell => Tell(cell.Id, SimTime.Zero, KernelCommand.Start.Instance));
         foreach (PlannedCommand planned in Simulation.Faults.SelectMany(PlannedCommand.Of))
         {
             Plan(planned);

@@ -77,13 +77,11 @@ internal sealed class StateTransfer(RunCore parent, RunCore branch)
     /// <summary>Messages that rest on the old scenario are lost, which all protocols survive.</summary>
     private void Apply(Revision revision, ForkPoint fork)
     {
-        if (branch.Cells.Where((_, i) => After.Agents[i].IsLeader).FirstOrDefault(c => c.Status != AgentStatus.Up)
-            is { } down)
-        {
-            throw new InvalidOperationException(
-                $"{down.Name} is down then, so nobody could plan anew; fork before its crash or after its return");
-        }
-
+        AgentCell? down = branch.Cells.Where((_, i) => After.Agents[i].IsLeader)
+            .FirstOrDefault(static leader => leader.Status != AgentStatus.Up);
+        Guard.ThrowIf(
+            down is not null,
+            $"{down?.Name} is down then, so nobody could plan anew; fork before its crash or after its return");
         branch.RemovePending(e => e.Payload switch
         {
             AcceptProposal accept => revision.Tasks.Contains(accept.Task.Id.Number),
