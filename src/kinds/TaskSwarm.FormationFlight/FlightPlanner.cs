@@ -27,7 +27,7 @@ internal static class FlightPlanner
             return null;
         }
 
-        CheckTick(scenario, control);
+        CheckTick(scenario, control.Tick);
         bool isIdeal = drones.Dynamics == Dynamics.Ideal;
         IReadOnlyList<DroneType> types = FleetPlanner.Types(scenario);
         GpsSection gps = types.MaxBy(type => type.Gps.Noise)!.Gps;
@@ -95,23 +95,16 @@ internal static class FlightPlanner
                 "leave out drones.count"));
         }
 
-        if (scenario.Sections.Control.Law != ControlLaw.VirtualStructure)
-        {
-            scenario.Problem(file.Problem("a show", "none with a control.law", "each drone follows its own path"));
-        }
-
+        scenario.RefuseIf(
+            scenario.Sections.Control.Law != ControlLaw.VirtualStructure,
+            file.Problem("a show", "none with a control.law", "each drone follows its own path"));
         return paths;
     }
 
-    private static void CheckTick(ScenarioReading scenario, ControlSection control)
-    {
-        if (control.Tick.Value < scenario.Link.Latency)
-        {
-            scenario.Problem(control.Tick.Problem(
-                control.Tick.Value.ToString(), $"at least the network's latency {scenario.Link.Latency}",
-                "positions are updated once per latency, so drones would steer by stale ones"));
-        }
-    }
+    private static void CheckTick(ScenarioReading scenario, Located<SimDuration> tick) =>
+        scenario.RefuseIf(tick.Value < scenario.Link.Latency, tick.Problem(
+            tick.Value.ToString(), $"at least the network's latency {scenario.Link.Latency}",
+            "positions are updated once per latency, so drones would steer by stale ones"));
 
     private static InteractionGraph? GraphOf(ScenarioReading scenario, int slots, ControlSection control)
     {
@@ -139,18 +132,12 @@ internal static class FlightPlanner
 
         // A gain exactly at the limit is accepted, whichever way the eigenvalue is rounded.
         double excess = (control.Gain.Value / limit) - 1;
-        if (excess > 1e-12)
-        {
-            scenario.Problem(control.Gain.Problem(
-                Invariant($"{control.Gain.Value}"),
-                Invariant($"less than 2 / (tick x largest eigenvalue) = {limit:0.###}"),
-                "a larger gain does not converge"));
-        }
-        else if (excess > -1e-12)
-        {
-            scenario.Note("control.gain is at the stability limit, so the drones may never agree");
-        }
-
+        scenario.RefuseIf(excess > 1e-12, control.Gain.Problem(
+            Invariant($"{control.Gain.Value}"),
+            Invariant($"less than 2 / (tick x largest eigenvalue) = {limit:0.###}"),
+            "a larger gain does not converge"));
+        scenario.NoteIf(
+            excess is > -1e-12 and <= 1e-12, "control.gain is at the stability limit, so the drones may never agree");
         return graph;
     }
 }

@@ -55,8 +55,16 @@ internal sealed class PathPlanner(Airspace airspace, Vec3 from, Vec3 to, bool is
     /// <summary>Length of the way between two places, m; infinite if there is none.</summary>
     public static double Length(Airspace airspace, Vec3 from, Vec3 to) => Length(from, Find(airspace, from, to));
 
-    public static double Length(Vec3 from, List<Vec3>? way) =>
-        way?.Prepend(from).Zip(way, (a, b) => a.DistanceTo(b)).Sum() ?? double.PositiveInfinity;
+    public static double Length(Vec3 from, List<Vec3>? way)
+    {
+        double length = 0;
+        foreach (Vec3 corner in way ?? [])
+        {
+            (length, from) = (length + from.DistanceTo(corner), corner);
+        }
+
+        return way is null ? double.PositiveInfinity : length;
+    }
 
     private List<Vec3>? Search()
     {

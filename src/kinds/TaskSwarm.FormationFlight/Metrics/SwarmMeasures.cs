@@ -32,12 +32,7 @@ internal static class SwarmMeasures
 /// <summary>Computes the order parameters of Vasarhelyi et al. 2018 at one instant.</summary>
 internal static class FlockMeasures
 {
-    /// <summary>Order parameters of drones in index order.</summary>
-    /// <param name="positions">Positions, m.</param>
-    /// <param name="velocities">Velocities, m/s.</param>
-    /// <param name="parameters">Preferred speed and cluster range.</param>
-    /// <param name="arena">The walls; null without an arena.</param>
-    /// <param name="collisionDistance">Distances below it are collisions, m.</param>
+    /// <summary>Order parameters of drones in index order; lengths in m, velocities in m/s.</summary>
     public static FlockSnapshot Measure(
         IReadOnlyList<Vec3> positions,
         IReadOnlyList<Vec3> velocities,

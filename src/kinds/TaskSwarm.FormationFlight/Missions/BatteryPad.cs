@@ -16,9 +16,7 @@ internal sealed record PadSection(
     }
 }
 
-/// <summary>A pad on which batteries are swapped or charged.</summary>
-/// <param name="Section">The pad as written.</param>
-/// <param name="Spots">Where each drone lands there, m.</param>
+/// <summary>A pad on which batteries are swapped or charged, with the spot where each drone lands, m.</summary>
 internal sealed record BatteryPad(PadSection Section, IReadOnlyList<Vec3> Spots)
 {
     /// <summary>Time to renew a battery of which a share is used.</summary>

@@ -1,8 +1,6 @@
 namespace TaskSwarm.FormationFlight.Missions;
 
-/// <summary>A part of the mission, with a range of task numbers of its own.</summary>
-/// <param name="Name">Display name.</param>
-/// <param name="Tasks">How many task numbers it has.</param>
+/// <summary>A part of the mission, with a range of <paramref name="Tasks"/> task numbers of its own.</summary>
 internal abstract record MissionLeg(string Name, int Tasks)
 {
     /// <summary>Its position in the mission, from 0.</summary>

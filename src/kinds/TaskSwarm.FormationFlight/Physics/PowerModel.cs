@@ -12,10 +12,7 @@ internal static class PowerModel
 {
     private const int NewtonSteps = 4;
 
-    /// <summary>Power, W.</summary>
-    /// <param name="model">The drone.</param>
-    /// <param name="thrust">Thrust over mass, m/s^2.</param>
-    /// <param name="airVelocity">Velocity of the drone relative to the air, m/s.</param>
+    /// <summary>Power, W, for a thrust over mass (m/s^2) at a velocity relative to the air (m/s).</summary>
     public static double Watts(DroneModel model, Vec3 thrust, Vec3 airVelocity)
     {
         double size = thrust.Length;

@@ -48,11 +48,7 @@ internal static class EnergyBudget
         Margin * ForDescent(plan, Math.Min(Math.Abs(position.Z), plan.Airspace.Terrain.HeightOf(position)));
 
     /// <summary>To do a task and then fly home; infinite in a wind that is too strong.</summary>
-    /// <param name="plan">The flight.</param>
-    /// <param name="task">A slot, a strip or a visit.</param>
-    /// <param name="position">Where the drone is, m.</param>
-    /// <param name="pad">Its home, m.</param>
-    /// <param name="flown">Seconds since the frame of the current leg set off.</param>
+    /// <remarks><paramref name="flown"/> is the seconds since the frame of the current leg set off.</remarks>
     public static double ForTask(FlightPlan plan, TaskSpec task, Vec3 position, Vec3 pad, double flown)
     {
         if (IsTooWindy(plan))

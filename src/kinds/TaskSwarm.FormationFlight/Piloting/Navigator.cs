@@ -59,16 +59,7 @@ internal sealed class Navigator(FlightPlan plan)
         !_isCutOff && body.Around.Drones.Exists(static other => other.Body.Velocity.Length > 1);
 
     /// <summary>Length of the planned way, m; 0 while the drone flies directly.</summary>
-    public double WayLeft(Vec3 position)
-    {
-        double length = 0;
-        foreach (Vec3 corner in _way)
-        {
-            (length, position) = (length + position.DistanceTo(corner), corner);
-        }
-
-        return length;
-    }
+    public double WayLeft(Vec3 position) => PathPlanner.Length(position, _way);
 
     /// <summary>What to fly in this tick. It approaches the track at up to <paramref name="fastest"/>, or flies
     /// <paramref name="byLaw"/> if that is given and nothing is in the way, m/s.</summary>
