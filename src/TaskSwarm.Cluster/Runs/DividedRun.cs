@@ -168,8 +168,8 @@ internal sealed class DividedRun : IDisposable
         _current.Open(part, exchange, Send);
         lock (_lock)
         {
-            Divisions++;
             _division = division;
+            Divisions++;
             _untaken = [.. Enumerable.Range(1, division.Count - 1).Select(i => part with { Me = i })];
             _exchange = exchange;
             if (_stopped)
