@@ -46,14 +46,11 @@ public static class RecordTypes
 
     /// <summary>A hash over all events and messages of an assembly and its references, with their fields: 16
     /// hexadecimal digits.</summary>
-    public static string LayoutOf(Assembly assembly)
-    {
-        return ConcreteTypes([assembly])
-            .Where(static t => typeof(IMessage).IsAssignableFrom(t) || typeof(DomainEvent).IsAssignableFrom(t))
-            .OrderBy(static t => t.FullName, StringComparer.Ordinal)
-            .SelectMany(static t => new[] { NumberOf(t), StableHash.Of(RecordLayout.Describe(t)) })
-            .Aggregate(0UL, StableHash.Combine).ToString("x16", CultureInfo.InvariantCulture);
-    }
+    public static string LayoutOf(Assembly assembly) => ConcreteTypes([assembly])
+        .Where(static t => typeof(IMessage).IsAssignableFrom(t) || typeof(DomainEvent).IsAssignableFrom(t))
+        .OrderBy(static t => t.FullName, StringComparer.Ordinal)
+        .SelectMany(static t => new[] { NumberOf(t), StableHash.Of(RecordLayout.Describe(t)) })
+        .Aggregate(0UL, StableHash.Combine).ToString("x16", CultureInfo.InvariantCulture);
 
     internal static bool UsesKernel(Assembly assembly) => Users.GetOrAdd(assembly, static a =>
         a == Kernel || Array.Exists(a.GetReferencedAssemblies(), static n => n.Name == Kernel.GetName().Name));

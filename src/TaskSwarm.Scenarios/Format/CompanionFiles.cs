@@ -10,10 +10,6 @@ namespace TaskSwarm.Scenarios.Format;
 /// <param name="notes">Receives a sentence for each file whose encoding is a guess.</param>
 internal sealed class CompanionFiles(string scenario, IDictionary<string, string> known, ICollection<string> notes)
 {
-    private const string NotHeld = "a file that the run does not hold";
-    private const string Held = "one that it has: the page reads no others";
-    private const string ByCommand = "use the command fork for that";
-
     private readonly HashSet<string> _resolved = new(StringComparer.Ordinal);
 
     /// <summary>Decides whether a file that is not known may be opened; null if every file may.</summary>
@@ -23,8 +19,9 @@ internal sealed class CompanionFiles(string scenario, IDictionary<string, string
     public IReadOnlySet<string> Resolved => _resolved;
 
     /// <summary>The problem of a path that is not admitted. It is the same whether or not the file exists.</summary>
-    public static Problem Refusal(string path) =>
-        new(new SourcePlace(ScalarNode.Shorten(path), 0, 0), "file", NotHeld, Held, ByCommand);
+    public static Problem Refusal(string path) => new(
+        new SourcePlace(ScalarNode.Shorten(path), 0, 0), "file", "a file that the run does not hold",
+        "one that it has: the page reads no others", "use the command fork for that");
 
     /// <inheritdoc cref="ScenarioReading.ReadText"/>
     public string? ReadText(string path, out Problem? error, int most)

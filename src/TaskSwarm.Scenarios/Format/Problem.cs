@@ -28,7 +28,6 @@ public sealed class Problems
     /// <summary>Maximum number of problems that are kept.</summary>
     public const int Limit = 100;
 
-    /// <summary>Maximum number of doubts that are kept.</summary>
     private const int MaxDoubts = 5;
 
     /// <summary>Maximum number of warnings of one check.</summary>

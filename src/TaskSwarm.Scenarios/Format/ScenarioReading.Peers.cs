@@ -59,10 +59,9 @@ public abstract partial class ScenarioReading
     {
         Simulation simulation = Combine(agents);
         Fault[] faults = [.. simulation.Faults.Where(fault => VictimOf(fault) != world)];
-        if (faults.Length < simulation.Faults.Count)
-        {
-            Note($"peers have no {agents[world.Index].Name}, so its faults have no effect");
-        }
+        this.NoteIf(
+            faults.Length < simulation.Faults.Count,
+            $"peers have no {agents[world.Index].Name}, so its faults have no effect");
 
         AgentBlueprint[] members = [.. simulation.Agents];
         members[world.Index] = members[world.Index] with { Name = WorldName, Squad = WorldName, IsEnvironment = true };

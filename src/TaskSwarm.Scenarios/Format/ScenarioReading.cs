@@ -8,13 +8,8 @@ using TaskSwarm.Scenarios.Format.Sections;
 
 namespace TaskSwarm.Scenarios.Format;
 
-/// <summary>The context in which a scenario is read.</summary>
-/// <param name="Kind">Its kind.</param>
-/// <param name="Strategies">Every strategy.</param>
-/// <param name="Fields">Collects problems with its fields.</param>
-/// <param name="Problems">Collects all other problems.</param>
-/// <param name="Companions">The files that it names.</param>
-/// <param name="Setting">When and where it takes place.</param>
+/// <summary>The context in which a scenario is read. <paramref name="Fields"/> collects the problems with its fields,
+/// <paramref name="Problems"/> all others.</summary>
 internal sealed record ScenarioContext(
     IScenarioKind Kind, StrategyCatalog Strategies, SectionProblems Fields, Problems Problems,
     CompanionFiles Companions, ScenarioSetting Setting);

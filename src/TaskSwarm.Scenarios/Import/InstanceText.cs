@@ -98,13 +98,10 @@ public sealed partial class InstanceText
         _errors.Add(new Problem(new SourcePlace(File, Math.Max(1, Lines), 1), field, found, expected));
 
     /// <summary>Parses a number between two bounds; otherwise reports an error and returns null.</summary>
-    public double? Number(in InstanceToken word, string field, double min, double max)
-    {
-        // Adding 0.0 leaves no negative zero, which would print as "-0".
-        return ValueOf(word) is var value && value >= min && value <= max
-            ? value + 0.0
+    public double? Number(in InstanceToken word, string field, double min, double max) =>
+        ValueOf(word) is var value && value >= min && value <= max
+            ? value + 0.0 // No negative zero, which would print as "-0".
             : Reject(word, field, Invariant($"a number from {min} to {max}"));
-    }
 
     /// <summary>Parses an integer between two bounds; otherwise reports an error and returns null.</summary>
     public int? Whole(in InstanceToken word, string field, int min, int max) =>

@@ -205,9 +205,9 @@ public sealed class TextTable
         int width = Array.FindLastIndex(row.Cells, HasText) + 1;
         if (width > _width)
         {
-            _problems.Add(new Problem(
-                PlaceOf(row.Line), "row", Invariant($"{width} cells"), Invariant($"{_width}, one for each column"),
-                "a text or number with the separator in it needs quotation marks"));
+            Refuse(
+                row.Line, "row", Invariant($"{width} cells"), Invariant($"{_width}, one for each column"),
+                "a text or number with the separator in it needs quotation marks");
         }
 
         return width <= _width;

@@ -55,13 +55,13 @@ internal sealed record PartitionFault(
 {
     public override void AddTo(FaultPlan plan)
     {
-        (SimTime from, SimTime until) = plan.Span(At, For);
-        var groups = Partition.Select(names => (Names: names, Ids: plan.Find(names))).ToList();
-        for (int i = 0; i < groups.Count; i++)
+        (SimTime, SimTime) span = plan.Span(At, For);
+        IReadOnlyList<AgentId>[] groups = [.. Partition.Select(plan.Find)];
+        for (int i = 0; i < groups.Length; i++)
         {
-            for (int j = i + 1; j < groups.Count; j++)
+            for (int j = i + 1; j < groups.Length; j++)
             {
-                plan.AddCut(groups[i].Ids, groups[j].Ids, groups[j].Names, (from, until));
+                plan.AddCut(groups[i], groups[j], Partition[j], span);
             }
         }
     }
@@ -118,12 +118,11 @@ internal sealed class FaultPlan(Roster roster, SimTime end, Problems problems)
     public List<LinkCut> Cuts { get; } = [];
 
     /// <summary>The agents that match some names and patterns.</summary>
-    public IReadOnlyList<AgentId> Find(IReadOnlyList<Located<string>> names) => roster.Find(names);
+    public IReadOnlyList<AgentId> Find(Names names) => roster.Find(names);
 
     /// <summary>Adds a fault for each agent that matches some names and patterns.</summary>
     public void AddEach(
-        IReadOnlyList<Located<string>> names, Located<SimDuration> at, SimDuration? length,
-        Func<AgentId, SimTime, SimTime, Fault> make)
+        Names names, Located<SimDuration> at, SimDuration? length, Func<AgentId, SimTime, SimTime, Fault> make)
     {
         (SimTime from, SimTime until) = Span(at, length);
         Faults.AddRange(Find(names).Select(id => make(id, from, until)));
