@@ -26,9 +26,8 @@ internal sealed class TripBuilder(
     {
         var trips = new List<PlannedTrip>();
         bool isGood = true;
-        for (int i = 0; i < scenario.Sections.Vehicles.Count; i++)
+        foreach ((int i, VehicleSection stream) in scenario.Sections.Vehicles.Index())
         {
-            VehicleSection stream = scenario.Sections.Vehicles[i];
             int type = scenario.IndexOf(stream.Type, [.. Types.Select(t => t.Name)], "a type of vehicles");
             ImmutableArray<int> route = RouteOf(stream);
             isGood &= type >= 0 && !route.IsEmpty;
@@ -107,8 +106,7 @@ internal sealed class TripBuilder(
             return Checked(stream.Route[^1], Way(given[0], given[^1]));
         }
 
-        ImmutableArray<int>.Builder route = ImmutableArray.CreateBuilder<int>();
-        route.Add(given[0]);
+        List<int> route = [given[0]];
         for (int i = 1; i < given.Length; i++)
         {
             ImmutableArray<int> way = network.Onwards[given[i - 1]].Contains(given[i])
@@ -122,7 +120,7 @@ internal sealed class TripBuilder(
             route.AddRange(way.AsSpan()[1..]);
         }
 
-        return route.ToImmutable();
+        return [.. route];
     }
 
     /// <summary>The ways from a junction, by the names of all destinations that vehicles from there have.</summary>

@@ -40,15 +40,12 @@ internal sealed class CbbaImporter : IScenarioImporter
 
     private static Entry Agent(JsonPart a) => new(
         a["agent_type"].Number(0, 63), a["x"].Number(-Far, Far), a["y"].Number(-Far, Far),
-        a["nom_velocity"].Number(0.001, 100_000), 0, 0, 0, 0);
+        a["nom_velocity"].Number(0.001, 100_000));
 
     private static Entry Task(JsonPart t) => new(
         t["task_type"].Number(0, 63), t["x"].Number(-Far, Far), t["y"].Number(-Far, Far), 0,
         t["task_value"].Number(0, 1e9), t["discount"].Number(0, 1000),
-        t["start_time"].Number(0, Far), t["end_time"].Number(0, Far))
-    {
-        Length = t["duration"].Number(0, Far),
-    };
+        t["start_time"].Number(0, Far), t["end_time"].Number(0, Far), t["duration"].Number(0, Far));
 
     private string Write(Entry[] agents, Entry[] tasks, int max, bool hasWindows, string file)
     {
@@ -87,10 +84,9 @@ internal sealed class CbbaImporter : IScenarioImporter
             ((a.X - task.X) * (a.X - task.X)) + ((a.Y - task.Y) * (a.Y - task.Y))) / a.Speed))));
 
     private sealed record Entry(
-        double Type, double X, double Y, double Speed, double Value, double Discount, double Start, double End)
+        double Type, double X, double Y, double Speed,
+        double Value = 0, double Discount = 0, double Start = 0, double End = 0, double Length = 0)
     {
-        public double Length { get; init; }
-
         public string Place => $"[{ImportText.Number(X)}m, {ImportText.Number(Y)}m]";
     }
 }

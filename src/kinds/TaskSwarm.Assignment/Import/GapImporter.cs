@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Text;
 
 namespace TaskSwarm.Assignments.Import;
@@ -150,20 +149,12 @@ internal sealed class GapImporter(string? instance = null) : IScenarioImporter
             """).ReplaceLineEndings("\n"));
         text.AppendJoin("", numbers[^agents..].Select(
             (budget, a) => Invariant($"  - {{ name: agent-{a + 1}, budget: {ImportText.Number(budget)} }}\n")));
-        text.Append("tasks:\n");
-        for (int t = 0; t < tasks; t++)
-        {
-            string cost = Column(numbers, t, agents, tasks);
-            string need = Column(numbers, (agents * tasks) + t, agents, tasks);
-            text.Append(
-                CultureInfo.InvariantCulture, $"  - {{ name: task-{t + 1}, cost: {cost},\n      need: {need} }}\n");
-        }
-
+        string Column(int first) => ImportText.List(
+            Enumerable.Range(0, agents).Select(a => ImportText.Number(numbers[first + (a * tasks)])));
+        text.Append("tasks:\n").AppendJoin("", Enumerable.Range(0, tasks).Select(t => Invariant(
+            $"  - {{ name: task-{t + 1}, cost: {Column(t)},\n      need: {Column((agents * tasks) + t)} }}\n")));
         return text.ToString();
     }
-
-    private static string Column(double[] numbers, int first, int agents, int tasks) => ImportText.List(
-        Enumerable.Range(0, agents).Select(a => ImportText.Number(numbers[first + (a * tasks)])));
 
     /// <summary>A problem, which begins at word number <c>Start</c> of its file.</summary>
     private readonly record struct GapProblem(int Start, int Agents, int Tasks)

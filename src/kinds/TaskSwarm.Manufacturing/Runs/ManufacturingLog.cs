@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Metrics;
 
@@ -91,12 +90,11 @@ internal sealed class ManufacturingLog(CrewLog crew, IReadOnlyList<ShopJob> jobs
     {
         (int Job, int Operation)[] places =
             [.. jobs.SelectMany((job, j) => Enumerable.Range(0, job.Operations).Select(o => (j, o)))];
-        var text = new StringBuilder("{\"schedule\": [\n");
-        text.AppendJoin(",\n", crew.Done.OrderBy(d => d.Task).Select(d => string.Create(
+        IEnumerable<string> entries = crew.Done.OrderBy(d => d.Task).Select(d => string.Create(
             CultureInfo.InvariantCulture,
             $"  {{\"job\": {places[d.Task].Job}, \"op\": {places[d.Task].Operation}, \"machine\": {d.Agents[0]}, "
-            + $"\"start\": {(d.Start - crew.Plan.Opening).Seconds}, \"name\": \"{jobs[places[d.Task].Job].Name}\"}}")));
-        return text.Append("\n]}\n").ToString();
+            + $"\"start\": {(d.Start - crew.Plan.Opening).Seconds}, \"name\": \"{jobs[places[d.Task].Job].Name}\"}}"));
+        return $"{{\"schedule\": [\n{string.Join(",\n", entries)}\n]}}\n";
     }
 
     private SimTime End() => crew.Done.Select(d => d.End).Concat(_machines.WasteEnds)

@@ -187,7 +187,6 @@ internal sealed class RoadsAgent : Agent
     /// is.</summary>
     private void LetWait(AgentContext context, Departure departure)
     {
-        PlannedTrip trip = _plan.Trips[departure.Vehicle];
         int[] lanes = [.. _section.LanesTo(departure.Route[0], departure.Route.Length > 1 ? departure.Route[1] : -1)];
         int[] open = [.. lanes.Where(lane => !IsClosed(_section.Drivables[lane]))];
         lanes = open.Length > 0 ? open : lanes;
@@ -195,7 +194,7 @@ internal sealed class RoadsAgent : Agent
             new Car
             {
                 Number = departure.Vehicle,
-                Type = _plan.Types[trip.Type],
+                Type = _plan.TypeOf(departure.Vehicle),
                 Route = departure.Route,
                 SpeedFactor = departure.SpeedFactor,
             },

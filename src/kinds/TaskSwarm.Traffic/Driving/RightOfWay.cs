@@ -44,8 +44,7 @@ internal sealed class RightOfWay(SectionPlan plan)
     {
         List<ConflictPoint> points = path.Conflicts;
         int open = points.Count - 1;
-        IReadOnlyList<Car> beyond = traffic.On(path.To);
-        if (beyond.Count > 0 && beyond[^1] is { } gone && gone.CameBy == path.Index)
+        if (traffic.Last(path.To) is { } gone && gone.CameBy == path.Index)
         {
             double rear = gone.Metres - gone.Type.Length;
             for (; open >= 0 && path.Length - points[open].At + rear < 0; open--)

@@ -87,10 +87,9 @@ internal sealed class SectionTraffic(SectionPlan plan)
     /// <summary>The end of a lane, for the section before it.</summary>
     public LaneTail TailOf(int lane)
     {
-        int count = _cars[lane].Count;
         double length = plan.Drivables[lane].Length;
-        return count > 0 && _cars[lane][^1] is { } last
-            ? new LaneTail(count, last.Number, last.CameBy, last.Metres, last.Speed)
+        return Last(lane) is { } last
+            ? new LaneTail(_cars[lane].Count, last.Number, last.CameBy, last.Metres, last.Speed)
             : length < ShortLane && LastBeyond(lane) is { } beyond
                 ? new LaneTail(0, beyond.Number, -1, length + beyond.Metres, beyond.Speed)
                 : LaneTail.None;
@@ -288,7 +287,7 @@ internal sealed class SectionTraffic(SectionPlan plan)
         return last;
     }
 
-    private Car? Last(int drivable) => _cars[drivable].Count > 0 ? _cars[drivable][^1] : null;
+    public Car? Last(int drivable) => _cars[drivable].Count > 0 ? _cars[drivable][^1] : null;
 
     /// <summary>Takes a vehicle from its lane or path to the next.</summary>
     private void ChangePlace(Car car, DriveLog log)

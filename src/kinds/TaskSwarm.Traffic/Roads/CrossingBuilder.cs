@@ -11,12 +11,9 @@ internal sealed class CrossingBuilder(ScenarioReading<TrafficSections> scenario)
         TurnMovement?[] found = section?.Turns is [_, ..] turns
             ? [.. turns.Select((turn, i) => MovementOf(i, turn, junction, roads))]
             : [.. MovementRules.At(junction, roads)];
-        if (found.Length == 0)
-        {
-            scenario.Problem(
-                nameof(TrafficSections.Roads), $"no way through {junction.Name}",
-                "roads to it and from it, with lanes for their turns");
-        }
+        scenario.RefuseIf(
+            found.Length == 0, nameof(TrafficSections.Roads), $"no way through {junction.Name}",
+            "roads to it and from it, with lanes for their turns");
 
         if (found.Length == 0 || found.Contains(null))
         {

@@ -68,14 +68,12 @@ internal sealed class TrafficLog(TrafficPlan plan, string name) : IRunReader, IP
         int[] started = [.. Enumerable.Range(0, plan.Trips.Count).Where(i => plan.Trips[i].Start < seconds)];
         VehicleArrived[] arrived = [.. _arrived.OfType<VehicleArrived>()];
         started.Select(i => TravelSeconds(i, seconds)).ToDistribution().Report(metrics, "traffic.travel.seconds");
-        foreach (IGrouping<int, int> type in started.GroupBy(i => plan.Trips[i].Type))
+        foreach (IGrouping<int, int> type in
+            started.GroupBy(i => plan.Trips[i].Type).Where(type => type.Count() < started.Length))
         {
-            if (type.Count() < started.Length)
-            {
-                metrics.Set(
-                    $"traffic.travel.seconds.mean.{plan.Types[type.Key].Name}",
-                    type.Average(i => TravelSeconds(i, seconds)));
-            }
+            metrics.Set(
+                $"traffic.travel.seconds.mean.{plan.Types[type.Key].Name}",
+                type.Average(i => TravelSeconds(i, seconds)));
         }
 
         arrived.Select(a => a.Delay.Seconds).ToDistribution().Report(metrics, "traffic.delay.seconds");

@@ -138,13 +138,8 @@ internal sealed class WfRecord
             return false;
         }
 
-        if (!Numbers.TryAdd(id, Tasks.Count))
-        {
-            at.Refuse("an id that no other task has", $"{InstanceText.Quoted(id)} a second time");
-            return false;
-        }
-
-        return true;
+        return Numbers.TryAdd(id, Tasks.Count)
+            || at.Instead(false, "an id that no other task has", $"{InstanceText.Quoted(id)} a second time");
     }
 
     private static Dictionary<string, double> NumbersById(JsonPart[] items, string field, double max)

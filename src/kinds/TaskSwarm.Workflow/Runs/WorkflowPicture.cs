@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text;
 
 namespace TaskSwarm.Workflow.Runs;
 
@@ -98,14 +97,12 @@ internal static class CheckerPlan
     public static string Write(CrewPlan plan, IReadOnlyList<PlannedTask> tasks, IEnumerable<UnitWork> done)
     {
         var use = new CoreUse(plan);
-        var text = new StringBuilder();
-        text.Append(CultureInfo.InvariantCulture, $"{{\"processors\": {use.Cores}, \"schedule\": [\n");
-        text.AppendJoin(",\n", use.Assign(done).Select(w => string.Create(
+        IEnumerable<string> entries = use.Assign(done).Select(w => string.Create(
             CultureInfo.InvariantCulture,
             $"  {{\"task\": {NameOf(tasks[w.Work.Task], w.Work.Part)}, \"processor\": {w.Cores[0]}, "
             + $"\"start\": {(w.Work.Start - plan.Opening).Seconds}, "
-            + $"\"unit\": {ImportText.Quoted(plan.Whole.Agents[w.Work.Unit].Name)}}}")));
-        return text.Append("\n]}\n").ToString();
+            + $"\"unit\": {ImportText.Quoted(plan.Whole.Agents[w.Work.Unit].Name)}}}"));
+        return Invariant($"{{\"processors\": {use.Cores}, \"schedule\": [\n{string.Join(",\n", entries)}\n]}}\n");
     }
 
     private static string NameOf(PlannedTask task, int part)
