@@ -25,13 +25,19 @@ internal static class AllocationExtensions
         problem.Agents.Any(a => double.IsFinite(a.BytesPerSecond))
         && problem.Tasks.Any(t => t.Inputs.Any(i => i.Bytes > 0));
 
-    public static void PlaceIfFeasible(this Timetable timetable, int task, int agent)
+    /// <summary>Places a task, unless its start is <see cref="Timetable.Impossible"/>.</summary>
+    public static bool TryPlace(this Timetable timetable, int task, int agent, long start)
     {
-        if (timetable.EarliestStart(task, agent) is var start and not Timetable.Impossible)
+        if (start != Timetable.Impossible)
         {
             timetable.Place(task, agent, start);
         }
+
+        return start != Timetable.Impossible;
     }
+
+    public static void PlaceIfFeasible(this Timetable timetable, int task, int agent) =>
+        timetable.TryPlace(task, agent, timetable.EarliestStart(task, agent));
 
     /// <summary>Sorts a coalition's members, and places a task at their earliest common start, if any.</summary>
     public static bool TryPlace(this Timetable timetable, int task, List<int> members)

@@ -18,96 +18,58 @@ internal sealed class AuctionAllocator(IAuctionRule rule) : IAllocator
 
     public Assignment Allocate(AllocationProblem problem, RandomStream random)
     {
-        var auction = new Auction(problem, rule);
-        while (auction.Round())
+        var timetable = new Timetable(problem);
+        var graph = new PrecedenceGraph(problem);
+        bool travels = problem.HasTravel;
+        AgentSchedule[] tracks = [.. problem.Agents.Select((_, a) => new AgentSchedule(problem, a, travels))];
+        BundleBidder[] books = Array.ConvertAll(tracks, track => new BundleBidder(
+            problem, track, new AgentSchedule(problem, track.Agent, travels), t => timetable.InputsAt(t, track.Agent)));
+        var bids = new IReadOnlyList<BundleBid>?[books.Length];
+        SortedSet<int> open = [];
+        Offer(graph.Sources());
+        while (rule.Decide([.. books.SelectMany(BidsOf)]) is { Count: > 0 } winners)
         {
+            foreach ((AgentId bidder, TaskId task) in winners.SelectMany(w => w.Tasks, (w, task) => (w.Bidder, task)))
+            {
+                Award(task, bidder.Index);
+            }
+
+            foreach (BundleBid winner in winners)
+            {
+                books[winner.Bidder.Index].Renew(open);
+                bids[winner.Bidder.Index] = null;
+            }
+
+            Offer(winners.SelectMany(w => w.Tasks).SelectMany(task => graph.Complete(task.Number)));
             Interruption.ThrowIfRequested();
         }
 
-        return auction.Timetable.ToAssignment(auction.Effort);
-    }
-}
+        return timetable.ToAssignment(books.Sum(b => b.Tried));
 
-/// <summary>State of a running auction: offered tasks, current bids, awards.</summary>
-internal sealed class Auction
-{
-    private readonly IAuctionRule _rule;
-    private readonly AgentSchedule[] _tracks;
-    private readonly BundleBidder[] _books;
-    private readonly IReadOnlyList<BundleBid>?[] _bids;
-    private readonly SortedSet<int> _open = [];
-    private readonly PrecedenceGraph _graph;
+        IEnumerable<BundleBid> BidsOf(BundleBidder book, int agent) =>
+            bids[agent] ??= book.Best(new AgentId(agent), rule.MaxBundle, rule.BidsEach);
 
-    /// <summary>Offers every task without predecessors.</summary>
-    public Auction(AllocationProblem problem, IAuctionRule rule)
-    {
-        (_rule, Timetable) = (rule, new Timetable(problem));
-        bool travels = problem.HasTravel;
-        int agents = problem.Agents.Count;
-        _tracks = [.. Enumerable.Range(0, agents).Select(a => new AgentSchedule(problem, a, travels))];
-        _books =
-        [
-            .. Enumerable.Range(0, agents).Select(a => new BundleBidder(
-                problem, _tracks[a], new AgentSchedule(problem, a, travels), t => Timetable.InputsAt(t, a))),
-        ];
-        _bids = new IReadOnlyList<BundleBid>?[agents];
-        _graph = new PrecedenceGraph(problem);
-        Offer(_graph.Sources());
-    }
-
-    /// <summary>The awards so far.</summary>
-    public Timetable Timetable { get; }
-
-    /// <summary>Placements tried by all bidders.</summary>
-    public long Effort => _books.Sum(b => b.Tried);
-
-    public bool Round()
-    {
-        for (int a = 0; a < _books.Length; a++)
+        void Award(TaskId task, int agent)
         {
-            _bids[a] ??= _books[a].Best(new AgentId(a), _rule.MaxBundle, _rule.BidsEach);
+            long start = tracks[agent].EarliestStart(task.Number, timetable.InputsAt(task.Number, agent));
+            tracks[agent].Add(task.Number, start);
+            timetable.Place(task.Number, agent, start);
+            open.Remove(task.Number);
+            for (int a = 0; a < books.Length; a++)
+            {
+                books[a].Close(task.Number);
+                bids[a] = bids[a]?.Any(b => b.Tasks.Contains(task)) == true ? null : bids[a];
+            }
         }
 
-        IReadOnlyList<BundleBid> winners = _rule.Decide([.. _bids.SelectMany(b => b!)]);
-        foreach ((AgentId bidder, TaskId task) in winners.SelectMany(w => w.Tasks, (w, task) => (w.Bidder, task)))
+        void Offer(IEnumerable<int> tasks)
         {
-            Award(task, bidder.Index);
-        }
-
-        foreach (BundleBid winner in winners)
-        {
-            _books[winner.Bidder.Index].Renew(_open);
-            _bids[winner.Bidder.Index] = null;
-        }
-
-        foreach (TaskId task in winners.SelectMany(w => w.Tasks))
-        {
-            Offer(_graph.Complete(task.Number));
-        }
-
-        return winners.Count > 0;
-    }
-
-    private void Award(TaskId task, int agent)
-    {
-        long start = _tracks[agent].EarliestStart(task.Number, Timetable.InputsAt(task.Number, agent));
-        _tracks[agent].Add(task.Number, start);
-        Timetable.Place(task.Number, agent, start);
-        _open.Remove(task.Number);
-        for (int a = 0; a < _books.Length; a++)
-        {
-            _books[a].Close(task.Number);
-            _bids[a] = _bids[a]?.Any(b => b.Tasks.Contains(task)) == true ? null : _bids[a];
-        }
-    }
-
-    private void Offer(IEnumerable<int> tasks)
-    {
-        foreach (int task in tasks)
-        {
-            _open.Add(task);
-            Array.ForEach(_books, b => b.Open(task));
-            Array.Clear(_bids);
+            foreach (int task in tasks)
+            {
+                open.Add(task);
+                Array.ForEach(books, b => b.Open(task));
+                Array.Clear(bids);
+            }
         }
     }
 }

@@ -176,24 +176,19 @@ internal sealed class BundleConsensus : IBundleConsensus
 
             if (at < _beliefs.Count && _beliefs[at].Task == theirs.Task)
             {
-                changed |= Take(
-                    at, theirs,
-                    ConflictTable.Decide(_self, news.Sender, theirs, _beliefs[at], _theirs, _heard));
+                ConsensusBelief mine = _beliefs[at];
+                ConflictAction action = ConflictTable.Decide(_self, news.Sender, theirs, mine, _theirs, _heard);
+                changed |= action != ConflictAction.Leave
+                    && Take(at, action == ConflictAction.Update ? theirs : Unclaimed(mine.Task));
             }
         }
 
         return changed;
     }
 
-    private bool Take(int at, ConsensusBelief theirs, ConflictAction action)
+    private bool Take(int at, ConsensusBelief next)
     {
-        if (action == ConflictAction.Leave)
-        {
-            return false;
-        }
-
         ConsensusBelief mine = _beliefs[at];
-        ConsensusBelief next = action == ConflictAction.Update ? theirs : Unclaimed(mine.Task);
         if (next != mine && next.Winner != _self && ConflictTable.Beats(mine, next))
         {
             _cheaper.Add(mine.Task);

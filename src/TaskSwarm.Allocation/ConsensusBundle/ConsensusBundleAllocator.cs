@@ -44,16 +44,11 @@ internal sealed class ConsensusBundleAllocator(Func<int, ConsensusGraph>? makeGr
         var basis = PathScoreBasis.Of(problem);
         ConsensusGraph graph = _graph(agents);
         PathScore[] scores =
-        [
-            .. Enumerable.Range(0, agents).Select(a => new PathScore(basis, a, t => timetable.InputsAt(t, a))),
-        ];
+            [.. problem.Agents.Select((_, a) => new PathScore(basis, a, t => timetable.InputsAt(t, a)))];
         int[] left = [.. problem.Agents.Select(a => a.MaxTasks)];
-        foreach (List<int> wave in Waves(problem, TaskOrder.Of(problem)))
+        foreach (List<int> wave in Waves(problem))
         {
-            BundleConsensus[] sides =
-            [
-                .. Enumerable.Range(0, agents).Select(a => new BundleConsensus(new AgentId(a), left[a])),
-            ];
+            BundleConsensus[] sides = [.. left.Select((maxTasks, a) => new BundleConsensus(new AgentId(a), maxTasks))];
             wave.ForEach(t => Array.ForEach(sides, s => s.Offer(new TaskId(t))));
             Agree(sides, scores, graph, wave.Count, left);
             for (int a = 0; a < agents; a++)
@@ -105,28 +100,22 @@ internal sealed class ConsensusBundleAllocator(Func<int, ConsensusGraph>? makeGr
         Rounds += changedIn;
     }
 
-    private static IEnumerable<List<int>> Waves(AllocationProblem problem, IReadOnlyList<int> order)
+    private static List<List<int>> Waves(AllocationProblem problem)
     {
-        var wave = new List<int>();
+        List<List<int>> waves = [];
         int[] waveOf = new int[problem.Tasks.Count];
-        int number = 1;
-        foreach (int task in order)
+        foreach (int task in TaskOrder.Of(problem))
         {
-            if (problem.Tasks[task].Inputs.Any(i => waveOf[i.Task] == number))
+            if (waves.Count == 0 || problem.Tasks[task].Inputs.Any(i => waveOf[i.Task] == waves.Count))
             {
-                yield return wave;
-                wave = [];
-                number++;
+                waves.Add([]);
             }
 
-            wave.Add(task);
-            waveOf[task] = number;
+            waves[^1].Add(task);
+            waveOf[task] = waves.Count;
         }
 
-        if (wave.Count > 0)
-        {
-            yield return wave;
-        }
+        return waves;
     }
 }
 

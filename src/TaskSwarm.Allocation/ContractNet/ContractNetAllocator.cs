@@ -51,9 +51,7 @@ internal sealed class ContractNetAllocator(string name, StrategyOptions options,
 /// <summary>Awards that re-auction rounds improve; complete from the start.</summary>
 internal interface IReauction
 {
-    /// <summary>Releases tasks and announces them again.</summary>
-    /// <param name="random">Selects the tasks.</param>
-    /// <param name="tries">Approximate limit on placements tried.</param>
+    /// <summary>Releases random tasks and announces them again, with about so many placements tried.</summary>
     /// <returns>Whether the objective has fallen.</returns>
     bool Round(RandomStream random, long tries);
 
@@ -69,7 +67,6 @@ internal sealed class IteratedLowestCost : IAwardRule
 {
     private readonly int _maxRounds;
 
-    /// <summary>Creates the rule with a round limit.</summary>
     /// <param name="maxRounds">At least 1; 1 is the plain contract net.</param>
     public IteratedLowestCost(int maxRounds)
     {

@@ -82,7 +82,7 @@ internal sealed class ScheduleReauction : IReauction
 
     private void AwardOne(int task)
     {
-        (int winner, long start, double best) = (-1, 0, _problem.Objective.Unplaced);
+        (int winner, long start, double best) = (-1, Timetable.Impossible, _problem.Objective.Unplaced);
         foreach (int agent in _able[task])
         {
             long possible = _timetable.EarliestStart(task, agent, mayInsert: true);
@@ -95,10 +95,7 @@ internal sealed class ScheduleReauction : IReauction
             (winner, start, best) = bid < best ? (agent, possible, bid) : (winner, start, best);
         }
 
-        if (winner >= 0)
-        {
-            _timetable.Place(task, winner, start);
-        }
+        _timetable.TryPlace(task, winner, start);
     }
 
     // Agents with a missing skill join in the order of their earliest starts.

@@ -80,18 +80,12 @@ internal sealed class LagrangianRelaxation(GapModel model)
     private GapSolution Construct()
     {
         var solution = new GapSolution(model);
-        solution.SettleRest(Enumerable.Range(0, model.Tasks).OrderBy(Regret));
+        solution.SettleRest(Enumerable.Range(0, model.Tasks).OrderBy(t => -Cheapest(t).Regret));
         solution.Improve();
         return solution;
     }
 
-    private double Regret(int task)
-    {
-        (_, double least, double second) = Cheapest(task);
-        return least - second;
-    }
-
-    private (int Agent, double Least, double Second) Cheapest(int task)
+    private (int Agent, double Least, double Regret) Cheapest(int task)
     {
         (int best, double least, double second) = (0, double.PositiveInfinity, double.PositiveInfinity);
         for (int a = 0; a < model.Agents; a++)
@@ -101,6 +95,6 @@ internal sealed class LagrangianRelaxation(GapModel model)
             (best, least, second) = priced < least ? (a, priced, least) : (best, least, Math.Min(second, priced));
         }
 
-        return (best, least, second);
+        return (best, least, second - least);
     }
 }

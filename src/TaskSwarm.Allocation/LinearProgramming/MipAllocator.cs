@@ -1,3 +1,4 @@
+using Google.OrTools.Sat;
 using TaskSwarm.Allocation.Metaheuristics;
 
 namespace TaskSwarm.Allocation.LinearProgramming;
@@ -17,7 +18,6 @@ internal sealed class MipAllocator : IAllocator
 
     private readonly double _deterministicSeconds;
 
-    /// <summary>Creates the allocator with a solver limit.</summary>
     /// <param name="deterministicSeconds">CP-SAT's deterministic time, about a second of a fast processor; more than
     /// 0.</param>
     public MipAllocator(double deterministicSeconds)
@@ -27,6 +27,12 @@ internal sealed class MipAllocator : IAllocator
     }
 
     public string Name => "mip";
+
+    /// <summary>Runs CP-SAT deterministically: one worker, a fixed seed, deterministic time.</summary>
+    /// <remarks>By default, CP-SAT installs its own SIGINT handler and then restores the system's default: from then on
+    /// Ctrl-C would kill the process instead of ending the run cleanly.</remarks>
+    private string CommonSettings => FormattableString.Invariant(
+        $"num_workers:1 random_seed:1 max_deterministic_time:{_deterministicSeconds} catch_sigint_signal:false");
 
     public string? Objection(AllocationProblem problem) => MipModel.Objection(problem);
 
@@ -39,15 +45,16 @@ internal sealed class MipAllocator : IAllocator
         }
 
         var model = new MipModel(problem, start);
-        using var solved = new CpSat(model.Cp, _deterministicSeconds, SettingsFor(problem));
-        Assignment found = solved.HasAnswer ? model.Rebuild(solved) : start;
+        using var solver = new CpSolver { StringParameters = $"{CommonSettings} {SettingsFor(problem)}" };
+        bool hasAnswer = Interruption.During(() => solver.Solve(model.Cp), solver.StopSearch)
+            is CpSolverStatus.Optimal or CpSolverStatus.Feasible;
+        Assignment found = hasAnswer ? model.Rebuild(solver) : start;
         Assignment best = found.Objective < start.Objective ? found : start;
-        return best.BoundedBy(model.IsNarrowed || !solved.HasAnswer
+        double bound = model.IsNarrowed || !hasAnswer
             ? double.NegativeInfinity
-            : model.Objective.BoundOf(solved.Bound)) with
-        {
-            Effort = start.Effort + (long)Math.Ceiling(solved.DeterministicSeconds * EffortPerSecond),
-        };
+            : model.Objective.BoundOf(solver.BestObjectiveBound);
+        long effort = (long)Math.Ceiling((solver.Response?.DeterministicTime ?? 0) * EffortPerSecond);
+        return best.BoundedBy(bound) with { Effort = start.Effort + effort };
     }
 
     /// <summary>

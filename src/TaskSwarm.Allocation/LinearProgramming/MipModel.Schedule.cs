@@ -195,10 +195,7 @@ internal sealed partial class MipModel
         }
 
         CumulativeConstraint capacity = _model.AddCumulative((long)_groups[g].Count * agent.Slots);
-        foreach ((IntervalVar interval, int slots) in used)
-        {
-            capacity.AddDemand(interval, slots);
-        }
+        used.ForEach(u => capacity.AddDemand(u.Interval, u.Slots));
     }
 
     private IntervalVar Interval(int g, int t, BoolVar does) => _problem.Tasks[t].IsCoalition

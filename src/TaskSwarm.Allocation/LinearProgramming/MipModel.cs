@@ -96,35 +96,28 @@ internal sealed partial class MipModel
     }
 
     /// <summary>Rebuilds the schedule from CP-SAT's solution: each task starts as early as the order allows.</summary>
-    public Assignment Rebuild(CpSat answer)
+    public Assignment Rebuild(CpSolver answer)
     {
         IReadOnlyList<int> order = new PrecedenceGraph(_problem).Order();
         var table = new Timetable(_problem);
         IEnumerable<int> tasks = _begin is null
             ? order
             : order.OrderBy(t => answer.Value(_begin[t])).ThenBy(t => answer.Value(_finish![t]));
-        foreach (IGrouping<int, int> crew in tasks
-            .SelectMany(task => CrewOf(task).Where(c => answer.Holds(c.Does)).GroupBy(_ => task, c => c.Group)))
+        foreach (int task in tasks)
         {
-            Place(table, crew.Key, [.. crew]);
+            int[] groups = [.. CrewOf(task).Where(c => answer.BooleanValue(c.Does)).Select(c => c.Group)];
+            if (_problem.Tasks[task].IsCoalition)
+            {
+                table.TryPlace(task, [.. groups.Select(g => _groups[g][0])]);
+            }
+            else if (groups is [int group, ..])
+            {
+                (long start, int agent) = _groups[group].Min(a => (table.EarliestStart(task, a, true), a));
+                table.TryPlace(task, agent, start);
+            }
         }
 
         return table.ToAssignment(0);
-    }
-
-    private void Place(Timetable table, int task, int[] groups)
-    {
-        if (_problem.Tasks[task].IsCoalition)
-        {
-            table.TryPlace(task, [.. groups.Select(g => _groups[g][0])]);
-            return;
-        }
-
-        (long start, int agent) = _groups[groups[0]].Min(a => (table.EarliestStart(task, a, true), a));
-        if (start != Timetable.Impossible)
-        {
-            table.Place(task, agent, start);
-        }
     }
 
     /// <summary>Whether identical agents may share one capacity.</summary>
@@ -143,7 +136,7 @@ internal sealed partial class MipModel
         bool travels = problem.HasTravel;
         for (int a = 0; a < problem.Agents.Count; a++)
         {
-            List<int>? like = travels && problem.Travel is not null
+            List<int>? like = problem.Travel is not null
                 ? null
                 : classes.Find(c => IsAlike(problem, c[0], a, travels, mayDifferInFreeFrom));
             if (like is null)

@@ -6,7 +6,6 @@ namespace TaskSwarm.Allocation.Metaheuristics;
 /// </summary>
 internal sealed class MachineSequences(AllocationProblem problem, MachineDecoder decoder)
 {
-    private readonly MachineDecoder _decoder = decoder;
     private readonly TaskInput[][] _successors = new PrecedenceGraph(problem).Successors();
     private readonly long _now = problem.Now.Micros;
     private readonly int _tasks = problem.Tasks.Count;
@@ -67,27 +66,21 @@ internal sealed class MachineSequences(AllocationProblem problem, MachineDecoder
     {
         Array.Fill(_first, -1);
         int[] last = [.. _first];
-        foreach (int task in Enumerable.Range(0, _tasks).OrderBy(_decoder.StartOf).ThenBy(_decoder.EndOf))
+        foreach (int task in Enumerable.Range(0, _tasks).OrderBy(decoder.StartOf).ThenBy(decoder.EndOf))
         {
-            int agent = _decoder.AgentOf(task);
+            int agent = decoder.AgentOf(task);
             if (agent < 0)
             {
                 return false;
             }
 
-            (_agent[task], _length[task]) = (agent, _decoder.DurationOf(agent, task));
+            (_agent[task], _length[task]) = (agent, decoder.DurationOf(agent, task));
             Link(agent, last[agent], task);
             Link(agent, task, -1);
             last[agent] = task;
         }
 
-        if (!TrySort())
-        {
-            return false;
-        }
-
-        Time();
-        return true;
+        return TryTime();
     }
 
     /// <summary>The order of starts and the agents.</summary>
@@ -100,13 +93,11 @@ internal sealed class MachineSequences(AllocationProblem problem, MachineDecoder
     {
         (int from, int behind) = (_agent[task], _before[task]);
         Reinsert(task, agent, after);
-        if (!TrySort())
+        if (!TryTime())
         {
             Reinsert(task, from, behind);
-            TrySort();
+            TryTime();
         }
-
-        Time();
     }
 
     /// <summary>Moves a task behind another of its agent, and updates only what depends on it; a move that closes a
@@ -120,14 +111,12 @@ internal sealed class MachineSequences(AllocationProblem problem, MachineDecoder
         (int behind, int from, int to) = (
             _before[task], Math.Min(_place[task], _place[past]), Math.Max(_place[task], _place[past]));
         Reinsert(task, _agent[task], after);
-        if (!TrySort(from, to))
+        if (!TryTime(from, to))
         {
             Reinsert(task, _agent[task], behind);
             return to - from;
         }
 
-        TimeEnds(from);
-        TimeRests(to);
         return _tasks + (2 * (to - from));
     }
 
@@ -139,7 +128,7 @@ internal sealed class MachineSequences(AllocationProblem problem, MachineDecoder
         for (int t = 0, ties = 0; t < _tasks; t++)
         {
             long start = _end[t] - _length[t];
-            bool isFirst = start == _decoder.ReadyOn(t, _agent[t]) && start + _rest[t] - _now == Makespan;
+            bool isFirst = start == decoder.ReadyOn(t, _agent[t]) && start + _rest[t] - _now == Makespan;
             task = isFirst && random.NextInt(++ties) == 0 ? t : task;
         }
 
@@ -213,7 +202,7 @@ internal sealed class MachineSequences(AllocationProblem problem, MachineDecoder
 
         foreach (TaskInput successor in _successors[task])
         {
-            long way = _decoder.TransferMicros(_agent[task], _agent[successor.Task], successor.Bytes);
+            long way = decoder.TransferMicros(_agent[task], _agent[successor.Task], successor.Bytes);
             if (successor.Task != chosen && _rest[task] == _length[task] + way + _rest[successor.Task]
                 && random.NextInt(++ties) == 0)
             {
@@ -230,7 +219,7 @@ internal sealed class MachineSequences(AllocationProblem problem, MachineDecoder
         int behind = after < 0 ? _first[agent] : _next[after];
         Link(agent, after, task);
         Link(agent, task, behind);
-        (_agent[task], _length[task]) = (agent, _decoder.DurationOf(agent, task));
+        (_agent[task], _length[task]) = (agent, decoder.DurationOf(agent, task));
     }
 
     private void Link(int agent, int before, int next)
@@ -250,27 +239,28 @@ internal sealed class MachineSequences(AllocationProblem problem, MachineDecoder
         }
     }
 
-    /// <summary>Sorts the graph topologically (Kahn 1962); false if it contains a cycle. It runs for every move, so
-    /// unlike <see cref="TopologicalOrder"/> it allocates nothing.</summary>
-    private bool TrySort()
+    /// <summary>Sorts the graph topologically (Kahn 1962) and computes all times; false if it contains a cycle. It runs
+    /// for every move, so unlike <see cref="TopologicalOrder"/> it allocates nothing.</summary>
+    private bool TryTime()
     {
         for (int t = 0; t < _tasks; t++)
         {
             _order[t] = _place[t] = t;
         }
 
-        return TrySort(0, _tasks - 1);
+        return TryTime(0, _tasks - 1);
     }
 
-    /// <summary>Sorts a section of the topological order; false, without a change, if it contains a cycle.</summary>
-    private bool TrySort(int from, int to)
+    /// <summary>Sorts a section of the topological order, and updates the times that depend on it; false, without a
+    /// change, if it contains a cycle.</summary>
+    private bool TryTime(int from, int to)
     {
         (int at, int count) = (0, 0);
         for (int i = from; i <= to; i++)
         {
             int task = _order[i];
             _waiting[task] = _before[task] is var before and >= 0 && _place[before] >= from ? 1 : 0;
-            foreach (TaskInput input in _decoder.InputsOf(task))
+            foreach (TaskInput input in decoder.InputsOf(task))
             {
                 _waiting[task] += _place[input.Task] >= from ? 1 : 0;
             }
@@ -298,19 +288,20 @@ internal sealed class MachineSequences(AllocationProblem problem, MachineDecoder
             }
         }
 
-        for (int i = 0; i < count && count == to - from + 1; i++)
+        if (count != to - from + 1)
+        {
+            return false;
+        }
+
+        for (int i = 0; i < count; i++)
         {
             _order[from + i] = _sorted[i];
             _place[_sorted[i]] = from + i;
         }
 
-        return count == to - from + 1;
-    }
-
-    private void Time()
-    {
-        TimeEnds(0);
-        TimeRests(_tasks - 1);
+        TimeEnds(from);
+        TimeRests(to);
+        return true;
     }
 
     /// <summary>Computes the ends of all tasks from a place of the order on, and the makespan.</summary>
@@ -340,11 +331,11 @@ internal sealed class MachineSequences(AllocationProblem problem, MachineDecoder
     /// <summary>When a task can start on an agent, apart from the agent's other tasks.</summary>
     private long StartOn(int task, int agent, long[] end)
     {
-        long start = _decoder.ReadyOn(task, agent);
-        foreach (TaskInput input in _decoder.InputsOf(task))
+        long start = decoder.ReadyOn(task, agent);
+        foreach (TaskInput input in decoder.InputsOf(task))
         {
             start = Math.Max(
-                start, end[input.Task] + _decoder.TransferMicros(_agent[input.Task], agent, input.Bytes));
+                start, end[input.Task] + decoder.TransferMicros(_agent[input.Task], agent, input.Bytes));
         }
 
         return start;
@@ -358,7 +349,7 @@ internal sealed class MachineSequences(AllocationProblem problem, MachineDecoder
         {
             tail = Math.Max(
                 tail,
-                rest[successor.Task] + _decoder.TransferMicros(agent, _agent[successor.Task], successor.Bytes));
+                rest[successor.Task] + decoder.TransferMicros(agent, _agent[successor.Task], successor.Bytes));
         }
 
         return tail;

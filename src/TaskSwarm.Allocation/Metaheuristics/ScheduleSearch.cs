@@ -25,12 +25,8 @@ internal sealed class ScheduleSearch
     private readonly double _leastPossible;
     private long _decodesLeft;
 
-    /// <summary>Creates the search space of a problem.</summary>
-    /// <param name="problem">The problem.</param>
-    /// <param name="random">The random stream of the moves.</param>
-    /// <param name="effort">Search effort; 1 is the default.</param>
-    /// <param name="isAlone">Whether the search selects all agents, and competes with <c>static</c> only.</param>
-    /// <param name="isMemetic">Whether every plan of a job shop is improved on its critical path.</param>
+    /// <summary>Effort 1 is the default. A search that is alone selects all agents, and competes with <c>static</c>
+    /// only; a memetic one improves every plan of a job shop on its critical path.</summary>
     public ScheduleSearch(
         AllocationProblem problem, RandomStream random, double effort, bool isAlone = false, bool isMemetic = false)
     {

@@ -19,7 +19,6 @@ internal sealed class LargeNeighbourhoodSearch : ITermsRouter
 
     private readonly double _effort;
 
-    /// <summary>Creates the search with an effort.</summary>
     /// <param name="effort">1 is the default; the number of steps is proportional to it.</param>
     public LargeNeighbourhoodSearch(double effort)
     {

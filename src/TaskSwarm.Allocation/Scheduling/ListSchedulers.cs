@@ -153,10 +153,8 @@ internal sealed class ListScheduler(string name, Func<AllocationProblem, Precede
     }
 }
 
-/// <summary>The priority of a startable task, lowest first.</summary>
-/// <param name="task">The task.</param>
-/// <param name="ready">When its inputs were done, in microseconds.</param>
-/// <param name="now">When it could start, in microseconds.</param>
+/// <summary>The priority of a startable task, lowest first, from when its inputs were done and when it could start, in
+/// microseconds.</summary>
 internal delegate double DispatchRule(int task, long ready, long now);
 
 /// <summary>

@@ -27,7 +27,7 @@ internal sealed class LoadBalancer(StrategyOptions options) : IAllocator
 
         foreach (int task in order.Where(t => queues.OwnerOf(t) < 0 && !problem.Tasks[t].IsCoalition))
         {
-            if (_rule != "two-choices" || !TryTwoChoices(problem.Agents.Count, queues, task, random))
+            if (_rule != "two-choices" || problem.Agents.Count == 0 || !queues.TryTwoChoices(task, random))
             {
                 queues.TryAddToLeastLoaded(task);
             }
@@ -41,19 +41,6 @@ internal sealed class LoadBalancer(StrategyOptions options) : IAllocator
         IEnumerable<int> Preference(int task) =>
             problem.Tasks[task].IsCoalition ? queues.ByLoad() : queues.OwnerOf(task) < 0 ? [] : [queues.OwnerOf(task)];
         return ScheduleBuilder.InOrder(problem, order, (builder, t) => builder.TryPlaceFirst(t, Preference(t)));
-    }
-
-    private static bool TryTwoChoices(int agents, AgentQueues queues, int task, RandomStream random)
-    {
-        if (agents == 0)
-        {
-            return false;
-        }
-
-        int one = random.NextInt(agents);
-        int other = random.NextInt(agents);
-        (one, other) = queues.IsLess(other, one) ? (other, one) : (one, other);
-        return queues.TryAdd(task, one) || queues.TryAdd(task, other);
     }
 }
 
@@ -72,7 +59,7 @@ internal sealed class AgentQueues(AllocationProblem problem)
     public int OwnerOf(int task) => _owner[task];
 
     /// <summary>Whether one agent has a lower load than another; ties go to the lower index.</summary>
-    public bool IsLess(int one, int other) =>
+    private bool IsLess(int one, int other) =>
         (_load[one], Share(one), _count[one], one).CompareTo((_load[other], Share(other), _count[other], other)) < 0;
 
     public IReadOnlyList<int> ByLoad() =>
@@ -90,7 +77,14 @@ internal sealed class AgentQueues(AllocationProblem problem)
         return fits;
     }
 
-    public void TryAddToLeastLoaded(int task)
+    public bool TryTwoChoices(int task, RandomStream random)
+    {
+        (int one, int other) = (random.NextInt(_load.Length), random.NextInt(_load.Length));
+        (one, other) = IsLess(other, one) ? (other, one) : (one, other);
+        return TryAdd(task, one) || TryAdd(task, other);
+    }
+
+    public bool TryAddToLeastLoaded(int task)
     {
         int least = -1;
         for (int a = 0; a < _load.Length; a++)
@@ -98,10 +92,7 @@ internal sealed class AgentQueues(AllocationProblem problem)
             least = (least < 0 || IsLess(a, least)) && Fits(task, a) ? a : least;
         }
 
-        if (least >= 0)
-        {
-            TryAdd(task, least);
-        }
+        return least >= 0 && TryAdd(task, least);
     }
 
     /// <summary>Each idle agent steals the last waiting task of the most loaded agent, or of the next one if it cannot

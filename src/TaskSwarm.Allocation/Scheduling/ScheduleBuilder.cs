@@ -26,13 +26,8 @@ internal sealed class ScheduleBuilder(AllocationProblem problem)
     public bool TryPlace(int task, int agent, bool mayInsert = false)
     {
         long start = StartOn(task, agent, mayInsert);
-        bool fits = start != Timetable.Impossible && (problem.Tasks[task].Skills & ~problem.Agents[agent].Skills) == 0;
-        if (fits)
-        {
-            Timetable.Place(task, agent, start);
-        }
-
-        return fits;
+        bool hasSkills = (problem.Tasks[task].Skills & ~problem.Agents[agent].Skills) == 0;
+        return hasSkills && Timetable.TryPlace(task, agent, start);
     }
 
     /// <summary>
@@ -76,13 +71,7 @@ internal sealed class ScheduleBuilder(AllocationProblem problem)
             }
         }
 
-        bool isPlaced = best >= 0 && accepts?.Invoke(least!) != false;
-        if (isPlaced)
-        {
-            Timetable.Place(task, best, at);
-        }
-
-        return isPlaced;
+        return best >= 0 && accepts?.Invoke(least!) != false && Timetable.TryPlace(task, best, at);
     }
 
     /// <summary>Places remaining tasks that still fit, and returns the assignment.</summary>

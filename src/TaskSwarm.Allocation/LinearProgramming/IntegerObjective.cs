@@ -1,47 +1,6 @@
-using System.Globalization;
 using Google.OrTools.Sat;
 
 namespace TaskSwarm.Allocation.LinearProgramming;
-
-/// <summary>Runs CP-SAT deterministically: one worker, a fixed seed, deterministic time.</summary>
-/// <remarks>By default, CP-SAT installs its own SIGINT handler and then restores the system's default: from then on
-/// Ctrl-C would kill the process instead of ending the run cleanly.</remarks>
-internal sealed class CpSat : IDisposable
-{
-    private readonly CpSolver _solver = new();
-
-    /// <summary>Solves a model, with further solver parameters in <paramref name="settings"/>.</summary>
-    public CpSat(CpModel model, double deterministicSeconds, string settings)
-    {
-        _solver.StringParameters = string.Create(
-            CultureInfo.InvariantCulture,
-            $"num_workers:1 random_seed:1 max_deterministic_time:{deterministicSeconds} "
-            + $"{settings} catch_sigint_signal:false");
-        try
-        {
-            Status = Interruption.During(() => _solver.Solve(model), _solver.StopSearch);
-        }
-        catch (OperationCanceledException)
-        {
-            Dispose();
-            throw;
-        }
-    }
-
-    public CpSolverStatus Status { get; }
-
-    public bool HasAnswer => Status is CpSolverStatus.Optimal or CpSolverStatus.Feasible;
-
-    public double Bound => _solver.BestObjectiveBound;
-
-    public double DeterministicSeconds => _solver.Response?.DeterministicTime ?? 0;
-
-    public long Value(IntVar variable) => _solver.Value(variable);
-
-    public bool Holds(ILiteral literal) => _solver.BooleanValue(literal);
-
-    public void Dispose() => _solver.Dispose();
-}
 
 /// <summary>Converts a weighted sum of real numbers to the integers that CP-SAT needs.</summary>
 internal sealed class IntegerObjective
