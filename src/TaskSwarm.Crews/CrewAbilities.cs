@@ -22,18 +22,9 @@ internal sealed class CrewAbilities
     {
         _whole = plan.Whole;
         bool hasTypes = plan.IsLarge && plan.AgentTypes.Count > 0;
-        _types =
-        [
-            .. Enumerable.Range(0, _whole.Agents.Count)
-                .GroupBy(a => (hasTypes ? plan.AgentTypes[a] : a, _whole.Agents[a].Skills, _whole.Agents[a].Slots,
-                    _whole.Agents[a].Budget))
-                .Select(type => type.ToArray()),
-        ];
-        _typeOf = new int[_whole.Agents.Count];
-        for (int type = 0; type < _types.Length; type++)
-        {
-            Array.ForEach(_types[type], agent => _typeOf[agent] = type);
-        }
+        _typeOf = CrewReading.TypesOf(_whole.Agents.Select(
+            (agent, a) => (hasTypes ? plan.AgentTypes[a] : a, agent.Skills, agent.Slots, agent.Budget)));
+        _types = [.. Enumerable.Range(0, _typeOf.Length).GroupBy(a => _typeOf[a]).Select(type => type.ToArray())];
 
         _meanSeconds = new(() => [.. AllTasks.Select(MeanDuration)]);
         _workRates = new(() => [.. _types.Select(type => WorkRate(type[0]))]);

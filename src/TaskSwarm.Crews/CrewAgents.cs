@@ -133,33 +133,31 @@ public static class CrewAgents
 /// <summary>Which agents can do which tasks, according to a crew's plan.</summary>
 internal sealed class CrewFacts(CrewPlan plan) : IScenarioFacts, IPausingWork
 {
-    private readonly CrewTasks _tasks = new(plan);
-
-    public CrewTasks Tasks => _tasks;
+    public CrewTasks Tasks { get; } = new(plan);
 
     public IReadOnlyList<AgentId> Workers { get; } = CrewAgents.WorkersOf(plan);
 
-    public TaskId? Find(string taskName) => Enumerable.Range(0, _tasks.Count)
-        .Where(task => _tasks.NameOf(task) == taskName).Select(task => (TaskId?)new TaskId(task)).FirstOrDefault();
+    public TaskId? Find(string taskName) => Enumerable.Range(0, Tasks.Count)
+        .Where(task => Tasks.NameOf(task) == taskName).Select(task => (TaskId?)new TaskId(task)).FirstOrDefault();
 
     public string? NameOf(TaskId task) =>
-        (uint)task.Number < (uint)_tasks.Count ? _tasks.NameOf(task.Number) : null;
+        (uint)task.Number < (uint)Tasks.Count ? Tasks.NameOf(task.Number) : null;
 
     public UnmetConstraint? WhyUnable(AgentId agent, TaskId task)
     {
         int place = CrewAgents.PlaceOf(agent);
-        return place < 0 || place >= plan.Whole.Agents.Count || (uint)task.Number >= (uint)_tasks.Count
+        return place < 0 || place >= plan.Whole.Agents.Count || (uint)task.Number >= (uint)Tasks.Count
             ? null
-            : Why(plan, place, _tasks.WholeOf(task.Number));
+            : Why(plan, place, Tasks.WholeOf(task.Number));
     }
 
     /// <summary>A divisible task is announced in parts, of which there is always a first.</summary>
     public IEnumerable<TaskSpec> Unannounced(Predicate<TaskId> isAnnounced) => plan.Whole.Tasks.Index()
-        .Select(whole => (Id: new TaskId(_tasks.NumberOf(whole.Index)), whole.Index, Task: whole.Item))
-        .Where(whole => !isAnnounced(whole.Id) && !isAnnounced(new TaskId(_tasks.PartsOf(whole.Index, 1)[0])))
+        .Select(whole => (Id: new TaskId(Tasks.NumberOf(whole.Index)), whole.Index, Task: whole.Item))
+        .Where(whole => !isAnnounced(whole.Id) && !isAnnounced(new TaskId(Tasks.PartsOf(whole.Index, 1)[0])))
         .Select(whole => new TaskSpec(whole.Id, whole.Task.Name)
         {
-            Release = SimTime.Max(whole.Task.Release, _tasks.KnownFrom(whole.Index)),
+            Release = SimTime.Max(whole.Task.Release, Tasks.KnownFrom(whole.Index)),
             Due = whole.Task.Due,
         });
 
@@ -169,7 +167,7 @@ internal sealed class CrewFacts(CrewPlan plan) : IScenarioFacts, IPausingWork
         WorkerTimes.Absences(plan, CrewAgents.PlaceOf(agent), from, until);
 
     public IEnumerable<TimeSpent> WithoutPauses(TimeSpent time) =>
-        time is { Use: TimeUse.Work or TimeUse.SetUp, Task: { } task } && _tasks.PausesOf(task.Number) is { } shifts
+        time is { Use: TimeUse.Work or TimeUse.SetUp, Task: { } task } && Tasks.PausesOf(task.Number) is { } shifts
             ? shifts.Within(time.From, time.Until, plan.Opening)
                 .Select(p => time with { From = p.From, Until = p.Until })
             : [time];

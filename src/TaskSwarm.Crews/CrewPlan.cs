@@ -143,9 +143,7 @@ public sealed partial record CrewPlan
             : this;
     }
 
-    /// <summary>Creates the plan of a scenario from its common sections.</summary>
-    /// <param name="scenario">The scenario.</param>
-    /// <param name="whole">Its agents and tasks.</param>
+    /// <summary>Creates the plan of a scenario from its common sections, and its agents and tasks.</summary>
     public static CrewPlan Of(ScenarioReading scenario, AllocationProblem whole)
     {
         ArgumentNullException.ThrowIfNull(scenario);

@@ -134,7 +134,7 @@ internal sealed record CrewSnapshot(
                 continue;
             }
 
-            (int from, SimTime end) = crew.SourceOf(maker);
+            (_, _, int from, SimTime end) = crew.SourceOf(maker);
             if (bytes > 0 && crew[maker].Phase == TaskPhase.Done && crew[task] is { Phase: TaskPhase.Held } held)
             {
                 // The transfer to the holder has begun; any other agent would have to begin anew.

@@ -232,25 +232,18 @@ internal sealed class CrewState
     public IEnumerable<int> SuccessorsOf(int task) => Tasks.SuccessorsOf(Tasks.WholeOf(task)).SelectMany(PartsOf);
 
     /// <summary>The agent that produces or stores the output of a task.</summary>
-    public (int Agent, SimTime Expected) SourceOf(int task)
+    public InputSource SourceOf(int task, double bytes = 0) => this[task] switch
     {
-        TaskProgress progress = this[task];
-        return progress.Phase switch
-        {
-            TaskPhase.Done => (_up[progress.Team[0]] ? progress.Team[0] : InputSource.Store, progress.End),
-            TaskPhase.Held or TaskPhase.Running => (progress.Team[0], progress.End),
-            _ => (InputSource.Unknown, SimTime.Zero),
-        };
-    }
+        { Phase: TaskPhase.Done } done =>
+            new(task, bytes, _up[done.Team[0]] ? done.Team[0] : InputSource.Store, done.End),
+        { IsAwarded: true } awarded => new(task, bytes, awarded.Team[0], awarded.End),
+        _ => new(task, bytes, InputSource.Unknown, SimTime.Zero),
+    };
 
     public CrewTerms TermsOf(int task)
     {
         TaskProgress progress = this[task];
-        IEnumerable<InputSource> inputs = InputsOf(task).Select(input =>
-        {
-            (int agent, SimTime expected) = SourceOf(input.Task);
-            return new InputSource(input.Task, input.Bytes, agent, expected);
-        });
+        IEnumerable<InputSource> inputs = InputsOf(task).Select(input => SourceOf(input.Task, input.Bytes));
         return new CrewTerms(PartCountOf(task), [.. inputs], progress.Order, progress.Team, progress.Repeat);
     }
 
@@ -267,7 +260,7 @@ internal sealed class CrewState
         SimTime asked = progress.Phase == TaskPhase.Held && progress.Team.Contains(agent) ? progress.HeldSince : now;
         return Link.ArrivalOf(Plan, agent, InputsOf(task).Where(i => counts?.Invoke(i.Task) ?? true).Select(input =>
         {
-            (int from, SimTime end) = SourceOf(input.Task);
+            (_, _, int from, SimTime end) = SourceOf(input.Task);
             return (this[input.Task].Team.Contains(agent) ? agent : from, input.Bytes, SimTime.Max(end, asked));
         }));
     }

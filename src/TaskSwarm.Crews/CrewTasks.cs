@@ -52,10 +52,11 @@ internal sealed class CrewTasks
         _declared = [.. wholeOf.Select(whole => _whole.Tasks[whole])];
         _objective = new(() => new CrewObjective(this));
         HasTravel = _whole.HasTravel;
-        _successors = _whole.Tasks.SelectMany((task, t) => task.Inputs.Select(i => (Input: i.Task, Successor: t)))
-            .ToLookup(edge => edge.Input, edge => edge.Successor);
+        _successors = TaskOrder.Successors(_whole.Tasks.Select(task => task.Inputs));
         _absences = plan.Absences.ToLookup(a => a.Agent);
-        _rank = TopologicalRanks();
+        _rank = TopologicalOrder.Of(tasks, SuccessorsOf) is var order && order.Count == tasks
+            ? CrewSnapshot.Inverse(order, tasks)
+            : throw new ArgumentException("The inputs of the plan's tasks form a cycle.");
         Abilities = new CrewAbilities(plan);
         HasWindows = Enumerable.Range(0, Count).Any(HasWindow);
         AreIndependent = !HasWindows && !_whole.HasPrecedence && plan.Divisible.Count == 0
@@ -227,13 +228,5 @@ internal sealed class CrewTasks
         SimTime end = EndOf(task, start, micros);
         return _absences[agent].FirstOrDefault(away => start < away.Until && end > away.From
             && (start >= away.From || WorkedOn(task, away.From, SimTime.Min(end, away.Until)).Micros > 0));
-    }
-
-    private int[] TopologicalRanks()
-    {
-        List<int> order = TopologicalOrder.Of(_whole.Tasks.Count, SuccessorsOf);
-        return order.Count == _whole.Tasks.Count
-            ? [.. order.Index().OrderBy(task => task.Item).Select(task => task.Index)]
-            : throw new ArgumentException("The inputs of the plan's tasks form a cycle.");
     }
 }

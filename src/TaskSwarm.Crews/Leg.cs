@@ -2,16 +2,9 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Crews;
 
-/// <summary>
-/// Where an agent is, or the way that it is on. On a straight line it can turn at any point. A set-up (travel by the
-/// plan's own times) is finished or given up, and one that is given up counts as not begun.
-/// </summary>
-/// <param name="Origin">The task of the plan at whose location the way began; -1 for none.</param>
-/// <param name="Goal">The task to whose location it leads; -1 for none.</param>
-/// <param name="From">The position at which it began.</param>
-/// <param name="To">The position at which it ends.</param>
-/// <param name="Since">When it began.</param>
-/// <param name="Until">When it ends.</param>
+/// <summary>Where an agent is, or the way that it is on. On a straight line it can turn at any point. A set-up (travel
+/// by the plan's own times) is finished or given up, and one that is given up counts as not begun. Origin and goal are
+/// the tasks of the plan at whose locations the way begins and ends; -1 for none.</summary>
 internal readonly record struct Leg(int Origin, int Goal, Vec3 From, Vec3 To, SimTime Since, SimTime Until)
 {
     public static Leg At(int place, Vec3 position) => new(place, place, position, position, default, default);

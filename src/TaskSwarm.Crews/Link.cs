@@ -6,10 +6,8 @@ internal sealed class Link
     /// <summary>When it is in use, ascending.</summary>
     private readonly List<(SimTime From, SimTime Until)> _used = [];
 
-    /// <summary>When some inputs of an agent have all arrived, if no others are on their way.</summary>
-    /// <param name="plan">The plan.</param>
-    /// <param name="agent">The receiver.</param>
-    /// <param name="inputs">The sender of each, its size, and when it can be sent.</param>
+    /// <summary>When some inputs of an agent have all arrived, if no others are on their way. Each has a sender, a
+    /// size, and a time from which it can be sent.</summary>
     public static SimTime ArrivalOf(
         CrewPlan plan, int agent, IEnumerable<(int From, double Bytes, SimTime Since)> inputs)
     {

@@ -40,17 +40,10 @@ internal sealed partial class DispatcherAgent
 
     private void CancelUnwanted(AgentContext context)
     {
-        foreach (int whole in Plan.Cancelled)
+        foreach (int task in Plan.Cancelled.SelectMany(whole => AnnouncedPartsOf(context, whole))
+            .Where(task => Crew[task].Phase == TaskPhase.Open))
         {
-            if (Crew.PartsOf(whole).Count == 0)
-            {
-                Announce(context, whole, parts: 1);
-            }
-
-            foreach (int task in Crew.PartsOf(whole).Where(task => Crew[task].Phase == TaskPhase.Open))
-            {
-                ContractNet.CancelTask(context, new TaskId(task), Revision.Cancelled);
-            }
+            ContractNet.CancelTask(context, new TaskId(task), Revision.Cancelled);
         }
     }
 

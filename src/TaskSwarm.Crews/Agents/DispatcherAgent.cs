@@ -389,15 +389,21 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
         }
     }
 
-    /// <summary>Closes tasks that can never be done because an input failed.</summary>
-    private void Doom(AgentContext context, int whole, Reason reason)
+    /// <summary>The parts of a task of the plan; one that is not known yet is announced first, unsplit.</summary>
+    private IReadOnlyList<int> AnnouncedPartsOf(AgentContext context, int whole)
     {
         if (Crew.PartsOf(whole).Count == 0)
         {
             Announce(context, whole, parts: 1);
         }
 
-        foreach (int task in Crew.PartsOf(whole).Where(t => Crew[t].Phase < TaskPhase.Done))
+        return Crew.PartsOf(whole);
+    }
+
+    /// <summary>Closes tasks that can never be done because an input failed.</summary>
+    private void Doom(AgentContext context, int whole, Reason reason)
+    {
+        foreach (int task in AnnouncedPartsOf(context, whole).Where(t => Crew[t].Phase < TaskPhase.Done))
         {
             Enqueue(new Decision.Abandon(new TaskId(task), reason));
         }

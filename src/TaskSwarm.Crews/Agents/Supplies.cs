@@ -63,11 +63,8 @@ internal sealed class Supplies(CrewMember member, WorkQueue queue)
         }
     }
 
-    /// <summary>Lets what is left of a transfer go on at another rate.</summary>
-    /// <param name="task">The task that has made the input.</param>
-    /// <param name="now">When the rate changes.</param>
-    /// <param name="before">Microseconds of the whole transfer at the old rate.</param>
-    /// <param name="after">The same at the new one.</param>
+    /// <summary>Lets what is left of the transfer of a task's output go on at another rate. The whole transfer takes
+    /// <paramref name="before"/> microseconds at the old rate, <paramref name="after"/> at the new one.</summary>
     public void Retime(int task, SimTime now, long before, long after)
     {
         (int from, SimTime since) = _received[task];

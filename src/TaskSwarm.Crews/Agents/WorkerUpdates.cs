@@ -53,7 +53,7 @@ internal sealed class WorkerUpdates(CrewState crew, ContractNetInitiator contrac
 
     private SourceIs SourceOf(int task)
     {
-        (int agent, SimTime expected) = crew.SourceOf(task);
-        return new SourceIs(task, agent, expected);
+        InputSource source = crew.SourceOf(task);
+        return new SourceIs(task, source.Agent, source.Expected);
     }
 }

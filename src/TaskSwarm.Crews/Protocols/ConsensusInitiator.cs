@@ -132,12 +132,6 @@ internal sealed class ConsensusInitiator(CrewState crew, ContractNetInitiator co
             return [.. PutOff(wave.Select(t => snapshot.Tasks[t]), ReasonCode.NobodyUp)];
         }
 
-        Call(context, snapshot, wave);
-        return [];
-    }
-
-    private void Call(AgentContext context, CrewSnapshot snapshot, int[] wave)
-    {
         var basis = PathScoreBasis.Of(snapshot.Problem);
         SimDuration round = Plan.Arrival + new SimDuration(1);
         int diameter = CommunicationGraph.DiameterOf(Plan, snapshot.Agents);
@@ -151,6 +145,7 @@ internal sealed class ConsensusInitiator(CrewState crew, ContractNetInitiator co
         _lost.Clear();
         SimTime last = call.StartOf(call.MostRounds + 2) + Plan.ContractNet.ReplyWithin;
         _claims.Ask(context, snapshot.Agents.Select(AgentOf), _ => call, last - context.Now);
+        return [];
     }
 
     /// <summary>The tasks of the next wave, as indices in the problem, ascending.</summary>

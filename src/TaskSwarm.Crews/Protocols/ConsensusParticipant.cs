@@ -157,22 +157,21 @@ internal static class CommunicationGraph
     }
 
     /// <summary>The diameter of the graph, or the largest one of its components; at least 1.</summary>
-    public static int DiameterOf(CrewPlan plan, IReadOnlyList<int> members)
+    public static int DiameterOf(CrewPlan plan, IReadOnlyList<int> members) =>
+        plan.Links is null ? 1 : Hops(plan, members).SelectMany(hops => hops).Append(1).Max();
+
+    public static bool IsConnected(CrewPlan plan, IReadOnlyList<int> members) =>
+        plan.Links is null || members.Count == 0 || Hops(plan, members).First().Length == members.Count;
+
+    /// <summary>For each member, the hops to all that it can reach.</summary>
+    private static IEnumerable<int[]> Hops(CrewPlan plan, IReadOnlyList<int> members)
     {
-        Dictionary<int, IReadOnlyList<int>> neighbours = Neighbours(plan, members);
-        return plan.Links is null ? 1 : members.Select(m => HopsFrom(m, neighbours).Values.Max()).Append(1).Max();
-    }
-
-    public static bool IsConnected(CrewPlan plan, IReadOnlyList<int> members) => plan.Links is null
-        || members.Count == 0 || HopsFrom(members[0], Neighbours(plan, members)).Count == members.Count;
-
-    private static Dictionary<int, IReadOnlyList<int>> Neighbours(CrewPlan plan, IReadOnlyList<int> members) =>
-        plan.Links is null ? [] : members.ToDictionary(m => m, m => NeighboursOf(plan, members, m));
-
-    private static Dictionary<int, int> HopsFrom(int from, Dictionary<int, IReadOnlyList<int>> neighbours)
-    {
-        var hops = new Dictionary<int, int> { [from] = 0 };
-        return Sequences.Reachable([from], member => neighbours[member].Where(n => hops.TryAdd(n, hops[member] + 1)))
-            .ToDictionary(member => member, member => hops[member]);
+        var neighbours = members.ToDictionary(m => m, m => NeighboursOf(plan, members, m));
+        foreach (int start in members)
+        {
+            var hops = new Dictionary<int, int> { [start] = 0 };
+            yield return [.. Sequences.Reachable([start], m => neighbours[m].Where(n => hops.TryAdd(n, hops[m] + 1)))
+                .Select(member => hops[member])];
+        }
     }
 }

@@ -8,17 +8,15 @@ namespace TaskSwarm.Crews.Runs;
 /// state appends a task to an agent's work, as early as the calendar allows, and states that are nowhere better than
 /// another with the same tasks are dropped.
 /// </summary>
-internal sealed class CalendarOptimum
+internal sealed class CalendarOptimum(CrewPlan plan)
 {
     // Some tenths of a second of processor time: a new state takes as long as ten comparisons.
     private const int MaxEffort = 2_000_000;
     private const int EffortOfState = 10;
 
-    private readonly CrewTasks _tasks;
-    private readonly AllocationProblem _whole;
+    private readonly CrewTasks _tasks = new(plan);
+    private readonly AllocationProblem _whole = plan.Whole;
     private int _effort;
-
-    private CalendarOptimum(CrewPlan plan) => (_tasks, _whole) = (new CrewTasks(plan), plan.Whole);
 
     /// <summary>Whether the agents of a plan do not always work.</summary>
     public static bool IsNeeded(CrewPlan plan) =>

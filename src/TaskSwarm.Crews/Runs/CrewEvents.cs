@@ -6,12 +6,8 @@ namespace TaskSwarm.Crews.Runs;
 /// <param name="Team">Indices of its agents.</param>
 public sealed record WorkBegan(TaskId Task, int Attempt, IReadOnlyList<int> Team) : DomainEvent;
 
-/// <summary>Work on a task is committed: it will succeed, and its end is fixed.</summary>
-/// <param name="Task">The task or part.</param>
-/// <param name="Attempt">The number of the award.</param>
-/// <param name="Team">Indices of its agents.</param>
-/// <param name="Start">When it began.</param>
-/// <param name="End">When it ends.</param>
+/// <summary>Work that began (<see cref="WorkBegan"/>) is committed: it will succeed, and its end is fixed. The team
+/// has the indices of its agents.</summary>
 public sealed record WorkCommitted(
     TaskId Task, int Attempt, IReadOnlyList<int> Team, SimTime Start, SimTime End) : DomainEvent, IExplainedEvent
 {
@@ -19,11 +15,7 @@ public sealed record WorkCommitted(
     public WorkInterval? Work() => new(Start, End, [.. Team.Select(CrewAgents.AgentOf)], Task);
 }
 
-/// <summary>Work on a task was aborted.</summary>
-/// <param name="Task">The task or part.</param>
-/// <param name="Attempt">The number of the award.</param>
-/// <param name="Start">When it had begun.</param>
-/// <param name="Reason">Why.</param>
+/// <summary>Work on a task or part, under the award numbered <c>Attempt</c>, was aborted.</summary>
 public sealed record WorkStopped(TaskId Task, int Attempt, SimTime Start, Reason Reason) : DomainEvent, IExplainedEvent
 {
     /// <inheritdoc/>

@@ -11,9 +11,11 @@ namespace TaskSwarm.Crews.Runs;
 public sealed record CrewExecution(int Task, int Part, IReadOnlyList<int> Agents, SimTime Start, SimTime End);
 
 /// <summary>Records the execution of a crew's tasks; computes the metrics and the Gantt chart.</summary>
-public sealed class CrewLog : IRunReader, IPlotSource, IActivitySource
+/// <param name="plan">The scenario.</param>
+/// <param name="name">The scenario's name, for plots.</param>
+public sealed class CrewLog(CrewPlan plan, string name) : IRunReader, IPlotSource, IActivitySource
 {
-    private readonly CrewTasks _tasks;
+    private readonly CrewTasks _tasks = new(plan);
     private readonly List<CrewExecution> _done = [];
     private readonly List<CrewExecution> _worked = [];
     private readonly SortedDictionary<(int Task, int Attempt), CrewExecution> _committed = [];
@@ -27,21 +29,11 @@ public sealed class CrewLog : IRunReader, IPlotSource, IActivitySource
     private PlanBounded? _bounded;
     private (int Count, int Parts, double Idle, double Overhead) _splits;
 
-    /// <summary>Creates a reader for one run.</summary>
-    /// <param name="plan">The scenario.</param>
-    /// <param name="name">The scenario's name, for plots.</param>
-    public CrewLog(CrewPlan plan, string name)
-    {
-        (Plan, Name) = (plan, name);
-        _tasks = new CrewTasks(plan);
-        Periods = new CrewPeriods(plan, []);
-    }
-
     /// <summary>The scenario.</summary>
-    public CrewPlan Plan { get; }
+    public CrewPlan Plan { get; } = plan;
 
     /// <summary>The scenario's name.</summary>
-    public string Name { get; }
+    public string Name { get; } = name;
 
     /// <summary>The executions that count, in the order of their reports.</summary>
     public IReadOnlyList<CrewExecution> Done => _done;
@@ -53,7 +45,7 @@ public sealed class CrewLog : IRunReader, IPlotSource, IActivitySource
     public IReadOnlyDictionary<int, int> Parts => _parts;
 
     [Transient]
-    internal CrewPeriods Periods { get; set; }
+    internal CrewPeriods Periods { get; set; } = new(plan, []);
 
     /// <summary>Executions by the index of each of their agents, in the given order.</summary>
     public static ILookup<int, CrewExecution> ByAgent(IEnumerable<CrewExecution> executions) => executions
