@@ -18,9 +18,8 @@ public sealed class StateReader(ReadOnlyMemory<byte> data)
     private long _laterBytes;
     private long _total = data.Length;
 
-    /// <summary>A reader of bytes of any size, in pieces that may end anywhere.</summary>
-    /// <param name="bytes">The bytes.</param>
-    /// <param name="former">See <see cref="Former"/>.</param>
+    /// <summary>A reader of bytes of any size, in pieces that may end anywhere; see also
+    /// <see cref="Former"/>.</summary>
     public static StateReader Of(in ReadOnlySequence<byte> bytes, FormerLayout? former = null) => bytes.IsSingleSegment
         ? new(bytes.First) { Former = former }
         : new(default) { Former = former, _later = bytes, _laterBytes = bytes.Length, _total = bytes.Length };

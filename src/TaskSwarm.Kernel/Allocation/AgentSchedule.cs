@@ -64,9 +64,7 @@ public sealed class AgentSchedule
     /// <summary>Travel time between two tasks; see <see cref="AllocationProblem.TravelMicros"/>.</summary>
     public long Travel(int from, int to) => _travels ? _problem.TravelMicros(Agent, from, to) : 0;
 
-    /// <summary>The earliest start of a task after all scheduled tasks.</summary>
-    /// <param name="task">The task.</param>
-    /// <param name="ready">When all inputs of the task are available.</param>
+    /// <summary>The earliest start of a task after all scheduled tasks, and after its inputs are ready.</summary>
     /// <returns>The start, or <see cref="Timetable.Impossible"/>.</returns>
     public long EarliestStart(int task, long ready) =>
         HasRoomFor(task) ? StartFrom(task, ready, mayInsert: false) : Timetable.Impossible;

@@ -83,10 +83,8 @@ public sealed class AllocationProblem
             : 0;
     }
 
-    /// <summary>Transfer time in microseconds from one agent to another; 0 on the same agent.</summary>
-    /// <param name="from">An agent, or -1 for the shared store.</param>
-    /// <param name="to">An agent.</param>
-    /// <param name="bytes">Amount of data.</param>
+    /// <summary>Transfer time in microseconds from one agent, or the shared store (-1), to another; 0 on the same
+    /// agent.</summary>
     public long TransferMicros(int from, int to, double bytes)
     {
         if (from == to || bytes <= 0)
@@ -200,7 +198,6 @@ public sealed record AllocationTask(TaskId Id, string Name)
     public int Holder { get; init; } = -1;
 
     /// <summary>What the task adds to its agent's load: the time that it takes, in each of its slots.</summary>
-    /// <param name="time">The time that it takes.</param>
     public SimDuration LoadOf(SimDuration time) => time * Slots;
 }
 
@@ -258,11 +255,8 @@ public sealed record AllocationObjective
         sum + (Tardiness * task.Weight * (Math.Max(0, end - task.Due.Micros) / 1e6))
             + (Response * ((end - task.Release.Micros) / 1e6));
 
-    /// <summary>Adds <see cref="AddDelay"/> to a sum, and subtracts the weighted value of the task.</summary>
-    /// <param name="sum">The sum so far.</param>
-    /// <param name="task">The task.</param>
-    /// <param name="start">When it starts, in microseconds.</param>
-    /// <param name="end">When it ends, in microseconds.</param>
+    /// <summary>Adds <see cref="AddDelay"/> to a sum, and subtracts the weighted value of the task. Its start and end
+    /// are in microseconds.</summary>
     public double AddTask(double sum, AllocationTask task, long start, long end) =>
         AddDelay(sum, task, end) - (Worth > 0 ? Worth * task.Value * PlacementBid.Decayed(task, start) : 0);
 }
@@ -274,12 +268,8 @@ public sealed record AllocationObjective
 /// </summary>
 public static class PlacementBid
 {
-    /// <summary>The bid; lower is better.</summary>
-    /// <param name="problem">The problem.</param>
-    /// <param name="task">The task.</param>
-    /// <param name="agent">The bidder.</param>
-    /// <param name="start">When the bidder would start, in microseconds.</param>
-    /// <param name="load">The bidder's current load in microseconds; see <see cref="AllocationTask.LoadOf"/>.</param>
+    /// <summary>The bid; lower is better. The start and the agent's current load are in microseconds; see
+    /// <see cref="AllocationTask.LoadOf"/>.</summary>
     public static double Of(AllocationProblem problem, int task, int agent, long start, long load)
     {
         AllocationObjective weights = problem.Objective;

@@ -38,11 +38,8 @@ internal abstract class RunAudit : IRunReader
     /// <summary>Why tasks were not done, where the whole run tells more than their last refusal.</summary>
     public virtual IEnumerable<TaskCause> Causes(RunResult result) => [];
 
-    /// <summary>A finding if the run reports a metric with another value than the events give.</summary>
-    /// <param name="result">The run.</param>
-    /// <param name="metric">The metric's name.</param>
-    /// <param name="right">What the events give.</param>
-    /// <param name="tolerance">The greatest difference that rounding explains, in the metric's unit.</param>
+    /// <summary>A finding if the run reports a metric with another value than the right one, which the events give. The
+    /// tolerance is the greatest difference that rounding explains, in the metric's unit.</summary>
     protected static IEnumerable<AuditFinding> Total(RunResult result, string metric, double right, double tolerance) =>
         result.Metrics.Find(metric) is double told && Math.Abs(told - right) > tolerance
             ? [new(AuditFinding.Totals, metric, Invariant($"is {told:0.####}, but the events give {right:0.####}"))]

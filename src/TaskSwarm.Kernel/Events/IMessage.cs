@@ -17,9 +17,7 @@ public interface IMessage
 /// A message of a protocol that monitors check: message readers (<see cref="Runs.IMessageReader"/>) receive it when it
 /// is sent and when it is handled. Other messages are never passed to readers, which keeps them cheap.
 /// </summary>
-public interface INegotiationMessage : IMessage
-{
-}
+public interface INegotiationMessage : IMessage;
 
 /// <summary>
 /// A message that carries data, such as a model or a file, and is shown when a run is watched. Readers and stored runs
@@ -58,16 +56,9 @@ public sealed record DataTransfer(string Content, int Bytes) : INegotiationMessa
 public readonly record struct MessageRecord(
     SimTime Time, AgentId Agent, bool IsSent, AgentId Peer, INegotiationMessage Message);
 
-/// <summary>
-/// One pending event. (time, receiver, sender, sequence) is the total order of a run; the sequence is the sender's own
-/// count, so no two keys are equal.
-/// </summary>
-/// <param name="Time">When it occurs.</param>
-/// <param name="Receiver">The agent that handles it.</param>
-/// <param name="Sender">The agent that caused it.</param>
-/// <param name="Sequence">The sender's sequence number.</param>
-/// <param name="Payload">The message, timer tag or command.</param>
-/// <param name="TimerOf">0 for a message; for a timer the incarnation (1 and up) of the agent that set it.</param>
+/// <summary>One pending event: a message, timer tag or command. (time, receiver, sender, sequence) is the total order
+/// of a run; the sequence is the sender's own count, so no two keys are equal. <c>TimerOf</c> is 0 for a message; for a
+/// timer the incarnation (1 and up) of the agent that set it.</summary>
 internal record struct Envelope(
     SimTime Time, AgentId Receiver, AgentId Sender, long Sequence, IMessage Payload, int TimerOf = 0)
     : IComparable<Envelope>

@@ -18,11 +18,8 @@ public abstract record Fault
         public bool Permanent { get; init; }
     }
 
-    /// <summary>An agent's speed is multiplied for a while.</summary>
-    /// <param name="Agent">The agent.</param>
-    /// <param name="At">Start.</param>
-    /// <param name="Until">End; <see cref="SimTime.Never"/> for a permanent fault.</param>
-    /// <param name="Factor">Above 0; 0.5 is half as fast.</param>
+    /// <summary>An agent's speed is multiplied by a factor above 0 (0.5 is half as fast) for a while, or permanently:
+    /// until <see cref="SimTime.Never"/>.</summary>
     public sealed record SlowDown(AgentId Agent, SimTime At, SimTime Until, double Factor) : Fault;
 
     /// <summary>An agent keeps working, but none of its messages is sent.</summary>

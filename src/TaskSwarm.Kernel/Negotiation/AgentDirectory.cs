@@ -162,15 +162,9 @@ internal sealed class AgentDirectory : IStrategyPart
                 : task.Skills.All(description.Skills.Contains))
             && (description.Capacity is not Demand capacity || task.Demand.FitsIn(capacity)));
 
-    /// <summary>
-    /// Finds agents for a task, the earliest possible start first; ties go to the agent that has been free for longest.
-    /// For teamwork the maximum applies to each skill.
-    /// </summary>
-    /// <param name="task">The task.</param>
-    /// <param name="now">The current time.</param>
-    /// <param name="count">Maximum number of agents.</param>
-    /// <param name="isWanted">Whether an agent may be among them.</param>
-    /// <param name="extra">A skill that they need besides those of the task.</param>
+    /// <summary>Finds up to <paramref name="count"/> agents for a task, for teamwork so many for each skill. The
+    /// earliest possible start comes first; ties go to the agent that has been free for longest. They need the skill
+    /// <paramref name="extra"/> besides those of the task.</summary>
     public List<AgentId> Find(TaskSpec task, SimTime now, int count, Predicate<AgentId> isWanted, string? extra = null)
     {
         AgentIndex index = _index ?? BuildIndex();

@@ -21,10 +21,8 @@ internal sealed class AgentIndex
 
     private int FirstLeaf => _tree.Length / 2;
 
-    /// <summary>Adds an agent, or changes what it offers.</summary>
-    /// <param name="agent">The agent.</param>
-    /// <param name="description">What it offers.</param>
-    /// <param name="notBefore">Until when it counts as busy in any case.</param>
+    /// <summary>Adds an agent, or changes what it offers. It counts as busy at least until
+    /// <paramref name="notBefore"/>.</summary>
     public void Set(AgentId agent, AgentDescription description, SimTime notBefore)
     {
         var free = SimTime.Max(description.FreeFrom ?? SimTime.Zero, notBefore);
@@ -138,38 +136,15 @@ internal sealed class AgentIndex
     }
 }
 
-/// <summary>What an agent offers, or the best of what several agents offer.</summary>
-internal readonly record struct AgentOffer
+/// <summary>What an agent offers, or the best of what several agents offer: their lowest number, the corners of the box
+/// around their places, and as bits the skills that any has and those that all have. A node without agents is not used.
+/// </summary>
+internal readonly record struct AgentOffer(
+    bool IsUsed, int Agent, Vec3 Low, Vec3 High, ulong Skills, ulong CommonSkills, Demand Capacity, double Speed,
+    double WorkRate, SimDuration SetUp, SimTime FreeFrom)
 {
     private static readonly Demand Unlimited = new(
         double.PositiveInfinity, double.PositiveInfinity, double.PositiveInfinity, double.PositiveInfinity);
-
-    /// <summary>False for a node without agents.</summary>
-    private bool IsUsed { get; init; }
-
-    /// <summary>The lowest number of an agent.</summary>
-    public int Agent { get; private init; }
-
-    /// <summary>Corners of the box around all places.</summary>
-    public Vec3 Low { get; private init; }
-
-    public Vec3 High { get; private init; }
-
-    /// <summary>All skills that any agent has, as bits.</summary>
-    public ulong Skills { get; private init; }
-
-    /// <summary>The skills that every agent has.</summary>
-    private ulong CommonSkills { get; init; }
-
-    private Demand Capacity { get; init; }
-
-    private double Speed { get; init; }
-
-    private double WorkRate { get; init; }
-
-    private SimDuration SetUp { get; init; }
-
-    private SimTime FreeFrom { get; init; }
 
     public bool AreSkillsAlike => Skills == CommonSkills;
 

@@ -152,11 +152,8 @@ public sealed class ContractNetInitiator
         _awards.Send(context, open);
     }
 
-    /// <summary>Transfers a task to another holder, as agreed by a re-auction or a swap, and notifies both.</summary>
-    /// <param name="context">The initiator's context.</param>
-    /// <param name="task">An open task.</param>
-    /// <param name="winner">The new holder and its cost.</param>
-    /// <param name="reason">Why the earlier holder loses it; null if it has returned the task.</param>
+    /// <summary>Transfers an open task to another holder, as agreed by a re-auction or a swap, and notifies both. The
+    /// reason why the earlier holder loses it is null if it has returned the task.</summary>
     /// <exception cref="InvalidOperationException">The task is not open.</exception>
     public void Transfer(AgentContext context, TaskId task, Bid winner, Reason? reason)
     {
@@ -165,13 +162,8 @@ public sealed class ContractNetInitiator
         _awards.Transfer(context, open, winner, reason);
     }
 
-    /// <summary>
-    /// Asks the holder of a task to return it, repeatedly until it answers. It keeps the task if it has begun.
-    /// </summary>
-    /// <param name="context">The initiator's context.</param>
-    /// <param name="task">The task.</param>
-    /// <param name="reason">Why it is to be returned.</param>
-    /// <param name="next">The decision that <see cref="IInitiatorHost.OnReturned"/> receives.</param>
+    /// <summary>Asks the holder of a task to return it, repeatedly until it answers. It keeps the task if it has begun;
+    /// otherwise <see cref="IInitiatorHost.OnReturned"/> receives the decision <paramref name="next"/>.</summary>
     public void AskBack(AgentContext context, TaskId task, Reason reason, Decision next)
     {
         if (_tasks.Find(task) is OpenTask open && open.Holder != AgentId.None)
@@ -190,13 +182,8 @@ public sealed class ContractNetInitiator
         }
     }
 
-    /// <summary>
-    /// Postpones a task that no agent can take now: it is announced again after
-    /// <see cref="ContractNetOptions.RetryAfter"/>, or has failed if it is not to be announced again.
-    /// </summary>
-    /// <param name="context">The initiator's context.</param>
-    /// <param name="task">A task without a holder; nothing happens otherwise.</param>
-    /// <param name="reason">Why no agent takes it.</param>
+    /// <summary>Postpones a task that no agent can take now, unless it has a holder: it is announced again after
+    /// <see cref="ContractNetOptions.RetryAfter"/>, or has failed if it is not to be announced again.</summary>
     public void PutOff(AgentContext context, TaskId task, Reason reason)
     {
         if (_tasks.Find(task) is { State: TaskState.Announced, Calling: false } open)

@@ -75,10 +75,7 @@ public sealed record AcceptProposal(ConversationId Conversation, int Round, Task
     public override int SizeBytes => 256 + (Terms?.SizeBytes ?? 0);
 }
 
-/// <summary><c>reject-proposal</c>: rejects a bid, and gives the reason.</summary>
-/// <param name="Conversation">The conversation.</param>
-/// <param name="Round">The round that was decided.</param>
-/// <param name="Reason">The reason.</param>
+/// <summary><c>reject-proposal</c>: rejects a bid in the round that was decided, and gives the reason.</summary>
 public sealed record RejectProposal(ConversationId Conversation, int Round, RejectionReason Reason)
     : ContractNetMessage(Conversation, Round);
 
@@ -92,30 +89,18 @@ public sealed record InformDone(
     ConversationId Conversation, int Round, int Attempt, SimTime CompletedAt, double? Result = null)
     : ContractNetMessage(Conversation, Round);
 
-/// <summary><c>failure</c>: the holder cannot complete the task.</summary>
-/// <param name="Conversation">The conversation.</param>
-/// <param name="Round">The round that was decided.</param>
-/// <param name="Attempt">The failed award.</param>
-/// <param name="Reason">The reason.</param>
+/// <summary><c>failure</c>: the holder cannot complete the task of the award numbered <c>Attempt</c>.</summary>
 public sealed record InformFailure(ConversationId Conversation, int Round, int Attempt, Reason Reason)
     : ContractNetMessage(Conversation, Round);
 
-/// <summary><c>cancel</c>: withdraws an award; answered by <see cref="CancelAnswer"/> (FIPA cancel
-/// meta-protocol).</summary>
-/// <param name="Conversation">The conversation.</param>
-/// <param name="Round">The round that was decided.</param>
-/// <param name="Attempt">The withdrawn award.</param>
-/// <param name="Reason">The reason.</param>
+/// <summary><c>cancel</c>: withdraws the award numbered <c>Attempt</c>; answered by <see cref="CancelAnswer"/> (FIPA
+/// cancel meta-protocol).</summary>
 public sealed record Cancel(ConversationId Conversation, int Round, int Attempt, Reason Reason)
     : ContractNetMessage(Conversation, Round);
 
 /// <summary>
 /// The answer to <see cref="Cancel"/>: <c>inform-done</c> if the task was given up, <c>failure</c> if it was too late.
 /// </summary>
-/// <param name="Conversation">The conversation.</param>
-/// <param name="Round">The round that was decided.</param>
-/// <param name="Attempt">The award to be withdrawn.</param>
-/// <param name="GivenUp">Whether the task was given up.</param>
 public sealed record CancelAnswer(ConversationId Conversation, int Round, int Attempt, bool GivenUp)
     : ContractNetMessage(Conversation, Round)
 {
@@ -123,17 +108,12 @@ public sealed record CancelAnswer(ConversationId Conversation, int Round, int At
     public bool WasHeld { get; init; } = true;
 }
 
-/// <summary><c>not-understood</c>: a message fits no known conversation.</summary>
-/// <param name="Conversation">The conversation of that message.</param>
-/// <param name="Round">Its round.</param>
-/// <param name="Reason">The error in that message.</param>
+/// <summary><c>not-understood</c>: a message, whose conversation and round it repeats, fits no known
+/// conversation.</summary>
 public sealed record NotUnderstood(ConversationId Conversation, int Round, string Reason)
     : ContractNetMessage(Conversation, Round);
 
-/// <summary>Acknowledges a report of a result or failure; the participant stops repeating it.</summary>
-/// <param name="Conversation">The conversation.</param>
-/// <param name="Round">The round that was decided.</param>
-/// <param name="Attempt">The reported award.</param>
+/// <summary>Acknowledges the result or failure of an award; the participant stops repeating its report.</summary>
 public sealed record Acknowledge(ConversationId Conversation, int Round, int Attempt)
     : ContractNetMessage(Conversation, Round);
 
@@ -162,13 +142,8 @@ public sealed record HeartbeatHeard(
     public int SizeBytes => 48 + (16 * Confirmed.Count);
 }
 
-/// <summary>
-/// Identifies a conversation, as FIPA's <c>conversation-id</c> does: set by the initiator, carried by every message,
-/// unique in the run. Each announcement of a task opens a new conversation.
-/// </summary>
-/// <param name="Initiator">The initiator.</param>
-/// <param name="Task">The task.</param>
-/// <param name="Announcement">Which announcement of the task, from 1.</param>
+/// <summary>Identifies a conversation, as FIPA's <c>conversation-id</c> does: set by the initiator, carried by every
+/// message, unique in the run. Each announcement of a task, counted from 1, opens a new conversation.</summary>
 public readonly record struct ConversationId(AgentId Initiator, TaskId Task, int Announcement)
 {
     /// <summary>Display text.</summary>

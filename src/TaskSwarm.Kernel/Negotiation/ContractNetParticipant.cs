@@ -103,11 +103,8 @@ public sealed class ContractNetParticipant(ContractNetOptions options, IParticip
         context.Emit(new TaskStarted(task, _held[index].Attempt));
     }
 
-    /// <summary>Reports that an award is done.</summary>
-    /// <param name="context">The agent's context.</param>
-    /// <param name="task">The task.</param>
-    /// <param name="result">The result; null for a plain <c>inform-done</c>.</param>
-    /// <param name="at">End of the work, if already known; null: now.</param>
+    /// <summary>Reports that an award is done, now or <paramref name="at"/> an end that is already known. Without a
+    /// result it is a plain <c>inform-done</c>.</summary>
     /// <exception cref="InvalidOperationException">The award is not held.</exception>
     public void Complete(AgentContext context, TaskId task, double? result = null, SimTime? at = null)
     {

@@ -31,24 +31,18 @@ public sealed record BatchCall(TaskSpec Task, IReadOnlyList<Bid> Bids);
 /// strategies that use loads or times; each agent may do one task. After each batch, a learning strategy receives the
 /// excess of its winners over the lowest bids.
 /// </summary>
-public sealed class AllocatorBatchRule : IBatchRule
+/// <param name="allocator">The strategy; not shared with other rules if it learns.</param>
+public sealed class AllocatorBatchRule(IAllocator allocator) : IBatchRule
 {
     /// <summary>Upper limit of the excess; bids may be so large that their sums are infinite.</summary>
     private const double MaxExcess = 1e9;
 
-    private readonly IAllocator _allocator;
-
-    /// <summary>A rule that uses an allocation strategy.</summary>
-    /// <param name="allocator">The strategy; not shared with other rules if it learns.</param>
-    public AllocatorBatchRule(IAllocator allocator) => _allocator = allocator;
+    private readonly IAllocator _allocator = allocator;
 
     /// <inheritdoc/>
     public string Name => _allocator.Name;
 
-    /// <summary>Why a strategy does not support batches of such a size; null if it does.</summary>
-    /// <param name="allocator">The strategy.</param>
-    /// <param name="agents">Maximum number of bidders.</param>
-    /// <param name="tasks">Maximum number of tasks in a batch.</param>
+    /// <summary>Why a strategy does not support batches of so many bidders and tasks; null if it does.</summary>
     public static string? Objection(IAllocator allocator, int agents, int tasks)
     {
         Bid[] bids = [.. Enumerable.Range(0, agents).Select(a => new Bid(new AgentId(a), 1 + a))];

@@ -6,11 +6,9 @@ public interface IInitiatorHost
     /// <summary>The agents to call for a task; evaluated at each announcement.</summary>
     IReadOnlyList<AgentId> ParticipantsFor(AgentContext context, TaskSpec task);
 
-    /// <summary>Whether an agent that a directory names may be called for a task. By default, whether it is one of
-    /// <see cref="ParticipantsFor"/>; hosts of many agents should have a quicker answer.</summary>
-    /// <param name="context">The initiator's context.</param>
-    /// <param name="task">The task.</param>
-    /// <param name="agent">The agent, which has the skills and the capacity for the task.</param>
+    /// <summary>Whether an agent that a directory names, which has the skills and the capacity, may be called for a
+    /// task. By default, whether it is one of <see cref="ParticipantsFor"/>; hosts of many agents should have a quicker
+    /// answer.</summary>
     bool MayCall(AgentContext context, TaskSpec task, AgentId agent) => ParticipantsFor(context, task).Contains(agent);
 
     /// <summary>What the host knows about a task beyond its specification, for the search in a directory.</summary>
@@ -33,10 +31,8 @@ public interface IInitiatorHost
     /// </summary>
     bool CallsAtOnce(AgentContext context, TaskSpec task) => true;
 
-    /// <summary>Kind-specific data of a call or an award; null for none.</summary>
-    /// <param name="context">The initiator's context.</param>
-    /// <param name="task">The task.</param>
-    /// <param name="winner">The receiver of the award; <see cref="AgentId.None"/> in a call.</param>
+    /// <summary>Kind-specific data of an award, or of a call if the winner is <see cref="AgentId.None"/>; null for
+    /// none.</summary>
     IMessage? TermsOf(AgentContext context, TaskSpec task, AgentId winner) => null;
 
     /// <summary>Decides a round from its valid bids instead of the award rule, for tasks that need a team.</summary>
@@ -48,11 +44,8 @@ public interface IInitiatorHost
     {
     }
 
-    /// <summary>Called before a task is announced again; the host may change it, for instance its location.</summary>
-    /// <param name="context">The initiator's context.</param>
-    /// <param name="task">The current task.</param>
-    /// <param name="lastHolder">The last holder; <see cref="AgentId.None"/> without one.</param>
-    /// <param name="reason">Why it is announced again.</param>
+    /// <summary>Called before a task is announced again; the host may change it, for instance its location. The last
+    /// holder is <see cref="AgentId.None"/> if there was none.</summary>
     TaskSpec Revise(AgentContext context, TaskSpec task, AgentId lastHolder, Reason reason) => task;
 
     /// <summary>
@@ -83,11 +76,8 @@ public interface IInitiatorHost
     {
     }
 
-    /// <summary>Called when a result was accepted, before <see cref="OnClosed"/>.</summary>
-    /// <param name="context">The initiator's context.</param>
-    /// <param name="task">The task.</param>
-    /// <param name="by">The agent that has done it; not always the current holder.</param>
-    /// <param name="report">Its report.</param>
+    /// <summary>Called when a result was accepted, before <see cref="OnClosed"/>. It is not always by the current
+    /// holder.</summary>
     void OnDone(AgentContext context, TaskSpec task, AgentId by, InformDone report)
     {
     }

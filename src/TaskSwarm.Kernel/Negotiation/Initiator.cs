@@ -44,9 +44,7 @@ public abstract class Initiator : Agent, IInitiatorHost
     /// <inheritdoc/>
     public sealed override bool KeepsJournal => true;
 
-    /// <summary>Announces a task when it is released.</summary>
-    /// <param name="context">The agent's context.</param>
-    /// <param name="task">The task; its number must be unique in the run.</param>
+    /// <summary>Announces a task when it is released. Its number must be unique in the run.</summary>
     protected void Announce(AgentContext context, TaskSpec task)
     {
         ArgumentNullException.ThrowIfNull(context);

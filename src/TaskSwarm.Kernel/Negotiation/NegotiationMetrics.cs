@@ -15,8 +15,6 @@ public sealed record RoundDecided(TaskId Task, int Round, int Called, int Propos
 internal sealed record BidCameLate(TaskId Task, AgentId Bidder) : DomainEvent;
 
 /// <summary>A result arrived for a task that was already done: the work was redundant.</summary>
-/// <param name="Task">The task.</param>
-/// <param name="By">The agent that repeated the work.</param>
 public sealed record WorkWasRedundant(TaskId Task, AgentId By) : DomainEvent;
 
 /// <summary>Counts calls, bids, refusals, missing answers, late bids and redundant work.</summary>

@@ -58,10 +58,7 @@ public abstract class Participant : Agent, IParticipantHost
     {
     }
 
-    /// <summary>Queues the work on a task after earlier tasks, and reports its completion.</summary>
-    /// <param name="context">The agent's context.</param>
-    /// <param name="task">An awarded task.</param>
-    /// <param name="duration">Duration of the work.</param>
+    /// <summary>Queues the work on an awarded task after earlier tasks, and reports its completion.</summary>
     protected void Work(AgentContext context, TaskSpec task, SimDuration duration)
     {
         ArgumentNullException.ThrowIfNull(task);

@@ -44,10 +44,7 @@ internal sealed class PeerBoard(SwarmPlan plan, AgentId self)
         ? plan[task].Spec with { Locations = [place, plan[task].Spec.Locations[^1]] }
         : plan[task].Spec;
 
-    /// <summary>Adds a task, unless it is known.</summary>
-    /// <param name="now">The present instant.</param>
-    /// <param name="task">The task.</param>
-    /// <param name="isFirst">Whether the peer learns of it before others, and so calls for it.</param>
+    /// <summary>Adds a task, unless it is known. A peer that is the first to learn of it calls for it.</summary>
     /// <returns>Null if it is closed.</returns>
     public KnownTask? Learn(SimTime now, TaskId task, bool isFirst = false)
     {

@@ -21,12 +21,8 @@ public sealed class ConfirmedSender<TKey>(string name = "")
     /// <summary>How often a message has been sent; 0 if there is no unconfirmed one with the key.</summary>
     public int TimesOf(TKey key) => _sent.TryGetValue(key, out SentMessage? sent) ? sent.Times : 0;
 
-    /// <summary>Sends a message; replaces an unconfirmed one with the same key.</summary>
-    /// <param name="context">The sender's context.</param>
-    /// <param name="key">The message's key.</param>
-    /// <param name="to">The receiver.</param>
-    /// <param name="message">The message.</param>
-    /// <param name="patience">Time until it is repeated.</param>
+    /// <summary>Sends a message, to be repeated after <paramref name="patience"/>; replaces an unconfirmed one with the
+    /// same key.</summary>
     public void Send(AgentContext context, TKey key, AgentId to, IMessage message, SimDuration patience) =>
         Send(context, key, new SentMessage(to, message, patience));
 

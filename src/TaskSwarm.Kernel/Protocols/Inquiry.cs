@@ -21,11 +21,8 @@ public class Inquiry(string name = "")
     /// <summary>The timer of the deadline. It has no effect after the end, so it need not be cancelled.</summary>
     public TimerId Deadline { get; private set; }
 
-    /// <summary>Begins the next inquiry.</summary>
-    /// <param name="context">The owner's context.</param>
-    /// <param name="asked">The agents to ask.</param>
-    /// <param name="question">The message for each of them; <see cref="Number"/> is the new one already.</param>
-    /// <param name="within">Time until the deadline.</param>
+    /// <summary>Begins the next inquiry, to end <paramref name="within"/> some time. When the question for each agent
+    /// is made, <see cref="Number"/> is the new one already.</summary>
     public void Ask(
         AgentContext context, IEnumerable<AgentId> asked, Func<AgentId, IMessage> question, SimDuration within)
     {
@@ -97,10 +94,7 @@ public sealed class Inquiry<T>(string name = "") : Inquiry(name)
     /// <summary>The answers, by agent in ascending order, until the next inquiry.</summary>
     public IReadOnlyDictionary<AgentId, T> Answers => _answers;
 
-    /// <summary>Accepts an awaited answer.</summary>
-    /// <param name="from">The sender.</param>
-    /// <param name="number">The inquiry's number, from the answer.</param>
-    /// <param name="answer">The answer.</param>
+    /// <summary>Accepts an awaited answer, which states the number of its inquiry.</summary>
     /// <returns>False for one that is late or repeated.</returns>
     public bool Take(AgentId from, int number, T answer) =>
         number == Number && Release(from) && _answers.TryAdd(from, answer);

@@ -65,10 +65,7 @@ public sealed class PeerWatch(SimDuration patience)
     /// <summary>Forgets a peer.</summary>
     public void Forget(AgentId peer) => _peers.Remove(peer);
 
-    /// <summary>Records a message from a peer, watched or not.</summary>
-    /// <param name="peer">The sender.</param>
-    /// <param name="now">The current time.</param>
-    /// <param name="upSince">The sender's last start, if the message states it.</param>
+    /// <summary>Records a message from a peer, watched or not, and its last start if the message states it.</summary>
     public PeerNews Hear(AgentId peer, SimTime now, SimTime? upSince = null)
     {
         Peer known = Find(peer);

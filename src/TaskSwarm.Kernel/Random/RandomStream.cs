@@ -5,10 +5,12 @@ namespace TaskSwarm.Kernel.Random;
 /// the counter names the stream (a <see cref="StableHash"/> of agent name and purpose), the lower half counts blocks.
 /// A stream therefore depends on nothing but seed, agent and purpose, and its whole state is one block number.
 /// </summary>
-public sealed class RandomStream
+/// <param name="seed">The scenario's seed.</param>
+/// <param name="stream">The stream's number; see <see cref="StreamId"/>.</param>
+public sealed class RandomStream(ulong seed, ulong stream)
 {
-    private readonly ulong _seed;
-    private readonly ulong _stream;
+    private readonly ulong _seed = seed;
+    private readonly ulong _stream = stream;
     private ulong _drawn;
     private ulong _spare;
 
@@ -16,13 +18,6 @@ public sealed class RandomStream
     public RandomStream(ulong seed, string agent, string purpose)
         : this(seed, StreamId(agent, purpose))
     {
-    }
-
-    /// <summary>Opens a stream by its number; see <see cref="StreamId"/>.</summary>
-    public RandomStream(ulong seed, ulong stream)
-    {
-        _seed = seed;
-        _stream = stream;
     }
 
     /// <summary>The number of the stream that belongs to an agent and a purpose.</summary>
@@ -46,14 +41,10 @@ public sealed class RandomStream
     /// <summary>64 uniformly distributed bits.</summary>
     public ulong NextUInt64()
     {
-        ulong result;
+        ulong result = _spare;
         if ((_drawn & 1) == 0)
         {
             (result, _spare) = Philox4x32.Block(_drawn >> 1, _stream, _seed);
-        }
-        else
-        {
-            result = _spare;
         }
 
         _drawn++;

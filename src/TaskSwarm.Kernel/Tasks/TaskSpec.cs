@@ -102,9 +102,7 @@ public sealed record TaskAwarded(TaskId Task, int Attempt, AgentId Winner, doubl
 /// <summary>The holder started a task. Attempts number the awards.</summary>
 public sealed record TaskStarted(TaskId Task, int Attempt) : TaskEvent(Task);
 
-/// <summary>A task is announced again.</summary>
-/// <param name="Task">The task.</param>
-/// <param name="Reason">Why the last attempt failed.</param>
+/// <summary>A task is announced again, with the reason why its last attempt failed.</summary>
 public sealed record TaskReannounced(TaskId Task, Reason Reason) : TaskEvent(Task);
 
 /// <summary>A task is done, and its initiator has received the result. Attempts number the awards; it was completed

@@ -68,17 +68,12 @@ internal sealed class SpatialGrid(WorldView world, WorldSpec spec)
         for (int y = bottom; y <= top; y++)
         {
             int row = Wrapped(y, _rows) * _columns;
-            if (left < 0)
-            {
-                Compare(centre, radius, row + left + _columns, row + _columns - 1);
-            }
-
             if (right >= _columns)
             {
                 Compare(centre, radius, row, row + right - _columns);
             }
 
-            Compare(centre, radius, row + Math.Max(left, 0), row + Math.Min(right, _columns - 1));
+            Compare(centre, radius, row + left, row + Math.Min(right, _columns - 1));
         }
 
         Report(at, radius, except, SortedHits(), found);
