@@ -21,11 +21,8 @@ public sealed class RunWriter : IAsyncDisposable
     private long _last;
     private bool _finishing;
 
-    /// <param name="database">The database.</param>
-    /// <param name="run">The run.</param>
-    /// <param name="loop">Commits the run's epochs and snapshots.</param>
-    /// <param name="layoutId">The layout that was stored with the run, or empty.</param>
-    /// <param name="readBack">Verifies the run once it is sealed.</param>
+    /// <summary>The layout is the one stored with the run, or empty; <paramref name="readBack"/> verifies the run once
+    /// it is sealed.</summary>
     internal RunWriter(Database database, ClaimedRun run, CommitLoop loop, string layoutId, Func<Task> readBack)
     {
         (_database, _run, _loop, _readBack) = (database, run, loop, readBack);

@@ -60,14 +60,13 @@ internal sealed record ComparisonResult(
     }
 
     private static Divergence[] DivergencesOf(IReadOnlyList<IReadOnlyList<ComparedRun>> runs, int reference) =>
-        runs[reference][0].Awards is not { } there
-            ? []
-            :
-            [
-                .. runs.Select((column, c) => (Column: c, column[0].Awards))
-                    .Where(r => r.Column != reference && r.Awards is not null && there.Count + r.Awards.Count > 0)
-                    .Select(r => Divergence.Find(r.Column, r.Awards!, reference, there)),
-            ];
+    [
+        .. from column in Enumerable.Range(0, runs.Count)
+           let here = runs[column][0].Awards
+           let there = runs[reference][0].Awards
+           where column != reference && here?.Count + there?.Count > 0
+           select Divergence.Find(column, here!, reference, there!),
+    ];
 
     private static string[] NamesIn(IEnumerable<ComparedRun> runs) =>
         [.. runs.SelectMany(r => r.Metrics.Keys).Distinct().Order(StringComparer.Ordinal)];
@@ -102,11 +101,7 @@ internal sealed record MetricComparison(
             : all;
     }
 
-    /// <summary>Compares the columns.</summary>
-    /// <param name="metric">The metric.</param>
-    /// <param name="runs">Every run, by column and seed.</param>
-    /// <param name="goal">The metric's direction; null if unknown.</param>
-    /// <param name="isComparable">Whether runs count that left more undone than others.</param>
+    /// <summary>Runs that left more undone than others count only if the metric is comparable.</summary>
     private static MetricComparison Of(
         string metric, IReadOnlyList<IReadOnlyList<ComparedRun>> runs, MetricGoal? goal, bool isComparable)
     {
@@ -140,9 +135,7 @@ internal sealed record MetricComparison(
     }
 }
 
-/// <summary>One run of a comparison.</summary>
-/// <param name="Column">Index of its column.</param>
-/// <param name="Seed">Index of its seed.</param>
+/// <summary>One run of a comparison, by the indices of its column and its seed.</summary>
 internal sealed record ComparedRun(int Column, int Seed)
 {
     /// <summary><c>completed</c>, <c>failed</c>, <c>interrupted</c>, or <c>not run</c>.</summary>
@@ -151,7 +144,6 @@ internal sealed record ComparedRun(int Column, int Seed)
     /// <summary>Why it did not complete, for display; empty if it completed.</summary>
     public string Reason { get; init; } = "";
 
-    /// <summary>The run's digest; null if it has none.</summary>
     public string? Digest { get; init; }
 
     /// <summary>The metrics up to the run's end; only those of completed runs are compared.</summary>
@@ -170,9 +162,7 @@ internal sealed record ComparedRun(int Column, int Seed)
     /// <summary>The first award of each task, for the first seed; null for the others.</summary>
     public IReadOnlyList<FirstAward>? Awards { get; init; }
 
-    /// <summary>Returns this run with its result.</summary>
-    /// <param name="result">Its result.</param>
-    /// <param name="awards">Returns the first awards; called only for completed runs; null if unknown.</param>
+    /// <summary>This run with its result. The first awards, if known, are asked for only if it completed.</summary>
     internal ComparedRun Ended(RunResult result, Func<IReadOnlyList<FirstAward>>? awards)
     {
         (string outcome, string reason) = result switch

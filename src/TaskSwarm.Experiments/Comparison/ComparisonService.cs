@@ -93,14 +93,8 @@ internal sealed record PlannedTrial(
     public ResultsLine Failure(string reason) => new(Name, Seed, "failed", reason, null, [], null);
 }
 
-/// <summary>A validated comparison: every column can run.</summary>
-/// <param name="File">The scenario file.</param>
-/// <param name="Scenario">The scenario's name.</param>
-/// <param name="Kind">Its kind.</param>
-/// <param name="ColumnWord">What a column is: <c>strategy</c>, <c>setting</c> or <c>run</c>.</param>
-/// <param name="Columns">What is compared.</param>
-/// <param name="Seeds">The seeds, at least one.</param>
-/// <param name="Metrics">The metrics; empty for the default selection.</param>
+/// <summary>A validated comparison: every column can run, with at least one seed. A column is a <c>strategy</c>, a
+/// <c>setting</c> or a <c>run</c>. Empty metrics mean the default selection.</summary>
 internal sealed record ComparisonPlan(
     string File, string Scenario, string Kind, string ColumnWord, IReadOnlyList<ComparisonColumn> Columns,
     IReadOnlyList<ulong> Seeds, IReadOnlyList<string> Metrics)
@@ -155,14 +149,10 @@ internal sealed record ComparisonPlan(
     ]);
 }
 
-/// <summary>One alternative of a comparison: a strategy, or a set of scenario values.</summary>
-/// <param name="Name">Its name in reports.</param>
-/// <param name="Overrides">Its scenario overrides, without the seed.</param>
+/// <summary>One alternative of a comparison: a strategy, or a set of scenario values, without the seed.</summary>
 internal sealed record ComparisonColumn(string Name, ScenarioOverrides Overrides);
 
-/// <summary>The progress of a comparison. Thread-safe.</summary>
-/// <param name="total">Total number of runs.</param>
-/// <param name="file">Has the runs that had ended before, and receives the others; null for none.</param>
+/// <summary>The progress of a comparison. Thread-safe. The file has earlier runs, and receives the others.</summary>
 internal sealed class ComparisonProgress(int total, ResultsFile? file = null)
 {
     private int _begun;
@@ -197,10 +187,7 @@ internal sealed class ComparisonProgress(int total, ResultsFile? file = null)
 /// <summary>A comparison of persisted runs: each run is a column with its stored metrics.</summary>
 internal static class StoredComparison
 {
-    /// <summary>Compares runs.</summary>
-    /// <param name="archive">The archive of the runs.</param>
-    /// <param name="runs">The runs, at least one.</param>
-    /// <param name="metrics">The metrics; empty for the default selection.</param>
+    /// <summary>Compares at least one run; empty metrics mean the default selection.</summary>
     /// <exception cref="RunArchiveException">A run has not ended, or cannot be read.</exception>
     public static ComparisonResult Of(
         RunArchive archive, IReadOnlyList<PersistedRun> runs, IReadOnlyList<string> metrics)

@@ -4,15 +4,8 @@ using TaskSwarm.Kernel.Tasks;
 
 namespace TaskSwarm.Experiments.Comparison;
 
-/// <summary>A task's first award and its end.</summary>
-/// <param name="Task">The task's name.</param>
-/// <param name="At">Time of the award.</param>
-/// <param name="Agent">The winner.</param>
-/// <param name="Cost">The winner's cost.</param>
-/// <param name="Start">When the successful work began; <see cref="SimTime.Never"/> if none did.</param>
-/// <param name="End">When the task ended; <see cref="SimTime.Never"/> if it did not.</param>
-/// <param name="Due">Its deadline.</param>
-/// <param name="State">Its state at the end of the run, as a word.</param>
+/// <summary>A task's first award, and its state at the end of the run. <c>Start</c> is when the successful work began;
+/// a start or an end that did not happen is <see cref="SimTime.Never"/>.</summary>
 internal sealed record FirstAward(
     string Task, SimTime At, string Agent, double Cost, SimTime Start, SimTime End, SimTime Due, string State)
 {
@@ -57,12 +50,8 @@ internal sealed class AwardLog : IRunReader
     ];
 }
 
-/// <summary>The first different award of two columns, at the first seed.</summary>
-/// <param name="Column">The column.</param>
-/// <param name="Reference">The column with which it is compared.</param>
-/// <param name="Task">The task that went to another agent; null if there is none.</param>
-/// <param name="Here">Its award in the column; null if it was never awarded there.</param>
-/// <param name="There">Its award in the reference; null if it was never awarded there.</param>
+/// <summary>The first task that went to another agent in a column (here) than in the reference (there), at the first
+/// seed. The task is null if there is none, an award if it was never made.</summary>
 internal sealed record Divergence(int Column, int Reference, string? Task, FirstAward? Here, FirstAward? There)
 {
     /// <summary>The time of the divergence: the earlier of the two awards.</summary>

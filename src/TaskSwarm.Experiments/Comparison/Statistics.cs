@@ -3,12 +3,8 @@ using MathNet.Numerics.Statistics;
 
 namespace TaskSwarm.Experiments.Comparison;
 
-/// <summary>Mean and confidence interval of a metric over several runs.</summary>
-/// <param name="Count">Number of runs that have the metric.</param>
-/// <param name="Mean">The mean; NaN without runs.</param>
-/// <param name="Deviation">The standard deviation; NaN for fewer than two runs.</param>
-/// <param name="HalfWidth">Half of the 95% confidence interval of the mean (Student's t); NaN for fewer than two
-/// runs.</param>
+/// <summary>The mean of a metric over the runs that have it, NaN without any; its standard deviation and half of the
+/// mean's 95% confidence interval (Student's t), NaN for fewer than two.</summary>
 internal sealed record Estimate(int Count, double Mean, double Deviation, double HalfWidth)
 {
     /// <summary>Significance level: one minus the confidence level.</summary>
@@ -39,9 +35,8 @@ internal sealed record PairedDifference(int Column, int Pairs, double Mean, doub
     /// <summary>Whether the difference is significant at 5% in both tests.</summary>
     public bool IsClear => StudentP < Estimate.Error && WilcoxonP < Estimate.Error;
 
-    /// <summary>Tests several columns against the best one; Holm's correction covers all of them.</summary>
-    /// <param name="best">The best column.</param>
-    /// <param name="values">Each column's metric by seed; null for runs without it.</param>
+    /// <summary>Tests several columns against the best one; Holm's correction covers all of them. The values are by
+    /// column and seed; null for runs without the metric.</summary>
     public static IReadOnlyList<PairedDifference> Against(int best, IReadOnlyList<IReadOnlyList<double?>> values)
     {
         int[] others = [.. Enumerable.Range(0, values.Count).Where(c => c != best)];

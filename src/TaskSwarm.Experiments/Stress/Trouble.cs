@@ -37,11 +37,8 @@ internal abstract record Trouble
 
     private static SimDuration Shorter(SimDuration time) => RoundTime.Of(time.Seconds / Step);
 
-    /// <summary>An agent crashes.</summary>
-    /// <param name="Agent">Its name.</param>
-    /// <param name="At">When, from the start of the run.</param>
-    /// <param name="Repair">How long it is down.</param>
-    /// <param name="IsPermanent">Whether it stays down; <paramref name="Repair"/> is then the next milder case.</param>
+    /// <summary>An agent crashes at a time from the start of the run, and is down for <paramref name="Repair"/>; if it
+    /// stays down, that is the next milder case.</summary>
     public sealed record Crash(string Agent, SimDuration At, SimDuration Repair, bool IsPermanent) : Trouble
     {
         public override IReadOnlyList<string> Settings =>

@@ -28,9 +28,7 @@ internal static class SobolSequence
     /// <summary>Maximum number of dimensions.</summary>
     public static int Dimensions => Directions.Length;
 
-    /// <summary>A coordinate of a point, in units of 2^-32.</summary>
-    /// <param name="index">The point, from 0.</param>
-    /// <param name="dimension">The dimension, from 0 to below <see cref="Dimensions"/>.</param>
+    /// <summary>A coordinate of a point, in units of 2^-32. Points and dimensions count from 0.</summary>
     public static uint Coordinate(uint index, int dimension)
     {
         uint coordinate = 0;

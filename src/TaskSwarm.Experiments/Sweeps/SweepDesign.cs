@@ -2,26 +2,15 @@ using TaskSwarm.Kernel.Random;
 
 namespace TaskSwarm.Experiments.Sweeps;
 
-/// <summary>How a design chooses its points.</summary>
 internal enum DesignMethod
 {
-    /// <summary>All combinations of values.</summary>
     Grid,
-
-    /// <summary>Latin hypercube sampling.</summary>
     LatinHypercube,
-
-    /// <summary>Sobol's sequence.</summary>
     Sobol,
-
-    /// <summary>Trajectories for Morris' screening of parameters.</summary>
     Morris,
 }
 
-/// <summary>The experimental design of a sweep: which values its parameters take together.</summary>
-/// <param name="Method">How the points were chosen.</param>
-/// <param name="Parameters">The parameters.</param>
-/// <param name="Points">The points, each once: a value for each parameter.</param>
+/// <summary>The experimental design of a sweep: distinct points, each with a value for every parameter.</summary>
 internal sealed record SweepDesign(
     DesignMethod Method, IReadOnlyList<SweepParameter> Parameters, IReadOnlyList<IReadOnlyList<string>> Points)
 {
@@ -33,11 +22,8 @@ internal sealed record SweepDesign(
     /// <summary>The trajectories of Morris' design; empty for the others.</summary>
     public IReadOnlyList<MorrisTrajectory> Trajectories { get; init; } = [];
 
-    /// <summary>All combinations, the last parameter changing fastest.</summary>
-    /// <param name="parameters">The parameters.</param>
-    /// <param name="steps">Number of values of each range, at least 2.</param>
-    /// <param name="max">Maximum number of points.</param>
-    /// <returns>The design; null if it would have more points.</returns>
+    /// <summary>All combinations of at least 2 steps of each range, the last parameter changing fastest.</summary>
+    /// <returns>The design; null if it would have more than <paramref name="max"/> points.</returns>
     public static SweepDesign? Grid(IReadOnlyList<SweepParameter> parameters, int steps, int max)
     {
         IReadOnlyList<string>[] points = [[]];
@@ -54,13 +40,9 @@ internal sealed record SweepDesign(
         return new SweepDesign(DesignMethod.Grid, parameters, points);
     }
 
-    /// <summary>
-    /// Latin hypercube sampling (McKay, Beckman and Conover 1979): the range of each parameter is cut into as many
-    /// intervals as there are points, and each interval has one point, at a random place.
-    /// </summary>
-    /// <param name="parameters">The parameters.</param>
-    /// <param name="count">Number of points; equal ones are left out.</param>
-    /// <param name="seed">The seed of the random numbers.</param>
+    /// <summary>Latin hypercube sampling (McKay, Beckman and Conover 1979): the range of each parameter is cut into as
+    /// many intervals as there are points, and each interval has one point, at a random place. Equal points are left
+    /// out.</summary>
     public static SweepDesign LatinHypercube(IReadOnlyList<SweepParameter> parameters, int count, ulong seed)
     {
         decimal[][] positions = [.. parameters.Select(parameter =>
@@ -86,16 +68,19 @@ internal sealed record SweepDesign(
             (point, p) => (SobolSequence.Coordinate((uint)point, p) ^ shifts[p]) / TwoTo32);
     }
 
-    /// <summary>
-    /// Trajectories of Morris, "Factorial sampling plans for preliminary computational experiments" (Technometrics 33,
-    /// 1991): from a random point of a grid with four levels, every parameter in turn moves by two levels.
-    /// </summary>
-    /// <param name="parameters">The parameters; those with one value never move.</param>
-    /// <param name="count">Number of trajectories.</param>
-    /// <param name="seed">The seed of the random numbers.</param>
+    /// <summary>Trajectories of Morris, "Factorial sampling plans for preliminary computational experiments"
+    /// (Technometrics 33, 1991): from a random point of a grid with four levels, every parameter in turn moves by two
+    /// levels. Those with one value never move.</summary>
     public static SweepDesign Morris(IReadOnlyList<SweepParameter> parameters, int count, ulong seed)
     {
-        var points = new PointSet();
+        var points = new OrderedDictionary<string, IReadOnlyList<string>>();
+        int PointAt(int[] levels)
+        {
+            string[] point = [.. parameters.Select((p, k) => p.AtLevel(levels[k] / (Levels - 1m)))];
+            points.TryAdd(string.Join('\n', point), point, out int number);
+            return number;
+        }
+
         var trajectories = new List<MorrisTrajectory>();
         var random = new RandomStream(seed, "trajectories", "morris");
         int[] order = [.. Enumerable.Range(0, parameters.Count).Where(p => !parameters[p].IsFixed)];
@@ -103,19 +88,17 @@ internal sealed record SweepDesign(
         {
             int[] levels = [.. parameters.Select(_ => random.NextInt(Levels))];
             random.Shuffle<int>(order);
-            int Point() => points.Add(
-                [.. parameters.Select((p, k) => p.AtLevel(levels[k] / (Levels - 1m)))]);
-            var visited = new List<int> { Point() };
+            var visited = new List<int> { PointAt(levels) };
             foreach (int moved in order)
             {
                 levels[moved] += levels[moved] < Levels / 2 ? Levels / 2 : -Levels / 2;
-                visited.Add(Point());
+                visited.Add(PointAt(levels));
             }
 
             trajectories.Add(new MorrisTrajectory(visited, [.. order]));
         }
 
-        return new SweepDesign(DesignMethod.Morris, parameters, points.All) { Trajectories = trajectories };
+        return new SweepDesign(DesignMethod.Morris, parameters, points.Values) { Trajectories = trajectories };
     }
 
     private static SweepDesign Sampled(
@@ -126,20 +109,6 @@ internal sealed record SweepDesign(
                 .Select(point => parameters.Select((parameter, p) => parameter.At(position(point, p))).ToArray())
                 .DistinctBy(point => string.Join('\n', point)),
         ]);
-
-    /// <summary>Numbers distinct points in the order in which they are added.</summary>
-    private sealed class PointSet
-    {
-        private readonly OrderedDictionary<string, IReadOnlyList<string>> _points = [];
-
-        public IReadOnlyList<IReadOnlyList<string>> All => _points.Values;
-
-        public int Add(IReadOnlyList<string> point)
-        {
-            _points.TryAdd(string.Join('\n', point), point, out int number);
-            return number;
-        }
-    }
 }
 
 /// <summary>A path through the points of a design on which one parameter changes at each step.</summary>

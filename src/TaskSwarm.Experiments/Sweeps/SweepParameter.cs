@@ -26,9 +26,7 @@ internal abstract record SweepParameter(string Path)
     public abstract IReadOnlyList<string> Grid(int steps);
 }
 
-/// <summary>A parameter with listed values.</summary>
-/// <param name="Path">The setting.</param>
-/// <param name="Values">Its values, at least one, each once.</param>
+/// <summary>A parameter with distinct values, at least one.</summary>
 internal sealed record ListedParameter(string Path, IReadOnlyList<string> Values) : SweepParameter(Path)
 {
     public override bool IsFixed => Values.Count == 1;
@@ -77,12 +75,8 @@ internal sealed record ListedParameter(string Path, IReadOnlyList<string> Values
     public override IReadOnlyList<string> Grid(int steps) => Values;
 }
 
-/// <summary>A parameter that takes any number from a range.</summary>
-/// <param name="Path">The setting.</param>
-/// <param name="Low">The lowest value.</param>
-/// <param name="High">The highest value, above <paramref name="Low"/>.</param>
-/// <param name="Unit">The unit of all values; empty for none.</param>
-/// <param name="IsWhole">Whether only whole numbers are valid.</param>
+/// <summary>A parameter that takes any number, or any whole one, from <c>Low</c> to a greater <c>High</c>. Its unit may
+/// be empty.</summary>
 internal sealed partial record RangeParameter(string Path, decimal Low, decimal High, string Unit, bool IsWhole)
     : SweepParameter(Path)
 {

@@ -7,11 +7,8 @@ namespace TaskSwarm.Store.Addresses;
 /// </summary>
 internal static partial class PasswordFile
 {
-    /// <summary>The password of the first matching line; null without one, or without a readable file.</summary>
-    /// <param name="path">The file; null for the user's usual one.</param>
-    /// <param name="server">The host and port.</param>
-    /// <param name="database">The database.</param>
-    /// <param name="user">The user.</param>
+    /// <summary>The password of the first matching line; null without one, or without a readable file. A path of null
+    /// is the user's usual file.</summary>
     public static string? Find(string? path, (string Host, int Port) server, string database, string user)
     {
         path ??= OperatingSystem.IsWindows()

@@ -112,13 +112,9 @@ internal abstract partial class Database
                 + "version.");
         }
 
+        // Another program may have migrated the store after the tables were read, and before the version was.
         string[] expected = [.. TablesOf(_version)];
-        string[] missing = [.. expected.Except(ours)];
-        if (missing.Length > 0)
-        {
-            // Another program may have migrated the store after the tables were read, and before the version was.
-            missing = [.. expected.Except(await TablesAsync(session))];
-        }
+        string[] missing = expected.Except(ours).Any() ? [.. expected.Except(await TablesAsync(session))] : [];
 
         return missing.Length == 0
             ? true

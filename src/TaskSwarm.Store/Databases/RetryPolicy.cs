@@ -6,11 +6,8 @@ internal static class RetryPolicy
     private const double FirstPauseMillis = 50;
     private const double LongestPauseMillis = 2000;
 
-    /// <summary>The pause before the next attempt; null to give up. The last attempt is made at the limit.</summary>
-    /// <param name="error">The kind of the latest failure.</param>
-    /// <param name="failures">Number of consecutive failures, from 1.</param>
-    /// <param name="elapsed">Time since the first of them.</param>
-    /// <param name="timeout">The time limit.</param>
+    /// <summary>The pause before the next attempt; null to give up. The last attempt is made at the limit. Consecutive
+    /// failures count from 1, and the time from the first of them.</summary>
     public static TimeSpan? PauseAfter(DatabaseErrorKind error, int failures, TimeSpan elapsed, TimeSpan timeout)
     {
         if (error is DatabaseErrorKind.Permanent or DatabaseErrorKind.Corrupt || elapsed >= timeout)

@@ -100,13 +100,14 @@ internal sealed class SqliteDatabase(StoreAddress address, StoreOptions options)
         return true;
     }
 
-    public override DatabaseError Explain(Exception exception) =>
-        _isThere && !File.Exists(_path)
-            ? new(DatabaseErrorKind.Corrupt, "its file is gone, deleted or moved while it was used")
-        : _obstacle is not null
-            && DatabaseError.Find<SqliteException>(exception) is { SqliteErrorCode: raw.SQLITE_READONLY }
-            ? new(DatabaseErrorKind.Permanent, _obstacle)
-        : Classify(exception);
+    public override DatabaseError Explain(Exception exception) => DatabaseError.Find<SqliteException>(exception) switch
+    {
+        _ when _isThere && !File.Exists(_path) =>
+            new(DatabaseErrorKind.Corrupt, "its file is gone, deleted or moved while it was used"),
+        null => DatabaseError.General(exception),
+        { SqliteErrorCode: raw.SQLITE_READONLY } when _obstacle is string why => new(DatabaseErrorKind.Permanent, why),
+        SqliteException cause => Classify(cause),
+    };
 
     /// <summary>A commit in the mode FULL frees all pages at once; incremental_vacuum searches the free list for each,
     /// which takes quadratic time.</summary>
@@ -250,9 +251,6 @@ internal sealed class SqliteDatabase(StoreAddress address, StoreOptions options)
         await session.Sql("PRAGMA auto_vacuum = INCREMENTAL; PRAGMA journal_mode = WAL").RunAsync();
         await CreateAsync(session, SqliteSchema.Create);
     }
-
-    private static DatabaseError Classify(Exception e) =>
-        DatabaseError.Find<SqliteException>(e) is { } cause ? Classify(cause) : DatabaseError.General(e);
 
     private static DatabaseError Classify(SqliteException cause) => cause.SqliteErrorCode switch
     {

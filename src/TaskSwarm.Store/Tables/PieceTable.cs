@@ -111,9 +111,7 @@ internal static class PieceTable
     }
 }
 
-/// <summary>A piece of a run.</summary>
-/// <param name="Id">The value to which it belongs.</param>
-/// <param name="Number">Its place in the value, from 0.</param>
+/// <summary>A piece, by the id of its value and its place in it, from 0.</summary>
 internal sealed record PieceKey(byte[] Id, int Number)
 {
     public bool IsNamedBy(byte[] row) => row.AsSpan().IndexOf(Id) >= 0;
@@ -138,10 +136,7 @@ internal sealed record PieceList(int Count, byte[] Sum, byte[] Id)
     /// <summary>The packed lists of the parts with which the value goes on.</summary>
     public byte[] Following { get; init; } = [];
 
-    /// <summary>Compresses a value piece by piece.</summary>
-    /// <param name="value">The value.</param>
-    /// <param name="pieceBytes">Size of a piece before compression.</param>
-    /// <param name="add">Stores a piece.</param>
+    /// <summary>Cuts a value into pieces of a size, and compresses and stores each.</summary>
     public static async Task<PieceList> WriteAsync(
         ReadOnlySequence<byte> value, int pieceBytes, Func<PieceKey, byte[], Task> add)
     {

@@ -233,7 +233,6 @@ internal static class Packing
         }
     }
 
-    /// <summary>Decompresses bytes.</summary>
     /// <exception cref="InvalidDataException">The bytes have another format.</exception>
     public static byte[] Unpack(ReadOnlySpan<byte> packed)
     {

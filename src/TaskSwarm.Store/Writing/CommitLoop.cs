@@ -45,10 +45,7 @@ internal sealed class CommitLoop
     public Task AddAsync(EpochBlock block, CancellationToken cancellation) =>
         EnqueueAsync(stop => CommitAsync(block, stop), cancellation);
 
-    /// <summary>Queues a snapshot; waits while the queue is full.</summary>
-    /// <param name="block">The snapshot.</param>
-    /// <param name="epochSum">The checksum to which it is bound; null for that of the epoch queued last.</param>
-    /// <param name="cancellation">Cancels the wait.</param>
+    /// <summary>The same for a snapshot, bound to a checksum; null for that of the epoch queued last.</summary>
     public Task AddAsync(SnapshotBlock block, byte[]? epochSum, CancellationToken cancellation) =>
         EnqueueAsync(stop => CommitAsync(block, epochSum ?? _head.Sum, stop), cancellation);
 

@@ -108,10 +108,7 @@ internal sealed class RunClaim(Owner owner)
     }
 }
 
-/// <summary>A run as its new writer finds it.</summary>
-/// <param name="Record">Its row.</param>
-/// <param name="Owner">The writer.</param>
-/// <param name="Head">The end of its chain of epochs.</param>
+/// <summary>A run as its new writer finds it, with the end of its chain of epochs.</summary>
 internal sealed record ClaimedRun(RunRecord Record, Owner Owner, ChainLink Head)
 {
     public IReadOnlyList<SnapshotPlace> Snapshots { get; init; } = [];

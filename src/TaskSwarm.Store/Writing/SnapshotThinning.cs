@@ -16,25 +16,19 @@ internal static class SnapshotThinning
     public static List<long> Surplus(IReadOnlyList<long> places)
     {
         var surplus = new List<long>();
-        if (places.Count <= Newest + 1)
-        {
-            return surplus;
-        }
-
-        long newest = places[^1];
-        long kept = places[^Newest];
+        int kept = places.Count - Newest;
         // The oldest snapshot is always kept, for restoring early times.
-        for (int i = places.Count - Newest - 1; i > 0; i--)
+        for (int i = kept - 1; i > 0; i--)
         {
-            long ageAfter = newest - kept;
-            long ageBefore = newest - places[i - 1];
+            long ageAfter = places[^1] - places[kept];
+            long ageBefore = places[^1] - places[i - 1];
             if (ageBefore <= 2 * ageAfter)
             {
                 surplus.Add(places[i]);
             }
             else
             {
-                kept = places[i];
+                kept = i;
             }
         }
 
