@@ -67,7 +67,6 @@ internal static class Options
             : null,
         "a time above 0 and up to 30 days, such as 90s");
 
-    /// <summary>A text that may be given several times.</summary>
     public static Option<string[]> Repeated(string name, string helpName, string description) =>
         new(name) { Description = description, HelpName = helpName };
 

@@ -31,6 +31,10 @@ internal static class Readable
     /// <summary>A member of an enumeration as JSON and tables have it: in lower case.</summary>
     public static string Word(this Enum member) => member.ToString().ToLowerInvariant();
 
+    /// <summary>Problems, one per line, and a line with the number of those not listed.</summary>
+    public static string[] Problems(IEnumerable<Scenarios.Format.Problem> listed, int unlisted) =>
+        [.. listed.Select(p => p.ToString()).Concat(unlisted > 0 ? [$"and {Of(unlisted, "more problem")}"] : [])];
+
     /// <summary>An amount of data, such as <c>1.25 MB</c>.</summary>
     public static string Bytes(long bytes) => bytes < 1000 ? Of(bytes, "byte") : Prefixed(bytes, "B");
 

@@ -1,6 +1,3 @@
-using System.Text.Json;
-using TaskSwarm.Hosting;
-using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Reports.Differences;
 using TaskSwarm.Reports.Explain;
@@ -34,7 +31,6 @@ internal sealed record Story(string Subject, IEnumerable<StoryLine> Lines, strin
     private static string Word(Enum value) => JsonNamingPolicy.KebabCaseLower.ConvertName(value.ToString());
 }
 
-/// <summary>An entry of a history.</summary>
 internal sealed record StoryLine(double At, string Kind, string? Agent, string Text);
 
 /// <summary>How two runs differ.</summary>

@@ -1,18 +1,11 @@
-using System.Collections.Concurrent;
-using Microsoft.AspNetCore.Http;
-using TaskSwarm.Hosting;
-using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Scenarios.Format;
-using TaskSwarm.Store;
 
 namespace TaskSwarm.Web;
 
 /// <summary>Executes forks and new runs that the page asks for, on threads of low priority. They go on when the page is
-/// closed, and are interrupted, to be resumed, when the program ends.</summary>
-/// <param name="archive">The runs.</param>
-/// <param name="version">The program's version.</param>
-/// <param name="reproduce">The command that repeats a fork, given its id.</param>
+/// closed, and are interrupted, to be resumed, when the program ends. <paramref name="reproduce"/> makes the command
+/// that repeats a fork from its id.</summary>
 internal sealed class BackgroundForks(RunArchive archive, string version, Func<string, string> reproduce)
     : IAsyncDisposable
 {
@@ -68,9 +61,7 @@ internal sealed class BackgroundForks(RunArchive archive, string version, Func<s
         if (await Task.WhenAny(begun.Task, run) == run && (await run) is { Simulation: null } refused)
         {
             int unlisted = refused.ProblemCount - refused.Problems.Count;
-            string[] more = unlisted > 0 ? [$"and {Readable.Of(unlisted, "more problem")}"] : [];
-            throw new RequestException(
-                StatusCodes.Status400BadRequest, [.. refused.Problems.Select(p => p.ToString()), .. more]);
+            throw new RequestException(StatusCodes.Status400BadRequest, Readable.Problems(refused.Problems, unlisted));
         }
 
         // The simulation and the run's row in the store are created in parallel.

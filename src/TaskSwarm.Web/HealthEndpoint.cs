@@ -1,5 +1,4 @@
 using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 using OpenTelemetry.Metrics;
 using TaskSwarm.Hosting.Telemetry;
@@ -16,18 +15,12 @@ internal sealed class HealthEndpoint(HttpEndpoint endpoint, MeterProvider meters
     private const string Ready = "/ready";
     private const string Metrics = "/metrics";
 
-    /// <summary>The paths that are answered.</summary>
     public static IReadOnlyList<string> Routes => [Live, Ready, Metrics];
 
     /// <summary>The endpoint's address, such as <c>http://127.0.0.1:8080</c>.</summary>
     public Uri Address => endpoint.Address;
 
-    /// <summary>Starts the endpoint.</summary>
-    /// <param name="host">An address or a name of this machine; <c>*</c> for all its addresses.</param>
-    /// <param name="port">The TCP port; with an IP address, 0 selects any free port.</param>
-    /// <param name="isAlive">Whether the node is running.</param>
-    /// <param name="isReady">Whether the node has joined its cluster.</param>
-    /// <param name="telemetry">Identifies the process in its metrics.</param>
+    /// <summary>Listens as <see cref="HttpEndpoint.StartAsync"/> does.</summary>
     /// <exception cref="ListenException">The address or port cannot be used.</exception>
     public static async Task<HealthEndpoint> StartAsync(
         string host, int port, Func<bool> isAlive, Func<bool> isReady, TelemetrySettings telemetry)

@@ -4,7 +4,6 @@ using System.Net.Sockets;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Hosting.Server.Features;
-using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
@@ -28,11 +27,8 @@ internal sealed class HttpEndpoint(KestrelServer server) : IAsyncDisposable
     /// <summary>The endpoint's address, such as <c>http://127.0.0.1:8080</c>.</summary>
     public Uri Address => new(server.Features.GetRequiredFeature<IServerAddressesFeature>().Addresses.First());
 
-    /// <summary>Starts the endpoint.</summary>
-    /// <param name="host">An address or a name of this machine; <c>*</c> for all its addresses.</param>
-    /// <param name="port">The TCP port; with an IP address, 0 selects any free port.</param>
-    /// <param name="maxBody">Longest body of a request, in bytes.</param>
-    /// <param name="answer">Answers a request.</param>
+    /// <summary>Listens on an address or a name of this machine, or on all (<c>*</c>), for requests with bodies of at
+    /// most <paramref name="maxBody"/> bytes. With an IP address, port 0 selects any free one.</summary>
     /// <exception cref="ListenException">The address or port cannot be used.</exception>
     public static async Task<HttpEndpoint> StartAsync(string host, int port, long maxBody, RequestDelegate answer)
     {

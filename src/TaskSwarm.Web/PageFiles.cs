@@ -1,5 +1,3 @@
-using TaskSwarm.Hosting.Runs;
-
 namespace TaskSwarm.Web;
 
 /// <summary>The files of the page, which are part of this assembly.</summary>
@@ -12,7 +10,6 @@ internal static class PageFiles
     /// <param name="settings">What it shows, as JSON.</param>
     public static string Html(string settings) => Replace(Read("index.html"), Settings, settings);
 
-    /// <summary>A file as text.</summary>
     public static string Read(string name) => typeof(PageFiles).Assembly.ReadText(name);
 
     /// <summary>Replaces a part of the page that must be there.</summary>

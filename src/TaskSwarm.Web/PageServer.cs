@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using System.Text;
-using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Primitives;
 
 namespace TaskSwarm.Web;
@@ -26,9 +25,7 @@ internal sealed class PageServer(RunRequests runs) : IAsyncDisposable
     /// other users in the list of processes; after its use, this one is worthless to them.</summary>
     public Uri AddressForOnce => new(_endpoint.Address, _ticket);
 
-    /// <summary>Starts the server.</summary>
-    /// <param name="port">The TCP port; 0 selects any free port.</param>
-    /// <param name="runs">Answers the page's requests; disposed with the server.</param>
+    /// <summary>Listens on a TCP port, any free one for 0. The requests are disposed with the server.</summary>
     /// <exception cref="ListenException">The port cannot be used.</exception>
     public static async Task<PageServer> StartAsync(int port, RunRequests runs)
     {

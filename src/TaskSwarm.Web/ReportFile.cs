@@ -1,7 +1,5 @@
 using System.Security.Cryptography;
 using System.Text;
-using System.Text.Json;
-using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Reports.Playback;
 
@@ -16,8 +14,7 @@ internal sealed class ReportFile(RunArchive archive)
     /// <summary>What its playbacks may take of that.</summary>
     private const int PlaybackBytes = 3_500_000;
 
-    /// <summary>The file's content.</summary>
-    /// <param name="runs">One run, or two to compare.</param>
+    /// <summary>The file's content for one run, or for two to compare.</summary>
     public async Task<string> WriteAsync(IReadOnlyList<PersistedRun> runs)
     {
         string html = Page();

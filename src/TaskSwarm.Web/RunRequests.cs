@@ -1,9 +1,4 @@
-using System.Globalization;
-using System.Text.Json;
-using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Primitives;
-using TaskSwarm.Hosting.Runs;
-using TaskSwarm.Store;
 using TaskSwarm.Web.Start;
 
 namespace TaskSwarm.Web;
@@ -65,9 +60,7 @@ internal sealed class RunRequests(WatchedRuns runs, IReadOnlyList<string> shown,
     /// <summary>Interrupts the forks that are still running.</summary>
     public ValueTask DisposeAsync() => runs.DisposeAsync();
 
-    /// <summary>Answers a request.</summary>
-    /// <param name="context">The request.</param>
-    /// <param name="path">Its path below the page's address.</param>
+    /// <summary>Answers a request, given its path below the page's address.</summary>
     public async Task AnswerAsync(HttpContext context, string path)
     {
         try
@@ -181,9 +174,7 @@ internal sealed class RunRequests(WatchedRuns runs, IReadOnlyList<string> shown,
 /// <summary>What the start page asks for: shipped scenarios, new runs of them, and how stored runs ended.</summary>
 internal sealed record StartPage(ScenarioGallery Gallery, BackgroundForks Background, RunOutcomes Outcomes);
 
-/// <summary>A request cannot be fulfilled.</summary>
-/// <param name="status">The HTTP status.</param>
-/// <param name="messages">Why, in words for users.</param>
+/// <summary>A request cannot be fulfilled: the HTTP status, and why, in words for users.</summary>
 internal sealed class RequestException(int status, params IReadOnlyList<string> messages)
     : Exception(string.Join(' ', messages))
 {

@@ -1,9 +1,3 @@
-using System.Collections.Concurrent;
-using System.Globalization;
-using System.Text.Json;
-using Microsoft.AspNetCore.Http;
-using TaskSwarm.Hosting;
-using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Reports;
@@ -11,7 +5,6 @@ using TaskSwarm.Reports.Differences;
 using TaskSwarm.Reports.Explain;
 using TaskSwarm.Reports.Playback;
 using TaskSwarm.Scenarios;
-using TaskSwarm.Store;
 
 namespace TaskSwarm.Web;
 
@@ -45,11 +38,8 @@ internal sealed class WatchedRuns(RunArchive archive, ScenarioCatalog catalog, B
             .Select(run => new RunEntry(
                 run.Id, run.Scenario, run.Kind, run.Strategy, $"{run.Seed}", run.State.Word(), run.StartedAt));
 
-    /// <summary>The playback of a run so far; null if it has not gone on.</summary>
-    /// <param name="id">The run's id.</param>
-    /// <param name="limits">What the page can show.</param>
-    /// <param name="after">What the page has: <c>END-STATE</c> of its file's header; null if it has nothing.</param>
-    /// <param name="cancellation">Cancels the reading.</param>
+    /// <summary>The playback of a run so far; null if it has not gone on after what the page has, which is
+    /// <c>END-STATE</c> of its file's header, or null for nothing.</summary>
     public async Task<byte[]?> PlaybackAsync(
         string id, PlaybackLimits limits, string? after, CancellationToken cancellation)
     {
@@ -107,8 +97,8 @@ internal sealed class WatchedRuns(RunArchive archive, ScenarioCatalog catalog, B
         SimTime until = one.HasEnded && other.HasEnded
             ? SimTime.Never
             : SimTime.Min(first.Facts.SimulatedTime, second.Facts.SimulatedTime);
-        SimTime from = EqualUntil(one, other);
-        return Difference.Of(RunDifference.Between(first.Between(from, until), second.Between(from, until)));
+        (SimTime, SimTime) part = (EqualUntil(one, other), until);
+        return Difference.Of(RunDifference.Between(first with { Part = part }, second with { Part = part }));
     }
 
     /// <summary>A run's scenario, as it is at its end, and the strategies that its kind can use.</summary>
@@ -214,15 +204,13 @@ internal sealed class WatchedRuns(RunArchive archive, ScenarioCatalog catalog, B
 /// <summary>A part of a run's history, which stops being read when nobody waits for it any more.</summary>
 internal sealed record RunSoFar(IRunHistory Run, RunFacts Facts, CancellationToken Cancellation) : IRunHistory
 {
-    private (SimTime From, SimTime Until) _part = (SimTime.Zero, SimTime.Never);
-
-    /// <summary>The windows that end within an interval.</summary>
-    public RunSoFar Between(SimTime from, SimTime until) => this with { _part = (from, until) };
+    /// <summary>The interval within which its windows end.</summary>
+    public (SimTime From, SimTime Until) Part { get; init; } = (SimTime.Zero, SimTime.Never);
 
     public IEnumerable<WindowRecord> Windows(SimTime from, SimTime to) =>
-        Run.Windows(SimTime.Max(from, _part.From), to).TakeWhile(window =>
+        Run.Windows(SimTime.Max(from, Part.From), to).TakeWhile(window =>
         {
             Cancellation.ThrowIfCancellationRequested();
-            return window.Window.End <= _part.Until;
+            return window.Window.End <= Part.Until;
         });
 }

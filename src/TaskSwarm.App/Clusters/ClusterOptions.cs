@@ -15,7 +15,6 @@ internal sealed class ClusterOptions(string seeds)
 
     public static ClusterOptions ToAsk() => new("Cluster members to contact") { SeedNodes = { Required = true } };
 
-    /// <summary>The cluster settings given by these options.</summary>
     /// <exception cref="UsageException">No seed node is given, or the file cannot be read.</exception>
     public ClusterSettings Read(ParseResult parsed)
     {
@@ -38,7 +37,6 @@ internal sealed class ClusterOptions(string seeds)
         }
     }
 
-    /// <summary>Requests the cluster's status.</summary>
     /// <exception cref="ClusterException">The cluster does not answer.</exception>
     public async Task<ClusterStatus> AskAsync(ParseResult parsed)
     {
@@ -92,12 +90,11 @@ internal sealed class ClusterRunOptions
         ClusterSettings cluster = _cluster.Read(parsed);
         bool joins = cluster.SeedNodes.Count > 0;
         int? nodes = parsed.GetValue(_nodes);
-        if (parsed.GetValue(_role) is string role && !joins)
-        {
-            throw new UsageException(
-                $"--node-role {role}: local nodes have no roles; expected --seed-nodes HOST:PORT "
-                + $"of a cluster with nodes that were started with --roles {role}");
-        }
+        string? role = parsed.GetValue(_role);
+        UsageException.ThrowIf(
+            role is not null && !joins,
+            $"--node-role {role}: local nodes have no roles; expected --seed-nodes HOST:PORT "
+            + $"of a cluster with nodes that were started with --roles {role}");
 
         if (nodes is null && !joins)
         {
@@ -112,7 +109,7 @@ internal sealed class ClusterRunOptions
                 cluster, nodes ?? 1,
                 parsed.GetValue(_joinTimeout) ?? (joins ? RunOrder.UsualJoinTimeout : LocalJoinTimeout))
             {
-                Role = parsed.GetValue(_role),
+                Role = role,
                 Workers = host.Workers(parsed),
                 Regions = host.Regions(parsed),
             };

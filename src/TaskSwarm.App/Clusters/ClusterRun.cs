@@ -4,10 +4,8 @@ using TaskSwarm.Hosting.Telemetry;
 
 namespace TaskSwarm.App.Clusters;
 
-/// <summary>Executes a run on an existing cluster, or on temporary node processes of this machine.</summary>
-/// <param name="terminal">Receives reports about the nodes.</param>
-/// <param name="settings">The nodes that execute it.</param>
-/// <param name="store">The store option; null for the user's default store.</param>
+/// <summary>Executes a run on an existing cluster, or on temporary node processes of this machine. A store of null is
+/// the user's default one.</summary>
 internal sealed class ClusterRun(Terminal terminal, ClusterRunSettings settings, string? store)
 {
     /// <summary>The order for a new run, or for resuming a stored one, given the run's last scenario.</summary>
@@ -130,16 +128,9 @@ internal sealed class ClusterRun(Terminal terminal, ClusterRunSettings settings,
 
             if (far.Divisions > _divisions && far.Nodes.Count > 0)
             {
-                if (_divisions > 0)
-                {
-                    terminal.Error.WriteLine(
-                        $"{run} continues with {far.Nodes.Count} nodes from {Readable.Time(far.Now.Seconds)}.");
-                }
-                else if (settings.IsVerbose)
-                {
-                    terminal.Error.WriteLine($"{run} is running on {far.Nodes.Count} nodes.");
-                }
-
+                terminal.Error.WriteIfAny(_divisions > 0
+                    ? $"{run} continues with {far.Nodes.Count} nodes from {Readable.Time(far.Now.Seconds)}."
+                    : settings.IsVerbose ? $"{run} is running on {far.Nodes.Count} nodes." : null);
                 _divisions = far.Divisions;
             }
         }

@@ -20,7 +20,6 @@ internal sealed class JobClient : IDisposable
         _local = settings.StartNodes(_client);
     }
 
-    /// <summary>Whether the command detaches.</summary>
     /// <exception cref="UsageException">Other options need it to stay.</exception>
     public static bool Detaches(ParseResult parsed, Option<bool> detach, ClusterRunSettings? nodes)
     {

@@ -24,7 +24,6 @@ internal sealed class LocalNodes : IDisposable
     private int _spare;
     private bool _over;
 
-    /// <summary>Starts nodes.</summary>
     /// <exception cref="UsageException">This process should be a node itself.</exception>
     public LocalNodes(string seed, int count, ClusterSettings cluster, TimeSpan joinTimeout)
     {
@@ -33,13 +32,10 @@ internal sealed class LocalNodes : IDisposable
             Environment.GetCommandLineArgs() is [_, "node", "--seed-nodes", _, "--once", ..],
             $"{CommandLine.Program} was started as a node, but ignores its arguments: pass them to TaskSwarmApp.");
 
-        long timeout = (long)joinTimeout.TotalMicroseconds;
-        string? config = cluster.ConfigurationFile;
         _arguments =
         [
-            "node", "--seed-nodes", seed, "--once",
-            "--join-timeout", timeout.ToString(CultureInfo.InvariantCulture) + "us",
-            .. config is null ? [] : new[] { "--config", config },
+            "node", "--seed-nodes", seed, "--once", "--join-timeout", $"{(long)joinTimeout.TotalMicroseconds}us",
+            .. cluster.ConfigurationFile is string file ? (string[])["--config", file] : [],
         ];
         _spare = count;
         lock (_lock)

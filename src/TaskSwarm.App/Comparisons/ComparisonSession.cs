@@ -271,9 +271,12 @@ internal sealed class ComparisonSession(
             ?? throw new UsageException($"--results {file}: {objection}");
         if (results.Runs.Count > 0)
         {
+            // Who has changed the code since may want the runs of other builds anew.
             terminal.Error.WriteLine(
                 $"{file}: {Readable.Count(results.Runs.Count)} of {Readable.Of(plan.Runs, "run")} already done"
-                + OtherBuilds(results));
+                + (results.RunsOfOtherBuilds is > 0 and int others
+                    ? $", {Readable.Count(others)} of them by another build; use a new file to repeat all runs"
+                    : ""));
         }
 
         if (results.DamagedLines > 0)
@@ -285,17 +288,12 @@ internal sealed class ComparisonSession(
         return results;
     }
 
-    /// <summary>Says that other builds made some runs: who has changed the code since may want them anew.</summary>
-    private static string OtherBuilds(ResultsFile results) => results.RunsOfOtherBuilds == 0
-        ? ""
-        : $", {Readable.Count(results.RunsOfOtherBuilds)} of them by another build; use a new file to repeat all runs";
-
-    /// <summary>Reports a finished comparison.</summary>
     /// <returns>The exit code.</returns>
     public int Show(ComparisonResult result, SweepPlot? plot = null)
     {
         result = FindMetrics(result);
-        int written = Math.Max(Report(result), plot?.Save(terminal, result) ?? ExitCode.Done);
+        int written = Math.Max(
+            Report(result), plot is null ? ExitCode.Done : OutputFile.SavePlot(terminal, plot.File, plot.Of(result)));
         ComparisonPlan plan = result.Plan;
         foreach (ComparedRun run in result.All.Where(r => r.Outcome == "failed"))
         {
@@ -349,7 +347,7 @@ internal sealed class ComparisonSession(
         Problem[] common = [.. problems[0].Where(p => problems.All(other => other.Contains(p)))];
         string[] reasons =
         [
-            .. ScenarioCommands.Problems(common, first.ProblemCount - first.Problems.Count),
+            .. Readable.Problems(common, first.ProblemCount - first.Problems.Count),
             .. columns.SelectMany((c, i) => problems[i].Except(common).Select(p => Reason(columnWord, c, p)))
                 .DistinctBy(r => r.Cause).Take(MaxReasons).Select(r => r.Text),
         ];
@@ -433,7 +431,6 @@ internal static class SeedList
 
     private const ulong Largest = 9007199254740991;
 
-    /// <summary>Parses a list.</summary>
     /// <returns>The seeds in the order given; null if the text is invalid or has duplicate or too many seeds.</returns>
     public static IReadOnlyList<ulong>? Parse(string text)
     {

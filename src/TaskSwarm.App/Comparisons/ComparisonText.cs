@@ -68,13 +68,8 @@ internal static class ComparisonText
             table.AddColumn(i < EffectSummary.TextColumns ? column : column.RightAligned().NoWrap());
         }
 
-        foreach (IReadOnlyList<string> row in EffectSummary.Rows(result))
-        {
-            table.AddRow([.. row.Select(Markup.Escape)]);
-        }
-
         console.WriteLine();
-        console.Write(table);
+        console.Write(table.AddRows(EffectSummary.Rows(result).Select(row => row.Select(Markup.Escape))));
         console.WriteLine();
         console.MarkupLine($"[grey]{Markup.Escape(EffectSummary.Explanation(result))}[/]");
         if (EffectSummary.Unaffected(result) is { Length: > 0 } unaffected)
@@ -154,14 +149,9 @@ internal static class ComparisonText
                 .RightAligned().PadLeft(0).PadRight(Gap).Width(Math.Min(WidthOf(result, metric), room)));
         }
 
-        foreach ((int column, string label) in labels.Index())
-        {
-            string Cell(MetricComparison metric) => Markup.Escape(ComparisonSummary.Cell(metric, column));
-            table.AddRow(
-                [Markup.Escape(label), .. page.Select(m => m.Best == column ? $"[bold green]{Cell(m)}[/]" : Cell(m))]);
-        }
-
-        return table;
+        static string Cell(MetricComparison metric, int c) => Markup.Escape(ComparisonSummary.Cell(metric, c));
+        return table.AddRows(labels.Select((label, c) =>
+            page.Select(m => m.Best == c ? $"[bold green]{Cell(m, c)}[/]" : Cell(m, c)).Prepend(Markup.Escape(label))));
     }
 
     private static string Columns(string word, int count) => word switch

@@ -11,26 +11,23 @@ internal static class ReplacedSettings
     /// <exception cref="UsageException">A setting that has no effect has several values.</exception>
     public static void Check(Terminal terminal, IReadOnlyList<ComparisonColumn> columns)
     {
-        foreach ((string path, string option) in new[]
-            { ("seed", "--seeds"), ("duration", "--duration"), ("allocation.strategy", "--strategy or --strategies") })
-        {
-            string[] values =
-            [
-                .. columns.Where(c => IsReplaced(path, c.Overrides)).SelectMany(c => c.Overrides.Set)
-                    .Where(set => set.StartsWith(path + "=", StringComparison.Ordinal))
-                    .Select(set => set[(path.Length + 1)..]).Distinct(),
-            ];
-            UsageException.ThrowIf(values.Length > 1, path == "seed"
-                ? $"seed: found {values.Length} values; use --seeds {string.Join(',', values)} instead"
-                : $"{path}: found {values.Length} values, which {option} overrides; use only one of the two");
-            terminal.Error.WriteLines(values.Select(only => $"{path}={only} is ignored: {option} overrides it"));
-        }
+        Check(terminal, columns, "seed", "--seeds");
+        Check(terminal, columns.Where(c => c.Overrides.Duration is not null), "duration", "--duration");
+        Check(
+            terminal, columns.Where(c => c.Overrides.Strategy is not null), "allocation.strategy",
+            "--strategy or --strategies");
     }
 
-    private static bool IsReplaced(string path, ScenarioOverrides overrides) => path switch
+    private static void Check(Terminal terminal, IEnumerable<ComparisonColumn> columns, string path, string option)
     {
-        "duration" => overrides.Duration is not null,
-        "allocation.strategy" => overrides.Strategy is not null,
-        _ => true,
-    };
+        string[] values =
+        [
+            .. columns.SelectMany(c => c.Overrides.Set).Where(s => s.StartsWith(path + "=", StringComparison.Ordinal))
+                .Select(set => set[(path.Length + 1)..]).Distinct(),
+        ];
+        UsageException.ThrowIf(values.Length > 1, path == "seed"
+            ? $"seed: found {values.Length} values; use --seeds {string.Join(',', values)} instead"
+            : $"{path}: found {values.Length} values, which {option} overrides; use only one of the two");
+        terminal.Error.WriteLines(values.Select(only => $"{path}={only} is ignored: {option} overrides it"));
+    }
 }

@@ -96,11 +96,9 @@ internal sealed class SweepCommand(Terminal terminal, ScenarioCatalog catalog)
         UsageException.ThrowIf(parameters is [], "sweep: expected --set path=a,b,c or --vary path=LOW..HIGH");
 
         // Each path[]=value adds another item, so only other paths can contradict themselves.
-        if (parameters.Where(p => !p.Path.EndsWith("[]", StringComparison.Ordinal)).CountBy(p => p.Path)
-            .FirstOrDefault(p => p.Value > 1).Key is string twice)
-        {
-            throw new UsageException($"{twice}: found two lists of values or ranges; expected one");
-        }
+        string? twice = parameters.Where(p => !p.Path.EndsWith("[]", StringComparison.Ordinal)).CountBy(p => p.Path)
+            .FirstOrDefault(p => p.Value > 1).Key;
+        UsageException.ThrowIf(twice is not null, $"{twice}: found two lists of values or ranges; expected one");
 
         string method = parsed.GetValue(_design) ?? "grid";
         int? points = parsed.GetValue(_points);

@@ -14,10 +14,6 @@ internal sealed record SweepPlot(string File, int Over)
     private const int MaxBins = 10;
     private const int LeastInBin = 8;
 
-    /// <summary>Draws a finished sweep.</summary>
-    /// <returns>The exit code.</returns>
-    public int Save(Terminal terminal, ComparisonResult result) => OutputFile.SavePlot(terminal, File, Of(result));
-
     /// <summary>The plot: one panel for each metric.</summary>
     internal RunPlot Of(ComparisonResult result)
     {
@@ -70,24 +66,19 @@ internal sealed record SweepPlot(string File, int Over)
     private BandPanel Panel(ComparisonResult result, SweepAxis axis, MetricComparison metric)
     {
         SweepDesign design = result.Plan.Design!;
-        string title = TitleOf(result, metric.Metric);
         int[] known = [.. Enumerable.Range(0, design.Points.Count).Where(c => metric.Estimates[c].Count > 0)
             .OrderBy(c => axis.Places[c])];
         IGrouping<string, int>[] groups = [.. known.GroupBy(c => OthersOf(design, c))];
-        string name = ComparisonSummary.NameOf(metric.Metric);
+        string label = ComparisonSummary.NameOf(metric.Metric) + UnitOf(metric.Metric);
+        BandPanel PanelOf(params IEnumerable<Band> bands) =>
+            new(TitleOf(result, metric.Metric), axis.Label, label, [.. bands]) { Categories = axis.Categories };
         if (groups.Length == 1 || (design.Method == DesignMethod.Grid && groups.Length <= MaxCurves))
         {
-            return new BandPanel(title, axis.Label, name + UnitOf(metric.Metric),
-            [
-                .. groups.Select(g => new Band(
-                    g.Key, [.. g.Select(c => PointOf(axis.Places[c], metric.Estimates[c]))])
-                {
-                    ShortName = Others(design).Length > 1 ? OthersOf(design, g.First(), withNames: false) : g.Key,
-                }),
-            ])
+            return PanelOf(groups.Select(g => new Band(
+                g.Key, [.. g.Select(c => PointOf(axis.Places[c], metric.Estimates[c]))])
             {
-                Categories = axis.Categories,
-            };
+                ShortName = Others(design).Length > 1 ? OthersOf(design, g.First(), withNames: false) : g.Key,
+            }));
         }
 
         // Other parameters change too: show the trend over all of them.
@@ -96,15 +87,9 @@ internal sealed record SweepPlot(string File, int Over)
         IEnumerable<(double X, double Mean)[]> bins = dots.DistinctBy(d => d.X).Count() <= MaxBins
             ? dots.GroupBy(d => d.X).Select(g => g.ToArray())
             : dots.Index().GroupBy(d => d.Index * max / dots.Length, d => d.Item).Select(g => g.ToArray());
-        return new BandPanel(title, axis.Label, name + UnitOf(metric.Metric),
-        [
-            new Band("mean of settings", [.. bins.Select(bin => PointOf(
-                bin.Average(d => d.X), Estimate.Of([.. bin.Select(d => d.Mean)])))]),
-        ])
-        {
-            Dots = [.. dots.Select(d => new BandPoint(d.X, d.Mean, 0))],
-            Categories = axis.Categories,
-        };
+        var trend = new Band("mean of settings", [.. bins.Select(bin => PointOf(
+            bin.Average(d => d.X), Estimate.Of([.. bin.Select(d => d.Mean)])))]);
+        return PanelOf(trend) with { Dots = [.. dots.Select(d => new BandPoint(d.X, d.Mean, 0))] };
     }
 
     private static BandPoint PointOf(double x, Estimate estimate) =>
@@ -132,7 +117,6 @@ internal sealed record SweepPlot(string File, int Over)
 internal sealed partial record SweepAxis(
     string Label, IReadOnlyList<double> Places, IReadOnlyList<string> Categories)
 {
-    /// <summary>The axis for the values of a parameter at each point.</summary>
     public static SweepAxis Of(string path, IReadOnlyList<string> values)
     {
         Match[] numbers = [.. values.Select(v => Number().Match(v))];

@@ -58,9 +58,8 @@ internal static class InterfaceCommand
 /// program itself.</summary>
 internal static class CommandLines
 {
-    /// <summary>The lines of a command and those below it.</summary>
-    /// <param name="command">The command.</param>
-    /// <param name="above">The commands above it, with a space behind each.</param>
+    /// <summary>The lines of a command and those below it. Each command in <paramref name="above"/> ends in a
+    /// space.</summary>
     public static IEnumerable<string> Of(Command command, string above) => command.Aliases.Prepend(command.Name)
         .Select(name => above + name).SelectMany(name => (string[])
         [

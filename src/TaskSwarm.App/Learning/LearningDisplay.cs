@@ -21,9 +21,7 @@ internal sealed class LearningDisplay(Simulation simulation)
         },
     };
 
-    /// <summary>The status line.</summary>
-    /// <param name="elapsed">Real time since the start.</param>
-    /// <param name="width">Exclusive upper limit of its length.</param>
+    /// <summary>The status line after some real time; shorter than <paramref name="width"/>.</summary>
     public string Line(TimeSpan elapsed, int width)
     {
         if (_log?.Curve() is not { Count: > 0 } curve)

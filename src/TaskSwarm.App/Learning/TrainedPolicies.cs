@@ -35,7 +35,6 @@ internal static class TrainedPolicies
             + $"such as policy-{LearningPlan.AgentsName}.onnx");
     }
 
-    /// <summary>Writes the policies of a run.</summary>
     /// <returns>Null, or the reason why they could not be written.</returns>
     public static string? Write(Terminal terminal, RunResult result, string file)
     {

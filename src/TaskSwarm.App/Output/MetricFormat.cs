@@ -54,9 +54,7 @@ internal sealed record MetricFormat(string Group, string Label, Func<double, str
     private static string Joules(double joules) => Readable.Prefixed(joules, "J", hasGiga: false);
 }
 
-/// <summary>One row of the table of metrics: a value, or the four statistics of a distribution.</summary>
-/// <param name="Format">The metric's format.</param>
-/// <param name="Figures">One value; or mean, median, 95th percentile and maximum.</param>
+/// <summary>A row of the table of metrics: one value; or mean, median, 95th percentile and maximum.</summary>
 internal sealed record MetricRow(MetricFormat Format, IReadOnlyList<double> Figures)
 {
     private static readonly string[] Parts = [".mean", ".p50", ".p95", ".max"];
@@ -64,9 +62,7 @@ internal sealed record MetricRow(MetricFormat Format, IReadOnlyList<double> Figu
     // Metrics common to all runs are the least interesting.
     private static readonly string[] LastGroups = ["tasks", "failures", "network", "kernel"];
 
-    /// <summary>The metrics of a run as rows: first those of its kind, then those common to all runs.</summary>
-    /// <param name="metrics">All metrics.</param>
-    /// <param name="without">Names of metrics that are shown elsewhere.</param>
+    /// <summary>The metrics that are not shown elsewhere: first those of the kind, then those of all runs.</summary>
     public static IReadOnlyList<MetricRow> Of(
         IReadOnlyDictionary<string, double> metrics, IReadOnlyCollection<string> without)
     {

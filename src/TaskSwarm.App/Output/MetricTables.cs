@@ -107,14 +107,8 @@ internal static class MetricTables
         table.AddColumns([.. headers.Zip(widths, (header, width) =>
             new TableColumn($"[grey]{Markup.Escape(header)}[/]").RightAligned().Width(width).NoWrap())]);
 
-        foreach (TableLine line in lines)
-        {
-            table.AddRow([
-                $"  {Markup.Escape(line.Name)} [grey]{Markup.Escape(line.Label)}[/]",
-                .. line.Cells.Select(Markup.Escape)]);
-        }
-
-        console.Write(table);
+        console.Write(table.AddRows(lines.Select(line => line.Cells.Select(Markup.Escape)
+            .Prepend($"  {Markup.Escape(line.Name)} [grey]{Markup.Escape(line.Label)}[/]"))));
     }
 
     /// <summary>A line of a table: a name with a label in grey, and a cell for each column.</summary>

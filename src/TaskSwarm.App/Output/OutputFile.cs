@@ -76,7 +76,6 @@ internal static class OutputFile
     public static string FreeName(string stem, string ending, Func<string, bool> isTaken) => Enumerable
         .Range(2, int.MaxValue - 2).Select(n => $"{stem}-{n}{ending}").Prepend(stem + ending).First(n => !isTaken(n));
 
-    /// <summary>Writes a text file atomically.</summary>
     public static string? WriteText(string path, string text) => Write(path, draft =>
     {
         // File.WriteAllText allocates the space first, and its message for a full disk names only the temporary file.
@@ -107,7 +106,6 @@ internal static class OutputFile
         Interruptible(terminal, file, interrupts => Report(
             terminal, file, WriteStream(file, stream => write(stream, interrupts)), written));
 
-    /// <summary>Writes a binary file atomically.</summary>
     public static string? WriteStream(string path, Action<Stream> write) => Write(path, draft =>
     {
         using FileStream stream = File.Create(draft);
@@ -185,9 +183,7 @@ internal static class OutputFile
 /// <summary>Saves the details of a failure for developers if there is no log file.</summary>
 internal static class FailureDetails
 {
-    /// <summary>Writes a separate file in the system's temporary folder, readable only by the user.</summary>
-    /// <param name="head">The failure in one line.</param>
-    /// <param name="details">The exception with its stack trace.</param>
+    /// <summary>Writes a headline and a stack trace to a temporary file that only the user can read.</summary>
     /// <returns>The file; null if it cannot be written.</returns>
     public static string? Write(string head, string details)
     {

@@ -15,9 +15,7 @@ internal sealed class ProgressDisplay : IDisposable
     private readonly Func<TimeSpan, int, string> _line;
     private readonly Timer? _timer;
 
-    /// <summary>Starts the display.</summary>
-    /// <param name="terminal">The terminal.</param>
-    /// <param name="line">Returns the line, given the real time since the start and the width of the screen.</param>
+    /// <summary>Starts to show a line, made from the real time since the start and the width of the screen.</summary>
     public ProgressDisplay(Terminal terminal, Func<TimeSpan, int, string> line)
     {
         (_terminal, _line) = (terminal, line);
@@ -52,9 +50,7 @@ internal sealed class ProgressDisplay : IDisposable
         if (_timer is not null)
         {
             // Wait for a timer callback in progress: a line drawn after the last message would stay on the screen.
-            using var ended = new ManualResetEvent(false);
-            _timer.Dispose(ended);
-            ended.WaitOne();
+            _timer.DisposeAsync().AsTask().Wait();
             _terminal.Error.Clear();
         }
     }
@@ -85,10 +81,7 @@ internal sealed class RunProgressLine(string name, SimTime end)
 
     private readonly Queue<Sample> _samples = new();
 
-    /// <summary>Formats the line.</summary>
-    /// <param name="progress">The run's progress.</param>
-    /// <param name="elapsed">Real time since its start.</param>
-    /// <param name="width">Exclusive upper limit of the line's length.</param>
+    /// <summary>The line after some real time; shorter than <paramref name="width"/>.</summary>
     public string Of(RunProgress progress, TimeSpan elapsed, int width)
     {
         if (progress.Planning is { } plan)
@@ -177,8 +170,7 @@ internal sealed class TerminationSignals : IDisposable
     private readonly Action _announce;
     private int _asked;
 
-    /// <summary>Registers the signal handlers.</summary>
-    /// <param name="announce">Called once, on any thread, at the first signal.</param>
+    /// <summary>Calls <paramref name="announce"/> once, on any thread, at the first signal.</summary>
     public TerminationSignals(Action announce)
     {
         _announce = announce;

@@ -14,7 +14,6 @@ internal sealed class Terminal
 
     private const int LeastWidth = 40;
 
-    /// <summary>Standard output, for results.</summary>
     public required TextWriter Out { get; init; }
 
     /// <summary>Standard error, for messages; on an interactive terminal with a status line below them.</summary>
@@ -184,6 +183,9 @@ internal static class TextWriters
 
     public static Grid AddRows(this Grid grid, IEnumerable<Spectre.Console.Rendering.IRenderable[]> rows) =>
         rows.Aggregate(grid, (all, row) => all.AddRow(row));
+
+    public static Table AddRows(this Table table, IEnumerable<IEnumerable<string>> markup) =>
+        markup.Aggregate(table, (all, row) => all.AddRow(row.ToArray()));
 }
 
 /// <summary>The screen behind standard error. .NET reports only the width of standard output, which may be a

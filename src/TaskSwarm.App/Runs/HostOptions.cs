@@ -23,19 +23,16 @@ internal sealed class HostOptions
     /// <summary>Whether the run is held to the clock.</summary>
     public bool IsPaced(ParseResult parsed) => parsed.GetValue(_pace) is not null;
 
-    /// <summary>Number of worker threads; null if not given.</summary>
     public int? Workers(ParseResult parsed) => parsed.GetValue(_workers);
 
-    /// <summary>Number of regions; null if not given.</summary>
     public int? Regions(ParseResult parsed) => parsed.GetValue(_regions);
 
     public HostSettings Read(ParseResult parsed)
     {
         HostKind host = Enum.Parse<HostKind>(parsed.GetValue(_host) ?? "actors", ignoreCase: true);
-        if (host == HostKind.Sequential && IsPaced(parsed))
-        {
-            throw new UsageException("--pace: the sequential host cannot be paced; expected no --host sequential");
-        }
+        UsageException.ThrowIf(
+            host == HostKind.Sequential && IsPaced(parsed),
+            "--pace: the sequential host cannot be paced; expected no --host sequential");
 
         int workers = host == HostKind.Sequential ? 1 : parsed.GetValue(_workers) ?? Environment.ProcessorCount;
         return new HostSettings(host, workers, parsed.GetValue(_regions) ?? workers)

@@ -3,18 +3,14 @@ using TaskSwarm.Kernel.Tasks;
 
 namespace TaskSwarm.App.Runs;
 
-/// <summary>A command that a summary suggests.</summary>
-/// <param name="Purpose">What it is good for, in a word or two.</param>
-/// <param name="Words">Its arguments.</param>
+/// <summary>A command that a summary suggests: what it is good for, in a word or two, and its arguments.</summary>
 internal sealed record NextStep(string Purpose, IReadOnlyList<string> Words);
 
 /// <summary>What to do after a run: commands that work for it as they stand.</summary>
 internal static class NextSteps
 {
-    /// <summary>The steps that a stored run allows.</summary>
-    /// <param name="report">The run.</param>
-    /// <param name="store">The store option; null for the user's default store.</param>
-    /// <param name="further">Steps that only the command which made the run knows.</param>
+    /// <summary>The steps that a stored run allows, with further ones that only the command which made it
+    /// knows.</summary>
     public static IEnumerable<NextStep> Of(RunReport report, string? store, IReadOnlyList<NextStep> further)
     {
         if (!report.IsStored || report.Trouble is not null)

@@ -104,7 +104,14 @@ internal sealed class RunCommand(Terminal terminal, ScenarioCatalog catalog)
     private int Make(ParseResult parsed, RunOptions options)
     {
         using TelemetryExport? export = TelemetryOptions.Start(parsed.GetValue(_otlp));
-        return new ScenarioRun(terminal, catalog, options, JobClient.Detaches(parsed, _detach, options.Nodes)).Make();
+        bool json = parsed.GetValue(_format) == "json", detaches = JobClient.Detaches(parsed, _detach, options.Nodes);
+        var output = new RunOutput(terminal, json, parsed.GetValue(_all), options.Store)
+        {
+            Nodes = options.Nodes,
+            IsStrict = parsed.GetValue(_strict),
+            PlanAdvice = file => NextSteps.FromPlan(terminal, options, file),
+        };
+        return new ScenarioRun(terminal, catalog, options, output, detaches).Make();
     }
 
     private RunOptions Read(ParseResult parsed)
@@ -132,38 +139,21 @@ internal sealed class RunCommand(Terminal terminal, ScenarioCatalog catalog)
                     IsVerbose = log.Level <= LogEventLevel.Information,
                 }
                 : null,
-            Json = parsed.GetValue(_format) == "json",
-            ShowsAll = parsed.GetValue(_all),
-            IsStrict = parsed.GetValue(_strict),
             IsWatched = parsed.GetValue(_view),
             Plot = parsed.GetValue(_plot),
             Plan = parsed.GetValue(_plan),
             Store = parsed.GetValue(_store),
-            Keep = parsed.GetValue(_keep) switch
-            {
-                "snapshots" => RunKeep.Snapshots,
-                "summary" => RunKeep.Summary,
-                _ => RunKeep.Events,
-            },
+            Keep = Enum.Parse<RunKeep>(parsed.GetValue(_keep) ?? "events", ignoreCase: true),
         };
     }
 }
 
-/// <summary>The options of <c>run</c>.</summary>
 internal sealed record RunOptions(string File, ScenarioOverrides Overrides, HostSettings Host, LogSettings Log)
 {
     /// <summary>For a table of orders: that of vehicles, how to read both, and the options that say so.</summary>
     public (string? Vehicles, TableChoices? Choices, string[] Words) Tables { get; init; } = (null, null, []);
 
     public FleetChanges Fleet { get; init; } = new([]);
-
-    /// <summary>Whether to print one JSON object instead of a summary.</summary>
-    public bool Json { get; init; }
-
-    public bool ShowsAll { get; init; }
-
-    /// <inheritdoc cref="RunOutput.IsStrict"/>
-    public bool IsStrict { get; init; }
 
     public bool IsWatched { get; init; }
 
@@ -186,27 +176,19 @@ internal sealed record RunOptions(string File, ScenarioOverrides Overrides, Host
 }
 
 /// <summary>One run from the command line: validates the input, shows progress, and reports the result.</summary>
-internal sealed class ScenarioRun(Terminal terminal, ScenarioCatalog catalog, RunOptions options, bool detaches)
+internal sealed class ScenarioRun(
+    Terminal terminal, ScenarioCatalog catalog, RunOptions options, RunOutput output, bool detaches)
 {
-    private readonly RunOutput _output = new(terminal, options.Json, options.ShowsAll, options.Store)
-    {
-        Nodes = options.Nodes,
-        IsStrict = options.IsStrict,
-        PlanAdvice = file => NextSteps.FromPlan(terminal, options, file),
-    };
-
-    /// <summary>Executes the run.</summary>
     /// <returns>The exit code.</returns>
     /// <exception cref="UsageException">The options cannot be fulfilled; nothing was started.</exception>
     public int Make()
     {
-        if (options.IsWatched && (options.Store == StoreOption.None || options.Keep != RunKeep.Events))
-        {
-            throw new UsageException(options.Store == StoreOption.None
-                ? "--view: the page reads the run from its store; expected no --store none"
-                : $"--view: the page shows the run's events; expected no --keep {RunArchive.Word(options.Keep)}");
-        }
-
+        UsageException.ThrowIf(
+            options is { IsWatched: true, Store: StoreOption.None },
+            "--view: the page reads the run from its store; expected no --store none");
+        UsageException.ThrowIf(
+            options is { IsWatched: true, Keep: not RunKeep.Events },
+            $"--view: the page shows the run's events; expected no --keep {options.Keep.Word()}");
         OutputFile.RequirePlot(options.Plot);
         OutputFile.Require(options.Plan, mayReplace: true, "--plan");
         OutputFile.Require(options.TrainedPolicy, mayReplace: true, "--out");
@@ -263,11 +245,9 @@ internal sealed class ScenarioRun(Terminal terminal, ScenarioCatalog catalog, Ru
             TrainedPolicies.Objection(catalog, options, text) ?? ScenarioCommands.Problems(loaded, read));
 
         // Check before the run, which may take long, whether the requested outputs are possible.
-        if (options.Plan is not null && !simulation.CreateReaders().OfType<IPlanSource>().Any())
-        {
-            throw new UsageException(
-                $"--plan: scenarios of kind {simulation.Kind} have no plan to write");
-        }
+        UsageException.ThrowIf(
+            options.Plan is not null && !simulation.CreateReaders().OfType<IPlanSource>().Any(),
+            $"--plan: scenarios of kind {simulation.Kind} have no plan to write");
 
         LearningDisplay? learning = null;
         if (options.TrainedPolicy is { } policy)
@@ -299,12 +279,12 @@ internal sealed class ScenarioRun(Terminal terminal, ScenarioCatalog catalog, Ru
             using var client = new JobClient(terminal, options.Nodes!);
             terminal.Error.WriteIfAny(DivisionAdvice.For(simulation, options.Nodes!));
             var job = new JobOrder(null, cluster!.Order(spec, scenario) with { Store = null });
-            return client.Detach(new(new(spec.Id, "run", simulation.Name), [], job), options.Json, options.Store);
+            return client.Detach(new(new(spec.Id, "run", simulation.Name), [], job), output.IsJson, options.Store);
         }
 
         int Execute() => Report(cluster is not null
             ? cluster.Make(request, cluster.Order(spec, scenario), simulation)
-            : _output.Follow(
+            : output.Follow(
                 request, simulation,
                 followed => archive?.RunAsync(loaded, followed) ?? Task.FromResult(service.Run(simulation, followed)),
                 learning is null ? null : learning.Line));
@@ -316,9 +296,9 @@ internal sealed class ScenarioRun(Terminal terminal, ScenarioCatalog catalog, Ru
     /// <summary>JSON has the output to itself, and scripts expect no other text unless something is wrong.</summary>
     private void Brief(string[] lines)
     {
-        if (lines.Any(line => !options.Json || line.StartsWith("  warning", StringComparison.Ordinal)))
+        if (lines.Any(line => !output.IsJson || line.StartsWith("  warning", StringComparison.Ordinal)))
         {
-            (options.Json || detaches ? terminal.Error : terminal.Out).WriteLines([.. lines, ""]);
+            (output.IsJson || detaches ? terminal.Error : terminal.Out).WriteLines([.. lines, ""]);
         }
     }
 
@@ -349,7 +329,7 @@ internal sealed class ScenarioRun(Terminal terminal, ScenarioCatalog catalog, Ru
         Try(options.Plan, file => report.Result.Reader<IPlanSource>() is IPlanSource plans
             ? OutputFile.WriteText(file, plans.PlanJson())
             : "the node that had the plan was lost; repeat the run");
-        int code = _output.Show(
+        int code = output.Show(
             report, options.Log.File,
             options.Fleet.Run is string earlier
                 ? [new("changes", ["diff", earlier, report.Run, .. ShellCommand.StoreWithoutPassword(options.Store)])]

@@ -19,9 +19,7 @@ internal static class RunJson
 
     public static string Text(object json) => JsonSerializer.Serialize(json, Indented);
 
-    /// <summary>The object for a failed command.</summary>
-    /// <param name="errors">The errors, one per line.</param>
-    /// <param name="code">The exit code: invalid input or failure.</param>
+    /// <summary>The object for a failed command, whose exit code tells invalid input from a failure.</summary>
     public static string Refused(IEnumerable<string> errors, int code) => Text(
         new { version = RunReport.Version, outcome = code == ExitCode.Usage ? "refused" : "failed", errors });
 

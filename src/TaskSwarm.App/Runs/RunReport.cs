@@ -42,7 +42,6 @@ internal sealed record RunReport(string Run, StoredEnding Ending)
         _ => "completed",
     };
 
-    /// <summary>What the run did not achieve.</summary>
     public Shortfall Shortfall => Shortfall.Of(Result);
 
     /// <summary>What was late, a line each.</summary>
@@ -90,6 +89,8 @@ internal sealed record RunReport(string Run, StoredEnding Ending)
 /// default one.</summary>
 internal sealed class RunOutput(Terminal terminal, bool json, bool all, string? store)
 {
+    public bool IsJson => json;
+
     /// <summary>Whether a finding of the audit, a shortfall or lateness makes the exit code 1.</summary>
     public bool IsStrict { get; init; }
 

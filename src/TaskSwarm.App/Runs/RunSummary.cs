@@ -6,7 +6,6 @@ using Fact = (string Name, string Value);
 
 namespace TaskSwarm.App.Runs;
 
-/// <summary>The text summary of a run.</summary>
 internal static class RunSummary
 {
     private const int MaxListed = 10;
@@ -316,9 +315,7 @@ internal static class RunSummary
         }
     }
 
-    /// <summary>What limited the result or the speed, one paragraph of markup each.</summary>
-    /// <param name="result">The run's result.</param>
-    /// <param name="isSlow">Whether the speed of the simulation is of interest.</param>
+    /// <summary>What limited the result, or the speed of a slow run; one paragraph of markup each.</summary>
     private static IEnumerable<string> Hints(RunResult result, bool isSlow)
     {
         string[] advice = [.. result.Readers.OfType<IAdviceSource>().SelectMany(r => r.Advice)];

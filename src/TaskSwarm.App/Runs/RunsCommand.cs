@@ -135,7 +135,7 @@ internal static class RunListText
         Add("started", When(record.StartedAt) + (record.EndedAt is DateTimeOffset end ? $", ended {When(end)}" : ""));
         Add("version", record.Version);
         Add("scenario hash", record.ScenarioHash);
-        Add("kept", RunArchive.Word(record.Keep));
+        Add("kept", record.Keep.Word());
         string perEvent = record.Events == 0
             ? ""
             : $", {Readable.Digits((double)record.Bytes / record.Events)} bytes per event";
@@ -183,7 +183,7 @@ internal static class RunListText
         ["ended"] = run.EndedAt?.UtcDateTime.ToString("O", CultureInfo.InvariantCulture),
         ["version"] = run.Version,
         ["scenarioHash"] = run.ScenarioHash,
-        ["keep"] = RunArchive.Word(run.Keep),
+        ["keep"] = run.Keep.Word(),
         ["parent"] = run.Parent,
         ["sharedEpochs"] = run.ForkEpoch,
         ["digest"] = run.Digest,

@@ -23,11 +23,7 @@ internal static class ShellCommand
         Of(["replay", run, "--verify", .. StoreWithoutPassword(store)]);
 
     /// <summary>How to resume a stored run, in lines. They have no password, since terminals are logged and shared.
-    /// </summary>
-    /// <param name="terminal">Knows how the program was started.</param>
-    /// <param name="run">Its id.</param>
-    /// <param name="store">The store option; null for the user's default store.</param>
-    /// <param name="nodes">The nodes that executed it; null for this process.</param>
+    /// Nodes of null stand for this process.</summary>
     public static IReadOnlyList<string> ResumeHint(
         Terminal terminal, string run, string? store, ClusterRunSettings? nodes)
     {

@@ -28,10 +28,7 @@ internal sealed class StoreOption : Option<string?>
     /// <exception cref="StoreException">The value is no address.</exception>
     public static StoreAddress AddressOf(string? uri) => uri is null ? StoreAddress.OfUser() : StoreAddress.Parse(uri);
 
-    /// <summary>Opens a store.</summary>
-    /// <param name="terminal">Receives messages about database problems.</param>
-    /// <param name="uri">The store's address; null for the user's default store.</param>
-    /// <param name="create">Whether to create a missing store.</param>
+    /// <summary>Opens a store, the user's default one for null, and reports its troubles on the terminal.</summary>
     /// <exception cref="StoreException">The store cannot be opened.</exception>
     public static Task<RunStore> OpenAsync(Terminal terminal, string? uri, bool create) => RunStore.OpenAsync(
         AddressOf(uri), new StoreOptions { CreateIfMissing = create, OnTrouble = terminal.Error.WriteLine });

@@ -94,9 +94,7 @@ internal sealed class DataCommand(Terminal terminal)
 /// <summary>Gets a data set when a scenario first needs it.</summary>
 internal static class MissingData
 {
-    /// <summary>Loads a scenario, and installs the data sets that it lacks.</summary>
-    /// <param name="terminal">The terminal, which may not be interactive.</param>
-    /// <param name="load">Loads the scenario; called again after each download.</param>
+    /// <summary>Loads a scenario, and again after installing each data set that it lacks.</summary>
     public static ScenarioResult Load(Terminal terminal, Func<ScenarioResult> load)
     {
         var tried = new HashSet<string>(StringComparer.Ordinal);

@@ -31,9 +31,8 @@ internal static class DataSetDownload
         }
     }
 
-    /// <summary>Installs MNIST.</summary>
-    /// <param name="from">The folder with the four files, compressed (.gz) or not; null to download them.</param>
-    /// <param name="tell">Receives what is downloaded.</param>
+    /// <summary>Installs MNIST from a folder with its four files, compressed (.gz) or not; null downloads
+    /// them.</summary>
     /// <exception cref="InvalidDataException">A file cannot be had, has other contents, or cannot be written.
     /// </exception>
     public static void InstallMnist(string? from, Action<string> tell)
@@ -51,10 +50,8 @@ internal static class DataSetDownload
         }
     }
 
-    /// <summary>Installs a public file.</summary>
-    /// <param name="set">The data set.</param>
-    /// <param name="from">A copy, or a folder with one; null for that of the environment, or else a download.</param>
-    /// <param name="tell">Receives what is downloaded.</param>
+    /// <summary>Installs a public file from a copy or a folder with one; for null, from that of the environment, or
+    /// else by a download.</summary>
     /// <exception cref="InvalidDataException">No source has it, or it cannot be written.</exception>
     public static void Install(PublicData set, string? from, Action<string> tell)
     {

@@ -134,13 +134,8 @@ internal static class ScenarioCommands
         catalog.Importers.FirstOrDefault(i => !hasOther && i.Recognises(file))
         ?? catalog.Importers.FirstOrDefault(i => isTable && i.ReadsTables);
 
-    /// <summary>The text of a scenario, or the scenario made of a table or of a file that an importer knows.
-    /// </summary>
-    /// <param name="terminal">Receives what was assumed.</param>
-    /// <param name="catalog">The importers.</param>
-    /// <param name="file">The scenario or table.</param>
-    /// <param name="other">The table that belongs to it, such as one of vehicles.</param>
-    /// <param name="choices">How to read both.</param>
+    /// <summary>The text of a scenario, or the scenario made of a table or of a file that an importer knows. Reports
+    /// what was assumed. The other table is, for example, one of vehicles.</summary>
     public static ImportResult ReadText(
         Terminal terminal, ScenarioCatalog catalog, string file, string? other, TableChoices? choices) =>
         Require(terminal, Read(catalog, file, other, choices), file);
@@ -200,10 +195,8 @@ internal static class ScenarioCommands
             terminal.Out.WriteLine($"{kind.Name}: {kind.Description}");
             IEnumerable<string> strategies = kind.StrategiesFrom(catalog.Strategies).Select(s => s.Name);
             terminal.Out.WriteLine($"  strategies: {string.Join(", ", strategies)}");
-            if (ShippedScenarios.NamesOf(kind.Name) is [_, ..] names)
-            {
-                terminal.Out.WriteLine($"  scenarios: {string.Join(", ", names)}");
-            }
+            string[] names = ShippedScenarios.NamesOf(kind.Name);
+            terminal.Out.WriteIfAny(names is [] ? null : $"  scenarios: {string.Join(", ", names)}");
         }
 
         return ExitCode.Done;
@@ -261,13 +254,6 @@ internal static class ScenarioCommands
         }
     }
 
-    /// <summary>The problems of a scenario, one per line, and a line with the number of those not listed.</summary>
     public static IReadOnlyList<string> Problems(ScenarioResult result) =>
-        Problems(result.Problems, result.ProblemCount - result.Problems.Count);
-
-    public static IReadOnlyList<string> Problems(IEnumerable<Problem> problems, int unlisted)
-    {
-        IEnumerable<string> listed = problems.Select(p => p.ToString());
-        return [.. unlisted > 0 ? listed.Append($"and {Readable.Of(unlisted, "more problem")}") : listed];
-    }
+        Readable.Problems(result.Problems, result.ProblemCount - result.Problems.Count);
 }

@@ -19,9 +19,8 @@ internal static class ShippedScenarios
     public static string AsTyped(string file) =>
         Path.GetDirectoryName(Path.GetDirectoryName(file)) == Folder ? NameOf(file) : file;
 
-    /// <summary>Lets a command's only argument be a scenario's name in place of a file.</summary>
-    /// <param name="command">The command.</param>
-    /// <param name="severalAreRuns">Whether several values are ids of runs, which may look like names.</param>
+    /// <summary>Lets a command's only argument be a scenario's name in place of a file. Several values may instead be
+    /// ids of runs, which can look like names.</summary>
     public static Command ByName(Command command, bool severalAreRuns = false)
     {
         if (!Exist)

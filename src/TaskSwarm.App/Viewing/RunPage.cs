@@ -11,13 +11,8 @@ internal sealed class RunPage(Terminal terminal, PageServer server) : IDisposabl
 {
     private static readonly TimeSpan BetweenLooks = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>Starts to serve the page.</summary>
-    /// <param name="terminal">Receives the address.</param>
-    /// <param name="catalog">The kinds of scenarios and strategies.</param>
-    /// <param name="archive">The runs.</param>
-    /// <param name="store">The store option; null for the user's default store.</param>
-    /// <param name="runs">The ids of the runs that are shown at first; none for the start page.</param>
-    /// <param name="port">The TCP port; null for any free port.</param>
+    /// <summary>Serves the page with some runs, or the start page without any. A store of null is the user's default
+    /// one, a port of null any free one.</summary>
     /// <exception cref="UsageException">The port cannot be used.</exception>
     public static RunPage Start(
         Terminal terminal, ScenarioCatalog catalog, RunArchive archive, string? store, IReadOnlyList<string> runs,
@@ -103,7 +98,6 @@ internal static class Browser
 
     public static bool IsHere => IsAtHand(Environment.GetEnvironmentVariable);
 
-    /// <summary>Opens an address.</summary>
     /// <returns>Whether a browser was asked to; false on a machine without a screen.</returns>
     public static bool Open(Uri address)
     {

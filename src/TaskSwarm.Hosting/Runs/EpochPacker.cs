@@ -25,7 +25,6 @@ internal sealed class EpochPacker(StorageSettings settings, RunKeep keep, long l
     /// <summary>Whether the current epoch has no windows.</summary>
     public bool IsEmpty => _first == 0;
 
-    /// <summary>Adds a window.</summary>
     /// <returns>Whether the epoch should be closed now.</returns>
     public bool Add(in WindowCommit commit, Kernel.World.WorldView? world)
     {

@@ -10,12 +10,8 @@ internal sealed class PersistedRun
     private readonly Lazy<StoredEnding?> _ending;
     private readonly bool _isForeign;
 
-    /// <summary>Prepares a run for reading.</summary>
-    /// <param name="record">Its row, with blobs.</param>
-    /// <param name="description">Its description.</param>
-    /// <param name="loader">Loads the run's scenarios.</param>
-    /// <param name="former">How its windows are laid out; null if as by this version.</param>
-    /// <param name="formerEnding">The same for its ending.</param>
+    /// <summary>Takes a row with its blobs, and the layouts of windows and ending; null if as by this
+    /// version.</summary>
     public PersistedRun(
         RunRecord record, RunDescription description, ScenarioLoader loader, FormerLayout? former = null,
         FormerLayout? formerEnding = null)
@@ -40,10 +36,8 @@ internal sealed class PersistedRun
             () => record.Ending.IsEmpty ? null : StoredEnding.OfData(Simulation, record.Ending, formerEnding));
     }
 
-    /// <summary>The run's row.</summary>
     public RunRecord Record { get; }
 
-    /// <summary>The data needed to repeat the run.</summary>
     public RunDescription Description { get; }
 
     /// <summary>How its windows are laid out; null if as by this version.</summary>
@@ -58,9 +52,7 @@ internal sealed class PersistedRun
     /// it.</summary>
     public Simulation Simulation => _simulation.Value;
 
-    /// <summary>Reads a window of the run.</summary>
-    /// <param name="window">The window.</param>
-    /// <param name="withMessages">Whether to read the messages, which are most of it.</param>
+    /// <summary>Reads a window, with or without the messages, which are most of it.</summary>
     /// <exception cref="RunArchiveException">It holds events or messages of a program that this one does not know, and
     /// the run does not describe them.</exception>
     public WindowRecord Read(ReadOnlyMemory<byte> window, bool withMessages = true)
@@ -82,7 +74,7 @@ internal sealed class PersistedRun
     /// <summary>Which data were not stored, as a sentence for users; null if all were.</summary>
     public string? Gap => HasEvents
         ? null
-        : $"Run {Record.Id} was stored without its events (--keep {RunArchive.Word(Record.Keep)}).";
+        : $"Run {Record.Id} was stored without its events (--keep {Record.Keep.Word()}).";
 
     /// <summary>Whether the run has ended; otherwise it can be resumed.</summary>
     public bool HasEnded => Record.State is RunState.Completed or RunState.Failed;

@@ -25,17 +25,9 @@ internal class BackgroundRecorder : IRunRecorder
         _ => resume(), CancellationToken.None, TaskContinuationOptions.ExecuteSynchronously, TaskScheduler.Default);
 }
 
-/// <summary>
-/// Writes a run to a store while it is executed. When a run is resumed, windows that are already stored are compared
-/// instead of written; snapshots are saved at the ends of their epochs as well.
-/// </summary>
-/// <param name="creating">The writer; the run starts without waiting for it.</param>
-/// <param name="kind">The assembly of the run's kind.</param>
-/// <param name="keep">How much is stored.</param>
-/// <param name="sampling">When positions are stored.</param>
-/// <param name="settings">How often to commit.</param>
-/// <param name="past">What is stored and will be repeated.</param>
-/// <param name="stop">Stops the run after its current window.</param>
+/// <summary>Writes a run to a store while it is executed. When a run is resumed, windows that are already stored are
+/// compared instead of written; snapshots are saved at the ends of their epochs as well. The run starts without waiting
+/// for its writer; <paramref name="stop"/> ends it after the current window.</summary>
 internal sealed class StoreRecorder(
     Task<RunWriter> creating, Assembly kind, RunKeep keep, Sampling sampling, StorageSettings settings, RunPast past,
     Action stop) : BackgroundRecorder
@@ -55,7 +47,6 @@ internal sealed class StoreRecorder(
     /// <summary>Receives a sentence for the user about how the run goes on.</summary>
     public Action<string> Notice { get; init; } = static _ => { };
 
-    /// <summary>The store's failure; null if there is none.</summary>
     public StoreException? Failure { get; private set; }
 
     /// <summary>The last window of the first epoch that differs from the stored one; null if none does.</summary>
@@ -214,27 +205,18 @@ internal sealed class StoreRecorder(
 }
 
 /// <summary>Compares a repeated run with the stored one, window by window.</summary>
-internal sealed class VerifyRecorder : BackgroundRecorder
+/// <param name="epochs">The stored epochs, starting with that of the first window.</param>
+/// <param name="original">The stored run. If it has ended, no further windows may follow.</param>
+/// <param name="from">The end of the previous window.</param>
+/// <param name="stop">Stops the run after its current window.</param>
+internal sealed class VerifyRecorder(
+    IAsyncEnumerator<EpochBlock> epochs, PersistedRun original, SimTime from, Action stop) : BackgroundRecorder
 {
-    private readonly IAsyncEnumerator<EpochBlock> _epochs;
-    private readonly PersistedRun _run;
-    private readonly Action _stop;
     private readonly WindowCodec _codec = new();
     private readonly StateWriter _made = new();
     private EpochBlock? _epoch;
     private IEnumerator<ReadOnlyMemory<byte>>? _windows;
-    private SimTime _lastEnd;
-
-    /// <summary>Creates a recorder for the windows of some epochs.</summary>
-    /// <param name="epochs">The stored epochs, starting with that of the first window.</param>
-    /// <param name="run">The stored run. If it has ended, no further windows may follow.</param>
-    /// <param name="from">The end of the previous window.</param>
-    /// <param name="stop">Stops the run after its current window.</param>
-    public VerifyRecorder(IAsyncEnumerator<EpochBlock> epochs, PersistedRun run, SimTime from, Action stop)
-    {
-        (_epochs, _run, _lastEnd, _stop) = (epochs, run, from, stop);
-        Ready = NextEpochAsync();
-    }
+    private SimTime _lastEnd = from;
 
     /// <summary>The first difference; null if there is none.</summary>
     public Mismatch? Mismatch { get; private set; }
@@ -250,13 +232,13 @@ internal sealed class VerifyRecorder : BackgroundRecorder
     public Exception? Failure { get; private set; }
 
     /// <summary>The next stored window that was not repeated; null if there is none.</summary>
-    public long? NextStored => _epoch is null ? null : _run.HasEvents && _windows is not null
+    public long? NextStored => _epoch is null ? null : original.HasEvents && _windows is not null
         ? WindowCodec.ReadBounds(_windows.Current).Number
         : _epoch.FirstWindow;
 
     public override void OnWindow(RunCore run, in WindowCommit commit)
     {
-        bool sampled = _run.Description.Sampling.IsDue(_lastEnd, commit.Window.End);
+        bool sampled = original.Description.Sampling.IsDue(_lastEnd, commit.Window.End);
         _lastEnd = commit.Window.End;
         if (Mismatch is not null || Failure is not null)
         {
@@ -265,20 +247,19 @@ internal sealed class VerifyRecorder : BackgroundRecorder
 
         if (_epoch is null)
         {
-            if (_run.HasEnded)
+            if (original.HasEnded)
             {
                 Found(new Mismatch(
                     commit.Window.Number, commit.Window.Start, null, "end of the run", "no more windows",
                     commit.Window.ToString()));
             }
 
-            _stop();
+            stop();
             return;
         }
 
         Windows++;
-        bool last;
-        if (_run.HasEvents)
+        if (original.HasEvents)
         {
             _made.Clear();
             _codec.Write(_made, commit, sampled ? run.World : null);
@@ -286,9 +267,9 @@ internal sealed class VerifyRecorder : BackgroundRecorder
             if (!_made.Written.Span.SequenceEqual(stored.Span))
             {
                 if (Mismatch.Find(
-                    WindowCodec.Read(stored, _run.Former), WindowCodec.Read(_made.Written),
+                    WindowCodec.Read(stored, original.Former), WindowCodec.Read(_made.Written),
                     id => (uint)id.Index < (uint)run.Cells.Count ? run.Cells[id.Index].Name : id.ToString(),
-                    hasSameLayout: _run.Former is null) is Mismatch found)
+                    hasSameLayout: original.Former is null) is Mismatch found)
                 {
                     Found(found);
                     return;
@@ -296,15 +277,9 @@ internal sealed class VerifyRecorder : BackgroundRecorder
 
                 HasEqualDigests = false;
             }
-
-            last = !_windows.MoveNext();
-        }
-        else
-        {
-            last = commit.Window.Number >= _epoch!.LastWindow;
         }
 
-        if (last)
+        if (original.HasEvents ? !_windows!.MoveNext() : commit.Window.Number >= _epoch.LastWindow)
         {
             EndEpoch(commit);
         }
@@ -327,28 +302,29 @@ internal sealed class VerifyRecorder : BackgroundRecorder
     private void Found(Mismatch mismatch)
     {
         Mismatch = mismatch;
-        _stop();
+        stop();
     }
 
-    private async Task NextEpochAsync()
+    /// <summary>Reads the next stored epoch; the caller reads the first before the run starts.</summary>
+    public async Task NextEpochAsync()
     {
         try
         {
-            _epoch = await _epochs.MoveNextAsync() ? _epochs.Current : null;
-            if (_epoch is not null && _run.HasEvents)
+            _epoch = await epochs.MoveNextAsync() ? epochs.Current : null;
+            if (_epoch is not null && original.HasEvents)
             {
                 _windows = WindowCodec.Split(_epoch).GetEnumerator();
                 _windows.MoveNext();
             }
-            else if (_epoch is null && !_run.HasEnded)
+            else if (_epoch is null && !original.HasEnded)
             {
-                _stop();
+                stop();
             }
         }
         catch (Exception e) when (e is StoreException or InvalidOperationException)
         {
             Failure = e;
-            _stop();
+            stop();
         }
     }
 }

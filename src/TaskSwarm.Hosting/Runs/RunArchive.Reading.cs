@@ -61,13 +61,8 @@ internal sealed partial class RunArchive
             is StoredState snapshot ? run.Timeline.ResultAt(snapshot)
         : null;
 
-    /// <summary>Verifies the stored data of a run, repeats the run, and compares the results.</summary>
-    /// <param name="run">The run.</param>
-    /// <param name="from">Where to start: at the latest snapshot before this time; zero for the start of the
-    /// run.</param>
-    /// <param name="host">The host settings; may differ from the original run's.</param>
-    /// <param name="started">Called before the first window with the run's progress.</param>
-    /// <param name="cancellation">Stops the run between two windows.</param>
+    /// <summary>Verifies the stored data of a run, repeats it on any host, and compares the results. It begins at the
+    /// latest snapshot before <paramref name="from"/>; for zero, at the start.</summary>
     /// <exception cref="StoreException">The stored data are damaged or cannot be read.</exception>
     /// <exception cref="RunArchiveException">The digests differ, perhaps only by the events' layout.</exception>
     public async Task<Verification> VerifyAsync(
@@ -86,7 +81,7 @@ internal sealed partial class RunArchive
             .GetAsyncEnumerator(CancellationToken.None);
         VerifyRecorder? recorder =
             run.Record.Keep == RunKeep.Summary ? null : new VerifyRecorder(epochs, run, past.From, stop.Cancel);
-        await (recorder?.Ready ?? Task.CompletedTask);
+        await (recorder?.NextEpochAsync() ?? Task.CompletedTask);
         RunCore core = run.Timeline.Open(
             past, host.FirstRegions, _ => recorder ?? new BackgroundRecorder(), stop.Token);
         RunResult result = service.Carry(core, host, started, stop.Token);
@@ -131,13 +126,9 @@ internal sealed partial class RunArchive
     {
         var past = new RunPast([], []) { Snapshot = snapshot };
         long first = (snapshot?.Epoch ?? 0) + 1;
-        await foreach (EpochBlock epoch in store.ReadEpochsAsync(holder, first, cancellation))
+        await foreach (EpochBlock epoch in
+            store.ReadEpochsAsync(holder, first, cancellation).TakeWhile(e => e.Number <= lastEpoch))
         {
-            if (epoch.Number > lastEpoch)
-            {
-                break;
-            }
-
             past.Epochs.Add(new KnownEpoch(epoch.Number, epoch.LastWindow, epoch.Digest));
             past.Inputs.AddRange(RunPast.InputsOf(run, epoch));
         }
@@ -156,11 +147,8 @@ internal sealed partial class RunArchive
         return state;
     }
 
-    /// <summary>How data of a run are laid out; null if as by this version.</summary>
-    /// <param name="run">The run.</param>
-    /// <param name="layout">The id of their layout; null if the first version stored them.</param>
-    /// <param name="current">How this version would lay them out.</param>
-    /// <param name="cancellation">Cancels the reading.</param>
+    /// <summary>How data of a run are laid out, by the id of their layout, which is null if the first version stored
+    /// them; null if as by this version.</summary>
     /// <exception cref="StoreCorruptException">The store does not have the layout.</exception>
     private async Task<FormerLayout?> FormerAsync(
         RunRecord run, string? layout, StoredLayout current, CancellationToken cancellation)

@@ -7,10 +7,6 @@ using TaskSwarm.Scenarios.Format;
 namespace TaskSwarm.Hosting.Runs;
 
 /// <summary>The runs of a store: executes new ones; shows, verifies, resumes and forks stored ones.</summary>
-/// <param name="store">The store.</param>
-/// <param name="loader">Loads scenarios.</param>
-/// <param name="service">Executes runs.</param>
-/// <param name="settings">How often to commit.</param>
 internal sealed partial class RunArchive(
     RunStore store, ScenarioLoader loader, RunService service, StorageSettings? settings = null)
 {
@@ -18,12 +14,7 @@ internal sealed partial class RunArchive(
 
     public RunStore Store => store;
 
-    /// <summary>The command line's word for how much of a run is stored.</summary>
-    public static string Word(RunKeep keep) => keep.Word();
-
-    /// <summary>Executes and stores a run of a scenario.</summary>
-    /// <param name="loaded">The scenario, loaded without errors.</param>
-    /// <param name="request">The options of the run.</param>
+    /// <summary>Executes and stores a run of a scenario that was loaded without errors.</summary>
     /// <exception cref="StoreException">The store could not create the run.</exception>
     public Task<RecordedRun> RunAsync(ScenarioResult loaded, RunRequest request)
     {
@@ -35,9 +26,8 @@ internal sealed partial class RunArchive(
     }
 
     /// <summary>Resumes an interrupted run. If another version has begun it and this one decides otherwise, or stores
-    /// its events otherwise, the run is made anew from its start, as another one.</summary>
-    /// <param name="run">The run.</param>
-    /// <param name="request">The options; the file and how much is stored are taken from the run.</param>
+    /// its events otherwise, the run is made anew from its start, as another one. Its file and how much is stored are
+    /// taken from the run, not from the request.</summary>
     /// <exception cref="StoreException">The store could not read or write the run.</exception>
     /// <exception cref="RunArchiveException">The stored run is not the one that the same version makes.</exception>
     public async Task<RecordedRun> ResumeAsync(PersistedRun run, RunRequest request)
@@ -72,9 +62,6 @@ internal sealed partial class RunArchive(
     }
 
     /// <summary>The scenario of a fork, or its problems.</summary>
-    /// <param name="parent">The run to fork.</param>
-    /// <param name="at">The time of the fork.</param>
-    /// <param name="changes">The changes to the scenario.</param>
     /// <exception cref="RunArchiveException">The run has ended by then.</exception>
     public ScenarioResult ForkedScenario(PersistedRun parent, SimTime at, ScenarioOverrides changes)
     {
@@ -99,10 +86,6 @@ internal sealed partial class RunArchive(
     }
 
     /// <summary>Forks a run: the new run shares its past, and continues with a changed scenario.</summary>
-    /// <param name="parent">The run to fork.</param>
-    /// <param name="at">The time of the fork.</param>
-    /// <param name="changes">The changes to the scenario; errors are returned with the result.</param>
-    /// <param name="request">The options of the run.</param>
     /// <returns>The run, or the problems of the changed scenario.</returns>
     /// <exception cref="StoreException">The store could not read or write the run.</exception>
     /// <exception cref="RunArchiveException">The changes are not compatible with the run.</exception>

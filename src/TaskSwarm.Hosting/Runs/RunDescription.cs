@@ -25,7 +25,6 @@ internal sealed record RunDescription(
     /// <summary>Serializes the description as JSON in UTF-8.</summary>
     public byte[] ToBytes() => JsonSerializer.SerializeToUtf8Bytes(this, DescriptionJson.Default.RunDescription);
 
-    /// <summary>Reads what <see cref="ToBytes"/> wrote.</summary>
     /// <exception cref="RunArchiveException">The bytes have another format.</exception>
     public static RunDescription Read(ReadOnlyMemory<byte> bytes)
     {
@@ -56,7 +55,6 @@ internal sealed partial class DescriptionJson : JsonSerializerContext;
 internal sealed record ScenarioSegment(
     long FromMicros, string Document, IReadOnlyDictionary<string, string> Companions, IReadOnlyList<string> Changes)
 {
-    /// <summary>Start of the scenario.</summary>
     [JsonIgnore]
     public SimTime From => new(FromMicros);
 }
@@ -77,8 +75,6 @@ internal readonly record struct Sampling(SimDuration Period)
         return new Sampling(new SimDuration(Math.Max(1, micros)));
     }
 
-    /// <summary>Whether positions are stored in a window.</summary>
-    /// <param name="before">The end of the previous window.</param>
-    /// <param name="end">The end of the window.</param>
+    /// <summary>Whether positions are stored in a window, given the end of the previous one and its own.</summary>
     public bool IsDue(SimTime before, SimTime end) => end.Micros / Period.Micros > before.Micros / Period.Micros;
 }

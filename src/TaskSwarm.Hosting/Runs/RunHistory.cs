@@ -9,10 +9,8 @@ internal interface IRunHistory
 {
     RunFacts Facts { get; }
 
-    /// <summary>The windows that overlap an interval of simulated time, in order; windows without events may be
-    /// omitted.</summary>
-    /// <param name="from">Start of the interval.</param>
-    /// <param name="to">End of the interval, inclusive; <see cref="SimTime.Never"/> for all windows.</param>
+    /// <summary>The windows that overlap an interval of simulated time, its end included, in order; windows without
+    /// events may be omitted.</summary>
     IEnumerable<WindowRecord> Windows(SimTime from, SimTime to);
 }
 
@@ -84,13 +82,9 @@ internal sealed record RunFacts
 /// <summary>How a run forked from its parent.</summary>
 internal sealed record RunFork(string Parent, SimTime At, IReadOnlyList<ForkChange> Changes);
 
-/// <summary>One value of the scenario that a fork changed.</summary>
-/// <param name="Path">Its path, such as <c>network.loss</c>.</param>
-/// <param name="Before">The old value as written; null if it was not set.</param>
-/// <param name="After">The new value.</param>
+/// <summary>A value that a fork changed, such as <c>network.loss</c>, as written; null if it was not set.</summary>
 internal sealed record ForkChange(string Path, string? Before, string? After);
 
-/// <summary>The history of a stored run.</summary>
 internal sealed class StoredHistory(RunArchive archive, PersistedRun run) : IRunHistory
 {
     public RunFacts Facts { get; } = RunFacts.Of(run) with
@@ -114,19 +108,13 @@ internal sealed class StoredHistory(RunArchive archive, PersistedRun run) : IRun
         }
 
         using var before = JsonDocument.Parse(parent.Document);
-        return new RunFork(run.Record.Parent ?? "", fork.From,
-        [
-            .. fork.Changes.Select(change =>
-            {
-                int equals = change.IndexOf('=', StringComparison.Ordinal);
-                string path = equals < 0 ? change : change[..equals];
-                return new ForkChange(path, ValueAt(before.RootElement, path), change[(equals + 1)..]);
-            }),
-        ]);
+        ForkChange ChangeOf(string[] sides) =>
+            new(sides[0], ValueAt(before.RootElement, sides[0])?.ToString(), sides[^1]);
+        return new(run.Record.Parent ?? "", fork.From, [.. fork.Changes.Select(c => ChangeOf(c.Split('=', 2)))]);
     }
 
     /// <summary>The value at a path such as <c>faults[0].at</c>, as written; null if there is none.</summary>
-    private static string? ValueAt(JsonElement at, string path)
+    public static JsonElement? ValueAt(JsonElement at, string path)
     {
         foreach (string part in path.Replace("[", ".[", StringComparison.Ordinal).Split('.'))
         {
@@ -135,16 +123,12 @@ internal sealed class StoredHistory(RunArchive archive, PersistedRun run) : IRun
             {
                 at = at[index];
             }
-            else if (at.ValueKind == JsonValueKind.Object && at.TryGetProperty(part, out JsonElement next))
-            {
-                at = next;
-            }
-            else
+            else if (at.ValueKind != JsonValueKind.Object || !at.TryGetProperty(part, out at))
             {
                 return null;
             }
         }
 
-        return at.ToString();
+        return at;
     }
 }

@@ -11,12 +11,10 @@ internal static class RunLayouts
     private static readonly ConcurrentDictionary<Assembly, StoredLayout> Windows = new();
     private static readonly ConcurrentDictionary<Assembly, StoredLayout> Snapshots = new();
     private static readonly Assembly Own = typeof(RunLayouts).Assembly;
-    private static readonly Lazy<StoredLayout> Earliest =
-        new(() => StoredLayout.Parse(Own.ReadText("FirstLayout.txt")));
 
     /// <summary>The layout of the first released version, commit <c>edeebfbd</c>, whose runs do not name
     /// theirs.</summary>
-    public static StoredLayout First => Earliest.Value;
+    public static StoredLayout First => field ??= StoredLayout.Parse(Own.ReadText("FirstLayout.txt"));
 
     /// <summary>Whether a run that names no layout in the store can be one of the first released version. Older
     /// programs laid their events out otherwise.</summary>

@@ -2,9 +2,7 @@ using System.Runtime.CompilerServices;
 
 namespace TaskSwarm.Hosting.Runs;
 
-/// <summary>What is stored of a run that is repeated.</summary>
-/// <param name="Epochs">The epochs that will be repeated.</param>
-/// <param name="Inputs">The messages that came from outside.</param>
+/// <summary>What is stored of a run that is repeated: its epochs, and the messages that came from outside.</summary>
 internal sealed record RunPast(List<KnownEpoch> Epochs, List<EventRecord> Inputs)
 {
     private static readonly byte[] Mark = MarkOf(typeof(InputReceived));

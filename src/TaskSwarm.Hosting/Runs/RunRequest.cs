@@ -33,11 +33,8 @@ internal sealed record RunRequest(RunSpec Spec, HostSettings Host)
         new(result, Host, Stopwatch.GetElapsedTime(begun).TotalSeconds, Spec.Reproduce);
 }
 
-/// <summary>A finished run.</summary>
-/// <param name="Id">Its id in the store; null if it was not stored.</param>
-/// <param name="Ending">Its result, and how it was executed.</param>
-/// <param name="Trouble">The store's failure, which may have ended the run early; null if the run is stored
-/// completely.</param>
+/// <summary>A finished run, with its id if it was stored, and any failure of the store, which may have ended it
+/// early.</summary>
 internal sealed record RecordedRun(string? Id, StoredEnding Ending, StoreException? Trouble = null)
 {
     public RunResult Result => Ending.Result;

@@ -8,7 +8,6 @@ using TaskSwarm.Hosting.Telemetry;
 namespace TaskSwarm.Hosting.Runs;
 
 /// <summary>Executes simulations on a host, and logs their start and outcome.</summary>
-/// <param name="log">Receives one entry at the start and one at the end of each run.</param>
 internal sealed class RunService(ILogger log)
 {
     /// <summary>Executes a simulation from its start; see <see cref="Carry"/>.</summary>
@@ -24,11 +23,8 @@ internal sealed class RunService(ILogger log)
         return new RecordedRun(null, request.EndingOf(result, begun));
     }
 
-    /// <summary>Executes a new or restored run to its end.</summary>
-    /// <param name="run">The run.</param>
-    /// <param name="settings">The host settings.</param>
-    /// <param name="started">Called once before the first window with the run's progress.</param>
-    /// <param name="cancellation">Stops the run between two windows.</param>
+    /// <summary>Executes a new or restored run to its end. It calls <paramref name="started"/> once, before the first
+    /// window, and is cancelled between two windows.</summary>
     public RunResult Carry(
         RunCore run, HostSettings settings, Action<RunProgress> started, CancellationToken cancellation)
     {
@@ -58,14 +54,12 @@ internal sealed class RunService(ILogger log)
     private RunResult Watched(RunCore run, HostSettings settings, CancellationToken cancellation)
     {
         using Activity? span = RunSpan.Begin(run.Simulation);
-        RunTelemetry? telemetry = RunTelemetry.IsWanted
-            ? new RunTelemetry(span?.Context ?? default, new NegotiationSpans(), null)
-            : null;
-        run.Observer = telemetry;
+        var negotiations = new NegotiationSpans();
+        run.Observer = RunTelemetry.IsWanted ? new RunTelemetry(span?.Context ?? default, negotiations, null) : null;
         RunResult result = settings.Host == HostKind.Sequential
             ? SequentialHost.Run(run, cancellation)
             : ActorHost.Run(run, Options(run.Simulation, settings), cancellation);
-        telemetry?.End();
+        negotiations.End();
         RunSpan.Finish(span, result);
         return result;
     }

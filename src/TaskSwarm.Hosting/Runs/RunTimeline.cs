@@ -43,11 +43,8 @@ internal sealed class RunTimeline(IReadOnlyList<(SimTime From, Simulation Simula
     /// <summary>The timeline of a run without forks.</summary>
     public static RunTimeline Of(Simulation simulation) => new([(SimTime.Zero, simulation)]);
 
-    /// <summary>Repeats the run up to the start of its last scenario, from its start or from a snapshot.</summary>
-    /// <param name="past">The snapshot, and the messages from outside.</param>
-    /// <param name="regions">Number of regions for the last scenario.</param>
-    /// <param name="recorder">Creates the recorder for a scenario, given its index.</param>
-    /// <param name="cancellation">Stops the run between two windows.</param>
+    /// <summary>Repeats the run up to the start of its last scenario, from its start or from a snapshot. The recorder
+    /// of each scenario is made from its index. Cancellation stops the run between two windows.</summary>
     /// <returns>The run, ready for a host.</returns>
     /// <exception cref="RunArchiveException">A fork's change is not compatible with the run.</exception>
     public RunCore Open(RunPast past, int regions, Func<int, IRunRecorder> recorder, CancellationToken cancellation)

@@ -4,8 +4,6 @@ namespace TaskSwarm.Hosting.Runs;
 /// <remarks>A run that was interrupted once may be again, and sooner than its next snapshot. So a resumed run begins
 /// with a sixteenth of the usual interval, and doubles it with each snapshot: however short its life, it keeps about
 /// half of the work.</remarks>
-/// <param name="settings">The usual interval.</param>
-/// <param name="isResumed">Whether the run has been interrupted.</param>
 internal sealed class SnapshotSchedule(StorageSettings settings, bool isResumed)
 {
     private double _fraction = isResumed ? 1.0 / 16 : 1;
@@ -21,8 +19,7 @@ internal sealed class SnapshotSchedule(StorageSettings settings, bool isResumed)
         }
     }
 
-    /// <summary>Notes a snapshot.</summary>
-    /// <param name="cost">How long the run stood still for it.</param>
+    /// <summary>Notes a snapshot, and how long the run stood still for it.</summary>
     public void Taken(TimeSpan cost) =>
         (_cost, _last, _fraction) = (cost, Stopwatch.GetTimestamp(), Math.Min(1, 2 * _fraction));
 

@@ -11,15 +11,12 @@ internal static class StandIn
 {
     private static readonly SimDuration LeastLatency = new(1);
 
-    /// <summary>Makes a simulation of what was stored.</summary>
-    /// <param name="record">The run's row.</param>
-    /// <param name="description">Its description.</param>
-    /// <param name="ending">Its ending, which names the agents; null if it has none, or if the first version stored it.
-    /// </param>
+    /// <summary>The ending names the agents; it is null if the run has none, or if the first version stored
+    /// it.</summary>
     public static Simulation For(RunRecord record, RunDescription description, EndingData? ending)
     {
         using var document = JsonDocument.Parse(description.Scenarios[^1].Document);
-        SimDuration latency = ending?.Lookahead ?? TimeAt(document.RootElement, "network", "latency") ?? LeastLatency;
+        SimDuration latency = ending?.Lookahead ?? TimeAt(document.RootElement, "network.latency") ?? LeastLatency;
         SimDuration duration = TimeAt(document.RootElement, "duration") ?? SimDuration.Zero;
         string[] squads =
         [
@@ -45,16 +42,8 @@ internal static class StandIn
     private static Agent Refuse() => throw new RunArchiveException("This program does not know the agents of the run.");
 
     /// <summary>A duration in the part of a scenario that all kinds have; null if it is not written there.</summary>
-    private static SimDuration? TimeAt(JsonElement element, params ReadOnlySpan<string> path)
-    {
-        foreach (string name in path)
-        {
-            if (element.ValueKind != JsonValueKind.Object || !element.TryGetProperty(name, out element))
-            {
-                return null;
-            }
-        }
-
-        return element.ValueKind == JsonValueKind.String ? TimeText.Parse(element.GetString()!) : null;
-    }
+    private static SimDuration? TimeAt(JsonElement scenario, string path) =>
+        StoredHistory.ValueAt(scenario, path) is { ValueKind: JsonValueKind.String } text
+            ? TimeText.Parse(text.GetString()!)
+            : null;
 }

@@ -5,21 +5,15 @@ using TaskSwarm.Kernel.Tasks;
 
 namespace TaskSwarm.Hosting.Runs;
 
-/// <summary>The ending of a run.</summary>
-/// <param name="Result">The result.</param>
-/// <param name="Settings">The host settings.</param>
-/// <param name="WallSeconds">Duration in real time.</param>
-/// <param name="Reproduce">The command that repeats the run.</param>
+/// <summary>The result of a run, how it was executed, and the command that repeats it.</summary>
 internal sealed record StoredEnding(RunResult Result, HostSettings Settings, double WallSeconds, string Reproduce)
 {
     /// <summary>Serializes the ending for the store: plain data, which every later version reads.</summary>
     /// <param name="layout">The id of the layout that describes <see cref="EndingData"/>.</param>
     public byte[] ToData(string layout) => EndingData.Of(this).ToBytes(layout);
 
-    /// <summary>Reads an ending from the store.</summary>
-    /// <param name="simulation">The run's simulation.</param>
-    /// <param name="data">What <see cref="ToData"/> wrote, or the first version.</param>
-    /// <param name="former">How the data are laid out; null if as by this version.</param>
+    /// <summary>Reads what <see cref="ToData"/> or the first version wrote; a layout of null is this
+    /// version's.</summary>
     /// <exception cref="RunArchiveException">The data cannot be read.</exception>
     public static StoredEnding OfData(Simulation simulation, ReadOnlyMemory<byte> data, FormerLayout? former)
     {
@@ -51,8 +45,6 @@ internal sealed record StoredEnding(RunResult Result, HostSettings Settings, dou
 
     /// <summary>Reads what another process of this version wrote with <see cref="ToBytes"/> or <see cref="ToData"/>.
     /// </summary>
-    /// <param name="simulation">The run's simulation.</param>
-    /// <param name="bytes">The bytes.</param>
     /// <exception cref="InvalidOperationException">The bytes belong to another simulation.</exception>
     public static StoredEnding Read(Simulation simulation, ReadOnlyMemory<byte> bytes) =>
         EndingData.Find(bytes, null)?.ToEnding(simulation) ?? Read(simulation, new StateReader(bytes));
@@ -99,10 +91,8 @@ internal sealed record EndingData(
         return bytes.IsEmpty || reader.ReadInt32() != Mark ? null : reader.ReadString();
     }
 
-    /// <summary>Reads what <see cref="ToBytes"/> wrote; null for nothing, and for an ending by the first version.
-    /// </summary>
-    /// <param name="bytes">The bytes.</param>
-    /// <param name="former">How they are laid out; null if as by this version.</param>
+    /// <summary>Reads what <see cref="ToBytes"/> wrote; null for nothing, and for an ending by the first version. A
+    /// layout of null is this version's.</summary>
     /// <exception cref="InvalidOperationException">The data cannot be read.</exception>
     public static EndingData? Find(ReadOnlyMemory<byte> bytes, FormerLayout? former)
     {

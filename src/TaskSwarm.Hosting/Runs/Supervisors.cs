@@ -1,6 +1,5 @@
 namespace TaskSwarm.Hosting.Runs;
 
-/// <summary>The supervisors of a run's squads.</summary>
 internal static class Supervisors
 {
     /// <summary>How many supervisors the agents of a scenario have: one for each squad in each region in which it, or a

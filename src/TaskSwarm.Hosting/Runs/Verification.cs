@@ -1,27 +1,14 @@
 namespace TaskSwarm.Hosting.Runs;
 
-/// <summary>The result of verifying a stored run by repeating it.</summary>
-/// <param name="Mismatch">The first difference; null if the runs are equal.</param>
-/// <param name="Windows">Number of repeated and compared windows.</param>
-/// <param name="From">Start of the repeated part.</param>
-/// <param name="Until">End of the repeated part.</param>
-/// <param name="Result">The result of the repeated run.</param>
+/// <summary>The part of a stored run that was repeated and compared, and the first difference, if any.</summary>
 internal sealed record Verification(Mismatch? Mismatch, long Windows, SimTime From, SimTime Until, RunResult Result);
 
-/// <summary>The first difference between a repeated run and the stored one.</summary>
-/// <param name="Window">The number of the window.</param>
-/// <param name="At">Its simulated time.</param>
-/// <param name="Agent">The agent; null if the difference does not belong to a single agent.</param>
-/// <param name="What">What differs, such as the name of an event or a message.</param>
-/// <param name="Stored">The stored value.</param>
-/// <param name="Made">The repeated run's value.</param>
+/// <summary>The first difference between a repeated (made) run and the stored one, such as in an event or a message.
+/// The agent is null if it does not belong to a single one.</summary>
 internal sealed record Mismatch(long Window, SimTime At, string? Agent, string What, string Stored, string Made)
 {
-    /// <summary>The first difference between a stored window and its repetition, whose bytes differ.</summary>
-    /// <param name="stored">The stored window.</param>
-    /// <param name="made">The repetition.</param>
-    /// <param name="nameOf">The name of an agent.</param>
-    /// <param name="hasSameLayout">Whether both are laid out alike, so that other bytes mean another content.</param>
+    /// <summary>The first difference between a stored window and its repetition, whose bytes differ. With the same
+    /// layout, other bytes mean another content.</summary>
     /// <returns>The difference; null if only the layout differs.</returns>
     public static Mismatch? Find(
         WindowRecord stored, WindowRecord made, Func<AgentId, string> nameOf, bool hasSameLayout)

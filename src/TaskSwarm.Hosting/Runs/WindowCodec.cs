@@ -20,9 +20,7 @@ internal sealed record WindowRecord(
     public int SkippedMessages { get; init; }
 }
 
-/// <summary>A sampled position of an agent.</summary>
-/// <param name="Agent">The agent.</param>
-/// <param name="Position">The position in metres, rounded to millimetres.</param>
+/// <summary>A sampled position of an agent, in metres, rounded to millimetres.</summary>
 internal readonly record struct BodySample(AgentId Agent, Vec3 Position);
 
 /// <summary>
@@ -37,10 +35,7 @@ internal sealed class WindowCodec
 
     private readonly List<Chunk> _chunks = [];
 
-    /// <summary>Serializes a window.</summary>
-    /// <param name="writer">The output.</param>
-    /// <param name="commit">The window.</param>
-    /// <param name="world">The world after the window if positions are stored; otherwise null.</param>
+    /// <summary>Serializes a window, with the positions after it if the world is given.</summary>
     public void Write(StateWriter writer, in WindowCommit commit, WorldView? world)
     {
         long start = commit.Window.Start.Micros;
@@ -72,10 +67,7 @@ internal sealed class WindowCodec
         }
     }
 
-    /// <summary>Reads what <see cref="Write"/> wrote.</summary>
-    /// <param name="bytes">The bytes.</param>
-    /// <param name="former">How they are laid out; null if as by this version.</param>
-    /// <param name="withMessages">Whether to read the messages, which are most of a window.</param>
+    /// <summary>Reads a window, most of which are its messages; a layout of null is this version's.</summary>
     public static WindowRecord Read(ReadOnlyMemory<byte> bytes, FormerLayout? former = null, bool withMessages = true)
     {
         var reader = new StateReader(bytes) { Former = former };

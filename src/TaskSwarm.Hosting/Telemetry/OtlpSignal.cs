@@ -1,4 +1,3 @@
-using System.Collections;
 using System.Security.Cryptography;
 using Microsoft.Extensions.Configuration;
 using OpenTelemetry.Exporter;
@@ -78,8 +77,7 @@ internal sealed record OtlpSignal(string Name, string Endpoint, string Exporter)
     {
         string own = PrefixOf(Endpoint);
         IConfiguration variables = new ConfigurationBuilder().AddInMemoryCollection().Build();
-        foreach (string name in Environment.GetEnvironmentVariables().Cast<DictionaryEntry>()
-            .Select(entry => (string)entry.Key)
+        foreach (string name in Environment.GetEnvironmentVariables().Keys.Cast<string>()
             .Where(name => name.StartsWith("OTEL_", StringComparison.Ordinal) && Variable(name) is not null)
             .OrderBy(name => name.StartsWith(own, StringComparison.Ordinal)))
         {

@@ -13,9 +13,7 @@ namespace TaskSwarm.Hosting.Telemetry;
 /// <summary>Configures logging: short lines on the console, every entry as compact JSON in a file.</summary>
 internal static class RunLog
 {
-    /// <summary>Opens the log.</summary>
-    /// <param name="settings">Levels and files.</param>
-    /// <param name="people">Receives the console lines.</param>
+    /// <summary>Opens the log, whose console lines go to <paramref name="people"/>.</summary>
     /// <exception cref="LogSetupException">The configuration cannot be read or the file cannot be written.</exception>
     public static Logger Open(LogSettings settings, TextWriter people)
     {
@@ -88,11 +86,8 @@ internal sealed record LogSettings(Serilog.Events.LogEventLevel? Level, string? 
 internal sealed class LogSetupException(string message, Exception? innerException = null)
     : Exception(message, innerException);
 
-/// <summary>
-/// Writes log entries as single lines on the console. Stack traces appear only if details are enabled.
-/// </summary>
-/// <param name="writer">The output; it may share the screen with a progress line.</param>
-/// <param name="inFull">Whether to write stack traces.</param>
+/// <summary>Writes log entries as single lines, or in full with stack traces, to a console that may also show a
+/// progress line.</summary>
 internal sealed class LineSink(TextWriter writer, bool inFull) : ILogEventSink
 {
     /// <summary>The property for details that are too long for the message.</summary>
@@ -115,11 +110,9 @@ internal sealed class LineSink(TextWriter writer, bool inFull) : ILogEventSink
 
     private static string InFull(LogEvent logEvent)
     {
-        string exception = logEvent.Exception is Exception e ? Environment.NewLine + e : "";
-        return logEvent.Properties.TryGetValue(Details, out LogEventPropertyValue? value)
-            && value is ScalarValue { Value: string details }
-            ? exception + Environment.NewLine + details
-            : exception;
+        var details = logEvent.Properties.GetValueOrDefault(Details) as ScalarValue;
+        string?[] parts = [logEvent.Exception?.ToString(), details?.Value as string];
+        return string.Concat(parts.OfType<string>().Select(part => Environment.NewLine + part));
     }
 
     private static string Word(LogEventLevel level) => level switch

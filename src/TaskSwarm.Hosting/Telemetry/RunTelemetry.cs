@@ -8,7 +8,6 @@ internal static class SwarmTelemetry
     /// <summary>The name of the meter and the activity source, for listeners.</summary>
     public const string Name = "TaskSwarm";
 
-    /// <summary>The source of spans.</summary>
     public static readonly ActivitySource Source = new(Name);
 
     /// <summary>The meter of all processes that execute runs.</summary>
@@ -51,9 +50,6 @@ internal sealed class RunTelemetry(
             negotiations.Read(run, tally.Events, parent);
         }
     }
-
-    /// <summary>Records the negotiations that are still open at the end of the run.</summary>
-    public void End() => negotiations.End();
 }
 
 /// <summary>
@@ -105,11 +101,7 @@ internal static class RunInstruments
     /// <summary>Counts a part of a run that a node has taken.</summary>
     public static void CountDivision() => Divisions.Add(1);
 
-    /// <summary>Records a committed window.</summary>
-    /// <param name="run">The run.</param>
-    /// <param name="tally">The window.</param>
-    /// <param name="took">Real time since the window was opened.</param>
-    /// <param name="waited">Real time at the barrier; null without a barrier.</param>
+    /// <summary>Records a committed window with its real time, and that at the barrier if there is one.</summary>
     public static void Record(RunCore run, in WindowTally tally, TimeSpan took, TimeSpan? waited)
     {
         Windows.Add(1);
@@ -134,7 +126,6 @@ internal static class RunInstruments
 /// <summary>The span of a run: parent of its windows and negotiations.</summary>
 internal static class RunSpan
 {
-    /// <summary>Starts the span of a run.</summary>
     /// <returns>The span, to be disposed at the run's end; null without listeners.</returns>
     public static Activity? Begin(Simulation simulation) => SwarmTelemetry.Source.StartActivity("run")
         ?.SetTag("taskswarm.run.scenario", simulation.Name)

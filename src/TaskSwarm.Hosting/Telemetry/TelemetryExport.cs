@@ -29,9 +29,7 @@ internal sealed class TelemetryExport(MeterProvider? meters, TracerProvider? tra
         Environment.SetEnvironmentVariable(OtlpSignal.Metrics.Endpoint, null);
     }
 
-    /// <summary>Starts the export.</summary>
-    /// <param name="settings">Identifies the process.</param>
-    /// <param name="note">Told of variables with wrong values, which never stop a run.</param>
+    /// <summary>Starts the export. Variables with wrong values are noted, and never stop a run.</summary>
     /// <returns>The export, whose disposal sends the remaining data; null without a collector.</returns>
     public static TelemetryExport? Start(TelemetrySettings settings, Action<string> note)
     {

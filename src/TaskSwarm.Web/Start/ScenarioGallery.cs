@@ -1,6 +1,3 @@
-using System.Collections.Concurrent;
-using System.Globalization;
-using Microsoft.AspNetCore.Http;
 using TaskSwarm.Scenarios;
 using TaskSwarm.Scenarios.Data;
 using TaskSwarm.Scenarios.Format;
@@ -10,7 +7,6 @@ namespace TaskSwarm.Web.Start;
 /// <summary>A kind with its shipped scenarios. The answers in this file are those of <c>startbackend.ts</c>.</summary>
 internal sealed record GalleryKind(string Name, string Description, IReadOnlyList<GalleryScenario> Scenarios);
 
-/// <summary>A shipped scenario.</summary>
 internal sealed record GalleryScenario(string Name, string Description);
 
 /// <summary>What can be chosen for a run of a scenario, with the scenario's own strategy and seed.</summary>
@@ -20,10 +16,8 @@ internal sealed record ScenarioChoices(
 /// <summary>A strategy with which a scenario can run.</summary>
 internal sealed record StrategyChoice(string Name, string Description);
 
-/// <summary>What was chosen for a run; the rest is as in the scenario.</summary>
-/// <param name="Sliders">The texts of steps by the names of their sliders.</param>
-/// <param name="Strategy">A strategy's name.</param>
-/// <param name="Seed">A whole number.</param>
+/// <summary>What was chosen for a run; the rest is as in the scenario. Sliders are the texts of steps by their names,
+/// and the seed is a whole number.</summary>
 internal sealed record RunChoice(
     IReadOnlyDictionary<string, string>? Sliders = null, string? Strategy = null, string? Seed = null);
 
