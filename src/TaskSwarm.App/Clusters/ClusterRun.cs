@@ -129,7 +129,8 @@ internal sealed class ClusterRun(Terminal terminal, ClusterRunSettings settings,
             if (far.Divisions > _divisions && far.Nodes.Count > 0)
             {
                 terminal.Error.WriteIfAny(_divisions > 0
-                    ? $"{run} continues with {far.Nodes.Count} nodes from {Readable.Time(far.Now.Seconds)}."
+                    ? $"{run} continues with {Readable.Of(far.Nodes.Count, "node")} "
+                        + $"from {Readable.Time(far.Now.Seconds)}."
                     : settings.IsVerbose ? $"{run} is running on {far.Nodes.Count} nodes." : null);
                 _divisions = far.Divisions;
             }

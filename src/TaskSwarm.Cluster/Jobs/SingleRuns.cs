@@ -28,6 +28,10 @@ internal sealed class SingleRuns(ScenarioLoader loader, ClusterSettings settings
     private readonly ConcurrentDictionary<long, (MakeRun Order, CancellationTokenSource Stop)> _current = [];
     private readonly ConcurrentStack<Process> _idle = [];
 
+    /// <summary>Workers whose runtime has given up with no more than a line of text, and the code of any crash.
+    /// </summary>
+    private readonly ConcurrentDictionary<Process, bool> _starved = [];
+
     /// <summary>Whether a node has started this process, with its own command line.</summary>
     public static bool IsWorker => Environment.GetEnvironmentVariable(WorkerVariable) is not null;
 
@@ -134,7 +138,7 @@ internal sealed class SingleRuns(ScenarioLoader loader, ClusterSettings settings
                 return result;
             }
 
-            code = End(worker) is var own && isStarved ? NoMemory : own;
+            code = End(worker) is var own && (_starved.TryRemove(worker, out _) || isStarved) ? NoMemory : own;
             if ((result is not null && !isStarved) || stop.IsCancellationRequested)
             {
                 return result ?? "";
@@ -172,7 +176,15 @@ internal sealed class SingleRuns(ScenarioLoader loader, ClusterSettings settings
         // With the address space that it reserves for a small heap, .NET 10 may crash where it should throw.
         start.Environment["DOTNET_GCRegionRange"] = $"{Math.Max(5 * heap, 4L << 30):x}";
         start.Environment[WorkerVariable] = "1";
-        return Process.Start(start)!;
+        start.RedirectStandardError = true;
+        Process worker = Process.Start(start)!;
+        worker.ErrorDataReceived += (_, line) =>
+        {
+            Console.Error.Write(line.Data is null ? "" : line.Data + Environment.NewLine);
+            _ = line.Data == "Out of memory." && _starved.TryAdd(worker, true);
+        };
+        worker.BeginErrorReadLine();
+        return worker;
     }
 
     /// <returns>Null if the worker has ended.</returns>
