@@ -13,9 +13,7 @@ internal static class LateTasks
         ?? result.Ledger.Tasks.Count(static task => task.State == TaskState.Done && task.EndedAt > task.Due);
 
     /// <summary>By how much a task is late. In a run that has ended without the metric, as those of older versions
-    /// have, only due times count, so that its events agree with its ending.</summary>
-    /// <param name="task">The task.</param>
-    /// <param name="metrics">Those of the run's ending; empty while it runs.</param>
+    /// have, only due times count, so that its events agree with its ending. A running one has no metrics.</summary>
     public static SimDuration DelayOf(TaskLife task, IReadOnlyDictionary<string, double> metrics) =>
         task.End is TaskCompleted && (task.EndedAt > task.Due || metrics.Count == 0 || metrics.ContainsKey(Metric))
             ? task.Late

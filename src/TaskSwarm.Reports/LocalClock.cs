@@ -14,7 +14,6 @@ internal sealed record ClockPeriod(double From, double Offset)
 
 /// <summary>The local time of a run with clock times, for axes and animations; <c>clock.ts</c> is the page's
 /// counterpart.</summary>
-/// <param name="periods">The periods in order; the first begins with the run.</param>
 internal sealed class LocalClock(IReadOnlyList<ClockPeriod> periods)
 {
     private const long SecondMicros = 1_000_000;
@@ -23,7 +22,7 @@ internal sealed class LocalClock(IReadOnlyList<ClockPeriod> periods)
     /// <summary>A hundred years in seconds: later changes of clocks are not searched for.</summary>
     private const long Horizon = 36_525 * Day;
 
-    /// <summary>The periods in order.</summary>
+    /// <summary>The periods in order; the first begins with the run.</summary>
     public IReadOnlyList<ClockPeriod> Periods => periods;
 
     public bool HasDates => !periods[0].IsUndated;

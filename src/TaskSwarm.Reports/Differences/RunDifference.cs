@@ -108,12 +108,8 @@ internal sealed record RunDifference(
     }
 }
 
-/// <summary>The first event that differs between two runs.</summary>
-/// <param name="At">The time of the earlier of the two events.</param>
-/// <param name="Agent">The agent of the earlier of the two events.</param>
-/// <param name="First">The first run's event; null if it has none there.</param>
-/// <param name="Second">The second run's event; null if it has none there.</param>
-/// <param name="Fields">The fields that differ if agent, time and type are equal; empty otherwise.</param>
+/// <summary>The first event that differs between two runs, with the time and agent of the earlier one; null for a run
+/// that has none there. Fields that differ are listed only if agent, time and type are equal.</summary>
 internal sealed record EventDifference(
     SimTime At, AgentId Agent, CommittedEvent? First, CommittedEvent? Second, IReadOnlyList<FieldDifference> Fields);
 

@@ -1,10 +1,7 @@
 namespace TaskSwarm.Reports.Explain;
 
-/// <summary>One round of calls for a task.</summary>
-/// <param name="Market">The type of market; empty for a contract net.</param>
-/// <param name="Announcement">The task's announcement to which the round belongs; 0 in other markets.</param>
-/// <param name="Number">The number of the round.</param>
-/// <param name="Initiator">The agent that calls.</param>
+/// <summary>One round of calls for a task. In a contract net the type of market is empty, and the round belongs to an
+/// announcement of the task; in other markets the announcement is 0.</summary>
 internal sealed record CallRound(string Market, int Announcement, int Number, AgentId Initiator)
 {
     private readonly SortedDictionary<int, Exchange> _exchanges = [];

@@ -26,7 +26,6 @@ internal sealed record Outage(SimTime From, DomainEvent Start)
     }
 }
 
-/// <summary>The outages of all agents.</summary>
 internal sealed class Outages
 {
     private readonly SortedDictionary<AgentId, List<Outage>> _byAgent = [];

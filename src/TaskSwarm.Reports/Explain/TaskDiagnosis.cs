@@ -88,7 +88,7 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
         {
             return task.End is TaskExpired
                 ? new Diagnosis(Cause.TooLate, $"its deadline passed while {diagnosis.Clause}")
-                : new Diagnosis(Cause.RunEnded, $"{diagnosis.Clause}{Unfinished(task)}");
+                : new Diagnosis(Cause.RunEnded, $"{diagnosis.Clause}{Unfinished(task, award)}");
         }
 
         CallRound[] after = [.. task.Rounds.Where(r => r.At > award.At)];
@@ -101,7 +101,7 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
         task.Reannouncements.Where(r => r.At <= (until ?? SimTime.Never))
             .Select(r => (Reason?)r.Reason).LastOrDefault();
 
-    private TimeDivision Divide(TaskLife task) => new(task, times, facts, _awards);
+    private TimeDivision Divide(TaskLife task, SimTime? until = null) => new(task, times, facts, _awards, until);
 
     /// <summary>The main delay of a completed task: the longest part of its time beyond the plan.</summary>
     private Diagnosis Delayed(TaskLife task, TimeDivision time) => task.LastAward switch
@@ -117,7 +117,7 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
     /// <summary>Why a service level was missed: by the longest part of the time that its limit covers.</summary>
     private Diagnosis BelowLevel(TaskLife task, AwardRecord last, MissedLevel missed)
     {
-        var time = new TimeDivision(task, times, facts, _awards, missed.FirstOutput);
+        TimeDivision time = Divide(task, missed.FirstOutput);
         TimeUse use = missed.FirstOutput is not null && time.Parts is [var longest, ..] ? longest.Use : TimeUse.Work;
         TaskId[] beside = [.. times.UnderWay(last.Winner, last.StartedAt, time.Until).Where(other => other != task.Id)];
         return use == TimeUse.Work && beside.Length > 0
@@ -142,22 +142,19 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
         Diagnosis diagnosis = Why(task, last, time, use);
         string ahead = use == TimeUse.Shift && queue is not null ? $"{List(queue.Ahead)} came first, and " : "";
         string what = use == TimeUse.Work && diagnosis.Cause != Cause.Work ? "the work" : "that";
-        Sentence way = use == TimeUse.Busy && time.Of(TimeUse.Travel).Micros > 0
-            ? (Sentence)$", and the way, with any detour, {time.Of(TimeUse.Travel)}"
-            : $"";
+        SimDuration travel = time.Of(TimeUse.Travel);
+        Sentence? way = If(use == TimeUse.Busy && travel.Micros > 0, $", and the way, with any detour, {travel}");
         return diagnosis with { Clause = $"{ahead}{diagnosis.Clause}: {what} took {time.Of(use)}{way}" };
     }
 
     private string List(IEnumerable<TaskId> tasks) => Enumerate([.. tasks.Distinct().Select(times.NameOf)]);
 
     /// <summary>Why the holder of an open task has not finished it, as the end of a clause; empty if unknown.</summary>
-    private Sentence Unfinished(TaskLife task)
+    private Sentence Unfinished(TaskLife task, AwardRecord last)
     {
         TimeDivision time = Divide(task);
         TimeUse use = time.Parts.Select(p => p.Use).FirstOrDefault(TimeUse.Planned);
-        return task.LastAward is not AwardRecord last || use is TimeUse.Planned or TimeUse.Work
-            ? (Sentence)$""
-            : $"; {Blame(task, last, time, use).Clause}";
+        return use is TimeUse.Planned or TimeUse.Work ? (Sentence)$"" : $"; {Blame(task, last, time, use).Clause}";
     }
 
     /// <summary>Why a completed task was announced more than once.</summary>

@@ -64,9 +64,8 @@ internal sealed partial class TaskLife(TaskId id, IScenarioFacts? scenario)
     private AwardRecord? Find(int attempt, AgentId holder) =>
         Awards.FindLast(a => a.Attempt == attempt && a.Winner == holder) ?? Find(attempt);
 
-    /// <summary>The agent that lost the task at an instant; null if none held it.</summary>
-    /// <param name="at">The instant.</param>
-    /// <param name="reason">Why the task was announced again; null if it ended.</param>
+    /// <summary>The agent that lost the task at an instant; null if none held it. The reason is why the task was
+    /// announced again; null if it ended.</summary>
     public AgentId? LostBy(SimTime at, Reason? reason) =>
         Awards.FindLast(a => a.OverAt == at && a.Reason == reason)?.Winner;
 
@@ -152,7 +151,7 @@ internal sealed partial class TaskLife(TaskId id, IScenarioFacts? scenario)
 
     private void CloseAward(SimTime at, Reason? reason)
     {
-        if (LastAward is AwardRecord { OverAt: var over } last && over == SimTime.Never)
+        if (LastAward is AwardRecord last && last.OverAt == SimTime.Never)
         {
             (last.OverAt, last.Reason) = (at, reason);
         }

@@ -89,10 +89,9 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
             .Where(e => e.Answer is { IsBid: false }).GroupBy(e => Refusal(e.Answer!)))
         {
             AgentId[] agents = [.. refusals.Select(e => e.Agent)];
-            string verb = agents.Length > 1 ? "refuse" : "refuses";
-            _timeline.Add(refusals.Max(e => e.Answered.SentAt), EntryKind.Refusal, agents[0], round.Market.Length > 0
-                ? (Sentence)$"{Names(facts, agents)}: {refusals.Key}"
-                : $"{Names(facts, agents)} {verb}: {refusals.Key}");
+            string verb = round.Market.Length > 0 ? "" : agents.Length > 1 ? " refuse" : " refuses";
+            _timeline.Add(refusals.Max(e => e.Answered.SentAt), EntryKind.Refusal, agents[0],
+                $"{Names(facts, agents)}{verb}: {refusals.Key}");
             foreach (Exchange lost in refusals.Where(e => e.Answered.IsLost).Take(MaxNames))
             {
                 AddIfLost($"the answer of {facts.NameOf(lost.Agent)}", lost.Agent, round.Initiator, lost.Answered);

@@ -9,12 +9,7 @@ internal sealed class TimeDivision
     private readonly List<TimeSpent> _counted = [];
     private readonly SortedDictionary<TimeUse, SimDuration> _took = [];
 
-    /// <summary>Divides the time of a task.</summary>
-    /// <param name="task">The task.</param>
-    /// <param name="times">What the agents did.</param>
-    /// <param name="facts">Its metadata.</param>
-    /// <param name="awards">When a failed award began to cost time.</param>
-    /// <param name="until">Divides only the time up to this instant.</param>
+    /// <summary>Divides the time of a task, or only that up to <paramref name="until"/>.</summary>
     public TimeDivision(TaskLife task, RunTimes times, RunFacts facts, AwardDiagnosis awards, SimTime? until = null)
     {
         From = task.AnnouncedAt;

@@ -120,7 +120,6 @@ internal abstract record TableSchema(string Name, string Description)
 internal sealed record ExportColumn(string Name, Type Type, bool IsOptional, string Unit, string Description);
 
 /// <summary>A table with the functions that compute its columns from a row's source.</summary>
-/// <typeparam name="TRow">The source of a row.</typeparam>
 internal sealed record ExportTable<TRow>(string Name, string Description) : TableSchema(Name, Description)
 {
     private readonly List<Func<TRow, object?>> _values = [];

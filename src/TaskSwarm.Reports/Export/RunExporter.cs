@@ -3,9 +3,7 @@ using TaskSwarm.Store;
 
 namespace TaskSwarm.Reports.Export;
 
-/// <summary>The options of an export.</summary>
-/// <param name="Format">The format of all files.</param>
-/// <param name="Folder">The output folder; created if missing.</param>
+/// <summary>The options of an export. The folder is created if it is missing.</summary>
 internal sealed record ExportRequest(ExportFormat Format, string Folder)
 {
     /// <summary>Whether to replace files of an earlier export.</summary>
@@ -42,7 +40,6 @@ internal sealed class RunExporter(RunArchive archive, PersistedRun run)
     /// <exception cref="StoreException">The stored data cannot be read.</exception>
     /// <exception cref="IOException">A file cannot be written.</exception>
     /// <exception cref="UnauthorizedAccessException">Permission to write a file is missing.</exception>
-    /// <exception cref="OperationCanceledException">The export was cancelled.</exception>
     public async Task<ExportResult> ExportAsync(ExportRequest request, CancellationToken cancellation = default)
     {
         if (request.From > request.To)
@@ -50,7 +47,7 @@ internal sealed class RunExporter(RunArchive archive, PersistedRun run)
             throw new RunArchiveException($"--from {request.From} is after --to {request.To}.");
         }
 
-        RunResult? result = run.Ending is StoredEnding ending ? ending.Result : null;
+        RunResult? result = run.Ending?.Result;
         var facts = RunFacts.Of(run);
         var names = new ExportedRun(facts, result?.Ledger);
         using var folder = new ExportFolder(request, run.Record, cancellation);

@@ -9,14 +9,9 @@ namespace TaskSwarm.Reports.Export;
 /// </summary>
 internal sealed class RunTrace(IRunHistory history)
 {
-    /// <summary>Writes the trace.</summary>
-    /// <param name="output">The output; not closed.</param>
-    /// <param name="from">Start of the interval to be written.</param>
-    /// <param name="to">End of the interval, inclusive.</param>
-    /// <param name="cancellation">Cancels the export between two windows.</param>
+    /// <summary>Writes the trace of an interval, which includes its end. The output stays open.</summary>
     /// <exception cref="RunArchiveException">The run was stored without its events.</exception>
     /// <exception cref="Store.StoreException">The stored data cannot be read.</exception>
-    /// <exception cref="OperationCanceledException">The export was cancelled.</exception>
     public void Write(Stream output, SimTime from, SimTime to, CancellationToken cancellation = default)
     {
         var end = SimTime.Min(to, history.Facts.SimulatedTime);

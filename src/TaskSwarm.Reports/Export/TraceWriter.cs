@@ -20,7 +20,7 @@ internal sealed class TraceWriter(Stream output, SimTime from, SimTime to) : IDi
         _json.WriteStartObject();
         _json.WriteString("displayTimeUnit", "ms");
         _json.WriteStartArray("traceEvents");
-        Name(new TraceTrack(TraceTracks.WholeRun, TraceTracks.WholeRun), run, TraceTracks.WholeRun);
+        Name(TraceTracks.WholeRun, run, TraceTracks.WholeRun.Process);
     }
 
     /// <summary>Names a track, or a process by its main thread, and says where among the others it is shown.</summary>
@@ -56,8 +56,7 @@ internal sealed class TraceWriter(Stream output, SimTime from, SimTime to) : IDi
     {
         if (at <= to)
         {
-            var track = new TraceTrack(TraceTracks.WholeRun, TraceTracks.WholeRun);
-            Write("C", track, name, SimTime.Max(at, from), ("args", $"{{\"value\":{value}}}"));
+            Write("C", TraceTracks.WholeRun, name, SimTime.Max(at, from), ("args", $"{{\"value\":{value}}}"));
         }
     }
 
@@ -119,13 +118,11 @@ internal enum TrackContent
 }
 
 /// <summary>The tracks of a trace: agents as threads of their squads. Slices that overlap get tracks of their own.
-/// </summary>
-/// <param name="run">Provides the names.</param>
-/// <param name="writer">Receives the names of tracks when they are used first.</param>
+/// <see cref="AgentId.None"/> has the faults and losses of the whole run.</summary>
 internal sealed class TraceTracks(ExportedRun run, TraceWriter writer)
 {
-    /// <summary>The process of the run as a whole.</summary>
-    public const int WholeRun = 1;
+    /// <summary>The main thread of the process of the run as a whole.</summary>
+    public static readonly TraceTrack WholeRun = new(1, 1);
 
     // Threads and processes share no numbers: a thread with its process's number counts as its main thread.
     private const int FirstThread = 1 << 24;
@@ -137,16 +134,10 @@ internal sealed class TraceTracks(ExportedRun run, TraceWriter writer)
     private int _threads = FirstThread;
 
     /// <summary>The first of an agent's tracks with a content.</summary>
-    /// <param name="agent">The agent; none for faults and losses of the whole run.</param>
-    /// <param name="content">The content.</param>
     public TraceTrack First(AgentId agent, TrackContent content) => AllOf(agent, content)[0].Track;
 
     /// <summary>The track for a slice: of those that are free, the one used last, so that rows do not change more than
-    /// needed.</summary>
-    /// <param name="agent">The agent; none for faults and losses of the whole run.</param>
-    /// <param name="content">The content.</param>
-    /// <param name="start">Start of the slice.</param>
-    /// <param name="end">End of the slice, best in ascending order.</param>
+    /// needed. Slices best come in the order of their ends.</summary>
     public TraceTrack For(AgentId agent, TrackContent content, SimTime start, SimTime end)
     {
         List<Lane> lanes = AllOf(agent, content);
@@ -167,7 +158,7 @@ internal sealed class TraceTracks(ExportedRun run, TraceWriter writer)
         bool isOfRun = agent == AgentId.None;
         string name = isOfRun ? "faults and losses" : run.NameOf(agent);
         string what = content == TrackContent.Work ? "" : " " + content.Word();
-        var track = new TraceTrack(isOfRun ? WholeRun : ProcessOf(agent), ++_threads);
+        var track = new TraceTrack(isOfRun ? WholeRun.Process : ProcessOf(agent), ++_threads);
         int order = (3 * (isOfRun ? 0 : agent.Index + 1)) + (int)content;
         writer.Name(
             track, name + what + (number > 0 ? $" ({number + 1})" : ""),
@@ -177,7 +168,7 @@ internal sealed class TraceTracks(ExportedRun run, TraceWriter writer)
 
     private int ProcessOf(AgentId agent) => _processes.GetOrAdd(run.SquadOf(agent) ?? "spawned agents", squad =>
     {
-        int process = WholeRun + 1 + _processes.Count;
+        int process = WholeRun.Process + 1 + _processes.Count;
         writer.Name(new TraceTrack(process, process), squad, process);
         return process;
     });

@@ -29,7 +29,6 @@ internal readonly record struct BandPoint(double X, double Mean, double HalfWidt
     public double High => Mean + HalfWidth;
 }
 
-/// <summary>Draws curves with confidence bands.</summary>
 internal static class BandDrawing
 {
     private const int DataHeight = 260;

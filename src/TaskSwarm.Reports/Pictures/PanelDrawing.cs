@@ -58,7 +58,6 @@ internal static class PanelDrawing
     /// <summary>Shows a legend to the right of the data, where it covers nothing.</summary>
     public static void ShowLegend(Plot plot, IReadOnlyCollection<LegendItem> items)
     {
-        plot.Legend.ManualItems.Clear();
         if (items.All(i => i.LabelText.Length == 0))
         {
             return;
@@ -119,7 +118,6 @@ internal static class PanelDrawing
         return line;
     }
 
-    /// <summary>A text, truncated to a maximum length.</summary>
     public static string Shorten(string text, int max) => text.Length <= max ? text : text[..(max - 1)] + "…";
 
     public static ScottPlot.TickGenerators.NumericManual Ticks(IEnumerable<(double At, string Label)> ticks) =>
@@ -150,9 +148,7 @@ internal static class Palette
     /// <summary>The number of lines that are easily told apart: the solid and the dashed ones.</summary>
     public static int Styles => 2 * Colours.Length;
 
-    /// <summary>The colour of a series, by index.</summary>
     public static Color Colour(int number) => Colours[(int)((uint)number % Colours.Length)];
 
-    /// <summary>The line pattern of a series, by index.</summary>
     public static LinePattern Pattern(int number) => Patterns[(int)((uint)number / Colours.Length % Patterns.Length)];
 }

@@ -1,6 +1,7 @@
 using ScottPlot;
 using SkiaSharp;
 using TaskSwarm.Reports.Export;
+using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.Reports.Pictures;
 
@@ -12,13 +13,13 @@ internal static class PlotFile
     private const int TitleHeight = 48;
     private const float TitleSize = 20;
 
-    public static bool IsSupported(string path) => Array.Exists([".png", ".csv", ".svg"], e => HasEnding(path, e));
+    public static bool IsSupported(string path) => Array.Exists([".png", ".csv", ".svg"], path.EndsWithIgnoringCase);
 
     /// <summary>Draws a plot to a file; the extension selects the format. Without a clock, times count from the start
     /// of the run.</summary>
     public static void Save(RunPlot picture, string path, LocalClock? clock = null)
     {
-        if (HasEnding(path, ".csv"))
+        if (path.EndsWithIgnoringCase(".csv"))
         {
             CurveTable.Save(picture, path);
             return;
@@ -33,7 +34,7 @@ internal static class PlotFile
         int height = TitleHeight + panels.Sum(p => p.Height);
         // Skia writes from native code, which cannot propagate exceptions: a full disk would end the process.
         using var memory = new MemoryStream();
-        if (HasEnding(path, ".png"))
+        if (path.EndsWithIgnoringCase(".png"))
         {
             using var surface = SKSurface.Create(new SKImageInfo(Width, height));
             Draw(surface.Canvas, picture.Title, panels);
@@ -63,9 +64,6 @@ internal static class PlotFile
             top += height;
         }
     }
-
-    private static bool HasEnding(string path, string ending) =>
-        path.EndsWith(ending, StringComparison.OrdinalIgnoreCase);
 }
 
 /// <summary>

@@ -3,7 +3,6 @@ using static TaskSwarm.Reports.Pictures.PanelDrawing;
 
 namespace TaskSwarm.Reports.Pictures;
 
-/// <summary>Draws time series.</summary>
 internal static class SeriesDrawing
 {
     private const int DataHeight = 200;
@@ -67,7 +66,6 @@ internal static class TimeSpaceDrawing
         plot.Axes.SetLimits(time.From, time.To, 0, end);
         time.Label(plot, clock);
         plot.YLabel("along the road (m)");
-        ShowLegend(plot, []);
         return DataHeight;
     }
 }

@@ -29,11 +29,7 @@ internal static class VideoFile
             + "'brew install ffmpeg' or 'winget install ffmpeg'"
         : null;
 
-    /// <summary>Draws a run into a video.</summary>
-    /// <param name="playback">The run's playback.</param>
-    /// <param name="path">The file; its extension selects the format.</param>
-    /// <param name="seconds">Length of the video.</param>
-    /// <param name="cancellation">Cancels between two frames.</param>
+    /// <summary>Draws a run into a video of so many seconds; the extension selects the format.</summary>
     /// <exception cref="IOException">The video could not be encoded or written.</exception>
     public static void Save(byte[] playback, string path, double seconds, CancellationToken cancellation = default)
     {

@@ -13,8 +13,6 @@ internal enum ActivityRole
 
     /// <summary>Waiting or preparing.</summary>
     Pause,
-
-    /// <summary>Being down.</summary>
     Down,
 
     /// <summary>Being outside its shifts.</summary>
@@ -24,21 +22,13 @@ internal enum ActivityRole
 /// <summary>How a bar is filled.</summary>
 internal enum ActivityPattern
 {
-    /// <summary>With its colour.</summary>
     Solid,
-
-    /// <summary>With stripes of its colour.</summary>
     Hatched,
-
-    /// <summary>With its colour and dots.</summary>
     Dotted,
 }
 
-/// <summary>How the bars of one activity look.</summary>
-/// <param name="Name">Its name in the legend; empty if the colour only tells neighbours apart.</param>
-/// <param name="Colour">As <c>#rrggbb</c>, on a light and on a dark background.</param>
-/// <param name="Role">What it means.</param>
-/// <param name="Pattern">How it is filled.</param>
+/// <summary>How the bars of one activity look, with colours as <c>#rrggbb</c> for a light and a dark background. The
+/// name for the legend is empty if the colour only tells neighbours apart.</summary>
 internal sealed record ActivityLook(
     string Name, (string Light, string Dark) Colour, ActivityRole Role = ActivityRole.Work,
     ActivityPattern Pattern = ActivityPattern.Solid);

@@ -65,8 +65,7 @@ internal sealed class MessageLog(NetworkModel network)
         }
     }
 
-    /// <summary>Sets aside the messages that can no longer arrive.</summary>
-    /// <param name="now">The end of the last window.</param>
+    /// <summary>Sets aside the messages that can no longer arrive, at the end of a window.</summary>
     public void Sweep(SimTime now)
     {
         if (_open.Open >= _sweepAt)

@@ -20,9 +20,6 @@ internal sealed class MessageMatcher(NetworkModel network)
     /// <summary>The number of conversations with messages on their way.</summary>
     public int Open => _open.Count;
 
-    /// <summary>Adds a message that was sent.</summary>
-    /// <param name="record">The message.</param>
-    /// <param name="kind">Its kind, as a number of the reader's.</param>
     public MatchedMessage Send(in MessageRecord record, byte kind)
     {
         var key = Key.Of(record);

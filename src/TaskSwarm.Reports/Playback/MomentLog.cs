@@ -2,14 +2,9 @@ using TaskSwarm.Kernel.Faults;
 
 namespace TaskSwarm.Reports.Playback;
 
-/// <summary>An event that is marked on the bar of time.</summary>
-/// <param name="At">Its time.</param>
-/// <param name="Kind">Its kind, as a word. A task is taken back from its agent (<c>return</c>), finds none
-/// (<c>wait</c>), or is given up (<c>loss</c>).</param>
-/// <param name="Agent">The agent's number; -1 for none.</param>
-/// <param name="Task">The task; null for none.</param>
-/// <param name="Text">The cause, the delay of a late task, or a note that continues the agent's name; empty for
-/// none.</param>
+/// <summary>An event that is marked on the bar of time; its agent is -1 for none. Among the kinds, a task is taken back
+/// from its agent (<c>return</c>), finds none (<c>wait</c>), or is given up (<c>loss</c>). The text, if any, is the
+/// cause, the delay of a late task, or a note that continues the agent's name.</summary>
 internal sealed record TimelineMark(SimTime At, string Kind, int Agent, TaskId? Task, string Text);
 
 /// <summary>Faults, losses, late tasks, awards, and what a kind finds notable.</summary>

@@ -22,7 +22,7 @@ internal sealed class PlaybackStage
     {
         (_run, _bars) = (run, bars);
         _world = new WorldView(run.Simulation.World);
-        _places = run.Scene.Agents.GroupBy(a => a.Agent.Index).ToDictionary(a => a.Key, a => a.First());
+        _places = run.Scene.Agents.DistinctBy(a => a.Agent).ToDictionary(a => a.Agent.Index);
         Extent taken = run.Tasks.Extent.With(run.Movement.Extent.Corners)
             .With(run.Scene.Marks.Select(m => m.At)).With(run.Scene.Areas.SelectMany(a => new[] { a.Low, a.High }))
             .With(_places.Values.Select(p => p.At)).With(run.Scene.Roads.SelectMany(r => r.Line));

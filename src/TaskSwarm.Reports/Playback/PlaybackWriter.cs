@@ -93,7 +93,7 @@ internal sealed class PlaybackWriter(PlaybackBuilder run, RunFacts facts, Playba
 
     private void WriteAgents(PlaybackStage stage)
     {
-        var squads = run.Simulation.Squads.Select((s, i) => (s.Name, i)).ToDictionary(s => s.Name, s => s.i);
+        var squads = run.Simulation.Squads.Index().ToDictionary(s => s.Item.Name, s => s.Index);
         _file.Add("squad", Enumerable.Range(0, run.AgentCount).Select(run.Simulation.Agents.ElementAtOrDefault)
             .Select(agent => (ushort)(agent is null ? 0 : Math.Min(ushort.MaxValue, squads[agent.Squad]))));
         List<(uint Time, ushort X, ushort Y, ushort Z)> points =

@@ -101,10 +101,11 @@ internal sealed class SceneLayout
     {
         (AgentGroup Group, int[] Members, int Columns, int Rows)[] boxes =
         [
-            .. groups.Select(g => (g, Members: (int[])[.. g.Agents.Select(a => a.Index).Where(agents.Contains)]))
-                .Where(g => g.Members.Length > 0)
-                .Select(g => (g.g, g.Members, Columns: (int)Math.Ceiling(Math.Sqrt(g.Members.Length))))
-                .Select(g => (g.g, g.Members, g.Columns, (g.Members.Length + g.Columns - 1) / g.Columns)),
+            .. from one in groups
+               let members = one.Agents.Select(a => a.Index).Where(agents.Contains).ToArray()
+               where members.Length > 0
+               let columns = (int)Math.Ceiling(Math.Sqrt(members.Length))
+               select (one, members, columns, (members.Length + columns - 1) / columns),
         ];
         double width = Math.Sqrt(Aspect * boxes.Sum(b => (b.Columns + (3 * Border)) * (b.Rows + (3 * Border))));
         (double x, double y, double height) = (0, 0, 0);

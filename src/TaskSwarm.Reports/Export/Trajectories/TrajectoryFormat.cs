@@ -1,4 +1,5 @@
 using System.IO.Compression;
+using TaskSwarm.Scenarios.Import;
 using static System.FormattableString;
 
 namespace TaskSwarm.Reports.Export.Trajectories;
@@ -32,7 +33,7 @@ internal sealed record TrajectoryFormat(
     private int MaxSteps { get; init; } = int.MaxValue;
 
     /// <summary>Whether a path names one file, not a folder with a file for each agent.</summary>
-    public bool IsOneFile(string path) => WriteAgent is null || IsZip(path) || IsOfAgent(path);
+    public bool IsOneFile(string path) => WriteAgent is null || path.EndsWithIgnoringCase(".zip") || IsOfAgent(path);
 
     /// <summary>Checks that trajectories can be written to a path.</summary>
     /// <returns>What the format loses of them, one sentence each.</returns>
@@ -89,8 +90,6 @@ internal sealed record TrajectoryFormat(
         }
     }
 
-    private static bool IsZip(string path) => path.EndsWith(".zip", StringComparison.OrdinalIgnoreCase);
-
     private bool IsOfAgent(string path) =>
-        WriteAgent is not null && path.EndsWith(Path.GetExtension(Ending), StringComparison.OrdinalIgnoreCase);
+        WriteAgent is not null && path.EndsWithIgnoringCase(Path.GetExtension(Ending));
 }

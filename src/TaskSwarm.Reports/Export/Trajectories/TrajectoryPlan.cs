@@ -50,7 +50,7 @@ internal sealed class TrajectoryPlan(MapProjection map, double fastest)
         int[] rests = [.. Enumerable.Range(0, points.Count).Where(i => IsLanded(points[i]))];
         foreach ((int from, int to) in rests.Prepend(0).Zip(rests.Append(points.Count - 1)))
         {
-            plan.Fly(points[from..(to + 1)], set.HasOwnRate);
+            plan.Fly(points[from..(to + 1)], keepsAll: set.Request.Rate is not null);
         }
 
         GeoPoint home = TrajectoryMap.OnEarth(set.Map!, points[0].Body.Position);

@@ -22,9 +22,6 @@ internal sealed record TrajectorySet(IReadOnlyList<FlightPath> Agents, Trajector
     /// <summary>Points a second.</summary>
     public double Rate { get; } = Request.Rate ?? Math.Min(HighestRate, Math.Round(1 / Agents.Min(a => a.Step), 6));
 
-    /// <summary>Whether the user has chosen the rate.</summary>
-    public bool HasOwnRate => Request.Rate is not null;
-
     public long Millis { get; } =
         (long)Math.Round(1000 * (Math.Min(Agents.Max(a => a.End), Request.To.Seconds) - Request.From.Seconds));
 

@@ -1,4 +1,3 @@
-using System.Text;
 using static System.FormattableString;
 
 namespace TaskSwarm.Reports.Export.Trajectories;
@@ -49,7 +48,7 @@ internal static class TrajectoryTables
 
     private static void Write(Stream stream, string header, IEnumerable<string> rows)
     {
-        using var writer = new StreamWriter(stream, new UTF8Encoding(false), leaveOpen: true) { NewLine = "\n" };
+        using var writer = new StreamWriter(stream, leaveOpen: true) { NewLine = "\n" };
         foreach (string row in rows.Prepend(header))
         {
             writer.WriteLine(row);
