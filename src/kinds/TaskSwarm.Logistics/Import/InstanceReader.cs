@@ -151,11 +151,8 @@ internal static class NodeColumns
         return lines.Errors.Count > before ? null : node;
     }
 
-    /// <summary>Reads all lines below the header, up to the error limit; none if there are too many nodes.</summary>
-    /// <param name="lines">The file.</param>
-    /// <param name="headerRows">Rows before the first node.</param>
-    /// <param name="required">The minimum number of nodes, and their description.</param>
-    /// <param name="read">Reads the row of the node with the given number; null if there was an error.</param>
+    /// <summary>Reads all lines below the header, up to the error limit; none if there are too many nodes.
+    /// <paramref name="read"/> gets a row and its node's number, and returns null after an error.</summary>
     public static List<RoutingNode> ReadNodes(
         InstanceText lines, int headerRows, (int Least, string What) required,
         Func<InstanceToken[], int, RoutingNode?> read)

@@ -26,7 +26,11 @@ internal static class LiLimReader
             (row, number) => ReadNode(lines, row, number, header?.Capacity ?? InstanceLimits.MaxNumber));
         if (lines.Errors.Count == 0)
         {
-            CheckPartners(lines, nodes);
+            CheckDepot(lines, lines.Rows[HeaderRows], nodes[0]);
+            foreach (RoutingNode node in nodes.Skip(1).TakeWhile(_ => !lines.IsHopeless))
+            {
+                CheckPair(lines, nodes, node);
+            }
         }
 
         return InstanceReadResult.Of(lines, InstanceFile.NameOf(file), RoutingFamily.PickupAndDelivery, header, nodes);
@@ -60,27 +64,6 @@ internal static class LiLimReader
             : site with { PickupPartner = pickup.Value, DeliveryPartner = delivery.Value };
     }
 
-    private static void CheckPartners(InstanceText lines, List<RoutingNode> nodes)
-    {
-        CheckDepot(lines, lines.Rows[HeaderRows], nodes[0]);
-        foreach (RoutingNode node in nodes.Skip(1).TakeWhile(_ => !lines.IsHopeless))
-        {
-            InstanceToken[] row = lines.Rows[node.Number + HeaderRows];
-            if ((node.PickupPartner == 0) == (node.DeliveryPartner == 0))
-            {
-                lines.Add(
-                    row[7],
-                    "partners",
-                    Invariant($"{node.PickupPartner} and {node.DeliveryPartner}"),
-                    "one of pickup and delivery partner, and 0 for the other");
-            }
-            else
-            {
-                CheckPair(lines, row, nodes, node);
-            }
-        }
-    }
-
     private static void CheckDepot(InstanceText lines, InstanceToken[] row, RoutingNode depot)
     {
         if (depot.Demand != 0)
@@ -94,14 +77,19 @@ internal static class LiLimReader
         }
     }
 
-    private static void CheckPair(
-        InstanceText lines, InstanceToken[] row, List<RoutingNode> nodes, RoutingNode node)
+    private static void CheckPair(InstanceText lines, List<RoutingNode> nodes, RoutingNode node)
     {
+        InstanceToken[] row = lines.Rows[node.Number + HeaderRows];
         bool isPickup = node.DeliveryPartner != 0;
         int partner = isPickup ? node.DeliveryPartner : node.PickupPartner;
         InstanceToken word = isPickup ? row[8] : row[7];
         string field = isPickup ? "delivery partner" : "pickup partner";
-        if (partner >= nodes.Count || partner == node.Number)
+        if ((node.PickupPartner == 0) == (node.DeliveryPartner == 0))
+        {
+            string found = Invariant($"{node.PickupPartner} and {node.DeliveryPartner}");
+            lines.Add(row[7], "partners", found, "one of pickup and delivery partner, and 0 for the other");
+        }
+        else if (partner >= nodes.Count || partner == node.Number)
         {
             lines.Reject(word, field, Invariant($"another node from 1 to {nodes.Count - 1}; is the file truncated?"));
         }

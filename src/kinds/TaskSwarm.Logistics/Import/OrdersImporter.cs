@@ -36,8 +36,7 @@ internal sealed class OrdersImporter : ITableImporter
                 new SourcePlace(path, 0, 0), "", "orders without vehicles", "a table of vehicles: --vehicles FILE"));
         }
 
-        problems.AddRange(choices.Tables.Count < 2 ? [] : choices.Unused());
-        problems.AddRange(choices.Tables.Count < 2 ? [] : BareBesideImperial(choices.Tables));
+        problems.AddRange(choices.Tables.Count < 2 ? [] : choices.Unused().Concat(BareBesideImperial(choices.Tables)));
         var scenario = new FleetScenario();
         if (problems.Count == 0)
         {

@@ -1,9 +1,7 @@
 namespace TaskSwarm.Logistics.Import;
 
-/// <summary>
-/// Converts a routing instance to a self-contained scenario of kind logistics. A unit of length becomes a kilometre,
-/// one of time a minute, and all vehicles drive 60 km/h: travel time equals distance, as in the literature.
-/// </summary>
+/// <summary>Converts a routing instance to a self-contained scenario of kind logistics, in the units of
+/// <see cref="InstanceConversion"/>.</summary>
 internal sealed class RoutingImporter(
     string name, string description, Func<string, string, InstanceReadResult> read) : IScenarioImporter
 {

@@ -55,7 +55,7 @@ internal sealed class VroomPlaces
 
     private static GeoPoint? PointOf(JsonPart place) => place.Exists ? GeoJson.PointOf(place) : null;
 
-    private static JsonObject ToJson(GeoPoint at) => new() { ["lat"] = at.Latitude, ["lon"] = at.Longitude };
+    private static JsonObject ToJson(GeoPoint at) => PlaceCell.At(at.Latitude, at.Longitude);
 
     /// <summary>Places whose distances resemble the travel times: each axis runs between two rows that are far apart
     /// (FastMap; Faloutsos and Lin 1995). Re-auctions find neighbours by them, and pictures show them.</summary>

@@ -27,12 +27,8 @@ internal abstract record RoundCall(RoundStep At) : IUnrecordedMessage, IStrategy
     public virtual int SizeBytes => HeaderBytes;
 }
 
-/// <summary>A vehicle's reply to the call with the same round and step.</summary>
-/// <param name="At">Round and step of the call.</param>
-/// <param name="Version">
-/// Version of the vehicle's plan: bids are valid while it is unchanged. A restored plan gets its old version back.
-/// </param>
-/// <param name="Cost">Current cost of the vehicle's plan.</param>
+/// <summary>A vehicle's reply to the call with the same round and step, with the version and current cost of its plan.
+/// Bids are valid while the version is unchanged; a restored plan gets its old one back.</summary>
 internal abstract record RoundReply(RoundStep At, int Version, long Cost) : IUnrecordedMessage, IStrategyPart
 {
     public virtual int SizeBytes => RoundCall.HeaderBytes;

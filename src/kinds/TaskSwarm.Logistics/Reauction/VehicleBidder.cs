@@ -283,7 +283,7 @@ internal sealed class VehicleBidder(VehicleSpec vehicle)
 
     private Reverted Revert(RevertToBest revert)
     {
-        if (_best is not null && _best.Epoch == revert.Epoch)
+        if (_best?.Epoch == revert.Epoch)
         {
             GoBackTo(_best);
         }

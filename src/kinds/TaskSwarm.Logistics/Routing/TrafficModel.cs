@@ -17,15 +17,11 @@ internal sealed class TrafficModel(IReadOnlyList<TrafficJam> jams)
     /// <summary>Arrival time of a vehicle, microseconds; never earlier than on a free road.</summary>
     public long Arrival(in RoadLeg leg)
     {
-        long free = leg.FreeMicros;
+        long onFreeRoad = leg.DepartMicros + leg.FreeMicros;
         List<TrafficJam> concerned = Concerned(leg);
-        if (concerned.Count == 0 || leg.Millimetres == 0)
-        {
-            return leg.DepartMicros + free;
-        }
-
-        double time = Drive(concerned, leg, double.PositiveInfinity).Time;
-        return Math.Max(leg.DepartMicros + free, (long)Math.Ceiling(time - 1e-3));
+        return concerned.Count == 0 || leg.Millimetres == 0
+            ? onFreeRoad
+            : Math.Max(onFreeRoad, (long)Math.Ceiling(Drive(concerned, leg, double.PositiveInfinity).Time - 1e-3));
     }
 
     /// <summary>The fraction of a leg that is driven by a time.</summary>
