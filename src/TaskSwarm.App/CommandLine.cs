@@ -7,6 +7,7 @@ using TaskSwarm.App.Clusters;
 using TaskSwarm.App.Comparisons;
 using TaskSwarm.App.Interface;
 using TaskSwarm.App.Learning;
+using TaskSwarm.App.Robustness;
 using TaskSwarm.App.Scenarios;
 using TaskSwarm.App.Viewing;
 using TaskSwarm.Hosting.Telemetry;
@@ -82,6 +83,7 @@ internal static class CommandLine
             ShippedScenarios.ByName(new CompareCommand(terminal, catalog).Build(), severalAreRuns: true),
             ShippedScenarios.ByName(new SweepCommand(terminal, catalog).Build()),
             ShippedScenarios.ByName(new StressCommand(terminal, catalog).Build()),
+            new RobustnessCommand(terminal, catalog).Build(),
             new NodeCommand(terminal, catalog).Build(), new JobsCommand(terminal, catalog).Build(),
             new ClusterCommand(terminal).Build(), ShippedScenarios.ByName(ScenarioCommands.Validate(terminal, catalog)),
             ScenarioCommands.New(terminal, catalog), ScenarioCommands.Import(terminal, catalog),
@@ -127,6 +129,8 @@ internal static class CommandLine
         StoreUnavailableException e => (ExitCode.Failed, [e.Message]),
         LogSetupException or ClusterSetupException or StoreException or RunArchiveException =>
             (ExitCode.Usage, [exception.Message]),
+        OperationCanceledException { CancellationToken.IsCancellationRequested: true } =>
+            (ExitCode.Interrupted, ["Interrupted, without a result."]),
         ListenException e => (ExitCode.Usage, [$"--health-port: {e.Message}"]),
         _ => null,
     };

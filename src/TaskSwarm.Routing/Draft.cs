@@ -184,7 +184,7 @@ internal sealed class Draft
 
         while (_openings.TryTake(lowest - 1, out Opening at))
         {
-            SearchRoute? route = With(request, at);
+            SearchRoute? route = With(request, at, Routes[at.Vehicle].Cost + lowest + 1);
             if (route is not null && route.Cost - Routes[at.Vehicle].Cost < lowest)
             {
                 (lowest, best, route) = (route.Cost - Routes[at.Vehicle].Cost, route, best);
@@ -245,7 +245,7 @@ internal sealed class Draft
         }
     }
 
-    private SearchRoute? With(int request, Opening at)
+    private SearchRoute? With(int request, Opening at, double tooMuch)
     {
         _nodes.Clear();
         _nodes.AddRange(Routes[at.Vehicle].Nodes);
@@ -261,15 +261,15 @@ internal sealed class Draft
             _nodes.Insert(at.Pickup + shift, 2 * request);
         }
 
-        return Build(at.Vehicle);
+        return Build(at.Vehicle, tooMuch);
     }
 
-    private SearchRoute? Build(int index)
+    private SearchRoute? Build(int index, double tooMuch = double.MaxValue)
     {
         SearchVehicle vehicle = _model.Fleet[index];
         SearchRoute route = _spare.TryPop(out SearchRoute? spare) ? spare : new SearchRoute(_model);
         Work += (_nodes.Count + 4) * (vehicle.Whole is not null ? 8 : vehicle.HasSchedule ? 2 : 1);
-        if (route.Set(vehicle, CollectionsMarshal.AsSpan(_nodes)))
+        if (route.Set(vehicle, CollectionsMarshal.AsSpan(_nodes), tooMuch))
         {
             return route;
         }

@@ -19,6 +19,9 @@ internal sealed record PlanTerms
     /// such requests move only to make room for others.</summary>
     public long? MovePrice { get; init; }
 
+    /// <summary>What a feasible route with a working time in microseconds costs more if days vary.</summary>
+    public Func<SearchRoute, long, double>? Risk { get; init; }
+
     /// <summary>Names of the vehicles whose routes neither gain nor lose a stop.</summary>
     public IReadOnlySet<string> PinnedVehicles { get; init; } = new SortedSet<string>(StringComparer.Ordinal);
 }

@@ -107,7 +107,7 @@ internal sealed class RoutingModel
     {
         List<TripTable> tables = [];
         Dictionary<(VehicleSpec, RouteStart), int> twins = [];
-        bool isPriced = Terms.Kept.Count > 0 || Terms.Balance > 0;
+        bool isPriced = Terms.Kept.Count > 0 || Terms.Balance > 0 || Terms.Risk is not null;
         foreach ((int index, Route route) in routes.Index())
         {
             VehicleSpec spec = route.Vehicle;

@@ -16,8 +16,8 @@ internal sealed class RuinAndRecreate(RoutingModel model, Draft draft, RandomStr
     private readonly List<int> _string = [];
     private readonly List<long> _queue = [];
 
-    /// <summary>Positions tried in a route. Estimates do not know the order of a kept plan.</summary>
-    private int Trials => model.Terms.Kept.Count > 0 ? 16 : 3;
+    /// <summary>Positions tried in a route. Estimates do not know the order of a kept plan, nor risks.</summary>
+    private int Trials => model.Terms.Kept.Count > 0 ? 16 : model.Terms.Risk is null ? 3 : 5;
 
     /// <summary>Removes a string from each of some routes around a request.</summary>
     public void Ruin(int request)

@@ -30,9 +30,10 @@ internal sealed class SearchRoute(RoutingModel model)
 
     public bool IsIdle { get; private set; }
 
-    /// <summary>Becomes the route over some nodes, without empty tours.</summary>
+    /// <summary>Becomes the route over some nodes, without empty tours. Its risk takes long to price, and is left out
+    /// if it costs <paramref name="tooMuch"/> anyway.</summary>
     /// <returns>Whether it is feasible.</returns>
-    public bool Set(SearchVehicle vehicle, ReadOnlySpan<int> nodes)
+    public bool Set(SearchVehicle vehicle, ReadOnlySpan<int> nodes, double tooMuch = double.MaxValue)
     {
         if (_nodes.Length < nodes.Length + 2)
         {
@@ -50,6 +51,7 @@ internal sealed class SearchRoute(RoutingModel model)
         (Vehicle, Count) = (vehicle, isHome && count > 0 ? count - 1 : count);
         IsIdle = Count == 0 && vehicle.Start.InDepot;
         bool fits = Drive(out long busy) && (IsIdle || (HasStopsLeft() && Price(busy)));
+        Cost += model.Terms.Risk is { } risk && fits && !IsIdle && Cost < tooMuch ? risk(this, busy + Waited) : 0;
         return FindLatest() && fits;
     }
 

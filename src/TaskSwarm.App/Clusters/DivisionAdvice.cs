@@ -21,8 +21,9 @@ internal static class DivisionAdvice
             : 0;
         string? why = nodes < 2 ? null
             : dispatchers > 0 && dispatchers < nodes
-                ? $"its tasks pass through {(dispatchers == 1 ? "one dispatcher" : $"{dispatchers} dispatchers")}. "
-                    + "A large fleet in logistics gains with a district or two for each node: --set districts=N."
+                ? $"its tasks pass through {(dispatchers == 1 ? "one dispatcher" : $"{dispatchers} dispatchers")}."
+                    + (simulation.Days is null ? ""
+                        : " A large fleet gains with a district or two for each node: --set districts=N.")
             : simulation.Agents.Count < (dispatchers > 0 ? FewPlanners : FewAgents) * nodes
                 ? $"its {simulation.Agents.Count} agents have too little work, unless each trains a model. "
                     + "Runs gain with hundreds of busy agents for each node."

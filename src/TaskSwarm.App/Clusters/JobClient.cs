@@ -110,8 +110,39 @@ internal sealed class JobClient : IDisposable
         }
     }
 
+    /// <summary>Gathers the results of a job. An interruption cancels it, unless it was only attached to.</summary>
+    public void Collect(JobChange job, ComparisonProgress progress, CancellationToken stop)
+    {
+        void Hear(JobChange page, int running)
+        {
+            Array.ForEach(page.Results, result => progress.End(result.Key, result.Value));
+            progress.UnderWay = running;
+        }
+
+        try
+        {
+            JobRow row = Follow(job, Hear, stop).Row;
+            if (row.State == "cancelled" || (row.Detail != "" && row.Ended < row.Trials))
+            {
+                throw row.Detail == "" ? new($"Job {row.Job} was cancelled.") : ClusterException.Usage(row.Detail);
+            }
+        }
+        catch (ClusterException e) when (progress.Ended > 0)
+        {
+            // The runs so far are still reported.
+            _terminal.Error.WriteLines(e.Messages);
+        }
+        catch (OperationCanceledException)
+        {
+            if (job.Job is not null)
+            {
+                Interrupt(job.Row.Job);
+            }
+        }
+    }
+
     /// <summary>Cancels a job at an interruption, which must not wait for an unreachable cluster.</summary>
-    public void Interrupt(string job)
+    private void Interrupt(string job)
     {
         using var limit = new CancellationTokenSource(_client.Nodes().Count == 0 ? TimeSpan.Zero : 10 * AskTime);
         if (_local is null && _client.AskQueueAsync(new CancelJob(job), TimeSpan.MaxValue, limit.Token).Result is null)

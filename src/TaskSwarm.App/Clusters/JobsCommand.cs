@@ -93,6 +93,7 @@ internal sealed class JobsCommand(Terminal terminal, ScenarioCatalog catalog)
     private int Attach(ParseResult parsed, JobClient client, JobNews jobs)
     {
         JobRow row = jobs.Rows[0];
+        UsageException.ThrowIf(row.Command == "robustness", $"Only the command that made job {row.Job} can report it.");
         if (row.Command != "run")
         {
             return new ComparisonSession(terminal, catalog, _report, parsed).Attach(client, TrialsOf(client, jobs));
@@ -137,14 +138,10 @@ internal sealed class JobsCommand(Terminal terminal, ScenarioCatalog catalog)
         PlannedTrial trial = plan.Trials(results).ElementAtOrDefault(number)
             ?? throw new UsageException($"{number}: no such trial; see '{client.CommandOf("list", job.Row.Job)}'");
         ScenarioResult loaded = catalog.Loader.LoadText(plan.File, plan.Text, trial.Overrides, plan.Companions);
-        Simulation simulation = loaded.Simulation ?? throw new UsageException(loaded.Problems);
-        var spec = new RunSpec(RunReport.Version) { File = plan.File };
-        var request = new RunRequest(
-            spec with { Reproduce = ShellCommand.Verify(spec.Id, store) }, new HostSettings(HostKind.Sequential, 1, 1));
         var output = new RunOutput(terminal, parsed.GetValue(_format) == "json", all: false, store);
         return _store.Use(store, create: true, use: archive =>
         {
-            RunReport report = output.Follow(request, simulation, followed => archive.RunAsync(loaded, followed));
+            RunReport report = output.Repeat(archive, plan.File, loaded);
             string digest = results.GetValueOrDefault(number)?.Digest ?? report.Result.Digest;
             bool differs = digest != report.Result.Digest && report.Outcome != "interrupted";
             terminal.Error.WriteIfAny(differs ? $"The run differs from the trial, whose digest is {digest}." : null);

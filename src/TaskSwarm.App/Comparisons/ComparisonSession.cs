@@ -158,7 +158,7 @@ internal sealed class ComparisonSession(
         using var client = new JobClient(terminal, nodes);
         return detaches
             ? client.Detach(job, parsed.GetValue(options.Format) == "json")
-            : Make(plan, (made, stop) => Follow(client, job with { Results = [.. made.Results] }, made, stop));
+            : Make(plan, (made, stop) => client.Collect(job with { Results = [.. made.Results] }, made, stop));
     }
 
     /// <summary>Waits for a job of another command, and reports it as that would have.</summary>
@@ -170,38 +170,8 @@ internal sealed class ComparisonSession(
         {
             Array.ForEach(job.Results, result => made.End(result.Key, result.Value));
             made.Earlier = made.Ended;
-            Follow(client, job with { Job = null }, made, stop);
+            client.Collect(job with { Job = null }, made, stop);
         });
-    }
-
-    private void Follow(JobClient client, JobChange job, ComparisonProgress progress, CancellationToken stop)
-    {
-        void Hear(JobChange page, int running)
-        {
-            Array.ForEach(page.Results, result => progress.End(result.Key, result.Value));
-            progress.UnderWay = running;
-        }
-
-        try
-        {
-            JobRow row = client.Follow(job, Hear, stop).Row;
-            if (row.State == "cancelled" || (row.Detail != "" && row.Ended < row.Trials))
-            {
-                throw row.Detail == "" ? new($"Job {row.Job} was cancelled.") : ClusterException.Usage(row.Detail);
-            }
-        }
-        catch (ClusterException e) when (progress.Ended > 0)
-        {
-            // The runs so far are still reported.
-            terminal.Error.WriteLines(e.Messages);
-        }
-        catch (OperationCanceledException)
-        {
-            if (_attached is null)
-            {
-                client.Interrupt(job.Row.Job);
-            }
-        }
     }
 
     private int Make(ComparisonPlan plan, Action<ComparisonProgress, CancellationToken> make)

@@ -2,6 +2,7 @@ using Serilog.Core;
 using Serilog.Events;
 using TaskSwarm.App.Clusters;
 using TaskSwarm.App.Learning;
+using TaskSwarm.App.Robustness;
 using TaskSwarm.App.Scenarios;
 using TaskSwarm.App.Viewing;
 using TaskSwarm.Cluster.Jobs;
@@ -38,6 +39,7 @@ internal sealed class RunCommand(Terminal terminal, ScenarioCatalog catalog)
     private readonly Option<string[]> _set = Options.Set(
         "Override a scenario value, such as network.loss=1% (repeatable)");
 
+    private readonly OnTimeOptions _onTime = new(terminal);
     private readonly HostOptions _host = new();
 
     private readonly Option<string?> _format = Options.Format("a summary");
@@ -83,11 +85,12 @@ internal sealed class RunCommand(Terminal terminal, ScenarioCatalog catalog)
     {
         _file, _tables.Vehicles, _tables.Choices, _matrix, Fleet.All, _seed, _strategy, _effort, _duration, _set,
         _training.Policy, _view, _host.All, _format, _all, _strict, _plot, _plan, _store, _keep, _nodes.All, _restart,
-        _detach, _otlp, _log.All,
+        _onTime.Share, _onTime.Fit, _detach, _otlp, _log.All,
     }.Does(parsed => Make(parsed, Read(parsed) with
     {
         Tables = (parsed.GetValue(_tables.Vehicles), _tables.Read(parsed), _tables.Words(parsed)),
         Fleet = Fleet.Read(parsed),
+        OnTime = parsed.GetValue(_onTime.Share),
     }));
 
     /// <summary><c>train</c>: the same with agents that learn.</summary>
@@ -125,7 +128,7 @@ internal sealed class RunCommand(Terminal terminal, ScenarioCatalog catalog)
             parsed.GetRequiredValue(_file),
             _training.WithPolicy(parsed, new ScenarioOverrides
             {
-                Set = [.. matrix, .. parsed.GetValue(_set) ?? [], .. effort],
+                Set = [.. matrix, .. _onTime.Fitted(parsed), .. parsed.GetValue(_set) ?? [], .. effort],
                 Seed = parsed.GetValue(_seed),
                 Duration = parsed.GetValue(_duration),
                 Strategy = parsed.GetValue(_strategy),
@@ -155,6 +158,9 @@ internal sealed record RunOptions(string File, ScenarioOverrides Overrides, Host
 
     public FleetChanges Fleet { get; init; } = new([]);
 
+    /// <summary>The share of days on which each stop is to be in time; null to plan without slack.</summary>
+    public double? OnTime { get; init; }
+
     public bool IsWatched { get; init; }
 
     /// <summary>The file for the plot; null for none.</summary>
@@ -179,6 +185,8 @@ internal sealed record RunOptions(string File, ScenarioOverrides Overrides, Host
 internal sealed class ScenarioRun(
     Terminal terminal, ScenarioCatalog catalog, RunOptions options, RunOutput output, bool detaches)
 {
+    private bool _isPunctual = true;
+
     /// <returns>The exit code.</returns>
     /// <exception cref="UsageException">The options cannot be fulfilled; nothing was started.</exception>
     public int Make()
@@ -249,6 +257,8 @@ internal sealed class ScenarioRun(
             options.Plan is not null && !simulation.CreateReaders().OfType<IPlanSource>().Any(),
             $"--plan: scenarios of kind {simulation.Kind} have no plan to write");
 
+        terminal.Error.WriteLines(loaded.Notes.Select(read.AtItsRow));
+        simulation = (loaded = WithSlack(loaded)).Simulation!;
         LearningDisplay? learning = null;
         if (options.TrainedPolicy is { } policy)
         {
@@ -257,7 +267,6 @@ internal sealed class ScenarioRun(
             loaded = loaded with { Simulation = simulation };
         }
 
-        terminal.Error.WriteLines(loaded.Notes.Select(read.AtItsRow));
         Brief([.. simulation.Briefing?.Invoke() ?? []]);
         RunStore? store = Opened(opening);
         var service = new RunService(logging.GetAwaiter().GetResult());
@@ -268,6 +277,7 @@ internal sealed class ScenarioRun(
             Keep = options.Keep,
             Reproduce = ShellCommand.Run(options.File, options.Overrides, simulation.Seed)
                 + string.Concat(options.Tables.Words.Concat(options.Fleet.Words)
+                    .Concat(options.OnTime is { } share ? ["--on-time", FormattableString.Invariant($"{share}")] : [])
                     .Concat(options.Fleet.Run is null ? [] : ShellCommand.StoreWithoutPassword(options.Store))
                     .Select(word => " " + ShellCommand.Quote(word))),
         };
@@ -291,6 +301,18 @@ internal sealed class ScenarioRun(
         return options.IsWatched
             ? RunPage.During(terminal, catalog, archive!, options.Store, spec.Id, Execute)
             : Execute();
+    }
+
+    private ScenarioResult WithSlack(ScenarioResult loaded)
+    {
+        if (options.OnTime is { } share)
+        {
+            (loaded, string[] verdict, _isPunctual) =
+                OnTimeOptions.Plan(terminal, PortableScenario.Of(catalog.Loader, options.File, loaded), share);
+            (output.IsJson || detaches ? terminal.Error : terminal.Out).WriteLines([.. verdict, ""]);
+        }
+
+        return loaded;
     }
 
     /// <summary>JSON has the output to itself, and scripts expect no other text unless something is wrong.</summary>
@@ -339,7 +361,7 @@ internal sealed class ScenarioRun(
             terminal.Error.WriteLines(Unfinished(report));
         }
 
-        return code == ExitCode.Done && !isWritten ? ExitCode.Failed : code;
+        return code == ExitCode.Done && (!isWritten || (output.IsStrict && !_isPunctual)) ? ExitCode.Failed : code;
     }
 
     /// <summary>Says that the files of an interrupted run stay as they are, and how to get its final policy.</summary>
@@ -360,7 +382,8 @@ internal sealed class ScenarioRun(
 
     /// <summary>Whether <c>compare</c> can repeat the run: it takes scenario files only, and does not train.</summary>
     private bool IsComparable(RunReport report) =>
-        report.Result.Failure is null && options.TrainedPolicy is null && !ShellCommand.IsPipe(options.File)
+        report.Result.Failure is null && options is { TrainedPolicy: null, OnTime: null }
+            && !ShellCommand.IsPipe(options.File)
         && options.Fleet.Given is [] && Path.GetExtension(options.File).ToLowerInvariant() is ".yaml" or ".yml" or "";
 
     private static RunPlot Plot(RunReport report)

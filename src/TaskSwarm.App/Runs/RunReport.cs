@@ -117,6 +117,16 @@ internal sealed class RunOutput(Terminal terminal, bool json, bool all, string? 
         return RunReport.Of(made, request.Spec.Keep) with { Planning = progress?.Planning };
     }
 
+    /// <summary>Makes a stored run of a trial, which has no scenario file of its own.</summary>
+    public RunReport Repeat(RunArchive archive, string file, ScenarioResult loaded)
+    {
+        Simulation simulation = loaded.Simulation ?? throw new UsageException(loaded.Problems);
+        var spec = new RunSpec(RunReport.Version) { File = file };
+        var request = new RunRequest(
+            spec with { Reproduce = ShellCommand.Verify(spec.Id, store) }, new HostSettings(HostKind.Sequential, 1, 1));
+        return Follow(request, simulation, followed => archive.RunAsync(loaded, followed));
+    }
+
     /// <summary>Shows the summary of a stored run, or how to resume it if it has none.</summary>
     /// <returns>The exit code of the original run.</returns>
     public int Show(PersistedRun run)

@@ -31,38 +31,39 @@ internal sealed class FleetOptions(StoreOption store)
         string? from = parsed.GetValue(_from), sheet = null;
         if (from is not null && from.All(char.IsAsciiLetterOrDigit) && !File.Exists(from))
         {
-            (from, sheet) = SheetOf(parsed, from);
+            (PersistedRun run, byte[] csv) = SheetOf(store, parsed, FromPlan, from);
+            (from, sheet) = (run.Record.Id, Convert.ToBase64String(csv));
         }
 
         string[][] given = [from is null ? [] : [FromPlan, from], parsed.GetValue(_asIs) ? [AsIs] : []];
         return new([.. given.Where(words => words.Length > 0), .. Options.Given(parsed, _others)], sheet);
     }
 
-    private (string Run, string Sheet) SheetOf(ParseResult parsed, string id)
+    /// <summary>A stored run and its route sheet, for an option or a command that also takes files.</summary>
+    public static (PersistedRun Run, byte[] Sheet) SheetOf(
+        StoreOption store, ParseResult parsed, string user, string id)
     {
-        string noFile = $"{FromPlan} {ShellCommand.Quote(id)}: no such file";
+        string noFile = $"{user} {ShellCommand.Quote(id)}: no such file";
         UsageException.ThrowIf(
             id == "" || parsed.GetValue(store) == StoreOption.None, $"{noFile}; a run needs its id, and its --store");
-
-        using var sheet = new MemoryStream();
         try
         {
+            (PersistedRun, byte[]) found = default;
             store.Use(parsed, archive =>
             {
                 PersistedRun run = archive.FindAsync(id).GetAwaiter().GetResult();
-                id = run.HasEnded && run.HasEvents ? run.Record.Id : throw new UsageException(run.HasEnded
-                    ? $"{run.Gap} {FromPlan} needs them: repeat it without --keep."
-                    : $"Run {run.Record.Id} has not finished. Resume it, or give {FromPlan} a file.");
-                RouteFile.Write(RouteSheet.Of(new StoredHistory(archive, run)), ".csv", sheet);
+                UsageException.ThrowIf(!run.HasEnded || !run.HasEvents, run.HasEnded
+                    ? $"{run.Gap} {user} needs them: repeat it without --keep."
+                    : $"Run {run.Record.Id} has not finished. Resume it, or give {user} a file.");
+                found = (run, RouteFile.Csv(RouteSheet.Of(new StoredHistory(archive, run))));
                 return ExitCode.Done;
             });
+            return found;
         }
         catch (StoreException e) when (e is RunNotFoundException or StoreMissingException)
         {
             throw new UsageException(noFile + " or run", e.Message);
         }
-
-        return (id, Convert.ToBase64String(sheet.ToArray()));
     }
 }
 

@@ -277,7 +277,8 @@ internal sealed class JobQueue(
                 var run = new SingleRun(
                     plan.File, plan.Text, plan.Companions, own.Set, own.Seed!, own.Duration, own.Strategy,
                     trial.HasAwards, plan.Kind, job.Job.Version);
-                NodeActor.Send(Context.System, node, new MakeRun(number, run, trial.Name, trial.HasFacts), Self);
+                NodeActor.Send(
+                    Context.System, node, new MakeRun(number, run, trial.Name, trial.HasFacts, trial.Days), Self);
             }
         }
     }

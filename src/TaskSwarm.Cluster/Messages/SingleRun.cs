@@ -1,4 +1,5 @@
 using TaskSwarm.Experiments.Comparison;
+using TaskSwarm.Experiments.Robustness;
 using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.Cluster.Messages;
@@ -34,11 +35,13 @@ public sealed record SingleRunAnswer(string? Result, string? Objection);
 
 /// <summary>To a node: make this run. The queue names its trials; a client gives no name, and repeats its order until
 /// the node has answered.</summary>
-internal sealed record MakeRun(long Number, SingleRun Run, string? Name = null, bool HasFacts = false) : ClusterMessage
+internal sealed record MakeRun(
+    long Number, SingleRun Run, string? Name = null, bool HasFacts = false, DayRange? Days = null) : ClusterMessage
 {
     public PlannedTrial Trial => new(
         0, Name ?? "", new() { Set = Run.Set, Seed = Run.Seed, Duration = Run.Duration, Strategy = Run.Strategy },
-        Run.HasAwards, HasFacts);
+        Run.HasAwards, HasFacts)
+    { Days = Days };
 
     public string Make(ScenarioLoader loader, CancellationToken stop) =>
         new ComparisonService(loader, Run.File, Run.Text, Run.Companions).Make(Trial, stop).ToJson();

@@ -1,6 +1,8 @@
 using System.Collections.Concurrent;
 using System.Globalization;
+using System.Text.Json.Serialization;
 using Serilog.Core;
+using TaskSwarm.Experiments.Robustness;
 using TaskSwarm.Experiments.Stress;
 using TaskSwarm.Experiments.Sweeps;
 using TaskSwarm.Hosting.Runs;
@@ -62,6 +64,14 @@ internal sealed class ComparisonService(
                 return trial.Failure(loaded.Problems[0].ToString());
             }
 
+            if (trial.Days is var (first, count))
+            {
+                DayOutcome[] days = [.. Enumerable.Range(first, count)
+                    .TakeWhile(_ => !cancellation.IsCancellationRequested).Select(new DayDriver(own).Drive)];
+                string outcome = days.Length < count ? "interrupted" : "completed";
+                return new ResultsLine(trial.Name, trial.Seed, outcome, "", null, [], null) { Days = days };
+            }
+
             AwardLog? awards = trial.HasAwards ? new AwardLog() : null;
             Simulation all = awards is null ? own : own with { CreateReaders = () => [.. own.CreateReaders(), awards] };
             _calm ??= trial.HasFacts ? new CalmPast(own) : null;
@@ -88,6 +98,9 @@ internal sealed class ComparisonService(
 internal sealed record PlannedTrial(
     int Number, string Name, ScenarioOverrides Overrides, bool HasAwards, bool HasFacts, SimTime SameUntil = default)
 {
+    /// <inheritdoc cref="ComparisonColumn.Days"/>
+    public DayRange? Days { get; init; }
+
     public ulong Seed => ulong.Parse(Overrides.Seed!, CultureInfo.InvariantCulture);
 
     public ResultsLine Failure(string reason) => new(Name, Seed, "failed", reason, null, [], null);
@@ -131,7 +144,8 @@ internal sealed record ComparisonPlan(
     {
         IEnumerable<PlannedTrial> trials = Seeds.SelectMany((seed, s) => Columns.Select((column, c) => new PlannedTrial(
             NumberOf(c, s), column.Name, column.Overrides with { Seed = seed.ToString(CultureInfo.InvariantCulture) },
-            HasDivergences && s == 0, StressRuns is not null)));
+            HasDivergences && s == 0, StressRuns is not null)
+        { Days = column.Days }));
         ScenarioOverrides calm = trials.First().Overrides;
         return trials.Concat(StressSearch.Of(this, results)?.Wanted.Select((trouble, i) => new PlannedTrial(
             i + 1, trouble.Text, calm with { Set = [.. calm.Set, .. trouble.Settings] }, HasAwards: false,
@@ -150,7 +164,12 @@ internal sealed record ComparisonPlan(
 }
 
 /// <summary>One alternative of a comparison: a strategy, or a set of scenario values, without the seed.</summary>
-internal sealed record ComparisonColumn(string Name, ScenarioOverrides Overrides);
+internal sealed record ComparisonColumn(string Name, ScenarioOverrides Overrides)
+{
+    /// <summary>The days through which its plan is driven; null for a single run.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DayRange? Days { get; init; }
+}
 
 /// <summary>The progress of a comparison. Thread-safe. The file has earlier runs, and receives the others.</summary>
 internal sealed class ComparisonProgress(int total, ResultsFile? file = null)

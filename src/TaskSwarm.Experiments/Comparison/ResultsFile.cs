@@ -5,6 +5,7 @@ using System.Text;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using TaskSwarm.Experiments.Robustness;
 using TaskSwarm.Experiments.Stress;
 using TaskSwarm.Hosting;
 using TaskSwarm.Kernel.Random;
@@ -338,6 +339,9 @@ internal sealed record ResultsLine(
 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public StressFacts? Facts { get; init; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DayOutcome[]? Days { get; init; }
 
     internal bool IsComplete => Outcome == "completed";
 

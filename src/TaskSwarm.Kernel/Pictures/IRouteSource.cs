@@ -85,11 +85,17 @@ public sealed record RouteStop(RouteStopKind Kind, Vec3 Place, SimTime Arrived, 
     /// <summary>By how much service began too late; zero if in time.</summary>
     public SimDuration Late { get; init; }
 
+    /// <summary>Null unless the stop was driven to on many days.</summary>
+    internal StopRisk? Risk { get; init; }
+
     /// <summary>What is aboard after the stop in each dimension, in the scenario's units.</summary>
     public IReadOnlyList<double> Aboard { get; init; } = [];
 
     /// <summary>Distance from the previous stop, metres.</summary>
     public double Metres { get; init; }
+
+    /// <summary>The corners between the previous stop and this one; empty for a straight line.</summary>
+    internal IReadOnlyList<Vec3> Way { get; init; } = [];
 
     /// <summary>Time spent driving since the stop before.</summary>
     public SimDuration Driving { get; init; }

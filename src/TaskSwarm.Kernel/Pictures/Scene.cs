@@ -60,6 +60,12 @@ public sealed record Scene
     /// <summary>Lines below a map, such as streets and borders, each of at least two points in metres.</summary>
     public IReadOnlyList<IReadOnlyList<Vec3>> Outlines { get; init; } = [];
 
+    /// <summary>Whose map it is, to be shown wherever it is drawn.</summary>
+    internal string? Credit { get; init; }
+
+    /// <summary>The corners of an event's movement, each at a share of its time; null for a straight line.</summary>
+    internal Func<EventRecord, IEnumerable<(double Share, Vec3 At)>?>? CornersOf { get; init; }
+
     /// <summary>Creates the reader of changes to the scene; null if only agents and tasks change.</summary>
     public Func<ISceneReader>? CreateReader { get; init; }
 }

@@ -95,6 +95,9 @@ public sealed record Simulation
     /// <summary>Null if forks of the kind keep their agents and the tasks that these know.</summary>
     internal IForkRules? Forks { get; init; }
 
+    /// <summary>Null for a kind without routes.</summary>
+    internal IVaryingDays? Days { get; init; }
+
     /// <summary>For a fork, the scenarios before this one, oldest first. Only readers may depend on them: the nodes of
     /// a cluster know the last scenario only.</summary>
     internal IReadOnlyList<(SimTime Until, IForkRules Rules)> Past { get; init; } = [];

@@ -2,6 +2,7 @@ using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Peers;
 using TaskSwarm.Logistics.Audits;
+using TaskSwarm.Logistics.Days;
 using TaskSwarm.Logistics.Districts;
 using TaskSwarm.Logistics.Forks;
 using TaskSwarm.Logistics.Peers;
@@ -181,6 +182,13 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
         }
 
         var background = Background.Read(scenario, scenario.Sections.Background);
+        return new FleetDays(scenario, plan, day => SimulationOf(scenario, day, units, background))
+            .Simulate(scenario.Sections.Variation.Day);
+    }
+
+    private static Simulation? SimulationOf(
+        ScenarioReading<LogisticsSections> scenario, FleetPlan plan, LoadUnits units, Background background)
+    {
         Simulation? simulation = scenario.HasPeers
             ? AssemblePeers(scenario, plan)
             : scenario.Assemble(AgentsOf(scenario, plan));
@@ -207,7 +215,7 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
             CreateAudits = () =>
             [
                 new OrderAudit(plan, units), new FleetAudit(plan, simulation.Faults),
-                .. isAsIs ? [] : new[] { new UnservedOrders(plan, units) },
+                .. plan.Kept is { IsAsIs: true } ? [] : new[] { new UnservedOrders(plan, units) },
             ],
             Forks = new FleetForks(plan, scenario.Sections),
             Scene = () => LogisticsScene.Of(plan, scenario.Sections, background),

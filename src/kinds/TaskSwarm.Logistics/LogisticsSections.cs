@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using TaskSwarm.Logistics.Days;
 using TaskSwarm.Logistics.Plans;
 using Amounts = System.Collections.Generic.IReadOnlyList<System.Collections.Generic.KeyValuePair<string, double>>;
 
@@ -43,7 +44,8 @@ internal sealed record LogisticsSections(
     IReadOnlyList<Located<string>> Retired,
     [Field("routes to start from, which change as little as possible")] PlanSection? FromPlan,
     [Field("number of dispatchers, each with the vehicles of a depot or sector", Min = 1, Max = 1000, Default = 1)]
-    int Districts)
+    int Districts,
+    [Field("how days differ from the plan, for robustness and --on-time", Default = "{}")] VariationSection Variation)
     : ICheckedSection
 {
     public void Check(SectionProblems problems)

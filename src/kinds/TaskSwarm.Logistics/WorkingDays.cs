@@ -23,6 +23,24 @@ internal sealed class WorkingDays(ScenarioReading<LogisticsSections> scenario)
             ? [On(0, window)]
             : Enumerable.Range(0, (int)(scenario.End.Micros / DayMicros) + 1).Select(day => On(day, window));
 
+    /// <summary>A time as route sheets have it: a date, a clock that may go on from 24:00, or the seconds of the day.
+    /// Microseconds; null for other text.</summary>
+    public long? InstantOf(string text) => ClockTimes.StartOf(text) is { } date
+        ? scenario.Calendar?.Until(date).Micros ?? InstantOf(date.TimeOfDay.TotalSeconds)
+        : text.Split(':') is { Length: 2 or 3 } parts && parts.All(part => ColumnReader.Decimal(part) >= 0)
+            ? InstantOf(parts.Zip([3600, 60, 1], (part, seconds) => ColumnReader.Decimal(part)!.Value * seconds).Sum())
+        : text.EndsWith('s') ? Start + TimeText.Parse(text)?.Micros : null;
+
+    /// <summary>Seconds since midnight or, if there are that many, since 1970.</summary>
+    public long InstantOf(double seconds)
+    {
+        var span = TimeSpan.FromSeconds(Math.Clamp(seconds, 0, 1e10));
+        return scenario.Calendar is not { } calendar ? Start + (long)span.TotalMicroseconds : calendar.Until(
+            seconds < 1e8 ? calendar.At(new SimTime(Start)).Date + span : DateTime.SpecifyKind(
+                TimeZoneInfo.ConvertTimeFromUtc(DateTime.UnixEpoch + span, calendar.Zone ?? TimeZoneInfo.Utc),
+                DateTimeKind.Unspecified)).Micros;
+    }
+
     private long Later(long micros, int days) => days > 0 && scenario.Calendar is { } calendar
         ? calendar.Until(calendar.At(new SimTime(micros)).AddDays(days)).Micros
         : micros + (days * DayMicros);

@@ -128,7 +128,7 @@ internal sealed class RoutingBench(string program, string benchmarks, string fol
         return plan with { Cost = double.PositiveInfinity };
     }
 
-    private MeasuredRun Command(params string[] arguments) =>
+    public MeasuredRun Command(params string[] arguments) =>
         MeasuredRun.OfCommand(LimitSeconds, ["dotnet", program, .. arguments]);
 }
 

@@ -16,6 +16,10 @@ public sealed class DivisionAdviceTests
         Advice(Couriers, 4).ShouldNotBeNull().ShouldMatch("one dispatcher.*--set districts");
 
     [Fact]
+    public void A_workflow_is_not_told_of_districts() =>
+        Advice("scenarios/workflow/three-tasks.yaml", 4).ShouldNotBeNull().ShouldNotContain("district");
+
+    [Fact]
     public void A_small_swarm_is_told_of_many_runs() =>
         Advice(Flight, 4).ShouldNotBeNull().ShouldMatch("too little work.*compare, sweep or stress");
 

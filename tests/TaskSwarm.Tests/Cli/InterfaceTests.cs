@@ -148,6 +148,21 @@ public sealed partial class InterfaceTests : CommandLineTest
     }
 
     [Fact]
+    public async Task Robustness_has_the_fields_that_are_listed_and_the_same_values_on_a_node()
+    {
+        (string file, string plan) = (Path.Combine(_folder, "town.yaml"), Path.Combine(_folder, "plan.csv"));
+        await File.WriteAllTextAsync(file, Shipped.Kind("logistics").Template);
+        await File.WriteAllTextAsync(plan, "vehicle,order\ndrone,medicine\ndrone,flowers");
+        await using var node = ClusterNode.Start(new(), Shipped.Loader, Serilog.Core.Logger.None);
+        string[] words = [plan, "--scenario", file, "--days", "30", "--set", "vehicles[1].range=5km"];
+
+        JsonNode here = Json("robustness", Shipped.Catalog, words);
+
+        $"{Json("robustness", Shipped.Catalog, [.. words, "--seed-nodes", node.Seed])}".ShouldBe($"{here}");
+        ShouldBeListed(Fields("robustness", here));
+    }
+
+    [Fact]
     public void Comparisons_have_the_fields_and_columns_that_are_listed()
     {
         string file = Path.Combine(_folder, "problem.yaml");

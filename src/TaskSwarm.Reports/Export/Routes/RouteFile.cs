@@ -30,11 +30,18 @@ internal static class RouteFile
 
     public static void Write(RouteSheet sheet, string path, Stream stream) => Find(path)!.Write(sheet, stream);
 
+    public static byte[] Csv(RouteSheet sheet)
+    {
+        using var stream = new MemoryStream();
+        WriteTable(sheet, stream);
+        return stream.ToArray();
+    }
+
     /// <summary>Writes the table as CSV. A text that a spreadsheet would take for a formula gets an apostrophe in
     /// front.</summary>
     private static void WriteTable(RouteSheet sheet, Stream stream)
     {
-        ExportTable<RouteRow> table = RouteTable.Of(sheet.Routes.Dimensions, sheet.Map);
+        ExportTable<RouteRow> table = RouteTable.Of(sheet);
         var writer = new CsvWriter(table, stream);
         foreach (RouteRow row in RouteTable.RowsOf(sheet))
         {

@@ -17,7 +17,7 @@ internal static class RouteMap
     public static void WriteGeoJson(RouteSheet sheet, Stream stream)
     {
         MapProjection map = sheet.Map!;
-        ExportTable<RouteRow> table = RouteTable.Of(sheet.Routes.Dimensions, map);
+        ExportTable<RouteRow> table = RouteTable.Of(sheet);
         static double? LengthOf(DrivenTour tour) => RouteTable.Kilometres(tour.Stops.Sum(s => s.Metres));
         IEnumerable<object> lines = sheet.Routes.Tours.Where(t => t.Stops.Count > 1).Select(tour => Feature(
             "LineString", tour.Stops.Select(stop => PositionOf(map, stop.Place)),

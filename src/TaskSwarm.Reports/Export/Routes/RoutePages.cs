@@ -18,6 +18,8 @@ internal static class RoutePages
         td:nth-child(5) { white-space: nowrap; }
         tr { break-inside: avoid; }
         thead { display: table-header-group; }
+        svg { display: block; width: 100%; max-width: 1100px; background: #fafaf7; border: 1px solid #ddd; }
+        text { font-size: 13px; fill: #222; stroke: white; stroke-width: 3; paint-order: stroke; text-anchor: middle; }
         </style>
         </head>
         <body>
@@ -30,6 +32,11 @@ internal static class RoutePages
         var text = new StringBuilder("<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n");
         text.Append("<meta name=\"viewport\" content=\"width=device-width\">\n");
         text.Append(CultureInfo.InvariantCulture, $"<title>{Escape(sheet.Name)}: routes</title>\n").Append(Head);
+        text.AppendJoin('\n', sheet is not { Summary: { } summary, Routes.Tours: [_, ..] } ? [] : (string[])
+        [
+            $"<section><h1>{Escape(sheet.Name)}: will it hold?</h1>", .. new RiskMap(sheet).Html(),
+            $"<pre style='white-space: pre-wrap'>{Escape(string.Join('\n', summary))}</pre></section>",
+        ]);
         string findings = string.Concat(sheet.Findings.Select(finding => $"<p>{Escape(finding)}</p>\n"));
         text.Append(findings == "" ? "" : $"<section>\n<h1>Audit findings</h1>\n{findings}</section>\n");
         text.AppendJoin("", sheet.Vehicles.Select(tours => PageOf(sheet, tours.Key, [.. RouteTable.StopsOf(tours)])));
@@ -51,6 +58,11 @@ internal static class RoutePages
         string Window(RouteStop s) => (s.Opens ?? s.Closes) is null ? "" : $"{Time(s.Opens)} – {Time(s.Closes)}";
         static string Late(RouteRow r) => r.LateMinutes > 0 ? $", {Readable.Time(r.Stop!.Late.Seconds)} late" : "";
         static Func<RouteRow, string> Load(int dimension) => r => Readable.Digits(r.Stop!.Aboard[dimension]);
+        (string, bool, Func<RouteRow, string>)[] risks = sheet.Summary is null ? [] :
+        [
+            ("On time", true, r => FormattableString.Invariant($"{r.Stop!.Risk?.OnTime:0.# %}")),
+            ("Expect", false, r => RouteTable.Expected(r.Stop) is var (from, to) ? $"{Time(from)} – {Time(to)}" : ""),
+        ];
         return Page(vehicle, $"{sheet.Name}{date}: {Readable.Of(served, "stop")}, {way} km", rows,
         [
             ("", true, r => $"{r.Number}"),
@@ -59,6 +71,7 @@ internal static class RoutePages
             ("What", false, r => r.What),
             ("Order", false, r => r.Order?.Name ?? ""),
             ("Window", false, r => Window(r.Stop!) + Late(r)),
+            .. risks,
             .. sheet.Routes.Dimensions.Select((name, d) => ("Load " + name, true, Load(d))),
             ("km", true, r => Kilometres(r.Stop!.Metres)),
             ("Place", false, r => r.Stop!.TakenFrom is null ? r.Address ?? PlaceOf(sheet, r.Stop)

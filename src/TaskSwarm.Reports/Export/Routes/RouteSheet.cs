@@ -9,6 +9,9 @@ internal sealed record RouteSheet(
     /// <summary>What the audit has found, a sentence each.</summary>
     public IReadOnlyList<string> Findings { get; init; } = [];
 
+    /// <summary>What many days say of the routes, in lines; null unless the stops have risks.</summary>
+    public IReadOnlyList<string>? Summary { get; init; }
+
     /// <summary>Where on the Earth it was; null for a scenario in metres.</summary>
     public MapProjection? Map => Simulation.Map;
 

@@ -44,6 +44,17 @@ internal static class RouteTable
             .Optional("address", "Customer and address, or the charger.", r => r.Address);
     }
 
+    public static ExportTable<RouteRow> Of(RouteSheet sheet) =>
+        Of(sheet.Routes.Dimensions, sheet.Map) is var table && sheet.Summary is null ? table : table
+            .Optional("on_time", "Share of the days on which service begins in time.", r => r.Stop?.Risk?.OnTime)
+            .Optional("expect_from", "Service begins earlier on one day in twenty.", r => Expected(r.Stop)?.From)
+            .Optional("expect_until", "Service begins later on one day in twenty.", r => Expected(r.Stop)?.Until);
+
+    /// <summary>The range to tell a customer, widened to whole minutes.</summary>
+    public static (SimTime From, SimTime Until)? Expected(RouteStop? stop) => stop?.Risk is not { } risk ? null : (
+        SimTime.FromSeconds(60 * Math.Floor(risk.From.Seconds / 60)),
+        SimTime.FromSeconds(60 * Math.Ceiling(risk.Until.Seconds / 60)));
+
     public static IEnumerable<RouteRow> RowsOf(RouteSheet sheet) =>
     [
         .. sheet.Findings.Select(finding => new RouteRow(null, null, null, null, null) { Finding = finding }),

@@ -17,7 +17,7 @@ internal static class RouteWorkbook
     /// text, which stay texts when they are edited.</summary>
     public static void Write(RouteSheet sheet, Stream stream)
     {
-        ExportTable<RouteRow> table = RouteTable.Of(sheet.Routes.Dimensions, sheet.Map);
+        ExportTable<RouteRow> table = RouteTable.Of(sheet);
         var configuration = new OpenXmlConfiguration
         {
             // TableStyles.None writes an empty fill, which openpyxl refuses.

@@ -96,7 +96,7 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
                 continue;
             }
 
-            if (WaitsUntil(context, Steps.DepartureAt(now)))
+            if (WaitsUntil(context, DepartureAt(now)))
             {
                 return;
             }
@@ -257,7 +257,7 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
             return false;
         }
 
-        if (Route.NextBreak is { } next && next.At <= now && start.Time <= now)
+        if (NextBreak is { } next && next.At <= now && start.Time <= now)
         {
             _isAtEnd = false;
             bidder.StartFrom(start with
@@ -268,7 +268,7 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
             context.Emit(new BreakBegan(next.Break, PositionAt(context.Now), new SimTime(Route.Start.Time)));
         }
 
-        return WaitsUntil(context, Math.Max(Route.Start.Time, Route.NextBreak?.At ?? 0));
+        return WaitsUntil(context, Math.Max(Route.Start.Time, NextBreak?.At ?? 0));
     }
 
     /// <summary>
@@ -310,7 +310,7 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
             LeaveDepot(context);
         }
 
-        Stop stop = Steps.NextStop;
+        Stop stop = NextStop;
         cargo.Carried = Steps.NextLoad;
         BeginLeg(context, Mode.Driving, Route.Start.Place, stop.Place);
         (Current, _skipsStop) = (stop, false);
@@ -352,7 +352,7 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
     {
         (_mode, _isAtEnd) = (mode, false);
         long departure = Rule?.Departure(_clock, context.Now.Micros) ?? context.Now.Micros;
-        Trip trip = rest ?? Route.Vehicle.TripAt(from, to, departure);
+        Trip trip = rest ?? Actual(from, to, Route.Vehicle.TripAt(from, to, departure));
         departure = trip.Micros > 0 ? departure : context.Now.Micros;
         var leg = new RoadLeg(index, from, to, trip.Millimetres, departure, trip.Micros);
         _odometer.BeginLeg(leg, plan.Traffic.Arrival(leg));

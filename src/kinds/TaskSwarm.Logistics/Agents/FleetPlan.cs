@@ -1,3 +1,4 @@
+using TaskSwarm.Logistics.Days;
 using TaskSwarm.Logistics.Districts;
 using TaskSwarm.Logistics.Plans;
 
@@ -70,6 +71,9 @@ internal sealed record FleetPlan
 
     /// <summary>The plan that the run starts from; null for none.</summary>
     public KeptPlan? Kept { get; init; }
+
+    /// <summary>What drivers meet and no plan knows; null if all goes as planned.</summary>
+    public DrawnDay? Day { get; init; }
 
     public TrafficModel Traffic { get; init; } = TrafficModel.Free;
 

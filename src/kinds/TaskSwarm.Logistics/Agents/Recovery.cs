@@ -1,3 +1,5 @@
+using TaskSwarm.Logistics.Plans;
+
 namespace TaskSwarm.Logistics.Agents;
 
 /// <summary>
@@ -10,6 +12,9 @@ internal sealed class Recovery(FleetPlan plan, VehicleSpec spec, VehicleBidder b
 
     private Route Route => bidder.Route;
 
+    /// <summary>Whether it goes on with its whole sheet after a repair, however late.</summary>
+    private bool KeepsAllStops => plan.Kept is { IsAsIs: true, Times: not null };
+
     /// <summary>
     /// Resets the vehicle to where it was at its last reaction. Its route keeps only the deliveries of loads aboard; an
     /// interrupted delivery is repeated, an interrupted pickup counts as done.
@@ -20,6 +25,8 @@ internal sealed class Recovery(FleetPlan plan, VehicleSpec spec, VehicleBidder b
         (bool wasInDepot, DutyLog? duty) = (driver.IsInDepot, driver.Steps.DutyWithout(driver.Goal));
         IEnumerable<Stop> stops = driver.Current is { } current ? Route.Stops.Prepend(current) : Route.Stops;
         Stop[] open = [.. stops.Where(s => cargo.Aboard.Contains(s.Request.Id) && s.Kind != StopKind.Pickup)];
+        Stop[] home = driver.IsReturning ? [PlanInput.ReloadOf(spec)] : [];
+        Stop[] kept = KeepsAllStops ? [.. home, .. stops.Where(stop => stop.Kind != StopKind.Charge)] : open;
         RouteStart start = driver.Halt(context, lastFix);
 
         LoadVector collected = cargo.Aboard.Select(id => plan.Requests[id]).Where(r => r.IsReturn)
@@ -29,7 +36,7 @@ internal sealed class Recovery(FleetPlan plan, VehicleSpec spec, VehicleBidder b
             ? Route.StartInDepot(spec, start.Time)
             : start with { Load = cargo.Carried, Collected = collected };
         Route.Retime(spec with { PaceNanos = Route.Vehicle.PaceNanos, TimeFactor = Route.Vehicle.TimeFactor });
-        Route.Reset(driver.WithBreaks(start with { Duty = duty }), open);
+        Route.Reset(driver.WithBreaks(start with { Duty = duty }), kept);
         Route.AllowLateness();
         bidder.NextVersion();
     }
@@ -37,7 +44,7 @@ internal sealed class Recovery(FleetPlan plan, VehicleSpec spec, VehicleBidder b
     /// <summary>Gives up the awards whose loads are not aboard, and asks for clearance for the others.</summary>
     public void ReportRepair(AgentContext context)
     {
-        cargo.Fail(context, [.. cargo.Awarded.Except(cargo.Aboard)], ReasonCode.HolderBrokeDown);
+        cargo.Fail(context, KeepsAllStops ? [] : [.. cargo.Awarded.Except(cargo.Aboard)], ReasonCode.HolderBrokeDown);
         AwaitsClearance = cargo.Aboard.Count > 0;
         if (AwaitsClearance)
         {

@@ -55,6 +55,8 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash
 
     public IReadOnlyList<LoadAboard> Loads => _cargo.Loads();
 
+    public IReadOnlyList<Stop> Stops => _bidder.Route.Stops;
+
     private long ReplyMicros => _plan.ContractNet.ReplyWithin.Micros;
 
     private long ClosingMicros => 4 * ReplyMicros;
@@ -290,7 +292,7 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash
 
     /// <summary>Whether the vehicle refuses negotiations: it is broken down, retired or about to leave.</summary>
     private bool IsClosed(long now) => _recovery.AwaitsClearance || _isRetired
-        || (_driver.IsIdle && _bidder.Route.Count > 0 && _driver.Steps.DepartureAt(now) - now < ClosingMicros);
+        || (_driver.IsIdle && _bidder.Route.Count > 0 && _driver.DepartureAt(now) - now < ClosingMicros);
 
     /// <summary>Central planning also excludes a vehicle that is about to finish its current stop; after reporting its
     /// route a vehicle waits for the result.</summary>

@@ -189,7 +189,8 @@ internal sealed class FleetAudit(FleetPlan plan, IReadOnlyList<Fault> faults) : 
         double straight = leg.From.DistanceTo(leg.To) * van.DetourPermille;
         Trip right = van.Roads?.Between(van, van.Roads.Locate(leg.From), van.Roads.Locate(leg.To), leg.Departed.Micros)
             ?? new Trip((long)straight, (long)(straight * van.PaceNanos / 1000));
-        day.Delay ??= took > right.Micros + Slack ? "a slow drive" : null;
+        day.Delay ??= took > right.Micros + Slack ? "a slow drive" : plan.Day is null ? null : "the day's delays";
+        right = right.Exists ? plan.Day?.AtLeast(van, leg, right) ?? right : right;
 
         // A matrix says nothing of the part of a road that is driven before a breakdown or a change of speed.
         if (van.Roads is { } roads && (roads.Locate(leg.From).Node < 0) != (roads.Locate(leg.To).Node < 0))

@@ -132,9 +132,10 @@ internal sealed class OrderAudit(FleetPlan plan, LoadUnits units) : RunAudit
             Find(Windows, order.Name, $"is served {Span(late)} after its window, which is not reported", stop.Began);
         }
 
-        if (ended.Micros - began is var took && took < site.ServiceMicros - Slack)
+        long service = plan.Day?.ServiceOf(order, stop.Kind == StopKind.Pickup) ?? site.ServiceMicros;
+        if (ended.Micros - began is var took && took < service - Slack)
         {
-            Find(Service, order.Name, $"is served in {Span(took)} instead of {Span(site.ServiceMicros)}", stop.Began);
+            Find(Service, order.Name, $"is served in {Span(took)} instead of {Span(service)}", stop.Began);
         }
     }
 

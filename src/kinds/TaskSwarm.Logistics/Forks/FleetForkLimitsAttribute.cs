@@ -17,6 +17,8 @@ internal sealed class FleetForkLimitsAttribute : ForkLimitsAttribute
             before.Sections.FromPlan?.Values != after.Sections.FromPlan?.Values, "fromPlan",
             "vehicles get their plan at the start");
         fork.RefuseIf(
+            before.Sections.Variation != after.Sections.Variation, "variation", "the day is drawn at the start");
+        fork.RefuseIf(
             !PlanOf(fork.Before).Districts?.OfVehicle.SequenceEqual(PlanOf(fork.After).Districts?.OfVehicle ?? [])
                 ?? after.Sections.Districts > 1,
             "districts", "vehicles get their districts at the start");

@@ -15,6 +15,19 @@ internal sealed record KeptPlan(
         where stop.Item.Kind != StopKind.Reload
         select ((stop.Item.Request.Id, stop.Item.Kind == StopKind.Pickup), (route.Index, stop.Index))).ToDictionary();
 
+    /// <summary>Null if vehicles choose their own.</summary>
+    public PlannedTimes? Times { get; init; }
+
+    /// <summary>The plan for requests with their actual releases. Only one that is just driven waits for them.
+    /// </summary>
+    public KeptPlan For(IReadOnlyList<TransportRequest> requests)
+    {
+        Stop[][] known = [.. Routes.Select(route => route
+            .Select(stop => stop.Kind == StopKind.Reload ? stop : stop with { Request = requests[stop.Request.Id] })
+            .Where(stop => IsAsIs || stop.Request.ReleaseMicros == 0).ToArray())];
+        return new KeptPlan(known, Terms, IsAsIs, MovePrice, Named) { Times = Times };
+    }
+
     /// <summary>The vehicle that starts with a request; null for none.</summary>
     public int? HolderOf(int request) => _stops.ContainsKey((request, false)) ? _stops[(request, false)].Vehicle : null;
 

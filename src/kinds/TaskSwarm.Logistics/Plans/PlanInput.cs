@@ -14,6 +14,9 @@ internal sealed partial class PlanInput(ScenarioReading<LogisticsSections> scena
 
     private string Fate => _section.AsIs ? "left unserved" : "planned anew";
 
+    public static Stop ReloadOf(VehicleSpec van) =>
+        new(Tours.NoRequest, StopKind.Reload, new(van.Depot, TimeWindow.Always, van.TurnaroundMicros));
+
     /// <summary>The scenario with its plan; unchanged if problems were reported.</summary>
     public FleetPlan Read()
     {
@@ -41,6 +44,7 @@ internal sealed partial class PlanInput(ScenarioReading<LogisticsSections> scena
             .GroupBy(e => e.Request.Id).SelectMany(StopsOf).OrderBy(e => (e.Row.Tour, e.Position))
             .ToLookup(e => e.Vehicle);
         Route[] routes = [.. plan.Fleet.Select((van, v) => RouteOf(van, [.. entries[v]]))];
+        PlannedTimes? times = _section.Timed ? TimesOf(entries) : null;
         string[] others = [.. plan.Requests.ExceptBy(known.Select(e => e.Request.Id).Concat(plan.Cancelled), r => r.Id)
             .Select(request => request.Name)];
         _warnings.OrderBy(w => w.Place.Line).Take(Problems.Limit).ToList()
@@ -52,12 +56,37 @@ internal sealed partial class PlanInput(ScenarioReading<LogisticsSections> scena
 
         long? price = (long?)(_section.MovePrice * PlanTerms.Unit);
         PlanTerms terms = plan.Terms with { Kept = _kept, MovePrice = price, PinnedVehicles = _pinnedVehicles };
-        Stop[][] first = [.. routes.Select(
-            route => route.Stops.Where(stop => _section.AsIs || stop.Request.ReleaseMicros == 0).ToArray())];
+        Stop[][] stops = [.. routes.Select(route => route.Stops.ToArray())];
         ILookup<int, int> named = known.ToLookup(e => e.Request.Id, e => e.Vehicle);
-        var kept = new KeptPlan(first, terms, _section.AsIs, price ?? routes.Max(route => route.Cost), named);
-        FleetPlan keeping = plan with { Terms = terms, Kept = kept };
+        var kept = new KeptPlan(stops, terms, _section.AsIs, price ?? routes.Max(route => route.Cost), named)
+        {
+            Times = times,
+        };
+        FleetPlan keeping = plan with { Terms = terms, Kept = kept.For(plan.Requests) };
         return _section.AsIs ? keeping with { Router = null, Reauction = new(0) } : keeping;
+    }
+
+    private PlannedTimes TimesOf(ILookup<int, Entry> entries)
+    {
+        var times = new PlannedTimes();
+        foreach (IGrouping<int, Entry> own in entries)
+        {
+            VehicleSpec van = plan.Fleet[own.Key];
+            bool IsOff(PlanRow row) => row.Departure < van.Shift.Ready || row.Departure > van.Shift.Due;
+            times.Add(van, [.. own.Select(
+                e => (IsOff(e.Row) ? e.Row with { Departure = null } : e.Row, e.Request.Id, e.Kind))]);
+            if (own.FirstOrDefault(e => IsOff(e.Row)) is { } off)
+            {
+                Warn(off.Row, $"this tour of {van.Name} begins outside its shift; its departure is planned anew");
+            }
+        }
+
+        if (entries.Any(own => own.First().Row.Departure is null))
+        {
+            scenario.Note($"{_section.File.Value}: tours without a start row and its departure leave as we would plan");
+        }
+
+        return times;
     }
 
     private void ReadPins()
@@ -165,9 +194,8 @@ internal sealed partial class PlanInput(ScenarioReading<LogisticsSections> scena
         Stop StopOf(Entry e) =>
             e.Kind == StopKind.Pickup ? route.PickupOf(e.Request) : new Stop(e.Request, e.Kind, e.Request.Delivery);
         PlanRow RowOf(int id) => entries.Last(e => e.Request.Id == id).Row;
-        Stop reload = new(Tours.NoRequest, StopKind.Reload, new(van.Depot, TimeWindow.Always, van.TurnaroundMicros));
         route.Reset(route.Start, [.. entries.Where(e => !e.Row.IsLoose).GroupBy(e => e.Row.Tour)
-            .SelectMany(tour => tour.Select(StopOf).Prepend(reload)).Skip(1)]);
+            .SelectMany(tour => tour.Select(StopOf).Prepend(ReloadOf(van))).Skip(1)]);
         foreach (IGrouping<TransportRequest, Entry> loose in entries.Where(e => e.Row.IsLoose).GroupBy(e => e.Request))
         {
             Route? with = _section.AsIs && !route.BestInsertion(loose.Key).IsFeasible ? null : route.With(loose.Key);

@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel;
+
 namespace TaskSwarm.Logistics.Plans;
 
 /// <summary>A stop as a file names it; without an order, a row that only pins its vehicle. Rows of one vehicle with the
@@ -11,6 +13,12 @@ internal sealed record PlanRow(SourcePlace Place, string Vehicle, int Tour, stri
 
     /// <summary>Whether it stands outside the tours of its vehicle, as when only that cell was changed.</summary>
     public bool IsLoose { get; init; }
+
+    /// <summary>When its tour begins, microseconds; null if the file does not say.</summary>
+    public long? Departure { get; init; }
+
+    /// <summary>The breaks of its vehicle between the first order and this one.</summary>
+    public int Breaks { get; init; }
 }
 
 /// <summary>Reads the rows of a plan, whose form is told by its content.</summary>
@@ -29,6 +37,17 @@ internal sealed class PlanRowReader(ScenarioReading<LogisticsSections> scenario,
         ],
         row => row);
 
+    private static readonly TableLayout TimedSheet = Sheet with
+    {
+        Columns =
+        [
+            .. Sheet.Columns, new("arrival", CellForm.Clock, "arrival arrive eta ankunft"),
+            new("departure", CellForm.Clock, "departure depart departure_time leave etd abfahrt"),
+        ],
+    };
+
+    private readonly WorkingDays _days = new(scenario);
+
     /// <exception cref="InputException">The file is no plan.</exception>
     public List<PlanRow> Read()
     {
@@ -42,7 +61,8 @@ internal sealed class PlanRowReader(ScenarioReading<LogisticsSections> scenario,
         }
 
         (List<Problem> problems, List<string> notes) = ([], []);
-        TableReading Reading(TextTable table) => new(table, Sheet, choices: null);
+        TableLayout layout = scenario.Sections.FromPlan!.Timed ? TimedSheet : Sheet;
+        TableReading Reading(TextTable table) => new(table, layout, choices: null);
         List<PlanRow> rows = TableFile.Open(path, bytes, [], problems, notes, fit: t => Reading(t).Fit) is { } found
             ? OfSheet(Reading(found))
             : [];
@@ -52,15 +72,17 @@ internal sealed class PlanRowReader(ScenarioReading<LogisticsSections> scenario,
 
     /// <summary>Times and numbers go stale when rows are moved, so the column of tours counts only for a vehicle
     /// without a row for its start. Without both, two rows without an order are an end and a start.</summary>
-    private static List<PlanRow> OfSheet(TableReading sheet)
+    private List<PlanRow> OfSheet(TableReading sheet)
     {
         string Cell(TableRow row, string key) => sheet[key]?.TextIn(row) ?? "";
         string Word(TableRow row, string key) => Cell(row, key).ToLowerInvariant();
+        long? Time(TableRow row, string key) => Cell(row, key) == "" ? null
+            : _days.InstantOf(Cell(row, key)) ?? _days.InstantOf($"{sheet[key]!.Read(row)}");
         List<PlanRow> rows = [];
         foreach (IGrouping<string, TableRow> own in sheet.Table.Rows.GroupBy(row => Word(row, "vehicle")))
         {
             (bool hasStart, bool isOnTour) = (own.Any(row => Word(row, "what") == "start"), false);
-            (int tour, int blanks) = (1, 0);
+            (int tour, int blanks, RowTimer timer) = (1, 0, new RowTimer());
             foreach (TableRow row in own.Where(_ => own.Key != ""))
             {
                 (string what, string order) = (Word(row, "what"), Cell(row, "order").TrimStart('#'));
@@ -75,6 +97,7 @@ internal sealed class PlanRowReader(ScenarioReading<LogisticsSections> scenario,
                 }
 
                 var read = new PlanRow(sheet.Table.PlaceOf(row.Line), Cell(row, "vehicle"), tour, order, what);
+                read = timer.Next(read, () => (Time(row, "arrival"), Time(row, "departure")));
                 rows.Add(read with { IsPinned = isPinned, IsLoose = hasStart && !isOnTour });
             }
         }
@@ -113,11 +136,10 @@ internal sealed class PlanRowReader(ScenarioReading<LogisticsSections> scenario,
     /// <summary>VROOM's form. What has no id in the scenario, we write with its name for a description.</summary>
     private IEnumerable<PlanRow> OfSteps(JsonPart[] routes)
     {
-        var days = new WorkingDays(scenario);
         IEnumerable<(string Key, string Name, string? Description)> vehicles = (
             from declared in scenario.Sections.Vehicles ?? []
-            from shift in Enumerable.Range(0, declared.Count * declared.ShiftsOn(days))
-            select (Id: declared.Id + (shift / declared.ShiftsOn(days)), declared.Description)).Select((van, v) =>
+            from shift in Enumerable.Range(0, declared.Count * declared.ShiftsOn(_days))
+            select (Id: declared.Id + (shift / declared.ShiftsOn(_days)), declared.Description)).Select((van, v) =>
                 (Invariant($"vehicle {van.Id ?? (van.Description is null ? -1 : v)}"), plan.Fleet[v].Name,
                     van.Description));
         ILookup<string, (string, string Name, string? Description)> ids = vehicles.Concat(
@@ -130,14 +152,36 @@ internal sealed class PlanRowReader(ScenarioReading<LogisticsSections> scenario,
         HashSet<string?> names = [.. plan.Fleet.Select(v => v.Name), .. plan.Requests.Select(r => r.Name)];
         string NameOf(string key, string? text) => ids[key]
             .FirstOrDefault(known => known.Description == text || !names.Contains(text)).Name ?? text ?? key;
+        Dictionary<string, RowTimer> timers = [];
+        (long?, long?) TimesOf(JsonPart step) => step["arrival"].Optional is not { } at ? default
+            : (_days.InstantOf(at),
+                _days.InstantOf(at + (step["waiting_time"].Optional ?? 0) + (step["service"].Optional ?? 0)));
         return
             from route in routes.Index()
             let vehicle = route.Item["shift"].Text
                 ?? NameOf("vehicle " + route.Item["vehicle"].Word(), route.Item["description"].Text)
             from step in route.Item["steps"].List(MaxItems)
             let type = step["type"].Word()
-            where type is not ("start" or "end" or "break")
-            let order = NameOf($"{type} {step["id"].Or(step["job"]).Word()}", step["description"].Text)
-            select new PlanRow(step.Place, vehicle, route.Index, order, type == "job" ? PlanRow.Delivery : type);
+            let isStop = type is not ("start" or "end" or "break")
+            let order = isStop ? NameOf($"{type} {step["id"].Or(step["job"]).Word()}", step["description"].Text) : ""
+            let row = new PlanRow(step.Place, vehicle, route.Index, order, type == "job" ? PlanRow.Delivery : type)
+            let timed = timers.GetOrAdd(vehicle, _ => new RowTimer()).Next(row, () => TimesOf(step))
+            where isStop
+            select timed;
+    }
+
+    /// <summary>Passes what the starts and breaks of a vehicle say on to the rows that follow.</summary>
+    private sealed class RowTimer
+    {
+        private long? _departure;
+        private int? _breaks;
+
+        public PlanRow Next(PlanRow row, Func<(long? Arrival, long? Departure)> times)
+        {
+            bool isBreak = row.What == "break", isInDepot = isBreak && times().Arrival <= _departure;
+            _departure = row.What == "start" || isInDepot ? times().Departure ?? times().Arrival : _departure;
+            _breaks = isBreak ? _breaks + 1 : row.Order == "" ? _breaks : _breaks ?? 0;
+            return row with { Departure = _departure, Breaks = _breaks ?? 0 };
+        }
     }
 }

@@ -7,10 +7,12 @@ internal sealed record PlanSection(
     [Field("what moving an order must save (default: orders move only to make room)", Min = 0, Max = 1_000_000)]
     double? MovePrice,
     [Agents("names or patterns of orders that keep their vehicle, and of vehicles that keep their routes")]
-    IReadOnlyList<Located<string>>? Pinned) : ICheckedSection
+    IReadOnlyList<Located<string>>? Pinned,
+    [Field("true: tours begin and breaks are taken as the file says, and drivers wait at the door", Default = false)]
+    bool Timed) : ICheckedSection
 {
-    public (string, bool, double?, string) Values =>
-        (File.Value, AsIs, MovePrice, string.Join('|', Pinned?.Select(pin => pin.Value) ?? []));
+    public (string, bool, bool, double?, string) Values =>
+        (File.Value, AsIs, Timed, MovePrice, string.Join('|', Pinned?.Select(pin => pin.Value) ?? []));
 
     public void Check(SectionProblems problems) =>
         problems.RefuseIf(

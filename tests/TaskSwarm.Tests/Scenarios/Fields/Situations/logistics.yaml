@@ -131,6 +131,21 @@ situations:
     vehicles: *pair
     requests: *neighbours
   - <<: *base
+    name: timed
+    x-for: fromPlan.timed
+    traffic: []
+    fromPlan: { file: timed.csv, asIs: true }
+    vehicles: *pair
+    requests: *neighbours
+  - <<: *base
+    name: varied
+    x-for: variation
+    x-try: { variation.notAtHome: 0%, variation.breakdowns: 0%, variation.lateOrders: 0%, variation.areaSize: 100m }
+    traffic: []
+    variation: { day: 1, notAtHome: 100%, breakdowns: 100%, lateOrders: 100%, lateBy: 5min }
+    vehicles: *pair
+    requests: [{ name: a, delivery: { at: [40km, 4km], service: 30min } }]
+  - <<: *base
     name: uneven
     x-for: balance
     x-try: { balance: 1000 }

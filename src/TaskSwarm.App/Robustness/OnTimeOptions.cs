@@ -1,0 +1,96 @@
+using System.Text;
+using TaskSwarm.Experiments.Robustness;
+using TaskSwarm.Reports.Export;
+using TaskSwarm.Scenarios.Import;
+
+namespace TaskSwarm.App.Robustness;
+
+/// <summary><c>--on-time</c> and <c>--fit</c>. The plan is made before the run, which starts from it as from any other,
+/// so that a replay need not search again.</summary>
+internal sealed class OnTimeOptions(Terminal terminal)
+{
+    private const string PlanName = "on-time.csv";
+    private const int MaxRounds = 4;
+
+    /// <summary>No <c>--seed</c> of <c>robustness</c> reaches these, so its days are unseen.</summary>
+    private static readonly DayRange Checks = new(2_000_000_001, 1000);
+
+    public Option<double?> Share { get; } = Options.Of<double?>(
+        "--on-time", "SHARE", "Plan with slack, so that each stop is in time on this share of varying days",
+        text => (ColumnReader.Decimal(text.TrimEnd('%', ' ')) / (text.EndsWith('%') ? 100 : 1))
+            is >= 0.5 and <= 0.9991 and var share ? share : null,
+        "a share from 50% to 99.9%");
+
+    public Option<string?> Fit { get; } = Options.Text(
+        "--fit", "STOPS.csv", "Take the variation of days from a table of planned and actual times");
+
+    /// <summary>The settings of <see cref="Fit"/>.</summary>
+    public List<string> Fitted(ParseResult parsed, TableChoices? choices = null)
+    {
+        try
+        {
+            VariationFit? fit = parsed.GetValue(Fit) is { } file ? new(file, choices ?? new()) : null;
+            List<string> settings = fit?.Read() ?? [];
+            terminal.Error.WriteLines(fit?.Notes ?? []);
+            return settings;
+        }
+        catch (InputException e)
+        {
+            throw new UsageException(e.Problems);
+        }
+    }
+
+    /// <summary>The scenario with a plan that has slack, what that costs and achieves, and whether it is enough.
+    /// </summary>
+    public static (ScenarioResult Loaded, string[] Verdict, bool Holds) Plan(
+        Terminal terminal, PortableScenario scenario, double share)
+    {
+        UsageException.ThrowIf(scenario.Simulation.PeerWorld is not null, "--on-time: peers cannot keep a plan");
+        T Showing<T>(string doing, Func<T> work)
+        {
+            using var display = new ProgressDisplay(terminal, (time, _) => $"{doing}, {(int)time.TotalSeconds} s");
+            return work();
+        }
+
+        double aim = PlanRisk.SafelyAbove(share, Checks.Count), enough = (share + aim) / 2;
+        ISlackPlanner planner = Showing("planning", () => scenario.With("faults=[]").Simulation.Days!.PlannerFor(aim));
+        List<(PortableScenario Scenario, TestedPlan Plan, PlanRisk Risk)> rounds = [];
+        RouteStop[] missed = [];
+        do
+        {
+            string sheet = Showing("adding slack", () => string.Concat(
+                planner.Plan(missed.Select(stop => (stop.Order!.Task, stop.Risk!.OnTime))).Select(CsvWriter.Line)));
+            PortableScenario slack = scenario.Following(PlanName, Encoding.UTF8.GetBytes(sheet));
+            var plan = new TestedPlan(scenario, PlanName, slack.Plan());
+            rounds.Add((slack, plan, new(plan.Driver, plan.Drive(terminal, Checks, renegotiates: false, null, null))));
+            missed = Below(rounds[^1].Risk, enough);
+        }
+        while (missed.Length > 0 && rounds.Count < MaxRounds);
+
+        (PortableScenario best, TestedPlan tested, PlanRisk risk) = rounds.MinBy(round =>
+            (round.Plan.LeftOut.Count, Below(round.Risk, share).Length, Below(round.Risk, enough).Length,
+                round.Risk.PlannedCost));
+        return (best.Loaded, [.. Verdict(planner.Usual, tested, risk, share)], Below(risk, share) is []);
+    }
+
+    private static RouteStop[] Below(PlanRisk risk, double share) =>
+        [.. risk.Stops.Where(stop => stop.Risk!.OnTime < share).OrderBy(stop => stop.Risk!.OnTime)];
+
+    private static IEnumerable<string> Verdict(RunResult usual, TestedPlan plan, PlanRisk risk, double share)
+    {
+        RouteStop[] missed = Below(risk, share);
+        string days = $"on {Readable.Count(Checks.Count)} simulated days";
+        yield return $"--on-time {RiskReport.Percent(share)} " + (missed is []
+            ? $"holds {days}: the least punctual stop has {RiskReport.Percent(risk.Least)}"
+            : $"is NOT reached for {Readable.Of(missed.Length, "stop")} {days}: "
+                + RiskReport.Some(missed.Select(stop => $"{stop.Order!.Name} {RiskReport.Percent(stop.Risk!.OnTime)}"))
+                + "; they need a wider window, an earlier shift or release, or another vehicle");
+        static string Use(RunResult run) => $"{Readable.Digits(run.Metrics.Values["cost.total"])} for "
+            + $"{Readable.Of((long)run.Metrics.Values["requests.served"], "order")} with "
+            + Readable.Of((long)run.Metrics.Values["vehicles.used"], "vehicle");
+        double before = usual.Metrics.Values["cost.total"], more = before > 0 ? (risk.PlannedCost / before) - 1 : 0;
+        yield return FormattableString.Invariant(
+            $"  slack costs {more:+0.0 %;-0.0 %}: {Use(plan.Driver.Calm)}, against {Use(usual)}");
+        yield return "  " + plan.Scenario.Simulation.Days!.Variation;
+    }
+}

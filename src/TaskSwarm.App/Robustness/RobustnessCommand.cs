@@ -1,0 +1,164 @@
+using System.Text.Json.Nodes;
+using TaskSwarm.App.Clusters;
+using TaskSwarm.App.Comparisons;
+using TaskSwarm.App.Scenarios;
+using TaskSwarm.Experiments.Robustness;
+using TaskSwarm.Reports.Export.Routes;
+
+namespace TaskSwarm.App.Robustness;
+
+/// <summary><c>robustness</c>: drives plans through the same varying days.</summary>
+internal sealed class RobustnessCommand(Terminal terminal, ScenarioCatalog catalog)
+{
+    private const int UsualDays = 1000;
+    private const int UsualRenegotiated = 50;
+    private const int MaxDays = 100_000;
+
+    private readonly Argument<string[]> _plans = Options.Several(
+        "RUN|PLAN", "A stored run, a scenario to plan, or a route sheet or VROOM solution for the first of these");
+
+    private readonly Option<string?> _scenario = Options.Text(
+        "--scenario", "FILE|RUN", "The orders and vehicles of plans in files");
+
+    private readonly Option<int?> _days =
+        Options.WholeNumber("--days", MaxDays, $"Days to drive (default: {UsualDays})");
+    private readonly Option<int?> _seed = Options.WholeNumber("--seed", 10_000, "Chooses other days (default: 1)");
+
+    private readonly Option<int?> _renegotiate = Options.Of<int?>(
+        "--renegotiate", "N", $"Days to drive with renegotiation too (default: {UsualRenegotiated})",
+        text => int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out int n) ? n : null,
+        "a whole number; 0 for none");
+
+    private readonly Option<int?> _day =
+        Options.WholeNumber("--day", int.MaxValue, "Make a stored run of this day only");
+    private readonly Option<string[]> _set = Options.Set("Override a value, such as variation.travel=25% (repeatable)");
+    private readonly Option<string?> _format = Options.Format("a report");
+    private readonly Option<bool> _all = Options.Flag("--all", "List all stops");
+
+    private readonly Option<string[]> _out = Options.Repeated(
+        "--out", "FILE", "Write the best plan with its risks: .html with a map, .xlsx, .csv or .geojson (repeatable)");
+
+    private readonly OnTimeOptions _fit = new(terminal);
+    private readonly TableOptions _tables = new();
+    private readonly ComparisonOptions _nodes = new();
+    private readonly StoreOption _store = new(terminal, catalog);
+
+    public Command Build() => new DocumentedCommand(
+        "robustness", "Drive plans through many days, and say how often each stop is on time",
+        "robustness last --out risk.html", "robustness last solution.json --fit stops.csv",
+        "robustness routes.xlsx --scenario day.yaml --set variation.breakdowns=1%")
+    {
+        _plans, _scenario, _days, _seed, _renegotiate, _day, _set, _fit.Fit, _tables.Choices[..2], _format, _all, _out,
+        _store, _nodes.OfNodes.Except([_nodes.Detach]),
+    }.Does(Test);
+
+    private int Test(ParseResult parsed)
+    {
+        string[] files = parsed.GetValue(_out) ?? [];
+        foreach (string file in files)
+        {
+            UsageException.ThrowIf(
+                Path.GetExtension(file).ToLowerInvariant() is not (".html" or ".xlsx" or ".csv" or ".geojson"),
+                $"--out {file}: expected .html, .xlsx, .csv or .geojson; for JSON use --format json");
+            OutputFile.Require(file, mayReplace: true, "--out");
+        }
+
+        (string[] Words, TestedPlan Plan)[] plans = [.. Read(parsed)];
+        if (parsed.GetValue(_day) is { } day)
+        {
+            UsageException.ThrowIf(plans.Length > 1 || files.Length > 0, "--day: expected one plan, and no --out");
+            return Open(parsed, plans[0].Plan.Scenario.With($"variation.day={day}"));
+        }
+
+        var days = new DayRange(1 + (MaxDays * (parsed.GetValue(_seed) - 1 ?? 0)), parsed.GetValue(_days) ?? UsualDays);
+        using JobClient? cluster = _nodes.Nodes(parsed) is { } nodes ? new JobClient(terminal, nodes) : null;
+        RiskReport[] reports = [.. plans.Select(plan => Drive(parsed, plan.Words, plan.Plan, days, cluster))];
+        var best = RiskReport.Best(reports);
+        string variation = best.Plan.Scenario.Simulation.Days!.Variation;
+        terminal.Out.WriteLines(parsed.GetValue(_format) == "json"
+            ? [RunJson.Text(
+                new { days = days.Count, variation, best = best.Name, plans = reports.Select(r => r.Json()) })]
+            : [.. reports.SelectMany(report => report.Lines(terminal, parsed.GetValue(_all))),
+                .. reports is [_] ? [] : RiskReport.Ranking(reports)]);
+        Array.ForEach(files, file => RouteFile.Check(best.Sheet, file));
+        return files.Select(file => OutputFile.Report(
+            terminal, file, OutputFile.WriteStream(file, stream => RouteFile.Write(best.Sheet, file, stream)),
+            parsed.GetValue(_format) == "json" ? null : $"written, for {best.Name}")).DefaultIfEmpty().Max();
+    }
+
+    private RiskReport Drive(ParseResult parsed, string[] words, TestedPlan plan, DayRange days, JobClient? cluster)
+    {
+        (int? workers, int some) =
+            (parsed.GetValue(_nodes.Workers), parsed.GetValue(_renegotiate) ?? UsualRenegotiated);
+        var risk = new PlanRisk(plan.Driver, plan.Drive(terminal, days, renegotiates: false, workers, cluster));
+        DayOutcome[] renegotiated = some == 0 ? []
+            : plan.Drive(
+                terminal, days with { Count = Math.Min(some, days.Count) }, renegotiates: true, workers, cluster);
+        return new RiskReport(words[0], plan, risk, renegotiated, ShellCommand.Of(
+            ["robustness", .. words, .. ShellCommand.StoreWithoutPassword(parsed.GetValue(_store)), "--day",
+                $"{risk.Worst.Day}"]));
+    }
+
+    private int Open(ParseResult parsed, PortableScenario day)
+    {
+        (string? store, bool isJson) = (parsed.GetValue(_store), parsed.GetValue(_format) == "json");
+        var output = new RunOutput(terminal, isJson, parsed.GetValue(_all), store);
+        terminal.Out.WriteLines(isJson ? [] : [.. day.Simulation.Briefing!(), ""]);
+        return _store.Use(
+            store, create: true, use: archive => output.Show(output.Repeat(archive, day.File, day.Loaded)));
+    }
+
+    /// <summary>Each plan, and the arguments that give it alone the same days.</summary>
+    private IEnumerable<(string[] Words, TestedPlan Plan)> Read(ParseResult parsed)
+    {
+        string[] settings = [.. _fit.Fitted(parsed, _tables.Read(parsed)), .. parsed.GetValue(_set) ?? []];
+        PlanSource[] sources = [.. parsed.GetRequiredValue(_plans).Select(word => Find(parsed, word))];
+        PlanSource? usual = parsed.GetValue(_scenario) is { } named
+            ? Find(parsed, named, isScenario: true)
+            : Array.Find(sources, source => source.Scenario is not null);
+        UsageException.ThrowIf(usual is null, $"{sources[0].Name}: a plan needs its orders and vehicles; "
+            + "name a scenario or a run of them with --scenario (for a table of orders, run it first)");
+        PlanSource leader = sources.Prepend(usual!).FirstOrDefault(source => source.Variation is not null, usual!);
+        foreach (PlanSource source in sources)
+        {
+            PlanSource day = source.Scenario is null ? usual! : source;
+            bool borrows = day.Variation != leader.Variation;
+            string[] own = [.. borrows ? [$"variation={leader.Variation}"] : Array.Empty<string>(), .. settings];
+            PortableScenario scenario = day.Scenario!.With(own);
+            TestedPlan plan = source.Scenario is null ? new(scenario, Path.GetFullPath(source.Name), null)
+                : new(scenario, "routes.csv", source.Sheet ?? scenario.Plan());
+            terminal.Error.WriteLines(plan.Scenario.Loaded.Notes.Where(
+                note => !note.EndsWith("taken over", StringComparison.Ordinal)));
+            terminal.Error.WriteIfAny(borrows ? $"{source.Name}: its days vary as those of {leader.Name}" : null);
+            terminal.Error.WriteIfAny(scenario.Simulation.Faults.Count == 0 ? null
+                : $"{source.Name}: its faults are left out of these days; variation.breakdowns draws some");
+            yield return ([source.Name, .. day == source ? [] : new[] { "--scenario", day.Name },
+                .. ShellCommand.Changes(new() { Set = own })], plan);
+        }
+    }
+
+    private PlanSource Find(ParseResult parsed, string word, bool isScenario = false)
+    {
+        string file = File.Exists(word) ? word
+            : ShippedScenarios.Files().FirstOrDefault(f => ShippedScenarios.AsTyped(f) == word, word);
+        if (File.Exists(file) || !word.All(char.IsAsciiLetterOrDigit))
+        {
+            ScenarioResult Load() => catalog.Loader.LoadText(
+                file, ScenarioCommands.ReadText(terminal, catalog, file, null, null).Scenario!, new());
+            isScenario |= Path.GetExtension(file).ToLowerInvariant() is ".yaml" or ".yml";
+            return new(word, isScenario ? PortableScenario.Of(catalog.Loader, file, Load()) : null);
+        }
+
+        (PersistedRun run, byte[] sheet) = FleetOptions.SheetOf(_store, parsed, "robustness", word);
+        (file, ScenarioSegment last) = (run.Description.File, run.Description.Scenarios[^1]);
+        ScenarioResult loaded = catalog.Loader.LoadText(file, last.Document, new(), last.Companions);
+        return new(run.Record.Id, PortableScenario.Of(catalog.Loader, file, loaded), sheet);
+    }
+
+    /// <summary>A run has a scenario and a sheet, a plan's file neither.</summary>
+    private sealed record PlanSource(string Name, PortableScenario? Scenario = null, byte[]? Sheet = null)
+    {
+        public string? Variation { get; } =
+            JsonNode.Parse(Scenario?.Loaded.Resolved ?? "{}")!["variation"]?.ToJsonString();
+    }
+}

@@ -1,0 +1,146 @@
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Tasks;
+
+namespace TaskSwarm.Experiments.Robustness;
+
+/// <summary>The days of one trial, by their seeds.</summary>
+internal sealed record DayRange(int First, int Count);
+
+/// <summary>What became of a plan on a day. Stops are numbered as in <see cref="DayDriver.Stops"/>.</summary>
+/// <param name="Day">Its seed.</param>
+/// <param name="Cost">In the scenario's unit.</param>
+/// <param name="Overtime">Minutes beyond shifts or longest duties, of all vehicles.</param>
+/// <param name="LateBreaks">The number of breaks that began after their window.</param>
+/// <param name="Begins">The second of the run in which each stop's service began; -1 if it was not served.</param>
+/// <param name="Missed">The stops that were late or not served.</param>
+/// <param name="Setbacks">One for each vehicle with a late stop.</param>
+internal sealed record DayOutcome(
+    int Day, double Cost, double Overtime, int LateBreaks, int[] Begins, int[] Missed, Setback[] Setbacks);
+
+/// <summary>The first stop of a vehicle that missed the window in which it was planned, the largest part of its delay,
+/// and how many stops were late from there on.</summary>
+internal sealed record Setback(int Stop, DelayCause Cause, int Late);
+
+/// <summary>Drives a plan through days. Each is an ordinary run without a store, so any can be repeated in full.
+/// </summary>
+internal sealed class DayDriver
+{
+    private readonly IVaryingDays _days;
+    private readonly Dictionary<string, VehicleSpec> _fleet;
+    private readonly Dictionary<(TaskId, RouteStopKind), (int Number, Passage Planned)> _stops = [];
+
+    public DayDriver(Simulation simulation)
+    {
+        (_days, _fleet) = (simulation.Days!, simulation.Days!.Fleet.ToDictionary(van => van.Name));
+        (Calm, Planned) = Run(simulation, keepsReaders: true);
+        foreach (Passage passage in Planned.Tours.GroupBy(tour => tour.Vehicle).SelectMany(PassagesOf))
+        {
+            _stops.TryAdd(passage.Key, (_stops.Count, passage));
+        }
+
+        Stops = [.. _stops.Values.OrderBy(stop => stop.Number).Select(stop => stop.Planned.Stop)];
+    }
+
+    /// <summary>The run in which all goes as planned.</summary>
+    public RunResult Calm { get; }
+
+    public DrivenRoutes Planned { get; }
+
+    /// <summary>The planned stops at customers.</summary>
+    public IReadOnlyList<RouteStop> Stops { get; }
+
+    /// <summary>Makes a run, and reads its routes.</summary>
+    public static (RunResult Result, DrivenRoutes Routes) Run(Simulation simulation, bool keepsReaders)
+    {
+        IReadOnlyList<IRunReader> own = simulation.CreateReaders();
+        var tap = new RouteTap(own.OfType<IRouteSource>().First().NewRouteReader());
+        RunResult result = SequentialHost.Run(keepsReaders
+            ? simulation with { CreateReaders = () => [.. own, tap] }
+            : simulation with { CreateReaders = () => [tap], CreateMonitors = () => [], CreateAudits = () => [] });
+        return result.Failure is { } failure
+            ? throw new InvalidOperationException($"{failure}")
+            : (result, tap.Reader.Routes);
+    }
+
+    public DayOutcome Drive(int day)
+    {
+        DrivenRoutes routes = Run(_days.On(day), keepsReaders: false).Routes;
+        (int[] begins, HashSet<int> punctual) = ([.. Stops.Select(_ => -1)], []);
+        (List<Setback> setbacks, long overtime, int lateBreaks) = ([], 0, 0);
+        ILookup<DelayCause, string> mishaps = _days.MishapsOn(day);
+        foreach (IGrouping<string, DrivenTour> tours in routes.Tours.GroupBy(tour => tour.Vehicle))
+        {
+            Passage[] passages = [.. PassagesOf(tours).Where(passage => _stops.ContainsKey(passage.Key))];
+            foreach (Passage passage in passages)
+            {
+                int number = _stops[passage.Key].Number;
+                begins[number] = (int)Math.Round(passage.Stop.Began.Seconds);
+                _ = passage.IsLate || punctual.Add(number);
+            }
+
+            (VehicleSpec van, RouteStop[] all) = (_fleet[tours.Key], [.. tours.SelectMany(tour => tour.Stops)]);
+            long left = all.TakeWhile(stop => stop is { Order: null, Metres: 0 }).Last().Served.Micros;
+            long limit = Math.Min(van.Shift.Due, left + (van.Duty?.MaxDutyMicros ?? DutyRules.Unlimited));
+            overtime += Math.Max(0, all[^1].Served.Micros - limit);
+            lateBreaks += van.Duty is not { Breaks: { } breaks, BreakAfter: null } ? 0 : all.Count(stop =>
+                stop is { Kind: RouteStopKind.Break, Began.Micros: var at }
+                && !breaks.Any(rest => rest.Window.Ready <= at && at <= rest.Window.Due));
+            setbacks.AddRange(passages.Any(passage => passage.IsLate) ? [SetbackOf(van, passages, mishaps)] : []);
+        }
+
+        return new DayOutcome(
+            day, routes.Tours.Sum(tour => tour.Cost), overtime / 60e6, lateBreaks, begins,
+            [.. Enumerable.Range(0, Stops.Count).Except(punctual)], [.. setbacks]);
+    }
+
+    private static IEnumerable<Passage> PassagesOf(IEnumerable<DrivenTour> tours)
+    {
+        (long driving, long service) = (0, 0);
+        foreach (RouteStop stop in tours.SelectMany(tour => tour.Stops))
+        {
+            driving += stop.Driving.Micros;
+            if (stop is { Order: not null, TakenFrom: null })
+            {
+                yield return new Passage(stop, driving, service);
+                service += (stop.Served - stop.Began).Micros;
+            }
+        }
+    }
+
+    /// <summary>Only what happened since the vehicle last kept to its plan counts as a cause.</summary>
+    private Setback SetbackOf(VehicleSpec van, Passage[] passages, ILookup<DelayCause, string> mishaps)
+    {
+        Passage Plan(Passage passage) => _stops[passage.Key].Planned;
+        int late = Array.FindIndex(passages, passage => passage.IsLate);
+        int since = Array.FindLastIndex(passages[..late], passage => passage.Stop.Began <= Plan(passage).Stop.Began);
+        int first = Array.FindIndex(passages, since + 1, p => p.IsLate || p.Stop.Began > Plan(p).Stop.Closes);
+        long Gained(Func<Passage, long> part) => part(passages[first]) - part(Plan(passages[first]))
+            - (since < 0 ? 0 : part(passages[since]) - part(Plan(passages[since])));
+        (long driving, long service) = (Gained(p => p.Driving), Gained(p => p.Service));
+        long standing = (passages[first].Stop.Arrived - Plan(passages[first]).Stop.Arrived).Micros - driving - service;
+        bool Strikes(DelayCause mishap, Range stops) =>
+            passages[stops].Any(passage => mishaps[mishap].Contains(passage.Stop.Order!.Name));
+        DelayCause cause = Plan(passages[first]).IsLate ? DelayCause.ThePlanItself
+            : driving >= Math.Max(service, standing) ? DelayCause.SlowTraffic
+            : service >= standing && Strikes(DelayCause.CustomersNotAtHome, Math.Max(0, since)..first)
+                ? DelayCause.CustomersNotAtHome
+            : service >= standing ? DelayCause.LongStops
+            : mishaps[DelayCause.Breakdowns].Contains(van.Name) ? DelayCause.Breakdowns
+            : Strikes(DelayCause.LateOrders, ..) ? DelayCause.LateOrders : DelayCause.BreaksOrCharging;
+        return new Setback(_stops[passages[first].Key].Number, cause, passages.Count(passage => passage.IsLate));
+    }
+
+    /// <summary>A stop, and the microseconds that its vehicle has driven and served before it.</summary>
+    private sealed record Passage(RouteStop Stop, long Driving, long Service)
+    {
+        public (TaskId, RouteStopKind) Key => (Stop.Order!.Task, Stop.Kind);
+
+        public bool IsLate => Stop.Late.Micros > 0;
+    }
+
+    private sealed record RouteTap(IRouteReader Reader) : IRunReader
+    {
+        public void OnEvent(in EventRecord record) => Reader.OnEvent(record);
+    }
+}

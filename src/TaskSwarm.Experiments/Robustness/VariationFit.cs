@@ -1,0 +1,219 @@
+using System.Globalization;
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using TaskSwarm.Kernel.Numerics;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import;
+using static System.FormattableString;
+
+namespace TaskSwarm.Experiments.Robustness;
+
+/// <summary>Estimates how days vary from a table of stops with planned and actual times, by the method of moments.
+/// Long trips weigh more: they decide what is late, and suffer least from times that are rounded to minutes.</summary>
+internal sealed partial class VariationFit(string file, TableChoices choices)
+{
+    private const int LeastSamples = 10;
+    private const int LeastDays = 5;
+    private const double DaySeconds = 86_400;
+
+    /// <summary>5 km in degrees of latitude.</summary>
+    private const double AreaDegrees = 0.045;
+
+    /// <summary>A time that is so many times its plan, and this many seconds more, is a break or a slip.</summary>
+    private const double OutlierFactor = 4;
+    private const double OutlierSeconds = 1500;
+
+    /// <summary>Their cells may be empty, as at the start of a tour.</summary>
+    private static readonly string[] Required = ["planned_arrival", "actual_arrival"];
+
+    private static readonly TableLayout Layout = new(
+        "stops",
+        [
+            new("date", CellForm.Text, "date day datum tag delivery_date route_date"),
+            new("vehicle", CellForm.Text, "vehicle vehicle_id van truck fahrzeug", "route route_id tour",
+                "driver fahrer"),
+            Clock("planned", "arrival", "eta planned planned_time soll", "arrival"),
+            Clock("actual", "arrival", "ata actual actual_time arrived arrived_at ist"),
+            Clock("planned", "departure", "etd", "departure"), Clock("actual", "departure", "atd departed departed_at"),
+            new("window_from", CellForm.Clock, "window_from window_start opens earliest"),
+            new("status", CellForm.Text, "status outcome result", "what type"),
+            new("lat", CellForm.Degrees, "lat latitude"), new("lon", CellForm.Degrees, "lon lng longitude"),
+        ],
+        row => row);
+
+    private readonly List<string> _settings = [];
+
+    /// <summary>What was read, left out and assumed.</summary>
+    public List<string> Notes { get; } = [];
+
+    /// <summary>The fields of <c>variation</c>, each as <c>path=value</c>.</summary>
+    /// <exception cref="InputException">The table cannot be read, or says too little.</exception>
+    public List<string> Read()
+    {
+        List<Problem> problems = [];
+        TableReading? table =
+            choices.Open(file, Layout, problems, Notes) is { } found ? new(found, Layout, choices) : null;
+        LoggedStop[] stops =
+            [.. table?.Read(file, Notes).Select(item => new LoggedStop(item.Record, item.Place.Line)) ?? []];
+        foreach (string key in Required.Where(key => table?[key] is null))
+        {
+            table?.Ask(
+                key, "no such column", "a time for each stop", $"say which, as in {table.Option(key, "COLUMN")}");
+        }
+
+        problems.AddRange(table is null ? [] : choices.Unused());
+        if (table is null || problems.Count > 0)
+        {
+            throw new InputException(problems);
+        }
+
+        bool hasDepartures = table["planned_departure"] is not null && table["actual_departure"] is not null;
+        TimeSample[] trips = Usable("trips", stops.GroupBy(stop => (stop.Day, stop.Text("vehicle"))).SelectMany(
+            tour => TripsOf(tour, hasDepartures)));
+        if (trips.Length < LeastSamples)
+        {
+            throw new InputException(
+                file, Invariant($"{trips.Length} trips with planned and actual times"),
+                Invariant($"{LeastSamples} or more"),
+                "a trip joins two stops with the same date and vehicle");
+        }
+
+        FitTravel(trips, table["lat"] is not null && table["lon"] is not null);
+        TimeSample[] services = !hasDepartures ? trips : Usable("stays", stops.Where(s => s.IsCall && !s.IsAway).Select(
+            stop => TimeSample.Of(stop, how => stop.Time(how + "_departure") - stop.Begin(how))));
+        if (services.Length >= LeastSamples)
+        {
+            Set("service", Covariance(services, null), MeanOf(services));
+        }
+
+        Notes.AddRange(hasDepartures ? [] : [$"{file}: without departures, driving and service get the same spread, "
+            + "which understates both"]);
+        Notes.AddRange(table["vehicle"] is null ? [$"{file}: no column names the vehicle, so a day is one tour"] : []);
+        _settings.AddRange(stops.Any(stop => stop.IsAway)
+            ? [Invariant($"variation.notAtHome={stops.Where(s => s.IsCall).Average(s => s.IsAway ? 1.0 : 0):0.##%}")]
+            : []);
+        Notes.Add(Invariant($"{file}: {trips.Length} trips give variation: {{ ") + string.Join(", ", _settings.Select(
+            set => set["variation.".Length..].Replace("=", ": ", StringComparison.Ordinal)))
+                + " }; the rest is not fitted");
+        return _settings;
+    }
+
+    private static TableColumn Clock(string how, string what, params string[] others)
+    {
+        string[] hows = how == "actual" ? [how, "real", "ist"] : [how, "plan", "scheduled", "estimated", "soll"];
+        string[] whats = [what, what + "_time", what[..3], what == "arrival" ? "ankunft" : "abfahrt"];
+        return new($"{how}_{what}", CellForm.Clock,
+            [string.Join(' ', from h in hows from w in whats select $"{h}_{w} {w}_{h}"), .. others]);
+    }
+
+    /// <summary>A trip counts only if its stops followed each other both in the plan and on the road.</summary>
+    private static IEnumerable<TimeSample> TripsOf(IEnumerable<LoggedStop> tour, bool hasDepartures)
+    {
+        IEnumerable<(LoggedStop From, LoggedStop To)> Pairs(string how)
+        {
+            double? At(LoggedStop stop) => stop.Time(how + "_arrival") ?? stop.Time(how + "_departure");
+            LoggedStop[] sorted = [.. tour.Where(stop => At(stop) is not null).OrderBy(At)];
+            return sorted.Zip(sorted.Skip(1));
+        }
+
+        HashSet<(LoggedStop, LoggedStop)> driven = [.. Pairs("actual")];
+        double? Left(LoggedStop stop, string how) => hasDepartures ? stop.Time(how + "_departure") : stop.Begin(how);
+        return Pairs("planned").Select(trip => TimeSample.Of(trip.To, how =>
+            how == "actual" && !driven.Contains(trip) ? null : trip.To.Time(how + "_arrival") - Left(trip.From, how)));
+    }
+
+    private static double MeanOf(TimeSample[] all) => all.Sum(s => s.Actual) / all.Sum(s => s.Planned);
+
+    /// <summary>The covariance of the factors of two samples in one group, over the square of their mean; without
+    /// groups, the variance.</summary>
+    private static double Covariance(TimeSample[] all, Func<TimeSample, object>? group)
+    {
+        double mean = MeanOf(all);
+        double Products(Func<TimeSample, double> x) => all.Sum(s => x(s) * x(s)) is var squares && group is null
+            ? squares
+            : all.GroupBy(group).Select(own => own.Sum(x)).Sum(sum => sum * sum) - squares;
+        return Math.Max(0, Products(s => (s.Actual / mean) - s.Planned) / Math.Max(1, Products(s => s.Planned)));
+    }
+
+    private TimeSample[] Usable(string what, IEnumerable<TimeSample> all)
+    {
+        ILookup<bool, TimeSample> isGood = all.Where(sample => sample.Planned > 0).ToLookup(
+            s => s.Actual >= 0 && s.Actual < Math.Max(OutlierFactor * s.Planned, s.Planned + OutlierSeconds)
+                && s.Planned < DaySeconds / 2);
+        if (isGood[false].Select(sample => sample.Stop.Line).ToArray() is [_, ..] rows)
+        {
+            Notes.Add(Invariant($"{file}: left out {rows.Length} {what} that lack a time, are out of order or took ")
+                + $"four times as long as planned, as in row {string.Join(", ", rows.Take(10))}");
+        }
+
+        return [.. isGood[true]];
+    }
+
+    /// <summary>The factors of a day, an area and a trip multiply, and so do their variances plus one.</summary>
+    private void FitTravel(TimeSample[] trips, bool hasPlaces)
+    {
+        int days = trips.DistinctBy(trip => trip.Stop.Day).Count();
+        double ofDay = Covariance(trips, trip => trip.Stop.Day);
+        double ofArea = hasPlaces ? Math.Max(ofDay, Covariance(trips, trip => (trip.Stop.Day, trip.Stop.Area))) : ofDay;
+        Set("travel", ((1 + Covariance(trips, null)) / (1 + ofArea)) - 1, MeanOf(trips));
+        Set("areaJam", ((1 + ofArea) / (1 + ofDay)) - 1);
+        if (days >= LeastDays)
+        {
+            Set("dayJam", ofDay * days / (days - 1));
+        }
+        else
+        {
+            Notes.Add(Invariant($"{file}: dayJam needs {LeastDays} dates or more, and there are {days}"));
+        }
+    }
+
+    private void Set(string field, double variance, double? mean = null)
+    {
+        _settings.Add(Invariant($"variation.{field}={Math.Sqrt(Math.Clamp(variance, 0, 1)):0.#%}"));
+        _settings.AddRange(mean is null ? [] : [Invariant($"variation.{field}Factor={mean:0.###}")]);
+    }
+
+    [GeneratedRegex(
+        "(not?|nobody|no.one).*home|absent|no.answer|unavailable|not.available|nicht.angetroffen|abwesend",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    private static partial Regex Away();
+
+    /// <summary>Seconds; NaN if unknown.</summary>
+    private sealed record TimeSample(LoggedStop Stop, double Planned, double Actual)
+    {
+        public static TimeSample Of(LoggedStop stop, Func<string, double?> length) =>
+            new(stop, length("planned") ?? double.NaN, length("actual") ?? double.NaN);
+    }
+
+    private sealed record LoggedStop(JsonObject Cells, int Line)
+    {
+        public string Day => Text("date") is [_, ..] date ? date
+            : (Text("planned_arrival") + Text("planned_departure")).Split(' ') is [var own, _, ..] ? own : "";
+
+        /// <summary>Whether it is at a customer.</summary>
+        public bool IsCall => Text("planned_arrival") != ""
+            && Text("status").ToLowerInvariant() is not ("start" or "end" or "depot" or "break" or "lunch" or "pause");
+
+        public bool IsAway => Away().IsMatch(Text("status"));
+
+        public (double, double) Area =>
+            (Band, Math.Floor(Degrees("lon") / AreaDegrees * StableMath.Cos(Band * AreaDegrees * Math.PI / 180)));
+
+        private double Band => Math.Floor(Degrees("lat") / AreaDegrees);
+
+        public string Text(string key) => $"{Cells[key]}";
+
+        /// <summary>Seconds since midnight, or since the year 1 if the cell has a date.</summary>
+        public double? Time(string key) => ClockTimes.ClockOf(Text(key))?.TotalSeconds
+            ?? (DateTimeOffset.TryParse(Text(key), CultureInfo.InvariantCulture, out DateTimeOffset at)
+                ? at.Ticks / TimeSpan.TicksPerSecond
+                : null);
+
+        /// <summary>Waiting for a window is no service.</summary>
+        public double? Begin(string how) => Time(how + "_arrival") is var arrival
+            && (Time("window_from") % DaySeconds) - (arrival % DaySeconds) is > 0 and var wait ? arrival + wait
+                : arrival;
+
+        private double Degrees(string key) => ColumnReader.Decimal(Text(key)) ?? 0;
+    }
+}

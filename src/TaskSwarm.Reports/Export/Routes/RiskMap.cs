@@ -1,0 +1,76 @@
+using System.Net;
+using static System.FormattableString;
+
+namespace TaskSwarm.Reports.Export.Routes;
+
+/// <summary>Draws routes as SVG, with each stop and the way to it in the colour of its chance of being on time.
+/// </summary>
+internal sealed class RiskMap
+{
+    private const double Width = 1000;
+    private const double Height = 640;
+    private const double Border = 40;
+    private const int Labelled = 5;
+
+    /// <summary>From blue to red, which most colour-blind readers tell apart; riskier stops are larger too.</summary>
+    private static readonly (double From, string Colour, string Name)[] Classes =
+    [
+        (0.99, "#2166ac", "99 % or more"), (0.95, "#67a9cf", "95 to 99 %"), (0.8, "#ef9b20", "80 to 95 %"),
+        (0, "#c2182b", "below 80 %"),
+    ];
+
+    private readonly RouteSheet _sheet;
+    private readonly RouteStop[] _stops;
+    private readonly Vec3 _centre;
+    private readonly double _scale;
+
+    public RiskMap(RouteSheet sheet)
+    {
+        (_sheet, _stops) = (sheet, [.. sheet.Routes.Tours.SelectMany(tour => tour.Stops)]);
+        Vec3[] all =
+            [.. _stops.SelectMany(stop => stop.Way.Append(stop.Place)), .. sheet.Undone.Select(u => u.Order.Delivery)];
+        Vec3 low = new(all.Min(p => p.X), all.Min(p => p.Y), 0), high = new(all.Max(p => p.X), all.Max(p => p.Y), 0);
+        _centre = 0.5 * (low + high);
+        _scale =
+            Math.Min((Width - (2 * Border)) / (1 + high.X - low.X), (Height - (2 * Border)) / (1 + high.Y - low.Y));
+    }
+
+    public IEnumerable<string> Html()
+    {
+        Scene scene = _sheet.Simulation.Scene();
+        RouteStop[] rated =
+            [.. _stops.Where(stop => stop.Risk is not null).OrderByDescending(stop => stop.Risk!.OnTime)];
+        return
+        [
+            Invariant($"<svg viewBox='0 0 {Width} {Height}' role='img' aria-label='Routes by risk' fill='none'>"),
+            $"<path stroke='#d9d9d4' d='{string.Concat(scene.Outlines.Select(Line))}'/>",
+            .. from tour in _sheet.Routes.Tours
+               from leg in tour.Stops.Zip(tour.Stops.Skip(1))
+               orderby ClassOf(leg.Second)
+               select $"<path stroke='{(leg.Second.Risk is null ? "#888" : Classes[ClassOf(leg.Second)].Colour)}' "
+                   + $"stroke-width='2' d='{Line([leg.First.Place, .. leg.Second.Way, leg.Second.Place])}'/>",
+            .. _sheet.Routes.Tours.Select(
+                tour => At(tour.Stops[0].Place, "start", "<path fill='#222' d='M-6-6h12v12h-12z'/>")).Distinct(),
+            .. _sheet.Undone.Select(u => At(u.Order.Delivery, $"{u.Order.Name}: {u.Reason}",
+                "<path stroke='#222' stroke-width='3' d='M-6-6L6 6M6-6L-6 6'/>")),
+            .. rated.Select(stop => At(stop.Place, Caption(stop), Invariant(
+                $"<circle r='{4 + (1.5 * ClassOf(stop))}' stroke='white' fill='{Classes[ClassOf(stop)].Colour}'/>"))),
+            .. rated.TakeLast(Labelled).Where(stop => ClassOf(stop) > 1)
+                .Select(stop => At(stop.Place, "", $"<text y='-13'>{WebUtility.HtmlEncode(Caption(stop))}</text>")),
+            "</svg><p>On time:", .. Classes.Select(c => $"<b style='color: {c.Colour}'>●</b> {c.Name} &nbsp;"),
+            $"■ start &nbsp; {(_sheet.Undone is [] ? "" : "✕ left out &nbsp;")} {WebUtility.HtmlEncode(scene.Credit)}</p>",
+        ];
+    }
+
+    private static int ClassOf(RouteStop stop) => Array.FindIndex(Classes, c => stop.Risk?.OnTime >= c.From);
+
+    private static string Caption(RouteStop stop) => Invariant($"{stop.Order!.Name}: {stop.Risk!.OnTime:0.# %}");
+
+    private string At(Vec3 place, string title, string shape) =>
+        $"<g transform='translate({Point(place)})'><title>{WebUtility.HtmlEncode(title)}</title>{shape}</g>";
+
+    private string Line(IEnumerable<Vec3> corners) => "M" + string.Join('L', corners.Select(Point));
+
+    private string Point(Vec3 place) => Invariant(
+        $"{(Width / 2) + ((place.X - _centre.X) * _scale):0.#} {(Height / 2) - ((place.Y - _centre.Y) * _scale):0.#}");
+}

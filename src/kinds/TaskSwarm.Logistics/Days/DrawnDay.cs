@@ -1,0 +1,138 @@
+using TaskSwarm.Kernel.Faults;
+
+namespace TaskSwarm.Logistics.Days;
+
+/// <summary>One day of a scenario. A draw depends on the day's seed and on the trip, order or vehicle that it is for,
+/// and not on who asks or when. So all plans meet the same day, and agents keep no state for it.</summary>
+/// <param name="section">How days vary, with the seed of this one.</param>
+/// <param name="plan">The scenario as planned.</param>
+/// <param name="start">The start of its day, microseconds.</param>
+internal sealed class DrawnDay(VariationSection section, FleetPlan plan, long start)
+{
+    /// <summary>Stands for the length of a shift that has no end, microseconds.</summary>
+    public const long UsualShift = 10 * 3_600_000_000L;
+
+    private const long DayMicros = 86_400_000_000;
+
+    /// <summary>A normal factor could be negative.</summary>
+    private const double LeastFactor = 0.01;
+
+    private readonly long _opening = plan.Fleet.Min(van => van.Shift.Ready);
+    private readonly HashSet<Vec3> _depots = [.. plan.Fleet.Select(van => van.Depot)];
+
+    public IEnumerable<Fault.Crash> Breakdowns =>
+        from van in plan.Fleet.Index()
+        let random = Stream("breakdown", van.Item.Name)
+        where random.NextDouble() < section.Breakdowns
+        let shift = ShiftOf(van.Item)
+        let at = new SimTime((long)random.NextUniform(shift.Ready, shift.Due))
+        select new Fault.Crash(FleetDirectory.Vehicle(van.Index), at, "breakdown") { RepairAfter = section.Repair };
+
+    public ILookup<DelayCause, string> Mishaps =>
+        Breakdowns.Select(crash => (DelayCause.Breakdowns, plan.Fleet[FleetDirectory.IndexOf(crash.Agent)].Name))
+            .Concat(plan.Requests.Where(IsAway).Select(order => (DelayCause.CustomersNotAtHome, order.Name)))
+            .Concat(plan.Requests.Where(r => Released(r) != r).Select(order => (DelayCause.LateOrders, order.Name)))
+            .ToLookup(mishap => mishap.Item1, mishap => mishap.Name);
+
+    private HashSet<Vec3> Places => field ??=
+    [
+        .. _depots, .. plan.Fleet.Select(van => van.LastPlace),
+        .. plan.Requests.SelectMany(r => new[] { (r.Pickup ?? r.Delivery).Place, r.Delivery.Place }),
+    ];
+
+    /// <summary>The scenario on this day.</summary>
+    public FleetPlan Apply()
+    {
+        TransportRequest[] requests = [.. plan.Requests.Select(Released)];
+        return plan with { Day = this, Requests = requests, Kept = plan.Kept?.For(requests) };
+    }
+
+    public IEnumerable<string> Briefing() =>
+    [
+        Invariant($"Day {section.Day}: trips take {DayFactor(0):0%} of their planned time on average"),
+        .. Mishaps.Select(struck => struck.Key switch
+        {
+            DelayCause.Breakdowns => "  breaking down: ",
+            DelayCause.LateOrders => "  released late: ",
+            _ => "  not at home: ",
+        } + string.Join(", ", struck.Take(10)) + (struck.Count() > 10 ? " ..." : "")),
+    ];
+
+    public Trip Vary(VehicleSpec van, Vec3 from, Vec3 to, Trip trip)
+    {
+        (long date, (long east, long north)) = ((van.Shift.Ready - start) / DayMicros, section.AreaOf(to));
+        double factor = DayFactor(date) * Factor(section.AreaJam, Stream("area", date, east, north))
+            * Factor(section.Travel, Stream("trip", date, (long)from.X, (long)from.Y, (long)to.X, (long)to.Y));
+        return trip.Exists ? trip with { Micros = (long)(trip.Micros * factor) } : trip;
+    }
+
+    /// <summary>The least time of a leg. A part of a trip has the factor of the whole, which its ends do not tell.
+    /// </summary>
+    public Trip AtLeast(VehicleSpec van, LegDriven leg, Trip planned) =>
+        Places.Contains(leg.From) && Places.Contains(leg.To) ? Vary(van, leg.From, leg.To, planned)
+        : planned with { Micros = 0 };
+
+    /// <summary>A stop with the time that a vehicle from a place spends there. Chargers and broken vehicles take their
+    /// usual time.</summary>
+    public Stop Vary(Stop stop, Vec3 from)
+    {
+        TransportRequest? order = plan.Requests.ElementAtOrDefault(stop.Request.Id);
+        bool isPickup = stop.Kind == StopKind.Pickup;
+        if ((isPickup ? order?.Pickup : order?.Delivery) is not { } site || site.Place != stop.Place)
+        {
+            return stop;
+        }
+
+        long setup = site.StayAfter(from) - site.ServiceMicros;
+        return stop with { Site = stop.Site with { ServiceMicros = setup + ServiceOf(order!, isPickup) } };
+    }
+
+    /// <summary>Microseconds, without the set-up.</summary>
+    public long ServiceOf(TransportRequest order, bool isPickup)
+    {
+        double factor =
+            section.ServiceFactor * Factor(section.Service, Stream(isPickup ? "load" : "serve", order.Name));
+        return (long)((isPickup ? order.Pickup! : order.Delivery).ServiceMicros * factor)
+            + (isPickup == EndsInDepot(order) && IsAway(order) ? section.NotAtHomeDelay.Micros : 0);
+    }
+
+    private static double Lognormal(double variance, double z) =>
+        StableMath.Exp((Math.Sqrt(variance) * z) - (variance / 2));
+
+    /// <summary>Without an end, the working day begins when the first window opens.</summary>
+    private TimeWindow ShiftOf(VehicleSpec van)
+    {
+        long begin = Math.Max(
+            van.Shift.Ready, plan.Requests.Min(order => (order.Pickup ?? order.Delivery).Window.Ready));
+        return van.Shift.Due - van.Shift.Ready < DayMicros ? van.Shift : new(begin, begin + UsualShift);
+    }
+
+    /// <summary>Whether the customer of an order is at its pickup.</summary>
+    private bool EndsInDepot(TransportRequest order) =>
+        order.Pickup is not null && _depots.Contains(order.Delivery.Place);
+
+    private bool IsAway(TransportRequest order) => Stream("home", order.Name).NextDouble() < section.NotAtHome;
+
+    private TransportRequest Released(TransportRequest order)
+    {
+        RandomStream random = Stream("release", order.Name);
+        return random.NextDouble() >= section.LateOrders ? order : order with
+        {
+            ReleaseMicros =
+                Math.Max(order.ReleaseMicros, _opening) + (long)random.NextExponential(section.LateBy.Micros),
+        };
+    }
+
+    private double DayFactor(long date) => section.TravelFactor * Factor(section.DayJam, Stream("day", date));
+
+    /// <summary>A factor with the mean 1 and a standard deviation.</summary>
+    private double Factor(double spread, RandomStream random) => section.Distribution == FactorDistribution.Normal
+        ? Math.Max(LeastFactor, 1 + (spread * random.NextNormal()))
+        : Lognormal(StableMath.Log(1 + (spread * spread)), random.NextNormal());
+
+    private RandomStream Stream(string purpose, string name) => new((ulong)section.Day, name, purpose);
+
+    private RandomStream Stream(string purpose, params long[] keys) => new(
+        (ulong)section.Day,
+        keys.Aggregate(StableHash.Of(purpose), (hash, key) => StableHash.Combine(hash, (ulong)key)));
+}

@@ -1,0 +1,115 @@
+namespace TaskSwarm.Logistics.Days;
+
+/// <summary>Searches on from the routes that the vehicles have agreed on, with a price on missing slack.</summary>
+internal sealed class SlackPlanner : ISlackPlanner
+{
+    /// <summary>The price of a missing minute in mean costs of an order, the effort for each order, and the cooling. A
+    /// low price lets the routes bend; a high one at once would only open new ones.</summary>
+    private static readonly (double Price, double Effort, Cooling Cooling)[] Stages =
+    [
+        (0.05, 2500, new(2, 0.3, 0.5)), (0.3, 2500, new(1.2, 0.15, 0.3)), (2, 600, new(0.4, 0.05, 0)),
+        (1000, 600, new(0.2, 0.02, 0)),
+    ];
+
+    private readonly ScenarioReading<LogisticsSections> _scenario;
+    private readonly FleetPlan _plan;
+    private readonly SlackSchedule _schedule;
+    private readonly RandomStream _random;
+    private readonly double _chance;
+    private readonly double _costOfOrder;
+    private RoutingProblem _problem;
+
+    public SlackPlanner(ScenarioReading<LogisticsSections> scenario, FleetPlan plan, Simulation usual, double chance)
+    {
+        (_scenario, _plan, _chance) = (scenario, plan, chance);
+        _random = new RandomStream(usual.Seed, FleetDirectory.DispatcherName, "slack");
+        var run = new RunCore(usual, regions: 1);
+        while (run.NextEvent.Micros < scenario.Sections.Planning.Micros && run.TryOpenWindow(out Window window))
+        {
+            SequentialHost.Step(run, window);
+        }
+
+        VehicleState[] vehicles =
+        [
+            .. run.Cells.Select(Revision.WorkerOf).OfType<VehicleAgent>()
+                .Zip(plan.Fleet,
+                    (agent, van) => new VehicleState(van, Route.StartInDepot(van, 0), [.. agent.Stops], []))
+                .Where((_, vehicle) => !plan.Retired.Contains(vehicle)),
+        ];
+        _problem = new RoutingProblem
+        {
+            Vehicles = vehicles,
+            Requests =
+                [.. plan.Requests.Where(order => order.ReleaseMicros == 0 && !plan.Cancelled.Contains(order.Id))],
+        };
+        Usual = SequentialHost.Run(run);
+        _costOfOrder = Math.Max(1, Usual.Metrics.Values["cost.total"] * PlanTerms.Unit / plan.Requests.Count);
+        _schedule = new SlackSchedule(plan, scenario.Sections.Variation, vehicles, chance);
+    }
+
+    public RunResult Usual { get; }
+
+    public IEnumerable<string[]> Plan(IEnumerable<(TaskId Order, double Chance)> missed)
+    {
+        bool isFirst = !Heed(missed.ToLookup(miss => miss.Order.Number, miss => miss.Chance));
+        int count = _problem.Requests.Count;
+        foreach ((double price, double effort, Cooling cooling) in isFirst ? Stages : Stages[^2..])
+        {
+            _schedule.PriceOfMinute = price * _costOfOrder;
+            PlanTerms terms =
+                _plan.Terms with { Risk = _schedule.Price, MovePrice = _plan.Terms.MovePrice ?? (long)_costOfOrder };
+            RoutingPlan found = new RouteSearch(_problem, terms) { Passes = [cooling] }.Run(
+                effort * _scenario.Allocation.Options.Effort * count * Math.Clamp(count / 150.0, 0.3, 1), _random);
+            _problem = new RoutingProblem
+            {
+                Vehicles = [.. _problem.Vehicles.Zip(found.Routes, (vehicle, stops) => vehicle with { Stops = stops })],
+                Requests = _problem.Requests,
+            };
+        }
+
+        Route[] routes = [.. _problem.Vehicles.Select(van => new Route(van.Vehicle, van.Start, van.Stops))];
+        var draft = new Draft(new RoutingModel([], routes, _problem.Places(), PlanTerms.None), _random);
+        return [["vehicle", "what", "order", "departure"], .. draft.Routes.Where(r => !r.IsIdle).SelectMany(RowsOf)];
+    }
+
+    /// <summary>Widens the slack of orders that were late too often, and of those before them, whose missed windows
+    /// may be the cause. False if there are none.</summary>
+    private bool Heed(ILookup<int, double> missed)
+    {
+        foreach (VehicleState vehicle in _problem.Vehicles)
+        {
+            double factor = 1;
+            foreach (int id in vehicle.Stops.Reverse().Select(stop => stop.Request.Id).Where(id => id >= 0).Distinct())
+            {
+                double found = Math.Max(0.1, Spread.NormalQuantile(missed[id].DefaultIfEmpty(_chance).Min()));
+                factor = Math.Clamp(Spread.NormalQuantile(_chance) / found, factor, 2);
+                _schedule.Caution[id] *= factor * factor;
+            }
+        }
+
+        return missed.Count > 0;
+    }
+
+    private IEnumerable<string[]> RowsOf(SearchRoute route)
+    {
+        (long?[] departures, int[] breaks) = _schedule.TimesOf(route);
+        string van = route.Vehicle.Spec.Name;
+        for (int k = 1; k <= route.Count; k++)
+        {
+            if (departures[k] - _scenario.Sections.Planning.Micros is { } micros)
+            {
+                yield return [van, "start", "", Invariant($"{micros / 1_000_000}s")];
+            }
+
+            for (int b = breaks[k - 1]; k > 1 && b < breaks[k]; b++)
+            {
+                yield return [van, "break", "", ""];
+            }
+
+            if (route.NodeAt(k).Stop is { Kind: not StopKind.Reload } stop)
+            {
+                yield return [van, stop.Kind == StopKind.Pickup ? "pickup" : "delivery", stop.Request.Name, ""];
+            }
+        }
+    }
+}
