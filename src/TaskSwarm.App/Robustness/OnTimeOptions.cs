@@ -1,6 +1,7 @@
 using System.Text;
 using TaskSwarm.Experiments.Robustness;
 using TaskSwarm.Reports.Export;
+using TaskSwarm.Reports.Export.Routes;
 using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.App.Robustness;
@@ -80,11 +81,13 @@ internal sealed class OnTimeOptions(Terminal terminal)
     {
         RouteStop[] missed = Below(risk, share);
         string days = $"on {Readable.Count(Checks.Count)} simulated days";
-        yield return $"--on-time {RiskReport.Percent(share)} " + (missed is []
-            ? $"holds {days}: the least punctual stop has {RiskReport.Percent(risk.Least)}"
+        yield return $"--on-time {RouteTable.Percent(share)} " + (missed is []
+            ? $"holds {days}: the least punctual stop has {RouteTable.Percent(risk.Least)}"
             : $"is NOT reached for {Readable.Of(missed.Length, "stop")} {days}: "
-                + RiskReport.Some(missed.Select(stop => $"{stop.Order!.Name} {RiskReport.Percent(stop.Risk!.OnTime)}"))
-                + "; they need a wider window, an earlier shift or release, or another vehicle");
+                + RiskReport.Some(missed.Select(stop => $"{stop.Order!.Name} {RouteTable.Percent(stop.Risk!.OnTime)}"))
+                + (missed.Any(stop => plan.Driver.Calm.Ledger.Find(stop.Order!.Task)?.Release > SimTime.Zero)
+                    ? "; orders that are released during the day get no slack"
+                    : "; try wider windows, earlier shifts, a longer maxDuty or another vehicle"));
         static string Use(RunResult run) => $"{Readable.Digits(run.Metrics.Values["cost.total"])} for "
             + $"{Readable.Of((long)run.Metrics.Values["requests.served"], "order")} with "
             + Readable.Of((long)run.Metrics.Values["vehicles.used"], "vehicle");

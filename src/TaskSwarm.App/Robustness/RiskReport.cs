@@ -1,6 +1,7 @@
 using TaskSwarm.Experiments.Robustness;
 using TaskSwarm.Reports.Export.Routes;
 using static System.FormattableString;
+using static TaskSwarm.Reports.Export.Routes.RouteTable;
 
 namespace TaskSwarm.App.Robustness;
 
@@ -38,9 +39,6 @@ internal sealed record RiskReport(
 
     private IEnumerable<(string Vehicle, RouteStop Stop)> Stops =>
         from tour in Risk.Routes.Tours from stop in tour.Stops where stop.Risk is not null select (tour.Vehicle, stop);
-
-    /// <summary>Rounded down, so that 100 % means always.</summary>
-    public static string Percent(double share) => Invariant($"{Math.Floor((1000 * share) + 1e-9) / 10} %");
 
     public static string Some(IEnumerable<string> all) =>
         string.Join(", ", all.Take(Listed)) + (all.Skip(Listed).Any() ? " ..." : "");
@@ -85,7 +83,7 @@ internal sealed record RiskReport(
                 stop.Order!.Name, stop.Kind.Word(), row.Vehicle, Time(stop.Began), Time(stop.Closes),
                 Percent(risk.OnTime),
                 Invariant($"{100 * risk.Low:0.0} to {100 * risk.High:0.0}"),
-                $"{Time(RouteTable.Expected(stop)?.From)} to {Time(RouteTable.Expected(stop)?.Until)}",
+                $"{Time(Expected(stop)?.From)} to {Time(Expected(stop)?.Until)}",
             ] : []));
         int rest = Risk.Stops.Count - shown.Length;
         return

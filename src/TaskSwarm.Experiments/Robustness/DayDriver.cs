@@ -85,7 +85,7 @@ internal sealed class DayDriver
             overtime += Math.Max(0, all[^1].Served.Micros - limit);
             lateBreaks += van.Duty is not { Breaks: { } breaks, BreakAfter: null } ? 0 : all.Count(stop =>
                 stop is { Kind: RouteStopKind.Break, Began.Micros: var at }
-                && !breaks.Any(rest => rest.Window.Ready <= at && at <= rest.Window.Due));
+                && !breaks.Any(rest => rest.Window.Ready < stop.Served.Micros && at <= rest.Window.Due));
             setbacks.AddRange(passages.Any(passage => passage.IsLate) ? [SetbackOf(van, passages, mishaps)] : []);
         }
 

@@ -15,6 +15,7 @@ internal sealed partial class VariationFit(string file, TableChoices choices)
     private const int LeastSamples = 10;
     private const int LeastDays = 5;
     private const double DaySeconds = 86_400;
+    private const double Noon = DaySeconds / 2;
 
     /// <summary>5 km in degrees of latitude.</summary>
     private const double AreaDegrees = 0.045;
@@ -30,12 +31,12 @@ internal sealed partial class VariationFit(string file, TableChoices choices)
         "stops",
         [
             new("date", CellForm.Text, "date day datum tag delivery_date route_date"),
-            new("vehicle", CellForm.Text, "vehicle vehicle_id van truck fahrzeug", "route route_id tour",
-                "driver fahrer"),
+            new("vehicle", CellForm.Text, "vehicle vehicle_id van truck fahrzeug", "driver fahrer"),
+            new("tour", CellForm.Text, "tour tour_id tour_no trip trip_id trip_no", "route route_id run"),
             Clock("planned", "arrival", "eta planned planned_time soll", "arrival"),
             Clock("actual", "arrival", "ata actual actual_time arrived arrived_at ist"),
             Clock("planned", "departure", "etd", "departure"), Clock("actual", "departure", "atd departed departed_at"),
-            new("window_from", CellForm.Clock, "window_from window_start opens earliest"),
+            new("window_from", CellForm.Clock, "window_from window_start opens earliest zeitfenster_von tw_start"),
             new("status", CellForm.Text, "status outcome result", "what type"),
             new("lat", CellForm.Degrees, "lat latitude"), new("lon", CellForm.Degrees, "lon lng longitude"),
         ],
@@ -68,8 +69,8 @@ internal sealed partial class VariationFit(string file, TableChoices choices)
         }
 
         bool hasDepartures = table["planned_departure"] is not null && table["actual_departure"] is not null;
-        TimeSample[] trips = Usable("trips", stops.GroupBy(stop => (stop.Day, stop.Text("vehicle"))).SelectMany(
-            tour => TripsOf(tour, hasDepartures)));
+        TimeSample[] trips = Usable("trips", stops.GroupBy(stop => (stop.Day, stop.Text("vehicle"), stop.Text("tour")))
+            .SelectMany(tour => TripsOf(tour, hasDepartures)));
         if (trips.Length < LeastSamples)
         {
             throw new InputException(
@@ -86,9 +87,13 @@ internal sealed partial class VariationFit(string file, TableChoices choices)
             Set("service", Covariance(services, null), MeanOf(services));
         }
 
-        Notes.AddRange(hasDepartures ? [] : [$"{file}: without departures, driving and service get the same spread, "
-            + "which understates both"]);
-        Notes.AddRange(table["vehicle"] is null ? [$"{file}: no column names the vehicle, so a day is one tour"] : []);
+        void Warn(bool isDue, string text) => Notes.AddRange(isDue ? [$"{file}: warning: {text}"] : []);
+        Warn(!hasDepartures, "without departures, driving and service get the same spread, which understates both");
+        Warn((table["vehicle"] ?? table["tour"]) is null, "no column names the vehicle, so a day is one tour");
+        Warn(table["window_from"] is null, "without window_from, any wait for a window counts as service");
+        Warn(
+            Math.Abs(stops.Average(s => s.Time("actual_arrival") - s.Time("planned_arrival")) ?? 0) is > 3000 and < 5e4,
+            "arrivals are an hour or more from the plan on average; all columns must be in one time zone");
         _settings.AddRange(stops.Any(stop => stop.IsAway)
             ? [Invariant($"variation.notAtHome={stops.Where(s => s.IsCall).Average(s => s.IsAway ? 1.0 : 0):0.##%}")]
             : []);
@@ -109,6 +114,11 @@ internal sealed partial class VariationFit(string file, TableChoices choices)
     /// <summary>A trip counts only if its stops followed each other both in the plan and on the road.</summary>
     private static IEnumerable<TimeSample> TripsOf(IEnumerable<LoggedStop> tour, bool hasDepartures)
     {
+        // A tour with no stop between the morning and the evening runs through the night.
+        double?[] clocks = [.. tour.SelectMany(stop => Required.Append("actual_departure").Select(stop.Time))];
+        bool isAtNight = clocks.Where(at => at is >= Noon and <= DaySeconds).Min() - clocks.Where(at => at < Noon).Max()
+            > DaySeconds / 3;
+        tour.ToList().ForEach(stop => stop.IsAtNight = isAtNight);
         IEnumerable<(LoggedStop From, LoggedStop To)> Pairs(string how)
         {
             double? At(LoggedStop stop) => stop.Time(how + "_arrival") ?? stop.Time(how + "_departure");
@@ -194,6 +204,8 @@ internal sealed partial class VariationFit(string file, TableChoices choices)
         public bool IsCall => Text("planned_arrival") != ""
             && Text("status").ToLowerInvariant() is not ("start" or "end" or "depot" or "break" or "lunch" or "pause");
 
+        public bool IsAtNight { get; set; }
+
         public bool IsAway => Away().IsMatch(Text("status"));
 
         public (double, double) Area =>
@@ -204,15 +216,19 @@ internal sealed partial class VariationFit(string file, TableChoices choices)
         public string Text(string key) => $"{Cells[key]}";
 
         /// <summary>Seconds since midnight, or since the year 1 if the cell has a date.</summary>
-        public double? Time(string key) => ClockTimes.ClockOf(Text(key))?.TotalSeconds
-            ?? (DateTimeOffset.TryParse(Text(key), CultureInfo.InvariantCulture, out DateTimeOffset at)
+        public double? Time(string key) => ClockTimes.ClockOf(Text(key))?.TotalSeconds is { } clock
+            ? clock + (IsAtNight && clock < Noon ? DaySeconds : 0)
+            : DateTimeOffset.TryParse(Text(key), CultureInfo.InvariantCulture, out DateTimeOffset at)
                 ? at.Ticks / TimeSpan.TicksPerSecond
-                : null);
+                : null;
 
-        /// <summary>Waiting for a window is no service.</summary>
-        public double? Begin(string how) => Time(how + "_arrival") is var arrival
-            && (Time("window_from") % DaySeconds) - (arrival % DaySeconds) is > 0 and var wait ? arrival + wait
-                : arrival;
+        /// <summary>Waiting for a window is no service. One that is four hours ahead has opened the day before.
+        /// </summary>
+        public double? Begin(string how)
+        {
+            double wait = Math.IEEERemainder(Time("window_from") - Time(how + "_arrival") ?? 0, DaySeconds);
+            return Time(how + "_arrival") + (wait is > 0 and < Noon / 3 ? wait : 0);
+        }
 
         private double Degrees(string key) => ColumnReader.Decimal(Text(key)) ?? 0;
     }

@@ -41,6 +41,11 @@ internal sealed class WorkingDays(ScenarioReading<LogisticsSections> scenario)
                 DateTimeKind.Unspecified)).Micros;
     }
 
+    /// <summary>An instant, or the same time of the clock on a later day, within a shift; null if neither is.</summary>
+    public long? Within(TimeWindow shift, long? instant) => instant is not { } first ? null
+        : Enumerable.Range(0, Count + 1).Select(day => (long?)Later(first, day))
+            .FirstOrDefault(at => at >= shift.Ready && at <= shift.Due);
+
     private long Later(long micros, int days) => days > 0 && scenario.Calendar is { } calendar
         ? calendar.Until(calendar.At(new SimTime(micros)).AddDays(days)).Micros
         : micros + (days * DayMicros);

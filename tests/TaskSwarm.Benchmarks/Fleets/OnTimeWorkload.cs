@@ -73,6 +73,7 @@ internal sealed class OnTimeWorkload(RoutingBench bench, string day)
         JsonNode plan = run.Report!["plans"]![0]!;
         double least = plan["leftOut"]!.AsArray().Count + plan["findings"]!.AsArray().Count > 0 ? 0
             : plan["stops"]!.AsArray().Min(stop => (double)stop!["onTime"]!);
+        Console.WriteLine(Invariant($"{day}: least chance {least:0.0%}, mean cost {plan["cost"]!["mean"]}"));
         return (least, (double)plan["cost"]!["mean"]!, run.Seconds);
     }
 }

@@ -100,6 +100,40 @@ public sealed class RobustnessTests : CommandLineTest
         report["plans"]![0]!["stops"]!.AsArray().Select(stop => Minutes(stop!["planned"])).ShouldBe([a, b]);
     }
 
+    [Theory]
+    [InlineData(",a,,;end,,,;start,,,01:10;break,,01:10,01:40;,b,,", "[1h, 2h]", 183)] // 33 + 10 + 33 + 30 + 77
+    [InlineData("break,,00:20,00:50;,b,,", "[20min, 2h]", 107)]
+    [InlineData(",a,00:30,00:40;break,,01:00,01:30;,b,,", "[1h, 2h]", 117)]
+    public void A_break_in_the_depot_or_on_the_road_delays_the_next_stop_by_its_length(string rows, string at, int b)
+    {
+        string sheet = $"vehicle,what,order,arrival,departure;start,,,00:00;{rows}".Replace(";", "\nvan-1,");
+        string sets = $"variation.travelFactor=1.1;vehicles[0].breaks=[{{ window: {at}, duration: 30min }}]";
+
+        JsonNode plan = Json(
+            ["robustness", Write("plan.csv", sheet), "--scenario", PathOf("day.yaml"), "--days", "1", .. Set(sets)]);
+
+        Minutes(plan["plans"]![0]!["stops"]!.AsArray()[^1]!["range"]![0]).ShouldBe(b);
+    }
+
+    [Fact]
+    public void Who_misses_a_daily_window_is_late_and_does_not_wait_for_the_next_day() => Chances(Drive(
+        "days=2;duration=2d;requests[1].delivery.daily=true;variation.travelFactor=1.15", "--days", "1"))
+        .ShouldBe([1, 0]);
+
+    [Fact]
+    public void Two_orders_at_one_door_lose_the_time_for_an_absent_customer_once() => ((double)Drive(
+        "requests[1].delivery.at=[30km, 0km];variation.notAtHome=100%;vehicles[0].costPerHour=60", "--days", "1")
+        ["cost"]!["mean"]!).ShouldBe(60 + 70 + 10, 1e-3);
+
+    [Fact]
+    public void Slack_yields_to_the_longest_duty()
+    {
+        OnTime("variation.travel=20%;cancelled[]=b;vehicles[0].maxDuty=72min;requests[0].delivery.window=[1h, 1h]")
+            .ShouldContain("NOT reached");
+
+        Json("robustness", "last", "--days", "1")["plans"]![0]!["findings"]!.AsArray().ShouldBeEmpty();
+    }
+
     [Fact]
     public void A_plan_does_not_become_the_best_by_leaving_an_order_out()
     {
@@ -161,12 +195,14 @@ public sealed class RobustnessTests : CommandLineTest
         text.ShouldContain("2 of 2 done");
     }
 
-    [Fact]
-    public void A_log_of_stops_gives_back_the_variation_that_made_it()
+    [Theory]
+    [InlineData(0)]
+    [InlineData(14)]
+    public void A_log_of_stops_by_day_or_night_gives_back_the_variation_that_made_it(int hours)
     {
         var random = new RandomStream(1, 1);
         List<string> rows = ["Date;Van;ETA;Actual Arrival;Planned departure;Actual departure;Status"];
-        static string Clock(double minutes) => Invariant($@"{TimeSpan.FromMinutes(minutes):hh\:mm\:ss}");
+        string Clock(double minutes) => Invariant($@"{TimeSpan.FromMinutes(minutes + (60 * hours)):hh\:mm\:ss}");
         for (int day = 0; day < 200; day++)
         {
             (double jam, double now) = (1.2 * (1 + (0.1 * random.NextNormal())), 480);

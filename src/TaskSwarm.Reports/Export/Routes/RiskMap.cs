@@ -58,13 +58,14 @@ internal sealed class RiskMap
             .. rated.TakeLast(Labelled).Where(stop => ClassOf(stop) > 1)
                 .Select(stop => At(stop.Place, "", $"<text y='-13'>{WebUtility.HtmlEncode(Caption(stop))}</text>")),
             "</svg><p>On time:", .. Classes.Select(c => $"<b style='color: {c.Colour}'>●</b> {c.Name} &nbsp;"),
-            $"■ start &nbsp; {(_sheet.Undone is [] ? "" : "✕ left out &nbsp;")} {WebUtility.HtmlEncode(scene.Credit)}</p>",
+            "■ start &nbsp;", _sheet.Undone is [] ? "" : "✕ left out &nbsp;",
+            WebUtility.HtmlEncode(scene.Credit) + "</p>",
         ];
     }
 
     private static int ClassOf(RouteStop stop) => Array.FindIndex(Classes, c => stop.Risk?.OnTime >= c.From);
 
-    private static string Caption(RouteStop stop) => Invariant($"{stop.Order!.Name}: {stop.Risk!.OnTime:0.# %}");
+    private static string Caption(RouteStop stop) => $"{stop.Order!.Name}: {RouteTable.Percent(stop.Risk!.OnTime)}";
 
     private string At(Vec3 place, string title, string shape) =>
         $"<g transform='translate({Point(place)})'><title>{WebUtility.HtmlEncode(title)}</title>{shape}</g>";

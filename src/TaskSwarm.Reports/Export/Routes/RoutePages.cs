@@ -60,7 +60,7 @@ internal static class RoutePages
         static Func<RouteRow, string> Load(int dimension) => r => Readable.Digits(r.Stop!.Aboard[dimension]);
         (string, bool, Func<RouteRow, string>)[] risks = sheet.Summary is null ? [] :
         [
-            ("On time", true, r => FormattableString.Invariant($"{r.Stop!.Risk?.OnTime:0.# %}")),
+            ("On time", true, r => r.Stop!.Risk is { } risk ? RouteTable.Percent(risk.OnTime) : ""),
             ("Expect", false, r => RouteTable.Expected(r.Stop) is var (from, to) ? $"{Time(from)} – {Time(to)}" : ""),
         ];
         return Page(vehicle, $"{sheet.Name}{date}: {Readable.Of(served, "stop")}, {way} km", rows,

@@ -50,6 +50,10 @@ internal static class RouteTable
             .Optional("expect_from", "Service begins earlier on one day in twenty.", r => Expected(r.Stop)?.From)
             .Optional("expect_until", "Service begins later on one day in twenty.", r => Expected(r.Stop)?.Until);
 
+    /// <summary>Rounded down, so that 100 % means always.</summary>
+    public static string Percent(double share) =>
+        FormattableString.Invariant($"{Math.Floor((1000 * share) + 1e-9) / 10} %");
+
     /// <summary>The range to tell a customer, widened to whole minutes.</summary>
     public static (SimTime From, SimTime Until)? Expected(RouteStop? stop) => stop?.Risk is not { } risk ? null : (
         SimTime.FromSeconds(60 * Math.Floor(risk.From.Seconds / 60)),

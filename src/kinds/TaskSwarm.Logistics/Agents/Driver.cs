@@ -1,3 +1,5 @@
+using TaskSwarm.Logistics.Days;
+
 namespace TaskSwarm.Logistics.Agents;
 
 /// <summary>
@@ -378,7 +380,7 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
         EndLeg(context);
         (_mode, _arrived, WorkClock clock) = (Mode.Waiting, context.Now.Micros, _clock);
         long begin = Goal is not { } stop ? _arrived
-            : Rule?.Serve(ref clock, stop.Site, _arrived, stop.ServiceMicros) ?? stop.Site.BeginAt(_arrived);
+            : Rule?.Serve(ref clock, stop.Site, _arrived, stop.ServiceMicros) ?? BeginAtDoor(context, stop);
         RestUntil(context, begin);
         if (!WaitsUntil(context, begin))
         {
@@ -427,7 +429,7 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
         // A load that is fetched from a broken-down vehicle has no node and no window there.
         TransportRequest asked = plan.Requests[stop.Request.Id];
         ServiceSite? site = stop.Kind == StopKind.Pickup ? asked.Pickup : asked.Delivery;
-        site = site?.Place == stop.Place ? site : null;
+        site = site?.Place != stop.Place ? null : plan.Day is null ? site : DrawnDay.InShift(site, _spec);
         context.Emit(new StopServed(
             asked.Id, stop.Kind, site?.Node ?? -1, stop.Place, new SimTime(_arrived), new SimTime(_began),
             Math.Max(0, _began - site?.Window.Due ?? 0)));

@@ -267,7 +267,7 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash
     private bool AwaitsAward(Route route, long now) => _plan.Kept is not null
         && (route.Start.InDepot || route.NextBreak is null) && route.Stops.TakeWhile(s => s.Kind != StopKind.Reload)
             .Where((stop, k) => k == 0 || stop.Kind == StopKind.DropOff).Select(stop => stop.Request)
-            .Any(r => _bidder.IsPinned(r.Id) && !_cargo.IsAwarded(r.Id) && !_cargo.Aboard.Contains(r.Id)
+            .Any(r => !_cargo.Aboard.Contains(r.Id) && !_cargo.IsAwarded(r.Id) && _bidder.IsPinned(r.Id)
                 && now <= r.ReleaseMicros + (LapseFactor * _plan.ContractNet.Lease.Micros));
 
     private void AnswerCall(AgentContext context, AgentId dispatcher, RoundCall call)

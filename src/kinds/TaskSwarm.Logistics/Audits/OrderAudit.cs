@@ -1,5 +1,6 @@
 using TaskSwarm.Kernel.Audits;
 using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Logistics.Days;
 using static TaskSwarm.Logistics.Audits.FleetAudit;
 
 namespace TaskSwarm.Logistics.Audits;
@@ -82,6 +83,7 @@ internal sealed class OrderAudit(FleetPlan plan, LoadUnits units) : RunAudit
         if ((isPickup ? order.Pickup : order.Delivery) is { } site && site.Place.DistanceTo(stop.At) < 1e-3)
         {
             (isPickup ? _fetched : _served).Add(order.Id);
+            site = plan.Day is null ? site : DrawnDay.InShift(site, van);
             CheckTimes(order, site, stop, hold.BrokeDown >= stop.Began ? SimTime.Never : ended);
         }
 

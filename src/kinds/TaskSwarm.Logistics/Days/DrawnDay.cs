@@ -17,7 +17,6 @@ internal sealed class DrawnDay(VariationSection section, FleetPlan plan, long st
     /// <summary>A normal factor could be negative.</summary>
     private const double LeastFactor = 0.01;
 
-    private readonly long _opening = plan.Fleet.Min(van => van.Shift.Ready);
     private readonly HashSet<Vec3> _depots = [.. plan.Fleet.Select(van => van.Depot)];
 
     public IEnumerable<Fault.Crash> Breakdowns =>
@@ -74,7 +73,7 @@ internal sealed class DrawnDay(VariationSection section, FleetPlan plan, long st
 
     /// <summary>A stop with the time that a vehicle from a place spends there. Chargers and broken vehicles take their
     /// usual time.</summary>
-    public Stop Vary(Stop stop, Vec3 from)
+    public Stop Vary(VehicleSpec van, Stop stop, Vec3 from)
     {
         TransportRequest? order = plan.Requests.ElementAtOrDefault(stop.Request.Id);
         bool isPickup = stop.Kind == StopKind.Pickup;
@@ -83,18 +82,23 @@ internal sealed class DrawnDay(VariationSection section, FleetPlan plan, long st
             return stop;
         }
 
-        long setup = site.StayAfter(from) - site.ServiceMicros;
-        return stop with { Site = stop.Site with { ServiceMicros = setup + ServiceOf(order!, isPickup) } };
+        bool waits = from != site.Place && site == DoorOf(order!) && IsAway(order!);
+        long stay = site.StayAfter(from) - site.ServiceMicros + ServiceOf(order!, isPickup)
+            + (waits ? section.NotAtHomeDelay.Micros : 0);
+        return stop with { Site = InShift(stop.Site, van) with { ServiceMicros = stay } };
     }
 
     /// <summary>Microseconds, without the set-up.</summary>
-    public long ServiceOf(TransportRequest order, bool isPickup)
-    {
-        double factor =
-            section.ServiceFactor * Factor(section.Service, Stream(isPickup ? "load" : "serve", order.Name));
-        return (long)((isPickup ? order.Pickup! : order.Delivery).ServiceMicros * factor)
-            + (isPickup == EndsInDepot(order) && IsAway(order) ? section.NotAtHomeDelay.Micros : 0);
-    }
+    public long ServiceOf(TransportRequest order, bool isPickup) =>
+        (long)((isPickup ? order.Pickup! : order.Delivery).ServiceMicros * section.ServiceFactor
+            * Factor(section.Service, Stream(isPickup ? "load" : "serve", order.Name)));
+
+    /// <summary>A site without the windows after a vehicle's shift: who misses today's is late, and does not wait for
+    /// tomorrow's.</summary>
+    public static ServiceSite InShift(ServiceSite site, VehicleSpec van) =>
+        site.Windows?.Where(window => window.Ready < van.Shift.Due).ToArray() is [.., var last] open
+            ? site with { Windows = open, Window = site.Window with { Due = last.Due } }
+            : site;
 
     private static double Lognormal(double variance, double z) =>
         StableMath.Exp((Math.Sqrt(variance) * z) - (variance / 2));
@@ -107,20 +111,21 @@ internal sealed class DrawnDay(VariationSection section, FleetPlan plan, long st
         return van.Shift.Due - van.Shift.Ready < DayMicros ? van.Shift : new(begin, begin + UsualShift);
     }
 
-    /// <summary>Whether the customer of an order is at its pickup.</summary>
-    private bool EndsInDepot(TransportRequest order) =>
-        order.Pickup is not null && _depots.Contains(order.Delivery.Place);
+    /// <summary>Where the customer of an order is.</summary>
+    private ServiceSite DoorOf(TransportRequest order) =>
+        _depots.Contains(order.Delivery.Place) ? order.Pickup ?? order.Delivery : order.Delivery;
 
-    private bool IsAway(TransportRequest order) => Stream("home", order.Name).NextDouble() < section.NotAtHome;
+    private bool IsAway(TransportRequest order) => DoorOf(order).Place is var door
+        && Stream("home", (long)door.X, (long)door.Y).NextDouble() < section.NotAtHome;
 
+    /// <summary>A late order is late for the first shift that could serve it.</summary>
     private TransportRequest Released(TransportRequest order)
     {
         RandomStream random = Stream("release", order.Name);
-        return random.NextDouble() >= section.LateOrders ? order : order with
-        {
-            ReleaseMicros =
-                Math.Max(order.ReleaseMicros, _opening) + (long)random.NextExponential(section.LateBy.Micros),
-        };
+        long Usual() => Math.Max(order.ReleaseMicros, plan.Fleet.Select(van => van.Shift)
+            .Where(shift => shift.Due > order.Delivery.Window.Ready).Min(shift => (long?)shift.Ready) ?? start);
+        return random.NextDouble() >= section.LateOrders ? order
+            : order with { ReleaseMicros = Usual() + (long)random.NextExponential(section.LateBy.Micros) };
     }
 
     private double DayFactor(long date) => section.TravelFactor * Factor(section.DayJam, Stream("day", date));

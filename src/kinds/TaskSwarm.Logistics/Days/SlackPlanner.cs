@@ -7,7 +7,7 @@ internal sealed class SlackPlanner : ISlackPlanner
     /// low price lets the routes bend; a high one at once would only open new ones.</summary>
     private static readonly (double Price, double Effort, Cooling Cooling)[] Stages =
     [
-        (0.05, 2500, new(2, 0.3, 0.5)), (0.3, 2500, new(1.2, 0.15, 0.3)), (2, 600, new(0.4, 0.05, 0)),
+        (0.02, 5000, new(3, 0.3, 0.8)), (0.1, 5000, new(1.8, 0.15, 0.3)), (2, 600, new(0.4, 0.05, 0)),
         (1000, 600, new(0.2, 0.02, 0)),
     ];
 
@@ -98,7 +98,7 @@ internal sealed class SlackPlanner : ISlackPlanner
         {
             if (departures[k] - _scenario.Sections.Planning.Micros is { } micros)
             {
-                yield return [van, "start", "", Invariant($"{micros / 1_000_000}s")];
+                yield return [van, "start", "", Invariant($"{(micros + 999_999) / 1_000_000}s")];
             }
 
             for (int b = breaks[k - 1]; k > 1 && b < breaks[k]; b++)

@@ -211,12 +211,15 @@ internal sealed class SlackSchedule
     private void Finish(in DaySoFar day)
     {
         (VehicleSpec van, double end) = (_route.Vehicle.Spec, day.Now.Mean);
-        double beyond = Math.Max(0, end - van.Shift.Due) + Math.Max(0, end - day.Since - van.Duty?.MaxDutyMicros ?? 0)
+        double tooEarly = Math.Max(0, end - day.Since - van.Duty?.MaxDutyMicros ?? 0);
+        double beyond = Math.Max(0, end - van.Shift.Due) + tooEarly
             + (day.Breaks < _breaks.Count ? Math.Max(0, end - _breaks[day.Breaks].Window.Due) : 0);
         double price =
             (_route.Vehicle.Wage * day.Worked) + ((day.Missing + (Broken * beyond)) / Minute * PriceOfMinute);
         if (price < _least)
         {
+            // The longest duty is a rule, and slack only a wish.
+            _trial?.Departures[1] = (long)(day.Since + tooEarly);
             (_least, _chosen) = (price, _trial is { } trial ? ([.. trial.Departures], [.. trial.Breaks]) : _chosen);
         }
     }

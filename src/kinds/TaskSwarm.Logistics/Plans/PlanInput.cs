@@ -68,20 +68,19 @@ internal sealed partial class PlanInput(ScenarioReading<LogisticsSections> scena
 
     private PlannedTimes TimesOf(ILookup<int, Entry> entries)
     {
-        var times = new PlannedTimes();
+        (PlannedTimes times, WorkingDays days) = (new(), new(scenario));
         foreach (IGrouping<int, Entry> own in entries)
         {
             VehicleSpec van = plan.Fleet[own.Key];
-            bool IsOff(PlanRow row) => row.Departure < van.Shift.Ready || row.Departure > van.Shift.Due;
-            times.Add(van, [.. own.Select(
-                e => (IsOff(e.Row) ? e.Row with { Departure = null } : e.Row, e.Request.Id, e.Kind))]);
-            if (own.FirstOrDefault(e => IsOff(e.Row)) is { } off)
+            long? Start(Entry e) => days.Within(van.Shift, e.Row.Timing.Departure);
+            times.Add(van, [.. own.Select(e => (e.Row.Timing with { Departure = Start(e) }, e.Request.Id, e.Kind))]);
+            if (own.FirstOrDefault(e => e.Row.Timing.Departure is not null && Start(e) is null) is { } off)
             {
                 Warn(off.Row, $"this tour of {van.Name} begins outside its shift; its departure is planned anew");
             }
         }
 
-        if (entries.Any(own => own.First().Row.Departure is null))
+        if (entries.Any(own => own.First().Row.Timing.Departure is null))
         {
             scenario.Note($"{_section.File.Value}: tours without a start row and its departure leave as we would plan");
         }
@@ -221,7 +220,10 @@ internal sealed partial class PlanInput(ScenarioReading<LogisticsSections> scena
         }
 
         route.RemoveAll(culprits.Contains);
-        (RouteFaults.KeepsRules(route) ? [] : faults.Of(route)).ForEach(f => Warn(RowOf(f.Request), f.Text));
+
+        // Our schedule knows no break on the road; the audit judges such a route as it is driven.
+        bool isGood = RouteFaults.KeepsRules(route) || (_section.Timed && entries.Any(e => e.Row.Timing.RestsOnRoad));
+        (isGood ? [] : faults.Of(route)).ForEach(f => Warn(RowOf(f.Request), f.Text));
         return route;
     }
 

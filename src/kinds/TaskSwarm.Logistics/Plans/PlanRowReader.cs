@@ -14,11 +14,7 @@ internal sealed record PlanRow(SourcePlace Place, string Vehicle, int Tour, stri
     /// <summary>Whether it stands outside the tours of its vehicle, as when only that cell was changed.</summary>
     public bool IsLoose { get; init; }
 
-    /// <summary>When its tour begins, microseconds; null if the file does not say.</summary>
-    public long? Departure { get; init; }
-
-    /// <summary>The breaks of its vehicle between the first order and this one.</summary>
-    public int Breaks { get; init; }
+    public StopTiming Timing { get; init; } = new();
 }
 
 /// <summary>Reads the rows of a plan, whose form is told by its content.</summary>
@@ -45,6 +41,8 @@ internal sealed class PlanRowReader(ScenarioReading<LogisticsSections> scenario,
             new("departure", CellForm.Clock, "departure depart departure_time leave etd abfahrt"),
         ],
     };
+
+    private static readonly string[] Stays = ["waiting_time", "setup", "service"];
 
     private readonly WorkingDays _days = new(scenario);
 
@@ -154,8 +152,7 @@ internal sealed class PlanRowReader(ScenarioReading<LogisticsSections> scenario,
             .FirstOrDefault(known => known.Description == text || !names.Contains(text)).Name ?? text ?? key;
         Dictionary<string, RowTimer> timers = [];
         (long?, long?) TimesOf(JsonPart step) => step["arrival"].Optional is not { } at ? default
-            : (_days.InstantOf(at),
-                _days.InstantOf(at + (step["waiting_time"].Optional ?? 0) + (step["service"].Optional ?? 0)));
+            : (_days.InstantOf(at), _days.InstantOf(at + Stays.Sum(stay => step[stay].Optional ?? 0)));
         return
             from route in routes.Index()
             let vehicle = route.Item["shift"].Text
@@ -173,15 +170,33 @@ internal sealed class PlanRowReader(ScenarioReading<LogisticsSections> scenario,
     /// <summary>Passes what the starts and breaks of a vehicle say on to the rows that follow.</summary>
     private sealed class RowTimer
     {
-        private long? _departure;
-        private int? _breaks;
+        private StopTiming _timing = new();
+        private (PlanRow Row, Func<(long? Arrival, long? Departure)> Times)? _before;
+        private bool _hasLeft;
+        private bool _hasEnded;
 
         public PlanRow Next(PlanRow row, Func<(long? Arrival, long? Departure)> times)
         {
-            bool isBreak = row.What == "break", isInDepot = isBreak && times().Arrival <= _departure;
-            _departure = row.What == "start" || isInDepot ? times().Departure ?? times().Arrival : _departure;
-            _breaks = isBreak ? _breaks + 1 : row.Order == "" ? _breaks : _breaks ?? 0;
-            return row with { Departure = _departure, Breaks = _breaks ?? 0 };
+            _timing = row.What switch
+            {
+                "start" => _timing with
+                {
+                    Departure = times().Departure ?? times().Arrival,
+                    OnEarlierTours = _hasEnded ? _timing.OnEarlierTours : _timing.Breaks,
+                },
+                "end" => _timing with { OnEarlierTours = _timing.Breaks },
+                "break" when times() is var (from, until) && from <= _timing.Departure =>
+                    _timing with { Departure = until ?? from, Breaks = _timing.Breaks + (_hasLeft ? 1 : 0) },
+                "break" => _timing with
+                {
+                    Breaks = _timing.Breaks + 1,
+                    RestsOnRoad = times().Arrival > _before?.Times().Departure + PlannedTimes.Rounding,
+                },
+                _ => _timing with { RestsOnRoad = _timing.RestsOnRoad && _before?.Row.What == "break" },
+            };
+            (_before, _hasLeft) = ((row, times), _hasLeft || row.Order != "");
+            _hasEnded = row.What == "end" || (_hasEnded && row.Order == "");
+            return row with { Timing = _timing };
         }
     }
 }

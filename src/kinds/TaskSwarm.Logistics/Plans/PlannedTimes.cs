@@ -2,55 +2,88 @@ using System.Numerics;
 
 namespace TaskSwarm.Logistics.Plans;
 
+/// <summary>What a plan says of the time before a stop.</summary>
+/// <param name="Departure">When its tour begins, microseconds; null if the plan does not say.</param>
+/// <param name="Breaks">The breaks since its vehicle first left.</param>
+/// <param name="OnEarlierTours">Those of them before its vehicle last came back.</param>
+/// <param name="RestsOnRoad">Whether a break interrupts the drive to it, as with VROOM.</param>
+internal sealed record StopTiming(
+    long? Departure = null, int Breaks = 0, int OnEarlierTours = 0, bool RestsOnRoad = false);
+
 /// <summary>When the tours of a plan begin, and before which stops its drivers take their breaks.</summary>
 internal sealed class PlannedTimes
 {
     /// <summary>Sheets round to the second, which must not make a plan without slack late.</summary>
-    private const long Rounding = 1_000_000;
+    public const long Rounding = 1_000_000;
 
-    private readonly Dictionary<(string Vehicle, int Request, bool IsPickup), Timing> _stops = [];
+    private readonly Dictionary<(string Vehicle, int Request, bool IsPickup), StopTiming> _stops = [];
+
+    /// <summary>The breaks before a vehicle first leaves, which a sheet need not list, and those from then until its
+    /// last stop.</summary>
+    private readonly Dictionary<string, (int Early, int Planned)> _breaks = [];
 
     /// <summary>Adds the stops of a vehicle, in order.</summary>
-    public void Add(VehicleSpec van, IReadOnlyList<(PlanRow Row, int Request, StopKind Kind)> stops)
+    public void Add(VehicleSpec van, IReadOnlyList<(StopTiming Timing, int Request, StopKind Kind)> stops)
     {
-        // A sheet need not list the breaks before the first tour, nor does it tell those of a rule from the others.
-        int early = BitOperations.PopCount(van.Duty?.RestedBy(null, stops[0].Row.Departure ?? van.Shift.Ready) ?? 0);
-        int all = van.Duty is { BreakAfter: null, Breaks: { } breaks }
-            ? Math.Min(breaks.Count, early + stops.Max(stop => stop.Row.Breaks))
-            : 0;
-        int before = all;
-        foreach ((PlanRow row, int request, StopKind kind) in stops.Reverse())
+        int before = stops.Max(stop => stop.Timing.Breaks);
+        ulong early = van.Duty?.RestedBy(null, stops[0].Timing.Departure ?? van.Shift.Ready) ?? 0;
+        _breaks[van.Name] = (BitOperations.PopCount(early), before);
+        foreach ((StopTiming timing, int request, StopKind kind) in stops.Reverse())
         {
-            // Loading in the depot has no row of its own.
-            before = Math.Min(before, early + row.Breaks);
-            _stops[(van.Name, request, kind == StopKind.Pickup)] = new Timing(row.Departure, before, all);
+            // Loading in the depot has the row of its delivery.
+            before = Math.Min(before, timing.Breaks);
+            _stops[(van.Name, request, kind == StopKind.Pickup)] = timing with { Breaks = before };
         }
     }
 
     /// <summary>When a vehicle leaves for its next stop, given when it would by itself. On tour it drives on at once
     /// and waits at the door. Where routes can change, a new stop may need an earlier start.</summary>
-    public long DepartureOf(Route route, long own, bool isAsIs) => Next(route) switch
+    public long DepartureOf(Route route, long own, bool isAsIs)
     {
-        not null when !route.Start.InDepot => route.Start.Time,
-        { Departure: { } at } when at < own - Rounding || (isAsIs && at > own + Rounding) =>
-            Math.Max(at, route.Start.Time),
-        _ => own,
-    };
+        StopTiming? timing = route.Count == 0 ? null : TimingOf(route, route.Stops[0]);
+        if (timing is null || !route.Start.InDepot)
+        {
+            return timing is null ? own : route.Start.Time;
+        }
 
-    /// <inheritdoc cref="Route.NextBreak"/>
-    public (int Break, long At)? NextBreak(Route route)
-    {
-        int next = BitOperations.TrailingZeroCount(~(route.Start.Duty?.Rested ?? 0));
-        return Next(route) is not { } timing || next >= timing.AllBreaks || !(next < route.Vehicle.Duty?.Breaks?.Count)
-            ? route.NextBreak
-            : next < timing.Breaks ? (next, route.Vehicle.Duty!.Breaks![next].Window.Ready) : null;
+        long planned =
+            timing.Departure is { } at && (at < own - Rounding || (isAsIs && at > own + Rounding)) ? at : own;
+        long rested =
+            route.Start.Duty is { } log && !timing.RestsOnRoad && BreakBefore(route, route.Stops[0]) is { } due
+            ? route.Vehicle.Duty!.Breaks![due].EndFrom(log.Back)
+            : long.MaxValue;
+        return Math.Max(Math.Max(planned, route.Start.Time), rested < long.MaxValue ? rested : 0);
     }
 
-    private Timing? Next(Route route) => route.Stops is [var stop, ..]
-        ? _stops.GetValueOrDefault((route.Vehicle.Name, stop.Request.Id, stop.Kind == StopKind.Pickup))
-        : null;
+    /// <summary>The break to take before the next leg. One on the road that cannot begin yet is left for the door,
+    /// which delays the stop just as much.</summary>
+    public (int Break, long At)? NextBreak(Route route)
+    {
+        if (route.Count == 0 || TimingOf(route, route.Stops[route.IsTourOver ? 1 : 0]) is not { } timing
+            || Among(route, int.MaxValue) is not { } next)
+        {
+            return route.NextBreak;
+        }
 
-    /// <summary>The departure of a stop's tour in microseconds, and the number of breaks before the stop and before the
-    /// vehicle's last one.</summary>
-    private sealed record Timing(long? Departure, int Breaks, int AllBreaks);
+        long opens = route.Vehicle.Duty!.Breaks![next].Window.Ready;
+        return Among(route, route.IsTourOver ? timing.OnEarlierTours : timing.Breaks) is null
+            || (timing.RestsOnRoad && route.Start.Time < opens) ? null : (next, opens);
+    }
+
+    /// <summary>The number of a break that is still to be taken before a stop.</summary>
+    public int? BreakBefore(Route route, Stop stop) =>
+        TimingOf(route, stop) is { } timing ? Among(route, timing.Breaks) : null;
+
+    /// <summary>The next break, if it is among the first planned ones. A sheet does not tell those of a rule from the
+    /// others.</summary>
+    private int? Among(Route route, int count)
+    {
+        (int early, int planned) = _breaks[route.Vehicle.Name];
+        int next = BitOperations.TrailingZeroCount(~(route.Start.Duty?.Rested ?? 0));
+        return route.Vehicle.Duty is { BreakAfter: null, Breaks: { } all }
+            && next < Math.Min(all.Count, early + Math.Min(count, planned)) ? next : null;
+    }
+
+    private StopTiming? TimingOf(Route route, Stop stop) =>
+        _stops.GetValueOrDefault((route.Vehicle.Name, stop.Request.Id, stop.Kind == StopKind.Pickup));
 }
