@@ -5,10 +5,12 @@ internal static class DataHome
 {
     /// <summary><c>$TASKSWARM_DATA</c>, or else <c>taskswarm/data</c> in <c>$XDG_CACHE_HOME</c> or <c>~/.cache</c>.
     /// </summary>
-    public static string Root => Variable("TASKSWARM_DATA") ?? Path.Combine(
+    public static string Root => Variable("TASKSWARM_DATA") ?? Path.Combine(Cache, "data");
+
+    public static string Cache => Path.Combine(
         Variable("XDG_CACHE_HOME") ?? Path.Combine(
             Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".cache"),
-        "taskswarm", "data");
+        "taskswarm");
 
     /// <summary><c>$TASKSWARM_DATA_FROM</c>: a folder in which the makers' files lie, at any depth; null if it is not
     /// set.</summary>

@@ -29,6 +29,7 @@ async Task<int> RunAsync() => (Option("--workload") ?? "") switch
 {
     LiLimWorkload.Name => LiLimWorkload.Run(args, Count("--every", 1)),
     RoutingWorkload.Name => RoutingWorkload.Run(Option),
+    StreetsWorkload.Name => StreetsWorkload.Run(Option("--benchmarks")),
     TrafficWorkload.Name => TrafficWorkload.Run(
         Option("--set"), Option("--only") ?? "", Option("--policy"), Count("--repeats", 3)),
     ThroughputWorkload.Name => ThroughputWorkload.Run(Count("--repeats", 3), Number("--most", int.MaxValue)),

@@ -17,13 +17,14 @@ public sealed class DependencyTests
     [Theory]
     [InlineData("TaskSwarm.Kernel", "")]
     [InlineData("TaskSwarm.Routing", "TaskSwarm.Kernel")]
+    [InlineData("TaskSwarm.Streets", "TaskSwarm.Kernel")]
     [InlineData("TaskSwarm.Allocation", "TaskSwarm.Kernel TaskSwarm.Routing")]
     [InlineData("TaskSwarm.Learning", "TaskSwarm.Kernel")]
     [InlineData("TaskSwarm.Scenarios", "TaskSwarm.Kernel")]
     [InlineData("TaskSwarm.Crews", "TaskSwarm.Kernel TaskSwarm.Scenarios")]
     [InlineData("TaskSwarm.Policies", "TaskSwarm.Learning TaskSwarm.Scenarios")]
     [InlineData("TaskSwarm.FormationFlight", "TaskSwarm.Scenarios")]
-    [InlineData("TaskSwarm.Logistics", "TaskSwarm.Routing TaskSwarm.Scenarios")]
+    [InlineData("TaskSwarm.Logistics", "TaskSwarm.Routing TaskSwarm.Scenarios TaskSwarm.Streets")]
     [InlineData("TaskSwarm.Assignment", "TaskSwarm.Crews")]
     [InlineData("TaskSwarm.Workflow", "TaskSwarm.Crews")]
     [InlineData("TaskSwarm.Manufacturing", "TaskSwarm.Crews")]
@@ -118,8 +119,8 @@ public sealed class DependencyTests
         "TaskSwarm.Foraging", "TaskSwarm.FormationFlight",
         "TaskSwarm.Hosting", "TaskSwarm.Kernel", "TaskSwarm.Learning", "TaskSwarm.Logistics", "TaskSwarm.Manufacturing",
         "TaskSwarm.ModelCollaboration", "TaskSwarm.Policies", "TaskSwarm.Reports", "TaskSwarm.Routing",
-        "TaskSwarm.Scenarios", "TaskSwarm.Serving", "TaskSwarm.Store", "TaskSwarm.Traffic", "TaskSwarm.Web",
-        "TaskSwarm.Workflow",
+        "TaskSwarm.Scenarios", "TaskSwarm.Serving", "TaskSwarm.Store", "TaskSwarm.Streets", "TaskSwarm.Traffic",
+        "TaskSwarm.Web", "TaskSwarm.Workflow",
     ]);
 
     private static IEnumerable<string> Projects() => ProjectFiles.Keys.Order(StringComparer.Ordinal);

@@ -83,7 +83,8 @@ internal sealed class RunCommand(Terminal terminal, ScenarioCatalog catalog)
         "run scenario.yaml --format json --host sequential > result.json", "run scenario.yaml --nodes 3",
         "run scenario.yaml --store postgresql://me@db/runs --keep snapshots")
     {
-        _file, _tables.Vehicles, _tables.Choices, _matrix, Fleet.All, _seed, _strategy, _effort, _duration, _set,
+        _file, _tables.Vehicles, _tables.Choices, _tables.Streets, _matrix,
+        Fleet.All, _seed, _strategy, _effort, _duration, _set,
         _training.Policy, _view, _host.All, _format, _all, _strict, _plot, _plan, _store, _keep, _nodes.All, _restart,
         _onTime.Share, _onTime.Fit, _detach, _otlp, _log.All,
     }.Does(parsed => Make(parsed, Read(parsed) with
@@ -120,15 +121,15 @@ internal sealed class RunCommand(Terminal terminal, ScenarioCatalog catalog)
     private RunOptions Read(ParseResult parsed)
     {
         LogSettings log = _log.Read(parsed);
-        string[] matrix = parsed.GetValue(_matrix) is { Length: > 0 } path
-            ? ["travel.matrix=" + TableImport.ToYaml(Path.GetFullPath(path))]
-            : [];
+        string[] travel = parsed.GetValue(_matrix) is { Length: > 0 } path
+            ? ["travel.matrix=" + TableImport.ToYaml(Path.GetFullPath(path)), .. _tables.Set(parsed)]
+            : _tables.Set(parsed);
         IEnumerable<string> effort = Options.Given(parsed, [_effort]).Select(words => "allocation.effort=" + words[1]);
         return new RunOptions(
             parsed.GetRequiredValue(_file),
             _training.WithPolicy(parsed, new ScenarioOverrides
             {
-                Set = [.. matrix, .. _onTime.Fitted(parsed), .. parsed.GetValue(_set) ?? [], .. effort],
+                Set = [.. travel, .. _onTime.Fitted(parsed), .. parsed.GetValue(_set) ?? [], .. effort],
                 Seed = parsed.GetValue(_seed),
                 Duration = parsed.GetValue(_duration),
                 Strategy = parsed.GetValue(_strategy),

@@ -17,10 +17,13 @@ internal static class ScenarioCommands
         Option<string[]> set = Options.Set("Override a scenario value before checking (repeatable)");
         return new DocumentedCommand(
             "validate", "Check scenario files without running them",
-            "validate my.yaml") { files, set, tables.Vehicles, tables.Choices, fleet.All, store }.Does(parsed =>
+            "validate my.yaml")
+        {
+            files, set, tables.Vehicles, tables.Choices, tables.Streets, fleet.All, store,
+        }.Does(parsed =>
         {
             int code = ExitCode.Done;
-            var overrides = new ScenarioOverrides { Set = parsed.GetValue(set) ?? [] };
+            var overrides = new ScenarioOverrides { Set = [.. tables.Set(parsed), .. parsed.GetValue(set) ?? []] };
             FleetChanges changes = fleet.Read(parsed);
             foreach (string file in parsed.GetRequiredValue(files))
             {
@@ -92,7 +95,7 @@ internal static class ScenarioCommands
             "import jobshop jobshop1.txt --instance ft10 --out ft10.yaml",
             "import cityflow roadnet.json --flow flow.json --out city.yaml")
         {
-            format, file, output, instance, force, others.Values, tables.Choices,
+            format, file, output, instance, force, others.Values, tables.Choices, tables.Streets,
         }.Does(parsed =>
         {
             string scenario = parsed.GetRequiredValue(output);
@@ -103,6 +106,9 @@ internal static class ScenarioCommands
                     $"a {importer.Name} file contains only one instance; omit --instance");
             }
 
+            UsageException.ThrowIf(
+                importer is not ITableImporter && tables.Set(parsed) is not [],
+                "--streets requires a table of orders here; give it to run instead");
             string? other = importer.Other is { } second ? parsed.GetValue(others[second.Option]) : null;
             ImportResult made = Require(
                 terminal, Read(importer, parsed.GetRequiredValue(file), other, tables.Read(parsed)), scenario);
@@ -158,14 +164,14 @@ internal static class ScenarioCommands
             other is not null, $"--vehicles requires a table of orders; {file} defines its own vehicles");
 
         var notes = new List<string>();
-        return choices is null
+        return choices is not { NeedsTable: true }
             ? new(catalog.Loader.TextOf(file, notes, out IReadOnlyList<Problem> errors), errors) { Notes = notes }
             : throw new UsageException($"{NoTable}; in a scenario, write columns and sheet beside table, and depots");
     }
 
     private static ImportResult Read(IScenarioImporter importer, string file, string? other, TableChoices? choices)
     {
-        ImportResult read = choices is null
+        ImportResult read = choices is null || (importer is not ITableImporter && !choices.NeedsTable)
             ? importer.ImportFile(file, other)
             : (importer as ITableImporter ?? throw new UsageException(NoTable)).ImportFile(file, other, choices);
         return read.Scenario is null && other is null && !importer.Recognises(file)

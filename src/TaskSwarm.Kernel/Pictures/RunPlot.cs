@@ -18,6 +18,9 @@ public sealed record MapPanel(string Title, IReadOnlyList<Track> Tracks, IReadOn
 {
     /// <summary>In a view from the side, where Y is the height: what X measures.</summary>
     internal string? SideAxis { get; init; }
+
+    /// <summary>Has the lines below the tracks, and their credit.</summary>
+    internal Scene? Ground { get; init; }
 }
 
 /// <summary>A line chart over time.</summary>

@@ -22,6 +22,12 @@ internal static class MapDrawing
         (Vec3 low, Vec3 high) = extent.IsEmpty ? new Extent(Vec3.Zero, new Vec3(1, 1, 0)) : extent;
         double size = Math.Max(Math.Max(high.X - low.X, high.Y - low.Y), 1e-3);
         double unit = size >= 5 * Kilometre ? Kilometre : 1;
+        if (map.Ground is { Credit: not null } ground)
+        {
+            plot.HideGrid();
+            plot.Add.Plottable(new StreetDrawing(ground, unit));
+        }
+
         foreach (Mark obstacle in map.Marks.Where(m => m.Kind == MarkKind.Obstacle && m.Radius > 0))
         {
             ScottPlot.Plottables.Ellipse circle = plot.Add.Circle(

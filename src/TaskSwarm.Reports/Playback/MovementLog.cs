@@ -1,4 +1,5 @@
 using System.Numerics;
+using TaskSwarm.Kernel.Faults;
 
 namespace TaskSwarm.Reports.Playback;
 
@@ -18,6 +19,7 @@ internal sealed class MovementLog
     private readonly List<(int[] Agents, List<(SimTime At, Vector3[] Places)> Samples)> _groups = [];
     private readonly SortedDictionary<int, List<Keyframe>> _stated = [];
     private readonly List<Keyframe> _samples = [];
+    private readonly Dictionary<AgentId, SimTime> _crashes = [];
     private long _waypoints;
     private double _tolerance = 1.0 / 4096;
 
@@ -52,8 +54,13 @@ internal sealed class MovementLog
 
     /// <summary>Adds the movement of an event. It replaces what earlier ones said about the time after its
     /// departure.</summary>
-    public void OnEvent(in EventRecord record)
+    public void OnEvent(in EventRecord record, Scene? scene = null)
     {
+        if (record.Event is AgentCrashed)
+        {
+            _crashes[record.Agent] = record.Time;
+        }
+
         if (record.Event is not IMovementEvent { Movement: var movement })
         {
             return;
@@ -70,6 +77,17 @@ internal sealed class MovementLog
 
         bool isLeg = arrival > departure || movement.To != movement.From;
         path.Add(new Keyframe(departure, movement.From, isLeg));
+        if (scene?.CornersOf?.Invoke(record) is { } corners)
+        {
+            // A way that a breakdown has ended is recorded after the repair.
+            arrival = _crashes.GetValueOrDefault(record.Agent) is var crash && crash > departure ? crash : arrival;
+            foreach ((double share, Vec3 at) in corners)
+            {
+                path.Add(new(departure + new SimDuration((long)(share * (arrival - departure).Micros)), at, true));
+                Extent = Extent.With(at);
+            }
+        }
+
         if (isLeg)
         {
             path.Add(new Keyframe(arrival, movement.To));

@@ -81,7 +81,7 @@ internal sealed class PlaybackBuilder
         {
             AgentCount = Math.Max(AgentCount, record.Agent.Index + 1);
             AddInstant(Clock.Of(record.Time));
-            Movement.OnEvent(record);
+            Movement.OnEvent(record, Scene);
             Changes.OnEvent(record);
             Account.OnEvent(record);
             Work.OnEvent(record);

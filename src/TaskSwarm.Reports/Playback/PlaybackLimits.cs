@@ -46,7 +46,7 @@ internal sealed record PlaybackLimits
     public int Instants { get; init; } = 200_000;
 
     /// <summary>The largest number of points of the lines below a map.</summary>
-    public int OutlinePoints { get; init; } = 20_000;
+    public int OutlinePoints { get; init; } = 60_000;
 
     /// <summary>Whether there is room for a picture below a map.</summary>
     public bool HasPicture { get; init; } = true;

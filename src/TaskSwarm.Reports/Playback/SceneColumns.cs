@@ -32,7 +32,9 @@ internal static class SceneColumns
 
         if (scene.Outlines.Count > 0)
         {
-            WriteLines(file, "outline", Thinned(scene.Outlines, grid, limits.OutlinePoints), grid);
+            List<IReadOnlyList<Vec3>> lines = Thinned(scene.Outlines, grid, limits.OutlinePoints);
+            WriteLines(file, "outline", lines, grid);
+            file.Add("outline.kind", lines.Select(line => (byte)MapLine.KindOf(line)));
         }
 
         ScenePicture? picture = limits.HasPicture ? scene.Picture : null;
@@ -45,7 +47,7 @@ internal static class SceneColumns
             [.. roles.Select(r => new PlaybackRole(r.Name, r.IsProminent))], scene.ColoursAgents,
             [scene.TaskEnds.At, scene.TaskEnds.To],
             picture is null ? null : new PlaybackBox(
-                [picture.Low.X, picture.Low.Y, 0], [picture.High.X, picture.High.Y, 0]));
+                [picture.Low.X, picture.Low.Y, 0], [picture.High.X, picture.High.Y, 0]), scene.Credit);
     }
 
     /// <summary>Floats, since lines may leave the box; from its corner, so that they keep their precision.</summary>
@@ -68,7 +70,7 @@ internal static class SceneColumns
             .Where(l => l.Box.Max.X >= low.X && l.Box.Max.Y >= low.Y && l.Box.Min.X <= high.X && l.Box.Min.Y <= high.Y)
             .OrderByDescending(l => l.Box.Min.DistanceTo(l.Box.Max)))
         {
-            List<Vec3> coarse = [line[0]];
+            var coarse = new MapLine(MapLine.KindOf(line), [line[0]]);
             for (int i = 1; i < line.Count; i++)
             {
                 if (i == line.Count - 1 || line[i].DistanceTo(coarse[^1]) >= Detail * size)
@@ -90,6 +92,6 @@ internal static class SceneColumns
 
 /// <summary>The fields of <c>Header.scenery</c> in <c>playback.ts</c>.</summary>
 internal sealed record PlaybackScenery(
-    IReadOnlyList<PlaybackRole> Roles, bool ColoursAgents, string[] TaskEnds, PlaybackBox? Picture);
+    IReadOnlyList<PlaybackRole> Roles, bool ColoursAgents, string[] TaskEnds, PlaybackBox? Picture, string? Credit);
 
 internal sealed record PlaybackRole(string Name, bool IsProminent);

@@ -13,6 +13,11 @@ internal sealed class TableChoices
     /// <summary>Places by the name of their depot, which may be empty.</summary>
     public List<(string Key, string Value)> Depots { get; init; } = [];
 
+    /// <summary>The full path of an extract on which the vehicles drive.</summary>
+    public string? Streets { get; init; }
+
+    public bool NeedsTable => Columns.Count + Sheets.Count + Depots.Count > 0;
+
     /// <summary>Where a scenario says it; null for the command line.</summary>
     public SourcePlace? Place { get; init; }
 

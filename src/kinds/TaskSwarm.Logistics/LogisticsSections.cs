@@ -54,6 +54,9 @@ internal sealed record LogisticsSections(
             Matrix is not null && Travel?.Usual.Matrix is not null, nameof(Matrix),
             "a second matrix beside travel.matrix", "one of both");
         problems.RefuseIf(
+            Travel?.Streets is not null && (Matrix ?? Travel.Usual.Matrix) is not null, nameof(Travel),
+            "a matrix beside streets", "one of both", "an entry of travel.profiles can have a matrix");
+        problems.RefuseIf(
             Instance is not null && (Travel, Matrix, Chargers, Days) is not (null, null, null, 1), nameof(Instance),
             "an instance beside travel, matrix, chargers or days", "sections of its own for these",
             "taskswarm import writes them");

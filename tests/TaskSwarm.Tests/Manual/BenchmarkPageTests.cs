@@ -25,6 +25,7 @@ public sealed class BenchmarkPageTests
         ("throughput", Without()),
         ("persistence", Without("pairs", "stored, s", "events")),
         ("start", Without("fastest", "times an empty program")),
+        ("streets", Without()),
         ("barrier", Without("of it waiting", "processor time", "bytes")),
         ("scaling", Without()),
         ("trials", Without()),

@@ -5,7 +5,7 @@ using System.Xml.Linq;
 
 namespace TaskSwarm.Reports.Export.Routes;
 
-/// <summary>Writes route sheets for maps and navigation devices. Lines are straight from stop to stop.</summary>
+/// <summary>Writes route sheets for maps and navigation devices. Lines follow the streets, if a run has any.</summary>
 internal static class RouteMap
 {
     /// <summary>Without a byte order mark, at which some devices stop.</summary>
@@ -20,28 +20,38 @@ internal static class RouteMap
         ExportTable<RouteRow> table = RouteTable.Of(sheet);
         static double? LengthOf(DrivenTour tour) => RouteTable.Kilometres(tour.Stops.Sum(s => s.Metres));
         IEnumerable<object> lines = sheet.Routes.Tours.Where(t => t.Stops.Count > 1).Select(tour => Feature(
-            "LineString", tour.Stops.Select(stop => PositionOf(map, stop.Place)),
+            "LineString", PathOf(tour).Select(at => PositionOf(map, at)),
             new { vehicle = tour.Vehicle, tour = tour.Tour, km = LengthOf(tour) }));
         IEnumerable<object> points = RouteTable.RowsOf(sheet).Where(row => row.Finding is null).Select(row => Feature(
             "Point", PositionOf(map, row.Place), table.CellsOf(row, time => sheet.Clock.TextOf(time))));
-        JsonSerializer.Serialize(
-            stream, new { type = "FeatureCollection", features = lines.Concat(points) }, PlainJson.Indented);
+        (string type, IEnumerable<object> features) = ("FeatureCollection", lines.Concat(points));
+        object all = sheet.Simulation.Scene().Credit is { } attribution
+            ? new { type, attribution, features }
+            : new { type, features };
+        JsonSerializer.Serialize(stream, all, PlainJson.Indented);
     }
 
-    /// <summary>GPX 1.1: a route for each vehicle, and a waypoint for each order that was not done.</summary>
+    /// <summary>GPX 1.1: a route and, on streets, a track per vehicle; a waypoint per undone order.</summary>
     public static void WriteGpx(RouteSheet sheet, Stream stream)
     {
         XElement Stop(RouteRow row) => Place(
             "rtept", RouteTable.OnEarth(sheet.Map!, row.Place), sheet.Clock.UniversalOf(row.Stop!.Arrived),
             row.Order?.Name ?? row.What, $"{row.What}, {sheet.Clock.TextOf(row.Stop.Arrived)}");
 
+        XElement Segment(DrivenTour tour) => new(Gpx + "trkseg", PathOf(tour).Select(
+            at => new XElement(Gpx + "trkpt", Degrees(RouteTable.OnEarth(sheet.Map!, at)))));
+
+        string? credit = sheet.Simulation.Scene().Credit;
         using var xml = XmlWriter.Create(stream, Xml);
         new XStreamingElement(
             Gpx + "gpx", new XAttribute("version", "1.1"), new XAttribute("creator", "TaskSwarm"),
+            credit is null ? null : new XElement(Gpx + "metadata", Text("desc", credit)),
             sheet.Undone.Select(undone => Place(
                 "wpt", RouteTable.OnEarth(sheet.Map!, undone.Order.Delivery), null, undone.Order.Name, undone.Reason)),
             sheet.Vehicles.Select(tours => new XElement(
-                Gpx + "rte", Text("name", tours.Key), RouteTable.StopsOf(tours).Select(Stop)))).Save(xml);
+                Gpx + "rte", Text("name", tours.Key), RouteTable.StopsOf(tours).Select(Stop))),
+            sheet.Vehicles.Where(_ => credit is not null).Select(
+                tours => new XElement(Gpx + "trk", Text("name", tours.Key), tours.Select(Segment)))).Save(xml);
     }
 
     /// <summary>A feature of GeoJSON, with the type of its geometry.</summary>
@@ -55,10 +65,16 @@ internal static class RouteMap
         return [point.Longitude, point.Latitude];
     }
 
-    private static XElement Place(string element, GeoPoint at, DateTime? time, string name, string description) => new(
-        Gpx + element,
+    private static IEnumerable<Vec3> PathOf(DrivenTour tour) => tour.Stops.SelectMany(s => s.Way.Append(s.Place));
+
+    private static XAttribute[] Degrees(GeoPoint at) =>
+    [
         new XAttribute("lat", at.Latitude.ToString("0.#######", CultureInfo.InvariantCulture)),
         new XAttribute("lon", at.Longitude.ToString("0.#######", CultureInfo.InvariantCulture)),
+    ];
+
+    private static XElement Place(string element, GeoPoint at, DateTime? time, string name, string description) => new(
+        Gpx + element, Degrees(at),
         time is null ? null : Text("time", $"{time:s}Z"), Text("name", name), Text("desc", description));
 
     /// <summary>An element with a text, without control characters, which XML cannot hold.</summary>

@@ -36,6 +36,11 @@ internal sealed class FrameDrawing(PlaybackReader run, double length)
     {
         double tick = _firstTick + (part * _ticks);
         canvas.Clear(Paper);
+        if (_world.Backdrop is { } backdrop)
+        {
+            canvas.DrawBitmap(backdrop, 0, 0);
+        }
+
         for (int agent = 0; agent < _places.Length; agent++)
         {
             _places[agent] = !run.IsAbsent(agent, tick) && run.PositionAt(agent, tick) is SKPoint3 at
@@ -103,6 +108,7 @@ internal sealed class FrameDrawing(PlaybackReader run, double length)
         }
 
         float line = VideoFile.Height - 40;
+        frame.Text(_header.Scenery?.Credit ?? "", VideoFile.Width - Margin, line, Normal, Faint, SKTextAlign.Right);
         foreach (Incident incident in Recent(frame, CaptionLasts).TakeLast(2).Reverse())
         {
             frame.Text($"{Clock(incident.Tick)}  {incident.Text}", Margin, line, Normal, incident.Colour);

@@ -21,9 +21,12 @@ internal sealed class WorldDrawing(PlaybackReader run, Camera camera)
     private readonly uint[] _sent = run.Column<uint>("message.sent");
     private readonly uint[] _received = run.Column<uint>("message.received");
 
+    /// <summary>The lines below the map, drawn once for all frames; null if there are none.</summary>
+    public SKBitmap? Backdrop => field ??= run.Column<byte>("outline.kind") is [] ? null : DrawLines();
+
     public void DrawGround(Frame frame)
     {
-        foreach ((SKPoint from, SKPoint to) in camera.Ground)
+        foreach ((SKPoint from, SKPoint to) in Backdrop is null ? camera.Ground : [])
         {
             frame.Line(from, to, Grid, 1);
         }
@@ -50,6 +53,20 @@ internal sealed class WorldDrawing(PlaybackReader run, Camera camera)
                 frame.Line(from, to, Grid, 1.5f);
             }
         }
+    }
+
+    private SKBitmap DrawLines()
+    {
+        (uint[] first, double[] min) = (run.Column<uint>("outline.first"), run.Header.Box.Min);
+        var corner = new SKPoint3((float)min[0], (float)min[1], 0);
+        SKPoint[] points = [.. run.Column<float>("outline.x").Zip(
+            run.Column<float>("outline.y"), (x, y) => camera.Show(corner + new SKPoint3(x, y, 0)))];
+        var bitmap = new SKBitmap(VideoFile.Width, VideoFile.Height);
+        using var canvas = new SKCanvas(bitmap);
+        canvas.Clear(Paper);
+        StreetDrawing.Draw(canvas, run.Column<MapLineKind>("outline.kind")
+            .Select((kind, i) => (kind, points[(int)first[i]..(int)first[i + 1]])));
+        return bitmap;
     }
 
     public void DrawTasks(Frame frame)

@@ -10,7 +10,7 @@ namespace TaskSwarm.Logistics.Agents;
 internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bidder, Cargo cargo)
 {
     private readonly VehicleSpec _spec = plan.Fleet[index];
-    private readonly Odometer _odometer = new(plan.Fleet[index].Depot);
+    private readonly Odometer _odometer = new(plan.Fleet[index].Depot, plan.Fleet[index]);
     private Mode _mode;
     private bool _skipsStop;
     private bool _isAtEnd;
@@ -357,8 +357,9 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
         Trip trip = rest ?? Actual(from, to, Route.Vehicle.TripAt(from, to, departure));
         departure = trip.Micros > 0 ? departure : context.Now.Micros;
         var leg = new RoadLeg(index, from, to, trip.Millimetres, departure, trip.Micros);
+        leg = StreetTravel.Of(_spec.Roads)?.AroundClosures(leg, Route.Vehicle, plan.Traffic, _clock) ?? leg;
         _odometer.BeginLeg(leg, plan.Traffic.Arrival(leg));
-        RestUntil(context, departure);
+        RestUntil(context, Departure);
         ReportPosition(context);
         WaitsUntil(context, NextHalt);
     }

@@ -1,7 +1,8 @@
 namespace TaskSwarm.Logistics.Agents;
 
-/// <summary>The position of a vehicle and the distance of its tour. On a leg it moves at constant speed.</summary>
-internal sealed class Odometer(Vec3 depot)
+/// <summary>The position of a vehicle and the distance of its tour. On a leg it moves at constant speed, or as the
+/// streets of its way allow.</summary>
+internal sealed class Odometer(Vec3 depot, VehicleSpec? vehicle = null)
 {
     private Vec3 _standing = depot;
 
@@ -50,14 +51,17 @@ internal sealed class Odometer(Vec3 depot)
 
     public Vec3 PositionAt(long now) => !IsMoving ? _standing
         : now >= Arrival ? Leg.To
-        : Leg.From + (ShareAt(now) * (Leg.To - Leg.From));
+        : OnStreet(now)?.At ?? Leg.From + (ShareAt(now) * (Leg.To - Leg.From));
 
     public Body BodyAt(long now) => IsMoving && Duration > 0
         ? new Body(PositionAt(now), (Leg.To - Leg.From) * (1e6 / Duration))
         : Body.At(PositionAt(now));
 
-    private long LengthAt(long now) =>
-        now >= Arrival || Duration == 0 ? Leg.Millimetres : (long)(Leg.Millimetres * ShareAt(now));
+    private long LengthAt(long now) => now >= Arrival || Duration == 0 ? Leg.Millimetres
+        : (long)(Leg.Millimetres * (OnStreet(now)?.Done ?? ShareAt(now)));
+
+    private (Vec3 At, double Done)? OnStreet(long now) => vehicle?.Roads is null || now <= Leg.DepartMicros ? null
+        : StreetTravel.WayOf(vehicle, Leg.From, Leg.To, Leg.Millimetres)?.After(ShareAt(now));
 
     private double ShareAt(long now) => (double)(now - Leg.DepartMicros) / Duration;
 }

@@ -186,6 +186,13 @@ internal sealed class FleetAudit(FleetPlan plan, IReadOnlyList<Fault> faults) : 
 
     private void CheckPace(VehicleSpec van, Day day, LegDriven leg, long took, in EventRecord record)
     {
+        StreetTravel? streets = StreetTravel.Of(van.Roads);
+        if (streets?.MeetsClosure(leg.From, leg.To) == true)
+        {
+            day.Delay ??= "a closed street"; // A detour may be shorter than the fastest way.
+            return;
+        }
+
         double straight = leg.From.DistanceTo(leg.To) * van.DetourPermille;
         Trip right = van.Roads?.Between(van, van.Roads.Locate(leg.From), van.Roads.Locate(leg.To), leg.Departed.Micros)
             ?? new Trip((long)straight, (long)(straight * van.PaceNanos / 1000));
@@ -193,7 +200,8 @@ internal sealed class FleetAudit(FleetPlan plan, IReadOnlyList<Fault> faults) : 
         right = right.Exists ? plan.Day?.AtLeast(van, leg, right) ?? right : right;
 
         // A matrix says nothing of the part of a road that is driven before a breakdown or a change of speed.
-        if (van.Roads is { } roads && (roads.Locate(leg.From).Node < 0) != (roads.Locate(leg.To).Node < 0))
+        if (van.Roads is { } roads && (roads.Locate(leg.From).Node < 0, roads.Locate(leg.To).Node < 0) is var (a, b)
+            && (a != b || (a && streets is not null)))
         {
             return;
         }

@@ -29,6 +29,7 @@ internal sealed class FleetForkLimitsAttribute : ForkLimitsAttribute
 
         (ITravelModel?, ITravelModel?)[] roads =
             [.. PlanOf(fork.Before).Fleet.Zip(PlanOf(fork.After).Fleet, (a, b) => (a.Roads, b.Roads)).Distinct()];
+        Array.ForEach(roads, pair => CheckStreets(fork, StreetTravel.Of(pair.Item1), StreetTravel.Of(pair.Item2)));
         string? moved = new MatrixPlaces(after).MovedSince(new MatrixPlaces(before))
             .Where(place => roads.Any(pair => pair is (RoadTimes old, RoadTimes now) && now.Misplaces(place.At, old)))
             .Select(place => place.Name).FirstOrDefault();
@@ -36,6 +37,20 @@ internal sealed class FleetForkLimitsAttribute : ForkLimitsAttribute
             moved is not null, after.Sections.Matrix is null ? "travel" : "matrix",
             $"it moves {moved}, whose row in the matrix is that of the old address; "
             + "give a new matrix, or cancel a moved order and add a new one");
+    }
+
+    /// <summary>The ways of earlier legs must still be found.</summary>
+    private static void CheckStreets(NewFork fork, StreetTravel? before, StreetTravel? after)
+    {
+        StreetClosure[] old = before?.Closures ?? [], now = after?.Closures ?? [];
+        fork.RefuseIf(
+            before?.Table.NetworkKey != after?.Table.NetworkKey, "travel",
+            "vehicles keep their streets, profiles and speeds by class; change speedFactor or travel.hours");
+        fork.RefuseIf(
+            !old.Select(c => c.At).SequenceEqual(now.Take(old.Length).Select(c => c.At)), "travel.closed",
+            "it moves or removes a closure; change its time, or add another");
+        fork.RefuseIf(
+            now.Skip(old.Length).Any(c => c.During.Due <= fork.At.Micros), "travel.closed", "it is over by then");
     }
 
     private static FleetPlan PlanOf(BuiltScenario scenario) => ((FleetForks)scenario.Simulation.Forks!).Plan;

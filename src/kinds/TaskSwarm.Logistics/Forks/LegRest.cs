@@ -6,14 +6,17 @@ namespace TaskSwarm.Logistics.Forks;
 /// <param name="UsualMicros">The time for the rest without jams and rush hours.</param>
 internal sealed record LegRest(long At, double Done, double UsualMicros)
 {
-    /// <summary>The rest of a leg; null unless other jams or rush hours change the arrival.</summary>
+    /// <summary>The rest of a leg; null unless other jams, rush hours or closures may change the arrival.</summary>
     public static LegRest? IfRetimed(RoadLeg leg, long now, FleetPlan before, FleetPlan after)
     {
         double UsualFrom(double time) => SpeedsOn(leg, before).Sum(
             p => p.Speed * Math.Max(0, Math.Min(p.Until, leg.DepartMicros + leg.FreeMicros) - Math.Max(p.From, time)));
         double left = UsualFrom(leg.DepartMicros + (before.Traffic.DoneAt(leg, now) * leg.FreeMicros));
         var rest = new LegRest(now, 1 - (left / UsualFrom(leg.DepartMicros)), left);
-        return left >= 1 && rest.Arrival(leg, before) != rest.Arrival(leg, after) ? rest : null;
+        ITravelModel? roads = after.Fleet[leg.Vehicle].Roads;
+        bool mayTurn = !StreetTravel.CloseAlike(before.Fleet[leg.Vehicle].Roads, roads)
+            && StreetTravel.Of(roads)?.MeetsClosure(leg.From, leg.To) == true;
+        return left >= 1 && (mayTurn || rest.Arrival(leg, before) != rest.Arrival(leg, after)) ? rest : null;
     }
 
     /// <summary>The time for the rest in the rush hours of a plan, without jams.</summary>

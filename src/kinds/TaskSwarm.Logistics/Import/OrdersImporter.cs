@@ -38,6 +38,12 @@ internal sealed class OrdersImporter : ITableImporter
 
         problems.AddRange(choices.Tables.Count < 2 ? [] : choices.Unused().Concat(BareBesideImperial(choices.Tables)));
         var scenario = new FleetScenario();
+        if (choices.Streets is { } streets)
+        {
+            scenario.Head["travel"] = new JsonObject { ["streets"] = streets };
+            result = result with { Files = [streets] };
+        }
+
         if (problems.Count == 0)
         {
             new TableDepots(scenario, choices, problems, notes, rows).Add(orders, vehicles);
@@ -133,7 +139,8 @@ internal sealed class OrdersImporter : ITableImporter
             }
         }
 
-        notes.Add(OrderTables.AssumptionAt(OrderTables.UsualSpeed));
+        notes.Add(scenario.Head["travel"] is null ? OrderTables.AssumptionAt(OrderTables.UsualSpeed)
+            : "vehicles drive at the speeds of the streets; turns and signals take no time");
         return scenario.ToYaml(path, other);
     }
 

@@ -311,6 +311,15 @@ internal sealed class VehicleLog(VehicleSpec vehicle)
             (long)Math.Round(legs.Sum(Before) * 1e6));
     }
 
+    /// <summary>The path of each tour, along the streets if the vehicle has any.</summary>
+    public Vec3[][] PathsOf(VehicleSpec withRoads)
+    {
+        int leg = 0;
+        return [.. Tours.Select(tour => tour.Way.Zip(tour.Way.Skip(1))
+            .SelectMany(l => StreetTravel.PathOf(withRoads, l.First, l.Second, _legs?.ElementAtOrDefault(leg++) ?? 0))
+            .Prepend(tour.Way[0]).ToArray())];
+    }
+
     public void BreakDown(SimTime at) => _brokeDown = at;
 
     public void BeginTour(SimTime at)
@@ -366,11 +375,12 @@ internal sealed class LogisticsPicture(
 {
     private readonly int[] _used = [.. logs.Index().Where(log => log.Item.Tours.Count > 0).Select(log => log.Index)];
 
-    public RunPlot Draw(string name) => new(name, [Map(), Gantt()]);
+    public RunPlot Draw(string name) =>
+        new(name, [Map() with { Ground = LogisticsScene.OnStreets(fleet, new()) }, Gantt()]);
 
     private MapPanel Map() => new(
         "Routes",
-        [.. _used.SelectMany(v => logs[v].Tours.Select(t => new Track(fleet[v].Name, t.Way, v)))],
+        [.. _used.SelectMany(v => logs[v].PathsOf(fleet[v]).Select(path => new Track(fleet[v].Name, path, v)))],
         [
             .. LogisticsScene.DepotsOf(fleet),
             .. _used.SelectMany(v => logs[v].Stops).Select(s => new Mark(

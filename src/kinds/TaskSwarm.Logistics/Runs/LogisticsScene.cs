@@ -1,10 +1,27 @@
+using TaskSwarm.Streets;
+
 namespace TaskSwarm.Logistics.Runs;
 
 /// <summary>The map on which the vehicles of a run are animated: depots, pickups, deliveries, traffic jams and the
 /// background.</summary>
 internal static class LogisticsScene
 {
-    public static Scene Of(FleetPlan plan, LogisticsSections sections, Background background) => new()
+    public static Scene Of(FleetPlan plan, LogisticsSections sections, Background background) =>
+        OnStreets(plan.Fleet, Plain(plan, sections, background));
+
+    /// <summary>Adds the streets of a fleet, if it has any, with their closures.</summary>
+    public static Scene OnStreets(IReadOnlyList<VehicleSpec> fleet, Scene scene) =>
+        fleet.Select(v => StreetTravel.Of(v.Roads)).FirstOrDefault(s => s is not null) is not { } streets ? scene
+        : scene with
+        {
+            Outlines = [.. scene.Outlines, .. streets.Lines],
+            Credit = StreetMap.Credit,
+            Areas = [.. scene.Areas, .. streets.Closures.Where(closure => closure.Blocks.Count > 0).Select(AreaOf)],
+            CornersOf = record => record.Event is not LegDriven leg ? null : StreetTravel.WayOf(
+                fleet[FleetDirectory.IndexOf(record.Agent)], leg.From, leg.To, leg.Millimetres)?.Corners,
+        };
+
+    private static Scene Plain(FleetPlan plan, LogisticsSections sections, Background background) => new()
     {
         ColoursAgents = true,
         TaskEnds = ("pickup", "delivery"),
@@ -25,6 +42,10 @@ internal static class LogisticsScene
 
     private static IEnumerable<Mark> MarksOf(FleetPlan plan, IReadOnlyList<KeyValuePair<string, Vec3>> named) =>
         named.Count > 0 ? named.Select(d => new Mark(d.Key, d.Value, MarkKind.Depot)) : DepotsOf(plan.Fleet);
+
+    private static SceneArea AreaOf(StreetClosure closure) => new(
+        closure.Name + " closed", AreaForm.Cylinder, closure.At - new Vec3(80, 80, 0), closure.At + new Vec3(80, 80, 0))
+    { IsObstacle = true, During = (new SimTime(closure.During.Ready), new SimTime(closure.During.Due)) };
 
     private static SceneArea AreaOf(TrafficJam jam, FleetPlan plan)
     {

@@ -140,6 +140,8 @@ internal sealed class RouteReader(FleetPlan plan, LogisticsSections sections, Wo
             Aboard = Amounts(stop.Aboard, count),
             Metres = stop.Millimetres / 1e3,
             Driving = stop.Driving,
+            Way = StreetTravel.Of(plan.Fleet[vehicle].Roads) is null ? [] : [.. stop.Legs.SelectMany(
+                leg => StreetTravel.PathOf(plan.Fleet[vehicle], leg.From, leg.To, leg.Millimetres)).SkipLast(1)],
             Label = stop.Kind == RouteStopKind.Break ? BreakLabel(vehicle, (int)stop.Label.Id!)
                 : stop.Kind == RouteStopKind.Start ? new(null, _declared.ElementAtOrDefault(vehicle).Group?.Description)
                 : stop.Label,
@@ -194,12 +196,15 @@ internal sealed record DiaryStop(
     public long Millimetres { get; init; }
 
     public SimDuration Driving { get; init; }
+
+    public LegDriven[] Legs { get; init; } = [];
 }
 
 /// <summary>The stops of one vehicle.</summary>
 internal sealed class VehicleDiary(VehicleSpec vehicle)
 {
     private readonly List<List<DiaryStop>> _tours = [];
+    private LegDriven[] _legs = [];
     private LoadVector _aboard;
     private long _millimetres;
     private SimDuration _driving;
@@ -307,7 +312,7 @@ internal sealed class VehicleDiary(VehicleSpec vehicle)
         SimTime until = BrokeDown > leg.Departed ? SimTime.Min(BrokeDown, ended) : ended;
         _millimetres += leg.Millimetres;
         _driving += until - leg.Departed;
-        (_position, _reached) = (leg.To, ended);
+        (_position, _reached, _legs) = (leg.To, ended, [.. _legs, leg]);
         _tours[^1][^1] = _tours[^1][^1] with { Left = _tours[^1][^1].Left ?? leg.Departed };
         if (vehicle.HasOpenStart && leg.From == vehicle.Depot)
         {
@@ -341,7 +346,7 @@ internal sealed class VehicleDiary(VehicleSpec vehicle)
     private DiaryStop EndAt(SimTime at) => new(RouteStopKind.End, -1, _position, at, at, at, default);
 
     private DiaryStop WithWay(DiaryStop stop) =>
-        stop with { Aboard = _aboard, Millimetres = _millimetres, Driving = _driving };
+        stop with { Aboard = _aboard, Millimetres = _millimetres, Driving = _driving, Legs = _legs };
 
     private double CostOf(List<DiaryStop> stops) => vehicle.CostOf(
         1, stops.Sum(s => s.Millimetres), (stops[^1].Served - stops[0].Arrived).Micros,
@@ -350,6 +355,6 @@ internal sealed class VehicleDiary(VehicleSpec vehicle)
     private void Add(DiaryStop stop)
     {
         _tours[^1].Add(WithWay(stop));
-        (_millimetres, _driving) = (0, default);
+        (_millimetres, _driving, _legs) = (0, default, []);
     }
 }

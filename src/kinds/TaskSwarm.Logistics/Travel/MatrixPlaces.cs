@@ -32,19 +32,20 @@ internal sealed class MatrixPlaces
         _added = [.. sections.Requests.Skip(first).SelectMany(Of)];
     }
 
+    public IEnumerable<(string Name, Vec3 At)> All => _places.Concat(_added);
+
     /// <summary>The places that lay elsewhere in an earlier scenario.</summary>
     public IEnumerable<(string Name, Vec3 At)> MovedSince(MatrixPlaces before)
     {
-        ILookup<string, Vec3> old =
-            before._places.Concat(before._added).ToLookup(p => p.Name, p => p.At, StringComparer.Ordinal);
-        return _places.Concat(_added).Where(p => old.Contains(p.Name) && !old[p.Name].Contains(p.At));
+        ILookup<string, Vec3> old = before.All.ToLookup(p => p.Name, p => p.At, StringComparer.Ordinal);
+        return All.Where(p => old.Contains(p.Name) && !old[p.Name].Contains(p.At));
     }
 
     /// <summary>The rows by place. Notes places without one, and reports a file for other places.</summary>
     public Dictionary<Vec3, int> RowsIn(MatrixFile file, Located<string> name)
     {
         var rows = Match(file, name).Where(m => m.Row >= 0).DistinctBy(m => m.At).ToDictionary(m => m.At, m => m.Row);
-        string[] outside = [.. _places.Concat(_added).Where(p => !rows.ContainsKey(p.At)).Select(p => p.Name)];
+        string[] outside = [.. All.Where(p => !rows.ContainsKey(p.At)).Select(p => p.Name)];
         if (outside.Length == _places.Length + _added.Length)
         {
             _scenario.Problem(name.Problem(

@@ -1,7 +1,7 @@
 namespace TaskSwarm.Logistics.Travel;
 
 /// <summary>
-/// Travel times from a matrix, and by a vehicle's own pace and detour for places outside it. A trip that lasts into
+/// Travel times from a matrix, and over streets or by a vehicle's pace for places outside it. A trip that lasts into
 /// another period goes on at that period's speed, so nobody overtakes by leaving later (Ichoua, Gendreau and Potvin,
 /// European J. Operational Research 144, 2003).
 /// </summary>
@@ -24,6 +24,9 @@ internal sealed class RoadTimes(
     /// <summary>Whether places have found their rows by coordinates, and not by name or order.</summary>
     public bool IsByCoordinates { get; init; }
 
+    /// <summary>The streets on which the matrix was measured, if they are known.</summary>
+    public StreetTravel? Streets { get; init; }
+
     private TravelPeriod[] Periods => periods;
 
     private ScaledMatrix? Distances => distances;
@@ -31,6 +34,7 @@ internal sealed class RoadTimes(
     /// <summary>Whether two models, or the lack of one, give the same trips between the places of both.</summary>
     public static bool AreSame(ITravelModel? one, ITravelModel? other) => (one, other) is (RoadTimes a, RoadTimes b)
         ? a.Chargers.SequenceEqual(b.Chargers) && ScaledMatrix.AreSame(a.Distances, b.Distances)
+            && StreetTravel.CloseAlike(a, b)
             && a.Periods.Select(p => (p.From, p.Factor)).SequenceEqual(b.Periods.Select(p => (p.From, p.Factor)))
             && a.Periods.Zip(b.Periods, (p, q) => (One: p.Durations, Other: q.Durations)).Distinct()
                 .All(pair => ScaledMatrix.AreSame(pair.One, pair.Other))
@@ -48,6 +52,9 @@ internal sealed class RoadTimes(
 
     public long LatestDeparture(VehicleSpec vehicle, in Waypoint origin, in Waypoint destination, long arrival) =>
         Drive(vehicle, origin, destination, Usual(vehicle, origin, destination).Micros, arrival, -1);
+
+    public long MicrosOn(StreetWay way, VehicleSpec vehicle, long departure) =>
+        Drive(vehicle, new(default, -1), new(default, -1), TripOn(way, vehicle).Micros, departure, 1) - departure;
 
     long ITravelModel.NextChange(long time) => Array.Find(_begins, begin => begin > time);
 
@@ -72,7 +79,8 @@ internal sealed class RoadTimes(
         {
             return vehicle.HasOpenStart && from.Place == vehicle.Depot ? default
                 : vehicle.HasOpenStart && to.Place == vehicle.Depot ? Trip.None
-                : vehicle.StraightTrip(from.Place, to.Place);
+                : Streets is null ? vehicle.StraightTrip(from.Place, to.Place)
+                : Streets.Ways(from.Place, to.Place) is [var way, ..] ? TripOn(way, vehicle) : Trip.None;
         }
 
         if (MicrosIn(periods[0], vehicle, from, to) is not { } micros)
@@ -83,6 +91,9 @@ internal sealed class RoadTimes(
         long? decimetres = distances?.Tenths(from.Node, to.Node);
         return new Trip(decimetres * 100 ?? (long)(micros * 1e3 / vehicle.PaceNanos), micros);
     }
+
+    private static Trip TripOn(StreetWay way, VehicleSpec vehicle) =>
+        way.Trip with { Micros = (long)(way.Trip.Micros * vehicle.TimeFactor) };
 
     private static long? MicrosIn(TravelPeriod period, VehicleSpec vehicle, in Waypoint from, in Waypoint to) =>
         from.Node >= 0 && to.Node >= 0 && period.Durations?.Tenths(from.Node, to.Node) is { } tenths

@@ -14,6 +14,11 @@ internal sealed class TravelInput(ScenarioReading<LogisticsSections> scenario, W
     private readonly bool _hasSetups = scenario.Sections.Requests!.Any(
         r => r.Pickup?.Setup.Micros > 0 || r.Delivery?.Setup.Micros > 0);
 
+    private readonly StreetInput? _streets =
+        scenario.Sections.Travel?.Streets is { } extract ? new(scenario, days, extract) : null;
+
+    private IEnumerable<Vec3> Chargers => (scenario.Sections.Chargers ?? []).Select(c => c.Value);
+
     private TravelSection? Travel => scenario.Sections.Travel;
 
     /// <summary>The model of a group; null if straight lines and the quickest search are enough.</summary>
@@ -23,13 +28,19 @@ internal sealed class TravelInput(ScenarioReading<LogisticsSections> scenario, W
         TravelProfile? own = Travel?.Profiles?.FirstOrDefault(p => p.Key == (name == "" ? UsualProfile : name)).Value;
         TravelProfile usual = Travel?.Usual ?? TravelProfile.Straight;
         TravelProfile profile = own ?? usual with { Matrix = usual.Matrix ?? scenario.Sections.Matrix };
+        if (profile.Matrix is null && _streets?.For(group, name == "" ? UsualProfile : name) is { } streets)
+        {
+            return _models.GetValueOrDefault(name) ?? (_models[name] = ModelOn(streets, profile));
+        }
+
         MatrixFile? file = profile.Matrix is { } path ? Open(path) : null;
         string[] known =
             [.. (Travel?.Profiles ?? []).Select(p => p.Key), .. (file?.Profiles ?? []).Select(p => p.Profile)];
         if (group.Profile is { } named && !known.Contains(name) && (profile.Matrix is null || file is not null))
         {
+            string others = _streets is null ? "of the matrix's file" : "car, lorry, bicycle or foot";
             scenario.Problem(named.Problem(
-                $"\"{name}\", which is no profile", "one of travel.profiles, or of the matrix's file",
+                $"\"{name}\", which is no profile", $"one of travel.profiles, or {others}",
                 Suggestion.DidYouMean(name, known)));
             return null;
         }
@@ -40,12 +51,16 @@ internal sealed class TravelInput(ScenarioReading<LogisticsSections> scenario, W
         return !isNeeded ? null : _models.GetValueOrDefault(name) ?? (_models[name] = ModelOf(name, profile, file));
     }
 
+    private RoadTimes ModelOn(StreetTravel streets, TravelProfile profile) => new(
+        _streets!.Rows, PeriodsOf(profile, new(streets.Table.Times, 0.1), _ => null), new(streets.Table.Lengths, 0.1),
+        Chargers)
+    { IsByCoordinates = true, Streets = streets };
+
     private RoadTimes ModelOf(string name, TravelProfile profile, MatrixFile? file)
     {
-        IEnumerable<Vec3> chargers = (scenario.Sections.Chargers ?? []).Select(c => c.Value);
         if (file is null || profile.Matrix is not { } path || Durations(path, name, file) is not { } durations)
         {
-            return new RoadTimes([], PeriodsOf(profile, null, _ => null), null, chargers);
+            return new RoadTimes([], PeriodsOf(profile, null, _ => null), null, Chargers);
         }
 
         Located<string> lengths = profile.Distances ?? path;
@@ -67,7 +82,7 @@ internal sealed class TravelInput(ScenarioReading<LogisticsSections> scenario, W
         // Metres read as seconds give 1 m/s at most, which only benchmarks on a plane mean.
         CheckUnits(rows, scenario.Map is null ? null : durations, v => v < 1.01,
             $"{path.Value}: the travel times are longer than on foot; if these are distances, give a file of times");
-        return new RoadTimes(rows, PeriodsOf(profile, durations, at => Durations(at, name, file)), distances, chargers)
+        return new RoadTimes(rows, PeriodsOf(profile, durations, at => Durations(at, name, file)), distances, Chargers)
         {
             IsByCoordinates = Travel?.Places is not null || (file.Points.Length > 0 && scenario.Map is not null),
         };

@@ -1,3 +1,5 @@
+using TaskSwarm.Streets;
+
 namespace TaskSwarm.Logistics.Travel;
 
 [Section("travel times")]
@@ -12,7 +14,27 @@ internal sealed record TravelSection(
     [Field("unit of travel times, if a file does not state it", Above = "0s", Max = "1d")]
     SimDuration? TimeUnit,
     [Field("unit of distances, if a file does not state it", Above = "0m", Max = "1000km")]
-    double? LengthUnit);
+    double? LengthUnit,
+    [Field("an OpenStreetMap extract (.osm.pbf), for the profiles car, lorry, bicycle and foot")]
+    Located<string>? Streets,
+    [Field("speeds on streets by class of highway; 0 bars a class", Min = "0km/h", Max = "200km/h")]
+    IReadOnlyList<KeyValuePair<string, double>>? Speeds,
+    [Field("weight of lorries on streets (default: 12)", Above = 0, Max = 200)] double? LorryTonnes,
+    [Field("height of lorries on streets (default: 3.8m)", Above = "0m", Max = "10m")] double? LorryHeight,
+    [Field("streets that are closed for a time, which plans do not foresee", MaxItems = 100)]
+    IReadOnlyList<ClosureDeclaration>? Closed) : ICheckedSection
+{
+    public void Check(SectionProblems problems)
+    {
+        problems.RefuseIf(
+            Streets is null && (Speeds, LorryTonnes, LorryHeight, Closed) is not (null, null, null, null),
+            nameof(Streets), "no streets for speeds, lorries or closures", OsmFile.Expected);
+        foreach (string name in Speeds?.Select(speed => speed.Key).Except(StreetProfile.Classes) ?? [])
+        {
+            problems.Add(nameof(Speeds), $"\"{name}\"", $"one of {string.Join(", ", StreetProfile.Classes)}");
+        }
+    }
+}
 
 /// <summary>The travel times of one kind of vehicle.</summary>
 [Section("a profile")]

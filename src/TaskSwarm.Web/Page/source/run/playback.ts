@@ -92,6 +92,8 @@ export interface Header {
     taskEnds: [string, string];
     /** Corners of the picture below a map, whose file is the column `picture`. */
     picture: Header['box'] | null;
+    /** Whose map it is. */
+    credit?: string | null;
   };
   /** Number of agents; `agents` has their names, or is empty if there are too many to show singly. */
   agentCount: number;

@@ -37,6 +37,11 @@ export class Hud {
 
   constructor(pane: HTMLElement, private readonly session: Session, private readonly run: number) {
     pane.append(this.legend, this.lines, this.scale, this.hint, this.behind);
+    const credit = session.runs[run]!.header.scenery?.credit;
+    if (credit) {
+      add(pane, 'div', 'credit').textContent = credit;
+    }
+
     const isWork = hasWork(session.runs[run]!);
     for (const status of AGENTS) {
       // Those of a flock are never busy: it is enough that they are up.

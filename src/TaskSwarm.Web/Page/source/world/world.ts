@@ -129,6 +129,9 @@ export class World implements Panel {
     context.drawImage(drawn, 0, 0);
     const pixel = this.surface.pixel.value;
     context.drawImage(this.key.canvas, this.keyAt.left * pixel, this.keyAt.top * pixel);
+    const credit = this.element.querySelector('.credit')?.textContent ?? '';
+    Object.assign(context, { font: `${11 * pixel}px sans-serif`, textAlign: 'right', fillStyle: 'grey' });
+    context.fillText(credit, canvas.width - EDGE * pixel, canvas.height - EDGE * pixel);
     this.still = null;
     return canvas;
   }

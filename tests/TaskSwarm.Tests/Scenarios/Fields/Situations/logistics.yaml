@@ -46,6 +46,21 @@ situations:
       - { name: fish, release: 1h, requires: [cold], delivery: { at: [200, 0] } }
       - { name: letter, release: 1h, requires: [slim], delivery: { at: [200, 200] } }
   - <<: *base
+    name: streets
+    x-for: travel.(streets|speeds|lorry|closed)
+    x-try: { travel.streets: one-way.osm.pbf, travel.lorryTonnes: 40, travel.lorryHeight: 5m,
+             "travel.closed[].street": West, "travel.closed[].at": [2500, 0], "travel.closed[].during": [0s, 5h] }
+    origin: { lat: 0, lon: 10 }
+    depots: { hub: [0, 0] }
+    traffic: []
+    travel:
+      streets: limits.osm.pbf
+      speeds: { primary: 30km/h }
+      closed: [{ at: [1km, 500], during: [1h, 2h] }, { street: North, during: [1h, 2h] },
+               { at: [500, 0], during: [0s, 1min] }]
+    vehicles: [{ name: van, depot: hub, profile: lorry }]
+    requests: [{ name: fish, release: 1h, delivery: { at: [3km, 0] } }]
+  - <<: *base
     name: days
     x-for: days|chargers|lateService|vehicles...chargeTime|requests.*daily
     duration: 2d

@@ -3,6 +3,10 @@ import { Strokes, type Surface } from '../batches';
 import type { Snapshot } from '../snapshot';
 import type { Palette } from '../view';
 
+/** Width and opacity of a line by the column `outline.kind`: a street, a main road, a path, water. */
+const PENS = [[1, 0.35], [1.8, 0.45], [0.8, 0.18], [3, 0.3]] as const;
+const WATER = 3;
+
 /** A picture while it is decoded, and after. Pictures of a run that goes on share it. */
 interface Decoded {
   texture: Texture;
@@ -55,8 +59,13 @@ export class Backdrop {
     if (palette !== this.palette) {
       this.palette = palette;
       this.lines.clear();
-      for (const line of this.world.linesOf('outline')) {
-        line.slice(1).forEach((to, before) => this.lines.add(...line[before]!, 0, ...to, 0, palette.faint, 1, 0.35));
+      const kinds = this.world.run.column('outline.kind');
+      // Whole towns are denser than a scenario's own lines.
+      const pale = this.world.run.header.scenery?.credit ? 0.7 : 1;
+      for (const [index, line] of this.world.linesOf('outline').entries()) {
+        const [width, opacity] = PENS[kinds[index] ?? 0]!;
+        const tint = kinds[index] === WATER ? palette.busy : palette.faint;
+        line.slice(1).forEach((to, before) => this.lines.add(...line[before]!, 0, ...to, 0, tint, width, pale * opacity));
       }
 
       this.lines.send();

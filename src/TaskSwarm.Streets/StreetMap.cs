@@ -1,0 +1,119 @@
+using System.IO.Compression;
+using Google.Protobuf;
+
+namespace TaskSwarm.Streets;
+
+/// <summary>What routing and drawing need of an extract, for all profiles.</summary>
+internal sealed record StreetMap(
+    OsmPoint[] Points, OsmWay[] Ways, (int Node, string Tags)[] Barriers, OsmRestriction[] Restrictions)
+{
+    public const string Credit = "© OpenStreetMap contributors";
+
+    /// <summary>Stored runs hold packed maps: another form needs another number.</summary>
+    private const int Form = 1;
+
+    private const int MaxDrawnPoints = 60_000;
+
+    private OsmPoint[] Bounds => field ??= Ways.SelectMany(way => way.Nodes, (_, n) => Points[n]).ToArray() is var all
+        ? [new(all.Min(p => p.North), all.Min(p => p.East)), new(all.Max(p => p.North), all.Max(p => p.East))] : [];
+
+    public bool Covers(OsmPoint at) =>
+        Bounds[0].To(at) is { X: >= 0, Y: >= 0 } && Bounds[1].To(at) is { X: <= 0, Y: <= 0 };
+
+    /// <exception cref="InvalidDataException">The bytes are damaged.</exception>
+    public static StreetMap Unpack(byte[] packed)
+    {
+        using var input = new CodedInputStream(new ZLibStream(new MemoryStream(packed), CompressionMode.Decompress));
+        T[] List<T>(Func<T> read) => [.. Enumerable.Range(0, input.ReadInt32()).Select(_ => read())];
+        long[] Ids() => List(input.ReadInt64);
+        (int north, int east, int node) = (0, 0, 0);
+        return input.ReadInt32() != Form ? throw new InvalidDataException("streets of another version") : new(
+            List(() => new OsmPoint(north += input.ReadSInt32(), east += input.ReadSInt32())),
+            List(() => new OsmWay(
+                input.ReadInt64(), input.ReadString(), input.ReadString(), List(() => node += input.ReadSInt32()))),
+            List(() => (input.ReadInt32(), input.ReadString())),
+            List(() => new OsmRestriction(input.ReadString(), Ids(), Ids(), Ids(), input.ReadInt64())));
+    }
+
+    public byte[] Pack()
+    {
+        var bytes = new MemoryStream();
+        using (var output = new CodedOutputStream(new ZLibStream(bytes, CompressionLevel.Optimal)))
+        {
+            void List<T>(T[] items, params Action<T>[] fields)
+            {
+                output.WriteInt32(items.Length);
+                Array.ForEach(items, item => Array.ForEach(fields, write => write(item)));
+            }
+
+            void Ids(long[] ids) => List(ids, output.WriteInt64);
+            void Step(ref int last, int next) => output.WriteSInt32(-last + (last = next));
+            (int north, int east, int node) = (0, 0, 0);
+            output.WriteInt32(Form);
+            List(Points, p => Step(ref north, p.North), p => Step(ref east, p.East));
+            List(Ways, w => output.WriteInt64(w.Id), w => output.WriteString(w.Name), w => output.WriteString(w.Tags),
+                w => List(w.Nodes, n => Step(ref node, n)));
+            List(Barriers, b => output.WriteInt32(b.Node), b => output.WriteString(b.Tags));
+            List(Restrictions, r => output.WriteString(r.Tags), r => Ids(r.From), r => Ids(r.Via), r => Ids(r.To),
+                r => output.WriteInt64(r.Node));
+        }
+
+        return bytes.ToArray();
+    }
+
+    /// <summary>The lines around some places. Of a large map, the minor and the far streets are left out.</summary>
+    public MapLine[] Draw(MapProjection plane, OsmPoint[] places)
+    {
+        var middle = new OsmPoint((int)places.Average(p => p.North), (int)places.Average(p => p.East));
+        double reach = (2.5 * places.Max(p => middle.To(p).Length)) + 1000;
+        IEnumerable<(MapLineKind Kind, int[] Nodes)> lines =
+            from ways in Ways.GroupBy(way => way.Tags)
+            let kind = new OsmTags(ways.Key).Look
+            from way in ways
+            let away = way.Nodes.Min(n => middle.To(Points[n]).Length) / reach
+            where away < 1
+            orderby away + (kind == MapLineKind.Path ? 2 : kind == MapLineKind.Street ? 1 : 0)
+            select (kind, Thinned(way.Nodes, reach / 2000));
+        int left = MaxDrawnPoints;
+        return [.. lines.TakeWhile(line => (left -= line.Nodes.Length) >= 0).ToArray().AsParallel().AsOrdered()
+            .Select(line => new MapLine(line.Kind, line.Nodes.Select(n => plane.ToPlane(Points[n].Degrees))))];
+    }
+
+    private int[] Thinned(int[] nodes, double metres)
+    {
+        int last = nodes[0];
+        IEnumerable<int> far = nodes[1..^1].Where(n => Points[last].To(Points[n]).Length > metres);
+        return [last, .. far.Select(n => last = n), nodes[^1]];
+    }
+}
+
+/// <summary>A street or a line of water; its nodes are indices of points.</summary>
+internal sealed record OsmWay(long Id, string Name, string Tags, int[] Nodes);
+
+/// <summary>A turn restriction between ways, by their ids. It leads via further ways, or else via a node.</summary>
+internal sealed record OsmRestriction(string Tags, long[] From, long[] Via, long[] To, long Node);
+
+/// <summary>A place in ten millionths of a degree.</summary>
+internal readonly record struct OsmPoint(int North, int East)
+{
+    /// <summary>By bands of latitude, filled on demand: a stable cosine is too slow for each segment.</summary>
+    private static readonly double[] Cosines = new double[1 << 16];
+
+    public GeoPoint Degrees => new(North / 1e7, East / 1e7);
+
+    public static OsmPoint Of(GeoPoint at) =>
+        new((int)Math.Round(at.Latitude * 1e7), (int)Math.Round(at.Longitude * 1e7));
+
+    /// <summary>Metres east and north to a point nearby, on the ellipsoid.</summary>
+    public Vec3 To(OsmPoint other)
+    {
+        ref double known = ref Cosines[North >>> 16];
+        double cos = known != 0 ? known : known = StableMath.Cos(((North >> 16) + 0.5) * (65536 * Math.PI / 180e7));
+        return new Vec3(
+            ((double)other.East - East) * cos * (111_693.3 - (374 * cos * cos)) / 1e7,
+            ((double)other.North - North) * (111_693.3 - (1119 * cos * cos)) / 1e7, 0);
+    }
+
+    public OsmPoint Towards(OsmPoint other, double share) => new(
+        North + (int)Math.Round(share * (other.North - North)), East + (int)Math.Round(share * (other.East - East)));
+}

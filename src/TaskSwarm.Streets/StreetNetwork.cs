@@ -1,0 +1,181 @@
+namespace TaskSwarm.Streets;
+
+/// <summary>The streets that a profile may use, as edges between junctions. Arc 2e runs along edge e, and arc 2e + 1
+/// against it. Lengths are centimetres and times milliseconds, so sums are the same on every machine.</summary>
+internal sealed class StreetNetwork
+{
+    /// <summary>How far a place may be from its street.</summary>
+    public const double MaxMetres = 1000;
+
+    /// <summary>A street with doors is preferred to a tunnel or motorway that is so much nearer.</summary>
+    private const double DoorMetres = 150;
+
+    /// <summary>Cells of the spatial index are 360 m high.</summary>
+    private const int CellBits = 15;
+
+    private readonly Dictionary<int, List<int>> _cells = [];
+
+    public StreetNetwork(StreetMap map, StreetProfile profile)
+    {
+        (Map, Profile) = (map, profile);
+        Dictionary<string, StreetUse?> uses = [];
+        OsmWay[] ways = [.. map.Ways.Where(w => uses.GetOrAdd(w.Tags, tags => profile.UseOf(new(tags))) is not null)];
+        var gates = map.Barriers.Select(b => (b.Node, Access: profile.AccessAt(new(b.Tags))))
+            .Where(b => b.Access != StreetAccess.Yes).ToDictionary();
+        int[] visits = new int[map.Points.Length];
+        foreach (int node in ways.SelectMany(way => (int[])[.. way.Nodes, way.Nodes[0], way.Nodes[^1]])
+            .Concat(gates.Keys).Concat(map.Restrictions.Select(r => (int)r.Node).Where(node => node >= 0)))
+        {
+            visits[node]++;
+        }
+
+        // Neighbours get near numbers, which keeps a search in the processor's cache.
+        int[] numbers = new int[visits.Length];
+        foreach (int node in Enumerable.Range(0, visits.Length).Where(n => visits[n] > 1)
+            .OrderBy(n => ((long)(map.Points[n].North >> 16) << 32) + map.Points[n].East))
+        {
+            numbers[node] = Junctions++;
+        }
+
+        // Each street has a dead end of its own at a barrier.
+        StreetAccess At(int node) => gates.GetValueOrDefault(node, StreetAccess.Yes);
+        int JunctionAt(int node) => At(node) == StreetAccess.No ? Junctions++ : numbers[node];
+        foreach (OsmWay way in ways)
+        {
+            StreetUse use = uses[way.Tags]!;
+            for (int first = 0, last = 1, length = 0; last < way.Nodes.Length; last++)
+            {
+                (int tail, int head) = (way.Nodes[first], way.Nodes[last]);
+                length += Index(map.Points[way.Nodes[last - 1]], map.Points[head]);
+                if (visits[head] > 1)
+                {
+                    bool isGated = At(tail) == StreetAccess.Destination || At(head) == StreetAccess.Destination;
+                    StreetUse own = isGated ? use with { IsForDestination = true } : use;
+                    Edges.Add(new StreetEdge(way, first, last, JunctionAt(tail), JunctionAt(head), length, own));
+                    (first, length) = (last, 0);
+                }
+            }
+        }
+
+        Graph = new TurnGraph(this);
+    }
+
+    public StreetMap Map { get; }
+
+    public StreetProfile Profile { get; }
+
+    public int Junctions { get; private set; }
+
+    public List<StreetEdge> Edges { get; } = [];
+
+    public TurnGraph Graph { get; }
+
+    /// <summary>The nearest point of a street, in one component or in any; null if none is near.</summary>
+    public StreetSpot? Snap(OsmPoint place, int? component)
+    {
+        (double Score, int Edge, int Offset, double Metres) best = (double.MaxValue, 0, 0, 0);
+        for (double reach = MaxMetres / 25; reach <= MaxMetres && best.Score > reach / 5; reach *= 5)
+        {
+            foreach (int e in EdgesNear(place, reach).Where(e => component is null || Graph.Components[e] == component))
+            {
+                StreetEdge edge = Edges[e];
+                for (int i = edge.First, offset = 0; i < edge.Last; i++)
+                {
+                    (OsmPoint a, OsmPoint b) = (Map.Points[edge.Way.Nodes[i]], Map.Points[edge.Way.Nodes[i + 1]]);
+                    (Vec3 along, Vec3 aside, int length) = (a.To(b), a.To(place), LengthOf(a, b));
+                    double share = Math.Clamp(aside.Dot(along) / Math.Max(1e-9, along.LengthSquared), 0, 1);
+                    double metres = aside.DistanceTo(share * along);
+
+                    // What is right on a motorway or in a tunnel, such as a broken van, is meant to be there.
+                    double score = metres + (edge.Use.HasDoors || metres < 0.5 ? 0 : DoorMetres);
+                    best = score < best.Score ? (score, e, offset + (int)Math.Round(share * length), metres) : best;
+                    offset += length;
+                }
+            }
+        }
+
+        return best.Score <= MaxMetres ? Graph.SpotAt(best.Edge, best.Offset, best.Metres) : null;
+    }
+
+    /// <summary>The corners of a stretch with both ends, and their distances from its start.</summary>
+    public IEnumerable<(OsmPoint At, int Length)> CornersOf(StreetStretch stretch)
+    {
+        StreetEdge edge = Edges[stretch.Edge];
+        List<(OsmPoint At, int Length)> corners = [];
+        for (int i = edge.First, start = 0, end = 0; i < edge.Last; i++, start = end)
+        {
+            (OsmPoint a, OsmPoint b) = (Map.Points[edge.Way.Nodes[i]], Map.Points[edge.Way.Nodes[i + 1]]);
+            end += LengthOf(a, b);
+            corners.AddRange(
+                from at in new[] { stretch.From, stretch.To, end }
+                where at >= start && at <= end && stretch.Covers(at)
+                select (a.Towards(b, (double)(at - start) / (end - start)), Math.Abs(at - stretch.From)));
+        }
+
+        return corners.DistinctBy(corner => corner.Length).OrderBy(corner => corner.Length);
+    }
+
+    public GeoPoint PlaceOf(int edge, int offset) => CornersOf(new(edge, offset, offset)).First().At.Degrees;
+
+    private static int LengthOf(OsmPoint a, OsmPoint b) => (int)Math.Clamp(Math.Round(100 * a.To(b).Length), 2, 1e8);
+
+    private static int CellAt(int row, int column) => (row * 100_003) + column;
+
+    /// <summary>Enters a segment of the next edge into the cells of points 50 m apart, and returns its length.
+    /// </summary>
+    private int Index(OsmPoint a, OsmPoint b)
+    {
+        int length = LengthOf(a, b), steps = 1 + (length / 5000);
+        for (int step = 0; step < steps; step++)
+        {
+            OsmPoint at = a.Towards(b, (step + 0.5) / steps);
+            List<int> cell = _cells.GetOrAdd(CellAt(at.North >> CellBits, at.East >> CellBits), static _ => []);
+            if (cell is [] || cell[^1] != Edges.Count)
+            {
+                cell.Add(Edges.Count);
+            }
+        }
+
+        return length;
+    }
+
+    private IEnumerable<int> EdgesNear(OsmPoint place, double metres)
+    {
+        Vec3 unit = place.To(new OsmPoint(place.North + 1, place.East + 1));
+        IEnumerable<int> Around(int at, double size) => (int)((metres + 25) / Math.Max(size, 5e-4)) is var reach
+            ? Enumerable.Sequence((at - reach) >> CellBits, (at + reach) >> CellBits, 1) : [];
+        return Around(place.North, unit.Y).SelectMany(_ => Around(place.East, unit.X), CellAt)
+            .SelectMany(cell => _cells.GetValueOrDefault(cell) ?? []);
+    }
+}
+
+/// <summary>The part of a way between two of its nodes, which are the junctions tail and head.</summary>
+internal readonly record struct StreetEdge(
+    OsmWay Way, int First, int Last, int Tail, int Head, int Length, StreetUse Use);
+
+/// <summary>A drive on an edge between two distances from its tail.</summary>
+internal readonly record struct StreetStretch(int Edge, int From, int To)
+{
+    public int Length => Math.Abs(To - From);
+
+    public bool Covers(int offset) => offset >= Math.Min(From, To) && offset <= Math.Max(From, To);
+
+    public bool Passes(ILookup<int, int> blocks) => Length > 0 && blocks[Edge].Any(Covers);
+}
+
+/// <summary>A point of an edge, some metres from a place, with the steps to and from the graph's states.</summary>
+internal sealed record StreetSpot(int Edge, int Offset, double Metres, StreetRamp[] Exits, StreetRamp[] Entries);
+
+internal sealed record StreetRamp(StreetStretch Stretch, StreetStep Step);
+
+/// <summary>The cost of a drive to or from a state or link. Searches minimise the weight: the time, plus penalties that
+/// take no time.</summary>
+internal readonly record struct StreetStep(int Index, int Weight, int Time, int Length)
+{
+    public static StreetStep None => new(-1, 1 << 30, 0, 0);
+
+    public bool Exists => Weight < None.Weight;
+
+    public StreetStep Then(in StreetStep next, int index) =>
+        new(index, Weight + next.Weight, Time + next.Time, Length + next.Length);
+}

@@ -1,0 +1,114 @@
+using TaskSwarm.Kernel;
+using TaskSwarm.Streets;
+
+namespace TaskSwarm.Logistics.Travel;
+
+/// <summary>Puts the places and closures of a scenario on its streets, and names those that are not.</summary>
+internal sealed class StreetInput(ScenarioReading<LogisticsSections> scenario, WorkingDays days, Located<string> path)
+{
+    private const double ClosureMetres = 50;
+
+    private readonly Dictionary<string, StreetTravel> _profiles = [];
+    private readonly TravelSection _travel = scenario.Sections.Travel!;
+    private readonly (string Name, Vec3 At)[] _places = [.. new MatrixPlaces(scenario).All.DistinctBy(p => p.At)];
+
+    public Dictionary<Vec3, int> Rows => field ??= _places.Index().ToDictionary(p => p.Item.At, p => p.Index);
+
+    /// <summary>The streets of a group; null if its profile has none.</summary>
+    public StreetTravel? For(VehicleGroup group, string name)
+    {
+        if (StreetProfile.Of(name.ToLowerInvariant(), _travel.LorryTonnes, _travel.LorryHeight) is not { } profile)
+        {
+            return null;
+        }
+
+        StreetTravel streets = _profiles.GetOrAdd(profile.Name, _ => Read(profile));
+        foreach (VehiclePlace end in new[] { group.Depot.Value, group.End?.Value }.OfType<VehiclePlace>())
+        {
+            IEnumerable<Vec3> at = end.Depot is null ? [end.At]
+                : scenario.Sections.Depots!.Where(depot => depot.Key == end.Depot).Select(depot => depot.Value);
+            if (at.Select(place => Rows[place]).ToArray() is [var row] && streets.Table.Spots[row] is null)
+            {
+                scenario.Problem(new Problem(
+                    group.Name.Place, group.Name.Path.Split('.')[0], $"a start or end off the streets of {path.Value}",
+                    "one near a street", $"{_places[row].Name} {streets.Table.Faults[row]}"));
+            }
+        }
+
+        return streets;
+    }
+
+    private StreetTravel Read(StreetProfile profile)
+    {
+        MapProjection plane = scenario.Map ?? throw new FileRefusedException(
+            path.Problem("streets in a scenario without degrees", "places with lat and lon, or an origin"));
+        StreetTable table;
+        try
+        {
+            table = _places.Length > StreetTable.MaxPlaces
+                ? throw new FileRefusedException(path.Problem(
+                    $"{_places.Length} places", $"at most {StreetTable.MaxPlaces} on streets", "divide the day"))
+                : StreetTable.Of(
+                    scenario.ReadBytes(path.Value, OsmFile.Read),
+                    profile with { Speeds = [.. (_travel.Speeds ?? []).Select(s => (s.Key, s.Value * 3.6))] },
+                    _places.Select(place => plane.ToEarth(place.At)));
+        }
+        catch (Exception e) when (e is InvalidDataException or IOException)
+        {
+            throw new FileRefusedException(path.Problem($"\"{path.Value}\" ({e.Message})", OsmFile.Expected));
+        }
+
+        scenario.Warn(scenario.Sections.Requests!.SelectMany(
+            r => new[] { r.Pickup, r.Delivery }.OfType<SiteDeclaration>(),
+            (r, s) => (r.Name, table.Faults[Rows[s.At]])));
+        foreach ((string name, Vec3 at) in scenario.Sections.Depots!.Concat(scenario.Sections.Chargers ?? [])
+            .Where(place => table.Faults[Rows[place.Value]] is not null))
+        {
+            scenario.Note($"warning: {name} {table.Faults[Rows[at]]}");
+        }
+
+        StreetClosure[] closures = [.. (_travel.Closed ?? []).Select(closed => ClosureOf(closed, table, plane))];
+        string key = $"{table.Key} {plane.Origin} {string.Join(' ', closures.Select(c => (c.Name, c.At, c.During)))}";
+        return StreetCache.Shared(key, () => new StreetTravel(table, plane, closures));
+    }
+
+    /// <summary>A street is blocked in the middle between each two junctions, so its houses can be reached.</summary>
+    private StreetClosure ClosureOf(ClosureDeclaration closed, StreetTable table, MapProjection plane)
+    {
+        (StreetNetwork network, string? name) = (table.Network, closed.Street?.Value);
+        bool IsMeant(OsmWay way) => way.Name != "" && way.Name.Equals(name, StringComparison.OrdinalIgnoreCase);
+        (int Edge, int Offset)[] blocks = closed.At is not { } at
+            ? [.. network.Edges.Index().Where(e => IsMeant(e.Item.Way)).Select(e => (e.Index, e.Item.Length / 2))]
+            : table.Snap(OsmPoint.Of(plane.ToEarth(at.Value))) is { Metres: <= ClosureMetres } spot
+                ? [(spot.Edge, spot.Offset)] : [];
+        if (blocks is [] && network.Map.Ways.Any(IsMeant))
+        {
+            scenario.Note($"closing {name} changes no way by {network.Profile.Name}");
+        }
+        else if (blocks is [])
+        {
+            scenario.Problem(closed.At?.Problem($"no street by {network.Profile.Name} within 50 m", "a point on one")
+                ?? closed.Street!.Value.Problem($"\"{name}\"", $"the name of a street in {path.Value}",
+                    Suggestion.DidYouMean(name!, network.Map.Ways.Select(way => way.Name).Distinct())));
+        }
+
+        (int edge, int offset) = blocks.ElementAtOrDefault(blocks.Length / 2);
+        return new StreetClosure(
+            name ?? "street", blocks is [] ? default : plane.ToPlane(network.PlaceOf(edge, offset)),
+            days.On(0, closed.During), blocks.ToLookup(block => block.Edge, block => block.Offset));
+    }
+}
+
+[Section("a closure")]
+internal sealed record ClosureDeclaration(
+    [Field("start and end, as times of day")] DayWindow During,
+    [Field("name of the street")] Located<string>? Street,
+    [Field("a point at which the nearest street is blocked", Min = "-20000km", Max = "20000km", Dimensions = 2)]
+    Located<Vec3>? At) : ICheckedSection
+{
+    public void Check(SectionProblems problems)
+    {
+        During.Check(problems, nameof(During));
+        problems.RefuseIf(Street is null == At is null, nameof(Street), "both or none of street and at", "one of them");
+    }
+}
