@@ -50,7 +50,9 @@ internal sealed class ProgressDisplay : IDisposable
         if (_timer is not null)
         {
             // Wait for a timer callback in progress: a line drawn after the last message would stay on the screen.
-            _timer.DisposeAsync().AsTask().Wait();
+            using var ended = new ManualResetEvent(false);
+            _timer.Dispose(ended);
+            ended.WaitOne();
             _terminal.Error.Clear();
         }
     }

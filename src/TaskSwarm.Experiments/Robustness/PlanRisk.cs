@@ -48,8 +48,9 @@ internal sealed class PlanRisk
         select (Stops[all.Key], all.Count(), all.CountBy(s => s.Cause).MaxBy(cause => (cause.Value, cause.Key)).Key,
             all.Average(s => s.Late));
 
-    /// <summary>The chance that shows as less than a share of some days only once in 2,000 times.</summary>
-    public static double SafelyAbove(double share, int days) => Wilson(share, days, 3.3);
+    /// <summary>The chance that lies four standard errors above a share of some days: many stops must all pass.
+    /// </summary>
+    public static double SafelyAbove(double share, int days) => Wilson(share, days, 4);
 
     /// <summary>By nearest rank.</summary>
     public double Quantile(Func<DayOutcome, double> figure, double share) => Quantile(Days.Select(figure), share);

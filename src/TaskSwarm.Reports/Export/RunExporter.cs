@@ -47,7 +47,7 @@ internal sealed class RunExporter(RunArchive archive, PersistedRun run)
             throw new RunArchiveException($"--from {request.From} is after --to {request.To}.");
         }
 
-        RunResult? result = run.Ending?.Result;
+        RunResult? result = run.Ending is StoredEnding ending ? ending.Result : null;
         var facts = RunFacts.Of(run);
         var names = new ExportedRun(facts, result?.Ledger);
         using var folder = new ExportFolder(request, run.Record, cancellation);

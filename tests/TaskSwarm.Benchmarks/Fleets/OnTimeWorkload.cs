@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Text.Json.Nodes;
 using TaskSwarm.Benchmarks.Growth;
 using static System.FormattableString;
@@ -11,7 +12,6 @@ internal sealed class OnTimeWorkload(RoutingBench bench, string day)
     public const string Name = "on-time";
 
     private const int StepMinutes = 5;
-    private const int FirstMinutes = 30;
     private const int MostMinutes = 115;
 
     public static int Run(string benchmarks, int count)
@@ -24,7 +24,8 @@ internal sealed class OnTimeWorkload(RoutingBench bench, string day)
             return new OnTimeWorkload(new RoutingBench(MeasuredRun.BuiltProgram, benchmarks, own), day).Row();
         }
 
-        string[] rows = [.. Enumerable.Range(0, count).AsParallel().AsOrdered().Select(RowOf)];
+        int[] days = [.. Enumerable.Range(0, count)];
+        string[] rows = [.. Partitioner.Create(days, loadBalance: true).AsParallel().AsOrdered().Select(RowOf)];
         Console.WriteLine("| day | least chance | cost | buffer, min | its least chance | its cost | planning, s "
             + "| 1,000 days, s |\n|---|---:|---:|---:|---:|---:|---:|---:|");
         Array.ForEach(rows, Console.WriteLine);
@@ -41,7 +42,8 @@ internal sealed class OnTimeWorkload(RoutingBench bench, string day)
 
         // Goes down while a buffer holds, or up until one does.
         SortedDictionary<int, (double Least, double Cost, double)> tried = [];
-        for (int minutes = FirstMinutes; minutes is >= 0 and <= MostMinutes && !tried.ContainsKey(minutes);)
+        int usual = day.StartsWith("city", StringComparison.Ordinal) ? 30 : 40;
+        for (int minutes = usual; minutes is >= 0 and <= MostMinutes && !tried.ContainsKey(minutes);)
         {
             bench.Solve(Buffered(problem, minutes));
             minutes += (tried[minutes] = Drive()).Least >= 0.95 ? -StepMinutes : StepMinutes;

@@ -43,7 +43,8 @@ internal sealed class RiskMap
         return
         [
             Invariant($"<svg viewBox='0 0 {Width} {Height}' role='img' aria-label='Routes by risk' fill='none'>"),
-            $"<path stroke='#d9d9d4' d='{string.Concat(scene.Outlines.Select(Line))}'/>",
+            .. scene.Outlines.GroupBy(line => MapLine.KindOf(line) == MapLineKind.Water ? "#b9d4e6" : "#deded9", Line)
+                .Select(lines => $"<path stroke='{lines.Key}' d='{string.Concat(lines)}'/>"),
             .. from tour in _sheet.Routes.Tours
                from leg in tour.Stops.Zip(tour.Stops.Skip(1))
                orderby ClassOf(leg.Second)

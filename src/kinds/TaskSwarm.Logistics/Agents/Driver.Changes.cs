@@ -2,7 +2,8 @@ using TaskSwarm.Logistics.Forks;
 
 namespace TaskSwarm.Logistics.Agents;
 
-/// <content>Splits legs for faults, forks and breaks. After a break the rest of the leg departs later.</content>
+/// <content>Where the day departs from the route's schedule: by chance, by the times of a kept plan, and where faults,
+/// forks and breaks split a leg. After a break the rest of the leg departs later.</content>
 internal sealed partial class Driver
 {
     /// <summary>The work before the current leg.</summary>
@@ -16,6 +17,10 @@ internal sealed partial class Driver
     /// <summary>The arrival, or the begin of a break before it.</summary>
     private long NextHalt => _odometer.Arrival == Departure || Rule is null ? _odometer.Arrival
         : Math.Min(_odometer.Arrival, Departure + Rule.DrivingLeft(_clock, Departure));
+
+    private (int Break, long At)? NextBreak => plan.Kept?.Times is { } times ? times.NextBreak(Route) : Route.NextBreak;
+
+    private Stop NextStop => plan.Day?.Vary(_spec, Steps.NextStop, Route.Start.Place) ?? Steps.NextStop;
 
     public RoadLeg? LegUnderWay => _odometer.IsMoving ? _odometer.Leg : null;
 
@@ -108,4 +113,28 @@ internal sealed partial class Driver
             : Current is { } stop ? RouteSteps.EndOfService(stop, _odometer.Arrival) : context.Now.Micros;
         bidder.StartFrom(WithBreaks(Route.Start with { Time = time }));
     }
+
+    public long DepartureAt(long now) =>
+        plan.Kept?.Times?.DepartureOf(Route, Steps.DepartureAt(now), plan.Kept.IsAsIs) ?? Steps.DepartureAt(now);
+
+    /// <summary>Takes a planned break for which there was no time before the leg, and returns the begin of service.
+    /// </summary>
+    private long BeginAtDoor(AgentContext context, Stop stop)
+    {
+        if (Route.Start.Duty is not { } log || plan.Kept?.Times?.BreakBefore(Route, stop) is not { } number)
+        {
+            return stop.Site.BeginAt(_arrived);
+        }
+
+        DriverBreak rest = _spec.Duty!.Breaks![number];
+        long over = Math.Max(_arrived, rest.Window.Ready) + rest.DurationMicros;
+        log = log with { Rested = log.Rested | (1UL << number) };
+        bidder.AbandonRound();
+        bidder.StartFrom(Route.Start with { Time = RouteSteps.EndOfService(stop, over), Duty = log });
+        GiveUpWhatIsLate(context);
+        context.Emit(new BreakBegan(number, stop.Place, new SimTime(over)));
+        return stop.Site.BeginAt(over);
+    }
+
+    private Trip Actual(Vec3 from, Vec3 to, Trip planned) => plan.Day?.Vary(_spec, from, to, planned) ?? planned;
 }

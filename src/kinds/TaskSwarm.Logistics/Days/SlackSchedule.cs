@@ -12,6 +12,9 @@ internal sealed class SlackSchedule
     /// <summary>A minute by which a rule is broken on a mean day counts as so many of missing slack.</summary>
     private const double Broken = 30;
 
+    /// <summary>The factor on slack that makes a second way of being late about five times as rare.</summary>
+    private const double SecondWay = 1.35;
+
     private readonly FleetPlan _plan;
     private readonly VariationSection _days;
     private readonly Dictionary<string, int> _numbers;
@@ -139,6 +142,10 @@ internal sealed class SlackSchedule
                 (double z, double caution) = (due < node.Due ? _zBeforeGap : _z, Caution[node.Stop.Request.Id]);
                 double missing = day.Now.Mean + (caution * day.Now.Margin(z)) - due;
                 day.Missing += missing <= 0 ? 0 : Minute + missing + (Broken * Math.Max(0, day.Now.Mean - due));
+
+                // After a wait, the stop can be late with it or without it, and both chances add up.
+                bool hasWaited = day.Now.Mean > day.Earliest + day.Direct.Mean + 1;
+                caution *= hasWaited && 3 * missing > day.Now.Mean - due ? SecondWay : 1;
                 day.Latest = Math.Min(day.Latest, due - day.Direct.Mean - (caution * day.Direct.Margin(z)));
             }
 

@@ -159,7 +159,7 @@ situations:
     traffic: []
     variation: { day: 1, notAtHome: 100%, breakdowns: 100%, lateOrders: 100%, lateBy: 5min }
     vehicles: *pair
-    requests: [{ name: a, delivery: { at: [40km, 4km], service: 30min } }]
+    requests: [{ name: a, delivery: { at: [9km, 4km], service: 10min } }, { name: b, delivery: { at: [40km, 4km] } }]
   - <<: *base
     name: uneven
     x-for: balance
