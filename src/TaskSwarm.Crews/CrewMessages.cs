@@ -66,8 +66,7 @@ internal sealed record WorkStarted(int Task, int Attempt, SimTime Start) : IMess
 /// <summary>Notifies the dispatcher that the sender has set out, turned or stopped at an instant.</summary>
 internal sealed record LegChanged(Leg Leg, SimTime At) : IMessage;
 
-/// <summary>Notifies the dispatcher that the sender's speed has changed.</summary>
-/// <param name="Factor">Its speed as a multiple of the plan's.</param>
+/// <summary>Tells the dispatcher the sender's new speed, as a multiple of the plan's.</summary>
 internal sealed record SpeedChanged(double Factor) : IMessage;
 
 /// <summary>

@@ -44,11 +44,8 @@ internal sealed class EventText(RunFacts facts, RunClock? clock = null)
     };
 }
 
-/// <summary>A property of an event, a message or a nested record. Constructor parameters come first, in their
-/// order.</summary>
-/// <param name="Name">Its name in code.</param>
-/// <param name="IsTime">Whether it is an instant or a duration.</param>
-/// <param name="Value">Reads its value from a record.</param>
+/// <summary>A property of an event, a message or a nested record. Constructor parameters come first, in their order.
+/// Both instants and durations count as times.</summary>
 internal sealed record RecordProperty(string Name, bool IsTime, Func<object, object?> Value)
 {
     private static readonly ConcurrentDictionary<Type, IReadOnlyList<RecordProperty>> Known = new();

@@ -21,7 +21,6 @@ internal sealed class ExternalProgram : IDisposable
 
     public string? LastError { get; private set; }
 
-    /// <summary>Waits for the exit code.</summary>
     public int WaitForExit()
     {
         _process.WaitForExit();

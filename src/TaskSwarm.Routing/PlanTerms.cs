@@ -26,8 +26,6 @@ internal sealed record PlanTerms
     public IReadOnlySet<string> PinnedVehicles { get; init; } = new SortedSet<string>(StringComparer.Ordinal);
 }
 
-/// <summary>The place of a request in an earlier plan.</summary>
-/// <param name="Vehicle">The name of its vehicle.</param>
-/// <param name="Rank">The index of its last stop in that vehicle's route.</param>
-/// <param name="IsPinned">Whether it stays there at any price.</param>
+/// <summary>The place of a request in an earlier plan: its vehicle's name, and the index of its last stop in that
+/// route. If pinned, it stays there at any price.</summary>
 internal readonly record struct Placement(string Vehicle, int Rank, bool IsPinned);

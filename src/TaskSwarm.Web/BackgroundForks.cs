@@ -18,8 +18,7 @@ internal sealed class BackgroundForks(RunArchive archive, string version, Func<s
     private readonly Lock _admission = new();
     private readonly CancellationTokenSource _stop = new();
 
-    /// <summary>Starts a fork.</summary>
-    /// <returns>Its id, once it is in the store.</returns>
+    /// <summary>Starts a fork, and returns its id once it is in the store.</summary>
     /// <exception cref="RequestException">The changed scenario has problems, or too many runs go on.</exception>
     /// <exception cref="RunArchiveException">The changes are not compatible with the run.</exception>
     /// <exception cref="StoreException">The store could not read or write the run.</exception>
@@ -36,8 +35,7 @@ internal sealed class BackgroundForks(RunArchive archive, string version, Func<s
             async request => (await archive.ForkAsync(parent, at, changes, request)).Scenario);
     }
 
-    /// <summary>Starts a run.</summary>
-    /// <returns>Its id, once it is in the store.</returns>
+    /// <summary>Starts a run, and returns its id once it is in the store.</summary>
     /// <exception cref="RequestException">Too many runs are going on.</exception>
     /// <exception cref="StoreException">The store could not write the run.</exception>
     public Task<string> StartAsync(Start.ChosenRun run) => StartAsync(run.File, _ => run.Command, async request =>

@@ -7,7 +7,6 @@ namespace TaskSwarm.Allocation.Auctions;
 /// The central form of an auction: the same rounds, award rule and bids as between agents; bids are marginal costs on a
 /// timetable. Tasks are offered once their predecessors are placed. Not optimal: awards are never revised.
 /// </summary>
-/// <param name="rule">Determines the winners of a round.</param>
 internal sealed class AuctionAllocator(IAuctionRule rule) : IAllocator
 {
     public string Name => rule.Name;

@@ -33,9 +33,7 @@ internal sealed class BundleConsensus : IBundleConsensus
     private readonly TimeStamps _heard = new();
     private readonly TimeStamps _theirs = new();
 
-    /// <summary>Creates an agent without beliefs.</summary>
-    /// <param name="self">The agent; its id is 0 or more.</param>
-    /// <param name="maxTasks">L: the maximum bundle size, 0 or more.</param>
+    /// <summary>An agent without beliefs. Its id and the maximum bundle size L are 0 or more.</summary>
     public BundleConsensus(AgentId self, int maxTasks)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(self.Index, nameof(self));

@@ -119,9 +119,8 @@ internal sealed class ConsensusBundleAllocator(Func<int, ConsensusGraph>? makeGr
     }
 }
 
-/// <summary>The communication graph of the central form of CBBA: undirected and connected.</summary>
-/// <param name="Neighbours">The neighbours of each agent, ascending.</param>
-/// <param name="Diameter">D: the longest shortest path, in hops.</param>
+/// <summary>The communication graph of the central form of CBBA: undirected and connected. Neighbours are ascending;
+/// the diameter D is the longest shortest path, in hops.</summary>
 internal sealed record ConsensusGraph(IReadOnlyList<int[]> Neighbours, int Diameter)
 {
     public static ConsensusGraph Complete(int agents) => new(

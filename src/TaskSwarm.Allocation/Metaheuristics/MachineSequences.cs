@@ -100,12 +100,9 @@ internal sealed class MachineSequences(AllocationProblem problem, MachineDecoder
         }
     }
 
-    /// <summary>Moves a task behind another of its agent, and updates only what depends on it; a move that closes a
-    /// cycle is undone.</summary>
-    /// <param name="task">The task.</param>
-    /// <param name="after">The task before it afterwards; -1 for none.</param>
-    /// <param name="past">The last task that it moves past.</param>
-    /// <returns>The number of tasks updated.</returns>
+    /// <summary>Moves a task behind another of its agent (-1 for none), and updates only what depends on it; a move
+    /// that closes a cycle is undone. <paramref name="past"/> is the last task that it moves past. Returns the number
+    /// of tasks updated.</summary>
     public int Reorder(int task, int after, int past)
     {
         (int behind, int from, int to) = (
@@ -120,8 +117,7 @@ internal sealed class MachineSequences(AllocationProblem problem, MachineDecoder
         return _tasks + (2 * (to - from));
     }
 
-    /// <summary>Writes a random critical path.</summary>
-    /// <returns>Its number of tasks.</returns>
+    /// <summary>Writes a random critical path, and returns its number of tasks.</summary>
     public int CriticalPath(int[] path, RandomStream random)
     {
         (int count, int task) = (0, -1);

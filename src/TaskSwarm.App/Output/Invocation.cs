@@ -10,9 +10,7 @@ internal static class Invocation
         Launcher(ParentWords(), Environment.GetCommandLineArgs()[1..])
         ?? (Environment.ProcessPath is string file ? [Shortest(file), .. Assemblies(file)] : [CommandLine.Program]);
 
-    /// <summary>The words of a parent such as <c>dotnet run --project X --</c>; null for other parents.</summary>
-    /// <param name="parent">The command line of the parent process.</param>
-    /// <param name="args">The arguments of this process.</param>
+    /// <summary>The words of a parent process such as <c>dotnet run --project X --</c>; null for others.</summary>
     public static string[]? Launcher(string[] parent, string[] args)
     {
         if (parent.Length <= args.Length + 1 || !IsDotnet(parent[0]) || !parent.AsSpan().EndsWith(args))

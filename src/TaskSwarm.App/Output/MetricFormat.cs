@@ -1,11 +1,7 @@
 namespace TaskSwarm.App.Output;
 
-/// <summary>
-/// Derives a metric's group, label and number format from its name.
-/// </summary>
-/// <param name="Group">The first word of the name.</param>
-/// <param name="Label">The words between group and unit.</param>
-/// <param name="Write">Formats a value with its unit.</param>
+/// <summary>Derives a metric's format from its name: the first word is the group, and the words between that and the
+/// unit are the label.</summary>
 internal sealed record MetricFormat(string Group, string Label, Func<double, string> Write)
 {
     private static readonly (string Ending, string Word)[] Statistics =

@@ -87,8 +87,7 @@ internal static class OutputFile
     public static int SavePlot(Terminal terminal, string file, RunPlot plot) =>
         Report(terminal, file, Write(file, draft => PlotFile.Save(plot, draft)), written: null);
 
-    /// <summary>Writes a command's only output file, and reports it.</summary>
-    /// <returns>The exit code.</returns>
+    /// <summary>Writes a command's only output file, reports it, and returns the exit code.</summary>
     public static int Create(Terminal terminal, string file, string text, bool mayReplace)
     {
         if (Objection(file, mayReplace) is string objection)

@@ -29,8 +29,7 @@ internal sealed class VideoOptions
         return objection is null ? true : throw new UsageException($"--video {file}: {objection}");
     }
 
-    /// <summary>Writes the video, and reports it.</summary>
-    /// <returns>The exit code.</returns>
+    /// <summary>Writes the video, reports it, and returns the exit code.</summary>
     public int Write(Terminal terminal, RunArchive archive, string run, ParseResult parsed)
     {
         string file = parsed.GetValue(_file)!;

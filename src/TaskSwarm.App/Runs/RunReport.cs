@@ -141,11 +141,9 @@ internal sealed class RunOutput(Terminal terminal, bool json, bool all, string? 
         return ExitCode.Interrupted;
     }
 
-    /// <summary>Reports a run, and how to reproduce its failure or to resume it.</summary>
-    /// <param name="report">The run.</param>
-    /// <param name="logFile">The log with the details of a failure; null if there is none.</param>
-    /// <param name="further">What to suggest beside the steps that every stored run allows.</param>
-    /// <returns>The exit code.</returns>
+    /// <summary>Reports a run, and how to reproduce its failure or to resume it; returns the exit code.
+    /// <paramref name="logFile"/> has the details of a failure, if there is a log; <paramref name="further"/> is
+    /// suggested beside the steps that every stored run allows.</summary>
     public int Show(RunReport report, string? logFile = null, params IReadOnlyList<NextStep> further)
     {
         if (json)

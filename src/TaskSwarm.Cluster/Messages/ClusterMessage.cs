@@ -47,7 +47,6 @@ internal sealed record RunEnded(string RunId, ReadOnlyMemory<byte> Ending, Clust
 /// <summary>The coordinator to the client: the run cannot be started or completed.</summary>
 internal sealed record RunFailed(string RunId, string Reason, RunFailureKind Kind) : ClusterMessage;
 
-/// <summary>To a node: leave the cluster.</summary>
 internal sealed record LeaveCluster : ClusterMessage;
 
 /// <summary>A node to the coordinator: it is leaving; move its regions to other nodes.</summary>
@@ -59,7 +58,6 @@ internal sealed record Depart(string Node) : ClusterMessage;
 /// <param name="IsQuestion">Whether the receiver should answer with its own.</param>
 internal sealed record SeedReport(string Node, IReadOnlyList<string> Nodes, bool IsQuestion) : ClusterMessage;
 
-/// <summary>To a node: its status?</summary>
 internal sealed record AskNode : ClusterMessage;
 
 /// <summary>A node's answer, with its address, its index in the division (the coordinator's node is the first), and
@@ -67,7 +65,6 @@ internal sealed record AskNode : ClusterMessage;
 internal sealed record NodeReport(string Node, NodeStatus Status, int Place, IReadOnlyList<double> WaitedFor)
     : ClusterMessage;
 
-/// <summary>The regions that a node carries.</summary>
 internal sealed record NodeRegions(string Node, int[] Regions);
 
 /// <summary>The coordinator to a node: carry these regions. Repeated until the node has answered.</summary>

@@ -76,7 +76,6 @@ internal sealed class CurrentPart(Func<RunOrder, Simulation> load)
         Exchange?.Break(reason);
     }
 
-    /// <summary>Drops the current part, if any.</summary>
     public void Drop(string reason, long? division = null)
     {
         NodeExchange? exchange;

@@ -7,9 +7,9 @@ using TaskSwarm.Kernel.Runs;
 
 namespace TaskSwarm.Cluster.Runs;
 
-/// <summary>
-/// The barrier of a divided run: exchanges reports over a network that may lose, repeat and reorder messages.
-/// </summary>
+/// <summary>The barrier of a divided run: exchanges reports over a network that may lose, repeat and reorder messages.
+/// <paramref name="send"/> takes a node's index in the division; one message has at most <paramref name="pieceBytes"/>
+/// of reports.</summary>
 /// <remarks>
 /// A node closes a window when it has the reports of all other nodes, so it is at most one window ahead of any of them.
 /// The reports of a window acknowledge those of the previous one; the reports of two windows are kept for resending.
@@ -17,10 +17,6 @@ namespace TaskSwarm.Cluster.Runs;
 /// connection, which makes the sender wait, else each when the receiver asks for it. A handover is a round of the
 /// same barrier, and takes a number like a window.
 /// </remarks>
-/// <param name="part">This node's part.</param>
-/// <param name="firstWindow">The number of the first window to close.</param>
-/// <param name="send">Sends a message to the node with an index in the division.</param>
-/// <param name="pieceBytes">The most bytes of reports in one message.</param>
 [SuppressMessage("Design", "CA1001", Justification = "A source without a timer or wait handle holds nothing.")]
 internal sealed partial class NodeExchange(
     TakePart part, long firstWindow, Action<int, ClusterMessage> send, int pieceBytes = 1 << 20) : IMovingExchange

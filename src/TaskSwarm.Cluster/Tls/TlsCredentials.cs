@@ -36,17 +36,13 @@ internal sealed class TlsCredentials
         }
     }
 
-    /// <summary>Reads the <c>ssl</c> section of the transport's settings.</summary>
-    /// <returns>Null if encryption is disabled.</returns>
+    /// <summary>Reads the <c>ssl</c> section of the transport's settings; null if encryption is off.</summary>
     /// <exception cref="ClusterSetupException">A certificate cannot be used.</exception>
     public static TlsCredentials? Of(Config transport) => transport.GetBoolean("enable-ssl", false)
         ? new TlsCredentials(transport.GetConfig("ssl"))
         : null;
 
-    /// <summary>Encrypts a connection that this process opened.</summary>
-    /// <param name="connection">The connection; closed with the result, or on failure.</param>
-    /// <param name="host">The name or address of the peer.</param>
-    /// <param name="stop">Cancels the handshake.</param>
+    /// <summary>Encrypts a connection that this process opened. It is closed with the result, or on failure.</summary>
     /// <exception cref="AuthenticationException">One side rejected the other's certificate; the message names the
     /// certificate and the reason.</exception>
     public async Task<SslStream> ConnectAsync(Stream connection, string host, CancellationToken stop)

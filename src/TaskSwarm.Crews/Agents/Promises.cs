@@ -22,8 +22,7 @@ internal sealed class Promises(CrewState crew)
             ? record.Haste
             : 1;
 
-    /// <summary>Notes what a proposal promises.</summary>
-    /// <returns>The cost with which it competes.</returns>
+    /// <summary>Notes what a proposal promises, and returns the cost with which it competes.</summary>
     public double Weigh(int agent, Propose proposal)
     {
         long planned = crew.ExpectedMicros(agent, proposal.Conversation.Task.Number);

@@ -85,8 +85,7 @@ internal sealed class Supplies(CrewMember member, WorkQueue queue)
     /// <summary>When the first of the inputs that a job lacks is overdue.</summary>
     public SimTime OverdueFrom(Job job) => job.Terms.Inputs.Where(i => Lacks(i.Task)).Min(DueOf);
 
-    /// <summary>Repeats the requests for a job's overdue inputs.</summary>
-    /// <returns>Whether there are any.</returns>
+    /// <summary>Repeats the requests for a job's overdue inputs; false if there are none.</summary>
     public bool AskAgain(AgentContext context, Job job)
     {
         InputSource[] overdue = [.. job.Terms.Inputs.Where(i => Lacks(i.Task) && context.Now >= DueOf(i))];

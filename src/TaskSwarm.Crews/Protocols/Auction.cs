@@ -3,12 +3,9 @@ using static TaskSwarm.Crews.CrewAgents;
 
 namespace TaskSwarm.Crews.Protocols;
 
-/// <summary>Offers tasks to an agent whose current bids are unknown.</summary>
-/// <param name="Round">The number of the round; bids carry it.</param>
-/// <param name="From">The earliest start of any task.</param>
-/// <param name="ReplyBy">The deadline for bids.</param>
-/// <param name="Tasks">The tasks on offer, ascending.</param>
-/// <param name="Won">Tasks awarded to the agent since its last call; the awards may still be in transit.</param>
+/// <summary>Offers tasks, ascending, to an agent whose current bids are unknown. None starts before
+/// <paramref name="From"/>. <paramref name="Won"/> has the agent's awards since its last call, which may still be in
+/// transit.</summary>
 internal sealed record AuctionCall(
     int Round, SimTime From, SimTime ReplyBy, IReadOnlyList<OfferedTask> Tasks, IReadOnlyList<OfferedTask> Won)
     : IAuctionMessage, IStrategyPart
@@ -18,10 +15,8 @@ internal sealed record AuctionCall(
     public int SizeBytes => 64 + Tasks.Sum(t => t.SizeBytes) + Won.Sum(t => t.SizeBytes);
 }
 
-/// <summary>A bid on a bundle: all of its tasks or none. It is valid while all of them are on offer.</summary>
-/// <param name="Tasks">The tasks, ascending.</param>
-/// <param name="Cost">Its marginal cost for the bidder.</param>
-/// <param name="Times">The planned start and end of each task.</param>
+/// <summary>A bid of the marginal cost of a bundle: all of its tasks (ascending, each with its planned times) or none.
+/// It is valid while all of them are on offer.</summary>
 internal sealed record AuctionBid(
     IReadOnlyList<int> Tasks, double Cost, IReadOnlyList<(SimTime Start, SimTime End)> Times)
 {

@@ -60,9 +60,8 @@ internal sealed class QueueBoard
     public long Tried { get; private set; }
 
     /// <summary>The price of a plan, lower is better; infinite if it has no place for a task that has one now.
-    /// </summary>
-    /// <param name="plan">The plan.</param>
-    /// <param name="changed">The only two agents whose queues differ from the plan that was kept; null for any.</param>
+    /// <paramref name="changed"/> names the only two agents whose queues differ from the plan that was kept; null for
+    /// any.</summary>
     public double Price(QueuePlan plan, (int One, int Other)? changed = null)
     {
         (int one, int other) = _areSeparate && changed is { One: >= 0, Other: >= 0 } two ? two : (-1, -1);
@@ -129,8 +128,7 @@ internal sealed class QueueBoard
             + (_weights.Imbalance * (max - (loads / _shares.Length)));
     }
 
-    /// <summary>Appends a task to the queues of its team.</summary>
-    /// <returns>Its part of the price.</returns>
+    /// <summary>Appends a task to the queues of its team, and returns its part of the price.</summary>
     private double Place(QueuePlan plan, int t)
     {
         (Entry entry, IReadOnlyList<int> team) = (_entries[t], plan.Teams[t]);

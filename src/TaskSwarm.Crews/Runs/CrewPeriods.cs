@@ -1,9 +1,7 @@
 namespace TaskSwarm.Crews.Runs;
 
-/// <summary>The plans under which a run and its forks took place, so that the past keeps its prices and shifts.
-/// </summary>
-/// <param name="Last">The plan at the end.</param>
-/// <param name="Past">The earlier ones, oldest first.</param>
+/// <summary>The plans under which a run and its forks took place, so that the past keeps its prices and shifts. The
+/// earlier plans are listed oldest first.</summary>
 internal sealed record CrewPeriods(CrewPlan Last, IReadOnlyList<(SimTime Until, CrewPlan Plan)> Past)
 {
     public CrewPlan At(SimTime time) => Past.FirstOrDefault(part => time < part.Until).Plan ?? Last;

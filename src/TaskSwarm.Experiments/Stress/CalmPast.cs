@@ -9,9 +9,8 @@ internal sealed class CalmPast(Simulation calm)
     /// <summary>A successor without a journal needs a checkpoint, which the calm run does not take.</summary>
     private readonly bool _isShared = calm.Agents.All(static agent => !agent.IsLeader || agent.Create().KeepsJournal);
 
-    /// <summary>A run that ends as that of a troubled scenario from its start would.</summary>
-    /// <param name="troubled">The scenario with the trouble.</param>
-    /// <param name="sameUntil">Until when its run is the calm one.</param>
+    /// <summary>A run that ends as that of a troubled scenario from its start would. Until
+    /// <paramref name="sameUntil"/>, that run is the calm one.</summary>
     public RunCore Fork(Simulation troubled, SimTime sameUntil)
     {
         if (!_isShared || sameUntil == SimTime.Zero)

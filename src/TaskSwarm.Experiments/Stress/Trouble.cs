@@ -99,7 +99,6 @@ internal abstract record Trouble
         public override IEnumerable<Trouble> Milder => Shorter(Jitter) < Jitter ? [new Delay(Shorter(Jitter))] : [];
     }
 
-    /// <summary>Two troubles in one run.</summary>
     public sealed record Pair(Trouble First, Trouble Second) : Trouble
     {
         public override IReadOnlyList<string> Settings => [.. First.Settings, .. Second.Settings];

@@ -25,7 +25,6 @@ internal static class SobolSequence
     private static readonly uint[][] Directions =
         [.. Enumerable.Range(0, Numbers.Length + 1).Select(DirectionsOf)];
 
-    /// <summary>Maximum number of dimensions.</summary>
     public static int Dimensions => Directions.Length;
 
     /// <summary>A coordinate of a point, in units of 2^-32. Points and dimensions count from 0.</summary>

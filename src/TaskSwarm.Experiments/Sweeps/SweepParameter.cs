@@ -4,8 +4,7 @@ using System.Text.RegularExpressions;
 
 namespace TaskSwarm.Experiments.Sweeps;
 
-/// <summary>A setting of the scenario that a sweep varies.</summary>
-/// <param name="Path">The setting, such as <c>faults[0].at</c>.</param>
+/// <summary>A setting of the scenario that a sweep varies, such as <c>faults[0].at</c>.</summary>
 [JsonDerivedType(typeof(ListedParameter), "list")]
 [JsonDerivedType(typeof(RangeParameter), "range")]
 internal abstract record SweepParameter(string Path)
@@ -21,8 +20,7 @@ internal abstract record SweepParameter(string Path)
     /// <summary>The level of a value; the inverse of <see cref="AtLevel"/>.</summary>
     public abstract double LevelOf(string value);
 
-    /// <summary>The values in a grid.</summary>
-    /// <param name="steps">Number of values of a range, at least 2.</param>
+    /// <summary>The values in a grid; a range has <paramref name="steps"/> of them, at least 2.</summary>
     public abstract IReadOnlyList<string> Grid(int steps);
 }
 
@@ -110,8 +108,7 @@ internal sealed partial record RangeParameter(string Path, decimal Low, decimal 
     private decimal Span => High - Low;
 
     /// <summary>Parses <c>path=10s..90s</c>. A range between whole numbers without unit, as in <c>count=5..50</c>, has
-    /// only whole values; <c>5.0..50</c> has all.</summary>
-    /// <returns>The parameter; null if the text is invalid.</returns>
+    /// only whole values; <c>5.0..50</c> has all. Null if the text is invalid.</summary>
     public static RangeParameter? Parse(string assignment)
     {
         Match match = Pattern().Match(assignment);

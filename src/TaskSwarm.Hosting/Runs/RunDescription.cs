@@ -59,8 +59,7 @@ internal sealed record ScenarioSegment(
     public SimTime From => new(FromMicros);
 }
 
-/// <summary>Sampling of positions: in the first window that reaches each multiple of a period.</summary>
-/// <param name="Period">Above 0.</param>
+/// <summary>Sampling of positions: in the first window that reaches each multiple of a period above 0.</summary>
 internal readonly record struct Sampling(SimDuration Period)
 {
     private const long Samples = 500;

@@ -107,10 +107,8 @@ internal static class Composite
         });
 }
 
-/// <summary>Writes and reads the content of a mutable collection.</summary>
-/// <param name="Write">Writes the count and the items.</param>
-/// <param name="Fill">Replaces the collection's content by the items read.</param>
-/// <param name="Create">Makes an empty collection.</param>
+/// <summary>Writes and reads a mutable collection: the count, then the items. <paramref name="Fill"/> replaces the
+/// content; <paramref name="Create"/> makes an empty one.</summary>
 internal sealed record CollectionCodec<TCollection>(
     Action<StateWriter, TCollection> Write, Action<StateReader, TCollection> Fill, Func<TCollection> Create)
 {

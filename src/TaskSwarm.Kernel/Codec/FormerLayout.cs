@@ -98,8 +98,7 @@ public sealed class FormerLayout(StoredLayout stored, StoredLayout current)
             _current.TryGetValue(type.Name, out TypeShape? now) ? Bind(type, now.Type!, values) : null);
     }
 
-    /// <summary>Converts a stored value into a type of this program.</summary>
-    /// <returns>Whether that is exact.</returns>
+    /// <summary>Converts a stored value into a type of this program; false unless that is exact.</summary>
     internal bool TryConvert(object? value, Type target, out object? converted)
     {
         value = (value as FormerRecord)?.Current ?? value;

@@ -4,8 +4,7 @@ using System.Runtime.CompilerServices;
 
 namespace TaskSwarm.Kernel.Codec;
 
-/// <summary>Converts a stored value into a type.</summary>
-/// <returns>Whether the conversion is exact.</returns>
+/// <summary>Converts a stored value into a type; false unless that is exact.</summary>
 internal delegate bool Conversion(object? value, Type target, out object? converted);
 
 /// <summary>Creates objects of a current type from the fields that another version stored.</summary>
@@ -58,10 +57,8 @@ internal sealed class RecordBinder
         : _members.Length > 0 ? constructor.Invoke(arguments)
         : RecordTypes.CodecOf(_type).Read(new StateReader(default));
 
-    /// <summary>A field of the object.</summary>
-    /// <param name="Index">The index of the stored field; -1 if none was stored.</param>
-    /// <param name="Info">The field or property.</param>
-    /// <param name="Default">Its value if none was stored.</param>
+    /// <summary>A field or property with the index of its stored field; -1 if none was stored, and it takes the
+    /// default.</summary>
     private sealed record Member(int Index, MemberInfo Info, object? Default)
     {
         public static Member Of(TypeShape stored, MemberInfo member, ParameterInfo? parameter)

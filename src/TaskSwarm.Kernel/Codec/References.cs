@@ -26,8 +26,7 @@ internal sealed class ReadObjects
         }
     }
 
-    /// <summary>Registers an object created by its owner's constructor.</summary>
-    /// <returns>Whether it was new.</returns>
+    /// <summary>Registers an object created by its owner's constructor; true if it was new.</summary>
     public bool TryAddPart(object part)
     {
         if (!_parts.Add(part))
@@ -49,8 +48,7 @@ internal static class References
     private const int New = 1;
     private const int FirstKnown = 2;
 
-    /// <summary>Writes a reference.</summary>
-    /// <returns>Whether the object's own fields must follow.</returns>
+    /// <summary>Writes a reference; true if the object's own fields must follow.</summary>
     public static bool Write(StateWriter writer, object? value)
     {
         int mark = value is null ? Null
@@ -60,11 +58,8 @@ internal static class References
         return mark == New;
     }
 
-    /// <summary>Reads a reference.</summary>
-    /// <param name="reader">The state.</param>
-    /// <param name="value">Null, or the object that occurred before.</param>
-    /// <param name="number">The number of the object whose fields follow, for <see cref="ReadObjects.Set"/>.</param>
-    /// <returns>Whether the fields of a new object follow.</returns>
+    /// <summary>Reads a reference. True if the fields of a new object follow, whose number is for
+    /// <see cref="ReadObjects.Set"/>; else the value is null or an object that occurred before.</summary>
     public static bool Read(StateReader reader, out object? value, out int number)
     {
         int mark = reader.ReadInt32();

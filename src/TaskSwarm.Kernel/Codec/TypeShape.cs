@@ -48,9 +48,7 @@ internal sealed class TypeShape(TypeKind kind, string name, IReadOnlyList<FieldL
             : throw new FormatException($"\"{line}\" is not a valid type description.");
 }
 
-/// <summary>A field of a stored type.</summary>
-/// <param name="Name">Its name in code.</param>
-/// <param name="Shape">Its type; for a member of an enumeration, the value.</param>
+/// <summary>A field of a stored type. For a member of an enumeration, the shape is its value.</summary>
 internal sealed record FieldLayout(string Name, FieldShape Shape)
 {
     public static FieldLayout Parse(string text) => text.Split(':', 2) is [{ Length: > 0 } name, var shape]

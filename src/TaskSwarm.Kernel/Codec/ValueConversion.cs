@@ -124,7 +124,6 @@ internal static class ValueConversion
             ? only.GetValue(value)
             : null;
 
-    /// <summary>Makes a tuple or a pair.</summary>
     private static object? Tuple(object?[] values, Type target, Conversion parts) =>
         target.GenericTypeArguments is var types && types.Length == values.Length
         && All([.. values], i => types[i], parts) is { } converted

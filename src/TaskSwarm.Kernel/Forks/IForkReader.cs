@@ -5,9 +5,8 @@ namespace TaskSwarm.Kernel.Forks;
 /// <summary>A reader that keeps a fork from changing what it has read.</summary>
 internal interface IForkReader
 {
-    /// <summary>Settles the past by the earlier scenario, once this reader has the state of the parent's.</summary>
-    /// <param name="before">The parent's reader of the same type.</param>
-    /// <param name="fork">The parent, and the time.</param>
+    /// <summary>Settles the past by the earlier scenario, once this reader has the state of <paramref name="before"/>,
+    /// the parent's reader of the same type.</summary>
     /// <exception cref="InvalidOperationException">The fork changes the past; the message says how.</exception>
     void TakeOver(IRunReader before, ForkPoint fork);
 }

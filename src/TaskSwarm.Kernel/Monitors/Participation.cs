@@ -212,8 +212,7 @@ internal struct RoundSet
         ? (_few & Bit(round)) != 0
         : _many is not null && _many.Contains(round);
 
-    /// <summary>Adds a round.</summary>
-    /// <returns>Whether it is new.</returns>
+    /// <summary>True if the round is new.</summary>
     public bool Add(int round)
     {
         bool isNew = IsFew(round) ? !Contains(round) : (_many ??= []).Add(round);

@@ -203,7 +203,6 @@ internal sealed class AgentDirectory : IStrategyPart
         }
     }
 
-    /// <summary>What is known of an agent.</summary>
     private sealed class Entry
     {
         /// <summary>Its last description, with what is known of later awards; null before it has registered.</summary>

@@ -18,7 +18,6 @@ public abstract class Participant : Agent, IParticipantHost
         ContractNet = new ContractNetParticipant(ProtocolOptions, this);
     }
 
-    /// <summary>Timeouts and limits.</summary>
     internal ContractNetOptions ProtocolOptions { get; }
 
     /// <summary>The agent's awards, for work that <see cref="Work"/> does not cover: starting, completing and failing

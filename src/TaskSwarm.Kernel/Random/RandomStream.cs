@@ -106,7 +106,6 @@ public sealed class RandomStream(ulong seed, ulong stream)
         }
     }
 
-    /// <summary>A copy in random order.</summary>
     internal T[] Shuffled<T>(IEnumerable<T> items)
     {
         T[] copy = [.. items];

@@ -256,8 +256,7 @@ public sealed partial class AgentCell
         }
     }
 
-    /// <summary>Rewrites the checkpoint, if there is one, for an agent with another strategy.</summary>
-    /// <param name="old">The cell whose agent wrote it.</param>
+    /// <summary>Rewrites the old cell's checkpoint, if there is one, for an agent with another strategy.</summary>
     internal void TranslateCheckpoint(AgentCell old)
     {
         if (_rare?.Checkpoint is not byte[] saved)

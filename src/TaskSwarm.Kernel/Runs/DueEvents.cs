@@ -57,8 +57,7 @@ internal sealed class DueEvents(RunCore run)
     /// <summary>Whether the memory of the last taken message belongs, or may belong, to another region.</summary>
     public bool IsBorrowed => _isContinued || _turn[_next - 1] < _borrowed;
 
-    /// <summary>Adds an event.</summary>
-    /// <returns>Its index.</returns>
+    /// <summary>Returns the event's index.</summary>
     public int Add(in Envelope envelope)
     {
         if (_count == _events.Length)

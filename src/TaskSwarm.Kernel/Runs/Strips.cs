@@ -11,9 +11,8 @@ internal static class Strips
     public static int[] Even(RunCore run) => Of(run, [.. run.Regions.Select(static _ => 1.0)]);
 
     /// <summary>The region of each agent of the scenario. Agents that sense each other are ordered by where they are;
-    /// others by squad, place at the start, and number.</summary>
-    /// <param name="run">The run, whose cells need not exist yet.</param>
-    /// <param name="shares">The relative size of each region, positive.</param>
+    /// others by squad, place at the start, and number. <paramref name="shares"/> are the regions' relative sizes,
+    /// positive. The run's cells need not exist yet.</summary>
     public static int[] Of(RunCore run, double[] shares)
     {
         int[] regions = new int[run.Simulation.Agents.Count];

@@ -47,8 +47,7 @@ internal static class UpdateList
     /// <summary>Number of parameters summed at a time: a block fits into the L1 cache.</summary>
     private const int Block = 2048;
 
-    /// <summary>Checks that updates are models of one shape.</summary>
-    /// <returns>The number of parameters of each.</returns>
+    /// <summary>Checks that updates are models of one shape, and returns its number of parameters.</summary>
     public static int Check(IReadOnlyList<ModelUpdate> updates)
     {
         ArgumentOutOfRangeException.ThrowIfZero(updates.Count, nameof(updates));

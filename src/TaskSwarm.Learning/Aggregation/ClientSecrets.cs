@@ -28,8 +28,7 @@ internal static class KeyAgreement
     public static ulong DrawSecret(RandomStream random) =>
         PrimeField.Draw(random) is > 0 and ulong drawn ? drawn : DrawSecret(random);
 
-    /// <summary>Computes the public key of a secret one.</summary>
-    /// <param name="secret">From 1 to 2^61 - 2.</param>
+    /// <summary>The public key of a secret one from 1 to 2^61 - 2.</summary>
     /// <exception cref="ArgumentOutOfRangeException">The key is outside this range.</exception>
     public static ulong PublicKey(ulong secret) => PrimeField.Power(Generator, Checked(secret, nameof(secret)));
 

@@ -9,12 +9,9 @@ internal static class ShamirSharing
     private const int LimbBits = 60;
     private const ulong Limb = (1UL << LimbBits) - 1;
 
-    /// <summary>Splits a seed.</summary>
-    /// <param name="secret">The seed.</param>
-    /// <param name="points">Evaluation points, one for each share; positive and distinct.</param>
-    /// <param name="threshold">Number of shares needed to restore it, from 1 to the number of points.</param>
-    /// <param name="random">Draws 3 (threshold - 1) coefficients.</param>
-    /// <returns>The shares in the order of the points.</returns>
+    /// <summary>Splits a seed into a share for each evaluation point, in their order. It takes
+    /// <paramref name="threshold"/> shares to restore it, from 1 to all. Draws 3 (threshold - 1)
+    /// coefficients.</summary>
     /// <exception cref="ArgumentException">A point is not positive or is duplicated.</exception>
     public static IReadOnlyList<SeedShare> Split(
         MaskSeed secret, IReadOnlyList<int> points, int threshold, RandomStream random)
@@ -32,9 +29,8 @@ internal static class ShamirSharing
         ];
     }
 
-    /// <summary>Restores a seed by Lagrange interpolation at zero.</summary>
-    /// <param name="shares">Shares of one seed; only the first ones are used, up to the threshold.</param>
-    /// <param name="threshold">Number of shares needed, above zero.</param>
+    /// <summary>Restores a seed by Lagrange interpolation at zero, from its first shares up to the threshold, which is
+    /// above zero.</summary>
     /// <exception cref="ArgumentException">There are fewer shares, or a point is not positive or is duplicated.
     /// </exception>
     /// <exception cref="InvalidOperationException">The shares are detectably not of one seed.

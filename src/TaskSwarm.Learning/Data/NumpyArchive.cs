@@ -103,11 +103,8 @@ public static partial class NumpyArchive
 
     private static string Text(IEnumerable<int> sizes) => $"({string.Join(", ", sizes)})";
 
-    /// <summary>An array with its elements as bytes.</summary>
-    /// <param name="Name">Its name in the archive.</param>
-    /// <param name="Kind">Type and size of an element, such as <c>f4</c>.</param>
-    /// <param name="Sizes">The dimensions.</param>
-    /// <param name="Bytes">The elements, the last dimension first.</param>
+    /// <summary>An array with its elements as bytes, the last dimension first. <paramref name="Kind"/> is their type
+    /// and size, such as <c>f4</c>.</summary>
     private sealed partial record NumpyArray(string Name, string Kind, int[] Sizes, ReadOnlyMemory<byte> Bytes)
     {
         private static readonly string[] Kinds = ["b1", "u1", "i1", "i2", "u2", "i4", "i8", "f2", "f4", "f8"];

@@ -143,8 +143,7 @@ public sealed class Stacking : IFusionRule
 /// <summary>Checks of members' outputs, and their sum.</summary>
 internal static class MemberOutputs
 {
-    /// <summary>Checks that the outputs of all members are for the same number of images.</summary>
-    /// <returns>The number of images.</returns>
+    /// <summary>The number of images, checked to be the same in the outputs of all members.</summary>
     public static int Check(IReadOnlyList<float[]> members, int classes)
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(classes);
@@ -163,8 +162,7 @@ internal static class MemberOutputs
         return length / classes;
     }
 
-    /// <summary>Checks that each held-out image has a label.</summary>
-    /// <returns>The number of images.</returns>
+    /// <summary>Checks that each held-out image has a label, and returns their number.</summary>
     public static int Check(IReadOnlyList<float[]> members, ReadOnlySpan<byte> labels, int classes)
     {
         int images = Check(members, classes);

@@ -55,9 +55,8 @@ public sealed class LeastSquaresFusion : IFusionRule
 /// <param name="Moments">c = A'b.</param>
 internal sealed record NormalEquations(double[] Gram, double[] Moments)
 {
-    /// <summary>Computes the equations in double precision, with sums in the order of the examples.</summary>
-    /// <param name="columns">The outputs of each member for all examples; at least one member.</param>
-    /// <param name="target">The true values.</param>
+    /// <summary>Computes the equations in double precision, with sums in the order of the examples. A column has one
+    /// member's outputs for all examples.</summary>
     /// <exception cref="ArgumentException">There is no member, or one differs in length from the target.</exception>
     public static NormalEquations Of(IReadOnlyList<double[]> columns, double[] target)
     {

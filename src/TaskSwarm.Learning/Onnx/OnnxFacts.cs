@@ -68,8 +68,7 @@ internal sealed class OnnxContents
         return "";
     }
 
-    /// <summary>Reads a <c>GraphProto</c>.</summary>
-    /// <returns>The names of its outputs.</returns>
+    /// <summary>Reads a <c>GraphProto</c>, and returns the names of its outputs.</summary>
     public string[] AddGraph(ProtoValue graph, int depth)
     {
         Reject.DataIf(depth > Deepest, $"its graphs are nested more than {Deepest} deep");
@@ -82,9 +81,8 @@ internal sealed class OnnxContents
         return [.. graph.Repeated(12).Select(output => output[1].Text)];
     }
 
-    /// <param name="node">A <c>NodeProto</c>.</param>
-    /// <param name="depth">Depth of its graph.</param>
-    /// <param name="isNamed">Whether its names are those of the graph; a function has its own.</param>
+    /// <summary>Reads a <c>NodeProto</c>. <paramref name="isNamed"/> says that its names are those of the graph; a
+    /// function has its own.</summary>
     public void AddNode(ProtoValue node, int depth, bool isNamed = true)
     {
         string[] inputs = [.. node.Repeated(1).Select(input => input.Text)];

@@ -179,10 +179,8 @@ internal sealed record OnnxTensor(string Name, IReadOnlyList<int> Sizes, ReadOnl
     }
 }
 
-/// <summary>An input or output of a graph.</summary>
-/// <param name="Name">Its name.</param>
-/// <param name="Sizes">The size of each dimension; 0 for any.</param>
-/// <param name="Kind">Its data type in the standard's enumeration.</param>
+/// <summary>An input or output of a graph. A size of 0 means any; <paramref name="Kind"/> is its data type in the
+/// standard's enumeration.</summary>
 internal sealed record OnnxValue(string Name, IReadOnlyList<int> Sizes, int Kind = OnnxValue.Float)
 {
     /// <summary>Single precision in the standard's enumeration of data types.</summary>

@@ -16,11 +16,8 @@ internal sealed record OnnxInput(OnnxTensorInfo Tensor, IReadOnlyList<int> Sizes
     /// <summary>Numbers of one example, or of one window of it.</summary>
     public int Numbers { get; } = Sizes.Aggregate(1, (product, size) => checked(product * size));
 
-    /// <summary>Determines how examples enter a model.</summary>
-    /// <param name="tensor">The input.</param>
-    /// <param name="example">The dimensions of an example: a list of numbers, or height, width and colours; null: those
-    /// of the model.</param>
-    /// <param name="settings">What the file does not say.</param>
+    /// <summary>Determines how examples enter a model. <paramref name="example"/> has their dimensions: a list of
+    /// numbers, or height, width and colours; null for those of the model.</summary>
     /// <exception cref="InvalidDataException">The examples do not fit.</exception>
     public static OnnxInput Of(OnnxTensorInfo tensor, IReadOnlyList<int>? example, OnnxSettings settings)
     {

@@ -4,11 +4,8 @@ using Microsoft.ML.OnnxRuntime.Tensors;
 
 namespace TaskSwarm.Learning.Onnx;
 
-/// <summary>The declaration of an input or output of a graph.</summary>
-/// <param name="Name">Its name.</param>
-/// <param name="Type">The type of its elements.</param>
-/// <param name="Sizes">Its dimensions; -1 if unknown.</param>
-/// <param name="Symbols">Names of the unknown dimensions; empty if they have none.</param>
+/// <summary>The declaration of an input or output of a graph. Unknown dimensions have size -1;
+/// <paramref name="Symbols"/> are their names, empty if they have none.</summary>
 internal sealed record OnnxTensorInfo(string Name, TensorElementType Type, int[] Sizes, string[] Symbols)
 {
     /// <summary>Reads a declaration.</summary>

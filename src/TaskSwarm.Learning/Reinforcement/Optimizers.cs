@@ -3,9 +3,7 @@ using TaskSwarm.Learning.Fusion;
 namespace TaskSwarm.Learning.Reinforcement;
 
 /// <summary>Adam: gradient descent with momentum, each parameter scaled by its recent gradients (Kingma and Ba 2015).
-/// </summary>
-/// <param name="count">Number of parameters.</param>
-/// <param name="epsilon">Added to the scale, so that tiny gradients do not make large steps.</param>
+/// <paramref name="epsilon"/> is added to the scale, so that tiny gradients do not make large steps.</summary>
 internal sealed class Adam(int count, float epsilon = 1e-5f)
 {
     private const float MeanDecay = 0.9f;
@@ -30,10 +28,8 @@ internal sealed class Adam(int count, float epsilon = 1e-5f)
     }
 }
 
-/// <summary>RMSprop: gradient descent, each parameter scaled by its recent gradients (Tieleman and Hinton 2012).
-/// </summary>
-/// <param name="count">Number of parameters.</param>
-/// <param name="decay">How much of the old mean square each step keeps, 0 to below 1.</param>
+/// <summary>RMSprop: gradient descent, each parameter scaled by its recent gradients (Tieleman and Hinton 2012). Each
+/// step keeps <paramref name="decay"/> of the old mean square, 0 to below 1.</summary>
 internal sealed class RmsProp(int count, double decay)
 {
     private const float Epsilon = 1e-8f;

@@ -84,11 +84,8 @@ internal sealed record Exchange(CallRound Round, AgentId Agent)
     }
 }
 
-/// <summary>An agent's reply to a call.</summary>
-/// <param name="Cost">The bid; NaN for a refusal.</param>
-/// <param name="Together">Number of tasks in the bid.</param>
-/// <param name="Terms">The components of the bid.</param>
-/// <param name="Refusal">The reason for a refusal; null for a bid.</param>
+/// <summary>An agent's reply to a call: a bid on <paramref name="Together"/> tasks, or a refusal, whose cost is NaN.
+/// The reason for a refusal is null for a bid.</summary>
 internal sealed record Reply(double Cost, int Together, BidTerms? Terms, string? Refusal = null)
 {
     /// <summary>The constraint that prevents a bid, if known.</summary>

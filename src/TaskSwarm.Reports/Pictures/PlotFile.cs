@@ -5,7 +5,6 @@ using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.Reports.Pictures;
 
-/// <summary>Writes plots to image files.</summary>
 internal static class PlotFile
 {
     public const int Width = 1200;

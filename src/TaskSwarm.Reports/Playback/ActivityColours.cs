@@ -19,7 +19,6 @@ internal enum ActivityRole
     Closed,
 }
 
-/// <summary>How a bar is filled.</summary>
 internal enum ActivityPattern
 {
     Solid,

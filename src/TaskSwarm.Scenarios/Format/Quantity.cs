@@ -273,8 +273,7 @@ public static partial class TimeText
                 : null;
     }
 
-    /// <summary>Parses a time of several parts: <c>4h30min</c>, <c>1 hour 10 minutes</c>.</summary>
-    /// <returns>The time; null if the text is none.</returns>
+    /// <summary>Parses a time of several parts, <c>4h30min</c> or <c>1 hour 10 minutes</c>; else null.</summary>
     internal static SimDuration? ParseSum(string text)
     {
         GroupCollection parts = Sum().Match(text).Groups;

@@ -7,11 +7,8 @@ internal static class ScalarShapes
     // Beyond 2^53 a floating-point text may represent several integers.
     private const double ExactUpTo = 9007199254740992;
 
-    /// <summary>A single word or number.</summary>
-    /// <param name="expected">See <see cref="Shape.Expected"/>.</param>
-    /// <param name="schema">Creates its JSON Schema.</param>
-    /// <param name="parse">The value of a scalar; null if it is invalid.</param>
-    /// <param name="hint">Advice for an invalid scalar, if there is any.</param>
+    /// <summary>A single word or number. For an invalid scalar, <paramref name="parse"/> gives null, and
+    /// <paramref name="hint"/> advice if there is any.</summary>
     public static Shape<T> Of<T>(
         string expected, Func<JsonObject> schema, Func<ScalarNode, object?> parse,
         Func<ScalarNode, string?>? hint = null)
@@ -47,9 +44,8 @@ internal static class ScalarShapes
                 : null);
     }
 
-    /// <summary>One of several keywords.</summary>
-    /// <param name="words">The keywords.</param>
-    /// <param name="objection">Why a known keyword is not permitted here; null for an unknown one.</param>
+    /// <summary>One of several keywords. <paramref name="objection"/> says why a known keyword is not permitted here,
+    /// and gives null for an unknown one.</summary>
     public static Shape<string> Word(string[] words, Func<string, string?>? objection = null) => Of<string>(
         (words.Length == 1 ? "" : "one of ") + string.Join(", ", words),
         () => SchemaOf("string", ("enum", new JsonArray([.. words]))),
@@ -75,10 +71,7 @@ internal static class ScalarShapes
             : null);
 }
 
-/// <summary>The range of a number.</summary>
-/// <param name="Min">Smallest value, if bounded.</param>
-/// <param name="Max">Largest value, if bounded.</param>
-/// <param name="IsAbove">Whether <paramref name="Min"/> itself is excluded.</param>
+/// <summary>The range of a number; null is unbounded. <paramref name="IsAbove"/> excludes the minimum.</summary>
 internal sealed record ValueRange<T>(Bound<T>? Min, Bound<T>? Max, bool IsAbove) where T : struct, IComparable<T>
 {
     /// <summary>The value if it is in the range; otherwise null.</summary>

@@ -76,9 +76,8 @@ internal static partial class OverrideApplier
     }
 
     /// <summary>Removes faults after the end of the run if a duration from the command line has shortened it. If the
-    /// duration is from the file, such a fault is an error.</summary>
-    /// <param name="root">The tree with all overrides applied.</param>
-    /// <param name="notes">One sentence for each removed fault.</param>
+    /// duration is from the file, such a fault is an error. The tree must have all overrides applied. Each removed
+    /// fault gets a note.</summary>
     public static SourceNode DropFaultsAfterEnd(SourceNode root, out IReadOnlyList<string> notes)
     {
         notes = [];

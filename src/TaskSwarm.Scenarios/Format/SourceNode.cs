@@ -194,10 +194,8 @@ internal sealed class NodePath(NodePath? parent, string? key, int index)
         : key;
 }
 
-/// <summary>A source text with the name of its origin.</summary>
-/// <param name="File">The file or command-line option.</param>
-/// <param name="Text">The text.</param>
-/// <param name="HasLines">Whether locations include line and column.</param>
+/// <summary>A text with its origin, a file or a command-line option. Locations include line and column only with
+/// <paramref name="HasLines"/>.</summary>
 internal sealed record SourceText(string File, string Text, bool HasLines = true)
 {
     private const string OtherSpaces = "\u00A0\u2007\u2009\u202F";

@@ -1,7 +1,6 @@
 namespace TaskSwarm.Scenarios.Import;
 
-/// <summary>A file of another program cannot be used.</summary>
-/// <param name="problems">Why; at least one.</param>
+/// <summary>A file of another program cannot be used, because of at least one problem.</summary>
 internal sealed class InputException(IReadOnlyList<Problem> problems) : Exception(problems[0].ToString())
 {
     /// <summary>A problem of the file as a whole.</summary>

@@ -67,9 +67,7 @@ internal sealed partial class TableReading
     public void Ask(string column, string found, string expected, string? remedy, int? line = null) =>
         Table.Refuse(line, column, found, expected, _choices is null ? null : remedy);
 
-    /// <summary>The items of the rows.</summary>
-    /// <param name="file">The file's name, for the notes.</param>
-    /// <param name="notes">Receives what was understood and what was not.</param>
+    /// <summary>The items of the rows. The notes receive what was understood and what was not.</summary>
     public List<TableItem> Read(string file, ICollection<string> notes)
     {
         _skipped.AddRange(OtherRows.Take(this, _readers));

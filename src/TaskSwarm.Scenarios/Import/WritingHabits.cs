@@ -33,9 +33,8 @@ internal sealed partial record WritingHabits(bool? HasDecimalComma, bool? HasDay
     /// <summary>Whether a text is a date whose first two numbers may be day or month.</summary>
     public static bool IsDateInAnyOrder(string text) => ShortDate().IsMatch(text);
 
-    /// <summary>A number; null if the text is invalid or ambiguous.</summary>
-    /// <param name="text">The text.</param>
-    /// <param name="isWhole">Whether only whole numbers make sense: then <c>1,374</c> can only be 1374.</param>
+    /// <summary>A number; null if the text is invalid or ambiguous. If only whole numbers make sense, <c>1,374</c> can
+    /// only be 1374.</summary>
     public double? Number(string text, bool isWhole)
     {
         if (HasDecimalComma is null && !isWhole && IsNumberInTwoWays(text) && text[^4] == ',')

@@ -177,9 +177,7 @@ internal abstract partial class Database(StoreAddress address, StoreOptions opti
     }
 }
 
-/// <summary>A classified database error.</summary>
-/// <param name="Kind">How to handle it.</param>
-/// <param name="Words">The cause, worded as the end of a sentence.</param>
+/// <summary>A classified database error, with its cause worded as the end of a sentence.</summary>
 internal sealed record DatabaseError(DatabaseErrorKind Kind, string Words)
 {
     /// <summary>Whether an exception comes from the database or the way to it, and not from a bug.</summary>

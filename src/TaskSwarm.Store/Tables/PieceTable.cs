@@ -117,11 +117,9 @@ internal sealed record PieceKey(byte[] Id, int Number)
     public bool IsNamedBy(byte[] row) => row.AsSpan().IndexOf(Id) >= 0;
 }
 
-/// <summary>What a row holds instead of a value that is stored in pieces.</summary>
+/// <summary>What a row holds instead of a value that is stored in pieces. The checksum is of the pieces as stored, in
+/// order. The id is random, so that a value which is written again does not touch the stored one.</summary>
 /// <remarks>Layout: <see cref="Mark"/>, the count (4, little endian), the checksum (16), the id (16).</remarks>
-/// <param name="Count">Number of pieces.</param>
-/// <param name="Sum">Checksum of the pieces as stored, in order.</param>
-/// <param name="Id">Random, so that a value which is written again does not touch the stored one.</param>
 internal sealed record PieceList(int Count, byte[] Sum, byte[] Id)
 {
     public const string Purpose = "pieces-1";

@@ -200,8 +200,7 @@ internal sealed class CommitLoop
             : throw await RunTable.LossAsync(session, Id);
     }
 
-    /// <summary>Releases the run if the database allows it.</summary>
-    /// <returns>The error for the writer.</returns>
+    /// <summary>Releases the run if the database allows it, and returns the error for the writer.</summary>
     private async Task<StoreException> GiveUpAsync(Exception cause)
     {
         StoreException failure = _database.Translate(cause, _run.During);

@@ -104,19 +104,15 @@ public sealed class Stock : Agent
     }
 }
 
-/// <summary>Asks a stock to change its level.</summary>
-/// <param name="Ticket">Numbers the sender's requests, from 1.</param>
-/// <param name="Change">Positive to put, negative to take.</param>
-/// <param name="Item">What is put into a store.</param>
+/// <summary>Asks a stock to change its level: positive to put, negative to take; a store is given the item. Tickets
+/// number the sender's requests, from 1.</summary>
 internal sealed record StockRequest(long Ticket, double Change, IMessage? Item = null) : IMessage
 {
     /// <summary>The ticket of a request for which nobody waits.</summary>
     public const long Unanswered = 0;
 }
 
-/// <summary>A request is served.</summary>
-/// <param name="Ticket">That of the request.</param>
-/// <param name="Item">What was taken from a store.</param>
+/// <summary>The request with this ticket is served; the item is what was taken from a store.</summary>
 internal sealed record StockAnswer(long Ticket, IMessage? Item) : IMessage;
 
 /// <summary>Adds to a swarm what processes share.</summary>

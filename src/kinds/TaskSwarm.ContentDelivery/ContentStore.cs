@@ -76,12 +76,9 @@ internal sealed class ContentStore(ImmutableArray<int> sizes, long storage)
 /// </remarks>
 internal sealed record CacheBid(int Content, double Saving, IReadOnlyList<int> Victims)
 {
-    /// <summary>
-    /// The best positive bid over the lots; null if there is none. Ties go to the lower content number.
-    /// </summary>
-    /// <param name="store">The target contents of the cache.</param>
-    /// <param name="lots">The contents on offer.</param>
-    /// <param name="valueOf">Value of storing a content: waiting time saved per second, s.</param>
+    /// <summary>The best positive bid over the lots; null if there is none. Ties go to the lower content number. The
+    /// store has the cache's target contents. A content's value is the waiting time that it saves per second,
+    /// s.</summary>
     public static CacheBid? Best(ContentStore store, IEnumerable<int> lots, Func<int, double> valueOf)
     {
         (int Content, double Value)[] wanted = [.. InOrderOfLoss(store, valueOf)];

@@ -17,9 +17,8 @@ internal sealed record ContentSent(int Content, int Bytes) : IDataMessage
 /// <summary>Negative answer: the neighbour does not hold the requested content.</summary>
 internal sealed record ContentMissing(int Content) : IMessage;
 
-/// <summary>The directory of a cache, sent on every change.</summary>
-/// <param name="Version">Increases with every change; older versions are ignored.</param>
-/// <param name="Contents">The stored contents, in ascending order.</param>
+/// <summary>The contents of a cache, ascending, sent on every change with a higher version; older versions are
+/// ignored.</summary>
 internal sealed record HoldingsChanged(long Version, ImmutableArray<int> Contents) : IMessage
 {
     public int SizeBytes => DeliveryPlan.HeaderBytes + (sizeof(int) * Contents.Length);
@@ -55,7 +54,6 @@ internal sealed record AwardSettled(int Content) : IMessage;
 /// <summary>Timer of a cache: next client request.</summary>
 internal sealed record ClientTimer : IMessage;
 
-/// <summary>Timer of a cache: report due.</summary>
 internal sealed record HeartbeatTimer : IMessage;
 
 /// <summary>Timer of the origin: auction due.</summary>

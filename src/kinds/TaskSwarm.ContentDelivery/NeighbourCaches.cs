@@ -30,9 +30,8 @@ internal sealed class NeighbourCaches
     /// <summary>The summary of a neighbour; null if the cache is not one.</summary>
     public CacheSummary? Find(int cache) => _known.GetValueOrDefault(cache);
 
-    /// <summary>The sources of a content, the origin always last.</summary>
-    /// <param name="content">The content.</param>
-    /// <param name="withAwards">Whether to include caches that won it in the current auction.</param>
+    /// <summary>The sources of a content, the origin always last. <paramref name="withAwards"/> includes caches that
+    /// won it in the current auction.</summary>
     public List<int> SourcesOf(int content, bool withAwards) =>
     [
         .. _plan.Graph.Neighbours(_self).Where(

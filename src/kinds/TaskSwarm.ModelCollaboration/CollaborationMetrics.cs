@@ -14,13 +14,9 @@ internal sealed class LearningCurve
         _rounds.Add(judged);
     }
 
-    /// <summary>
-    /// The round in which a target was reached, as in McMahan et al. (2017, section 3): the curve is made monotone by
-    /// the best accuracy so far, and the crossing is interpolated between two rounds.
-    /// </summary>
-    /// <param name="rounds">The rounds, in order.</param>
-    /// <param name="target">Accuracy, 0 to 1.</param>
-    /// <returns>Rounds, with a fraction; null if the target was not reached.</returns>
+    /// <summary>The round in which a target was reached, as in McMahan et al. (2017, section 3): the curve is made
+    /// monotone by the best accuracy so far, and the crossing is interpolated between two rounds. The rounds must be in
+    /// order. Null if the target, an accuracy from 0 to 1, was not reached.</summary>
     public static double? RoundsTo(IReadOnlyList<RoundJudged> rounds, double target)
     {
         (int Round, double Accuracy)? before = null;
@@ -106,17 +102,14 @@ internal static class Disagreement
         [.. Enumerable.Range(0, models.First().Length).Select(direction => models.Average(m => m[direction]))];
 }
 
-/// <summary>Decides when round-based training ends: at the target accuracy, or after the last round. The server handles
-/// stagnating accuracy.</summary>
-/// <param name="target">The target accuracy, 0 to 1.</param>
-/// <param name="rounds">Maximum number of rounds.</param>
+/// <summary>Decides when round-based training ends: at the target accuracy (0 to 1), or after the last round. The
+/// server handles stagnating accuracy.</summary>
 internal sealed class EarlyStopping(double target, int rounds)
 {
     private double _best;
     private int _bestRound;
 
-    /// <summary>Finishes the run if the round was the last one needed.</summary>
-    /// <returns>Whether the run was finished.</returns>
+    /// <summary>Finishes the run, and returns true, if the round was the last one needed.</summary>
     public bool Finishes(AgentContext context, int round, double accuracy)
     {
         if (accuracy > _best)

@@ -10,13 +10,10 @@ internal readonly record struct LaplacianSpectrum(double Second, double Largest)
     private const int FewestSteps = 100;
     private const int MaxEdgeVisits = 200_000_000;
 
-    /// <summary>
-    /// Computes them by the Lanczos method (Golub and Van Loan, Matrix Computations, 4th ed., 10.1), in time linear in
-    /// the edges. They are exact but for rounding, except on paths and rings of thousands of vertices: there both lie
-    /// inside the spectrum, within 0.1% of its width.
-    /// </summary>
-    /// <param name="graph">A connected graph of at least two vertices.</param>
-    /// <param name="weightOf">The weight of an edge, above 0.</param>
+    /// <summary>Computes them by the Lanczos method (Golub and Van Loan, Matrix Computations, 4th ed., 10.1), in time
+    /// linear in the edges. They are exact but for rounding, except on paths and rings of thousands of vertices: there
+    /// both lie inside the spectrum, within 0.1% of its width. The graph must be connected, with at least two vertices
+    /// and weights above 0.</summary>
     public static LaplacianSpectrum Of(InteractionGraph graph, Func<int, int, double> weightOf)
     {
         (int A, int B, double Weight)[] edges = [.. graph.Edges.Select(e => (e.A, e.B, weightOf(e.A, e.B)))];

@@ -1,13 +1,9 @@
 namespace TaskSwarm.ModelCollaboration;
 
-/// <summary>
-/// Sends requests to the members of a server and gathers their answers until all have answered or the deadline passes;
-/// detects failures by missed heartbeats. A failure counts as recovered when the round continues without the member.
-/// Members are identified by their index in the list.
-/// </summary>
-/// <param name="members">The members, in ascending order.</param>
-/// <param name="heartbeat">Heartbeat interval; a member counts as failed when three are missing.</param>
-/// <param name="talkTime">Maximum delay of a heartbeat.</param>
+/// <summary>Sends requests to the members of a server and gathers their answers until all have answered or the deadline
+/// passes. A member counts as failed when three heartbeats are missing, each delayed by at most
+/// <paramref name="talkTime"/>, and the failure as recovered when the round continues without it. Members are
+/// identified by their index in the list, which is ascending.</summary>
 internal sealed class ScatterGather(IEnumerable<AgentId> members, SimDuration heartbeat, SimDuration talkTime)
 {
     private readonly PeerWatch _watch = new((heartbeat * 3) + talkTime);
@@ -30,9 +26,7 @@ internal sealed class ScatterGather(IEnumerable<AgentId> members, SimDuration he
     /// <summary>The index of a member; negative if the agent is not one.</summary>
     public int PlaceOf(AgentId agent) => Members.BinarySearch(agent);
 
-    /// <summary>Replaces the members, between two rounds.</summary>
-    /// <param name="now">Current time, which counts as the last heartbeat of new members.</param>
-    /// <param name="next">The members, in ascending order.</param>
+    /// <summary>Replaces the members (ascending) between two rounds. New ones count as heard from now.</summary>
     public void Change(SimTime now, IReadOnlyList<AgentId> next)
     {
         foreach (AgentId former in Members.Except(next))
@@ -97,8 +91,7 @@ internal sealed class ScatterGather(IEnumerable<AgentId> members, SimDuration he
         return ends;
     }
 
-    /// <summary>Detects failures, and ends the request at its deadline.</summary>
-    /// <returns>Whether it has ended now.</returns>
+    /// <summary>Detects failures, and ends the request at its deadline; true if it has ended now.</summary>
     public bool OnTimer(AgentContext context, IMessage tag)
     {
         if (tag is not FailureCheckTimer)

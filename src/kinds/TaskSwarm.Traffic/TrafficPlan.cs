@@ -93,10 +93,8 @@ internal sealed class AgentNumbers(int crossings, int vehicles)
     private int FirstVehicle(int crossing) => (int)((long)crossing * vehicles / crossings);
 }
 
-/// <summary>Something that goes wrong on the road or at a signal.</summary>
-/// <param name="Crossing">The crossing whose section is concerned.</param>
-/// <param name="From">The first second.</param>
-/// <param name="Until">The first second after it.</param>
+/// <summary>Something that goes wrong on a road or at the signal of a crossing's section. Times are seconds;
+/// <paramref name="Until"/> is the first one after it.</summary>
 internal abstract record Incident(int Crossing, int From, int Until)
 {
     /// <summary>Text that continues the name of the crossing.</summary>

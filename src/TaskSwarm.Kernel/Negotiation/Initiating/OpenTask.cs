@@ -25,7 +25,6 @@ internal sealed class OpenTask(TaskSpec task)
     /// <summary>Why no agent took it when it was put off last.</summary>
     public Reason PutOffFor { get; set; }
 
-    /// <summary>Deadline of the pending round.</summary>
     public SimTime ReplyBy { get; set; }
 
     /// <summary>The agents called in this round.</summary>

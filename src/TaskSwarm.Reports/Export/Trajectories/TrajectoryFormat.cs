@@ -4,10 +4,8 @@ using static System.FormattableString;
 
 namespace TaskSwarm.Reports.Export.Trajectories;
 
-/// <summary>A format in which trajectories are exported.</summary>
-/// <param name="Name">Its name on the command line.</param>
-/// <param name="Ending">What the name of each of its files ends in.</param>
-/// <param name="WriteAgent">Writes the file of one agent; null if one file holds all.</param>
+/// <summary>A format in which trajectories are exported, by its name on the command line. <paramref name="WriteAgent"/>
+/// is null if one file holds all agents.</summary>
 internal sealed record TrajectoryFormat(
     string Name, string Ending, Action<TrajectorySet, FlightPath, Stream>? WriteAgent)
 {

@@ -3,9 +3,8 @@ using System.Text.Json;
 namespace TaskSwarm.Reports.Export.Trajectories;
 
 /// <summary>Writes the trajectory of one agent as a <c>.plan</c> of QGroundControl, for a multicopter: takeoff,
-/// waypoints with their speeds and waits, a landing if it landed, and the fence.</summary>
-/// <param name="map">Where on the Earth it flies.</param>
-/// <param name="fastest">The greatest speed flown, m/s. A plan that is behind does not catch up any faster.</param>
+/// waypoints with their speeds and waits, a landing if it landed, and the fence. A plan that is behind catches up no
+/// faster than the greatest speed flown, <paramref name="fastest"/>, m/s.</summary>
 internal sealed class TrajectoryPlan(MapProjection map, double fastest)
 {
     // Numbers of MAVLink's MAV_CMD.

@@ -16,11 +16,8 @@ internal enum SuccessionRule
 internal static class RolePlan
 {
     /// <summary>The role of each leader that is succeeded: by the declared standbys, the other leaders, the members of
-    /// its squad, and then anybody.</summary>
-    /// <param name="agents">The agents, with their squads.</param>
-    /// <param name="common">The scenario's fields.</param>
-    /// <param name="roster">Finds the standbys, and reports unknown names.</param>
-    /// <param name="timeout">How long a holder is missed before it is succeeded.</param>
+    /// its squad, and then anybody. A holder is succeeded once it has been missed for the timeout. Unknown standbys are
+    /// reported.</summary>
     public static IReadOnlyDictionary<AgentId, Role> Of(
         IReadOnlyList<AgentBlueprint> agents, CommonSections common, Roster roster, SimDuration timeout)
     {

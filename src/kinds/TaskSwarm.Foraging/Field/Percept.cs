@@ -36,8 +36,7 @@ internal readonly record struct Percept(ulong First, ulong Second, ulong Third, 
         };
     }
 
-    /// <summary>Writes row, column and level of each piece.</summary>
-    /// <param name="to">Three numbers for each piece to write.</param>
+    /// <summary>Writes three numbers for each piece: row, column and level.</summary>
     public void CopyTo(Span<float> to)
     {
         for (int place = 0; place < to.Length / 3; place++)

@@ -45,9 +45,8 @@ internal sealed class PlayerView(FieldRules rules)
         (Self.DistanceTo(load) == 1 ? Self.Level : 0) + Others.Where(o => o.DistanceTo(load) == 1).Sum(o => o.Level);
 
     /// <summary>The next action on a shortest way to a load, around other loads and players; beside it, to lift it as
-    /// soon as enough players are there.</summary>
-    /// <param name="load">A load in sight.</param>
-    /// <param name="random">Chooses among equally short ways, so that players who are in each other's way part.</param>
+    /// soon as enough players are there. The load must be in sight. Equally short ways are chosen at random, so that
+    /// players who are in each other's way part.</summary>
     public PlayerAction GoTo(Piece load, RandomStream random)
     {
         if (Self.DistanceTo(load) == 1)

@@ -66,7 +66,6 @@ internal sealed class DroneBody(FlightPlan plan)
         context.Publish(body);
     }
 
-    /// <summary>Fills the battery.</summary>
     public void Recharge()
     {
         _charged += plan.Model.Battery - State.EnergyJoules;

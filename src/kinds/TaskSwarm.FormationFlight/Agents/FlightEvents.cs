@@ -31,15 +31,13 @@ internal sealed record ObstacleHit(string Obstacle) : DomainEvent, INotableEvent
     EventNote? INotableEvent.Note => new($"hits {Obstacle}", IsFault: true);
 }
 
-/// <summary>A drone took over as leader of the formation.</summary>
-/// <param name="Term">Leadership term, from 1.</param>
+/// <summary>A drone took over as leader of the formation. Terms count from 1.</summary>
 internal sealed record LeadershipTaken(int Term) : DomainEvent, INotableEvent
 {
     EventNote? INotableEvent.Note => new("leads the formation");
 }
 
-/// <summary>A drone's battery is down to its reserve; it leaves the formation and lands.</summary>
-/// <param name="Energy">Energy left, J.</param>
+/// <summary>A drone is down to its reserve, with so many joules left; it leaves the formation and lands.</summary>
 internal sealed record DroneRetired(double Energy) : DomainEvent, INotableEvent
 {
     EventNote? INotableEvent.Note => new("has little energy left, and lands", IsFault: true);
@@ -99,8 +97,7 @@ internal sealed record DroneWithdrew(string Reason) : DomainEvent, INotableEvent
     EventNote? INotableEvent.Note => new($"leaves the mission: {Reason}", IsFault: true);
 }
 
-/// <summary>A drone has not heard the ground station for too long, and turns for home.</summary>
-/// <param name="Metres">Its distance from the station.</param>
+/// <summary>A drone this far from the ground station has not heard it for too long, and turns for home.</summary>
 internal sealed record LinkLost(double Metres) : DomainEvent, INotableEvent
 {
     EventNote? INotableEvent.Note =>
@@ -135,13 +132,11 @@ internal sealed record PathLeft : DomainEvent, INotableEvent
     EventNote? INotableEvent.Note => new("cannot follow its path", IsFault: true);
 }
 
-/// <summary>A drone has found a target of the search.</summary>
-/// <param name="Target">Its number, from 0.</param>
+/// <summary>A drone has found a target of the search. Targets count from 0.</summary>
 internal sealed record TargetFound(int Target) : DomainEvent, INotableEvent
 {
     EventNote? INotableEvent.Note => new(Invariant($"finds target {Target + 1}"));
 }
 
-/// <summary>A drone's light changed. Lights are dark at the start.</summary>
-/// <param name="Rgb">The colour from now on, 0xRRGGBB; 0 is dark.</param>
+/// <summary>A drone's light changed to a colour 0xRRGGBB; 0 is dark, as at the start.</summary>
 internal sealed record LightChanged(int Rgb) : DomainEvent, ILightEvent;

@@ -23,9 +23,8 @@ internal sealed record MissionState(
     public int SizeBytes => 64 + (2 * Holders.Length);
 }
 
-/// <summary>A change of formation in which every drone has flown the same share of its way at each instant.</summary>
-/// <param name="From">When it begins.</param>
-/// <param name="Longest">The motion of the drone with the longest way.</param>
+/// <summary>A change of formation in which every drone has flown the same share of its way at each instant. The profile
+/// is that of the drone with the longest way.</summary>
 internal readonly record struct Transit(SimTime From, SpeedProfile Longest);
 
 /// <summary>The leader's beacon.</summary>

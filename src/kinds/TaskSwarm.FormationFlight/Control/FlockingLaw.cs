@@ -132,9 +132,8 @@ internal sealed record ArenaSize(
         map: Shape.Fields<ArenaSize>());
 }
 
-/// <summary>A square of ground, aligned with the axes, that a flock must not leave.</summary>
-/// <param name="Centre">Centre, m.</param>
-/// <param name="Side">Side length, m (> 0).</param>
+/// <summary>A square of ground, aligned with the axes, that a flock must not leave. Centre and side (> 0) are in
+/// metres.</summary>
 internal sealed record Arena(Vec3 Centre, double Side)
 {
     /// <summary>Inward normal of each wall and the distance to it, m; zero at or beyond the wall.</summary>

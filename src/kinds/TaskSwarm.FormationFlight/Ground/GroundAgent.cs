@@ -5,12 +5,10 @@ namespace TaskSwarm.FormationFlight.Ground;
 /// <summary>How the ground station runs one sort of leg.</summary>
 internal interface ILegControl
 {
-    /// <summary>Prepares a leg.</summary>
-    /// <returns>Its first tasks.</returns>
+    /// <summary>Prepares a leg, and returns its first tasks.</summary>
     IReadOnlyList<TaskSpec> Begin(AgentContext context, MissionLeg leg);
 
-    /// <summary>Takes the steps that are due.</summary>
-    /// <returns>Whether the leg is over.</returns>
+    /// <summary>Takes the steps that are due; true if the leg is over.</summary>
     bool Proceed(AgentContext context);
 
     IReadOnlyList<AgentId> ParticipantsFor(TaskSpec task);

@@ -131,9 +131,8 @@ internal sealed class FlightFile(string name, byte[] bytes, Action<string> note)
     /// <summary>The files with an ending, if this is an archive.</summary>
     public IReadOnlyList<FlightFile> Unzip(string ending) => IsZip ? Unzip(path => EndsIn(path, ending), MaxBytes) : [];
 
-    /// <summary>The files in a zip archive, without those that operating systems add, in the archive's order.</summary>
-    /// <param name="isWanted">Selects by the path in the archive.</param>
-    /// <param name="max">Most bytes of all of them, unpacked.</param>
+    /// <summary>The files in a zip archive, without those that operating systems add, in the archive's order. They are
+    /// selected by path, and may unpack to <paramref name="max"/> bytes in all.</summary>
     public IReadOnlyList<FlightFile> Unzip(Func<string, bool> isWanted, int max)
     {
         try

@@ -157,10 +157,7 @@ internal sealed class Airspace(
     public IEnumerable<Hazard> Blocking(Vec3 from, Vec3 to) => Hazards.Where(hazard => hazard.Blocks(from, to));
 
     /// <summary>The ground below a place, or if there is no room to land, the nearest on rings around it that has.
-    /// </summary>
-    /// <param name="above">The place.</param>
-    /// <param name="isTaken">Whether a spot is of no use for another reason.</param>
-    /// <param name="firstAngle">The direction that is tried first, rad.</param>
+    /// <paramref name="isTaken"/> rules out further spots; <paramref name="firstAngle"/> is tried first, rad.</summary>
     public Vec3 LandingSpot(Vec3 above, Predicate<Vec3>? isTaken = null, double firstAngle = 0)
     {
         const int Directions = 16;

@@ -63,7 +63,6 @@ internal sealed class BatteryKeeper(FlightPlan plan, int number)
             new UnmetConstraint(Obstacle.Range, "could not fly it and get to a pad"));
     }
 
-    /// <summary>Follows the mission again.</summary>
     public void Resume() => (_pad, _bid, _award, _wanted, _landed) = (null, null, null, null, SimTime.Never);
 
     /// <summary>Goes for a fresh battery, with which it could come back here.</summary>

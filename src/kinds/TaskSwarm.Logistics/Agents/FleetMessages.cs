@@ -1,9 +1,7 @@
 namespace TaskSwarm.Logistics.Agents;
 
-/// <summary>A load aboard a vehicle.</summary>
-/// <param name="Request">The number of its request.</param>
-/// <param name="Attempt">The number of the award under which the vehicle has it. If two vehicles report the same load,
-/// the one with the later award has it, since it picked the load up from the other.</param>
+/// <summary>A load aboard a vehicle, with the number of its award. If two vehicles report the same load, the one with
+/// the later award has it, since it picked the load up from the other.</summary>
 internal readonly record struct LoadAboard(int Request, int Attempt);
 
 /// <summary>A vehicle's position and loads, sent at pickups and deliveries and periodically.</summary>

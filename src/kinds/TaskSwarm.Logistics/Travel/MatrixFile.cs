@@ -1,7 +1,6 @@
 namespace TaskSwarm.Logistics.Travel;
 
-/// <summary>The content of a file of travel times.</summary>
-/// <param name="Profiles">Its matrices, all with the same rows.</param>
+/// <summary>The matrices in a file of travel times, all with the same rows.</summary>
 internal sealed record MatrixFile(TravelMatrix[] Profiles)
 {
     /// <summary>The name of each row; empty if the file has none.</summary>

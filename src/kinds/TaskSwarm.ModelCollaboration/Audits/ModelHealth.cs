@@ -32,8 +32,7 @@ internal sealed class ModelHealth(ModelPlan plan, double rate)
             or ModelJudged { Loss: < 0 } or UpdateRefused { IsLate: false };
     }
 
-    /// <summary>What is wrong and its likely cure; null if nothing is.</summary>
-    /// <param name="accuracy">That of the result; null without one.</param>
+    /// <summary>What is wrong and its likely cure; null if nothing is. Accuracy is null without a result.</summary>
     public string? Judge(double? accuracy)
     {
         string? guessing = accuracy is double reached ? TrainingAdvice.AsGuessing(reached, plan.Testing) : null;

@@ -14,9 +14,7 @@ internal sealed record LinksChanged(int Step, int Neighbours) : DomainEvent, INo
 }
 
 /// <summary>Reads a consensus run: the convergence rate against the prediction from the graph's Laplacian, and accuracy
-/// before and after.</summary>
-/// <param name="plan">The collaboration.</param>
-/// <param name="step">Step size towards each neighbour's model.</param>
+/// before and after. <paramref name="step"/> is the step size towards each neighbour's model.</summary>
 internal sealed class ConsensusLog(PeerPlan plan, double step) : IRunReader, IPlotSource
 {
     private const double FitFrom = 0.9;

@@ -140,8 +140,7 @@ internal sealed record SharedModel(int Step, ImmutableArray<float> Parameters) :
     public int SizeBytes => 64 + (sizeof(float) * Parameters.Length);
 }
 
-/// <summary>Timer of a member: consensus step due.</summary>
-/// <param name="Step">Number of steps before.</param>
+/// <summary>Timer of a member: a consensus step is due, after so many earlier ones.</summary>
 internal sealed record StepTimer(int Step) : IMessage;
 
 /// <summary>Computes a consensus step, in double precision.</summary>

@@ -23,8 +23,7 @@ internal sealed class RecordStore(SharingPlan plan, int number)
     /// <summary>The images of all records, by origin.</summary>
     public int[] Images() => [.. _held.SelectMany(images => images)];
 
-    /// <summary>Adds the member's next own records.</summary>
-    /// <returns>Number of records added.</returns>
+    /// <summary>Adds the member's next own records, and returns how many.</summary>
     public int Collect(int count)
     {
         int[] all = plan.Shards[number];
@@ -38,10 +37,8 @@ internal sealed class RecordStore(SharingPlan plan, int number)
     public ImmutableArray<int> Counts() =>
         [.. _held.Select((images, origin) => _refused.Contains(origin) ? -1 : images.Count)];
 
-    /// <summary>The delta that another member lacks.</summary>
-    /// <param name="counts">Its version vector; -1: refuses the origin's records.</param>
-    /// <param name="max">Maximum number of records.</param>
-    /// <param name="hasMore">Whether the delta exceeds that maximum.</param>
+    /// <summary>The delta that another member lacks, up to <paramref name="max"/> records. <paramref name="counts"/> is
+    /// its version vector, where -1 refuses an origin's records.</summary>
     public ImmutableArray<RecordRun> Beyond(ImmutableArray<int> counts, int max, out bool hasMore)
     {
         ImmutableArray<RecordRun>.Builder runs = ImmutableArray.CreateBuilder<RecordRun>();

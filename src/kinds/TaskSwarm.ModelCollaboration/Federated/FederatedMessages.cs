@@ -100,9 +100,8 @@ internal sealed record InputWanted(int Round, IReadOnlyList<DealtShares> Shares)
     public int SizeBytes => 40 + (SharesDealt.PairBytes * Shares.Count);
 }
 
-/// <summary>A member's masked model, weighted by its number of images (round 2 of the paper).</summary>
-/// <param name="Round">The round, from 1.</param>
-/// <param name="Vector">Numbers modulo 2^64, the last one being the number of images.</param>
+/// <summary>A member's masked model, weighted by its number of images (round 2 of the paper). The vector is modulo 2^64
+/// and ends with the number of images. Rounds count from 1.</summary>
 internal sealed record MaskedInput(int Round, ImmutableArray<ulong> Vector) : IDataMessage
 {
     string? IDataMessage.Content => "masked model";

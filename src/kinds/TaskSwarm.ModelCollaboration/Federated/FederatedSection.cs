@@ -162,7 +162,6 @@ internal sealed record SparsificationSection(
     double Top) : LossyCompression(Top: Top);
 
 /// <summary>A field with an aggregation rule: a word, or a map for a rule with parameters.</summary>
-/// <param name="description">One sentence for users.</param>
 internal sealed class AggregationAttribute(string description) : FieldAttribute(description)
 {
     protected internal override Shape? ShapeOf(Type type) => type != typeof(IAggregationRule) ? null : Shape.Form(
@@ -243,11 +242,8 @@ internal sealed record FederatedPlan : ModelPlan
     /// <summary>The initial server of a member: the cloud, or the member's edge.</summary>
     public AgentId ServerOf(int member) => Edges.Count == 0 ? Server : Edges[member % Edges.Count];
 
-    /// <summary>
-    /// The members of an edge, in ascending order. Those of failed edges are distributed round-robin.
-    /// </summary>
-    /// <param name="edge">Number of the edge, from 0.</param>
-    /// <param name="lost">The failed edges, in ascending order.</param>
+    /// <summary>The members of an edge (from 0), ascending. Those of the failed edges, given in ascending order, are
+    /// distributed round-robin.</summary>
     public IReadOnlyList<AgentId> MembersOf(int edge, IReadOnlyList<int> lost)
     {
         int[] left = [.. Enumerable.Range(0, Edges.Count).Except(lost)];

@@ -103,8 +103,7 @@ internal sealed class Combiner(ModelPlan plan, FusionSection options, SimDuratio
         _members.Ask(context, present, _ => request, deadline);
     }
 
-    /// <summary>Fuses the received predictions.</summary>
-    /// <returns>Number of floating-point operations.</returns>
+    /// <summary>Fuses the received predictions, and returns the number of floating-point operations.</summary>
     private double Fuse(AgentContext context)
     {
         int classes = plan.Shape.Classes;

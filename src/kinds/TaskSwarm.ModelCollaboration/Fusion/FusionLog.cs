@@ -17,9 +17,7 @@ internal sealed record OpinionsFused(
         $"combines {Members} opinions in round {Round}: {Accuracy:0.0%} are right"));
 }
 
-/// <summary>Accuracy stagnated, so the next rule is tried.</summary>
-/// <param name="Round">The last round before the change.</param>
-/// <param name="Form">The new rule, a <see cref="FusionForm"/>.</param>
+/// <summary>Accuracy stagnated, so another <see cref="FusionForm"/> is tried after this round.</summary>
 internal sealed record FusionRuleChanged(int Round, int Form) : DomainEvent, INotableEvent
 {
     EventNote? INotableEvent.Note => new($"tries the next rule: {(FusionForm)Form}");

@@ -124,8 +124,7 @@ internal sealed class GossipLog(PeerPlan plan) : IRunReader, IPlotSource
 internal static class GossipTheory
 {
     /// <summary>The second largest eigenvalue of E[W]: upper bound on the reduction factor of the mean square
-    /// disagreement per exchange.</summary>
-    /// <param name="graph">A connected graph of at least two vertices.</param>
+    /// disagreement per exchange. The graph must be connected, with at least two vertices.</summary>
     public static double FactorOf(InteractionGraph graph) =>
         1 - LaplacianSpectrum.Of(graph, (a, b) => WeightOf(graph, a, b)).Second;
 

@@ -13,10 +13,8 @@ internal sealed record ExchangeAsked(SimTime Exchange, SimTime Incarnation, Immu
     public int SizeBytes => 72 + (sizeof(float) * Parameters.Length);
 }
 
-/// <summary>The neighbour's answer.</summary>
-/// <param name="Exchange">The exchange.</param>
-/// <param name="Incarnation">Time of the sender's last start.</param>
-/// <param name="Mean">The mean, to which it has moved; empty if it was busy and did not move.</param>
+/// <summary>The neighbour's answer, with the time of its last start and the mean to which it has moved; empty if it was
+/// busy and did not move.</summary>
 internal sealed record ExchangeAnswered(SimTime Exchange, SimTime Incarnation, ImmutableArray<float> Mean)
     : IDataMessage
 {
@@ -25,7 +23,6 @@ internal sealed record ExchangeAnswered(SimTime Exchange, SimTime Incarnation, I
     public int SizeBytes => 72 + (sizeof(float) * Mean.Length);
 }
 
-/// <summary>Timer of a member: exchange due.</summary>
 internal sealed record ExchangeTimer : IMessage;
 
 /// <summary>Projections of a member's model (<see cref="PeerPlan.Project"/>) that did not result from an exchange:

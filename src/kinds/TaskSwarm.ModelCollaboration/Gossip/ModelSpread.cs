@@ -5,7 +5,6 @@ namespace TaskSwarm.ModelCollaboration.Gossip;
 /// </summary>
 /// <remarks>The sums are computed anew when as many models have changed as there are, or when the disagreement has
 /// halved: rounding errors of earlier, larger sums would otherwise swamp it.</remarks>
-/// <param name="graph">Who gossips with whom.</param>
 internal sealed class ModelSpread(InteractionGraph graph)
 {
     private readonly double[][] _models = [.. Enumerable.Repeat(Array.Empty<double>(), graph.Count)];

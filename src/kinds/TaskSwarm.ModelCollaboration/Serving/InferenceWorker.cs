@@ -162,9 +162,8 @@ internal sealed class InferenceWorker : IParticipantHost
         }
     }
 
-    /// <summary>The reported predictions: a poisoning member shifts the classes or adds noise.</summary>
-    /// <param name="context">The agent's context.</param>
-    /// <param name="outputs">The probability of each class, image by image.</param>
+    /// <summary>The reported probability of each class, image by image: a poisoning member shifts the classes or adds
+    /// noise.</summary>
     public float[] Said(AgentContext context, float[] outputs)
     {
         if (Traits.Poison is not { } poison)

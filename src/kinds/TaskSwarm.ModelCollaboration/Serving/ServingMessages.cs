@@ -6,9 +6,7 @@ internal sealed record ClassPosterior(ImmutableArray<float> Probabilities) : IMe
     public int SizeBytes => sizeof(float) * Probabilities.Length;
 }
 
-/// <summary>The image to classify, sent with the award.</summary>
-/// <param name="Image">Index of the test image; the message represents its pixels.</param>
-/// <param name="Bytes">Size of the image, bytes.</param>
+/// <summary>The index of the test image to classify, sent with the award; it stands for the pixels.</summary>
 internal sealed record InferenceInput(int Image, int Bytes) : IMessage
 {
     public int SizeBytes => Bytes;

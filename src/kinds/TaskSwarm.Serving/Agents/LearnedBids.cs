@@ -56,8 +56,7 @@ internal sealed class LearnedBids(ServingPlan plan, InstancePlan self) : IStrate
         }
     }
 
-    /// <summary>Handles a timer if it is the end of an episode.</summary>
-    /// <returns>Whether it was.</returns>
+    /// <summary>Handles a timer if it is the end of an episode; else false.</summary>
     public bool OnTimer(AgentContext context, IMessage tag)
     {
         if (tag is EpisodeTag)
@@ -68,8 +67,7 @@ internal sealed class LearnedBids(ServingPlan plan, InstancePlan self) : IStrate
         return tag is EpisodeTag;
     }
 
-    /// <summary>Handles a message if it is about learning.</summary>
-    /// <returns>Whether it was.</returns>
+    /// <summary>Handles a message if it is about learning; else false.</summary>
     public bool OnMessage(AgentContext context, IMessage message)
     {
         if (message is AnswerWasLate && IsLearning)

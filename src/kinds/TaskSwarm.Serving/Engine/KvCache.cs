@@ -1,8 +1,7 @@
 namespace TaskSwarm.Serving.Engine;
 
-/// <summary>A segment of a prompt; requests with equal first segments share a prefix.</summary>
-/// <param name="Id">Equal for equal segments after an equal prefix.</param>
-/// <param name="Tokens">Its length.</param>
+/// <summary>A segment of a prompt; requests with equal first segments share a prefix. Equal segments after an equal
+/// prefix have equal ids.</summary>
 internal readonly record struct PrefixSegment(long Id, int Tokens);
 
 /// <summary>
@@ -78,10 +77,8 @@ internal sealed class KvCache(int blocks)
     public static int Lacking(Sequence sequence, int tokens) =>
         Math.Max(0, BlocksFor(tokens) - (sequence.SharedTokens / BlockTokens) - sequence.Blocks);
 
-    /// <summary>Makes the computed segments of a prompt available to other sequences.</summary>
-    /// <param name="sequence">A sequence whose prompt is computed.</param>
-    /// <param name="isFinished">Whether its output is complete too, which belongs to the last segment of a
-    /// conversation.</param>
+    /// <summary>Makes the computed segments of a prompt available to other sequences. If the sequence is finished, its
+    /// output belongs to the last segment of a conversation.</summary>
     public void Share(Sequence sequence, bool isFinished)
     {
         Request request = sequence.Request;

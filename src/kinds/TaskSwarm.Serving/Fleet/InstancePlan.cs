@@ -34,11 +34,8 @@ internal sealed record InstancePlan(
     }
 }
 
-/// <summary>The load of an engine.</summary>
-/// <param name="Running">Sequences that run.</param>
-/// <param name="Waiting">Requests that wait.</param>
-/// <param name="Tokens">Tokens of all their contexts.</param>
-/// <param name="PromptTokens">Tokens of their prompts that are still to be computed.</param>
+/// <summary>The sequences that an engine runs and the requests that wait, with the tokens of all their contexts and
+/// those of their prompts that are still to be computed.</summary>
 internal readonly record struct EngineLoad(int Running, int Waiting, long Tokens, long PromptTokens)
 {
     public EngineLoad With(int prompt) => new(Running, Waiting + 1, Tokens + prompt, PromptTokens + prompt);

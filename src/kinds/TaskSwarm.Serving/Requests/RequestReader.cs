@@ -2,13 +2,9 @@ using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.Serving.Requests;
 
-/// <summary>
-/// Reads the requests that a scenario takes from a trace. A small trace travels whole with the scenario, into the store
-/// and to other nodes; of a large one only these requests do.
-/// </summary>
-/// <param name="scenario">Provides the file; receives problems.</param>
-/// <param name="section">The trace.</param>
-/// <param name="longest">The longest context that an instance can hold, tokens.</param>
+/// <summary>Reads the requests that a scenario takes from a trace. A small trace travels whole with the scenario, into
+/// the store and to other nodes; of a large one only these requests do. <paramref name="longest"/> is the longest
+/// context that an instance can hold, tokens.</summary>
 internal sealed class RequestReader(ScenarioReading scenario, TraceSection section, int longest)
 {
     /// <summary>Most requests of a scenario: BurstGPT's longest file has 5.3 million.</summary>

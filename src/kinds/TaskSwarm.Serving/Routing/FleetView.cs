@@ -54,8 +54,7 @@ internal sealed class FleetView(ServingPlan plan, int router)
         NoteAward(now, new AgentId(favourite), request);
     }
 
-    /// <summary>Takes back what <see cref="NoteCall"/> has counted.</summary>
-    /// <returns>The favourite; -1 for none.</returns>
+    /// <summary>Takes back what <see cref="NoteCall"/> has counted; returns the favourite, -1 for none.</summary>
     public int EndCall(Request request)
     {
         if (!_favourites.Remove(request.Number, out int favourite))

@@ -45,7 +45,6 @@ internal sealed record PassedCar(
     public static PassedCar Of(Car car, int lane) => new(
         lane, car.Number, car.Leg, car.CameBy, car.Metres, car.Speed, car.SpeedFactor, car.Log, car.Route);
 
-    /// <summary>The vehicle on its new lane.</summary>
     public Car ToCar(VehicleType type, int second) => new()
     {
         Number = Vehicle,
@@ -110,8 +109,7 @@ internal sealed record PlatoonAnnounced(ImmutableArray<GreenBid> Bids) : IMessag
 /// <summary>The controller of a signal wants to show a phase.</summary>
 internal readonly record struct PhaseOrder(int Phase) : IMessage;
 
-/// <summary>The present travel times of roads, for the traffic information.</summary>
-/// <param name="Seconds">By the numbers of the roads, s.</param>
+/// <summary>The present travel times by the numbers of the roads, for the traffic information.</summary>
 internal sealed record TimesMeasured(IReadOnlyList<KeyValuePair<int, double>> Seconds) : IMessage;
 
 internal sealed record TimesAsked : IMessage
@@ -119,15 +117,12 @@ internal sealed record TimesAsked : IMessage
     public static readonly TimesAsked Instance = new();
 }
 
-/// <summary>The traffic information.</summary>
-/// <param name="Seconds">The present travel time of each road, s.</param>
-/// <param name="Booked">The bookings, in the order of the roads; empty if nobody books.</param>
+/// <summary>The traffic information: present travel times and bookings, in the order of the roads. Bookings are empty
+/// if nobody books.</summary>
 internal sealed record TimesTold(ImmutableArray<double> Seconds, ImmutableArray<RoadBookings> Booked) : IMessage;
 
-/// <summary>A driver will come to a road that leads to a crossing, or no longer.</summary>
-/// <param name="Road">Number of the road.</param>
-/// <param name="Minute">The minute of the run in which the vehicle comes.</param>
-/// <param name="Change">1 for a booking, -1 for its end.</param>
+/// <summary>A driver will come to a road that leads to a crossing in a minute of the run (a change of 1), or no longer
+/// (-1).</summary>
 internal readonly record struct RoadBooked(int Road, int Minute, int Change) : IMessage;
 
 /// <summary>How many vehicles have booked a road, for each minute from the <paramref name="First"/>.</summary>

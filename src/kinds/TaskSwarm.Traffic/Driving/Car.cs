@@ -46,7 +46,6 @@ internal sealed class Car
     /// <summary>Whether it has stopped on its present lane.</summary>
     public bool HasStopped { get; set; }
 
-    /// <summary>What it has gone through so far.</summary>
     public TripLog Log { get; set; }
 
     /// <summary>State after the present second, computed from that before it of all vehicles.</summary>
@@ -83,9 +82,7 @@ internal sealed class Car
 /// <param name="GivesWayTo">The vehicle to which it gives way.</param>
 internal readonly record struct NextState(int Place, double Metres, double Speed, Car? GivesWayTo);
 
-/// <summary>The beginning of a drive.</summary>
-/// <param name="Metres">Distance from the start of the lane, m.</param>
-/// <param name="Second">The second of the run.</param>
+/// <summary>Where a drive begins, from the start of the lane, and in which second of the run.</summary>
 internal readonly record struct DriveStart(double Metres, int Second);
 
 /// <summary>What a vehicle went through.</summary>
@@ -95,9 +92,7 @@ internal readonly record struct TripLog(int Stops, int StoppedSeconds)
     /// line.</summary>
     public const double Stopped = 1;
 
-    /// <summary>The log after another second.</summary>
-    /// <param name="before">The vehicle's speed at the start of the second, m/s.</param>
-    /// <param name="after">Its speed at the end, m/s.</param>
+    /// <summary>The log after another second, from the speeds at its start and end, m/s.</summary>
     public TripLog Add(double before, double after) => new(
         Stops + (before >= Stopped && after < Stopped ? 1 : 0), StoppedSeconds + (after < Stopped ? 1 : 0));
 }

@@ -53,9 +53,7 @@ internal sealed record VehicleType(
                 WithoutCollision(speed, leader, stop, gap - Gap, _usualBraking)));
     }
 
-    /// <summary>The speed after a second on the way to a stop, m/s.</summary>
-    /// <param name="speed">Speed now.</param>
-    /// <param name="distance">Distance of the place where it stops, m.</param>
+    /// <summary>The speed, m/s, after a second on the way to a stop at a distance in metres.</summary>
     public double Stop(double speed, double distance)
     {
         double faster = speed + _usualAcceleration;
@@ -90,12 +88,9 @@ internal sealed record VehicleType(
             : (int)Math.Ceiling((limit - speed) / _usualAcceleration) + (int)Math.Ceiling((distance - way) / limit);
     }
 
-    /// <summary>
-    /// Carbon dioxide of a petrol engine in a second, g: what it needs when idle, and in proportion to the energy at
-    /// the wheels (Biggs and Akçelik 1986).
-    /// </summary>
-    /// <param name="before">Speed at the start of the second, m/s.</param>
-    /// <param name="after">Speed at the end, m/s.</param>
+    /// <summary>Carbon dioxide of a petrol engine in a second, g: what it needs when idle, and in proportion to the
+    /// energy at the wheels (Biggs and Akçelik 1986). The speeds are those at the second's start and end,
+    /// m/s.</summary>
     public double CarbonDioxide(double before, double after)
     {
         const double idle = 0.375; // ml/s

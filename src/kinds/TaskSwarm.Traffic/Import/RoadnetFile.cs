@@ -160,7 +160,5 @@ internal sealed record RoadLink(RoadnetRoad From, RoadnetRoad To, Turn Turn, int
     public bool IsWayBack => From.From == To.To;
 }
 
-/// <summary>A phase of a signal.</summary>
-/// <param name="Seconds">How long it lasts; 0 if the file has no time.</param>
-/// <param name="Green">What it lets through.</param>
+/// <summary>A phase of a signal; it lasts 0 seconds if the file has no time.</summary>
 internal sealed record LightPhase(double Seconds, RoadLink[] Green);

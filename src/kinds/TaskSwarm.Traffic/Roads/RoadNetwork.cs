@@ -69,9 +69,7 @@ internal sealed class Road(int number, string name, Junction from, Junction to, 
     /// <summary>Direction in which vehicles reach the second junction.</summary>
     public Vec3 EndHeading => (_line[^1] - _line[^2]).Normalized();
 
-    /// <summary>The middle of a lane.</summary>
-    /// <param name="lane">The lane, from the left.</param>
-    /// <param name="metres">Distance from the beginning of the lane.</param>
+    /// <summary>The middle of a lane, counted from the left, so many metres from its beginning.</summary>
     public Vec3 PlaceOn(double lane, double metres)
     {
         (Vec3 at, Vec3 heading) = Polyline.At(_line, From.Width + metres);
@@ -127,8 +125,7 @@ internal sealed record TurnMovement(int Number, Road From, Road To, Turn Turn)
         [.. Enumerable.Range(0, From.Lanes.Count).Where(lane => Turn.IsServedBy(From.Lanes[lane]))];
 }
 
-/// <summary>Movements that have green at the same time.</summary>
-/// <param name="IsGreen">For each movement of the crossing.</param>
+/// <summary>Which of a crossing's movements have green at the same time.</summary>
 internal sealed record SignalPhase(ImmutableArray<bool> IsGreen);
 
 internal static class Polyline

@@ -188,7 +188,6 @@ internal sealed class Drivable(int index, double length, double limit)
     /// <summary>Numbers of the roads that a path's last lane serves.</summary>
     public ImmutableArray<int> Onwards { get; init; } = [];
 
-    /// <summary>The line of a path.</summary>
     public Vec3[] Line { get; init; } = [];
 
     /// <summary>Indices of the paths that begin at a lane.</summary>

@@ -19,8 +19,7 @@ internal sealed record RoadDriven(TaskId Trip, string Road, bool IsHalt, Movemen
 
 internal sealed record VehicleArrived(SimDuration Travel, SimDuration Delay, TripLog Log) : DomainEvent;
 
-/// <summary>A vehicle has paid for green.</summary>
-/// <param name="Amount">The price; a car bids 1.</param>
+/// <summary>A vehicle has paid for green; a car bids 1.</summary>
 internal sealed record GreenPaid(double Amount) : DomainEvent, INotableEvent
 {
     EventNote? INotableEvent.Note => new(Invariant($"pays {Amount:0.##} for green"));
@@ -32,8 +31,7 @@ internal sealed record RouteChanged(SimDuration Saved) : DomainEvent, INotableEv
     EventNote? INotableEvent.Note => new($"takes another way, to save {Saved}");
 }
 
-/// <summary>A signal shows another phase.</summary>
-/// <param name="Phase">The phase; -1 for yellow.</param>
+/// <summary>A signal shows another phase; -1 for yellow.</summary>
 internal sealed record PhaseShown(int Phase) : DomainEvent;
 
 /// <summary>A signal runs its fixed program because its controller is silent, or no longer does.</summary>
@@ -49,9 +47,7 @@ internal sealed record IncidentNoted(string What, bool IsOver) : DomainEvent, IN
     EventNote? INotableEvent.Note => new(IsOver ? What + " no longer" : What, IsFault: !IsOver);
 }
 
-/// <summary>The traffic on some roads since the last count.</summary>
-/// <param name="Roads">The roads on which there were vehicles.</param>
-/// <param name="Carbon">Carbon dioxide, g.</param>
+/// <summary>The traffic since the last count, on the roads that had any; carbon dioxide in grams.</summary>
 internal sealed record TrafficCounted(IReadOnlyList<RoadCount> Roads, double Carbon) : DomainEvent;
 
 /// <summary>The traffic on a road, summed over seconds. Spilled lanes are those whose queue reached back to the

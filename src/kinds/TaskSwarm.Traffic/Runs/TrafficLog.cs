@@ -152,10 +152,8 @@ internal sealed class TrafficLog(TrafficPlan plan, string name) : IRunReader, IP
         }
     }
 
-    /// <summary>Counts of a road, one after another, in which its vehicles stood.</summary>
-    /// <param name="Since">The start of the first count, in seconds.</param>
-    /// <param name="Until">The end of the last one, in seconds.</param>
-    /// <param name="Vehicles">Vehicles on the road; 0 if they moved in the last count.</param>
+    /// <summary>Consecutive counts of a road in which its vehicles stood, from the start of the first to the end of the
+    /// last, in seconds. <paramref name="Vehicles"/> is 0 if they moved in the last count.</summary>
     private readonly record struct Standstill(int Since, int Until, int Vehicles)
     {
         public Standstill With(int second, in RoadCount road)

@@ -57,13 +57,8 @@ internal sealed class MaxPressure(SectionPlan section) : SignalControl(section)
     }
 }
 
-/// <summary>
-/// Actuated control: green lasts while vehicles follow each other closely, within bounds; phases that nobody waits for
-/// are left out.
-/// </summary>
-/// <param name="section">The crossing with its roads.</param>
-/// <param name="shortest">Least green, s.</param>
-/// <param name="longest">Greatest green while others wait, s.</param>
+/// <summary>Actuated control: green lasts while vehicles follow each other closely, within bounds; phases that nobody
+/// waits for are left out. The bounds are in seconds; the upper one holds only while others wait.</summary>
 internal sealed class Actuated(SectionPlan section, int shortest, int longest) : SignalControl(section)
 {
     /// <summary>A gap of more seconds ends the green.</summary>
