@@ -2,16 +2,11 @@ using System.CommandLine.Help;
 using System.CommandLine.Invocation;
 using System.CommandLine.Parsing;
 using System.Diagnostics.CodeAnalysis;
-using System.Reflection;
-using TaskSwarm.App.Clusters;
 using TaskSwarm.App.Comparisons;
 using TaskSwarm.App.Interface;
 using TaskSwarm.App.Learning;
 using TaskSwarm.App.Robustness;
-using TaskSwarm.App.Scenarios;
 using TaskSwarm.App.Viewing;
-using TaskSwarm.Hosting.Telemetry;
-using TaskSwarm.Web;
 
 namespace TaskSwarm.App;
 

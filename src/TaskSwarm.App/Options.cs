@@ -1,7 +1,6 @@
 using System.CommandLine.Completions;
 using System.CommandLine.Parsing;
 using Serilog.Events;
-using TaskSwarm.Hosting.Telemetry;
 
 namespace TaskSwarm.App;
 

@@ -1,6 +1,3 @@
-using System.Net;
-using System.Net.Sockets;
-
 namespace TaskSwarm.Cluster;
 
 /// <summary>A member of a cluster.</summary>

@@ -1,6 +1,3 @@
-using System.Net;
-using System.Net.Sockets;
-
 namespace TaskSwarm.Cluster;
 
 /// <summary>Waits for the host names without which a process cannot join a cluster. Kubernetes publishes the name of a

@@ -1,7 +1,4 @@
-using System.Net;
 using System.Net.NetworkInformation;
-using System.Net.Sockets;
-using TaskSwarm.Store;
 
 namespace TaskSwarm.Cluster;
 

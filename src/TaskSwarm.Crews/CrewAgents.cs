@@ -2,8 +2,6 @@ using System.Numerics;
 using TaskSwarm.Crews.Forks;
 using TaskSwarm.Crews.Peers;
 using TaskSwarm.Kernel.Peers;
-using TaskSwarm.Kernel.World;
-using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.Crews;
 

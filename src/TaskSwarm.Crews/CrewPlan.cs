@@ -1,5 +1,4 @@
 using System.Runtime.CompilerServices;
-using TaskSwarm.Scenarios.Format;
 
 [assembly: TypeForwardedTo(typeof(TaskSwarm.Crews.StragglerModel))]
 

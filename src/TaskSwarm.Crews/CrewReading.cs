@@ -1,5 +1,3 @@
-using TaskSwarm.Scenarios.Format;
-
 namespace TaskSwarm.Crews;
 
 /// <summary>Helpers for kinds that build a <see cref="CrewPlan"/> from a scenario.</summary>

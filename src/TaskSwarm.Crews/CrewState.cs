@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Codec;
-
 namespace TaskSwarm.Crews;
 
 /// <summary>The state of a task, as known to the dispatcher.</summary>

@@ -2,8 +2,6 @@ using System.Collections;
 using System.Collections.Concurrent;
 using System.Linq.Expressions;
 using System.Reflection;
-using System.Text.Json;
-using TaskSwarm.Kernel.Codec;
 
 namespace TaskSwarm.Reports;
 

@@ -1,5 +1,4 @@
 using System.Runtime.CompilerServices;
-using TaskSwarm.Kernel.Random;
 using Halt = TaskSwarm.Routing.SearchRoute.Halt;
 
 namespace TaskSwarm.Routing;

@@ -1,5 +1,4 @@
 using System.Runtime.InteropServices;
-using TaskSwarm.Kernel.Random;
 
 namespace TaskSwarm.Routing;
 

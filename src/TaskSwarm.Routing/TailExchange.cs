@@ -1,4 +1,3 @@
-using TaskSwarm.Kernel.Random;
 using Halt = TaskSwarm.Routing.SearchRoute.Halt;
 
 namespace TaskSwarm.Routing;

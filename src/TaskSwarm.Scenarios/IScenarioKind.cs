@@ -1,8 +1,6 @@
 using System.Reflection;
-using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.Scenarios;
 

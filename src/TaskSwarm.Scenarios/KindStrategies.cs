@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Allocation;
-
 namespace TaskSwarm.Scenarios;
 
 /// <summary>Determines the strategies that a kind of scenario supports.</summary>

@@ -1,6 +1,3 @@
-using TaskSwarm.Kernel.Allocation;
-using TaskSwarm.Scenarios.Import;
-
 namespace TaskSwarm.Scenarios;
 
 /// <summary>The supported kinds of scenarios and strategies.</summary>

@@ -1,4 +1,3 @@
-using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Tasks;
 
 namespace TaskSwarm.Allocation.ConsensusBundle;

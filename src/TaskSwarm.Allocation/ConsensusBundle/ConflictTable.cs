@@ -1,4 +1,3 @@
-using TaskSwarm.Kernel.Agents;
 using static TaskSwarm.Allocation.ConsensusBundle.ConflictAction;
 
 namespace TaskSwarm.Allocation.ConsensusBundle;

@@ -1,5 +1,4 @@
 using TaskSwarm.Kernel;
-using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Tasks;
 
 namespace TaskSwarm.Allocation.ConsensusBundle;

@@ -1,4 +1,3 @@
-using TaskSwarm.Allocation.GeneralizedAssignment;
 using TaskSwarm.Kernel.Negotiation;
 
 namespace TaskSwarm.Allocation.ContractNet;

@@ -1,5 +1,3 @@
-using TaskSwarm.Allocation.GeneralizedAssignment;
-
 namespace TaskSwarm.Allocation.Metaheuristics;
 
 /// <summary>

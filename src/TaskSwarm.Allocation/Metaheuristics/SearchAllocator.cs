@@ -1,5 +1,3 @@
-using TaskSwarm.Allocation.GeneralizedAssignment;
-
 namespace TaskSwarm.Allocation.Metaheuristics;
 
 /// <summary>A metaheuristic with one search for generalised assignment, and one for all other problems.</summary>

@@ -1,5 +1,3 @@
-using TaskSwarm.Cluster.Messages;
-
 namespace TaskSwarm.App.Clusters;
 
 /// <summary>The options that select a cluster and how to join it.</summary>

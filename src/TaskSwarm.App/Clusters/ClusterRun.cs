@@ -1,7 +1,3 @@
-using System.Diagnostics;
-using TaskSwarm.Cluster.Messages;
-using TaskSwarm.Hosting.Telemetry;
-
 namespace TaskSwarm.App.Clusters;
 
 /// <summary>Executes a run on an existing cluster, or on temporary node processes of this machine. A store of null is

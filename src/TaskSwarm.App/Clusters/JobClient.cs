@@ -1,6 +1,4 @@
 using System.CommandLine.Parsing;
-using TaskSwarm.Cluster.Jobs;
-using TaskSwarm.Cluster.Messages;
 
 namespace TaskSwarm.App.Clusters;
 

@@ -1,7 +1,4 @@
-using System.Text.Json;
 using TaskSwarm.App.Comparisons;
-using TaskSwarm.Cluster.Jobs;
-using TaskSwarm.Cluster.Messages;
 
 namespace TaskSwarm.App.Clusters;
 

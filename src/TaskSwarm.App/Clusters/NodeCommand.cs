@@ -1,10 +1,6 @@
 using System.Runtime.InteropServices;
 using Serilog.Core;
-using TaskSwarm.Cluster.Jobs;
 using TaskSwarm.Cluster.Members;
-using TaskSwarm.Cluster.Messages;
-using TaskSwarm.Hosting.Telemetry;
-using TaskSwarm.Web;
 
 namespace TaskSwarm.App.Clusters;
 

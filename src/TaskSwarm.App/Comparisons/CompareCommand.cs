@@ -1,5 +1,3 @@
-using TaskSwarm.App.Clusters;
-
 namespace TaskSwarm.App.Comparisons;
 
 /// <summary><c>compare</c>: runs a scenario under several strategies with the same seeds.</summary>

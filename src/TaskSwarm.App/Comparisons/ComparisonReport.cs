@@ -1,6 +1,5 @@
 using TaskSwarm.Experiments.Sweeps;
 using TaskSwarm.Kernel.Metrics;
-using TaskSwarm.Reports.Export;
 
 namespace TaskSwarm.App.Comparisons;
 

@@ -1,8 +1,3 @@
-using System.Reflection;
-using TaskSwarm.App.Clusters;
-using TaskSwarm.App.Scenarios;
-using TaskSwarm.Cluster.Jobs;
-using TaskSwarm.Cluster.Messages;
 using TaskSwarm.Experiments.Stress;
 using TaskSwarm.Experiments.Sweeps;
 using TaskSwarm.Kernel.Random;

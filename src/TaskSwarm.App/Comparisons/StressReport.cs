@@ -1,7 +1,4 @@
-using System.Text.Json;
-using TaskSwarm.App.Scenarios;
 using TaskSwarm.Experiments.Stress;
-using TaskSwarm.Reports.Pictures;
 
 namespace TaskSwarm.App.Comparisons;
 

@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using TaskSwarm.Experiments.Sweeps;
-using TaskSwarm.Reports.Pictures;
 
 namespace TaskSwarm.App.Comparisons;
 

@@ -1,5 +1,3 @@
-using System.Text.Json.Nodes;
-
 namespace TaskSwarm.App.Interface;
 
 /// <summary>The fields of scenario files as lines, such as <c>field logistics.network.loss</c>, with the words that

@@ -1,11 +1,7 @@
 using System.Collections.Concurrent;
 using System.CommandLine.Completions;
 using System.Diagnostics.Metrics;
-using System.Reflection;
 using System.Runtime.CompilerServices;
-using TaskSwarm.Hosting.Telemetry;
-using TaskSwarm.Reports.Export;
-using TaskSwarm.Web;
 
 namespace TaskSwarm.App.Interface;
 

@@ -1,5 +1,3 @@
-using TaskSwarm.Reports.Pictures;
-
 namespace TaskSwarm.App.Output;
 
 /// <summary>Writes output files atomically, after an early check that they are writable.</summary>

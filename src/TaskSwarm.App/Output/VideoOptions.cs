@@ -1,4 +1,3 @@
-using TaskSwarm.Reports.Pictures;
 using TaskSwarm.Reports.Playback;
 
 namespace TaskSwarm.App.Output;

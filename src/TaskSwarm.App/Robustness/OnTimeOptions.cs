@@ -1,7 +1,5 @@
 using System.Text;
 using TaskSwarm.Experiments.Robustness;
-using TaskSwarm.Reports.Export;
-using TaskSwarm.Reports.Export.Routes;
 using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.App.Robustness;

@@ -1,5 +1,4 @@
 using TaskSwarm.Experiments.Robustness;
-using TaskSwarm.Reports.Export.Routes;
 using static System.FormattableString;
 using static TaskSwarm.Reports.Export.Routes.RouteTable;
 
@@ -29,7 +28,7 @@ internal sealed record RiskReport(
 
     private RunClock Clock => new(Simulation.Calendar, Risk.Routes.Day);
 
-    private IReadOnlyList<string> Findings => Shortfall.Sentences(Plan.Driver.Calm.Audit?.Findings, Clock);
+    private string[] Findings => Shortfall.Sentences(Plan.Driver.Calm.Audit?.Findings, Clock);
 
     private double Missed => Risk.Missed + Plan.LeftOut.Count;
 
@@ -47,7 +46,7 @@ internal sealed record RiskReport(
     /// breaks a rule on paper comes last.</summary>
     public static RiskReport Best(IReadOnlyList<RiskReport> all)
     {
-        IEnumerable<RiskReport> lawful = all.GroupBy(plan => plan.Findings.Count > 0).MinBy(plans => plans.Key)!;
+        IEnumerable<RiskReport> lawful = all.GroupBy(plan => plan.Findings.Length > 0).MinBy(plans => plans.Key)!;
         RiskReport most = lawful.MinBy(plan => plan.Missed)!;
         return lawful.Where(plan => plan.Missed == most.Missed
                 || plan.Missed - most.Missed <= plan.Risk.Saving(most.Risk.Days, Late).HalfWidth)
@@ -63,10 +62,10 @@ internal sealed record RiskReport(
             [
                 plan.Name, Readable.Digits(plan.Missed), Percent(plan.Risk.Least),
                 Readable.Digits(plan.MeanCost), Invariant($"{plan.Risk.Quantile(Overtime, 0.95):0} min"),
-                Readable.Count(plan.Findings.Count),
+                Readable.Count(plan.Findings.Length),
             ]));
         double price = (best.MeanCost - cheapest.MeanCost) / (cheapest.Missed - best.Missed);
-        yield return $"Best: {best.Name}" + (cheapest.Missed <= best.Missed || cheapest.Findings.Count > 0 || price == 0
+        yield return $"Best: {best.Name}" + (cheapest.Missed <= best.Missed || cheapest.Findings.Length > 0 || price == 0
             ? "."
             : $", unless a missed stop costs less than {Readable.Digits(price)}; then {cheapest.Name} is better.");
     }

@@ -1,9 +1,5 @@
-using System.Text.Json.Nodes;
-using TaskSwarm.App.Clusters;
 using TaskSwarm.App.Comparisons;
-using TaskSwarm.App.Scenarios;
 using TaskSwarm.Experiments.Robustness;
-using TaskSwarm.Reports.Export.Routes;
 
 namespace TaskSwarm.App.Robustness;
 

@@ -1,9 +1,4 @@
-using TaskSwarm.App.Clusters;
-using TaskSwarm.Cluster.Jobs;
-using TaskSwarm.Cluster.Messages;
 using TaskSwarm.Experiments.Robustness;
-using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Reports.Export.Routes;
 using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.App.Robustness;

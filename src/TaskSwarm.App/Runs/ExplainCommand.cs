@@ -1,7 +1,5 @@
-using System.Text.Json;
 using TaskSwarm.Reports.Differences;
 using TaskSwarm.Reports.Explain;
-using TaskSwarm.Reports.Export.Routes;
 
 namespace TaskSwarm.App.Runs;
 

@@ -1,5 +1,4 @@
 using TaskSwarm.Kernel.Routing;
-using TaskSwarm.Reports.Export;
 
 namespace TaskSwarm.App.Runs;
 

@@ -1,6 +1,3 @@
-using TaskSwarm.App.Scenarios;
-using TaskSwarm.Kernel.Tasks;
-
 namespace TaskSwarm.App.Runs;
 
 /// <summary>A command that a summary suggests: what it is good for, in a word or two, and its arguments.</summary>

@@ -1,8 +1,6 @@
 using Serilog.Core;
-using TaskSwarm.Hosting.Telemetry;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Negotiation;
-using TaskSwarm.Kernel.Tasks;
 
 namespace TaskSwarm.App.Runs;
 

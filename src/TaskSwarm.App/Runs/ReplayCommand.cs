@@ -1,7 +1,5 @@
-using System.Diagnostics;
 using System.Text;
 using TaskSwarm.Kernel.Events;
-using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Reports;
 
 namespace TaskSwarm.App.Runs;

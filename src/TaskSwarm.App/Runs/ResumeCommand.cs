@@ -1,7 +1,4 @@
-using TaskSwarm.App.Clusters;
-using TaskSwarm.App.Scenarios;
 using TaskSwarm.App.Viewing;
-using TaskSwarm.Cluster.Messages;
 
 namespace TaskSwarm.App.Runs;
 

@@ -1,14 +1,9 @@
 using Serilog.Core;
 using Serilog.Events;
-using TaskSwarm.App.Clusters;
 using TaskSwarm.App.Learning;
 using TaskSwarm.App.Robustness;
-using TaskSwarm.App.Scenarios;
 using TaskSwarm.App.Viewing;
-using TaskSwarm.Cluster.Jobs;
-using TaskSwarm.Hosting.Telemetry;
 using TaskSwarm.Reports;
-using TaskSwarm.Reports.Pictures;
 using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.App.Runs;

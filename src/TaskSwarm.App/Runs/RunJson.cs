@@ -1,7 +1,5 @@
 using System.Text.Encodings.Web;
-using System.Text.Json;
 using TaskSwarm.Kernel.Audits;
-using TaskSwarm.Kernel.Tasks;
 
 namespace TaskSwarm.App.Runs;
 

@@ -1,6 +1,4 @@
-using System.Reflection;
 using Spectre.Console;
-using TaskSwarm.App.Clusters;
 using TaskSwarm.Reports;
 using TaskSwarm.Scenarios.Import;
 

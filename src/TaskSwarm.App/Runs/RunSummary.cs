@@ -1,6 +1,5 @@
 using Spectre.Console;
 using TaskSwarm.Kernel.Metrics;
-using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Reports.Explain;
 using Fact = (string Name, string Value);
 

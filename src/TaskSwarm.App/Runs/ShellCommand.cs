@@ -1,4 +1,3 @@
-using TaskSwarm.App.Clusters;
 using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.App.Runs;

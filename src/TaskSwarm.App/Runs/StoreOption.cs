@@ -1,5 +1,4 @@
 using Serilog.Core;
-using TaskSwarm.Hosting.Telemetry;
 
 namespace TaskSwarm.App.Runs;
 

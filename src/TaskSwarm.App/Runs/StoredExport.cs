@@ -1,6 +1,4 @@
 using System.IO.Compression;
-using TaskSwarm.Reports.Export;
-using TaskSwarm.Reports.Export.Routes;
 using TaskSwarm.Reports.Export.Trajectories;
 
 namespace TaskSwarm.App.Runs;

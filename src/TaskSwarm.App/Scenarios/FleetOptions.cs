@@ -1,6 +1,4 @@
-using System.Text.Json.Nodes;
 using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Reports.Export.Routes;
 using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.App.Scenarios;

@@ -1,6 +1,4 @@
 using System.Text;
-using System.Text.Json;
-using System.Text.Json.Nodes;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Scenarios.Import;
 using TaskSwarm.Streets;

@@ -1,4 +1,3 @@
-using System.Reflection;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Faults;

@@ -1,5 +1,3 @@
-using TaskSwarm.Web;
-
 namespace TaskSwarm.App.Viewing;
 
 /// <summary><c>report</c>: writes runs with the page that plays them into one file.</summary>

@@ -1,7 +1,4 @@
 using System.ComponentModel;
-using System.Diagnostics;
-using TaskSwarm.App.Scenarios;
-using TaskSwarm.Web;
 using TaskSwarm.Web.Start;
 
 namespace TaskSwarm.App.Viewing;

@@ -1,5 +1,3 @@
-using TaskSwarm.App.Scenarios;
-
 namespace TaskSwarm.App.Viewing;
 
 /// <summary><c>view</c>: opens the start page, or the page on which a stored run is watched, also while it goes on.

@@ -3,8 +3,6 @@ using Akka.Persistence;
 using Serilog;
 using TaskSwarm.Experiments.Comparison;
 using TaskSwarm.Hosting.Runs;
-using TaskSwarm.Scenarios.Format;
-using TaskSwarm.Store;
 
 namespace TaskSwarm.Cluster.Jobs;
 

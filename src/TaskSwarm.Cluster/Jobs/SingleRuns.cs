@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using Serilog;
 using TaskSwarm.Experiments.Comparison;
-using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.Cluster.Jobs;
 

@@ -1,6 +1,5 @@
 using Akka.Actor;
 using Akka.Cluster;
-using TaskSwarm.Cluster.Runs;
 
 namespace TaskSwarm.Cluster.Members;
 

@@ -1,8 +1,6 @@
 using System.Diagnostics.Metrics;
 using Akka.Actor;
-using TaskSwarm.Cluster.Runs;
 using TaskSwarm.Hosting.Telemetry;
-using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Cluster.Members;

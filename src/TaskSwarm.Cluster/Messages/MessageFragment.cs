@@ -1,8 +1,6 @@
 using System.Buffers.Binary;
 using Akka.Actor;
 using Akka.Serialization;
-using TaskSwarm.Cluster.Runs;
-using TaskSwarm.Kernel.Codec;
 
 namespace TaskSwarm.Cluster.Messages;
 

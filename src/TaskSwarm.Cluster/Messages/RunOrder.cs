@@ -1,10 +1,6 @@
 using System.Security.Cryptography;
 using Akka.Actor;
-using TaskSwarm.Actors;
 using TaskSwarm.Hosting.Runs;
-using TaskSwarm.Kernel.Codec;
-using TaskSwarm.Scenarios.Format;
-using TaskSwarm.Store;
 
 namespace TaskSwarm.Cluster.Messages;
 

@@ -1,6 +1,5 @@
 using TaskSwarm.Experiments.Comparison;
 using TaskSwarm.Experiments.Robustness;
-using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.Cluster.Messages;
 

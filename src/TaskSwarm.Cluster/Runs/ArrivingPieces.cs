@@ -1,6 +1,3 @@
-using System.Buffers;
-using TaskSwarm.Kernel.Codec;
-
 namespace TaskSwarm.Cluster.Runs;
 
 /// <summary>Collects the pieces of one node's reports, in order. Not thread-safe.</summary>

@@ -1,4 +1,3 @@
-using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Cluster.Runs;

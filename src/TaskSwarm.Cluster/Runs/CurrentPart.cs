@@ -1,7 +1,4 @@
 using Akka.Actor;
-using TaskSwarm.Actors;
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Runs;
 
 namespace TaskSwarm.Cluster.Runs;
 

@@ -1,8 +1,3 @@
-using System.Buffers;
-using TaskSwarm.Actors;
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Runs;
-
 namespace TaskSwarm.Cluster.Runs;
 
 /// <summary>

@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Runs;
-
 namespace TaskSwarm.Cluster.Runs;
 
 /// <summary>Decides on the coordinator's node which agents move, so that all nodes use the same processor time for each

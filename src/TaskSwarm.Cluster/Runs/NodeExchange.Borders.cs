@@ -1,6 +1,3 @@
-using TaskSwarm.Actors;
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Cluster.Runs;

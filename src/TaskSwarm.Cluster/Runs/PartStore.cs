@@ -1,6 +1,3 @@
-using System.Buffers;
-using TaskSwarm.Store;
-
 namespace TaskSwarm.Cluster.Runs;
 
 /// <summary>Writes a node's parts of snapshots, so that the coordinator neither receives nor holds them.</summary>

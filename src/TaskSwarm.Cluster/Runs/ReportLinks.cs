@@ -1,6 +1,4 @@
 using System.Buffers.Binary;
-using System.Net;
-using System.Net.Sockets;
 using System.Security.Authentication;
 using Akka.Actor;
 using TaskSwarm.Cluster.Tls;

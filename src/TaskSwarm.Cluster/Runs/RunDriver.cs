@@ -1,10 +1,6 @@
 using Serilog;
-using TaskSwarm.Actors;
 using TaskSwarm.Hosting.Runs;
-using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
-using TaskSwarm.Scenarios.Format;
-using TaskSwarm.Store;
 
 namespace TaskSwarm.Cluster.Runs;
 

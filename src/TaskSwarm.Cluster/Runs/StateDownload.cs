@@ -1,5 +1,3 @@
-using System.Buffers;
-
 namespace TaskSwarm.Cluster.Runs;
 
 /// <summary>Fetches the state of a node's regions from the coordinator's node. It asks for one piece at a time, so that

@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Codec;
-
 namespace TaskSwarm.Crews.Agents;
 
 /// <summary>What the plan says about one worker and its jobs.</summary>

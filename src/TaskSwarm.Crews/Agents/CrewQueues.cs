@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Codec;
-
 namespace TaskSwarm.Crews.Agents;
 
 /// <summary>The dispatcher's view of all queues: keeps each task behind its inputs, and forecasts times.</summary>

@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Codec;
-
 namespace TaskSwarm.Crews.Agents;
 
 /// <summary>The tasks of the plan that the dispatcher has not announced yet, and when it learns of them.</summary>

@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel;
-
 namespace TaskSwarm.Crews.Forks;
 
 internal sealed class CrewForks(CrewPlan plan) : IForkRules

@@ -1,5 +1,3 @@
-using TaskSwarm.Scenarios.Format;
-
 namespace TaskSwarm.Crews;
 
 /// <content>What forks need to tell a change of the past from one of the future.</content>

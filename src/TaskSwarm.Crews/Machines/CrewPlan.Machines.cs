@@ -1,5 +1,3 @@
-using TaskSwarm.Scenarios.Format;
-
 namespace TaskSwarm.Crews;
 
 /// <content>The rules of machines, all off by default. <see cref="Upkeep"/> applies them, <see cref="CrewTasks"/> the

@@ -1,5 +1,4 @@
 using TaskSwarm.Kernel.Peers;
-using TaskSwarm.Kernel.World;
 using static TaskSwarm.Crews.CrewAgents;
 
 namespace TaskSwarm.Crews.Peers;

@@ -1,4 +1,3 @@
-using TaskSwarm.Kernel;
 using static TaskSwarm.Crews.CrewAgents;
 
 namespace TaskSwarm.Crews.Protocols;

@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Codec;
-
 namespace TaskSwarm.Crews.Runs;
 
 /// <summary>The successful execution of a task or part.</summary>

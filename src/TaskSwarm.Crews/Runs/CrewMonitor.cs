@@ -1,5 +1,4 @@
 using System.Runtime.CompilerServices;
-using TaskSwarm.Kernel;
 
 namespace TaskSwarm.Crews.Runs;
 

@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.World;
-
 namespace TaskSwarm.Crews.Runs;
 
 /// <summary>

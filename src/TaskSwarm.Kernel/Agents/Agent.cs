@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace TaskSwarm.Kernel.Agents;
 
 /// <summary>

@@ -1,5 +1,4 @@
 using System.Diagnostics.CodeAnalysis;
-using TaskSwarm.Kernel.Runs;
 
 namespace TaskSwarm.Kernel.Agents;
 

@@ -1,7 +1,3 @@
-using System.Collections.Concurrent;
-using System.Reflection;
-using System.Runtime.CompilerServices;
-
 namespace TaskSwarm.Kernel.Agents;
 
 /// <summary>Refuses reactions that are <c>async</c>: what follows an <c>await</c> would run by the wall clock, on any

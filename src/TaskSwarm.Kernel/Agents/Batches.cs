@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Protocols;
-
 namespace TaskSwarm.Kernel.Agents;
 
 /// <summary>What agents do for each of several items, in their order.</summary>

@@ -1,4 +1,3 @@
-using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Routing;
 
 namespace TaskSwarm.Kernel.Allocation;

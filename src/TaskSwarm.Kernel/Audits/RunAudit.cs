@@ -1,4 +1,3 @@
-using TaskSwarm.Kernel.Runs;
 using static System.FormattableString;
 
 namespace TaskSwarm.Kernel.Audits;

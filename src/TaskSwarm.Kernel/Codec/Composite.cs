@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using System.Runtime.InteropServices;
-
 namespace TaskSwarm.Kernel.Codec;
 
 internal sealed record Codec<T>(Action<StateWriter, T> Write, Func<StateReader, T> Read);

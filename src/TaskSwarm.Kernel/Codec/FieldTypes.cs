@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using System.Linq.Expressions;
-using System.Reflection;
 
 namespace TaskSwarm.Kernel.Codec;
 

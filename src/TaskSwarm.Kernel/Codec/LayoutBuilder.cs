@@ -1,6 +1,3 @@
-using System.Reflection;
-using TaskSwarm.Kernel.Runs;
-
 namespace TaskSwarm.Kernel.Codec;
 
 /// <summary>Describes how this program lays out types: the counterpart of the codecs, from the same rules.</summary>

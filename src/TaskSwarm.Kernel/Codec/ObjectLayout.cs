@@ -1,9 +1,5 @@
-using System.Collections.Concurrent;
 using System.Linq.Expressions;
-using System.Reflection;
 using System.Reflection.Emit;
-using System.Runtime.CompilerServices;
-using TaskSwarm.Kernel.Allocation;
 
 namespace TaskSwarm.Kernel.Codec;
 

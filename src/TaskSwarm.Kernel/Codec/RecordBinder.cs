@@ -1,7 +1,3 @@
-using System.Collections.Immutable;
-using System.Reflection;
-using System.Runtime.CompilerServices;
-
 namespace TaskSwarm.Kernel.Codec;
 
 /// <summary>Converts a stored value into a type; false unless that is exact.</summary>

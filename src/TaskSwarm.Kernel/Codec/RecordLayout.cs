@@ -1,5 +1,3 @@
-using System.Reflection;
-
 namespace TaskSwarm.Kernel.Codec;
 
 /// <summary>

@@ -1,6 +1,3 @@
-using System.Globalization;
-using System.Reflection;
-
 namespace TaskSwarm.Kernel.Codec;
 
 /// <summary>

@@ -1,8 +1,4 @@
 using System.Collections;
-using System.Collections.Immutable;
-using System.Globalization;
-using System.Reflection;
-using System.Runtime.CompilerServices;
 
 namespace TaskSwarm.Kernel.Codec;
 

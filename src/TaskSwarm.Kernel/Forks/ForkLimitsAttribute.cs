@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Runs;
-
 namespace TaskSwarm.Kernel.Forks;
 
 /// <summary>Declares, on the assembly of a kind, the changes that its agents cannot follow once they have started. The

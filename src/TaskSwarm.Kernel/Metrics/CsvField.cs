@@ -1,5 +1,3 @@
-using System.Buffers;
-
 namespace TaskSwarm.Kernel.Metrics;
 
 /// <summary>Quoting of CSV fields (RFC 4180).</summary>

@@ -1,6 +1,3 @@
-using TaskSwarm.Kernel.Faults;
-using TaskSwarm.Kernel.Runs;
-
 namespace TaskSwarm.Kernel.Metrics;
 
 /// <summary>Failures, their detection and recovery times, and the work lost.</summary>

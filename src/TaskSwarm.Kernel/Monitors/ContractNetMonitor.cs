@@ -1,7 +1,3 @@
-using TaskSwarm.Kernel.Metrics;
-using TaskSwarm.Kernel.Negotiation;
-using TaskSwarm.Kernel.Runs;
-
 namespace TaskSwarm.Kernel.Monitors;
 
 /// <summary>

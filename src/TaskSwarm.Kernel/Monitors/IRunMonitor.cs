@@ -1,5 +1,4 @@
 using System.Collections;
-using TaskSwarm.Kernel.Runs;
 
 namespace TaskSwarm.Kernel.Monitors;
 

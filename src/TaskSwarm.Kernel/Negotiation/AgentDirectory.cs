@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Allocation;
-
 namespace TaskSwarm.Kernel.Negotiation;
 
 /// <summary>How an initiator uses its directory, instead of calling every participant for each task.</summary>

@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Allocation;
-
 namespace TaskSwarm.Kernel.Negotiation;
 
 /// <summary>

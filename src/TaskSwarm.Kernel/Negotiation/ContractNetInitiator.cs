@@ -1,6 +1,3 @@
-using TaskSwarm.Kernel.Protocols;
-using TaskSwarm.Kernel.Runs;
-
 namespace TaskSwarm.Kernel.Negotiation;
 
 /// <summary>

@@ -1,6 +1,3 @@
-using System.Globalization;
-using TaskSwarm.Kernel.Allocation;
-
 namespace TaskSwarm.Kernel.Negotiation;
 
 /// <summary>

@@ -1,6 +1,3 @@
-using TaskSwarm.Kernel.Metrics;
-using TaskSwarm.Kernel.Runs;
-
 namespace TaskSwarm.Kernel.Negotiation;
 
 /// <summary>A round of a contract net was decided.</summary>

@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Negotiation;
-
 [assembly: NegotiationWording]
 
 namespace TaskSwarm.Kernel.Negotiation;

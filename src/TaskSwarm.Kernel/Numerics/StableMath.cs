@@ -1,4 +1,3 @@
-using System.Numerics;
 using TaskSwarm.Kernel.Numerics;
 
 namespace TaskSwarm;

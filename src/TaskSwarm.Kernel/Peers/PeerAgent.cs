@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Allocation;
-
 namespace TaskSwarm.Kernel.Peers;
 
 /// <summary>How peers find holders for vacant tasks.</summary>

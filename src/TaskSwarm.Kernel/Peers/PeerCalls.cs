@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Negotiation;
-
 namespace TaskSwarm.Kernel.Peers;
 
 /// <summary>

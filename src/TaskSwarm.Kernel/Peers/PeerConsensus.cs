@@ -1,6 +1,3 @@
-using TaskSwarm.Kernel.Allocation;
-using TaskSwarm.Kernel.Negotiation;
-
 namespace TaskSwarm.Kernel.Peers;
 
 /// <summary>A peer's beliefs in CBBA, with the statuses that tell far peers of the tasks as quickly.</summary>

@@ -1,7 +1,3 @@
-using System.Collections.Immutable;
-using TaskSwarm.Kernel.Faults;
-using TaskSwarm.Kernel.Negotiation;
-
 namespace TaskSwarm.Kernel.Peers;
 
 /// <summary>

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace TaskSwarm.Kernel.Peers;
 
 /// <summary>A peer's statement that it holds a task. Its attempt is one more than that of any claim that the peer had

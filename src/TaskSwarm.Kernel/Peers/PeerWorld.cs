@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Negotiation;
-using TaskSwarm.Kernel.Runs;
 using static System.FormattableString;
 
 namespace TaskSwarm.Kernel.Peers;

@@ -1,6 +1,3 @@
-using TaskSwarm.Kernel.Allocation;
-using TaskSwarm.Kernel.Negotiation;
-
 namespace TaskSwarm.Kernel.Peers;
 
 /// <summary>What a scenario's common sections say about its peers.</summary>

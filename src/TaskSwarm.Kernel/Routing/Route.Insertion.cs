@@ -1,5 +1,3 @@
-using System.Runtime.CompilerServices;
-
 namespace TaskSwarm.Kernel.Routing;
 
 /// <content>Insertion of requests. The search is the innermost loop of all routing, so it reads the schedule's arrays

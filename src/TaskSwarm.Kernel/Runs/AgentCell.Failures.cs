@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Faults;
-
 namespace TaskSwarm.Kernel.Runs;
 
 /// <content>Crashes, restarts and the other faults of a cell.</content>

@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Faults;
-
 namespace TaskSwarm.Kernel.Runs;
 
 /// <content>How the role of a leader moves to another machine; see <see cref="Role"/>.</content>

@@ -1,6 +1,3 @@
-using System.Runtime.CompilerServices;
-using TaskSwarm.Kernel.Faults;
-
 namespace TaskSwarm.Kernel.Runs;
 
 /// <summary>

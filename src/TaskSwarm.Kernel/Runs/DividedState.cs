@@ -1,5 +1,3 @@
-using System.Buffers;
-
 namespace TaskSwarm.Kernel.Runs;
 
 /// <summary>A snapshot of which each node has written the parts of its regions.</summary>

@@ -1,5 +1,3 @@
-using System.Numerics;
-
 namespace TaskSwarm.Kernel.Runs;
 
 /// <summary>

@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Metrics;
-
 namespace TaskSwarm.Kernel.Runs;
 
 /// <summary>

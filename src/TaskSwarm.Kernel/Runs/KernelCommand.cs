@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Faults;
-
 namespace TaskSwarm.Kernel.Runs;
 
 /// <summary>A command from the kernel to a cell; never visible to agents.</summary>

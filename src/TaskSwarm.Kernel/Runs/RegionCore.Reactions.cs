@@ -1,6 +1,3 @@
-using System.Runtime.CompilerServices;
-using System.Runtime.InteropServices;
-
 namespace TaskSwarm.Kernel.Runs;
 
 /// <content>The effects of a reaction are collected first and count only when the reaction has returned.</content>

@@ -1,5 +1,3 @@
-using System.Buffers;
-
 namespace TaskSwarm.Kernel.Runs;
 
 /// <content>A region's window as bytes, for the processes that execute other regions of the run.</content>

@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Faults;
-
 namespace TaskSwarm.Kernel.Runs;
 
 /// <summary>

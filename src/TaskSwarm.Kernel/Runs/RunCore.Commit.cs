@@ -1,6 +1,3 @@
-using System.Runtime.InteropServices;
-using TaskSwarm.Kernel.Faults;
-
 namespace TaskSwarm.Kernel.Runs;
 
 /// <content>The commit at the end of a window: the only place where the agents' output changes the run.</content>

@@ -1,8 +1,3 @@
-using System.Runtime.InteropServices;
-using TaskSwarm.Kernel.Faults;
-using TaskSwarm.Kernel.Metrics;
-using TaskSwarm.Kernel.Negotiation;
-
 namespace TaskSwarm.Kernel.Runs;
 
 /// <summary>

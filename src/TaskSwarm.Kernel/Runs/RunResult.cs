@@ -1,5 +1,4 @@
 using TaskSwarm.Kernel.Audits;
-using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Monitors;
 
 namespace TaskSwarm.Kernel.Runs;

@@ -1,9 +1,6 @@
 using System.Collections.ObjectModel;
 using TaskSwarm.Kernel.Audits;
-using TaskSwarm.Kernel.Faults;
-using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Monitors;
-using TaskSwarm.Kernel.Negotiation;
 
 namespace TaskSwarm.Kernel.Runs;
 

@@ -1,8 +1,5 @@
-using System.Buffers;
 using System.Security.Cryptography;
-using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Forks;
-using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Peers;
 
 namespace TaskSwarm.Kernel.Runs;

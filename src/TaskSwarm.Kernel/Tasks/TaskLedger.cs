@@ -1,4 +1,3 @@
-using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Monitors;
 
 namespace TaskSwarm.Kernel.Tasks;

@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace TaskSwarm.Kernel.Tasks;
 
 /// <summary>A task's number in the run.</summary>

@@ -1,5 +1,3 @@
-using System.Runtime.CompilerServices;
-
 namespace TaskSwarm.Kernel.World;
 
 /// <summary>The area in which a node of a cluster knows the bodies of other nodes' agents. It grows with what its

@@ -1,7 +1,4 @@
-using System.Numerics;
-using System.Runtime.InteropServices;
 using System.Runtime.Intrinsics;
-using TaskSwarm.Kernel.Runs;
 
 namespace TaskSwarm.Kernel.World;
 

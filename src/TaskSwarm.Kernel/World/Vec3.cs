@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace TaskSwarm.Kernel.World;
 
 /// <summary>A point, displacement or velocity in three dimensions (metres, or metres per second).</summary>

@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel;
-
 namespace TaskSwarm.Learning.Aggregation;
 
 /// <summary>

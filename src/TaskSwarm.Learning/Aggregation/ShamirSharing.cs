@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel;
-
 namespace TaskSwarm.Learning.Aggregation;
 
 /// <summary>Secret sharing with a threshold: enough shares restore the secret, fewer reveal nothing (Shamir 1979, How

@@ -1,5 +1,3 @@
-using TaskSwarm.Learning.Data;
-
 namespace TaskSwarm.Learning.Models;
 
 /// <summary>Accuracy and loss of a model on images.</summary>

@@ -1,5 +1,4 @@
 using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Learning.Data;
 
 namespace TaskSwarm.Learning.Models;
 

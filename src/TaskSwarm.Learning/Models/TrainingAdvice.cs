@@ -1,4 +1,3 @@
-using TaskSwarm.Learning.Data;
 using static System.FormattableString;
 
 namespace TaskSwarm.Learning.Models;

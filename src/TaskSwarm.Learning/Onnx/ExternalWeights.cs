@@ -1,5 +1,4 @@
 using System.Globalization;
-using TaskSwarm.Kernel;
 
 namespace TaskSwarm.Learning.Onnx;
 

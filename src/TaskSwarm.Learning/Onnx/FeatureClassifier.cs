@@ -1,5 +1,3 @@
-using TaskSwarm.Learning.Data;
-
 namespace TaskSwarm.Learning.Onnx;
 
 /// <summary>

@@ -1,5 +1,4 @@
 using System.Buffers.Binary;
-using TaskSwarm.Learning.Data;
 
 namespace TaskSwarm.Learning.Onnx;
 

@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Codec;
-
 namespace TaskSwarm.Reports.Differences;
 
 /// <summary>Finds the first event that differs between two runs.</summary>

@@ -1,8 +1,6 @@
 using System.Collections;
 using System.Collections.Concurrent;
 using System.Reflection;
-using TaskSwarm.Kernel.Codec;
-using TaskSwarm.Kernel.Faults;
 
 namespace TaskSwarm.Reports.Explain;
 

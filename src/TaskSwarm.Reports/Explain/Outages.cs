@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Faults;
-
 namespace TaskSwarm.Reports.Explain;
 
 /// <summary>An interval during which an agent was down, from its crash or its departure from the run.</summary>

@@ -1,4 +1,3 @@
-using TaskSwarm.Kernel.Faults;
 using static TaskSwarm.Reports.Explain.ExplanationText;
 
 namespace TaskSwarm.Reports.Explain;

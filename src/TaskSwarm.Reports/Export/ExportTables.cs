@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Codec;
-
 namespace TaskSwarm.Reports.Export;
 
 /// <summary>The exported tables: the only place that defines their columns.</summary>

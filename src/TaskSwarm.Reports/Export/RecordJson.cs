@@ -1,7 +1,6 @@
 using System.Collections;
 using System.Runtime.CompilerServices;
 using System.Text.Json.Nodes;
-using TaskSwarm.Kernel.Codec;
 
 namespace TaskSwarm.Reports.Export;
 

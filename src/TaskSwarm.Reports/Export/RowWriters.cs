@@ -1,5 +1,4 @@
 using System.Text;
-using System.Text.Json;
 using Parquet;
 using Parquet.Schema;
 using TaskSwarm.Kernel.Metrics;

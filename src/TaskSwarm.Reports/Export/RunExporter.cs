@@ -1,4 +1,3 @@
-using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Store;
 
 namespace TaskSwarm.Reports.Export;

@@ -1,6 +1,3 @@
-using System.Text.Json;
-using TaskSwarm.Kernel.Faults;
-
 namespace TaskSwarm.Reports.Export;
 
 /// <summary>

@@ -1,5 +1,3 @@
-using System.Text.Json;
-
 namespace TaskSwarm.Reports.Export;
 
 /// <summary>A row of a trace: a thread of a process in the format's terms.</summary>

@@ -1,6 +1,3 @@
-using System.Text.Json;
-using TaskSwarm.Kernel.Codec;
-
 namespace TaskSwarm.Reports.Export;
 
 /// <summary>

@@ -1,4 +1,3 @@
-using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Metrics;
 
 namespace TaskSwarm.Reports.Playback;

@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Codec;
-
 namespace TaskSwarm.Reports.Playback;
 
 /// <summary>A selection of the messages of a run: awards, losses, and others.</summary>

@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Faults;
-
 namespace TaskSwarm.Reports.Playback;
 
 /// <summary>An event that is marked on the bar of time; its agent is -1 for none. Among the kinds, a task is taken back

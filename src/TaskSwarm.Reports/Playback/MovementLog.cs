@@ -1,5 +1,4 @@
 using System.Numerics;
-using TaskSwarm.Kernel.Faults;
 
 namespace TaskSwarm.Reports.Playback;
 

@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Faults;
-
 namespace TaskSwarm.Reports.Playback;
 
 /// <summary>A bar of the Gantt chart. Its task is -1 for none, its kind an index of

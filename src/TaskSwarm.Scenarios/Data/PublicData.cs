@@ -1,9 +1,7 @@
 using System.Collections.Concurrent;
 using System.IO.Compression;
 using System.Security.Cryptography;
-using System.Text;
 using TaskSwarm.Kernel;
-using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.Scenarios.Data;
 

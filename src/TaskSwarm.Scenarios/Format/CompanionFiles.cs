@@ -1,5 +1,4 @@
 using TaskSwarm.Scenarios.Data;
-using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.Scenarios.Format;
 

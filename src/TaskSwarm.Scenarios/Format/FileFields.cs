@@ -1,5 +1,3 @@
-using TaskSwarm.Scenarios.Import;
-
 namespace TaskSwarm.Scenarios.Format;
 
 /// <summary>A field of a kind in which the name of a file may stand for the value, such as

@@ -1,5 +1,4 @@
 using System.Numerics;
-using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.Scenarios.Format;
 

@@ -1,11 +1,9 @@
 using System.Reflection;
-using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Forks;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Scenarios.Data;
 using TaskSwarm.Scenarios.Format.Sections;
-using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.Scenarios.Format;
 

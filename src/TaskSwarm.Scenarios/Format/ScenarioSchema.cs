@@ -1,9 +1,6 @@
 using System.Buffers;
 using System.Security.Cryptography;
-using System.Text;
 using System.Text.Encodings.Web;
-using System.Text.Json;
-using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Scenarios.Format.Sections;
 
 namespace TaskSwarm.Scenarios.Format;

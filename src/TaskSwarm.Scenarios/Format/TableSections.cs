@@ -1,6 +1,3 @@
-using System.Text.Json;
-using TaskSwarm.Scenarios.Import;
-
 namespace TaskSwarm.Scenarios.Format;
 
 /// <summary>

@@ -1,4 +1,3 @@
-using TaskSwarm.Scenarios.Import;
 using YamlDotNet.Core;
 
 namespace TaskSwarm.Scenarios.Format;

@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace TaskSwarm.Scenarios.Import;
 
 /// <summary>A format that users give where another is expected. It is told by the start of a file, since the endings of

@@ -1,5 +1,3 @@
-using System.Text.Json;
-
 namespace TaskSwarm.Scenarios.Import;
 
 /// <summary>Converts a file of another format to a self-contained scenario.</summary>

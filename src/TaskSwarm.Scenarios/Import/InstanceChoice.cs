@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace TaskSwarm.Scenarios.Import;
 
 /// <summary>One of the instances of a file.</summary>

@@ -1,6 +1,3 @@
-using System.Text;
-using System.Text.Json;
-
 namespace TaskSwarm.Scenarios.Import;
 
 /// <summary>A value of a JSON file, which may be missing. A value that is not as demanded is reported to the file, with

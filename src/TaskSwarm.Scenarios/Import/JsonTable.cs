@@ -1,5 +1,3 @@
-using System.Text.Json;
-
 namespace TaskSwarm.Scenarios.Import;
 
 /// <summary>Makes rows of JSON, JSON Lines and GeoJSON: a column for each path of keys.</summary>

@@ -1,5 +1,3 @@
-using System.Text.Json;
-
 namespace TaskSwarm.Scenarios.Import;
 
 /// <summary>Finds the rows of a table that are no items: units, totals, footers and repeated headers.</summary>

@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace TaskSwarm.Scenarios.Import;
 
 /// <summary>How a table becomes a list of a scenario: the columns that are known, and what a row of them means.

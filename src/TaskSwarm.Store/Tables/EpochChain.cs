@@ -1,4 +1,3 @@
-using System.Buffers;
 using Akka.Persistence.Query;
 
 namespace TaskSwarm.Store.Tables;

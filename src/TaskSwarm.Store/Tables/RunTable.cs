@@ -1,5 +1,3 @@
-using System.Buffers;
-
 namespace TaskSwarm.Store.Tables;
 
 /// <summary>Reads the table of runs, and verifies the checksums of every row.</summary>

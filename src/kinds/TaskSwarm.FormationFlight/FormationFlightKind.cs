@@ -3,7 +3,6 @@ using TaskSwarm.FormationFlight.Import;
 using TaskSwarm.FormationFlight.Peers;
 using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Monitors;
-using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Peers;
 using TaskSwarm.Scenarios;
 

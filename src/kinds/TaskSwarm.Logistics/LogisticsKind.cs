@@ -1,12 +1,8 @@
-using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Peers;
 using TaskSwarm.Logistics.Audits;
-using TaskSwarm.Logistics.Days;
 using TaskSwarm.Logistics.Districts;
-using TaskSwarm.Logistics.Forks;
 using TaskSwarm.Logistics.Peers;
-using TaskSwarm.Logistics.Plans;
 using TaskSwarm.Scenarios;
 
 namespace TaskSwarm.Logistics;

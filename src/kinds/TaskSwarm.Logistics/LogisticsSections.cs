@@ -1,6 +1,3 @@
-using System.Text.Json.Nodes;
-using TaskSwarm.Logistics.Days;
-using TaskSwarm.Logistics.Plans;
 using Amounts = System.Collections.Generic.IReadOnlyList<System.Collections.Generic.KeyValuePair<string, double>>;
 
 namespace TaskSwarm.Logistics;

@@ -1,5 +1,4 @@
 using System.Numerics.Tensors;
-using TaskSwarm.Learning.Fusion;
 
 namespace TaskSwarm.ModelCollaboration;
 

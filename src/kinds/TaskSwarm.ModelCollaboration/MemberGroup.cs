@@ -1,7 +1,6 @@
 using System.Numerics.Tensors;
 using System.Text.Json;
 using TaskSwarm.Crews;
-using TaskSwarm.Kernel;
 using TaskSwarm.Learning.Onnx;
 
 namespace TaskSwarm.ModelCollaboration;

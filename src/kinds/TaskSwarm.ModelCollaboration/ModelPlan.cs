@@ -1,5 +1,4 @@
 using TaskSwarm.Kernel.Codec;
-using TaskSwarm.Learning.Fusion;
 using TaskSwarm.Learning.Onnx;
 
 namespace TaskSwarm.ModelCollaboration;

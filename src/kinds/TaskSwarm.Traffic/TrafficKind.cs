@@ -1,10 +1,6 @@
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Negotiation;
-using TaskSwarm.Scenarios.Import;
-using TaskSwarm.Traffic.Agents;
 using TaskSwarm.Traffic.Import;
-using TaskSwarm.Traffic.Runs;
-using TaskSwarm.Traffic.Signals;
 
 namespace TaskSwarm.Traffic;
 

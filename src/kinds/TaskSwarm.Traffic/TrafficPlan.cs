@@ -1,6 +1,4 @@
 using TaskSwarm.Kernel.Random;
-using TaskSwarm.Traffic.Driving;
-using TaskSwarm.Traffic.Signals;
 
 namespace TaskSwarm.Traffic;
 

@@ -1,5 +1,3 @@
-using TaskSwarm.Traffic.Signals;
-
 namespace TaskSwarm.Traffic;
 
 internal sealed class TrafficPlanBuilder(ScenarioReading<TrafficSections> scenario)

@@ -1,5 +1,3 @@
-using TaskSwarm.Traffic.Driving;
-
 namespace TaskSwarm.Traffic;
 
 internal sealed record TrafficSections(

@@ -1,5 +1,4 @@
 using TaskSwarm.Traffic;
-using TaskSwarm.Traffic.Runs;
 
 [assembly: TrafficWording]
 

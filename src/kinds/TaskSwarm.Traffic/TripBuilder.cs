@@ -1,6 +1,5 @@
 using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Random;
-using TaskSwarm.Traffic.Driving;
 
 namespace TaskSwarm.Traffic;
 

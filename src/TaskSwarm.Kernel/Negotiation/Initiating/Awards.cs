@@ -1,6 +1,3 @@
-using TaskSwarm.Kernel.Faults;
-using TaskSwarm.Kernel.Protocols;
-
 namespace TaskSwarm.Kernel.Negotiation;
 
 /// <summary>Hands tasks to their holders, takes them away, and closes them. An award is a lease.</summary>

@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Protocols;
-
 namespace TaskSwarm.Kernel.Negotiation;
 
 /// <summary>When, and for how long, a task that no agent takes is announced again.</summary>

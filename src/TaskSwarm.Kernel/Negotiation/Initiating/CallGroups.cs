@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Protocols;
-
 namespace TaskSwarm.Kernel.Negotiation;
 
 /// <summary>Names the agents to call group by group, from a directory that learns from answers and awards.</summary>

@@ -1,6 +1,3 @@
-using TaskSwarm.Kernel.Faults;
-using TaskSwarm.Kernel.Protocols;
-
 namespace TaskSwarm.Kernel.Negotiation;
 
 /// <summary>Follows the holders of awards: takes their results and heartbeats, and announces their tasks again when

@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Protocols;
-
 namespace TaskSwarm.Kernel.Negotiation;
 
 /// <summary>Calls for proposals, collects the answers, and decides each round: by <paramref name="rule"/>, or all

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using TaskSwarm.Kernel.Routing;
 
 using Field = (string Name, object? Value);

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using TaskSwarm.Reports.Export.Routes;
 using static System.FormattableString;
 

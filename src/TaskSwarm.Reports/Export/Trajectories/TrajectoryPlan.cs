@@ -1,5 +1,3 @@
-using System.Text.Json;
-
 namespace TaskSwarm.Reports.Export.Trajectories;
 
 /// <summary>Writes the trajectory of one agent as a <c>.plan</c> of QGroundControl, for a multicopter: takeoff,

@@ -1,5 +1,4 @@
 using System.Runtime.InteropServices;
-using System.Text.Json;
 using SkiaSharp;
 
 namespace TaskSwarm.Reports.Pictures.Frames;

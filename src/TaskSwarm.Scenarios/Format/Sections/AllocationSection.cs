@@ -1,4 +1,3 @@
-using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Negotiation;
 
 namespace TaskSwarm.Scenarios.Format.Sections;

@@ -1,5 +1,4 @@
 using System.IO.Enumeration;
-using TaskSwarm.Kernel.Agents;
 
 namespace TaskSwarm.Scenarios.Format.Sections;
 

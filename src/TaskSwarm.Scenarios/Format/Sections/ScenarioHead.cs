@@ -1,6 +1,3 @@
-using TaskSwarm.Kernel.Allocation;
-using TaskSwarm.Kernel.Faults;
-
 namespace TaskSwarm.Scenarios.Format.Sections;
 
 internal sealed record FormatVersion(

@@ -1,6 +1,3 @@
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Faults;
-
 namespace TaskSwarm.Scenarios.Format.Sections;
 
 [Section("a squad")]

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using TaskSwarm.Kernel.Faults;
-using TaskSwarm.Kernel.Negotiation;
 
 namespace TaskSwarm.FormationFlight.Agents;
 

@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Codec;
-
 namespace TaskSwarm.FormationFlight.Agents;
 
 /// <summary>What the pilot asks of the drone for one tick.</summary>

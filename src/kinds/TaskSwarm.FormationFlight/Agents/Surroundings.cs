@@ -1,6 +1,3 @@
-using TaskSwarm.Kernel.Codec;
-using TaskSwarm.Kernel.Random;
-
 namespace TaskSwarm.FormationFlight.Agents;
 
 /// <summary>A drone nearby. One that is down has a crashed computer, and only brakes.</summary>

@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Codec;
-
 namespace TaskSwarm.FormationFlight.Control;
 
 /// <summary>The formation's reference frame: a moving origin and a level heading.</summary>

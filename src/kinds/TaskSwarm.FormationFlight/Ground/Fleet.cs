@@ -1,6 +1,3 @@
-using TaskSwarm.Kernel.Negotiation;
-using TaskSwarm.Kernel.Random;
-
 namespace TaskSwarm.FormationFlight.Ground;
 
 /// <summary>What the ground station knows of the drones: their last reports, and who holds which task.</summary>

@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Negotiation;
-
 namespace TaskSwarm.FormationFlight.Ground;
 
 /// <summary>How the ground station runs one sort of leg.</summary>

@@ -1,6 +1,3 @@
-using TaskSwarm.Kernel.Negotiation;
-using TaskSwarm.Kernel.Random;
-
 namespace TaskSwarm.FormationFlight.Ground;
 
 /// <summary>

@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Negotiation;
-
 namespace TaskSwarm.FormationFlight.Ground;
 
 /// <summary>Runs a landing or a show, in which each drone has a task that no other can do: it is awarded without a

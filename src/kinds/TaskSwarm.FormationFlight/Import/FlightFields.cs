@@ -1,5 +1,3 @@
-using System.Text.Json.Nodes;
-using TaskSwarm.FormationFlight.Import.Maps;
 using TaskSwarm.FormationFlight.Shapes;
 
 namespace TaskSwarm.FormationFlight.Import;

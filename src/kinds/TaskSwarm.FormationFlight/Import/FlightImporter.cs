@@ -1,5 +1,4 @@
 using System.Text;
-using TaskSwarm.FormationFlight.Import.Maps;
 using TaskSwarm.FormationFlight.Import.Shows;
 
 namespace TaskSwarm.FormationFlight.Import;

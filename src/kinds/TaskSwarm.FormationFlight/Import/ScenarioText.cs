@@ -1,6 +1,4 @@
 using System.Text;
-using System.Text.Json.Nodes;
-using TaskSwarm.FormationFlight.Import.Maps;
 
 namespace TaskSwarm.FormationFlight.Import;
 

@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Codec;
-
 namespace TaskSwarm.FormationFlight.Physics;
 
 /// <summary>The section <c>fence</c>: where drones may fly.</summary>

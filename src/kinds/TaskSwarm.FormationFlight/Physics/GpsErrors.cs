@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Random;
-
 namespace TaskSwarm.FormationFlight.Physics;
 
 /// <summary>

@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Codec;
-
 namespace TaskSwarm.FormationFlight.Physics;
 
 /// <summary>The ground, at height 0. A mission that leads below that says no more of it than that it is lower still,

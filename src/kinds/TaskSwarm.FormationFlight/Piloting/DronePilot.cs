@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Codec;
-
 namespace TaskSwarm.FormationFlight.Piloting;
 
 /// <summary>How a task has ended for the drone.</summary>

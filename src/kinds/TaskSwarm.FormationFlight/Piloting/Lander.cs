@@ -1,6 +1,3 @@
-using TaskSwarm.Kernel.Codec;
-using TaskSwarm.Kernel.Random;
-
 namespace TaskSwarm.FormationFlight.Piloting;
 
 /// <summary>

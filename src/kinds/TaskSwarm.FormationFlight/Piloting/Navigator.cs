@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Random;
-
 namespace TaskSwarm.FormationFlight.Piloting;
 
 /// <summary>A point that a drone follows.</summary>

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using TaskSwarm.Kernel.Codec;
 
 namespace TaskSwarm.FormationFlight.Piloting;
 

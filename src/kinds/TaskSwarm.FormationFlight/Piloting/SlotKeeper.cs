@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Codec;
-
 namespace TaskSwarm.FormationFlight.Piloting;
 
 /// <summary>Keeps a drone in its slot by the control law, or in reserve behind and above the formation.</summary>

@@ -1,5 +1,3 @@
-using TaskSwarm.Logistics.Forks;
-
 namespace TaskSwarm.Logistics.Agents;
 
 /// <content>Where the day departs from the route's schedule: by chance, by the times of a kept plan, and where faults,

@@ -1,5 +1,3 @@
-using TaskSwarm.Logistics.Days;
-
 namespace TaskSwarm.Logistics.Agents;
 
 /// <summary>

@@ -1,6 +1,4 @@
-using TaskSwarm.Logistics.Days;
 using TaskSwarm.Logistics.Districts;
-using TaskSwarm.Logistics.Plans;
 
 namespace TaskSwarm.Logistics.Agents;
 

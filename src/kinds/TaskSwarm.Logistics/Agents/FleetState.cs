@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Codec;
-
 namespace TaskSwarm.Logistics.Agents;
 
 /// <summary>The dispatcher's knowledge of its vehicles and loads, from their messages and its contract net.</summary>

@@ -1,5 +1,3 @@
-using TaskSwarm.Logistics.Forks;
-
 namespace TaskSwarm.Logistics.Agents;
 
 /// <summary>

@@ -1,5 +1,4 @@
 using TaskSwarm.Kernel.Audits;
-using TaskSwarm.Kernel.Faults;
 
 namespace TaskSwarm.Logistics.Audits;
 
@@ -186,7 +185,7 @@ internal sealed class FleetAudit(FleetPlan plan, IReadOnlyList<Fault> faults) : 
 
     private void CheckPace(VehicleSpec van, Day day, LegDriven leg, long took, in EventRecord record)
     {
-        StreetTravel? streets = StreetTravel.Of(van.Roads);
+        var streets = StreetTravel.Of(van.Roads);
         if (streets?.MeetsClosure(leg.From, leg.To) == true)
         {
             day.Delay ??= "a closed street"; // A detour may be shorter than the fastest way.

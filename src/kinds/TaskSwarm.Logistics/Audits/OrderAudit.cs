@@ -1,6 +1,4 @@
 using TaskSwarm.Kernel.Audits;
-using TaskSwarm.Kernel.Faults;
-using TaskSwarm.Logistics.Days;
 using static TaskSwarm.Logistics.Audits.FleetAudit;
 
 namespace TaskSwarm.Logistics.Audits;

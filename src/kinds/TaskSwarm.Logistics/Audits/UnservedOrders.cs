@@ -1,5 +1,4 @@
 using TaskSwarm.Kernel.Audits;
-using TaskSwarm.Kernel.Faults;
 
 namespace TaskSwarm.Logistics.Audits;
 

@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Faults;
-
 namespace TaskSwarm.Logistics.Days;
 
 /// <summary>One day of a scenario. A draw depends on the day's seed and on the trip, order or vehicle that it is for,

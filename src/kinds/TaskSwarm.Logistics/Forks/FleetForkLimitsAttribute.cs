@@ -1,5 +1,4 @@
 using TaskSwarm.Kernel.Forks;
-using TaskSwarm.Logistics.Forks;
 
 [assembly: FleetForkLimits]
 

@@ -1,7 +1,3 @@
-using System.Globalization;
-using System.Text.Json.Nodes;
-using System.Text.RegularExpressions;
-
 namespace TaskSwarm.Logistics.Import;
 
 /// <summary>The notations in tables of orders and vehicles, as values of a scenario. Null is a cell that cannot be

@@ -1,5 +1,3 @@
-using System.Globalization;
-using System.Text.Json.Nodes;
 using static TaskSwarm.Scenarios.Import.UsualColumns;
 
 namespace TaskSwarm.Logistics.Import;

@@ -1,5 +1,3 @@
-using System.Text.Json.Nodes;
-
 namespace TaskSwarm.Logistics.Import;
 
 internal sealed class OrdersImporter : ITableImporter

@@ -1,6 +1,3 @@
-using System.Text.Json.Nodes;
-using System.Text.RegularExpressions;
-
 namespace TaskSwarm.Logistics.Import;
 
 /// <summary>Finds the depots of two tables. A place comes from <c>--depot</c>, from a vehicle or from a row among the

@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace TaskSwarm.Logistics.Import;
 
 /// <summary>Makes a scenario of a problem for VROOM. Its matrices stay in its file.</summary>

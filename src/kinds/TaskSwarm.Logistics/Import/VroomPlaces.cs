@@ -1,5 +1,3 @@
-using System.Text.Json.Nodes;
-
 namespace TaskSwarm.Logistics.Import;
 
 /// <summary>The places of a problem for VROOM: coordinates, or rows of its matrices.</summary>

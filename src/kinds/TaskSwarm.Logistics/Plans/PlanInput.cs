@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using TaskSwarm.Scenarios.Format.Sections;
 
 namespace TaskSwarm.Logistics.Plans;

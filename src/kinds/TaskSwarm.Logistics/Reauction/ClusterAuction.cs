@@ -1,5 +1,4 @@
 using System.Runtime.InteropServices;
-using TaskSwarm.Kernel.Codec;
 
 namespace TaskSwarm.Logistics.Reauction;
 

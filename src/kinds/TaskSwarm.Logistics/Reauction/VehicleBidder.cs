@@ -1,5 +1,3 @@
-using TaskSwarm.Logistics.Plans;
-
 namespace TaskSwarm.Logistics.Reauction;
 
 /// <summary>

@@ -1,8 +1,5 @@
 using System.Text.Json;
-using TaskSwarm.Kernel.Codec;
-using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Metrics;
-using TaskSwarm.Logistics.Forks;
 
 namespace TaskSwarm.Logistics.Runs;
 

@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Faults;
-
 namespace TaskSwarm.Logistics.Runs;
 
 /// <summary>Records the stops of each vehicle, for route sheets.</summary>

@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace TaskSwarm.Logistics.Travel;
 
 /// <summary>Reads matrices as spreadsheets save them: a square, with or without names around it, or a row for each pair

@@ -1,6 +1,3 @@
-using System.Text;
-using System.Text.RegularExpressions;
-
 namespace TaskSwarm.Logistics.Travel;
 
 /// <summary>Reads the answer of OSRM's table service, the matrices of a problem for VROOM, and bare lists of

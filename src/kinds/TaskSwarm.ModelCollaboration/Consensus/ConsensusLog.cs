@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel;
-
 namespace TaskSwarm.ModelCollaboration.Consensus;
 
 /// <summary>Projections of a model after a step (<see cref="PeerPlan.Project"/>), and the number of neighbours' models

@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel;
-
 namespace TaskSwarm.ModelCollaboration.Fusion;
 
 /// <summary>The combiner evaluated a member's predictions. Its accuracy is on the test images; its weight is 0 to 1, or

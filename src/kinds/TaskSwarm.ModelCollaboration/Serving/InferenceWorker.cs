@@ -1,5 +1,3 @@
-using TaskSwarm.Learning.Fusion;
-
 namespace TaskSwarm.ModelCollaboration.Serving;
 
 /// <summary>The predicting side of a member: bids, queues requests, runs its model and returns the

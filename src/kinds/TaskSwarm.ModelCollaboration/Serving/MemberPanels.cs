@@ -1,4 +1,3 @@
-using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Codec;
 
 namespace TaskSwarm.ModelCollaboration.Serving;

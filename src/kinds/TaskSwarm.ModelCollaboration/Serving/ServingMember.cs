@@ -1,5 +1,3 @@
-using TaskSwarm.Learning.Fusion;
-
 namespace TaskSwarm.ModelCollaboration.Serving;
 
 /// <summary>

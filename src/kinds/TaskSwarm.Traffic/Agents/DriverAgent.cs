@@ -1,7 +1,3 @@
-using TaskSwarm.Traffic.Driving;
-using TaskSwarm.Traffic.Runs;
-using TaskSwarm.Traffic.Signals;
-
 namespace TaskSwarm.Traffic.Agents;
 
 /// <summary>The driver of a vehicle: departs, chooses the route and bids for green.</summary>

@@ -1,5 +1,3 @@
-using TaskSwarm.Traffic.Runs;
-
 namespace TaskSwarm.Traffic.Agents;
 
 /// <summary>

@@ -1,5 +1,3 @@
-using TaskSwarm.Traffic.Signals;
-
 namespace TaskSwarm.Traffic.Agents;
 
 internal sealed class SignalAgent(TrafficPlan plan, int crossing) : Agent

@@ -1,5 +1,3 @@
-using TaskSwarm.Traffic.Driving;
-
 namespace TaskSwarm.Traffic.Agents;
 
 /// <summary>A vehicle departs on a route of road numbers, with a factor on its highest speed.</summary>

@@ -1,6 +1,3 @@
-using TaskSwarm.Traffic.Agents;
-using TaskSwarm.Traffic.Runs;
-
 namespace TaskSwarm.Traffic.Driving;
 
 /// <summary>What happened to the vehicles of a section in the present second.</summary>

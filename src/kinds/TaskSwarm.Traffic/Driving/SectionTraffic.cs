@@ -1,5 +1,3 @@
-using TaskSwarm.Traffic.Agents;
-
 namespace TaskSwarm.Traffic.Driving;
 
 /// <summary>

@@ -1,5 +1,4 @@
 using System.Text;
-using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.Traffic.Import;
 

@@ -1,7 +1,6 @@
 using System.Text;
 using System.Text.Json;
 using TaskSwarm.Kernel;
-using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.Traffic.Import;
 

@@ -1,6 +1,4 @@
 using System.Text;
-using TaskSwarm.Scenarios.Import;
-using TaskSwarm.Traffic.Driving;
 
 namespace TaskSwarm.Traffic.Import;
 

@@ -1,5 +1,3 @@
-using TaskSwarm.Scenarios.Import;
-
 namespace TaskSwarm.Traffic.Import;
 
 /// <summary>Reads flows of vehicles as <c>docs/source/flow.rst</c> of CityFlow describes them.</summary>

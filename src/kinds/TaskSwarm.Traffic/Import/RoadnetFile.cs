@@ -1,5 +1,3 @@
-using TaskSwarm.Scenarios.Import;
-
 namespace TaskSwarm.Traffic.Import;
 
 /// <summary>Reads a road network as <c>docs/source/roadnet.rst</c> of CityFlow describes it.</summary>

@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.Traffic.Import;
 

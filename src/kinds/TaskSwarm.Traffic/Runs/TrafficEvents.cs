@@ -1,5 +1,3 @@
-using TaskSwarm.Traffic.Driving;
-
 namespace TaskSwarm.Traffic.Runs;
 
 /// <summary>A vehicle drove to a queue or to the end of its road. After a halt, it stands.</summary>

@@ -1,5 +1,4 @@
 using TaskSwarm.Kernel.Metrics;
-using TaskSwarm.Traffic.Agents;
 
 namespace TaskSwarm.Traffic.Runs;
 

@@ -1,6 +1,3 @@
-using TaskSwarm.Traffic.Agents;
-using TaskSwarm.Traffic.Signals;
-
 namespace TaskSwarm.Traffic.Runs;
 
 /// <summary>The map on which the vehicles of a run are animated, with its signals and the speeds on its roads.

@@ -1,6 +1,5 @@
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Protocols;
-using TaskSwarm.Traffic.Agents;
 
 namespace TaskSwarm.Traffic.Signals;
 

@@ -1,5 +1,3 @@
-using TaskSwarm.Traffic.Agents;
-
 namespace TaskSwarm.Traffic.Signals;
 
 /// <summary>Decides which phase a crossing shows, from what its detectors see.</summary>

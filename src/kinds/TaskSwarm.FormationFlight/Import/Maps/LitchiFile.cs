@@ -1,5 +1,3 @@
-using System.Text.Json.Nodes;
-
 namespace TaskSwarm.FormationFlight.Import.Maps;
 
 /// <summary>Reads the CSV files of Litchi's Mission Hub. A row's speed holds until the next waypoint.</summary>

@@ -1,5 +1,3 @@
-using System.Text.Json.Nodes;
-
 namespace TaskSwarm.FormationFlight.Import.Maps;
 
 /// <summary>The polygons of a file as a fence. Without an area, drones may be anywhere but in the others.</summary>

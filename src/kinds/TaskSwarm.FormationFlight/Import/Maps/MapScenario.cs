@@ -1,5 +1,3 @@
-using System.Text.Json.Nodes;
-
 namespace TaskSwarm.FormationFlight.Import.Maps;
 
 /// <summary>Writes the scenario that a mission, a map or a table of places suggests, with its places in metres.

@@ -1,5 +1,3 @@
-using System.Text.Json.Nodes;
-
 namespace TaskSwarm.FormationFlight.Import.Maps;
 
 /// <summary>Reads a table with a place in each row, in metres or degrees.</summary>

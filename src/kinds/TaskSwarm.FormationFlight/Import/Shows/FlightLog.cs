@@ -1,5 +1,3 @@
-using TaskSwarm.FormationFlight.Import.Maps;
-
 namespace TaskSwarm.FormationFlight.Import.Shows;
 
 /// <summary>Puts the logs of PX4 on one map, ground and clock. Each counts its places from where its estimator started,

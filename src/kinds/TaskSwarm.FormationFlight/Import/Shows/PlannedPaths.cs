@@ -1,5 +1,3 @@
-using TaskSwarm.FormationFlight.Import.Maps;
-
 namespace TaskSwarm.FormationFlight.Import.Shows;
 
 /// <summary>Times the plans of several drones, as if all were started at once.</summary>

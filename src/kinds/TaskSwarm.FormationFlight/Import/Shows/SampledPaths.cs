@@ -1,5 +1,3 @@
-using TaskSwarm.FormationFlight.Import.Maps;
-
 namespace TaskSwarm.FormationFlight.Import.Shows;
 
 /// <summary>Reads tables with a time, a place and perhaps a colour in each row: those of Skybrush, of PX4's logs, and

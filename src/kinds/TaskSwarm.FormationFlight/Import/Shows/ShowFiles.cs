@@ -1,6 +1,5 @@
 using System.IO.Compression;
 using System.Text.RegularExpressions;
-using TaskSwarm.FormationFlight.Import.Maps;
 
 namespace TaskSwarm.FormationFlight.Import.Shows;
 

@@ -1,5 +1,4 @@
 using System.Globalization;
-using TaskSwarm.FormationFlight.Import.Maps;
 
 namespace TaskSwarm.FormationFlight.Import.Shows;
 
