@@ -133,7 +133,7 @@ internal static class OsmFile
             }
         }
 
-        /// <summary>Fills in the nodes with some ids. Only barriers keep their tags.</summary>
+        /// <summary>Fills in the nodes with some ids. Only barriers and limits keep their tags.</summary>
         public void ReadNodes(long[] ids, OsmPoint[] points, string?[] tags)
         {
             (long step, long south, long west) = (block.Number(17, 100), block.Number(19), block.Number(20));
@@ -142,7 +142,8 @@ internal static class OsmFile
                 if (Array.BinarySearch(ids, id) is >= 0 and var n)
                 {
                     points[n] = new((int)((south + (step * north)) / 100), (int)((west + (step * east)) / 100));
-                    tags[n] = Array.Exists(own, tag => tag.Key == "barrier") ? OsmTags.Join(own) : "";
+                    tags[n] = Array.Exists(own, tag => tag.Key is "barrier" or "maxheight" or "maxweight")
+                        ? OsmTags.Join(own) : "";
                 }
             }
 

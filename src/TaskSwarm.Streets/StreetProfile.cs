@@ -88,13 +88,18 @@ internal sealed record StreetProfile(string Name, double TopSpeed, params string
 
     /// <summary>The general key opens no footpath to cars.</summary>
     private StreetAccess AccessTo(OsmTags tags, bool isUsual, string side = "") =>
-        tags.Limit("maxweight") < Size.Tonnes || tags.Limit("maxheight") < Size.Height ? StreetAccess.No
+        Size != default && (Exceeds(Size.Tonnes, tags, side, "maxweight", "maxweightrating")
+            || Exceeds(Size.Height, tags, side, "maxheight", "maxheight:physical")) ? StreetAccess.No
         : (Own(tags, "", side) ?? (isUsual ? tags["access"] ?? "yes" : "no")).Split(';').Max(word => word.Trim() switch
         {
             "yes" or "designated" or "permissive" or "official" or "public" or "unknown" => StreetAccess.Yes,
             "destination" or "delivery" or "customers" or "discouraged" or "dismount" => StreetAccess.Destination,
             _ => StreetAccess.No,
         });
+
+    private static bool Exceeds(double size, OsmTags tags, string side, params string[] keys) => keys
+        .SelectMany(key => new[] { key, key + side, key + ":hgv", key + ":hgv" + side })
+        .Any(key => tags.Limit(key) < size || tags[key] == "below_default");
 
     private string? Own(OsmTags tags, string prefix, string side = "") =>
         Modes.Select(mode => tags[prefix + mode + side] ?? tags[prefix + mode]).FirstOrDefault(v => v is not null);
@@ -155,6 +160,7 @@ internal sealed partial class OsmTags(string text)
     private static partial Regex Measure();
 
     [GeneratedRegex("^(highway|route|area|service|junction|oneway|cycleway|tunnel|motorroad|barrier|locked|zone|type"
-        + "|access|vehicle|motor_vehicle|motorcar|hgv|bicycle|foot|max(speed|weight|height)|restriction|except)(:|$)")]
+        + "|access|vehicle|motor_vehicle|motorcar|hgv|bicycle|foot|max(speed|weight|weightrating|height)"
+        + "|restriction|except)(:|$)")]
     private static partial Regex Routing();
 }

@@ -65,8 +65,8 @@ internal sealed record RiskReport(
                 Readable.Count(plan.Findings.Length),
             ]));
         double price = (best.MeanCost - cheapest.MeanCost) / (cheapest.Missed - best.Missed);
-        yield return $"Best: {best.Name}" + (cheapest.Missed <= best.Missed || cheapest.Findings.Length > 0 || price == 0
-            ? "."
+        bool isClear = cheapest.Missed <= best.Missed || cheapest.Findings.Length > 0 || price == 0;
+        yield return $"Best: {best.Name}" + (isClear ? "."
             : $", unless a missed stop costs less than {Readable.Digits(price)}; then {cheapest.Name} is better.");
     }
 

@@ -121,10 +121,14 @@ internal sealed class RobustnessCommand(Terminal terminal, ScenarioCatalog catal
             bool borrows = day.Variation != leader.Variation;
             string[] own = [.. borrows ? [$"variation={leader.Variation}"] : Array.Empty<string>(), .. settings];
             PortableScenario scenario = day.Scenario!.With(own);
-            TestedPlan plan = source.Scenario is null ? new(scenario, Path.GetFullPath(source.Name), null)
-                : new(scenario, "routes.csv", source.Sheet ?? scenario.Plan());
-            terminal.Error.WriteLines(plan.Scenario.Loaded.Notes.Where(
-                note => !note.EndsWith("taken over", StringComparison.Ordinal)));
+            string file = source.Scenario is null ? Path.GetFullPath(source.Name) : $"routes of {source.Name}.csv";
+            var plan = new TestedPlan(scenario, file, source.Scenario is null ? null : source.Sheet ?? scenario.Plan());
+
+            // A run has shown the notes on its scenario, with rows that its stored form lacks.
+            terminal.Error.WriteLines(day.Sheet is null ? day.Scenario.Loaded.Notes : []);
+            terminal.Error.WriteLines(plan.Scenario.Loaded.Notes.Where(note => note.StartsWith(
+                file, StringComparison.Ordinal) && !note.EndsWith("taken over", StringComparison.Ordinal)));
+            UsageException.ThrowIf(plan.Driver.Stops is [], $"{source.Name} serves no order, so nothing can be late");
             terminal.Error.WriteIfAny(borrows ? $"{source.Name}: its days vary as those of {leader.Name}" : null);
             terminal.Error.WriteIfAny(scenario.Simulation.Faults.Count == 0 ? null
                 : $"{source.Name}: its faults are left out of these days; variation.breakdowns draws some");

@@ -78,12 +78,12 @@ internal sealed partial class VariationFit(string file, TableChoices choices)
                 "a trip joins two stops with the same date and vehicle");
         }
 
-        FitTravel(trips, table["lat"] is not null && table["lon"] is not null);
+        FitTravel(trips);
         TimeSample[] services = !hasDepartures ? trips : Usable("stays", stops.Where(s => s.IsCall && !s.IsAway).Select(
             stop => TimeSample.Of(stop, how => stop.Time(how + "_departure") - stop.Begin(how))));
         if (services.Length >= LeastSamples)
         {
-            Set("service", Covariance(services, null), MeanOf(services));
+            Set("service", Covariance(services, stop => stop), MeanOf(services));
         }
 
         void Warn(bool isDue, string text) => Notes.AddRange(isDue ? [$"{file}: warning: {text}"] : []);
@@ -133,14 +133,15 @@ internal sealed partial class VariationFit(string file, TableChoices choices)
 
     private static double MeanOf(TimeSample[] all) => all.Sum(s => s.Actual) / all.Sum(s => s.Planned);
 
-    /// <summary>The covariance of the factors of two samples in one group, over the square of their mean; without
-    /// groups, the variance.</summary>
-    private static double Covariance(TimeSample[] all, Func<TimeSample, object>? group)
+    /// <summary>The covariance of the factors of two samples in one group, but not in one part of it, over the square
+    /// of their mean. Without parts, a sample pairs with itself too.</summary>
+    private static double Covariance(
+        TimeSample[] all, Func<LoggedStop, object> group, Func<LoggedStop, object>? part = null)
     {
         double mean = MeanOf(all);
-        double Products(Func<TimeSample, double> x) => all.Sum(s => x(s) * x(s)) is var squares && group is null
-            ? squares
-            : all.GroupBy(group).Select(own => own.Sum(x)).Sum(sum => sum * sum) - squares;
+        double Squares(Func<LoggedStop, object>? key, Func<TimeSample, double> x) =>
+            key is null ? 0 : all.GroupBy(sample => key(sample.Stop)).Select(own => own.Sum(x)).Sum(sum => sum * sum);
+        double Products(Func<TimeSample, double> x) => Squares(group, x) - Squares(part, x);
         return Math.Max(0, Products(s => (s.Actual / mean) - s.Planned) / Math.Max(1, Products(s => s.Planned)));
     }
 
@@ -159,12 +160,14 @@ internal sealed partial class VariationFit(string file, TableChoices choices)
     }
 
     /// <summary>The factors of a day, an area and a trip multiply, and so do their variances plus one.</summary>
-    private void FitTravel(TimeSample[] trips, bool hasPlaces)
+    private void FitTravel(TimeSample[] trips)
     {
         int days = trips.DistinctBy(trip => trip.Stop.Day).Count();
-        double ofDay = Covariance(trips, trip => trip.Stop.Day);
-        double ofArea = hasPlaces ? Math.Max(ofDay, Covariance(trips, trip => (trip.Stop.Day, trip.Stop.Area))) : ofDay;
-        Set("travel", ((1 + Covariance(trips, null)) / (1 + ofArea)) - 1, MeanOf(trips));
+        double ofArea = Covariance(trips, stop => (stop.Day, stop.Area), stop => stop);
+        double ofDay = trips.DistinctBy(trip => (trip.Stop.Day, trip.Stop.Area)).Count() == days ? ofArea
+            : Covariance(trips, stop => stop.Day, stop => (stop.Day, stop.Area));
+        ofArea = Math.Max(ofArea, ofDay);
+        Set("travel", ((1 + Covariance(trips, stop => stop)) / (1 + ofArea)) - 1, MeanOf(trips));
         Set("areaJam", ((1 + ofArea) / (1 + ofDay)) - 1);
         if (days >= LeastDays)
         {

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Shouldly;
 using TaskSwarm.App;
+using TaskSwarm.Experiments.Robustness;
 using TaskSwarm.Kernel.Random;
 using Xunit;
 using static System.FormattableString;
@@ -216,13 +217,28 @@ public sealed class RobustnessTests : CommandLineTest
             }
         }
 
-        var fitted =
-            new TaskSwarm.Experiments.Robustness.VariationFit(Write("stops.csv", string.Join('\n', rows)), new())
+        var fitted = new VariationFit(Write("stops.csv", string.Join('\n', rows)), new())
             .Read().Select(set => set.TrimEnd('%').Split('=')).ToDictionary(set => set[0][10..], set => Number(set[1]));
 
         new[] { fitted["travel"], fitted["dayJam"], fitted["service"], fitted["notAtHome"],
             50 * fitted["travelFactor"] }
             .ShouldBe([15, 10, 25, 10, 60], 1.5);
+    }
+
+    [Fact]
+    public void Jams_that_two_areas_do_not_share_are_no_jams_of_the_day()
+    {
+        // Trips of ten minutes take 8 or 12, in all four combinations of the areas.
+        IEnumerable<string> rows =
+            from day in Enumerable.Range(0, 8)
+            from area in Enumerable.Range(0, 2)
+            from stop in Enumerable.Range(0, 3)
+            select Invariant(
+                $"d{day},v{area},08:{10 * stop:00},08:{(8 + (4 * (day >> area & 1))) * stop:00},5{area},9");
+
+        new VariationFit(Write("stops.csv", string.Join('\n', rows.Prepend("date,van,eta,ata,lat,lon"))), new()).Read()
+            .Where(set => set.Contains("Jam", StringComparison.Ordinal))
+            .ShouldBe(["variation.areaJam=20%", "variation.dayJam=0%"]);
     }
 
     [Theory]

@@ -54,7 +54,14 @@ internal sealed class FleetFacts(FleetPlan plan) : IScenarioFacts, IRoutingFacts
             ? vehicle.TravelMicros(leg.Millimetres)
             : vehicle.TripAt(leg.From, leg.To, leg.Departed.Micros).Micros;
         var free = SimTime.Min(arrived, leg.Departed + new SimDuration(planned));
-        return [new(TimeUse.Travel, leg.Departed, free), new(TimeUse.Traffic, free, arrived)];
+        TimeSpent[] drive = [new(TimeUse.Travel, leg.Departed, free), new(TimeUse.Traffic, free, arrived)];
+
+        // No event says since when it has waited for a street to open; its work and drives meanwhile count first.
+        StreetWay? way = StreetTravel.WayOf(vehicle, leg.From, leg.To, leg.Millimetres);
+        long closed = Math.Max(vehicle.Shift.Ready, way?.Passes.Min(pass => (long?)pass.Closure.During.Ready) ?? 0);
+        return way?.WaitAt(leg.Departed.Micros - 1_000_000, (arrived - leg.Departed).Micros) > 0
+            ? [new(TimeUse.Traffic, new SimTime(closed), leg.Departed), .. drive]
+            : drive;
     }
 
     public TransportRequest? RequestOf(TaskId task) => plan.Requests.ElementAtOrDefault(task.Number);

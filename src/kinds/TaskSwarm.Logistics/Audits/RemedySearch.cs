@@ -23,7 +23,7 @@ internal sealed class RemedySearch(FleetPlan plan, LoadUnits units)
 
         if (!routes.Any(route => RouteShortfall.HasRoads(route.Vehicle, order)))
         {
-            return "no road leads there and back: check its place and the matrix";
+            return "no road leads there and back: check its place and the matrix or map";
         }
 
         if (!routes.Any(route => route.Vehicle.IsSkilledFor(order)))

@@ -58,9 +58,6 @@ internal sealed class StreetInput(ScenarioReading<LogisticsSections> scenario, W
             throw new FileRefusedException(path.Problem($"\"{path.Value}\" ({e.Message})", OsmFile.Expected));
         }
 
-        scenario.Warn(scenario.Sections.Requests!.SelectMany(
-            r => new[] { r.Pickup, r.Delivery }.OfType<SiteDeclaration>(),
-            (r, s) => (r.Name, table.Faults[Rows[s.At]])));
         foreach ((string name, Vec3 at) in scenario.Sections.Depots!.Concat(scenario.Sections.Chargers ?? [])
             .Where(place => table.Faults[Rows[place.Value]] is not null))
         {
@@ -69,10 +66,18 @@ internal sealed class StreetInput(ScenarioReading<LogisticsSections> scenario, W
 
         StreetClosure[] closures = [.. (_travel.Closed ?? []).Select(closed => ClosureOf(closed, table, plane))];
         string key = $"{table.Key} {plane.Origin} {string.Join(' ', closures.Select(c => (c.Name, c.At, c.During)))}";
-        return StreetCache.Shared(key, () => new StreetTravel(table, plane, closures));
+        StreetTravel streets = StreetCache.Shared(key, () => new StreetTravel(table, plane, closures));
+        (string depot, Vec3 home) = scenario.Sections.Depots![0];
+        string? FaultOf(Vec3 at) => streets.CutsOff(home, at) || streets.CutsOff(at, home)
+            ? $"has no way by {profile.Name} from {depot} and back that avoids all closures; its vehicle may wait for "
+                + "their end, with all its later stops"
+            : table.Faults[Rows[at]];
+        scenario.Warn(scenario.Sections.Requests!.SelectMany(
+            r => new[] { r.Pickup, r.Delivery }.OfType<SiteDeclaration>(), (r, s) => (r.Name, FaultOf(s.At))));
+        return streets;
     }
 
-    /// <summary>A street is blocked in the middle between each two junctions, so its houses can be reached.</summary>
+    /// <summary>A street is blocked in the middle between each two junctions.</summary>
     private StreetClosure ClosureOf(ClosureDeclaration closed, StreetTable table, MapProjection plane)
     {
         (StreetNetwork network, string? name) = (table.Network, closed.Street?.Value);
@@ -95,7 +100,8 @@ internal sealed class StreetInput(ScenarioReading<LogisticsSections> scenario, W
         (int edge, int offset) = blocks.ElementAtOrDefault(blocks.Length / 2);
         return new StreetClosure(
             name ?? "street", blocks is [] ? default : plane.ToPlane(network.PlaceOf(edge, offset)),
-            days.On(0, closed.During), blocks.ToLookup(block => block.Edge, block => block.Offset));
+            days.On(0, closed.During), blocks.ToLookup(block => block.Edge, block => block.Offset),
+            AdmitsVisitors: name is not null);
     }
 }
 

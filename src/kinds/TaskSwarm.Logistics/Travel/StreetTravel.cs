@@ -43,6 +43,10 @@ internal sealed class StreetTravel(StreetTable table, MapProjection plane, Stree
     /// <summary>Whether the fastest way is closed at some time.</summary>
     public bool MeetsClosure(Vec3 from, Vec3 to) => closures is not [] && Ways(from, to) is [{ Passes: not [] }, ..];
 
+    /// <summary>Whether every way is closed at some time.</summary>
+    public bool CutsOff(Vec3 from, Vec3 to) =>
+        MeetsClosure(from, to) && Ways(from, to).All(way => way.Passes is not []);
+
     /// <summary>The leg that arrives first without passing a closed street: by a detour, a later departure, or both.
     /// Each way keeps the order of departures (FIFO), and so does the best of them.</summary>
     public RoadLeg AroundClosures(RoadLeg leg, VehicleSpec vehicle, TrafficModel traffic, WorkClock clock)
@@ -85,6 +89,9 @@ internal sealed class StreetTravel(StreetTable table, MapProjection plane, Stree
         StreetSpot? Snap(Vec3 place) => OsmPoint.Of(plane.ToEarth(place)) is var point
             && Array.IndexOf(table.Places, point) is >= 0 and var row ? table.Spots[row] : table.Snap(point);
         (StreetSpot? start, StreetSpot? goal) = (Snap(from), Snap(to));
+        StreetClosure[] binding = start is null || goal is null ? [] : Array.FindAll(closures, closure =>
+            !closure.AdmitsVisitors || !(closure.Blocks.Contains(start.Edge) || closure.Blocks.Contains(goal.Edge))
+            || table.Way(start, goal, closure.Blocks) is not []);
         (List<StreetWay> ways, List<HashSet<StreetClosure>> avoided) = ([], [[]]);
         for (int i = 0; i < Math.Min(avoided.Count, MaxSearches) && start is not null && goal is not null; i++)
         {
@@ -92,7 +99,7 @@ internal sealed class StreetTravel(StreetTable table, MapProjection plane, Stree
                 .SelectMany(edge => edge, (edge, offset) => (edge.Key, offset)).ToLookup(b => b.Key, b => b.offset);
             if (table.Way(start, goal, blocks) is [_, ..] stretches)
             {
-                ways.Add(new StreetWay(table.Network, plane, stretches, closures, ways.Count));
+                ways.Add(new StreetWay(table.Network, plane, stretches, binding, ways.Count));
                 avoided.AddRange([.. ways[^1].Passes.Select(pass => pass.Closure).Distinct()
                     .Select(c => avoided[i].Append(c).ToHashSet()).Where(s => !avoided.Exists(s.SetEquals))]);
             }
@@ -102,8 +109,10 @@ internal sealed class StreetTravel(StreetTable table, MapProjection plane, Stree
     }
 }
 
-/// <summary>A street that is closed for a time. Its blocks are offsets by edge.</summary>
-internal sealed record StreetClosure(string Name, Vec3 At, TimeWindow During, ILookup<int, int> Blocks);
+/// <summary>A street that is closed for a time. Its blocks are offsets by edge. Visitors come from or go to a place
+/// on it, and have no other way.</summary>
+internal sealed record StreetClosure(
+    string Name, Vec3 At, TimeWindow During, ILookup<int, int> Blocks, bool AdmitsVisitors);
 
 /// <summary>A way over streets. Shares are parts of its travel time.</summary>
 internal sealed class StreetWay

@@ -29,6 +29,9 @@ public sealed class StreetRuleTests : StreetTest
     [InlineData("highway=cycleway,access=yes", "car", 5, 5)]
     [InlineData("highway=construction", "foot", 5, 5)]
     [InlineData("hgv=no,maxweight=7.5", "car", 3, 3)]
+    [InlineData("maxweight:forward=7.5", "lorry", 5, 3)]
+    [InlineData("maxweightrating:hgv=7.5", "lorry", 5, 5)]
+    [InlineData("maxheight:physical=3.2", "lorry", 5, 5)]
     [InlineData("hgv=no", "lorry", 5, 5)]
     [InlineData("maxweight=7500 kg", "lorry", 5, 5)]
     [InlineData("maxheight=12'2\"", "lorry", 5, 5)]
@@ -42,6 +45,7 @@ public sealed class StreetRuleTests : StreetTest
     [InlineData("barrier=bollard,motorcar=yes", "car", 3)]
     [InlineData("barrier=gate", "car", 3)]
     [InlineData("barrier=gate,access=private", "car", 5)]
+    [InlineData("maxheight=1.90", "lorry", 5)]
     [InlineData("barrier=height_restrictor,maxheight=2.2", "lorry", 5)]
     public void A_barrier_stops_those_for_whom_it_is_meant(string tags, string profile, int length) =>
         Kilometres(Town(gate: tags), profile).ShouldBe((length, length));

@@ -30,7 +30,8 @@ public sealed class StreetRunTests : StreetTest
     [InlineData("travel.closed=[{at: [1200m, 10m], during: 07:00-09:00}]", "08:08:20", Around)]
     [InlineData("travel.closed=[{street: Bridge, during: 08:04-09:00}]", "08:05", Straight)]
     [InlineData("travel.closed=[{street: Bridge, during: 07:00-08:03}]", "08:06:20", Straight)]
-    [InlineData("travel.closed=[{street: East, during: 07:00-09:00}]", "09:01:40", Straight)]
+    [InlineData("travel.closed=[{street: East, during: 07:00-09:00}]", "08:05", Straight)]
+    [InlineData("travel.closed=[{at: [2500m, 0m], during: 07:00-09:00}]", "09:01:40", Straight)]
     [InlineData(
         "travel.closed=[{street: Bridge, during: 07:00-10:00}, {street: North, during: 07:00-09:00}]",
         "09:05", Around)]
@@ -54,6 +55,17 @@ public sealed class StreetRunTests : StreetTest
         Do("replay", "last", "--verify");
         Try("fork", "last", "--at", "08:04", "--set", "travel.closed=null").ShouldBe(ExitCode.Usage);
         Said.ShouldContain("it moves or removes a closure");
+    }
+
+    [Fact]
+    public void An_order_behind_a_closure_is_named_and_its_delay_counts_as_traffic()
+    {
+        Run(Day, "--set", "travel.closed=[{at: [2500m, 0m], during: 07:00-09:00}]",
+            "--set", "requests[0].delivery.window=08:00-08:30");
+        Said.ShouldContain("has no way by car from hub and back that avoids all closures");
+
+        Do("explain", "last", "a");
+        Said.ShouldContain("traffic held van up");
     }
 
     [Fact]
