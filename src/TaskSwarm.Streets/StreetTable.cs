@@ -17,12 +17,14 @@ internal sealed class StreetTable
     private readonly ConcurrentQueue<StreetSearch> _idle = [];
     private readonly int _component;
 
-    private StreetTable(StreetNetwork network, OsmPoint[] places, string networkKey, string key)
+    private StreetTable(StreetNetwork network, OsmPoint[] places, string networkKey, string key, int? home)
     {
         (Network, Places, NetworkKey, Key, TurnGraph graph) = (network, places, networkKey, key, network.Graph);
         StreetSpot?[] nearest = [.. places.AsParallel().AsOrdered().Select(place => network.Snap(place, null))];
+        int? wanted = home is { } row && nearest[row] is { } own ? graph.Components[own.Edge] : null;
         _component = nearest.OfType<StreetSpot>().CountBy(spot => graph.Components[spot.Edge])
-            .Where(c => graph.Sizes.GetValueOrDefault(c.Key) >= LeastComponent).OrderByDescending(c => c.Value)
+            .Where(c => graph.Sizes.GetValueOrDefault(c.Key) >= LeastComponent)
+            .OrderByDescending(c => (c.Key == wanted, c.Value))
             .Concat(graph.Sizes.OrderByDescending(c => c.Value)).FirstOrDefault().Key;
         Spots = network.Profile.IsLikeRoutino ? nearest : [.. nearest.Select((near, p) =>
             near is null || graph.Components[near.Edge] == _component ? near
@@ -56,14 +58,16 @@ internal sealed class StreetTable
     /// <summary>Tenths of a metre; -1 where no way leads.</summary>
     public float[][] Lengths { get; }
 
+    /// <summary>Uses the streets that connect most places, or those around the one with a number.</summary>
     /// <exception cref="InvalidDataException">The map is damaged.</exception>
-    public static StreetTable Of(byte[] map, StreetProfile profile, IEnumerable<GeoPoint> places)
+    public static StreetTable Of(byte[] map, StreetProfile profile, IEnumerable<GeoPoint> places, int? home = null)
     {
         OsmPoint[] points = [.. places.Select(OsmPoint.Of)];
         string file = StreetCache.KeyOf(map), network = file + profile.Key;
-        string key = StreetCache.KeyOf(MemoryMarshal.AsBytes(points.AsSpan()), network);
+        string key = StreetCache.KeyOf(MemoryMarshal.AsBytes(points.AsSpan()), network + home);
         StreetNetwork Build() => new(StreetCache.Shared(file, () => StreetMap.Unpack(map)), profile);
-        return StreetCache.Shared(key, () => new StreetTable(StreetCache.Shared(network, Build), points, network, key));
+        return StreetCache.Shared(
+            key, () => new StreetTable(StreetCache.Shared(network, Build), points, network, key, home));
     }
 
     /// <summary>Snaps onto the streets that connect most of the places.</summary>

@@ -92,6 +92,11 @@ internal sealed class OnTimeOptions(Terminal terminal)
         double before = usual.Metrics.Values["cost.total"], more = before > 0 ? (risk.PlannedCost / before) - 1 : 0;
         yield return FormattableString.Invariant(
             $"  slack costs {more:+0.0 %;-0.0 %}: {Use(plan.Driver.Calm)}, against {Use(usual)}");
+        if (risk.Days.Average(day => day.LateBreaks) is > 0 and var breaks)
+        {
+            yield return $"  breaks get no slack: {Readable.Digits(breaks)} a day begin after their window";
+        }
+
         yield return "  " + plan.Scenario.Simulation.Days!.Variation;
     }
 }

@@ -122,7 +122,12 @@ internal sealed class RobustnessCommand(Terminal terminal, ScenarioCatalog catal
             string[] own = [.. borrows ? [$"variation={leader.Variation}"] : Array.Empty<string>(), .. settings];
             PortableScenario scenario = day.Scenario!.With(own);
             string file = source.Scenario is null ? Path.GetFullPath(source.Name) : $"routes of {source.Name}.csv";
-            var plan = new TestedPlan(scenario, file, source.Scenario is null ? null : source.Sheet ?? scenario.Plan());
+
+            // What was driven after a breakdown or on a drawn day is nobody's plan.
+            bool isDisturbed = day.Scenario.Simulation is { Faults.Count: > 0 } or { Briefing: not null };
+            byte[]? sheet = source.Sheet is null ? source.Scenario?.With(own).Plan()
+                : isDisturbed ? day.Scenario.Plan() : source.Sheet;
+            var plan = new TestedPlan(scenario, file, sheet);
 
             // A run has shown the notes on its scenario, with rows that its stored form lacks.
             terminal.Error.WriteLines(day.Sheet is null ? day.Scenario.Loaded.Notes : []);
@@ -130,8 +135,9 @@ internal sealed class RobustnessCommand(Terminal terminal, ScenarioCatalog catal
                 file, StringComparison.Ordinal) && !note.EndsWith("taken over", StringComparison.Ordinal)));
             UsageException.ThrowIf(plan.Driver.Stops is [], $"{source.Name} serves no order, so nothing can be late");
             terminal.Error.WriteIfAny(borrows ? $"{source.Name}: its days vary as those of {leader.Name}" : null);
-            terminal.Error.WriteIfAny(scenario.Simulation.Faults.Count == 0 ? null
-                : $"{source.Name}: its faults are left out of these days; variation.breakdowns draws some");
+            terminal.Error.WriteIfAny(!isDisturbed && scenario.Simulation.Faults.Count == 0 ? null
+                : $"{source.Name}: {(sheet is null ? "" : "planned and ")}driven without the scenario's faults and "
+                    + "variation.day; variation.breakdowns draws faults");
             yield return ([source.Name, .. day == source ? [] : new[] { "--scenario", day.Name },
                 .. ShellCommand.Changes(new() { Set = own })], plan);
         }

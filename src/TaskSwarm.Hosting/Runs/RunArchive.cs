@@ -99,6 +99,12 @@ internal sealed partial class RunArchive(
         }
 
         request = Continuing(parent, request);
+        foreach (ScenarioSegment later in parent.Description.Scenarios.Skip(PastOf(parent, at).Length))
+        {
+            request.Notice($"warning: the fork lacks what run {parent.Record.Id} changed at {later.From} "
+                + $"({string.Join(", ", later.Changes)}); to keep that, fork later or set it again");
+        }
+
         var next = new ScenarioSegment(at.Micros, changed.Document, changed.Companions, changes.Set);
         RunDescription description = parent.Description with { Scenarios = [.. PastOf(parent, at), next] };
         var fork = new NewRun(description, RunTimeline.Of(description, loader), changed.Hash, parent.Record.Id);

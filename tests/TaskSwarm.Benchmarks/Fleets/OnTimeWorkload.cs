@@ -12,7 +12,7 @@ internal sealed class OnTimeWorkload(RoutingBench bench, string day)
     public const string Name = "on-time";
 
     private const int StepMinutes = 5;
-    private const int MostMinutes = 115;
+    private const int MostMinutes = 50;
 
     public static int Run(string benchmarks, int count)
     {
@@ -42,14 +42,15 @@ internal sealed class OnTimeWorkload(RoutingBench bench, string day)
 
         // Goes down while a buffer holds, or up until one does.
         SortedDictionary<int, (double Least, double Cost, double)> tried = [];
-        int usual = day.StartsWith("city", StringComparison.Ordinal) ? 30 : 40;
+        int usual = day.StartsWith("city", StringComparison.Ordinal) ? 30 : 45;
         for (int minutes = usual; minutes is >= 0 and <= MostMinutes && !tried.ContainsKey(minutes);)
         {
             bench.Solve(Buffered(problem, minutes));
             minutes += (tried[minutes] = Drive()).Least >= 0.95 ? -StepMinutes : StepMinutes;
         }
 
-        (int buffer, (double theirLeast, double theirCost, _)) = tried.First(plan => plan.Value.Least >= 0.95);
+        (int buffer, (double theirLeast, double theirCost, _)) =
+            tried.FirstOrDefault(plan => plan.Value.Least >= 0.95, tried.Last());
         return Invariant($"| {day} | {least:0.0%} | {cost:N0} | {buffer} | {theirLeast:0.0%} ")
             + Invariant($"| {(theirCost / cost) - 1:+0.0%;-0.0%} | {planned.Seconds:0} | {seconds:0} |");
     }

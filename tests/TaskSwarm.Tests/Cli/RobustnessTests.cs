@@ -127,6 +127,19 @@ public sealed class RobustnessTests : CommandLineTest
         ["cost"]!["mean"]!).ShouldBe(60 + 70 + 10, 1e-3);
 
     [Fact]
+    public void A_run_with_a_breakdown_is_rated_by_its_plan_and_not_by_the_rescue()
+    {
+        Output("run", PathOf("day.yaml"), "--set", "faults=[{ at: 55min, crash: van-1, permanent: true }]");
+
+        ((double)Json("robustness", "last", "--days", "1")["plans"]![0]!["plannedCost"]!).ShouldBe(140);
+    }
+
+    [Fact]
+    public void A_long_service_that_begins_in_time_is_not_late() =>
+        Output(["run", PathOf("day.yaml"), .. Set("variation.day=1;variation.serviceFactor=1.9"), "--strict"])
+            .ShouldNotContain("task late");
+
+    [Fact]
     public void Slack_yields_to_the_longest_duty()
     {
         OnTime("variation.travel=20%;cancelled[]=b;vehicles[0].maxDuty=72min;requests[0].delivery.window=[1h, 1h]")

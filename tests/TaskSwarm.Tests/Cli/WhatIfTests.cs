@@ -56,6 +56,16 @@ public sealed class WhatIfTests : CommandLineTest
     }
 
     [Fact]
+    public void A_fork_at_the_instant_of_an_earlier_one_says_that_it_lacks_its_change()
+    {
+        Output("fork", Run(), "--at", "20min", "--set", "cancelled=[far]");
+
+        Output("fork", "last", "--at", "20min", "--set", "cancelled=[near]");
+
+        _error.ToString().ShouldContain("(cancelled=[far]); to keep that, fork later");
+    }
+
+    [Fact]
     public void Leaving_an_order_unserved_is_no_saving()
     {
         string before = Run();

@@ -60,7 +60,7 @@ internal partial class FleetDispatcher
         Array.ForEach(wanted, _waiting.Enqueue);
         foreach ((int id, bool hasBegun) in _revised)
         {
-            TaskSpec task = FleetPlan.TaskOf(_plan.Requests[id]);
+            TaskSpec task = FleetPlan.TaskOf(_plan.Requests[id], _plan.Day);
             bool isUnreleased = Retract(task.Id);
             if (_plan.Cancelled.Contains(id))
             {

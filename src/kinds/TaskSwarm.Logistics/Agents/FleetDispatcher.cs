@@ -83,11 +83,11 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
         {
             if (_plan.Cancelled.Contains(request.Id))
             {
-                ContractNet.Withdraw(context, FleetPlan.TaskOf(request));
+                ContractNet.Withdraw(context, FleetPlan.TaskOf(request, _plan.Day));
             }
             else
             {
-                Announce(context, FleetPlan.TaskOf(request));
+                Announce(context, FleetPlan.TaskOf(request, _plan.Day));
             }
         }
     }
@@ -134,7 +134,7 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
         while (_waiting.Count > 0 && (_callsTogether || !ContractNet.IsCalling)
             && (!_session.IsOpen || _plan.Router is not null))
         {
-            TaskSpec task = FleetPlan.TaskOf(_plan.Requests[_waiting.Dequeue()]);
+            TaskSpec task = FleetPlan.TaskOf(_plan.Requests[_waiting.Dequeue()], _plan.Day);
             if (ContractNet.Knows(task.Id))
             {
                 CallIfWaiting(context, task.Id);

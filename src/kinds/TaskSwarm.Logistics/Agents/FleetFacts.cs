@@ -21,7 +21,7 @@ internal sealed class FleetFacts(FleetPlan plan) : IScenarioFacts, IRoutingFacts
             : null;
 
     public IEnumerable<TaskSpec> Unannounced(Predicate<TaskId> isAnnounced) =>
-        plan.Requests.Where(request => !isAnnounced(new TaskId(request.Id))).Select(FleetPlan.TaskOf);
+        plan.Requests.Where(r => !isAnnounced(new TaskId(r.Id))).Select(r => FleetPlan.TaskOf(r, plan.Day));
 
     public IEnumerable<TimeSpent> TimesOf(in EventRecord record) => record.Event switch
     {

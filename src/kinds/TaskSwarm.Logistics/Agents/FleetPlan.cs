@@ -103,10 +103,10 @@ internal sealed record FleetPlan
 
     /// <summary>The task of a request. It is due at the latest end of service at the delivery, if that has a
     /// window; a return, which ends in a depot, at no time.</summary>
-    public static TaskSpec TaskOf(TransportRequest request)
+    public static TaskSpec TaskOf(TransportRequest request, DrawnDay? day = null)
     {
         ServiceSite delivery = request.Delivery;
-        Vec3 to = delivery.Place;
+        (Vec3 to, long service) = (delivery.Place, day?.StayAt(request, isPickup: false) ?? delivery.ServiceMicros);
         return new TaskSpec(new TaskId(request.Id), request.Name)
         {
             Demand = DemandOf(request.Load),
@@ -114,7 +114,7 @@ internal sealed record FleetPlan
             Release = new SimTime(request.ReleaseMicros),
             Due = delivery.Window.Due == TimeWindow.Latest || request.IsReturn
                 ? SimTime.Never
-                : new SimTime(delivery.Window.Due + delivery.SetupMicros + delivery.ServiceMicros),
+                : new SimTime(delivery.Window.Due + delivery.SetupMicros + service),
             WindowStart = new SimTime(delivery.Window.Ready),
             WindowEnd = new SimTime(delivery.Window.Due),
             Locations = request.Pickup is null ? [to] : [request.Pickup.Place, to],

@@ -80,11 +80,14 @@ internal sealed class DrawnDay(VariationSection section, FleetPlan plan, long st
             return stop;
         }
 
-        bool waits = from != site.Place && site == DoorOf(order!) && IsAway(order!);
-        long stay = site.StayAfter(from) - site.ServiceMicros + ServiceOf(order!, isPickup)
-            + (waits ? section.NotAtHomeDelay.Micros : 0);
+        long stay = from == site.Place ? ServiceOf(order!, isPickup) : site.SetupMicros + StayAt(order!, isPickup);
         return stop with { Site = InShift(stop.Site, van) with { ServiceMicros = stay } };
     }
+
+    /// <summary>The service, and the time lost if nobody is at home.</summary>
+    public long StayAt(TransportRequest order, bool isPickup) => ServiceOf(order, isPickup)
+        + ((isPickup ? order.Pickup : order.Delivery) == DoorOf(order) && IsAway(order)
+            ? section.NotAtHomeDelay.Micros : 0);
 
     /// <summary>Microseconds, without the set-up.</summary>
     public long ServiceOf(TransportRequest order, bool isPickup) =>

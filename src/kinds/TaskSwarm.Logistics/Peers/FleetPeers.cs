@@ -22,7 +22,7 @@ internal sealed class FleetPeers(PeerSettings settings, FleetPlan fleet) : Swarm
     private static PeerTask[] TasksOf(FleetPlan fleet) =>
     [
         .. FleetDispatcher.InOrder(fleet, fleet.Requests).Index().OrderBy(static request => request.Item.Id).Select(
-            static request => new PeerTask(
-                FleetPlan.TaskOf(request.Item), new SimTime(request.Item.ReleaseMicros), request.Index)),
+            request => new PeerTask(
+                FleetPlan.TaskOf(request.Item, fleet.Day), new SimTime(request.Item.ReleaseMicros), request.Index)),
     ];
 }

@@ -77,7 +77,7 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
                 Count(stop);
                 break;
             case TaskCompleted done when _servedLate.Contains(done.Task.Number)
-                || done.CompletedAt > FleetPlan.TaskOf(plan.Requests[done.Task.Number]).Due:
+                || done.CompletedAt > FleetPlan.TaskOf(plan.Requests[done.Task.Number], plan.Day).Due:
                 _doneLate++;
                 break;
             case BreakBegan rest:

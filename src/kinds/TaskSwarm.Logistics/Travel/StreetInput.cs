@@ -22,36 +22,36 @@ internal sealed class StreetInput(ScenarioReading<LogisticsSections> scenario, W
             return null;
         }
 
-        StreetTravel streets = _profiles.GetOrAdd(profile.Name, _ => Read(profile));
-        foreach (VehiclePlace end in new[] { group.Depot.Value, group.End?.Value }.OfType<VehiclePlace>())
+        IEnumerable<Vec3> PlaceOf(VehiclePlace end) => end.Depot is null ? [end.At]
+            : scenario.Sections.Depots!.Where(depot => depot.Key == end.Depot).Select(depot => depot.Value);
+        int[] ends = [.. new[] { group.Depot.Value, group.End?.Value }.OfType<VehiclePlace>().SelectMany(PlaceOf)
+            .Select(place => Rows[place])];
+        StreetTravel streets = _profiles.GetOrAdd(profile.Name, _ => Read(profile, ends.FirstOrDefault()));
+        foreach (int row in ends.Where(row => streets.Table.Spots[row] is null))
         {
-            IEnumerable<Vec3> at = end.Depot is null ? [end.At]
-                : scenario.Sections.Depots!.Where(depot => depot.Key == end.Depot).Select(depot => depot.Value);
-            if (at.Select(place => Rows[place]).ToArray() is [var row] && streets.Table.Spots[row] is null)
-            {
-                scenario.Problem(new Problem(
-                    group.Name.Place, group.Name.Path.Split('.')[0], $"a start or end off the streets of {path.Value}",
-                    "one near a street", $"{_places[row].Name} {streets.Table.Faults[row]}"));
-            }
+            scenario.Problem(new Problem(
+                group.Name.Place, group.Name.Path.Split('.')[0], $"a start or end off the streets of {path.Value}",
+                "one near a street", $"{_places[row].Name} {streets.Table.Faults[row]}"));
         }
 
         return streets;
     }
 
-    private StreetTravel Read(StreetProfile profile)
+    private StreetTravel Read(StreetProfile profile, int start)
     {
         MapProjection plane = scenario.Map ?? throw new FileRefusedException(
             path.Problem("streets in a scenario without degrees", "places with lat and lon, or an origin"));
+        StreetTable Around(int? row) => StreetTable.Of(
+            scenario.ReadBytes(path.Value, OsmFile.Read),
+            profile with { Speeds = [.. (_travel.Speeds ?? []).Select(s => (s.Key, s.Value * 3.6))] },
+            _places.Select(place => plane.ToEarth(place.At)), row);
         StreetTable table;
         try
         {
             table = _places.Length > StreetTable.MaxPlaces
                 ? throw new FileRefusedException(path.Problem(
                     $"{_places.Length} places", $"at most {StreetTable.MaxPlaces} on streets", "divide the day"))
-                : StreetTable.Of(
-                    scenario.ReadBytes(path.Value, OsmFile.Read),
-                    profile with { Speeds = [.. (_travel.Speeds ?? []).Select(s => (s.Key, s.Value * 3.6))] },
-                    _places.Select(place => plane.ToEarth(place.At)));
+                : Around(null) is var most && most.Spots[start] is not null ? most : Around(start);
         }
         catch (Exception e) when (e is InvalidDataException or IOException)
         {
@@ -67,7 +67,7 @@ internal sealed class StreetInput(ScenarioReading<LogisticsSections> scenario, W
         StreetClosure[] closures = [.. (_travel.Closed ?? []).Select(closed => ClosureOf(closed, table, plane))];
         string key = $"{table.Key} {plane.Origin} {string.Join(' ', closures.Select(c => (c.Name, c.At, c.During)))}";
         StreetTravel streets = StreetCache.Shared(key, () => new StreetTravel(table, plane, closures));
-        (string depot, Vec3 home) = scenario.Sections.Depots![0];
+        (string depot, Vec3 home) = _places[start];
         string? FaultOf(Vec3 at) => streets.CutsOff(home, at) || streets.CutsOff(at, home)
             ? $"has no way by {profile.Name} from {depot} and back that avoids all closures; its vehicle may wait for "
                 + "their end, with all its later stops"

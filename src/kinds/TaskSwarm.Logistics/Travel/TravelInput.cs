@@ -36,7 +36,9 @@ internal sealed class TravelInput(ScenarioReading<LogisticsSections> scenario, W
         MatrixFile? file = profile.Matrix is { } path ? Open(path) : null;
         string[] known =
             [.. (Travel?.Profiles ?? []).Select(p => p.Key), .. (file?.Profiles ?? []).Select(p => p.Profile)];
-        if (group.Profile is { } named && !known.Contains(name) && (profile.Matrix is null || file is not null))
+        if (group.Profile is { } named && !known.Contains(name)
+            && !(name == UsualProfile && file?.Profiles is [{ Profile: "" }])
+            && (profile.Matrix is null || file is not null))
         {
             string others = _streets is null ? "of the matrix's file" : "car, lorry, bicycle or foot";
             scenario.Problem(named.Problem(

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Shouldly;
 using TaskSwarm.App;
+using TaskSwarm.Maps;
 using Xunit;
 
 namespace TaskSwarm.Tests.Scenarios.Streets;
@@ -65,7 +66,25 @@ public sealed class StreetRunTests : StreetTest
         Said.ShouldContain("has no way by car from hub and back that avoids all closures");
 
         Do("explain", "last", "a");
-        Said.ShouldContain("traffic held van up");
+        _out.ToString().ShouldContain("traffic held van up");
+    }
+
+    [Fact]
+    public void A_van_serves_its_own_town_although_most_orders_lie_in_another_that_it_cannot_reach()
+    {
+        var map = new OsmWriter();
+        foreach (double north in new[] { 0, 5e3 })
+        {
+            long[] nodes = [.. Enumerable.Range(0, 151).Select(k => map.Node(At(20 * k, north)))];
+            nodes.Zip(nodes.Skip(1)).ToList().ForEach(ends => map.Way(Road, ends.First, ends.Second));
+        }
+
+        map.Save(Map);
+
+        Run(Day, [.. Enumerable.Range(1, 3).SelectMany(
+            k => new[] { "--set", $"requests[]={{name: b{k}, delivery: {{at: [{k}km, 5km]}}}}" })]);
+
+        Sheet("arrival")[1].ShouldBe("08:05");
     }
 
     [Fact]
