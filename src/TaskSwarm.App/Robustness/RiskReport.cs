@@ -116,6 +116,7 @@ internal sealed record RiskReport(
             culprits = Risk.Culprits.Take(Culprits).Select(
                 c => new { order = c.Stop.Order!.Name, days = c.Days, cause = Words(c.Cause), lateStops = c.Late }),
             renegotiatedDays = Renegotiated.Length,
+            unservedIfRenegotiated = Renegotiated.Select(Unserved).DefaultIfEmpty().Average(),
             renegotiationSaves = new { lateStops = Saved(Late), overtimeMinutes = Saved(Overtime), cost = Saved(Cost) },
             worstDay = new { day = worst.Day, lateStops = Late(worst), cost = worst.Cost, command = WorstDay },
             stops = Stops.Select(row => new
@@ -133,6 +134,8 @@ internal sealed record RiskReport(
 
     private static double Late(DayOutcome day) => day.Missed.Length;
 
+    private static double Unserved(DayOutcome day) => day.Begins.Count(at => at < 0);
+
     private static double Overtime(DayOutcome day) => day.Overtime;
 
     private static double Cost(DayOutcome day) => day.Cost;
@@ -149,7 +152,7 @@ internal sealed record RiskReport(
             ? Invariant($"{-saved.Mean:+0.##;-0.##;0} ± {saved.HalfWidth:0.##}")
             : Invariant($"{-saved.Mean:+0.##;-0.##;0}");
         double breaks = Risk.Days.Average(day => day.LateBreaks);
-        double undone = Risk.Days.Average(day => day.Begins.Count(at => at < 0));
+        double undone = Risk.Days.Average(Unserved);
         string?[] lines =
         [
             Plan.LeftOut is [] ? null : $"{Name} leaves out {Readable.Of(Plan.LeftOut.Count, "order")}: "
@@ -164,6 +167,9 @@ internal sealed record RiskReport(
             breaks == 0 ? null : $"  late breaks    mean {Readable.Digits(breaks)}",
             Renegotiated is [] ? null : $"  renegotiating  changes late stops by {Saved(Late)}, overtime by "
                 + $"{Saved(Overtime)} min and cost by {Saved(Cost)} a day ({Readable.Of(Renegotiated.Length, "day")})",
+            Renegotiated.Sum(Unserved) == 0 ? null
+                : $"                 but {Readable.Digits(Renegotiated.Average(Unserved))}"
+                + " of its late stops a day are not served at all, which lowers its cost",
             $"  variation      {Simulation.Days!.Variation}",
             .. Risk.Culprits.Take(Culprits).Select(c =>
                 $"  {c.Stop.Order!.Name} ruins {Readable.Of(c.Days, "day")}, mostly by {Words(c.Cause)}: it is planned "

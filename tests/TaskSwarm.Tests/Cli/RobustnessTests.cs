@@ -107,7 +107,8 @@ public sealed class RobustnessTests : CommandLineTest
     [InlineData(",a,00:30,00:40;break,,01:00,01:30;,b,,", "[1h, 2h]", 117)]
     public void A_break_in_the_depot_or_on_the_road_delays_the_next_stop_by_its_length(string rows, string at, int b)
     {
-        string sheet = $"vehicle,what,order,arrival,departure;start,,,00:00;{rows}".Replace(";", "\nvan-1,");
+        string sheet = $"vehicle,what,order,arrival,departure;start,,,00:00;{rows}"
+            .Replace(";", "\nvan-1,", StringComparison.Ordinal);
         string sets = $"variation.travelFactor=1.1;vehicles[0].breaks=[{{ window: {at}, duration: 30min }}]";
 
         JsonNode plan = Json(
@@ -169,6 +170,12 @@ public sealed class RobustnessTests : CommandLineTest
 
         ((double)saved["renegotiationSaves"]!["lateStops"]!["mean"]!).ShouldBe(1);
     }
+
+    [Fact]
+    public void A_visit_that_renegotiation_gives_up_is_named_beside_the_cost_that_this_saves() => Output(
+        ["robustness", PathOf("day.yaml"), "--days", "2",
+            .. Set("vehicles[0].count=1;requests[1].load=null;variation.serviceFactor=3")])
+        .ShouldContain("but 1 of its late stops a day are not served at all");
 
     [Fact]
     public void The_sheet_has_the_chances_and_the_page_keeps_names_as_text()

@@ -17,6 +17,7 @@ public sealed class BenchmarkPageTests
         ("regret", Regret),
         ("survival", Survival),
         ("routing", Without("goal")),
+        ("on-time", Without()),
         ("li-lim", Without()),
         ("bidding", Without()),
         ("quality", Quality),
