@@ -3,11 +3,16 @@ namespace TaskSwarm.Logistics.Days;
 /// <summary>Searches on from the routes that the vehicles have agreed on, with a price on missing slack.</summary>
 internal sealed class SlackPlanner : ISlackPlanner
 {
+    /// <summary>With slack to keep, a search seldom finds a better choice of vehicles. So it starts from the cheapest
+    /// of the usual plan and some fresh ones, which take a quarter of the time for the same effort.</summary>
+    private const int FreshStarts = 3;
+    private const double FreshEffort = 9000;
+
     /// <summary>The price of a missing minute in mean costs of an order, the effort for each order, and the cooling. A
     /// low price lets the routes bend; a high one at once would only open new ones.</summary>
     private static readonly (double Price, double Effort, Cooling Cooling)[] Stages =
     [
-        (0.02, 5000, new(3, 0.3, 0.8)), (0.1, 5000, new(1.8, 0.15, 0.3)), (2, 600, new(0.4, 0.05, 0)),
+        (0.03, 5000, new(2, 0.3, 0.5)), (0.2, 5000, new(1.2, 0.1, 0.2)), (2, 1200, new(0.5, 0.05, 0)),
         (1000, 600, new(0.2, 0.02, 0)),
     ];
 
@@ -52,25 +57,42 @@ internal sealed class SlackPlanner : ISlackPlanner
     public IEnumerable<string[]> Plan(IEnumerable<(TaskId Order, double Chance)> missed)
     {
         bool isFirst = !Heed(missed.ToLookup(miss => miss.Order.Number, miss => miss.Chance));
-        int count = _problem.Requests.Count;
+        if (isFirst && _plan is { Kept: null, Terms.Balance: 0 })
+        {
+            RoutingProblem empty = With(_problem.Vehicles.Select(_ => Array.Empty<Stop>()));
+            RoutingPlan usual = Search(_problem, PlanTerms.None, 0, default);
+            _problem = With(Enumerable.Range(0, FreshStarts)
+                .Select(_ => Search(empty, PlanTerms.None, FreshEffort, new(3, 0.1, 0.7)))
+                .Where(fresh => fresh.Unplaced.SequenceEqual(usual.Unplaced)).Prepend(usual)
+                .MinBy(p => p.Cost)!.Routes);
+        }
+
+        PlanTerms terms =
+            _plan.Terms with { Risk = _schedule.Price, MovePrice = _plan.Terms.MovePrice ?? (long)_costOfOrder };
         foreach ((double price, double effort, Cooling cooling) in isFirst ? Stages : Stages[^2..])
         {
             _schedule.PriceOfMinute = price * _costOfOrder;
-            PlanTerms terms =
-                _plan.Terms with { Risk = _schedule.Price, MovePrice = _plan.Terms.MovePrice ?? (long)_costOfOrder };
-            RoutingPlan found = new RouteSearch(_problem, terms) { Passes = [cooling] }.Run(
-                effort * _scenario.Allocation.Options.Effort * count * Math.Clamp(count / 150.0, 0.3, 1), _random);
-            _problem = new RoutingProblem
-            {
-                Vehicles = [.. _problem.Vehicles.Zip(found.Routes, (vehicle, stops) => vehicle with { Stops = stops })],
-                Requests = _problem.Requests,
-            };
+            _problem = With(Search(_problem, terms, effort, cooling).Routes);
         }
 
         Route[] routes = [.. _problem.Vehicles.Select(van => new Route(van.Vehicle, van.Start, van.Stops))];
         var draft = new Draft(new RoutingModel([], routes, _problem.Places(), PlanTerms.None), _random);
         return [["vehicle", "what", "order", "departure"], .. draft.Routes.Where(r => !r.IsIdle).SelectMany(RowsOf)];
     }
+
+    /// <summary>The effort is that for each order; small problems need less.</summary>
+    private RoutingPlan Search(RoutingProblem problem, PlanTerms terms, double effort, Cooling cooling)
+    {
+        int count = problem.Requests.Count;
+        return new RouteSearch(problem, terms) { Passes = [cooling] }.Run(
+            effort * _scenario.Allocation.Options.Effort * count * Math.Clamp(count / 150.0, 0.3, 1), _random);
+    }
+
+    private RoutingProblem With(IEnumerable<IReadOnlyList<Stop>> routes) => new()
+    {
+        Vehicles = [.. _problem.Vehicles.Zip(routes, (vehicle, stops) => vehicle with { Stops = stops })],
+        Requests = _problem.Requests,
+    };
 
     /// <summary>Widens the slack of orders that were late too often, and of those before them, whose missed windows
     /// may be the cause. False if there are none.</summary>
