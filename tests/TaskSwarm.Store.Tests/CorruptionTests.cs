@@ -46,12 +46,12 @@ public sealed class CorruptionTests : IDisposable
         await WriteAsync(store);
         foreach ((string where, int offset) in Rows(table))
         {
-            byte[] before = await SaveAsync();
+            Copy(_folder.File, Backup);
             Flip.Blob(_folder, table, column, where, offset);
             StoreException found = await Should.ThrowAsync<StoreException>(() => store.CheckAsync("victim"));
             found.Message.ShouldContain("victim");
             found.ShouldBeOfType<StoreCorruptException>();
-            await RestoreAsync(before);
+            Copy(Backup, _folder.File);
         }
     }
 
@@ -130,7 +130,7 @@ public sealed class CorruptionTests : IDisposable
         await using RunStore store = await RunStore.OpenAsync(_folder.Address);
         await WriteAsync(store);
         await Some.RunAsync(store, 1, "neighbour");
-        byte[] before = await SaveAsync();
+        Copy(_folder.File, Backup);
         foreach (object[] column in Columns().Where(c => (string)c[0] == "taskswarm_runs"))
         {
             Flip.Blob(_folder, "taskswarm_runs", (string)column[1], "id = 'victim'", 3);
@@ -141,7 +141,7 @@ public sealed class CorruptionTests : IDisposable
             runs.Damaged.Single().Id.ShouldBe("victim");
             runs.Damaged[0].Reason.ShouldContain("Run victim in ");
             (await store.FindIdAsync("vic")).ShouldBe("victim");
-            await RestoreAsync(before);
+            Copy(Backup, _folder.File);
         }
     }
 
@@ -156,7 +156,7 @@ public sealed class CorruptionTests : IDisposable
             _folder.Address, new StoreOptions { RetryTimeout = TimeSpan.Zero });
         await WriteAsync(store);
         _folder.Execute("DROP TRIGGER taskswarm_snapshots_refence");
-        byte[] before = await SaveAsync();
+        Copy(_folder.File, Backup);
         foreach (object[] column in Columns())
         {
             try
@@ -174,7 +174,7 @@ public sealed class CorruptionTests : IDisposable
             await OnlyDamageAsync(() => store.CheckAsync("victim"));
             await OnlyDamageAsync(() => store.ContinueAsync("victim"));
             await OnlyDamageAsync(() => store.DeleteAsync("victim"));
-            await RestoreAsync(before);
+            Copy(Backup, _folder.File);
         }
     }
 
@@ -240,6 +240,22 @@ public sealed class CorruptionTests : IDisposable
         "taskswarm_snapshots" => [("sequence_number = 4", 25), ("sequence_number = 4", 2222)],
         _ => [("id = 'victim'", 0), ("id = 'victim'", 7)],
     };
+
+    private string Backup => Path.Combine(_folder.Root, "backup.db");
+
+    /// <summary>Under SQLite's locks: a read that has found damage may still hold its connection.</summary>
+    private static void Copy(string from, string to)
+    {
+        using SqliteConnection source = new($"Data Source={from};Pooling=False");
+        using SqliteConnection target = new($"Data Source={to};Pooling=False");
+        foreach (SqliteConnection connection in new[] { source, target })
+        {
+            connection.Open();
+            SQLitePCL.raw.sqlite3_busy_timeout(connection.Handle, 30_000).ShouldBe(0);
+        }
+
+        source.BackupDatabase(target);
+    }
 
     private async Task<byte[]> SaveAsync()
     {
