@@ -53,11 +53,10 @@ internal sealed class DayDriver
     /// <summary>Makes a run, and reads its routes.</summary>
     public static (RunResult Result, DrivenRoutes Routes) Run(Simulation simulation, bool keepsReaders)
     {
-        IReadOnlyList<IRunReader> own = simulation.CreateReaders();
-        var tap = new RouteTap(own.OfType<IRouteSource>().First().NewRouteReader());
-        RunResult result = SequentialHost.Run(keepsReaders
-            ? simulation with { CreateReaders = () => [.. own, tap] }
-            : simulation with { CreateReaders = () => [tap], CreateMonitors = () => [], CreateAudits = () => [] });
+        var tap = new RouteTap(simulation.CreateReaders().OfType<IRouteSource>().First().NewRouteReader());
+        simulation = keepsReaders ? simulation
+            : simulation with { CreateReaders = () => [], CreateMonitors = () => [], CreateAudits = () => [] };
+        RunResult result = SequentialHost.Run(new RunCore(simulation, regions: 1) { Observer = tap });
         return result.Failure is { } failure
             ? throw new InvalidOperationException($"{failure}")
             : (result, tap.Reader.Routes);
@@ -139,8 +138,18 @@ internal sealed class DayDriver
         public bool IsLate => Stop.Late.Micros > 0;
     }
 
-    private sealed record RouteTap(IRouteReader Reader) : IRunReader
+    private sealed record RouteTap(IRouteReader Reader) : IRunObserver
     {
-        public void OnEvent(in EventRecord record) => Reader.OnEvent(record);
+        public void OnOpen(in Window window)
+        {
+        }
+
+        public void OnCommit(RunCore run, in WindowTally tally)
+        {
+            foreach (EventRecord record in tally.Events)
+            {
+                Reader.OnEvent(record);
+            }
+        }
     }
 }

@@ -61,6 +61,16 @@ situations:
     vehicles: [{ name: van, depot: hub, profile: lorry }]
     requests: [{ name: fish, release: 1h, delivery: { at: [3km, 0] } }]
   - <<: *base
+    name: only-way
+    x-for: travel.closed...street
+    x-try: { "travel.closed[].street": West }
+    origin: { lat: 0, lon: 10 }
+    depots: { hub: [0, 0] }
+    traffic: []
+    travel: { streets: one-way.osm.pbf, closed: [{ street: North, during: [1h, 2h] }] }
+    vehicles: [{ name: van, depot: hub }]
+    requests: [{ name: fish, release: 1h, delivery: { at: [3km, 0] } }]
+  - <<: *base
     name: days
     x-for: days|chargers|lateService|vehicles...chargeTime|requests.*daily
     duration: 2d
