@@ -23,8 +23,8 @@ internal sealed class TrialProcess(FuzzOptions options)
     /// <param name="first">The number of the first trial.</param>
     public int Run(int first)
     {
-        // Runs handle SIGINT themselves; between two runs it would end this process.
-        using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, static c => c.Cancel = true);
+        // Runs handle SIGINT themselves; between two runs, and after the last, it would end this process.
+        _ = GCHandle.Alloc(PosixSignalRegistration.Create(PosixSignal.SIGINT, static c => c.Cancel = true));
         long begun = Stopwatch.GetTimestamp();
         string folder = Directory.CreateTempSubdirectory("taskswarm-fuzz-").FullName;
         try
