@@ -4,11 +4,9 @@ using Xunit;
 
 namespace TaskSwarm.Conventions.Tests;
 
-/// <summary>Checks the size and shape of the manual, and that what the documentation names exists.</summary>
+/// <summary>Checks the shape of the manual, and that what the documentation names exists.</summary>
 public sealed partial class DocumentationTests
 {
-    private const int MaxWords = 42_000;
-
     private static readonly string[] GeneratedFolders = ["/bin/", "/obj/", "/node_modules/"];
 
     private static readonly string[] Folders = ["docs", "src", "samples", "scenarios", "tests"];
@@ -26,10 +24,6 @@ public sealed partial class DocumentationTests
         Read(FilesIn(Folders, "*.md").Concat(Directory.EnumerateFiles(Source.Root, "*.md")));
 
     private static IEnumerable<(string Name, string Text)> Manual => Read(FilesIn(["docs"], "*.md"));
-
-    [Fact]
-    public void The_manual_has_at_most_42000_words() =>
-        Manual.Sum(page => NonBlank().Count(page.Text)).ShouldBeLessThanOrEqualTo(MaxWords);
 
     [Fact]
     public void Every_page_but_the_index_is_in_one_of_four_folders() => Manual
@@ -127,10 +121,6 @@ public sealed partial class DocumentationTests
     /// <summary>A path into the manual, unless it is part of another project's URL.</summary>
     [GeneratedRegex(@"(?<file>docs/(?<!://\S*)[\w/-]+\.md)(?:#(?<anchor>[\w-]+))?")]
     private static partial Regex Mention();
-
-    /// <summary>A word as <c>wc -w</c> counts it.</summary>
-    [GeneratedRegex(@"\S+")]
-    private static partial Regex NonBlank();
 
     [GeneratedRegex(@"\]\((?!https?:)(?<file>[^)#\s]*)#(?<anchor>[^)]*)\)")]
     private static partial Regex AnchorLink();

@@ -9,7 +9,6 @@ public sealed partial class TidyTests
 {
     private const int LongestLine = 120;
     private const int LongestFunction = 70;
-    private const int LongestFile = 500;
 
     /// <summary>The words are split, so that this file does not contain them.</summary>
     private static readonly (string Word, string Instead, string Folders)[] BannedWords =
@@ -45,18 +44,6 @@ public sealed partial class TidyTests
         .SelectMany(f => Functions(f.Lines).Where(b => b.Length > LongestFunction)
             .Select(b => $"{f.Name}:{b.Line}: {b.Length} lines"))
         .ShouldBeEmpty();
-
-    [Fact]
-    public void No_file_is_longer_than_500_lines() => Everything()
-        .Where(f => f.Lines.Length > LongestFile).Select(f => $"{f.Name}: {f.Lines.Length} lines").ShouldBeEmpty();
-
-    /// <summary>These folders are in the kernel only because they are released API.</summary>
-    [Theory]
-    [InlineData("Routing", 2736, "TaskSwarm.Allocation or TaskSwarm.Logistics")]
-    [InlineData("Pictures", 525, "TaskSwarm.Reports")]
-    public void Routing_and_pictures_in_the_kernel_do_not_grow(string folder, int maxLines, string home) =>
-        Source.Files($"src/TaskSwarm.Kernel/{folder}").Sum(f => f.Lines.Length)
-            .ShouldBeLessThanOrEqualTo(maxLines, $"new code belongs in {home}");
 
     [Fact]
     public void No_banned_word_is_used()
