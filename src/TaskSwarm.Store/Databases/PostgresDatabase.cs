@@ -11,6 +11,14 @@ internal sealed class PostgresDatabase : Database
     /// <summary>Arbitrary, fixed key of the advisory lock for creating and migrating the tables.</summary>
     private const long SchemaLock = 0x5453574D_00000001;
 
+    /// <summary>Npgsql's message when it tries no host, or finds none in the right role. It has no error code.
+    /// </summary>
+    private const string NoSuitableHost = "No suitable host was found.";
+
+    /// <summary>After a restart, each request that still holds an old connection fails once and marks the host as down
+    /// again. Beside a read, these are the two first queries of the read journal and the probe for a hang.</summary>
+    private const int MaxReadAttempts = 5;
+
     private const string OurRelations =
         @"FROM pg_class c WHERE c.relnamespace = to_regnamespace(current_schema()) AND c.relname LIKE 'taskswarm\_%'";
 
@@ -65,16 +73,17 @@ internal sealed class PostgresDatabase : Database
     /// repeated on a new one.</summary>
     protected override async Task<T> RepeatAsync<T>(Func<Task<T>> read)
     {
-        try
+        for (int attempt = 1; ; attempt++)
         {
-            return await read();
-        }
-        catch (Exception e) when (DatabaseError.Find<NpgsqlException>(e) is { IsTransient: true }
-            && DatabaseError.Find<TimeoutException>(e) is null)
-        {
-            _source.Clear();
-            ForgetFailedHosts();
-            return await read();
+            try
+            {
+                return await read();
+            }
+            catch (Exception e) when (attempt < MaxReadAttempts && MayBeStale(e))
+            {
+                _source.Clear();
+                ForgetFailedHosts();
+            }
         }
     }
 
@@ -142,11 +151,17 @@ internal sealed class PostgresDatabase : Database
         return DatabaseError.Find<NpgsqlException>(exception) switch
         {
             null => DatabaseError.General(exception),
-            { Message: "No suitable host was found." } =>
+            { Message: NoSuitableHost } =>
                 new(DatabaseErrorKind.Transient, "no host is up and in the role that target_session_attrs asks for"),
             var broken => new(DatabaseErrorKind.Transient, $"the connection broke ({broken.Message.TrimEnd('.')})"),
         };
     }
+
+    /// <summary>Whether a failure may come from an old connection, or from a host's old state, so that a new attempt
+    /// can succeed at once. A timeout would only be waited for again.</summary>
+    private static bool MayBeStale(Exception exception) =>
+        DatabaseError.Find<NpgsqlException>(exception) is { IsTransient: true } or { Message: NoSuitableHost }
+        && DatabaseError.Find<TimeoutException>(exception) is null;
 
     private static DatabaseError Explain(PostgresException answer)
     {
