@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
 
 namespace TaskSwarm.Reports;
@@ -7,19 +8,29 @@ namespace TaskSwarm.Reports;
 internal sealed class ExternalProgram : IDisposable
 {
     private readonly Process _process;
+    private readonly ConcurrentQueue<string> _errors = new();
 
     public ExternalProgram(ProcessStartInfo start)
     {
         start.RedirectStandardOutput = start.RedirectStandardError = true;
         _process = Process.Start(start)!;
-        _process.ErrorDataReceived += (_, line) => LastError = string.IsNullOrEmpty(line.Data) ? LastError : line.Data;
+        _process.ErrorDataReceived += (_, line) =>
+        {
+            if (!string.IsNullOrEmpty(line.Data))
+            {
+                _errors.Enqueue(line.Data);
+            }
+        };
         _process.BeginErrorReadLine();
         _process.BeginOutputReadLine();
     }
 
     public Stream Input => _process.StandardInput.BaseStream;
 
-    public string? LastError { get; private set; }
+    /// <summary>The lines of its standard error so far, without empty ones.</summary>
+    public IEnumerable<string> Errors => _errors;
+
+    public string? LastError => _errors.LastOrDefault();
 
     public int WaitForExit()
     {

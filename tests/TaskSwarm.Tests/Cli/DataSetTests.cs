@@ -33,6 +33,16 @@ public sealed class DataSetTests : CommandLineTest
     public void Copies_may_differ_in_blanks_and_comments_only(string copy, bool counts) =>
         (Set().Extract(Encoding.UTF8.GetBytes(copy)) is not null).ShouldBe(counts);
 
+    [Theory]
+    [InlineData("npm error", "network ")]
+    [InlineData("npm ERR!", "FetchError: ")]
+    public void The_cause_of_a_failed_download_is_found_among_the_errors_of_npm(string prefix, string kind) =>
+        DataSetDownload.CauseIn(
+        [
+            $"{prefix} code ECONNREFUSED", $"{prefix} syscall connect", $"{prefix} errno ECONNREFUSED",
+            $"{prefix} {kind}request failed, reason: connect ECONNREFUSED", $"{prefix} A complete log is in a file.",
+        ]).ShouldBe("request failed, reason: connect ECONNREFUSED");
+
     [Fact]
     public async Task The_first_source_with_the_right_content_is_installed()
     {
