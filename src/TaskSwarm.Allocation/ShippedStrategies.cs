@@ -17,6 +17,7 @@ public static class ShippedStrategies
         Central("static", "fixed in advance: round robin, by skill or by a table", o => new StaticAllocator(o)) with
         {
             Rules = StaticAllocator.Rules,
+            Fields = ["table"],
             Replans = false,
         },
         Central("priority", "most urgent first, to the first agent that can hold it", _ => new PriorityAllocator()) with
@@ -35,34 +36,52 @@ public static class ShippedStrategies
         Central("fifo", "list scheduling, in the order in which inputs are done", _ => ListScheduler.FirstInFirstOut()),
         Central("longest-path", "list scheduling, longest path first", _ => ListScheduler.LongestPathFirst()),
         Central("heft", "earliest finish by upward rank, in gaps (HEFT)", _ => new Heft()),
-        Central("genetic", "evolution of plans with local improvement", o => new GeneticAllocator(o)),
-        Central("annealing", "simulated annealing of plans", o => new AnnealingAllocator(o)),
-        Central("quantum-annealing", "path-integral annealing of a QUBO", o => new QuantumAnnealer(o)),
-        Central("adaptive", "learns which strategy works best (bandit)", o => new AdaptiveAllocator(o)),
+        Central("genetic", "evolution of plans with local improvement", o => new GeneticAllocator(o)) with
+        {
+            Fields = ["effort", "population", "generations"],
+        },
+        Central("annealing", "simulated annealing of plans", o => new AnnealingAllocator(o)) with
+        {
+            Fields = ["effort"],
+        },
+        Central("quantum-annealing", "path-integral annealing of a QUBO", o => new QuantumAnnealer(o)) with
+        {
+            Fields = ["effort", "generations"],
+        },
+        Central("adaptive", "learns which strategy works best (bandit)", o => new AdaptiveAllocator(o)) with
+        {
+            // It passes all fields on to its arms.
+            Fields = null,
+        },
         new("contract-net", StrategyFamily.ContractNet, "each task to the lowest bid (FIPA contract net)")
         {
             Rules = ContractNetAllocator.Rules,
+            Fields = ["effort", "maxRounds"],
             AwardRule = _ => new LowestCost(),
             Allocator = o => new ContractNetAllocator("contract-net", o, goesOn: false),
         },
         new("iterated-contract-net", StrategyFamily.ContractNet, "repeats the call while bids improve")
         {
             Rules = ContractNetAllocator.Rules,
+            Fields = ["effort", "maxRounds"],
             AwardRule = o => new IteratedLowestCost(o.MaxRounds),
             Allocator = o => new ContractNetAllocator("iterated-contract-net", o, goesOn: true),
         },
         new("sequential-auction", StrategyFamily.Auction, "rounds; the lowest of all bids wins its task")
         {
+            Fields = [],
             AuctionRule = _ => new SequentialAuction(),
             Allocator = _ => new AuctionAllocator(new SequentialAuction()),
         },
         new("combinatorial-auction", StrategyFamily.Auction, "rounds; the best set of bids on bundles wins")
         {
+            Fields = [],
             AuctionRule = _ => new CombinatorialAuction(),
             Allocator = _ => new AuctionAllocator(new CombinatorialAuction()),
         },
         new("cbba", StrategyFamily.Consensus, "agents build bundles and agree (Choi, Brunet, How 2009)")
         {
+            Fields = [],
             Consensus = (self, maxTasks) => new BundleConsensus(self, maxTasks),
             Allocator = _ => new ConsensusBundleAllocator(),
         },
@@ -70,12 +89,16 @@ public static class ShippedStrategies
             "large-neighbourhood-search", "vehicle routes by ruin and recreate, with annealing",
             _ => new RoutesOnly("large-neighbourhood-search")) with
         {
+            Fields = ["effort"],
             Router = o => new LargeNeighbourhoodSearch(o.Effort),
         },
         Central("lp", "linear relaxation, rounded; matching by levels", _ => new LpAllocator()),
-        Central("mip", "the exact model, by CP-SAT in deterministic time", o => new MipAllocator(o.Effort)),
+        Central("mip", "the exact model, by CP-SAT in deterministic time", o => new MipAllocator(o.Effort)) with
+        {
+            Fields = ["effort"],
+        },
     ];
 
     private static Strategy Central(string name, string description, Func<StrategyOptions, IAllocator> allocator) =>
-        new(name, StrategyFamily.Central, description) { Replans = true, Allocator = allocator };
+        new(name, StrategyFamily.Central, description) { Replans = true, Fields = [], Allocator = allocator };
 }

@@ -21,13 +21,38 @@ public static class CrewAgents
         return [dispatcher, .. Members(plan, index => new WorkerAgent(new CrewMember(tasks, index)))];
     }
 
+    private static bool HasPlaces(CrewPlan plan) => plan.Whole.HasTravel && plan.Whole.Travel is null;
+
     private static IEnumerable<AgentBlueprint> Members(CrewPlan plan, Func<int, Agent> create)
     {
-        bool hasPlaces = plan.Whole.HasTravel && plan.Whole.Travel is null;
+        bool hasPlaces = HasPlaces(plan);
         return plan.Whole.Agents.Select((agent, index) => new AgentBlueprint(agent.Name, () => create(index))
         {
             Body = hasPlaces ? Body.At(agent.Place) : null,
         });
+    }
+
+    private static void WarnOfUnusedFields(ScenarioReading scenario, CrewPlan plan)
+    {
+        scenario.WarnOfOtherStrategies();
+        if (!HasPlaces(plan))
+        {
+            scenario.WarnIfGiven("the agents have no places", "network.range", "network.links.range");
+        }
+
+        if (scenario.HasPeers)
+        {
+            scenario.WarnIfGiven(
+                "peers make no plan together", "allocation.thinking", "allocation.effort", "allocation.maxRounds");
+        }
+        else if (plan.Strategy.Family is StrategyFamily.Auction or StrategyFamily.Consensus)
+        {
+            scenario.WarnIfGiven($"with {plan.Strategy.Name} the dispatcher makes no plan", "allocation.thinking");
+        }
+        else if (plan.Strategy.Family == StrategyFamily.Central)
+        {
+            scenario.WarnIfGiven($"with {plan.Strategy.Name} nobody bids", "faults.lie");
+        }
     }
 
     private static Simulation? AssembleAround(ScenarioReading scenario, CrewPlan plan)
@@ -39,7 +64,8 @@ public static class CrewAgents
         }
 
         scenario.NoteIf(
-            scenario.HasRange, "a dispatcher has no place, so it reaches every agent whatever the network's range");
+            scenario.HasRange && HasPlaces(plan),
+            "a dispatcher has no place, so it reaches every agent whatever network.range says");
         return scenario.Assemble(Of(plan));
     }
 
@@ -82,6 +108,7 @@ public static class CrewAgents
         ArgumentNullException.ThrowIfNull(scenario);
         ArgumentNullException.ThrowIfNull(plan);
         plan = plan.ForItsSize(scenario);
+        WarnOfUnusedFields(scenario, plan);
         bool hasPeers = scenario.HasPeers;
         Simulation? simulation = hasPeers ? AssemblePeers(scenario, plan) : AssembleAround(scenario, plan);
         var facts = new CrewFacts(plan);

@@ -16,6 +16,10 @@ public sealed record Strategy(string Name, StrategyFamily Family, string Descrip
     /// tasks are planned.</summary>
     public bool Replans { get; init; }
 
+    /// <summary>The optional fields of a scenario's <c>allocation</c> that it reads from its
+    /// <see cref="StrategyOptions"/>; null if it does not say, so that it may read any.</summary>
+    internal IReadOnlyList<string>? Fields { get; init; }
+
     /// <summary>Whether an idle agent triggers planning.</summary>
     public bool WatchesIdle { get; init; }
 

@@ -253,7 +253,8 @@ public sealed partial class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, S
         }
         problems.Places.Check(setting);
         var found = new SectionProblems(fields, map, NodePath.Root, problems);
-        var source = new ScenarioContext(kind, known, found, problems, companions, setting);
+        var source = new ScenarioContext(
+            kind, known, found, problems, companions, setting, new UnusedFields(map, setting.Notes));
         ScenarioReading reading = ((IScenarioFields)read).ReadFrom(source);
         return kind.Build(reading) is { } simulation
             ? new(reading, simulation with { MetricGoals = kind.MetricGoals, KeyFigures = kind.KeyFigures })

@@ -9,7 +9,7 @@ namespace TaskSwarm.Scenarios.Format;
 /// <paramref name="Problems"/> all others.</summary>
 internal sealed record ScenarioContext(
     IScenarioKind Kind, StrategyCatalog Strategies, SectionProblems Fields, Problems Problems,
-    CompanionFiles Companions, ScenarioSetting Setting);
+    CompanionFiles Companions, ScenarioSetting Setting, UnusedFields Unused);
 
 /// <summary>When and where a scenario takes place, and what its kind remarks on it.</summary>
 /// <param name="Calendar">Its dates, if it has any.</param>
@@ -187,6 +187,34 @@ public abstract partial class ScenarioReading
     /// <summary>Tells the user, before the run, what had to be assumed.</summary>
     public void Note(string sentence) => _context.Setting.Notes.Add(sentence);
 
+    /// <summary>Warns of each of some fields that the scenario gives, since it has no effect there.</summary>
+    /// <param name="reason">Why not, as a clause that follows "because".</param>
+    /// <param name="fields">Paths without indices, such as <c>allocation.objective</c> or <c>faults.lie</c>. The key
+    /// <c>*</c> stands for all fields of a section, other than the strategy and the initiator.</param>
+    public void WarnIfGiven(string reason, params IReadOnlyList<string> fields) => _context.Unused.Warn(reason, fields);
+
+    /// <summary>Warns of the fields of <c>allocation</c> that belong to other strategies than the chosen one.</summary>
+    /// <param name="readByKind">Those of <see cref="UnusedFields.OfStrategies"/> that the kind reads itself.</param>
+    internal void WarnOfOtherStrategies(params IReadOnlyList<string> readByKind)
+    {
+        Strategy strategy = Allocation.Strategy;
+        if (strategy.Fields is { } read)
+        {
+            IEnumerable<string> unread = UnusedFields.OfStrategies.Except(read).Except(readByKind);
+            WarnIfGiven($"the strategy {strategy.Name} does not use it", [.. unread.Select(f => $"allocation.{f}")]);
+        }
+
+        if (strategy.Family != StrategyFamily.Consensus)
+        {
+            WarnIfGiven("only the strategy cbba talks along a graph", "allocation.topology");
+        }
+
+        if (_allocation.Directory.Options is not null && (!IsByAwardRule || HasPeers))
+        {
+            WarnIfGiven("only a contract net with a centre asks a directory", "allocation.directory");
+        }
+    }
+
     /// <summary>Whether a field of a section is written, rather than left to its default.</summary>
     internal bool States(string section, string key) => _context.Fields.Has(section, key);
 
@@ -278,6 +306,13 @@ public abstract partial class ScenarioReading
         {
             Note($"with a jitter of {Link.Jitter}, most bids come after allocation.replyWithin; "
                 + $"{(Link.Latency + Link.Jitter) * 2} would let all arrive");
+        }
+
+        if (!agents.Any(agent => agent.IsLeader))
+        {
+            WarnIfGiven(
+                "the scenario has no leader that another agent could succeed", "supervision.succession",
+                "supervision.standby", "squads.supervision.succession", "squads.supervision.standby");
         }
 
         var plan = new FaultPlan(roster, End, _problems);

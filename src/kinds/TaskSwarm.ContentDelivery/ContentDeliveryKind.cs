@@ -82,6 +82,14 @@ public sealed class ContentDeliveryKind : IScenarioKind
             return null;
         }
 
+        scenario.WarnIfGiven("the section delivery says how caches bid", "allocation.*");
+        scenario.WarnIfGiven("caches have no places", "network.range", "network.links.range");
+        scenario.WarnIfGiven("only the network limits how fast a cache answers", "faults.slow");
+        if (options.Placement != PlacementPolicy.Auction)
+        {
+            scenario.WarnIfGiven("caches bid only with placement: auction", "faults.lie");
+        }
+
         // Agents are created when the run begins; by then the plan has the network that Assemble has built.
         DeliveryPlan plan = null!;
         Simulation simulation = scenario.Assemble(

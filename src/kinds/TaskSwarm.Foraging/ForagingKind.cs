@@ -109,6 +109,7 @@ public sealed class ForagingKind : IScenarioKind<ForagingSections>
             return null;
         }
 
+        WarnOfUnusedFields(scenario, strategy);
         bool isTraining = learning is { IsTraining: true };
         int episodes = ((isTraining ? sections.Learning.Episodes : sections.Episodes) + fields.Length - 1)
             / fields.Length;
@@ -116,6 +117,22 @@ public sealed class ForagingKind : IScenarioKind<ForagingSections>
             rules, sections.Fields, episodes, isTraining ? SimDuration.Zero : sections.Step, sections.Patience,
             Closing: scenario.TalkTime * 4, learning is null ? null : learning with { Episodes = episodes });
         return Assemble(scenario, plan, fields, players);
+    }
+
+    private static void WarnOfUnusedFields(ScenarioReading scenario, string strategy)
+    {
+        scenario.WarnIfGiven("players talk across the whole field", "network.range", "network.links.range");
+        scenario.WarnIfGiven("all players take one step at a time", "faults.slow");
+        if (strategy != Bidding)
+        {
+            scenario.WarnIfGiven($"with {strategy} the players do not bid", "allocation.*", "faults.lie");
+            return;
+        }
+
+        scenario.WarnIfGiven(
+            "players bid their distance to a load, in a single call", "allocation.objective", "allocation.thinking",
+            "allocation.topology", "allocation.rule", "allocation.table", "allocation.maxRounds", "allocation.effort",
+            "allocation.population", "allocation.generations", "allocation.arms", "allocation.window");
     }
 
     private static string? StrategyObjection(string strategy, ForagingSections sections) => strategy switch

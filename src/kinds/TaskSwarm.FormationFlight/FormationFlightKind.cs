@@ -103,6 +103,7 @@ public sealed class FormationFlightKind : IScenarioKind<FormationFlightSections>
             return null;
         }
 
+        UnusedFlightFields.Warn(scenario, plan);
         bool hasOwnClimb = scenario.States("drones", "maxClimb");
         bool hasStation = !scenario.HasPeers;
         Simulation? simulation = hasStation ? AssembleAround(scenario, plan) : AssemblePeers(scenario, plan);
@@ -118,8 +119,7 @@ public sealed class FormationFlightKind : IScenarioKind<FormationFlightSections>
 
     private static Simulation AssembleAround(ScenarioReading scenario, FlightPlan plan)
     {
-        // The station knows where every drone is, so a directory could only name worse ones.
-        ContractNetOptions options = plan.Call == SlotCall.All && plan.Legs.All(leg => leg is FormationLeg)
+        ContractNetOptions options = plan.CanUseDirectory
             ? scenario.Allocation.ContractNet
             : scenario.Allocation.ContractNet with { Directory = null };
         List<AgentBlueprint> agents = DronesOf(plan, number => new DroneAgent(plan, options, number));

@@ -50,6 +50,7 @@ internal sealed class ShopPlans(ScenarioReading<ManufacturingSections> scenario)
         CrewPlan plan = Machines.ApplyRules(CrewPlan.Of(scenario, whole))
             .Without(scenario, ("jobs", _declared.Cancelled), ("machines", _declared.Retired));
         double[] speeds = Machines.Speeds;
+        scenario.WarnIfGiven("an operation waits for its machine as long as it takes", "allocation.maxReannouncements");
         return plan with
         {
             ContractNet = plan.ContractNet with

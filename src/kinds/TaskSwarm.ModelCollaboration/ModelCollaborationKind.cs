@@ -1,5 +1,8 @@
 using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Codec;
+using TaskSwarm.ModelCollaboration.DataSharing;
+using TaskSwarm.ModelCollaboration.Serving;
+using TaskSwarm.ModelCollaboration.ShardTraining;
 
 // Files of this kind with the protocol content-delivery are read by the kind of that name.
 [assembly: TypesMovedTo("TaskSwarm.ContentDelivery")]
@@ -86,10 +89,32 @@ public sealed class ModelCollaborationKind : IScenarioKind<CollaborationSections
             return null;
         }
 
+        WarnOfUnusedFields(scenario, protocol);
         return scenario.RequireUniqueNames(groups.Select(g => (g.Name, g.Names)), protocol.Servers)
             && new ModelPlanBuilder(scenario).Build() is { } plan
             && protocol.Build(new ProtocolContext(scenario, plan, [.. groups.SelectMany(g => g.Names)])) is { } built
                 ? built with { CreateAudits = () => [new TrainingAudit(plan, protocol.Terms)] }
                 : null;
+    }
+
+    private static void WarnOfUnusedFields(ScenarioReading scenario, ProtocolSection protocol)
+    {
+        scenario.WarnIfGiven("members have no places", "network.range", "network.links.range");
+        if (protocol is DataSharingSection)
+        {
+            scenario.WarnIfGiven("members that share data compute nothing", "faults.slow");
+        }
+
+        if (protocol is not (ShardTrainingSection or ServingSection))
+        {
+            scenario.WarnIfGiven(
+                "members bid only in the protocols shard-training and serving", "allocation.*", "faults.lie");
+            return;
+        }
+
+        scenario.WarnIfGiven(
+            "the protocol says what members bid, and awards each task once", "allocation.objective",
+            "allocation.thinking", "allocation.rule", "allocation.maxRounds", "allocation.effort");
+        scenario.WarnOfOtherStrategies();
     }
 }

@@ -91,6 +91,32 @@ public sealed class ServingKind : IScenarioKind<ServingSections>
             : $"{strategy.Name} decides when tasks begin or how agents exchange them; an engine decides that itself";
     }
 
+    private static void WarnOfUnusedFields(ScenarioReading scenario, ServingPlan plan)
+    {
+        scenario.WarnIfGiven("routers minimise price, lost worth and delay", "allocation.objective");
+        scenario.WarnIfGiven("instances have no places", "network.range", "network.links.range");
+        scenario.WarnIfGiven("a request is awarded once", "allocation.rule", "allocation.maxRounds");
+        scenario.WarnIfGiven(
+            "no strategy of this kind uses it", "allocation.table", "allocation.population", "allocation.generations",
+            "allocation.arms", "allocation.window");
+        string strategy = scenario.Allocation.Strategy.Name;
+        if (strategy != "mip")
+        {
+            scenario.WarnIfGiven($"the strategy {strategy} does not use it", "allocation.effort");
+        }
+
+        if (plan.IsByBids)
+        {
+            scenario.WarnIfGiven("a router compares bids without delay", "allocation.thinking");
+        }
+        else
+        {
+            scenario.WarnIfGiven($"with {strategy} nobody bids", "faults.lie");
+        }
+
+        scenario.WarnOfOtherStrategies();
+    }
+
     /// <summary>The routers, then the instances by model.</summary>
     private static Scene SceneOf(ServingPlan plan) => new()
     {
@@ -116,6 +142,7 @@ public sealed class ServingKind : IScenarioKind<ServingSections>
             return null;
         }
 
+        WarnOfUnusedFields(scenario, plan);
         IAwardRule rule = plan.IsByBids ? scenario.AwardRule : new LowestCost();
         IAllocator? Allocator() => plan.IsByBids
             ? null

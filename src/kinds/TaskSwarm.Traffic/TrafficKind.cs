@@ -96,6 +96,9 @@ public sealed class TrafficKind : IScenarioKind<TrafficSections>
             return null;
         }
 
+        scenario.WarnIfGiven("the section signals says how green time is shared", "allocation.*");
+        scenario.WarnIfGiven("a vehicle talks to the signal ahead of it", "network.range", "network.links.range");
+        scenario.WarnIfGiven("the type of a vehicle says what it bids for green time", "faults.lie");
         List<AgentBlueprint> others = plan.Learning?.Learner is { } learner ? [learner] : [];
         if (plan.Information is not null)
         {

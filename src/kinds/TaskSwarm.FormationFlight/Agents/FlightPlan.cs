@@ -81,6 +81,10 @@ internal sealed record FlightPlan
 
     public bool IsFlock => Control.Law == ControlLaw.Flocking;
 
+    /// <summary>Whether a directory could help to find bidders. In a search, or with matched slots, the station knows
+    /// the right drones itself.</summary>
+    public bool CanUseDirectory => Call == SlotCall.All && Legs.All(leg => leg is FormationLeg);
+
     /// <summary>Whether the formation agrees on its place by itself, so that slots have none of their own.</summary>
     public bool IsAdrift => Control is { Law: ControlLaw.Consensus, Pin: <= 0 };
 

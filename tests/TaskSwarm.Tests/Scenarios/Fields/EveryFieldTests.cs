@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using Shouldly;
-using TaskSwarm.Scenarios.Format;
 using Xunit;
 
 namespace TaskSwarm.Tests.Scenarios.Fields;
@@ -30,8 +29,8 @@ public sealed class EveryFieldTests
     [MemberData(nameof(Kinds))]
     public void Every_field_matters_in_a_run_and_in_a_fork(string kind)
     {
-        string file = WorkingCopy.PathOf($"tests/TaskSwarm.Tests/Scenarios/Fields/Situations/{kind}.yaml");
-        JsonNode data = YamlReader.Read(new SourceText(file, File.ReadAllText(file)), new Problems())!.ToJson()!;
+        string file = Situation.FileOf(kind);
+        JsonNode data = Situation.Read(file);
         Situation[] situations =
             [.. data["situations"]!.AsArray().Select(one => new Situation(file, one!, Schemas[(string)one!["kind"]!]))];
         string[] fields = kind == Common ? CommonFields : [.. SchemaField.NamesIn(Schemas[kind]).Except(CommonFields)];

@@ -54,6 +54,13 @@ internal sealed class Situation
     /// <summary>Changes that crashed a run, or made it break a rule of its monitors.</summary>
     public List<string> Faults { get; } = [];
 
+    /// <summary>The file with the situations of a kind.</summary>
+    public static string FileOf(string kind) =>
+        WorkingCopy.PathOf($"tests/TaskSwarm.Tests/Scenarios/Fields/Situations/{kind}.yaml");
+
+    public static JsonNode Read(string file) =>
+        YamlReader.Read(new SourceText(file, File.ReadAllText(file)), new Problems())!.ToJson()!;
+
     /// <summary>Assignments to a field: first where it is written, and to the last items, which lie in the future.
     /// </summary>
     public IEnumerable<string> ChangesOf(string name) =>

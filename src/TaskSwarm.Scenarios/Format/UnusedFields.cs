@@ -1,0 +1,56 @@
+namespace TaskSwarm.Scenarios.Format;
+
+/// <summary>Warns of fields that a scenario gives and that have no effect in it, once for each field.</summary>
+/// <param name="scenario">The scenario as it is written, with its overrides.</param>
+/// <param name="notes">Receives the warnings.</param>
+internal sealed class UnusedFields(MapNode scenario, List<string> notes)
+{
+    /// <summary>The fields of <c>allocation</c> that only some strategies read.</summary>
+    public static readonly IReadOnlyList<string> OfStrategies =
+        ["table", "maxRounds", "effort", "population", "generations", "arms", "window"];
+
+    /// <summary>The fields that choose who allocates. A kind refuses a choice that it cannot follow.</summary>
+    private static readonly string[] Choices = ["allocation.strategy", "allocation.initiator"];
+
+    private readonly HashSet<string> _named = new(Choices, StringComparer.Ordinal);
+
+    /// <inheritdoc cref="ScenarioReading.WarnIfGiven"/>
+    public void Warn(string reason, IEnumerable<string> fields)
+    {
+        foreach (string field in fields)
+        {
+            // One warning stands for all items of a list, which may have thousands.
+            foreach ((SourceNode value, string path) in Find(field).DistinctBy(found => LastKeyOf(found.Path)))
+            {
+                if (_named.Add(path))
+                {
+                    notes.Add($"{value.Place}: {path}: warning: has no effect, because {reason}");
+                }
+            }
+        }
+    }
+
+    private static string LastKeyOf(string path) => path[(path.LastIndexOf('.') + 1)..];
+
+    private List<(SourceNode Value, string Path)> Find(string field)
+    {
+        List<(SourceNode Value, string Path)> found = [(scenario, "")];
+        foreach (string key in field.Split('.'))
+        {
+            found = [.. found.SelectMany(parent => Below(parent.Value, parent.Path, key))];
+        }
+
+        return found;
+    }
+
+    private static IEnumerable<(SourceNode Value, string Path)> Below(SourceNode parent, string path, string key) =>
+        parent switch
+        {
+            ListNode list => list.Items.SelectMany((item, i) => Below(item, Invariant($"{path}[{i}]"), key)),
+            MapNode map =>
+                from entry in map.Entries
+                where (key == "*" || entry.Key == key) && entry.Value is not ScalarNode { Kind: ScalarKind.Null }
+                select (entry.Value, path.Length == 0 ? entry.Key : $"{path}.{entry.Key}"),
+            _ => [],
+        };
+}

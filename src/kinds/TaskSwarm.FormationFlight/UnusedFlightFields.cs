@@ -1,0 +1,62 @@
+namespace TaskSwarm.FormationFlight;
+
+/// <summary>Warns of the fields that a flight gives and does not use.</summary>
+internal static class UnusedFlightFields
+{
+    public static void Warn(ScenarioReading<FormationFlightSections> scenario, FlightPlan plan)
+    {
+        WarnOfStart(scenario);
+        if (plan.Ground == AgentId.None)
+        {
+            scenario.WarnIfGiven("these drones have no tasks to bid for", "allocation.*", "faults.lie");
+            scenario.WarnIfGiven(
+                "drones hear each other's positions without the network", "network.loss", "network.bandwidth",
+                "network.range", "network.links", "faults.cut", "faults.partition", "faults.silence");
+            return;
+        }
+
+        if (plan.Show is not null)
+        {
+            scenario.WarnIfGiven(
+                "in a show each drone has its own path", "allocation.replyWithin", "allocation.rule", "faults.lie");
+        }
+
+        scenario.WarnIfGiven("drones bid their distance to a slot or strip", "allocation.objective");
+        scenario.WarnIfGiven("a ground station decides without delay", "allocation.thinking");
+        if (scenario.Allocation.Strategy.Name == "contract-net")
+        {
+            scenario.WarnIfGiven("drones do not re-auction their slots", "allocation.maxRounds");
+        }
+
+        if (scenario.IsByAwardRule)
+        {
+            scenario.WarnIfGiven("drones do not re-auction their slots", "allocation.effort");
+        }
+
+        if (!scenario.HasPeers)
+        {
+            scenario.WarnIfGiven("only peers talk along a graph", "allocation.topology");
+        }
+
+        scenario.WarnOfOtherStrategies();
+        if (!plan.CanUseDirectory && scenario.Allocation.ContractNet.Directory is not null)
+        {
+            scenario.WarnIfGiven("the ground station knows which drones to call", "allocation.directory");
+        }
+    }
+
+    private static void WarnOfStart(ScenarioReading<FormationFlightSections> scenario)
+    {
+        DronesSection drones = scenario.Sections.Drones;
+        if (drones.Paths is not null)
+        {
+            scenario.WarnIfGiven("each drone starts where its path begins", "drones.start.*");
+        }
+        else if (drones.Types().All(type => type.Start.Pads is not null))
+        {
+            scenario.WarnIfGiven(
+                "start.pads gives the place of each drone", "drones.start.at", "drones.start.spacing",
+                "drones.start.scatter");
+        }
+    }
+}
