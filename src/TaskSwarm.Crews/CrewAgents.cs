@@ -17,7 +17,11 @@ public static class CrewAgents
     internal static IReadOnlyList<AgentBlueprint> Of(CrewPlan plan)
     {
         var tasks = new CrewTasks(plan);
-        var dispatcher = new AgentBlueprint(DispatcherName, () => new DispatcherAgent(tasks)) { IsLeader = true };
+        var dispatcher = new AgentBlueprint(DispatcherName, () => new DispatcherAgent(tasks))
+        {
+            IsLeader = true,
+            Body = plan.DispatcherPlace is { } place ? Body.At(place) : null,
+        };
         return [dispatcher, .. Members(plan, index => new WorkerAgent(new CrewMember(tasks, index)))];
     }
 
@@ -37,7 +41,7 @@ public static class CrewAgents
         scenario.WarnOfOtherStrategies();
         if (!HasPlaces(plan))
         {
-            scenario.WarnIfGiven("the agents have no places", "network.range", "network.links.range");
+            scenario.WarnIfGiven("the agents have no places", ScenarioReading.FieldsOfDistance);
         }
 
         if (scenario.HasPeers)
@@ -64,8 +68,8 @@ public static class CrewAgents
         }
 
         scenario.NoteIf(
-            scenario.HasRange && HasPlaces(plan),
-            "a dispatcher has no place, so it reaches every agent whatever network.range says");
+            plan.RadioReach is not null && HasPlaces(plan) && plan.DispatcherPlace is null,
+            "the dispatcher has no place, so it reaches every agent at any distance; dispatcher.at gives it one");
         return scenario.Assemble(Of(plan));
     }
 

@@ -60,6 +60,12 @@ public sealed partial record CrewPlan
     /// <summary>Whether workers order their own queues, since no dispatcher fills the gaps.</summary>
     internal bool HasPeers { get; init; }
 
+    /// <summary>Where the dispatcher stands; null if it has no place, and so is in every agent's range.</summary>
+    internal Vec3? DispatcherPlace { get; init; }
+
+    /// <summary>The shortest range of a radio, m; null if the network does not depend on distance.</summary>
+    internal double? RadioReach { get; init; }
+
     /// <summary>The allocation strategy.</summary>
     public required Strategy Strategy { get; init; }
 
@@ -166,6 +172,7 @@ public sealed partial record CrewPlan
             },
             ThinkingStep = allocation.Thinking,
             Latency = scenario.Link.Latency,
+            RadioReach = scenario.ShortestReach,
             TalkTime = scenario.TalkTime,
             Links = allocation.Topology.LinksOf(scenario, [.. whole.Agents.Select(a => a.Name)]),
             Seed = scenario.Seed,
@@ -186,7 +193,8 @@ public sealed partial record CrewPlan
             .Select(task => (task.Release, End: SimTime.Min(task.Due, SimTime.Min(task.Deadline, task.LatestStart))))
             .Where(window => window.End < SimTime.Never).Select(window => window.End - window.Release).Order();
         SimTime last = whole.Tasks.Select(task => SimTime.Min(task.Release, scenario.End)).Append(whole.Now).Max();
-        return scenario.ForWork(work, last - whole.Now, windows.ToArray() is [_, ..] all ? all[all.Length / 2] : null);
+        SimDuration? usualWindow = windows.ToArray() is [_, ..] all ? all[all.Length / 2] : null;
+        return scenario.ForWork(work, last - whole.Now, usualWindow, whole.Agents.Count);
     }
 }
 

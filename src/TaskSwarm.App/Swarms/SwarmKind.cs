@@ -88,6 +88,7 @@ internal sealed class SwarmKind(Swarm swarm, SimDuration until) : IScenarioKind<
             scenario.Problem("Allocation", "settings of the contract net", "none", Decides);
         }
 
+        scenario.WarnIfGiven("the agents of a program each have a link of their own", "network.shared");
         bool hasLinks = stated.Network.Groups > 1;
         if (hasLinks && own.Network.Groups > 1)
         {

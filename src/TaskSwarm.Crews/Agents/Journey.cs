@@ -4,6 +4,12 @@ namespace TaskSwarm.Crews.Agents;
 /// travel is the set-up.</summary>
 internal sealed class Journey(CrewMember member, WorkQueue queue, Alarms alarms)
 {
+    /// <summary>A worker shows the radio its place so often while it travels the radio's range.</summary>
+    private const int PlacesInRange = 20;
+
+    /// <summary>Limits the events on a way that is many times as long as the range.</summary>
+    private const int MaxPlacesOfLeg = 500;
+
     /// <summary>The task at which it worked last, or -1, and when it first set out from there.</summary>
     private (int Task, SimTime Left) _worked = (-1, SimTime.Never);
 
@@ -109,12 +115,31 @@ internal sealed class Journey(CrewMember member, WorkQueue queue, Alarms alarms)
         Take(context, Leg.StoppedAt(Tasks, at));
     }
 
+    /// <summary>Publishes where the worker is, for the range of its radio, and again until a leg ends. Does nothing if
+    /// the worker has turned off that leg.</summary>
+    public void ShowPlace(AgentContext context, Leg leg)
+    {
+        if (member.Plan.RadioReach is not double reach || IsSetUp || (leg != Leg && leg.To != Leg.From))
+        {
+            return;
+        }
+
+        context.Publish(Body.At(Leg.PositionAt(context.Now)));
+        if (leg == Leg && leg.Until > context.Now)
+        {
+            double places = Math.Clamp(leg.From.DistanceTo(leg.To) / reach * PlacesInRange, 1, MaxPlacesOfLeg);
+            var step = new SimDuration(1 + (long)((leg.Until - leg.Since).Micros / places));
+            context.Schedule(SimTime.Min(context.Now + step, leg.Until) - context.Now, new WorkerAgent.PlaceTag(leg));
+        }
+    }
+
     private void Take(AgentContext context, Leg next)
     {
         if (next != Leg)
         {
             Leg = next;
             context.Send(CrewAgents.DispatcherId, new LegChanged(next, context.Now));
+            ShowPlace(context, next);
         }
     }
 

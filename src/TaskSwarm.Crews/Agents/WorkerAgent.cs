@@ -115,6 +115,9 @@ internal sealed class WorkerAgent : Agent, IParticipantHost
             case BreakdownTag breakdown:
                 _upkeep.BreakDown(context, breakdown);
                 return;
+            case PlaceTag place:
+                _journey.ShowPlace(context, place.Leg);
+                return;
             case RetryTag:
                 if (_alarms.OnRetry(context.Now))
                 {
@@ -357,6 +360,8 @@ internal sealed class WorkerAgent : Agent, IParticipantHost
     internal sealed record CommitTag(int Task, int Version) : IMessage;
 
     internal sealed record EndTag(int Task, int Version) : IMessage;
+
+    internal sealed record PlaceTag(Leg Leg) : IMessage;
 
     internal sealed record RetryTag : IMessage;
 

@@ -10,7 +10,9 @@ namespace TaskSwarm.Crews.Protocols;
 internal sealed record CostCall(int Round, IReadOnlyList<(int Task, int Parts)> Tasks)
     : INegotiationMessage, IStrategyPart
 {
-    public int SizeBytes => 48 + (8 * Tasks.Count);
+    public int SizeBytes => BytesFor(Tasks.Count);
+
+    public static int BytesFor(int tasks) => 48 + (8 * tasks);
 }
 
 /// <summary>Duration, cost and budget use of a task on an agent; the duration is infinite if it is unable.</summary>
@@ -19,7 +21,9 @@ internal readonly record struct TaskCost(double Micros, double Cost, double Need
 /// <summary>An agent's reply with its costs, in the order of the call's tasks.</summary>
 internal sealed record CostAnswer(int Round, IReadOnlyList<TaskCost> Costs) : INegotiationMessage, IStrategyPart
 {
-    public int SizeBytes => 48 + (24 * Costs.Count);
+    public int SizeBytes => BytesFor(Costs.Count);
+
+    public static int BytesFor(int tasks) => 48 + (24 * tasks);
 }
 
 /// <summary>
@@ -78,7 +82,7 @@ internal sealed class Reauction(CrewState crew)
         long pairs = (long)agents.Length * tasks.Length;
         bool hasChoice = agents.Length > 1 || (tasks.Length > 1 && Plan.Whole.Objective.IsTimed)
             || tasks.Any(task => crew[task].Phase == TaskPhase.Open);
-        if (pairs == 0 || pairs > _tries || !hasChoice)
+        if (pairs == 0 || pairs > _tries || !hasChoice || WouldJamNetwork(context, agents, tasks.Length))
         {
             return;
         }
@@ -110,6 +114,14 @@ internal sealed class Reauction(CrewState crew)
         tag is ThoughtTag thought && IsOpen && thought.Round == _costs.Number ? Close(context, thought.Moves)
         : _costs.OnTimer(tag) ? Think(context)
         : null;
+
+    /// <summary>The messages of a re-auction grow with the waiting tasks, and so are largest when a narrow network is
+    /// behind with its work already.</summary>
+    private bool WouldJamNetwork(AgentContext context, int[] agents, int tasks)
+    {
+        int bytes = CostCall.BytesFor(tasks) + CostAnswer.BytesFor(tasks);
+        return context.TimeToSend([.. agents.Select(AgentOf)], bytes) > Plan.ContractNet.ReplyWithin;
+    }
 
     /// <summary>Whether a task is open, or held and not about to start before the result is available.</summary>
     private bool IsFree(AgentContext context, int task)

@@ -65,6 +65,10 @@ public sealed class AgentContext
         {
             ArgumentNullException.ThrowIfNull(message);
             region.Send(to[i], message);
+            if (i > 0)
+            {
+                region.MarkAsCopy();
+            }
         }
     }
 
@@ -110,6 +114,31 @@ public sealed class AgentContext
 
     /// <summary>Takes back the messages that this reaction has sent to an agent so far, in their order.</summary>
     internal void Intercept(AgentId to, Queue<IMessage> taken) => Acting.Intercept(to, taken);
+
+    /// <inheritdoc cref="RegionCore.PassOn"/>
+    internal void PassOn(AgentId sender, AirFrame frame, SimTime start) => Acting.PassOn(sender, frame, start);
+
+    /// <summary>How long the agent's radio needs to send what it has queued, and a message to some agents; zero if the
+    /// bandwidth is unlimited. Other agents' use of a shared channel is not known.</summary>
+    internal SimDuration TimeToSend(IReadOnlyList<AgentId> to, int bytes)
+    {
+        RegionCore region = Reading;
+        NetworkModel network = region.Run.Simulation.Network;
+        if (network.FixedDelay is not null)
+        {
+            return SimDuration.Zero;
+        }
+
+        var time = new SimDuration(Math.Max(0, (region.Reacting.LinkBusyUntil - Now).Micros));
+        foreach (AgentId receiver in to)
+        {
+            var crossing = new NetworkModel.Crossing(
+                Self, region.Reacting.NetworkGroup, receiver, region.Run.NetworkGroupOf(receiver), bytes, Now);
+            time += NetworkModel.IsOfEnvironment(crossing) ? default : network.LinkOf(crossing).AirtimeOf(bytes);
+        }
+
+        return time;
+    }
 
     /// <summary>Records for readers a message that the agent has passed to itself without the network.</summary>
     internal void RecordOwn(IMessage message, bool isSent) =>

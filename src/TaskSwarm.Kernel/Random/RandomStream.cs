@@ -214,6 +214,9 @@ public static class StableHash
         return x ^ (x >> 31);
     }
 
+    /// <summary>A hash as a number from 0 to below 1, for a draw that is a function of what was hashed.</summary>
+    internal static double Share(ulong hash) => (hash >> 11) * (1.0 / (1UL << 53));
+
     /// <summary>Folds one more number into a chain; the order of calls matters.</summary>
     public static ulong Combine(ulong hash, ulong value) =>
         Mix((System.Numerics.BitOperations.RotateLeft(hash, 23) * 0x9E3779B97F4A7C15) ^ value);

@@ -96,12 +96,12 @@ internal sealed class Outbox
     }
 }
 
-/// <summary>Messages sent through the virtual network, their bytes, and how many were lost in transit, or dropped
-/// because the receiver was down.</summary>
-internal record struct TrafficCounts(long Sent, long Bytes, long Lost, long Dropped)
+/// <summary>Messages sent through the virtual network, their bytes, how many were lost in transit, or dropped because
+/// the receiver was down, and the microseconds that they waited for a busy link or channel.</summary>
+internal record struct TrafficCounts(long Sent, long Bytes, long Lost, long Dropped, long Waited = 0)
 {
     public static TrafficCounts operator +(TrafficCounts a, TrafficCounts b) =>
-        new(a.Sent + b.Sent, a.Bytes + b.Bytes, a.Lost + b.Lost, a.Dropped + b.Dropped);
+        new(a.Sent + b.Sent, a.Bytes + b.Bytes, a.Lost + b.Lost, a.Dropped + b.Dropped, a.Waited + b.Waited);
 }
 
 internal readonly record struct SpawnRequest(

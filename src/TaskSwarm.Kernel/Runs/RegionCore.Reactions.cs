@@ -82,6 +82,9 @@ public sealed partial class RegionCore
         Enqueue(to, message is ValueType ? (IMessage)RuntimeHelpers.GetObjectValue(message) : message);
     }
 
+    /// <summary>Marks the last message as a further copy of a broadcast.</summary>
+    internal void MarkAsCopy() => _outgoing[_outgoingCount - 1].IsCopy = true;
+
     private void Enqueue(AgentId to, IMessage message)
     {
         if ((uint)to.Index >= (uint)_run.CellCount && to != AgentId.Outside)
@@ -239,86 +242,6 @@ public sealed partial class RegionCore
         }
     }
 
-    private void CommitMessage(AgentCell cell, in Outgoing message)
-    {
-        if (message.To.Index < 0)
-        {
-            _run.Outlet?.Invoke(cell.Id, message.Payload);
-            return;
-        }
-
-        int size = message.Payload.SizeBytes;
-        _outbox.Traffic.Sent++;
-        _outbox.Traffic.Bytes += size;
-        if (_recordsMessages)
-        {
-            RecordMessage(cell, isSent: true, message.To, message.Payload);
-        }
-
-        if (_fixedDelay.Micros > 0 && !cell.IsSilent)
-        {
-            Deliver(cell, message, new SimTime(SimDuration.Add(_now.Micros, _fixedDelay.Micros)));
-        }
-        else
-        {
-            CommitOverLink(cell, message, size);
-        }
-    }
-
-    private void CommitOverLink(AgentCell cell, in Outgoing message, int size)
-    {
-        // What a silent peer does still happens in its world.
-        if (Transmit(cell, message.To, size) is not SimTime at
-            || (cell.IsSilent && message.To != _run.Simulation.PeerWorld))
-        {
-            _outbox.Traffic.Lost++;
-        }
-        else if (at < _windowEnd)
-        {
-            ReportBreach(cell, message, at);
-        }
-        else
-        {
-            Deliver(cell, message, at);
-        }
-    }
-
-    private void Deliver(AgentCell cell, in Outgoing message, SimTime at)
-    {
-        int region = _run.RegionOf(message.To);
-        if (region == Number)
-        {
-            _queue.Push(at, message.To, cell.Id, message.Sequence, message.Payload);
-            return;
-        }
-
-        _outbox.Add(region, at).Set(at, message.To, cell.Id, message.Sequence, message.Payload, 0);
-    }
-
-    /// <summary>Fatal under every error policy: the receiver may already have handled later events.</summary>
-    private void ReportBreach(AgentCell cell, in Outgoing message, SimTime at)
-    {
-        string breach = $"A message of {cell.Name} sent at {_now} would arrive at {at}, inside the window that " +
-            $"ends at {_windowEnd}; the lookahead is {_run.Simulation.Network.Lookahead}.";
-        Report(new RunFailure(cell.Name, _now, message.Payload.GetType().Name, breach, Seed, breach));
-    }
-
-    private SimTime? Transmit(AgentCell cell, AgentId to, int size)
-    {
-        // A role that has been taken over uses the links of its holder.
-        (AgentId from, AgentId target) = (cell.Holder, World.Table.HolderOf(to));
-        if (from == target && cell.Id != to)
-        {
-            return _now + _run.Simulation.Network.Lookahead;
-        }
-
-        var crossing = new NetworkModel.Crossing(
-            from, from == cell.Id ? cell.NetworkGroup : _run.NetworkGroupOf(from), target, _run.NetworkGroupOf(target),
-            size, _now);
-        return _run.Simulation.Network.Transmit(
-            crossing, cell.Stream(StreamPurposes.Network, Seed), ref cell.LinkBusyUntil, World);
-    }
-
     private void CommitRare(AgentCell cell)
     {
         foreach (AgentBlueprint blueprint in _spawned)
@@ -366,7 +289,16 @@ public sealed partial class RegionCore
         public SimTime DueAt;
         public long Sequence;
 
-        public void Set(AgentId to, IMessage payload, SimTime dueAt, long sequence) =>
-            (To, Payload, DueAt, Sequence) = (to, payload, dueAt, sequence);
+        /// <summary>Whether it is a broadcast that an earlier receiver gets too.</summary>
+        public bool IsCopy;
+
+        public void Set(AgentId to, IMessage payload, SimTime dueAt, long sequence)
+        {
+            To = to;
+            Payload = payload;
+            DueAt = dueAt;
+            Sequence = sequence;
+            IsCopy = false;
+        }
     }
 }

@@ -4,8 +4,8 @@ namespace TaskSwarm.Kernel.Runs;
 /// One region of a partitioned run: its cells, their pending events, and their output in the window. Cells of one
 /// region take their turns one after another; regions run in parallel. The partition affects speed only.
 /// </summary>
-/// <remarks>Three files: this one, reactions, and reports to other processes. Every event passes through the buffers
-/// that they share, so they stay fields of one object, which one thread owns.</remarks>
+/// <remarks>Four files: this one, reactions, messages, and reports to other processes. Every event passes through the
+/// buffers that they share, so they stay fields of one object, which one thread owns.</remarks>
 public sealed partial class RegionCore
 {
     /// <summary>Initial capacity of lists. Small arrays of several regions would share cache lines, and

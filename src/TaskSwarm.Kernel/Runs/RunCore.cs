@@ -317,10 +317,7 @@ public sealed partial class RunCore
 
         var metrics = new MetricSet { At = end };
         Array.ForEach(_readers, reader => reader.Report(metrics));
-        metrics.Set("network.messages", _traffic.Sent);
-        metrics.Set("network.bytes", _traffic.Bytes);
-        metrics.Set("network.lost", _traffic.Lost);
-        metrics.Set("network.undelivered", _traffic.Dropped);
+        ReportTraffic(metrics);
         metrics.Set("kernel.lookahead.seconds", Simulation.Network.Lookahead.Seconds);
         metrics.Set("kernel.events.per.window", _window.Number == 0 ? 0 : (double)_events / _window.Number);
         RunOutcome outcome = _failure is not null ? RunOutcome.Failed
@@ -341,6 +338,18 @@ public sealed partial class RunCore
             Readers = _readers,
             AgentNames = [.. _cells.Select(c => c.Name)],
         }.Audited();
+    }
+
+    private void ReportTraffic(MetricSet metrics)
+    {
+        metrics.Set("network.messages", _traffic.Sent);
+        metrics.Set("network.bytes", _traffic.Bytes);
+        metrics.Set("network.lost", _traffic.Lost);
+        metrics.Set("network.undelivered", _traffic.Dropped);
+        double agents = Math.Max(1, _cells.Count - Simulation.Agents.Count(static agent => agent.IsEnvironment));
+        metrics.Set("network.messages.per.agent", _traffic.Sent / agents);
+        metrics.Set("network.bytes.per.agent", _traffic.Bytes / agents);
+        metrics.Set("network.waiting.seconds.mean", _traffic.Waited / 1e6 / Math.Max(1, _traffic.Sent));
     }
 
     /// <summary>Shows the agents to the inspectors, unless other processes have some of them.</summary>
@@ -377,8 +386,8 @@ public sealed partial class RunCore
             if (!region.IsRemote)
             {
                 handled += region.Events;
-                (long sent, _, long lost, long dropped) = region.Outbox.Traffic;
-                delivered += sent - lost - dropped;
+                TrafficCounts traffic = region.Outbox.Traffic;
+                delivered += traffic.Sent - traffic.Lost - traffic.Dropped;
             }
         }
 

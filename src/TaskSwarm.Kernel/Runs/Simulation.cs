@@ -59,6 +59,9 @@ public sealed record Simulation
     /// <summary>The agent in the leader's place if the others are peers; null if they are not.</summary>
     internal AgentId? PeerWorld { get; init; }
 
+    /// <summary>The <see cref="SharedChannel"/>; null if each agent has a link of its own.</summary>
+    internal AgentId? Channel { get; init; }
+
     /// <summary>What the strategy minimises, in words for the summary; null if the kind does not say.</summary>
     internal string? Objective { get; init; }
 

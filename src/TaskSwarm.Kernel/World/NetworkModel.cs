@@ -1,8 +1,8 @@
 namespace TaskSwarm.Kernel.World;
 
 /// <summary>
-/// The virtual network: latency, jitter, loss, bandwidth and range between agent groups, and temporary cuts. Immutable;
-/// mutable data (random stream and busy time of the outgoing link) belongs to the sender.
+/// The virtual network: latency, jitter, loss, bandwidth, range and fading between agent groups, and temporary cuts.
+/// Immutable; mutable data (random stream and busy time of the outgoing link) belongs to the sender.
 /// </summary>
 public sealed class NetworkModel
 {
@@ -41,14 +41,18 @@ public sealed class NetworkModel
         _groups = groups;
         _links = [.. links];
         _cuts = [.. cuts ?? []];
-        Lookahead = _links.Min(l => l.Latency);
         LinkSpec first = _links[0];
+
+        // A message to the shared channel and one from it must each leave their window.
+        SimDuration latency = _links.Min(l => l.Latency);
+        Lookahead = first.IsShared ? new SimDuration(Math.Max(1, latency.Micros / 2)) : latency;
         bool plain = groups == 1 && _cuts.Length == 0
-            && first is { Loss: <= 0, Jitter.Micros: <= 0, BitsPerSecond: <= 0, Range: <= 0 };
+            && first is { Loss: <= 0, Jitter.Micros: <= 0, BitsPerSecond: <= 0, Range: <= 0, Fading: null };
         FixedDelay = plain ? first.Latency : null;
     }
 
-    /// <summary>The smallest latency of any link, and so the maximum length of a window.</summary>
+    /// <summary>The maximum length of a window: the smallest latency of any link, or half of it if all agents share one
+    /// channel.</summary>
     public SimDuration Lookahead { get; }
 
     /// <summary>The delay of every message, if it is constant and no message can be lost; else null.</summary>
@@ -75,37 +79,63 @@ public sealed class NetworkModel
     {
         ArgumentNullException.ThrowIfNull(random);
         ArgumentNullException.ThrowIfNull(world);
-        if (crossing.SenderGroup == Environment || crossing.ReceiverGroup == Environment)
+        if (IsOfEnvironment(crossing))
         {
             return crossing.At + Lookahead;
         }
 
-        LinkSpec link = _links.Length == 1 ? _links[0] : Link(crossing.SenderGroup, crossing.ReceiverGroup);
-
-        // Every random number is drawn whatever the outcome: a cut then shifts no later draw, and paired runs stay
-        // paired.
-        bool lost = link.Loss > 0 && random.NextDouble() < link.Loss;
-        long jitter = link.Jitter.Micros > 0 ? (long)(random.NextDouble() * (link.Jitter.Micros + 1)) : 0;
+        LinkSpec link = LinkOf(crossing);
         SimTime departure = crossing.At;
         if (link.BitsPerSecond > 0)
         {
-            long micros = (long)Math.Ceiling(crossing.SizeBytes * 8.0 * 1e6 / link.BitsPerSecond);
-            busyUntil = SimTime.Max(busyUntil, crossing.At) + new SimDuration(micros);
+            busyUntil = SimTime.Max(busyUntil, crossing.At) + link.AirtimeOf(crossing.SizeBytes);
             departure = busyUntil;
         }
 
-        if (lost || (link.Range > 0 && !InRange(crossing, link.Range, world)) || IsCut(crossing))
+        return departure + Propagate(crossing, random, world);
+    }
+
+    /// <summary>Whether a message is from or to a part of the world, and so passes by the network.</summary>
+    internal static bool IsOfEnvironment(in Crossing crossing) =>
+        crossing.SenderGroup == Environment || crossing.ReceiverGroup == Environment;
+
+    internal LinkSpec LinkOf(in Crossing crossing) =>
+        _links.Length == 1 ? _links[0] : Link(crossing.SenderGroup, crossing.ReceiverGroup);
+
+    /// <summary>The delay of a message over one link, from the end of its airtime; null if it is lost.</summary>
+    internal SimDuration? Propagate(in Crossing crossing, RandomStream random, WorldView world)
+    {
+        LinkSpec link = LinkOf(crossing);
+
+        // Every random number is drawn whatever the outcome: a cut then shifts no later draw, and paired runs stay
+        // paired.
+        bool isLost = link.Burst.Micros > 0
+            ? Bursts.IsBad(link, crossing)
+            : link.Loss > 0 && random.NextDouble() < link.Loss;
+        long jitter = link.Jitter.Micros > 0 ? (long)(random.NextDouble() * (link.Jitter.Micros + 1)) : 0;
+        bool hasFaded = link.Fading is { } fading && random.NextDouble() < fading.OutageAt(MetresOf(crossing, world));
+        if (isLost || hasFaded || (link.Range > 0 && !InRange(crossing, link.Range, world)) || IsCut(crossing))
         {
             return null;
         }
 
-        return departure + link.Latency + new SimDuration(jitter);
+        return link.Latency + new SimDuration(jitter);
     }
 
-    /// <summary>Whether the range of its link lets a message between two agents pass.</summary>
-    internal bool IsInRange(in Crossing crossing, WorldView world) =>
-        Link(crossing.SenderGroup, crossing.ReceiverGroup).Range is var range
-        && (range <= 0 || InRange(crossing, range, world));
+    /// <summary>Whether the range of its link lets a message between two agents pass, with relays at the best
+    /// places.</summary>
+    internal bool IsInRange(in Crossing crossing, WorldView world)
+    {
+        LinkSpec link = Link(crossing.SenderGroup, crossing.ReceiverGroup);
+        return link.Range <= 0 || InRange(crossing, link.Range * link.Hops, world);
+    }
+
+    /// <summary>The distance between sender and receiver; 0 if one has no place.</summary>
+    private static double MetresOf(in Crossing crossing, WorldView world) =>
+        world.HasBody(crossing.Sender) && world.HasBody(crossing.Receiver)
+            ? world.Displacement(world.BodyOf(crossing.Sender).Position, world.BodyOf(crossing.Receiver).Position)
+                .Length
+            : 0;
 
     private static bool InRange(in Crossing crossing, double range, WorldView world)
     {
@@ -134,7 +164,11 @@ public sealed class NetworkModel
 
     /// <summary>A message to be transmitted. Its size is that on the wire, its time that of sending.</summary>
     public readonly record struct Crossing(
-        AgentId Sender, int SenderGroup, AgentId Receiver, int ReceiverGroup, int SizeBytes, SimTime At);
+        AgentId Sender, int SenderGroup, AgentId Receiver, int ReceiverGroup, int SizeBytes, SimTime At)
+    {
+        /// <summary>The run's seed, on which the bursts of a link depend.</summary>
+        internal ulong Seed { get; init; }
+    }
 }
 
 /// <summary>The properties of a link from one group of agents to another.</summary>
@@ -152,6 +186,23 @@ public sealed record LinkSpec(SimDuration Latency)
 
     /// <summary>Maximum distance in metres at the start of the window; 0 is unlimited.</summary>
     public double Range { get; init; }
+
+    /// <summary>The mean length of a burst of losses; zero: each message is lost independently.</summary>
+    internal SimDuration Burst { get; init; }
+
+    /// <summary>Null if the loss does not depend on the distance.</summary>
+    internal Fading? Fading { get; init; }
+
+    /// <summary>The most links that a message may cross, from 1; the same for all links of a network.</summary>
+    internal int Hops { get; init; } = 1;
+
+    /// <summary>Whether all agents share the bandwidth of one <see cref="SharedChannel"/>; the same for all links of a
+    /// network.</summary>
+    internal bool IsShared { get; init; }
+
+    /// <summary>How long a message of some bytes occupies the link.</summary>
+    internal SimDuration AirtimeOf(long bytes) =>
+        new(BitsPerSecond > 0 ? (long)Math.Ceiling(bytes * 8.0 * 1e6 / BitsPerSecond) : 0);
 }
 
 /// <summary>A temporary network partition: no message passes between two sets of agents, in either direction.</summary>

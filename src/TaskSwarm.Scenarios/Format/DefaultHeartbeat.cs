@@ -12,6 +12,10 @@ internal static class DefaultHeartbeat
     /// <summary>Where short tasks are spread over a long time, agents beat no more often than this in all.</summary>
     private const int MaxBeats = 20_000;
 
+    /// <summary>A lease must outlast the wait behind a call to all agents, and heartbeats must leave room for calls.
+    /// So an interval has the airtime of about four calls for each agent.</summary>
+    private const int BytesPerAgent = 1200;
+
     /// <summary>Round numbers of seconds.</summary>
     private static readonly int[] Steps = [1, 2, 3, 5, 10, 15, 30, 60, 120, 180, 300, 600];
 
@@ -21,12 +25,16 @@ internal static class DefaultHeartbeat
     /// <param name="span">The time over which the tasks are released.</param>
     /// <param name="window">The typical time from a task's release to the instant at which it expires or is late; null
     /// if none has one. A failure is to be noticed well within it.</param>
-    public static SimDuration For(IEnumerable<SimDuration> work, SimDuration span, SimDuration? window)
+    /// <param name="link">The link that carries the heartbeats.</param>
+    /// <param name="agents">How many agents send them.</param>
+    public static SimDuration For(
+        IEnumerable<SimDuration> work, SimDuration span, SimDuration? window, LinkSpec link, int agents)
     {
         double[] seconds = [.. work.Select(static length => length.Seconds).Order()];
         double median = seconds.Length == 0 ? 0 : seconds[(seconds.Length - 1) / 2];
         double wanted = Math.Max(median / BeatsPerTask, span.Seconds / MaxBeats);
         wanted = Math.Min(wanted, Math.Max(window?.Seconds / BeatsPerTask ?? wanted, median / MaxBeatsPerTask));
+        wanted = Math.Max(wanted, link.AirtimeOf((long)agents * BytesPerAgent).Seconds);
         return Steps.LastOrDefault(step => step <= wanted, Steps[0]).Seconds();
     }
 }

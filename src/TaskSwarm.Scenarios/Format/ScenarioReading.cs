@@ -56,6 +56,11 @@ public abstract partial class ScenarioReading
             ContractNet = settings.ContractNet with { ReplyWithin = (latency * 2) + new SimDuration(1) },
         };
 
+    /// <summary>The common fields that act on the distance between agents, for <see cref="WarnIfGiven"/> in a scenario
+    /// whose agents have no places.</summary>
+    public static IReadOnlyList<string> FieldsOfDistance { get; } =
+        ["network.range", "network.links.range", "network.fading"];
+
     /// <summary>The scenario's name.</summary>
     public string Name => _common.Name;
 
@@ -93,9 +98,10 @@ public abstract partial class ScenarioReading
     /// <summary>Lets the heartbeat follow the work, unless the scenario states it; see
     /// <see cref="DefaultHeartbeat.For"/>. Kinds call this before they read <see cref="Allocation"/>.</summary>
     /// <returns>The settings, which <see cref="Allocation"/> has from now on.</returns>
-    internal AllocationSettings ForWork(IEnumerable<SimDuration> work, SimDuration span, SimDuration? window)
+    internal AllocationSettings ForWork(
+        IEnumerable<SimDuration> work, SimDuration span, SimDuration? window, int agents = 0)
     {
-        SimDuration heartbeat = _allocation.Heartbeat ?? DefaultHeartbeat.For(work, span, window);
+        SimDuration heartbeat = _allocation.Heartbeat ?? DefaultHeartbeat.For(work, span, window, Link, agents);
         Allocation = Allocation with { ContractNet = Allocation.ContractNet with { Heartbeat = heartbeat } };
 
         // Leases are checked once in a heartbeat.
@@ -140,9 +146,12 @@ public abstract partial class ScenarioReading
     /// <summary>The default link, for agents in no entry of <c>network.links</c>.</summary>
     public LinkSpec Link => _common.Network.Base;
 
-    /// <summary>The greatest message delay, jitter included, over all links; ignores bandwidth.</summary>
+    /// <summary>The greatest message delay over all links, with jitter and relays; ignores bandwidth.</summary>
     public SimDuration TalkTime => _common.Network.Links.Select(l => l.Change(Link)).Append(Link)
-        .Select(l => l.Latency + l.Jitter).Max();
+        .Select(l => l.Latency + l.Jitter).Max() * Link.Hops;
+
+    /// <inheritdoc cref="NetworkSection.ShortestReach"/>
+    internal double? ShortestReach => _common.Network.ShortestReach();
 
     /// <summary>The text of a file that the scenario names, uncompressed; null and an error if it is unreadable or too
     /// large. The path is relative to the scenario's folder, the limit in bytes.</summary>
@@ -298,16 +307,7 @@ public abstract partial class ScenarioReading
         RequireDeclared(members, specs);
         _allocation.RequireRule(Allocation.Strategy.Rules, _problems);
         roster.Find([.. _allocation.Table.Select(entry => entry.Value)]);
-        // A call and a bid each take the latency.
-        this.RefuseIf(_allocation.ReplyWithin.Value < Link.Latency * 2, _allocation.ReplyWithin.Problem(
-            _allocation.ReplyWithin.Value.ToString(), $"at least {Link.Latency * 2}, twice the network's latency",
-            "every bid would come late"));
-        if ((Link.Latency * 2) + Link.Jitter > _allocation.ReplyWithin.Value)
-        {
-            Note($"with a jitter of {Link.Jitter}, most bids come after allocation.replyWithin; "
-                + $"{(Link.Latency + Link.Jitter) * 2} would let all arrive");
-        }
-
+        CheckTimeForBids();
         if (!agents.Any(agent => agent.IsLeader))
         {
             WarnIfGiven(
@@ -321,7 +321,8 @@ public abstract partial class ScenarioReading
             fault.AddTo(plan);
         }
         int[] groups = NetworkPlan.Make(_common.Network, roster, agents.Count, plan.Cuts, out NetworkModel? network);
-        return new Simulation
+        _common.Network.WarnOfUnusedFields(this);
+        var simulation = new Simulation
         {
             Name = Name,
             Description = _common.Description ?? "",
@@ -343,6 +344,39 @@ public abstract partial class ScenarioReading
                 ? () => [.. StandardMonitors.Create(), new DirectoryMetrics(directory)]
                 : StandardMonitors.Create,
         };
+        return Link.IsShared ? WithChannel(simulation) : simulation;
+    }
+
+    private static Simulation WithChannel(Simulation simulation)
+    {
+        var channel = new AgentBlueprint(SharedChannel.Name, static () => new SharedChannel())
+        {
+            Squad = SharedChannel.Name,
+            IsEnvironment = true,
+        };
+        return simulation with
+        {
+            Agents = [.. simulation.Agents, channel],
+            Squads = [.. simulation.Squads, new SquadSpec(SharedChannel.Name, SupervisionPolicy.Default)],
+            Channel = new AgentId(simulation.Agents.Count),
+        };
+    }
+
+    private void CheckTimeForBids()
+    {
+        // A call and a bid each take the latency.
+        this.RefuseIf(_allocation.ReplyWithin.Value < Link.Latency * 2, _allocation.ReplyWithin.Problem(
+            _allocation.ReplyWithin.Value.ToString(), $"at least {Link.Latency * 2}, twice the network's latency",
+            "every bid would come late"));
+        if ((Link.Latency * 2) + Link.Jitter > _allocation.ReplyWithin.Value)
+        {
+            Note($"with a jitter of {Link.Jitter}, most bids come after allocation.replyWithin; "
+                + $"{(Link.Latency + Link.Jitter) * 2} would let all arrive");
+        }
+        else if (Link.Hops > 1 && TalkTime * 2 > _allocation.ReplyWithin.Value)
+        {
+            Note($"bids over {Link.Hops} hops come after allocation.replyWithin; {TalkTime * 2} would let all arrive");
+        }
     }
 
     private SourcePlace Place => _context.Fields.Place;

@@ -55,6 +55,12 @@ internal sealed class AssignmentPlans(ScenarioReading<AssignmentSections> scenar
             Objective = scenario.Allocation.Objective ?? DefaultObjective(),
         };
         WarnOfUnfitTasks(whole);
+        if (scenario.HasPeers || scenario.ShortestReach is null)
+        {
+            scenario.WarnIfGiven(
+                scenario.HasPeers ? "peers have no dispatcher" : "the network has no range or fading", "dispatcher");
+        }
+
         CrewPlan plan = CrewPlan.Of(scenario, whole)
             .Without(scenario, ("tasks", scenario.Sections.Cancelled), ("agents", scenario.Sections.Retired));
         return plan with
@@ -64,6 +70,7 @@ internal sealed class AssignmentPlans(ScenarioReading<AssignmentSections> scenar
                 ? plan.Options
                 : plan.Options with { Arms = ArmsForCost },
             AgentTypes = _types,
+            DispatcherPlace = scenario.Sections.Dispatcher?.At,
             WrittenCost = Written,
             IsProfit = scenario.Sections.Sense == Sense.Max,
             SkillNames = _skills.Names,

@@ -15,7 +15,12 @@ internal sealed record AssignmentSections(
     [Field("names of tasks that are no longer wanted", MaxItems = 100_000, Default = "[]")]
     IReadOnlyList<Located<string>> Cancelled,
     [Field("names of agents that take no further work", MaxItems = 100_000, Default = "[]")]
-    IReadOnlyList<Located<string>> Retired);
+    IReadOnlyList<Located<string>> Retired,
+    [Field("the dispatcher (default: it has no place, and is in every agent's range)")] DispatcherSection? Dispatcher);
+
+[Section("the dispatcher")]
+internal sealed record DispatcherSection(
+    [Field("position, for the range of its radio", Min = "-20000km", Max = "20000km", Dimensions = 2)] Vec3 At);
 
 [Section("an agent")]
 internal sealed record AgentDeclaration(

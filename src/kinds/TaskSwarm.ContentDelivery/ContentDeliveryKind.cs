@@ -83,7 +83,7 @@ public sealed class ContentDeliveryKind : IScenarioKind
         }
 
         scenario.WarnIfGiven("the section delivery says how caches bid", "allocation.*");
-        scenario.WarnIfGiven("caches have no places", "network.range", "network.links.range");
+        scenario.WarnIfGiven("caches have no places", ScenarioReading.FieldsOfDistance);
         scenario.WarnIfGiven("only the network limits how fast a cache answers", "faults.slow");
         if (options.Placement != PlacementPolicy.Auction)
         {

@@ -121,7 +121,7 @@ public sealed class ForagingKind : IScenarioKind<ForagingSections>
 
     private static void WarnOfUnusedFields(ScenarioReading scenario, string strategy)
     {
-        scenario.WarnIfGiven("players talk across the whole field", "network.range", "network.links.range");
+        scenario.WarnIfGiven("players talk across the whole field", ScenarioReading.FieldsOfDistance);
         scenario.WarnIfGiven("all players take one step at a time", "faults.slow");
         if (strategy != Bidding)
         {

@@ -258,7 +258,7 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
         long? window = requests.Where(HasWindow).Min(r => (long?)(FirstDueOf(r) - r.ReleaseMicros));
         scenario.ForWork(
             requests.Select(WorkOf), new SimDuration(requests.Select(r => r.ReleaseMicros).DefaultIfEmpty().Max()),
-            window is { } micros ? new SimDuration(Math.Max(0, micros)) : null);
+            window is { } micros ? new SimDuration(Math.Max(0, micros)) : null, found.Fleet.Count);
     }
 
     /// <summary>The size above which this fleet gets a directory. Requests that a fork adds do not change it.</summary>

@@ -99,7 +99,7 @@ public sealed class ModelCollaborationKind : IScenarioKind<CollaborationSections
 
     private static void WarnOfUnusedFields(ScenarioReading scenario, ProtocolSection protocol)
     {
-        scenario.WarnIfGiven("members have no places", "network.range", "network.links.range");
+        scenario.WarnIfGiven("members have no places", ScenarioReading.FieldsOfDistance);
         if (protocol is DataSharingSection)
         {
             scenario.WarnIfGiven("members that share data compute nothing", "faults.slow");

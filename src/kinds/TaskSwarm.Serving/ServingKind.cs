@@ -94,7 +94,7 @@ public sealed class ServingKind : IScenarioKind<ServingSections>
     private static void WarnOfUnusedFields(ScenarioReading scenario, ServingPlan plan)
     {
         scenario.WarnIfGiven("routers minimise price, lost worth and delay", "allocation.objective");
-        scenario.WarnIfGiven("instances have no places", "network.range", "network.links.range");
+        scenario.WarnIfGiven("instances have no places", ScenarioReading.FieldsOfDistance);
         scenario.WarnIfGiven("a request is awarded once", "allocation.rule", "allocation.maxRounds");
         scenario.WarnIfGiven(
             "no strategy of this kind uses it", "allocation.table", "allocation.population", "allocation.generations",

@@ -97,7 +97,7 @@ public sealed class TrafficKind : IScenarioKind<TrafficSections>
         }
 
         scenario.WarnIfGiven("the section signals says how green time is shared", "allocation.*");
-        scenario.WarnIfGiven("a vehicle talks to the signal ahead of it", "network.range", "network.links.range");
+        scenario.WarnIfGiven("a vehicle talks to the signal ahead of it", ScenarioReading.FieldsOfDistance);
         scenario.WarnIfGiven("the type of a vehicle says what it bids for green time", "faults.lie");
         List<AgentBlueprint> others = plan.Learning?.Learner is { } learner ? [learner] : [];
         if (plan.Information is not null)

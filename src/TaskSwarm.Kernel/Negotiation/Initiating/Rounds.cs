@@ -156,11 +156,21 @@ internal sealed class Rounds(
         }
 
         ConversationId conversation = open.ConversationOf(context);
-        context.Broadcast(open.Called, new CallForProposals(conversation, open.Round, open.Task, open.ReplyBy, ceiling)
+        var call = new CallForProposals(conversation, open.Round, open.Task, open.ReplyBy, ceiling)
         {
             Terms = host.TermsOf(context, open.Task, AgentId.None),
-        });
-        context.Schedule(options.ReplyWithin, new ContractNetInitiator.ReplyByTag(conversation, open.Round));
+        };
+
+        // On a narrow link the call takes long to leave. Late bids would lead to further calls, which jam it for good.
+        SimDuration needed = context.TimeToSend(open.Called, call.SizeBytes) * 2;
+        if (needed > options.ReplyWithin && options.OutlastsInitiator)
+        {
+            open.ReplyBy = context.Now + needed;
+            call = call with { ReplyBy = open.ReplyBy };
+        }
+
+        context.Broadcast(open.Called, call);
+        context.Schedule(open.ReplyBy - context.Now, new ContractNetInitiator.ReplyByTag(conversation, open.Round));
         return null;
     }
 

@@ -7,8 +7,18 @@ internal sealed record NetworkSection(
     SimDuration Latency,
     [Field("maximum extra delay of a message, uniformly distributed from 0", Default = "0s")] SimDuration Jitter,
     [Field("share of messages that are lost", Default = "0%")] double Loss,
-    [Field("outgoing bandwidth per agent (default: unlimited)", Unit = "bit/s")] long? Bandwidth,
+    [Field(
+        "mean length of a burst in which a link loses all messages; loss is then the share of time in bursts "
+        + "(default: each message is lost independently)", Above = "0s")]
+    SimDuration? Burst,
+    [Field("outgoing bandwidth per agent, or that of the shared channel (default: unlimited)", Unit = "bit/s")]
+    long? Bandwidth,
+    [Field("whether all agents share the bandwidth of one channel, which a broadcast uses once", Default = false)]
+    bool Shared,
     [Field("maximum distance between sender and receiver (default: unlimited)", Above = "0m")] double? Range,
+    [Field("losses that grow with the distance (default: none)")] FadingSection? Fading,
+    [Field("most links that a message crosses; above 1, other agents relay it", Min = 1, Max = 64, Default = 1)]
+    int Hops,
     [Field("overrides for links between particular agents; the last match wins", MaxItems = 100, Default = "[]")]
     IReadOnlyList<LinkDeclaration> Links)
 {
@@ -23,8 +33,38 @@ internal sealed record NetworkSection(
         Loss = Loss,
         BitsPerSecond = Bandwidth ?? 0,
         Range = Range ?? 0,
+        Burst = Burst ?? SimDuration.Zero,
+        Fading = Fading is null ? null : new Fading(Fading.Distance, Fading.Exponent),
+        Hops = Hops,
+        IsShared = Shared && (Bandwidth > 0 || Links.Any(link => link.Bandwidth > 0)),
     };
+
+    /// <summary>The shortest distance at which a link changes its behaviour, m; null if none depends on distance.
+    /// </summary>
+    public double? ShortestReach() => Links.Select(link => link.Range).Append(Range).Append(Fading?.Distance).Min();
+
+    public void WarnOfUnusedFields(ScenarioReading scenario)
+    {
+        if (Loss == 0 && !Links.Any(link => link.Loss > 0))
+        {
+            scenario.WarnIfGiven("no link has a loss", "network.burst");
+        }
+
+        if (Shared && !Base.IsShared)
+        {
+            scenario.WarnIfGiven("the bandwidth is unlimited", "network.shared");
+        }
+    }
 }
+
+[Section("the fading")]
+internal sealed record FadingSection(
+    [Field(
+        "distance at which the mean received power equals the receiver's sensitivity, so that 37% of messages arrive",
+        Above = "0m")]
+    double Distance,
+    [Field("path-loss exponent: 2 in free space, about 3 in towns, up to 6 in buildings", Min = 1, Max = 8, Default = 2)]
+    double Exponent);
 
 /// <summary>Properties of the links between some agents that differ from the default link.</summary>
 [Section("a link")]
@@ -39,8 +79,9 @@ internal sealed record LinkDeclaration(
     [Field("maximum distance", Above = "0m")] double? Range)
 {
     /// <summary>Applies the differences to the default link.</summary>
-    public LinkSpec Change(LinkSpec link) => new(Latency ?? link.Latency)
+    public LinkSpec Change(LinkSpec link) => link with
     {
+        Latency = Latency ?? link.Latency,
         Jitter = Jitter ?? link.Jitter,
         Loss = Loss ?? link.Loss,
         BitsPerSecond = Bandwidth ?? link.BitsPerSecond,

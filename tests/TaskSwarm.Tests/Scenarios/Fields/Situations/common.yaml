@@ -32,6 +32,12 @@ situations:
       - { name: t5, at: [7, 9], duration: 4s, known: 4s }
       - { name: t6, at: [3, 1], duration: 2s, known: 4s }
       - { name: t7, at: [6, 2], duration: 8s, known: 15s }
+  - <<: *base
+    name: channel
+    x-for: network.(burst|fading|hops)
+    network: { loss: 20%, burst: 1s, fading: { distance: 12m } }
+    dispatcher: { at: [0, 0] }
+  - { <<: *base, name: narrow, x-for: network.shared, network: { bandwidth: 100kbit/s, shared: true } }
   - &fault
     <<: *base
     name: crash

@@ -1,0 +1,73 @@
+namespace TaskSwarm.Kernel.World;
+
+/// <summary>
+/// Log-distance path loss with Rayleigh fading (Rappaport, Wireless Communications, 2002). The received power is
+/// exponentially distributed around a mean that falls with a power of the distance, and a message is lost if the power
+/// is below the receiver's sensitivity.
+/// </summary>
+/// <param name="Distance">Where the mean power equals the sensitivity, m; above 0.</param>
+/// <param name="Exponent">The path-loss exponent: 2 in free space, up to 6 in buildings.</param>
+internal sealed record Fading(double Distance, double Exponent)
+{
+    /// <summary>The chance that a message over some metres is lost, 0 to 1.</summary>
+    public double OutageAt(double metres) => 1 - StableMath.Exp(-StableMath.Pow(metres / Distance, Exponent));
+}
+
+/// <summary>
+/// Losses in bursts, by the two-state Markov chain of Gilbert (1960) and Elliott (1963) in continuous time. A link
+/// loses all messages in its bad state, in both directions, and none in its good state.
+/// </summary>
+/// <remarks>The state is a function of the link and the instant, so no agent keeps it, and it does not depend on who
+/// has sent what. At the points of a Poisson process the link draws its state anew. With a chance p of the bad state
+/// and a rate r, a burst then lasts 1 / (r (1 - p)) on average.</remarks>
+internal static class Bursts
+{
+    private const double InverseOfE = 0.36787944117144233;
+
+    /// <summary>Whether the link between two agents is in its bad state.</summary>
+    /// <param name="link">The link's loss, which is its share of time in that state, and the mean length of a burst.
+    /// </param>
+    /// <param name="crossing">The agents, the instant and the run's seed.</param>
+    public static bool IsBad(LinkSpec link, in NetworkModel.Crossing crossing)
+    {
+        if (link.Loss is <= 0 or >= 1)
+        {
+            return link.Loss >= 1;
+        }
+
+        int low = Math.Min(crossing.Sender.Index, crossing.Receiver.Index);
+        int high = Math.Max(crossing.Sender.Index, crossing.Receiver.Index);
+        ulong pair = StableHash.Combine(StableHash.Combine(crossing.Seed, (ulong)low), (ulong)high);
+
+        // Time is counted in cells that hold one point on average. The latest point before the instant decides.
+        double cells = crossing.At.Micros / (link.Burst.Micros * (1 - link.Loss));
+        for (long cell = (long)cells; ; cell--)
+        {
+            if (LatestDraw(StableHash.Combine(pair, (ulong)cell), until: cells - cell) is double draw)
+            {
+                return draw < link.Loss;
+            }
+        }
+    }
+
+    /// <summary>The draw, 0 to 1, at the latest point of a cell up to a share of its length; null if there is none.
+    /// </summary>
+    private static double? LatestDraw(ulong cell, double until)
+    {
+        ulong count = 0;
+        double Next() => StableHash.Share(StableHash.Combine(cell, count++));
+
+        // Knuth's method for a Poisson number with mean 1: count factors until their product falls below 1 / e.
+        (double At, double? Draw) latest = (-1, null);
+        for (double product = Next(); product > InverseOfE; product *= Next())
+        {
+            (double At, double? Draw) point = (Next(), Next());
+            if (point.At <= until && point.At > latest.At)
+            {
+                latest = point;
+            }
+        }
+
+        return latest.Draw;
+    }
+}

@@ -1,0 +1,31 @@
+namespace TaskSwarm.Kernel.World;
+
+/// <summary>
+/// One radio channel that all agents share. It carries one message at a time, in the order in which they were sent, as
+/// an ideal medium access without collisions would. It is a part of the world, so no fault strikes it.
+/// </summary>
+internal sealed class SharedChannel : Agent
+{
+    /// <summary>Its name and that of its squad; no name in a file can have brackets.</summary>
+    public const string Name = "(channel)";
+
+    private SimTime _busyUntil;
+
+    public override void OnMessage(AgentContext context, AgentId sender, IMessage message)
+    {
+        var frame = (AirFrame)message;
+        SimTime start = SimTime.Max(_busyUntil, frame.SentAt);
+        _busyUntil = start + frame.Airtime;
+        context.PassOn(sender, frame, start);
+    }
+}
+
+/// <summary>A message on its way through the <see cref="SharedChannel"/>.</summary>
+/// <param name="To">The receiver.</param>
+/// <param name="Payload">The message; null if it will be lost, so that it only takes its airtime.</param>
+/// <param name="Sequence">Its number among the events of its sender.</param>
+/// <param name="SentAt">When the sender began to wait for the channel.</param>
+/// <param name="Airtime">Zero for the further receivers of a broadcast.</param>
+/// <param name="Delay">The time from the end of the airtime to the arrival.</param>
+internal sealed record AirFrame(
+    AgentId To, IMessage? Payload, long Sequence, SimTime SentAt, SimDuration Airtime, SimDuration Delay) : IMessage;
