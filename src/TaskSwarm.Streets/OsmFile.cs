@@ -10,6 +10,10 @@ internal static class OsmFile
 {
     public const string Expected = "an OpenStreetMap extract (.osm.pbf) of at most 200 MB";
 
+    /// <summary>The <c>source</c> in the header of a file whose streets are made up, such as the shipped town.
+    /// </summary>
+    private const string InventedSource = "invented";
+
     private const int MaxBytes = 200_000_000;
     private const int MaxBlockBytes = 32 << 20;
     private const string Convert = "convert it with: osmium cat FILE -o town.osm.pbf";
@@ -70,8 +74,10 @@ internal static class OsmFile
 
     private static StreetMap MapOf(Proto[] blobs)
     {
+        // As for the other blocks, the query wraps whatever a damaged one throws.
+        Proto header = blobs[..1].AsParallel().Select(Inflate).ToArray()[0];
         Require(
-            !blobs[..1].AsParallel().SelectMany(b => Inflate(b).Texts(4)).Contains("HistoricalInformation"),
+            !header.Texts(4).Contains("HistoricalInformation"),
             "a file with history; take one day of it with osmium time-filter");
         (Proto Blob, bool HasNodes, (OsmWay Way, long[] Ids)[] Ways, OsmRestriction[] Rules)[] blocks =
         [
@@ -101,7 +107,10 @@ internal static class OsmFile
         return new StreetMap(
             points, [.. ways.Where(way => way.Nodes.Length > 1)],
             [.. tags.Index().Where(node => node.Item?.Length > 0).Select(node => (node.Index, node.Item!))],
-            [.. blocks.SelectMany(b => b.Rules).Select(r => r with { Node = Array.BinarySearch(ids, r.Node) })]);
+            [.. blocks.SelectMany(b => b.Rules).Select(r => r with { Node = Array.BinarySearch(ids, r.Node) })])
+        {
+            IsInvented = header.Texts(17).Contains(InventedSource),
+        };
     }
 
     private sealed class Block(Proto block)

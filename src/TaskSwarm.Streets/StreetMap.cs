@@ -7,12 +7,16 @@ namespace TaskSwarm.Streets;
 internal sealed record StreetMap(
     OsmPoint[] Points, OsmWay[] Ways, (int Node, string Tags)[] Barriers, OsmRestriction[] Restrictions)
 {
-    public const string Credit = "© OpenStreetMap contributors";
-
     /// <summary>Stored runs hold packed maps: another form needs another number.</summary>
     private const int Form = 1;
 
     private const int MaxDrawnPoints = 60_000;
+
+    /// <summary>Whether its file only has OpenStreetMap's format, and none of its data.</summary>
+    public bool IsInvented { get; init; }
+
+    /// <summary>What is shown wherever the map is drawn or exported.</summary>
+    public string Credit => IsInvented ? "Invented streets" : "© OpenStreetMap contributors";
 
     private OsmPoint[] Bounds => field ??= Ways.SelectMany(way => way.Nodes, (_, n) => Points[n]).ToArray() is var all
         ? [new(all.Min(p => p.North), all.Min(p => p.East)), new(all.Max(p => p.North), all.Max(p => p.East))] : [];
@@ -32,7 +36,10 @@ internal sealed record StreetMap(
             List(() => new OsmWay(
                 input.ReadInt64(), input.ReadString(), input.ReadString(), List(() => node += input.ReadSInt32()))),
             List(() => (input.ReadInt32(), input.ReadString())),
-            List(() => new OsmRestriction(input.ReadString(), Ids(), Ids(), Ids(), input.ReadInt64())));
+            List(() => new OsmRestriction(input.ReadString(), Ids(), Ids(), Ids(), input.ReadInt64())))
+        {
+            IsInvented = !input.IsAtEnd && input.ReadBool(),
+        };
     }
 
     public byte[] Pack()
@@ -56,6 +63,12 @@ internal sealed record StreetMap(
             List(Barriers, b => output.WriteInt32(b.Node), b => output.WriteString(b.Tags));
             List(Restrictions, r => output.WriteString(r.Tags), r => Ids(r.From), r => Ids(r.Via), r => Ids(r.To),
                 r => output.WriteInt64(r.Node));
+
+            // It comes last and only if true, so that other maps keep their form.
+            if (IsInvented)
+            {
+                output.WriteBool(true);
+            }
         }
 
         return bytes.ToArray();

@@ -18,7 +18,7 @@ internal sealed class InventedTown(int radius, int bends)
     private static readonly string[] Endings = ["weg", "gasse", "straße", "zeile", "steig"];
     private static readonly Crossing[] Directions = [(1, 0), (0, 1), (1, 1), (1, -1)];
 
-    private readonly OsmWriter _file = new();
+    private readonly OsmWriter _file = new() { Source = "invented" };
     private readonly Dictionary<Crossing, long> _nodes = [];
     private readonly Dictionary<(Crossing End, Crossing Step), long> _waysTo = [];
     private Crossing[] _villages = [];

@@ -13,6 +13,9 @@ internal sealed class OsmWriter
     private readonly List<(long Id, string Tags, (string Role, long Type, long Id)[] Members)> _relations = [];
     private readonly OrderedDictionary<string, long> _words = [];
 
+    /// <summary>Where the header says that the data comes from.</summary>
+    public string Source { get; init; } = "https://www.openstreetmap.org/api/0.6";
+
     public int Nodes => _nodes.Count;
 
     public long Node(GeoPoint at, string tags = "")
@@ -34,7 +37,7 @@ internal sealed class OsmWriter
     public string Save(string path, bool isDense = true)
     {
         using FileStream file = File.Create(path);
-        Write(file, "OSMHeader", Message((4, "OsmSchema-V0.6"), (4, "DenseNodes")));
+        Write(file, "OSMHeader", Message((4, "OsmSchema-V0.6"), (4, "DenseNodes"), (17, Source)));
         Blocks(file, _nodes, isDense ? 2 : 1, nodes => isDense
             ? [Message(
                 (1, Steps(nodes.Select(n => n.Id))), (8, Steps(nodes.Select(n => n.North))),

@@ -1,5 +1,6 @@
 using TaskSwarm.App.Comparisons;
 using TaskSwarm.Experiments.Robustness;
+using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.App.Robustness;
 
@@ -107,7 +108,12 @@ internal sealed class RobustnessCommand(Terminal terminal, ScenarioCatalog catal
     /// <summary>Each plan, and the arguments that give it alone the same days.</summary>
     private IEnumerable<(string[] Words, TestedPlan Plan)> Read(ParseResult parsed)
     {
-        string[] settings = [.. _fit.Fitted(parsed, _tables.Read(parsed)), .. parsed.GetValue(_set) ?? []];
+        TableChoices choices = _tables.Read(parsed) ?? new();
+        bool hasFit = parsed.GetValue(_fit.Fit) is not null;
+        List<(string Key, string Value)> columns =
+            choices.Columns.FindAll(choice => !hasFit || PlanColumns.IsAddressed(choice.Key));
+        choices.Columns.RemoveAll(columns.Contains);
+        string[] settings = [.. _fit.Fitted(parsed, choices), .. parsed.GetValue(_set) ?? []];
         PlanSource[] sources = [.. parsed.GetRequiredValue(_plans).Select(word => Find(parsed, word))];
         PlanSource? usual = parsed.GetValue(_scenario) is { } named
             ? Find(parsed, named, isScenario: true)
@@ -127,7 +133,7 @@ internal sealed class RobustnessCommand(Terminal terminal, ScenarioCatalog catal
             bool isDisturbed = day.Scenario.Simulation is { Faults.Count: > 0 } or { Briefing: not null };
             byte[]? sheet = source.Sheet is null ? source.Scenario?.With(own).Plan()
                 : isDisturbed ? day.Scenario.Plan() : source.Sheet;
-            var plan = new TestedPlan(scenario, file, sheet);
+            var plan = new TestedPlan(scenario, file, sheet, sheet is null ? columns.Select(PlanColumns.SetOf) : []);
 
             // A run has shown the notes on its scenario, with rows that its stored form lacks.
             terminal.Error.WriteLines(day.Sheet is null ? day.Scenario.Loaded.Notes : []);
@@ -139,6 +145,7 @@ internal sealed class RobustnessCommand(Terminal terminal, ScenarioCatalog catal
                 : $"{source.Name}: {(sheet is null ? "" : "planned and ")}driven without the scenario's faults and "
                     + "variation.day; variation.breakdowns draws faults");
             yield return ([source.Name, .. day == source ? [] : new[] { "--scenario", day.Name },
+                .. columns.SelectMany(column => new[] { "--column", $"{column.Key}={column.Value}" }),
                 .. ShellCommand.Changes(new() { Set = own })], plan);
         }
     }

@@ -53,12 +53,13 @@ internal sealed class TestedPlan
     private readonly PortableScenario _negotiable;
 
     /// <inheritdoc cref="PortableScenario.Following"/>
-    public TestedPlan(PortableScenario scenario, string plan, byte[]? content)
+    public TestedPlan(PortableScenario scenario, string plan, byte[]? content, params IEnumerable<string> settings)
     {
         // A day that runs late must not be cut off.
         string duration =
             FormattableString.Invariant($"duration={Math.Ceiling(scenario.Simulation.End.Seconds) + 86_400}s");
-        _negotiable = scenario.Following(plan, content, "faults=[]", "network=null", "variation.day=0", duration);
+        _negotiable = scenario.Following(
+            plan, content, ["faults=[]", "network=null", "variation.day=0", duration, .. settings]);
         Scenario = _negotiable.With(AsIs);
         Driver = new DayDriver(Scenario.Simulation);
         LeftOut =

@@ -244,7 +244,8 @@ internal sealed class ScenarioRun(
             terminal, catalog, options.File, options.Tables.Vehicles, options.Tables.Choices);
         string text = read.Scenario!;
         ScenarioResult loaded = MissingData.Load(
-            terminal, () => options.Fleet.Load(catalog.Loader, options.File, text, options.Overrides));
+            terminal,
+            () => options.Fleet.Load(catalog.Loader, options.File, text, options.Overrides, options.Tables.Choices));
         Simulation simulation = loaded.Simulation ?? throw new UsageException(
             TrainedPolicies.Objection(catalog, options, text) ?? ScenarioCommands.Problems(loaded, read));
 

@@ -79,7 +79,8 @@ internal sealed record FleetChanges(IReadOnlyList<string[]> Given, string? Sheet
     public IEnumerable<string> Without(params string[] options) =>
         Given.Where(words => !options.Contains(words[0])).SelectMany(words => words);
 
-    public ScenarioResult Load(ScenarioLoader loader, string file, string text, ScenarioOverrides overrides)
+    public ScenarioResult Load(
+        ScenarioLoader loader, string file, string text, ScenarioOverrides overrides, TableChoices? choices)
     {
         List<JsonObject> groups = [];
         if (Given.Any(words => words[0] == FleetOptions.Add))
@@ -98,7 +99,11 @@ internal sealed record FleetChanges(IReadOnlyList<string[]> Given, string? Sheet
         }
 
         (string Set, string Option)[] sets =
-            [.. Given.SelectMany(words => SetsOf(words[0], words[^1], groups), (w, set) => (set, string.Join(' ', w)))];
+        [
+            .. Given.SelectMany(words => SetsOf(words[0], words[^1], groups), (w, set) => (set, string.Join(' ', w))),
+            .. from choice in choices is { ForPlan: [_, ..] } ? PlanColumns.For(Given[0][1], choices) : []
+               select (PlanColumns.SetOf(choice), $"--column {choice.Key}={choice.Value}"),
+        ];
         ScenarioResult loaded = loader.LoadText(
             file, text, overrides with { Set = [.. overrides.Set, .. sets.Select(s => s.Set)] },
             Sheet is null ? [] : new Dictionary<string, string> { [SheetName] = Sheet });

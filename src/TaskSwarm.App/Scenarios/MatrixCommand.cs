@@ -41,7 +41,7 @@ internal sealed class MatrixCommand(Terminal terminal)
         using var json = new Utf8JsonWriter(stream);
         json.WriteStartObject();
         json.WriteString("code", "Ok");
-        json.WriteString("attribution", StreetMap.Credit);
+        json.WriteString("attribution", table.Network.Map.Credit);
         JsonArray places = [.. table.Spots.Select((spot, p) => Waypoint(table, spot, table.Places[p].Degrees))];
         foreach ((string ends, string name, float[][] rows) in
             new[] { ("sources", "durations", table.Times), ("destinations", "distances", table.Lengths) })
@@ -105,17 +105,30 @@ internal sealed class MatrixCommand(Terminal terminal)
         }
     }
 
-    private static (SourcePlace, GeoPoint)[] ReadPlaces(string file)
+    private (SourcePlace, GeoPoint)[] ReadPlaces(string file)
     {
-        (List<Problem> problems, Dictionary<string, SourcePlace> rows) = ([], []);
+        List<Problem> problems = [];
+        List<string> notes = [];
+        Dictionary<string, SourcePlace> rows = [];
         TableColumn[] columns = [.. UsualColumns.Place("", "", "delivery_").Select(c => c with { IsRequired = true })];
         var layout = new TableLayout("places", columns, row => row) { Places = UsualColumns.Places };
-        IReadOnlyList<JsonObject> read = TableImport.Read(file, layout, problems, [], rows);
-        UsageException.ThrowIf(problems is [] && read.Count is 0 or > StreetTable.MaxPlaces,
+        IReadOnlyList<JsonObject> read = TableImport.Read(file, layout, problems, notes, rows);
+        if (problems is not [])
+        {
+            throw new UsageException(problems);
+        }
+
+        UsageException.ThrowIf(read.Count is 0 or > StreetTable.MaxPlaces,
             $"{file}: found {read.Count} places; expected 1 to {StreetTable.MaxPlaces}");
-        return problems is not [] ? throw new UsageException(problems) : [.. read.Zip(rows.Values, (cells, row) =>
-            UsualColumns.PlaceIn(cells, "") is JsonObject at && (double?)at["lat"] is >= -85 and <= 85 and double lat
-                && (double?)at["lon"] is >= -180 and <= 180 and double lon ? (row, new GeoPoint(lat, lon))
-                : throw new UsageException($"{row}: expected a place in degrees: lat within 85, lon within 180"))];
+
+        // The table has no names, so a skipped row shifts the numbers of the places below it.
+        terminal.Error.WriteLines(notes.Where(note => note.Contains(": skipped row", StringComparison.Ordinal)));
+        return [.. read.Zip(rows.Values, (cells, row) => (row, DegreesIn(cells, row)))];
     }
+
+    private static GeoPoint DegreesIn(JsonObject cells, SourcePlace row) =>
+        UsualColumns.PlaceIn(cells, "") is JsonObject at && (double?)at["lat"] is >= -85 and <= 85 and double lat
+        && (double?)at["lon"] is >= -180 and <= 180 and double lon
+            ? new GeoPoint(lat, lon)
+            : throw new UsageException($"{row}: expected a place in degrees: lat within 85, lon within 180");
 }

@@ -27,10 +27,11 @@ internal static class ScenarioCommands
             FleetChanges changes = fleet.Read(parsed);
             foreach (string file in parsed.GetRequiredValue(files))
             {
-                ImportResult read = Read(catalog, file, parsed.GetValue(tables.Vehicles), tables.Read(parsed));
+                TableChoices? choices = tables.Read(parsed);
+                ImportResult read = Read(catalog, file, parsed.GetValue(tables.Vehicles), choices);
                 terminal.Error.WriteLines(read.Notes);
                 ScenarioResult loaded = read.ScenarioAt(file) is { } text
-                    ? MissingData.Load(terminal, () => changes.Load(catalog.Loader, file, text, overrides))
+                    ? MissingData.Load(terminal, () => changes.Load(catalog.Loader, file, text, overrides, choices))
                     : new(null, read.Problems, read.Problems.Count, "", "");
                 if (loaded.Simulation is Simulation simulation)
                 {

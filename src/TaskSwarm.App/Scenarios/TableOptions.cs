@@ -19,12 +19,21 @@ internal sealed class TableOptions
     ];
 
     /// <summary>What the user has chosen; null if nothing.</summary>
-    public TableChoices? Read(ParseResult parsed) => Choices.Select(option => (parsed.GetValue(option) ?? [])
-            .Select(text => text.Split('=', 2) is [var key, var value] ? (key, value) : ("", text)).ToList())
-        .ToArray() is [var columns, var sheets, var depots]
-        && (columns.Count + sheets.Count + depots.Count > 0 || PathOf(parsed) is not null)
-        ? new TableChoices { Columns = columns, Sheets = sheets, Depots = depots, Streets = PathOf(parsed) }
-        : null;
+    public TableChoices? Read(ParseResult parsed)
+    {
+        List<(string Key, string Value)> columns = PairsOf(parsed, Choices[0]);
+        bool hasPlan = parsed.CommandResult.Children.OfType<System.CommandLine.Parsing.OptionResult>()
+            .Any(given => given is { Option.Name: FleetOptions.FromPlan, Implicit: false });
+        var choices = new TableChoices
+        {
+            Columns = columns,
+            ForPlan = hasPlan ? columns.FindAll(column => PlanColumns.Knows(column.Key)) : [],
+            Sheets = PairsOf(parsed, Choices[1]),
+            Depots = PairsOf(parsed, Choices[2]),
+            Streets = PathOf(parsed),
+        };
+        return columns.Count > 0 || choices.NeedsTable || choices.Streets is not null ? choices : null;
+    }
 
     /// <summary>The override that gives any scenario the streets.</summary>
     public string[] Set(ParseResult parsed) =>
@@ -33,6 +42,12 @@ internal sealed class TableOptions
     /// <summary>The options as they were given, for a command that repeats a run.</summary>
     public string[] Words(ParseResult parsed) =>
         [.. Options.Given(parsed, [Vehicles, .. Choices]).SelectMany(words => words)];
+
+    private static List<(string Key, string Value)> PairsOf(ParseResult parsed, Option<string[]> option) =>
+    [
+        .. (parsed.GetValue(option) ?? [])
+            .Select(text => text.Split('=', 2) is [var key, var value] ? (key, value) : ("", text)),
+    ];
 
     private string? PathOf(ParseResult parsed) =>
         parsed.GetValue(Streets) is { Length: > 0 } path ? Path.GetFullPath(path) : null;

@@ -8,6 +8,7 @@ namespace TaskSwarm.Hosting.Runs;
 internal sealed class RunClock(RunCalendar? calendar, SimTime day)
 {
     private const long SecondMicros = 1_000_000;
+    private const long DaySeconds = 86_400;
 
     /// <summary>900 years: a run starts in the year 9000 at the latest, and dates end with 9999.</summary>
     private const long LatestMicros = 900L * 365 * 86_400 * SecondMicros;
@@ -35,21 +36,35 @@ internal sealed class RunClock(RunCalendar? calendar, SimTime day)
             return date.ToString(format, CultureInfo.InvariantCulture);
         }
 
-        // Times of the second day go on from 24:00, as in scenarios; those of the planning before the day are negative.
-        long seconds = Math.Abs(SecondsOf(time));
-        string sign = SecondsOf(time) < 0 ? "-" : "";
-        string text = string.Create(
-            CultureInfo.InvariantCulture, $"{sign}{seconds / 3600:00}:{seconds / 60 % 60:00}");
-        return seconds % 60 == 0 ? text : text + string.Create(CultureInfo.InvariantCulture, $":{seconds % 60:00}");
+        // Times of the second day go on from 24:00, as in scenarios. The planning lies before the first midnight.
+        long daysBefore = DaysBefore(SecondsOf(time) * SecondMicros);
+        long seconds = SecondsOf(time) + (daysBefore * DaySeconds);
+        string text = string.Create(CultureInfo.InvariantCulture, $"{seconds / 3600:00}:{seconds / 60 % 60:00}");
+        if (seconds % 60 != 0)
+        {
+            text += string.Create(CultureInfo.InvariantCulture, $":{seconds % 60:00}");
+        }
+
+        return daysBefore switch
+        {
+            0 => text,
+            1 => text + " the day before",
+            _ => string.Create(CultureInfo.InvariantCulture, $"{text} {daysBefore} days before"),
+        };
     }
 
-    /// <summary>As <see cref="TextOf"/>, but to the microsecond, and as wide as its neighbours in a list.</summary>
+    /// <summary>As <see cref="TextOf"/>, but to the microsecond, and as wide as its neighbours in a list, whose order
+    /// shows what lies before the first midnight.</summary>
     public string ExactTextOf(SimTime time)
     {
-        var since = TimeSpan.FromMicroseconds(Math.Abs((time - day).Micros));
-        return calendar?.At(time).ToString("yyyy-MM-dd HH:mm:ss.ffffff", CultureInfo.InvariantCulture) ?? string.Create(
-            CultureInfo.InvariantCulture,
-            $@"{(time < day ? '-' : ' ')}{(long)since.TotalHours:00}:{since:mm\:ss\.ffffff}");
+        if (calendar is not null)
+        {
+            return calendar.At(time).ToString("yyyy-MM-dd HH:mm:ss.ffffff", CultureInfo.InvariantCulture);
+        }
+
+        long micros = (time - day).Micros;
+        var since = TimeSpan.FromMicroseconds(micros + (DaysBefore(micros) * DaySeconds * SecondMicros));
+        return string.Create(CultureInfo.InvariantCulture, $@" {(long)since.TotalHours:00}:{since:mm\:ss\.ffffff}");
     }
 
     /// <summary>Seconds since 1970 (UTC; local time if the time zone is unknown), or since the begin of the day if
@@ -62,6 +77,9 @@ internal sealed class RunClock(RunCalendar? calendar, SimTime day)
     public DateTime? UniversalOf(SimTime time) => calendar?.OffsetAt(time) is TimeSpan offset
         ? DateTime.SpecifyKind(DateOf(time)!.Value - offset, DateTimeKind.Utc)
         : null;
+
+    /// <summary>How many days before the first one a time since its midnight lies; 0 from that midnight on.</summary>
+    private static long DaysBefore(long micros) => micros >= 0 ? 0 : 1 + ((-micros - 1) / (DaySeconds * SecondMicros));
 
     private static SimTime Round(SimTime time) =>
         new((time.Micros + (SecondMicros / 2)) / SecondMicros * SecondMicros);

@@ -65,7 +65,7 @@ internal static partial class OtherRows
             Match total = Total().Match(cells.FirstOrDefault(""));
             bool isNamed = cells.Any(cell => char.IsLetter(cell[0])) || table["name"]?.TextIn(row) is not (null or "");
             if (total.Success
-                ? (!isPlaced && (hasPlaces || total.Length == cells[0].Length)) || IsSum(row)
+                ? (!isPlaced && (hasPlaces || total.Length == cells[0].Length)) || IsSum(row) || SumsDegrees(row)
                 : !isPlaced && !isNamed && (hasPlaces || table["name"] is not null) && IsSum(row))
             {
                 return "a total";
@@ -83,6 +83,12 @@ internal static partial class OtherRows
         bool IsSum(TableRow row) => kept.Count > 1 && rows.TakeLast(3).Contains(row) && readers.Exists(reader =>
             reader.Column.Form == CellForm.Number && (double?)(reader.Peek(row) as JsonValue) is > 0 and var sum
             && Math.Abs(kept.Sum(other => (double?)reader.Peek(other) ?? 0) - sum) < 1e-6 * sum);
+
+        // A spreadsheet adds up any column of numbers, and shows the sum with fewer digits.
+        bool SumsDegrees(TableRow row) => kept.Count > 1 && rows.TakeLast(3).Contains(row)
+            && places.FindAll(place => place.Column.Form == CellForm.Degrees) is [_, ..] degrees
+            && degrees.TrueForAll(reader => ColumnReader.Decimal(row.Cells[reader.Place]) is { } sum
+                && Math.Abs(kept.Sum(other => (double?)reader.Peek(other) ?? 0) - sum) < 0.1);
     }
 
     private static bool IsUnit(string cell) => cell == "°" || Quantity.Of(ColumnTitle.Fold(cell)) is not null;

@@ -16,7 +16,10 @@ internal sealed class TableChoices
     /// <summary>The full path of an extract on which the vehicles drive.</summary>
     public string? Streets { get; init; }
 
-    public bool NeedsTable => Columns.Count + Sheets.Count + Depots.Count > 0;
+    /// <summary>The choices of columns that may be meant for a plan's sheet, so that no table need take them.</summary>
+    public IReadOnlyList<(string Key, string Value)> ForPlan { get; init; } = [];
+
+    public bool NeedsTable => Columns.Except(ForPlan).Any() || Sheets.Count + Depots.Count > 0;
 
     /// <summary>Where a scenario says it; null for the command line.</summary>
     public SourcePlace? Place { get; init; }
@@ -60,7 +63,7 @@ internal sealed class TableChoices
         return table;
     }
 
-    public IEnumerable<Problem> Unused() => Columns.Select(choice =>
+    public IEnumerable<Problem> Unused() => Columns.Except(ForPlan).Select(choice =>
         Tables.FindAll(table => table.Layout.ColumnOf(choice.Key) is not null) is [_, ..] known
             ? Unknown("column", choice.Value, known.SelectMany(table => table.Table.Names))
             : Unknown("column", choice.Key, Tables.SelectMany(table => table.Layout.Columns, (_, c) => c.Key)))

@@ -46,7 +46,8 @@ public sealed class ClockTimeTests : DispatcherTest
 
         Do("replay", "last");
 
-        _out.ToString().ShouldContain("-00:10:00.000000  ");
+        _out.ToString().ShouldContain(" 23:50:00.000000  ");
+        _out.ToString().ShouldNotContain("-00:");
         _out.ToString().ShouldContain("completed at 08:10");
     }
 

@@ -21,7 +21,8 @@ internal sealed class FleetDays(
         return simulate(drawn?.Apply() ?? plan) is not { } made ? null : made with
         {
             Days = this,
-            FailureNoticedWithin = plan.Kept is { IsAsIs: true, Times: not null } ? null : made.FailureNoticedWithin,
+            FailureNoticedWithin =
+                plan.Kept is { IsAsIs: true, Times.IsBinding: true } ? null : made.FailureNoticedWithin,
             Faults = [.. made.Faults, .. drawn?.Breakdowns ?? []],
             Briefing = drawn is null ? made.Briefing : drawn.Briefing,
         };

@@ -43,7 +43,12 @@ internal sealed partial class PlanInput(ScenarioReading<LogisticsSections> scena
             .GroupBy(e => e.Request.Id).SelectMany(StopsOf).OrderBy(e => (e.Row.Tour, e.Position))
             .ToLookup(e => e.Vehicle);
         Route[] routes = [.. plan.Fleet.Select((van, v) => RouteOf(van, [.. entries[v]]))];
-        PlannedTimes? times = _section.Timed ? TimesOf(entries) : null;
+        PlannedTimes? times = _section.Timed switch
+        {
+            true => TimesOf(entries),
+            false => null,
+            null => TimesThatFit(entries, routes, rows),
+        };
         string[] others = [.. plan.Requests.ExceptBy(known.Select(e => e.Request.Id).Concat(plan.Cancelled), r => r.Id)
             .Select(request => request.Name)];
         _warnings.OrderBy(w => w.Place.Line).Take(Problems.Limit).ToList()
@@ -63,28 +68,6 @@ internal sealed partial class PlanInput(ScenarioReading<LogisticsSections> scena
         };
         FleetPlan keeping = plan with { Terms = terms, Kept = kept.For(plan.Requests) };
         return _section.AsIs ? keeping with { Router = null, Reauction = new(0) } : keeping;
-    }
-
-    private PlannedTimes TimesOf(ILookup<int, Entry> entries)
-    {
-        (PlannedTimes times, WorkingDays days) = (new(), new(scenario));
-        foreach (IGrouping<int, Entry> own in entries)
-        {
-            VehicleSpec van = plan.Fleet[own.Key];
-            long? Start(Entry e) => days.Within(van.Shift, e.Row.Timing.Departure);
-            times.Add(van, [.. own.Select(e => (e.Row.Timing with { Departure = Start(e) }, e.Request.Id, e.Kind))]);
-            if (own.FirstOrDefault(e => e.Row.Timing.Departure is not null && Start(e) is null) is { } off)
-            {
-                Warn(off.Row, $"this tour of {van.Name} begins outside its shift; its departure is planned anew");
-            }
-        }
-
-        if (entries.Any(own => own.First().Row.Timing.Departure is null))
-        {
-            scenario.Note($"{_section.File.Value}: tours without a start row and its departure leave as we would plan");
-        }
-
-        return times;
     }
 
     private void ReadPins()
@@ -221,7 +204,8 @@ internal sealed partial class PlanInput(ScenarioReading<LogisticsSections> scena
         route.RemoveAll(culprits.Contains);
 
         // Our schedule knows no break on the road; the audit judges such a route as it is driven.
-        bool isGood = RouteFaults.KeepsRules(route) || (_section.Timed && entries.Any(e => e.Row.Timing.RestsOnRoad));
+        bool isGood = RouteFaults.KeepsRules(route)
+            || (_section.Timed == true && entries.Any(e => e.Row.Timing.RestsOnRoad));
         (isGood ? [] : faults.Of(route)).ForEach(f => Warn(RowOf(f.Request), f.Text));
         return route;
     }

@@ -8,11 +8,15 @@ internal sealed record PlanSection(
     double? MovePrice,
     [Agents("names or patterns of orders that keep their vehicle, and of vehicles that keep their routes")]
     IReadOnlyList<Located<string>>? Pinned,
-    [Field("true: tours begin and breaks are taken as the file says, and drivers wait at the door", Default = false)]
-    bool Timed) : ICheckedSection
+    [Field("true: tours begin and breaks are taken as the file says, and drivers wait at the door; false: they are "
+        + "planned anew (default: as the file says for vehicles whose stops are unchanged)")]
+    bool? Timed,
+    [Field("titles of the sheet's columns by their meaning, as in { vehicle: Truck, order: Ref }")]
+    IReadOnlyList<KeyValuePair<string, string>>? Columns) : ICheckedSection
 {
-    public (string, bool, bool, double?, string) Values =>
-        (File.Value, AsIs, Timed, MovePrice, string.Join('|', Pinned?.Select(pin => pin.Value) ?? []));
+    public (string, bool, bool?, double?, string, string) Values => (
+        File.Value, AsIs, Timed, MovePrice, string.Join('|', Pinned?.Select(pin => pin.Value) ?? []),
+        string.Join('|', Columns ?? []));
 
     public void Check(SectionProblems problems) =>
         problems.RefuseIf(

@@ -1,5 +1,3 @@
-using TaskSwarm.Streets;
-
 namespace TaskSwarm.Logistics.Runs;
 
 /// <summary>The map on which the vehicles of a run are animated: depots, pickups, deliveries, traffic jams and the
@@ -15,7 +13,7 @@ internal static class LogisticsScene
         : scene with
         {
             Outlines = [.. scene.Outlines, .. streets.Lines],
-            Credit = StreetMap.Credit,
+            Credit = streets.Table.Network.Map.Credit,
             Areas = [.. scene.Areas, .. streets.Closures.Where(closure => closure.Blocks.Count > 0).Select(AreaOf)],
             CornersOf = record => record.Event is not LegDriven leg ? null : StreetTravel.WayOf(
                 fleet[FleetDirectory.IndexOf(record.Agent)], leg.From, leg.To, leg.Millimetres)?.Corners,

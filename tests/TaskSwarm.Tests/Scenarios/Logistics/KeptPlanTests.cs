@@ -141,12 +141,12 @@ public sealed class KeptPlanTests : DispatcherTest
     }
 
     [Fact]
-    public void Moved_rows_count_and_not_their_numbers_and_a_changed_cell_moves_an_order()
+    public void Numbers_count_and_not_the_order_of_rows_and_a_changed_cell_moves_an_order()
     {
         Keep(
             "vehicle,tour,stop,what,order|van-1,1,0,start,|van-1,2,2,delivery,d|van-1,1,1,delivery,c|"
             + "van-2,1,3,delivery,b|van-1,1,4,end,|van-2,1,0,start,|van-2,1,1,delivery,a|van-2,1,2,end,",
-            "", "requests[0].delivery.window=08:00-08:10").ShouldBe("1d 1c 2a 2b");
+            "", "requests[0].delivery.window=08:00-08:10").ShouldBe("1c 1d 2a 2b");
 
         Cost.ShouldBe(80);
     }

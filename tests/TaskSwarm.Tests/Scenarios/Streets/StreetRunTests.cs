@@ -120,6 +120,40 @@ public sealed class StreetRunTests : StreetTest
             .ShouldAllBe(text => text.Contains("OpenStreetMap contributors", StringComparison.Ordinal));
     }
 
+    [Fact]
+    public void An_invented_town_is_not_credited_to_OpenStreetMap()
+    {
+        string town = WorkingCopy.PathOf("scenarios", "logistics", "tables", "town.osm.pbf");
+        string orders = Save("orders.csv", "order,lat,lon\na,48.16,11.57\nb,48.14,11.56");
+        Do("run", orders, "--vehicles", Save("vans.csv", "vehicle,lat,lon\nvan,48.15,11.567"), "--streets", town,
+            "--plot", PathOf("day.svg"));
+        Call(Shipped.Catalog, "matrix", orders, "--streets", town, "--out", PathOf("table.json")).ShouldBe(0);
+
+        string[] texts =
+        [
+            Export("day.gpx"), Export("day.geojson"), File.ReadAllText(PathOf("day.svg")),
+            File.ReadAllText(PathOf("table.json")),
+        ];
+        texts.ShouldAllBe(text => text.Contains("Invented streets", StringComparison.Ordinal));
+        texts.ShouldAllBe(text => !text.Contains("OpenStreetMap", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("name,lat,lon|a,48.15,11.55|b,48.14,11.56|Total,96.29,23.11", "skipped row 4: a total")]
+    [InlineData("name,lat,lon|a,48.15,11.55|b,48.14,11.56|Sum,,", "skipped row 4: a total")]
+    [InlineData("name,lat,lon|,deg,deg|a,48.15,11.55|Total,48.14,11.56", "skipped row 2: units")]
+    public void A_matrix_skips_totals_and_units_but_no_customer_called_Total(string places, string note)
+    {
+        string town = WorkingCopy.PathOf("scenarios", "logistics", "tables", "town.osm.pbf");
+        string file = Save("places.csv", places.Replace('|', '\n'));
+
+        Call(Shipped.Catalog, "matrix", file, "--streets", town, "--out", PathOf("table.json")).ShouldBe(0, Said);
+
+        Said.ShouldContain(note);
+        System.Text.Json.Nodes.JsonNode.Parse(File.ReadAllText(PathOf("table.json")))!["sources"]!.AsArray().Count
+            .ShouldBe(2);
+    }
+
     [Theory]
     [InlineData("travel.closed=[{street: Brigde, during: 07:00-09:00}]", "did you mean \"Bridge\"?")]
     [InlineData("travel.closed=[{at: [500m, 500m], during: 07:00-09:00}]", "no street by car within 50 m")]

@@ -15,7 +15,8 @@ public sealed class RunClockTests
     [InlineData(600 + 30_060.4, "08:21")]
     [InlineData(600 + 30_060.5, "08:21:01")]
     [InlineData(600 + 93_600, "26:00")]
-    [InlineData(300, "-00:05")]
+    [InlineData(300, "23:55 the day before")]
+    [InlineData(599, "23:59:59 the day before")]
     public void Without_a_date_hours_count_from_the_begin_of_the_day(double seconds, string text) =>
         new RunClock(null, Day).TextOf(SimTime.FromSeconds(seconds)).ShouldBe(text);
 

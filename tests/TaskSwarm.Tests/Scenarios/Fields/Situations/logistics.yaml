@@ -156,8 +156,17 @@ situations:
     vehicles: *pair
     requests: *neighbours
   - <<: *base
+    name: columns
+    x-for: fromPlan.columns.*
+    x-try: { fromPlan.columns.vehicle: spare }
+    traffic: []
+    fromPlan: { file: spare.csv, columns: { vehicle: vehicle } }
+    vehicles: *pair
+    requests: *neighbours
+  - <<: *base
     name: timed
     x-for: fromPlan.timed
+    x-try: { fromPlan.timed: false }
     traffic: []
     fromPlan: { file: timed.csv, asIs: true }
     vehicles: *pair

@@ -1,0 +1,228 @@
+namespace TaskSwarm.Logistics.Plans;
+
+/// <summary>Reads a plan from a table, as <c>export</c> writes it or as people type and edit it.</summary>
+internal sealed class PlanSheet
+{
+    private static readonly TableColumn Vehicle =
+        OrderTables.Vehicles.Columns[0] with { Key = "vehicle", IsKey = false, IsRequired = true };
+
+    private static readonly TableColumn Arrival = new("arrival", CellForm.Clock, "arrival arrive eta ankunft");
+
+    private static readonly TableColumn Departure =
+        new("departure", CellForm.Clock, "departure depart departure_time leave etd abfahrt");
+
+    /// <summary>Titles that mean a vehicle in a table of vehicles, but in a plan may as well mean a customer.</summary>
+    private static readonly string[] Generic = ["name", "id"];
+
+    private readonly TableReading _sheet;
+    private readonly WorkingDays _days;
+    private readonly bool _needsTimes;
+    private readonly Dictionary<string, ColumnReader> _clocks = [];
+
+    private PlanSheet(TableReading sheet, WorkingDays days, bool needsTimes)
+    {
+        _sheet = sheet;
+        _days = days;
+        _needsTimes = needsTimes;
+        foreach (TableColumn clock in (TableColumn[])[Arrival, Departure])
+        {
+            if (sheet[clock.Key] is { } found)
+            {
+                _clocks[clock.Key] = needsTimes ? found : new ColumnReader(sheet, found.Place, clock, []);
+            }
+        }
+    }
+
+    /// <exception cref="InputException">The file is no plan.</exception>
+    public static List<PlanRow> Read(ScenarioReading<LogisticsSections> scenario, string path, byte[] bytes)
+    {
+        PlanSection section = scenario.Sections.FromPlan!;
+        bool needsTimes = section.Timed == true;
+        List<Problem>? first = null;
+        foreach (TableLayout layout in Layouts(needsTimes))
+        {
+            List<Problem> problems = [];
+            List<string> notes = [];
+            int Fit(TextTable head) => new TableReading(head, layout, ChoicesOf(section)).Fit;
+            TextTable? table = TableFile.Open(path, bytes, [], problems, notes, fit: Fit);
+            TableChoices choices = ChoicesOf(section);
+            TableReading? sheet = table is null ? null : new(table, layout, choices);
+            problems.InsertRange(0, sheet is null ? [] : choices.Unused());
+            first ??= problems;
+            if (sheet is not { Fit: > 0 })
+            {
+                continue;
+            }
+
+            List<PlanRow> rows = new PlanSheet(sheet, new WorkingDays(scenario), needsTimes).Rows(path, notes);
+            foreach (string note in notes)
+            {
+                scenario.Note(note);
+            }
+
+            return problems.Count == 0 ? rows : throw new InputException([.. problems.Distinct()]);
+        }
+
+        throw new InputException([.. first!.Distinct()]);
+    }
+
+    /// <summary>The usual layout, and one for sheets whose column <c>stop</c> or <c>id</c> is needed for names.
+    /// </summary>
+    private static IEnumerable<TableLayout> Layouts(bool needsTimes)
+    {
+        // Times that nobody has asked for are found as text, so that nothing in them can refuse the sheet.
+        TableColumn Time(TableColumn clock) => needsTimes ? clock : clock with { Form = CellForm.Text, Units = [] };
+        TableColumn[] common =
+        [
+            OrderTables.Orders.Columns[0] with { Key = "order", IsKey = false, IsRequired = true },
+            new("what", CellForm.Text, "what"), new("tour", CellForm.Text, "tour", "trip"),
+            new("pinned", CellForm.Text, "pinned pin locked lock fixed fixiert"), Time(Arrival), Time(Departure),
+            new("leg_km", CellForm.Text, "leg_km"), new("total_km", CellForm.Text, "total_km"),
+        ];
+        string[] names =
+        [
+            .. Vehicle.Names.Except(Generic), "route?", "route_name?", "route_id?", "route_no?",
+            .. Generic.Select(name => name + "?"),
+        ];
+        var stop = new TableColumn(
+            "stop", CellForm.Text, "stop_no stop_number stop_sequence stop_order sequence seq reihenfolge",
+            "stop stopp");
+        yield return new TableLayout("fromPlan", [Vehicle with { Names = names }, .. common, stop], row => row);
+        yield return new TableLayout("fromPlan", [Vehicle, .. common], row => row);
+    }
+
+    /// <summary>Remedies are options if an option has named the file, and fields if the scenario has.</summary>
+    private static TableChoices ChoicesOf(PlanSection section) => new()
+    {
+        Columns = [.. (section.Columns ?? []).Select(column => (column.Key, column.Value))],
+        Place = section.File.Place.File.StartsWith("--", StringComparison.Ordinal) ? null : section.File.Place,
+    };
+
+    private static string Some(IEnumerable<int> lines)
+    {
+        const int Named = 10;
+        int[] all = [.. lines.Order()];
+        return (all is [_] ? "row " : "rows ") + string.Join(", ", all.Take(Named))
+            + (all.Length > Named ? " ..." : "");
+    }
+
+    private List<PlanRow> Rows(string path, List<string> notes)
+    {
+        List<SheetRow> all = [.. _sheet.Table.Rows.Select(RowOf)];
+        if (FillVehiclesDown(all) is [_, ..] filled)
+        {
+            notes.Add($"{path}: the vehicle above also holds for {Some(filled)}");
+        }
+
+        List<PlanRow> rows = [];
+        foreach (IGrouping<string, SheetRow> own in
+            all.Where(row => row.Vehicle != "").GroupBy(row => row.Vehicle.ToLowerInvariant()))
+        {
+            var tours = new SheetTours([.. own], TourOf);
+            if (tours.Overruled is [_, ..] moved)
+            {
+                notes.Add($"{path}: warning: {own.First().Vehicle} follows its stop numbers, not the order of "
+                    + $"{Some(moved)}; renumber the stops, or delete their column to follow the rows");
+            }
+
+            rows.AddRange(PlanRowsOf(tours));
+        }
+
+        return rows;
+    }
+
+    /// <summary>Gives a row without a vehicle the one above it, and returns the lines of such orders. Where a vehicle
+    /// is repeated from row to row, an empty cell was cleared to take the order away from it.</summary>
+    private static List<int> FillVehiclesDown(List<SheetRow> rows)
+    {
+        HashSet<string> repeated =
+        [
+            .. rows.Zip(rows.Skip(1))
+                .Where(pair => pair.First.Vehicle == pair.Second.Vehicle && pair.Second.Order != "")
+                .Where(pair => pair.First.Tour == pair.Second.Tour)
+                .Select(pair => pair.First.Vehicle),
+        ];
+        List<int> filled = [];
+        string above = "";
+        for (int i = 0; i < rows.Count; i++)
+        {
+            SheetRow row = rows[i];
+            if (row.Vehicle != "" || row.What is "not done" or "finding")
+            {
+                above = repeated.Contains(row.Vehicle) ? "" : row.Vehicle;
+            }
+            else if (above != "")
+            {
+                rows[i] = row with { Vehicle = above };
+                filled.AddRange(row.Order == "" ? [] : [row.Cells.Line]);
+            }
+        }
+
+        return filled;
+    }
+
+    private IEnumerable<PlanRow> PlanRowsOf(SheetTours tours)
+    {
+        var timer = new RowTimer();
+        List<PlanRow> rows = [];
+        foreach ((SheetRow row, int tour, bool isLoose) in tours.Rows)
+        {
+            var read = new PlanRow(_sheet.Table.PlaceOf(row.Cells.Line), row.Vehicle, tour, row.Order, row.What)
+            {
+                IsPinned = IsPinned(row.Cells),
+                IsLoose = isLoose,
+            };
+            rows.Add(timer.Next(read, Time(row, Arrival.Key), Time(row, Departure.Key)));
+        }
+
+        bool isEdited = tours.IsEdited || timer.HasGaps;
+        return rows.Where(row => row.Order != "" || row.IsPinned)
+            .Select(row => row with { IsEdited = isEdited, Back = timer.Latest });
+    }
+
+    private SheetRow RowOf(TableRow row) => new(
+        row, Cell(row, "vehicle"), Cell(row, "order").TrimStart('#'), Cell(row, "what").ToLowerInvariant())
+    {
+        Tour = Number(row, "tour"),
+        Stop = Number(row, "stop"),
+        LegKm = Number(row, "leg_km"),
+        TotalKm = Number(row, "total_km"),
+    };
+
+    private string Cell(TableRow row, string key) => _sheet[key]?.TextIn(row) ?? "";
+
+    private double? Number(TableRow row, string key) => ColumnReader.Decimal(Cell(row, key).TrimStart('#'));
+
+    private int? TourOf(SheetRow row) =>
+        Cell(row.Cells, "tour") == "" ? null : row.Cells.Whole(_sheet["tour"]!.Place, int.MaxValue);
+
+    private long? Time(SheetRow row, string key)
+    {
+        string text = Cell(row.Cells, key);
+        if (text == "")
+        {
+            return null;
+        }
+
+        bool isNeeded = _needsTimes && row.What is "start" or "break";
+        ColumnReader clock = _clocks[key];
+        return _days.InstantOf(text)
+            ?? _days.InstantOf($"{(isNeeded ? clock.Read(row.Cells) : clock.Peek(row.Cells))}");
+    }
+
+    private bool IsPinned(TableRow row)
+    {
+        string word = Cell(row, "pinned").ToLowerInvariant();
+        if (word is "x" or "y" or "yes" or "true" or "1" or "ja" or "wahr")
+        {
+            return true;
+        }
+
+        if (word is not ("" or "n" or "no" or "false" or "0" or "nein" or "falsch"))
+        {
+            row.Refuse(_sheet["pinned"]!.Place, "yes, x, no or nothing");
+        }
+
+        return false;
+    }
+}
