@@ -32,7 +32,7 @@ public sealed partial class ManualExampleTests : IDisposable
         }
 
         string text = TextOf(page);
-        foreach (Match file in NamedFile().Matches(text))
+        foreach (Match file in NamedFile().Matches(text).Concat(NamedTable().Matches(text)))
         {
             File.WriteAllText(Path.Combine(_folder, file.Groups["name"].Value), file.Groups["text"].Value);
         }
@@ -86,6 +86,7 @@ public sealed partial class ManualExampleTests : IDisposable
                     Repository.Root, project, "bin", Repository.Configuration, "net10.0",
                     Path.GetFileName(project) + ".dll"),
                 [.. args.Skip(1)]),
+            ["cat", string file] => new(0, File.ReadAllText(Path.Combine(_folder, file)), ""),
             _ => throw new NotSupportedException($"An example starts taskswarm or a sample, not '{command}'."),
         };
     }
@@ -108,6 +109,10 @@ public sealed partial class ManualExampleTests : IDisposable
     /// <summary>A scenario for the reader to save, under the name in its first line.</summary>
     [GeneratedRegex(@"(?ms)^```yaml\n(?<text># (?<name>[\w-]+\.yaml)\n.*?)^```$")]
     private static partial Regex NamedFile();
+
+    /// <summary>A table for the reader to save, under the name that ends the sentence above it.</summary>
+    [GeneratedRegex(@"(?ms)`(?<name>[\w-]+\.csv)`:\n\n```csv\n(?<text>.*?)^```$")]
+    private static partial Regex NamedTable();
 
     /// <summary>A word as a shell splits it, in parts without their quotes.</summary>
     [GeneratedRegex("""(?:(?<part>[^ "'])|"(?<part>[^"]*)"|'(?<part>[^']*)')+""")]

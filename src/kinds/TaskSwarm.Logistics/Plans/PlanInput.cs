@@ -57,6 +57,10 @@ internal sealed partial class PlanInput(ScenarioReading<LogisticsSections> scena
         scenario.Note(Invariant($"{_section.File.Value}: {count} of {plan.Requests.Count} orders taken over")
             + (others is [] ? "" : $"; not in the plan, and {Fate}: {string.Join(", ", others.Take(10))}")
             + (others.Length > 10 ? " ..." : "") + (_warnings.Count > Problems.Limit ? "; more rows are wrong" : ""));
+        if (times is { IsBinding: false } && others is not [] && !_section.AsIs)
+        {
+            scenario.Note($"{_section.File.Value}: a vehicle that gets another order also gets new times");
+        }
 
         long? price = (long?)(_section.MovePrice * PlanTerms.Unit);
         PlanTerms terms = plan.Terms with { Kept = _kept, MovePrice = price, PinnedVehicles = _pinnedVehicles };

@@ -68,6 +68,7 @@ public sealed class EditedSheetTests : DispatcherTest
     {
         Keep(Titles + Start + A + B + "van-1,1,3,end,,11:20,,20,40");
 
+        Said.ShouldContain("a vehicle that gets another order also gets new times");
         Sheet("order").ShouldContain("c");
         Sheet("what departure")[0].ShouldBe("start 08:50");
     }
