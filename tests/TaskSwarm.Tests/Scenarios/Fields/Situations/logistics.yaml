@@ -157,8 +157,8 @@ situations:
     requests: *neighbours
   - <<: *base
     name: columns
-    x-for: fromPlan.columns.*
-    x-try: { fromPlan.columns.vehicle: spare }
+    x-for: fromPlan.columns
+    x-try: { fromPlan.columns: { vehicle: spare } }
     traffic: []
     fromPlan: { file: spare.csv, columns: { vehicle: vehicle } }
     vehicles: *pair
