@@ -6,6 +6,7 @@ namespace TaskSwarm.Scenarios.Import;
 internal sealed partial class ColumnReader(TableReading table, int place, TableColumn column, string[] how)
 {
     private const double MaxNumber = 1e12;
+    private const string UnitExpected = "a unit for these numbers";
 
     /// <summary>Few enough for the errors of all columns to be listed.</summary>
     private const int MaxErrors = 3;
@@ -27,6 +28,10 @@ internal sealed partial class ColumnReader(TableReading table, int place, TableC
 
     /// <summary>The cells that have a value.</summary>
     public IEnumerable<string> Cells => table.Rows.Select(TextIn).Where(text => text != "");
+
+    /// <summary>Whether a cell that cannot be read is passed over with a warning, since the column may well mean
+    /// something else.</summary>
+    public bool IsGuessed { get; init; }
 
     public string LeaveOut => $"{table.Option(column.Key, "")} leaves the column out";
 
@@ -90,17 +95,42 @@ internal sealed partial class ColumnReader(TableReading table, int place, TableC
         else if (StatedUnit is null && unit.Length > 1 && !column.HasClocks
             && column.Units is [not ("pcs" or "eur") and var own])
         {
-            table.Ask(Title, $"the unit {unit}", Quantity.Of(TableColumn.Fold(own))!.Name, $"say {With(own)}");
+            table.Ask(Title, $"the unit {unit}", Quantity.Of(TableColumn.Fold(own))!.Name,
+                $"say {With(own)}, or another unit in its place");
         }
         else if (StatedUnit is null && column.Units is ["eur"] && Quantity.Of(unit) == Quantity.Length
             && !column.Known().Any(name => name.Key.EndsWith(unit, StringComparison.Ordinal)))
         {
-            table.Ask(Title, $"a price by the {unit}", column.Key, $"say {With("eur")} to take it as it is");
+            table.Ask(Title, $"a price by the {unit}", column.Key, AnswersForPriceBy(unit));
         }
     }
 
     /// <summary>Forgets what it has concluded from rows that have been skipped since.</summary>
-    public ColumnReader Anew() => new(table, place, column, how);
+    public ColumnReader Anew() => new(table, place, column, how) { IsGuessed = IsGuessed };
+
+    /// <summary>Says how a number such as <c>1.200</c> was read, unless the user or the column has settled it.
+    /// </summary>
+    public string? NoteOnMarks()
+    {
+        if (column.Form is not (CellForm.Number or CellForm.Time) || column.Notation is not null
+            || Either(0) is not null)
+        {
+            return null;
+        }
+
+        string[] numbers = Numbers();
+        if (Array.Find(numbers, WritingHabits.IsNumberInTwoWays) is not { } open
+            || numbers.Any(number => DecimalCommaIn(number) is not null) || Habits.HasDecimalComma is not { } comma)
+        {
+            return null;
+        }
+
+        double? read = new WritingHabits(comma, null).Number(open, isWhole: false);
+        double? other = new WritingHabits(!comma, null).Number(open, isWhole: false);
+        string note = Invariant($"{Title}: '{open}' is read as {read}, taking the file to have decimal ")
+            + (comma ? "commas" : "points");
+        return table.TakesOptions ? Invariant($"{note}; {With(Forms[comma ? 1 : 0])} reads it as {other}") : note;
+    }
 
     /// <summary>Whether the user wants a row to be skipped, because it has no value here.</summary>
     public bool Skips(TableRow row) => how.Contains("skip") && Peek(row) is null;
@@ -115,8 +145,13 @@ internal sealed partial class ColumnReader(TableReading table, int place, TableC
         JsonNode? value = Peek(row);
         if (value is null && _answers.Length > 0)
         {
-            Refuse(row, _expected!, "say " + string.Join(" or ", _answers));
+            string answers = "say " + string.Join(" or ", _answers);
+            Refuse(row, _expected!, column.IsRequired ? answers : $"{answers}; {LeaveOut}");
             _errors = MaxErrors;
+        }
+        else if (value is null && _expected is not null && IsGuessed)
+        {
+            Warn(row, $"is ignored; expected {_expected}", LeaveOut);
         }
         else if (value is null && column.Otherwise is null && (_expected is not null || column.IsRequired))
         {
@@ -135,6 +170,10 @@ internal sealed partial class ColumnReader(TableReading table, int place, TableC
             table.Ask(Title, InstanceText.Quoted(row.Cells[place]), expected, _errors == 1 ? remedy : null, row.Line);
         }
     }
+
+    /// <summary>Warns of a cell with a sentence that has the cell as its subject.</summary>
+    public void Warn(TableRow row, string predicate, string remedy) =>
+        table.Warn(Title, $"{InstanceText.Quoted(row.Cells[place])} {predicate}", remedy, row.Line);
 
     /// <summary>The option that says one more thing about it.</summary>
     public string With(string word) => table.Option(column.Key, string.Join(':', [table.NameOf(place), .. how, word]));
@@ -165,31 +204,43 @@ internal sealed partial class ColumnReader(TableReading table, int place, TableC
     private static bool? DecimalCommaIn(string number) =>
         number.Count('.') > 1 ? true : number.Count(',') > 1 ? false : WritingHabits.DecimalCommaIn(number);
 
+    private string[] Numbers() => [.. Cells.Select(cell => Split(cell).Number)];
+
     /// <summary>What the mark in <c>1.200</c> or <c>1,200</c> means; null if nothing shows it.</summary>
     private bool? HasDecimalComma()
     {
-        string[] numbers = [.. Cells.Select(cell => Split(cell).Number)];
-        string[] open = Array.FindAll(numbers, WritingHabits.IsNumberInTwoWays);
+        string[] numbers = Numbers();
+        string? open = Array.Find(numbers, WritingHabits.IsNumberInTwoWays);
         bool?[] shown = [.. numbers.Select(DecimalCommaIn).Where(comma => comma is not null).Distinct()];
-        if (open.Length == 0 || shown.Length > 0)
+        if (open is null || shown.Length > 0)
         {
             return shown is [var only] ? only : null;
         }
 
         // No load weighs thousands of tonnes.
-        if (column.Units is ["kg"] && column.SizeOf(StatedUnit ?? Split(Cells.First()).Unit) == 1000)
+        double? kilograms = column.Units is ["kg"] ? column.SizeOf(StatedUnit ?? Split(Cells.First()).Unit) : null;
+        if (kilograms == 1000)
         {
-            return open[0][^4] == ',';
+            return open.Contains(',', StringComparison.Ordinal);
         }
 
-        // Who pads 1.2 to 1.200 pads 9 as well, and 1.234 beside 950 is hardly a small number.
-        bool isComma = open[0][^4] == ',', isPadded = open.Any(number => number[^1] == '0');
-        bool looksGrouped = numbers.Any(n => n != "0" && n.All(char.IsAsciiDigit) && (isPadded || n.Length == 3));
-        looksGrouped |= !isComma && open.All(number => number[^1] == '0');
-        bool? others = table.Table.Habits.HasDecimalComma;
+        // Nor is one weighed to the milligram.
+        if (kilograms == 0.001 && table.Table.Separator != "," && open.Contains('.', StringComparison.Ordinal))
+        {
+            return table.Table.Habits.HasDecimalComma == true ? true : null;
+        }
 
-        // Coordinates and the numbers of workbooks have points in any language.
-        return (others == false && table.Table.Separator != ",") || (others == isComma && looksGrouped) ? null : others;
+        // No vehicle carries 900.000 kg.
+        bool isOftenThousands = column.IsOftenThousands && numbers.All(number => number.Length <= "99.000".Length);
+        return NumberMarks.HasDecimalComma(table, isOftenThousands, numbers);
+    }
+
+    private string AnswersForPriceBy(string unit)
+    {
+        string asItIs = $"{With("eur")} to take it as it is";
+        TableColumn? right = table.Layout.Columns.FirstOrDefault(other => other.Units is ["eur"]
+            && other.Known().Any(name => name.Key.EndsWith(unit, StringComparison.Ordinal)));
+        return right is null ? $"say {asItIs}" : $"say {table.Option(right.Key, table.NameOf(place))}, or {asItIs}";
     }
 
     private JsonNode? Value(string text) => column.Form switch
@@ -237,7 +288,7 @@ internal sealed partial class ColumnReader(TableReading table, int place, TableC
 
         if ((unit = unit == "" ? Unit : unit) == "")
         {
-            return AskUnit(isPlace ? ["km", "m"] : ["h", "min", "s"], isPlace ? 1000 : 60);
+            return isPlace ? AskUnitOfAxis() : AskUnitOfTime(["h", "min", "s"], 60);
         }
 
         return (column.Form, column.SizeOf(unit)) switch
@@ -261,7 +312,7 @@ internal sealed partial class ColumnReader(TableReading table, int place, TableC
     {
         if (Unit == "")
         {
-            return AskUnit([ClockCell.AsClock, "min", "h", "s"], 2400);
+            return AskUnitOfTime([ClockCell.AsClock, "min", "h", "s"], 2400);
         }
 
         string?[] times = [.. numbers.Select(number => ClockCell.InUnit(number, Unit))];
@@ -290,8 +341,41 @@ internal sealed partial class ColumnReader(TableReading table, int place, TableC
             : Not(expected);
 
     /// <summary>Offers the likeliest unit first: the last if the numbers are large.</summary>
-    private JsonNode? AskUnit(string[] units, double large) =>
-        Not("a unit for these numbers", Median > large ? [.. units.Reverse()] : units);
+    private JsonNode? AskUnitOfTime(string[] usual, double large)
+    {
+        List<string> units = [.. usual];
+        if (Median > large)
+        {
+            units.Reverse();
+        }
+
+        // Spreadsheets count in days, from 1900 if there is a date, and programs in milliseconds.
+        if (Median < 2 || (column.HasClocks && Median is > 40_000 and < 60_000))
+        {
+            units.Add("d");
+        }
+
+        if (Median >= 10_000)
+        {
+            units.Add("ms");
+        }
+
+        return Not(UnitExpected, [.. units]);
+    }
+
+    private JsonNode? AskUnitOfAxis()
+    {
+        JsonNode? nothing = Not(UnitExpected, Median > 1000 ? ["m", "km"] : ["km", "m"]);
+        string prefix = column.Key[..^1];
+        string[] meanings = column.Key.EndsWith('x') ? ["lon", "lat"] : ["lat", "lon"];
+        if (Cells.All(cell => PlaceCell.Degrees(cell) is not null)
+            && table.Layout.Columns.Any(other => other.Key == prefix + meanings[0]))
+        {
+            _answers = [.. _answers, .. meanings.Select(key => table.Option(prefix + key, table.NameOf(place)))];
+        }
+
+        return nothing;
+    }
 
     private JsonNode? Not(string expected, params string[] answers)
     {
@@ -302,7 +386,11 @@ internal sealed partial class ColumnReader(TableReading table, int place, TableC
     [GeneratedRegex(@"\A(\p{Sc}?)\s?(-?[0-9.,'’ ]*[0-9])\s?([\p{L}\p{Sc}][\p{L}/ ]*[3³.]?)?\z")]
     private static partial Regex WithUnit();
 
-    [GeneratedRegex(@"(?<=[(\[])\p{L}{1,4}(?=\.?[)\]]\z)")]
+    /// <summary>What may be a unit that is not known, as opposed to the remark in <c>Weight (net)</c>.</summary>
+    [GeneratedRegex(
+        @"(?<=[(\[])(?!(?:net|est|avg|max|tot|sum|plan|act|opt|new|old|ca|ist|soll|gps|wgs|dec|dd)\b)"
+        + @"\p{L}{1,4}(?=\.?[)\]]\z)",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex Bracketed();
 
     /// <summary>Pieces by the hour, or hours for a hundred pieces.</summary>

@@ -48,6 +48,10 @@ internal sealed partial class ColumnTitle
     /// <summary>Parts the words of <c>maxWeightKg</c>.</summary>
     public static string Spaced(string text) => Humps().Replace(text, " ");
 
+    /// <summary>Whether it is a folded name, with or without a unit.</summary>
+    public bool Is(string name) =>
+        TableColumn.IsSame(string.Concat(_words), name) || TableColumn.IsSame(string.Concat(_words[.._unitAt]), name);
+
     /// <summary>How well it names a column, lower being better; null if it does not.</summary>
     public (Likeness Likeness, int Rank)? Match(
         TableColumn column, IReadOnlyList<string> fillers, ILookup<string, (int Rank, char Mark)>? names = null)

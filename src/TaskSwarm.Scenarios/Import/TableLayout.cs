@@ -27,6 +27,10 @@ public sealed record TableLayout(
     /// <summary>Words that may stand before a name without changing its meaning: <c>customer</c>.</summary>
     internal IReadOnlyList<string> Fillers { get; init; } = [];
 
+    /// <summary>Titles whose meaning users rely on, folded and without units. Of two columns that fit a meaning equally
+    /// well, the one whose title comes first here is read.</summary>
+    internal IReadOnlyList<string> EstablishedTitles { get; init; } = [];
+
     /// <summary>The ways to give the place of a row, each by the keys of its columns. The first complete one is read.
     /// </summary>
     internal IReadOnlyList<string[]> Places { get; init; } = [];
@@ -95,6 +99,9 @@ public sealed partial record TableColumn(string Key, CellForm Form, params strin
     internal bool HasClocks { get; init; } = Form == CellForm.Clock;
 
     internal bool HasPlaces { get; init; }
+
+    /// <summary>Whether <c>1.200</c> is more likely 1200 than 1.2, as for the payload of a van.</summary>
+    internal bool IsOftenThousands { get; init; }
 
     /// <summary>The unit to print after a value that does not show it.</summary>
     internal string ShownUnit =>

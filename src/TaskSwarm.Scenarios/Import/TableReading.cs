@@ -6,6 +6,7 @@ internal sealed partial class TableReading
     private readonly TableChoices? _choices;
     private readonly HashSet<string> _chosen = [];
     private readonly List<(int Line, string What)> _skipped = [];
+    private readonly List<(string Column, string Sentence, string Remedy, int? Line)> _warnings = [];
     private readonly Lazy<string?> _clockUnit;
     private readonly int[] _unitColumns;
     private List<ColumnReader> _readers = [];
@@ -59,6 +60,16 @@ internal sealed partial class TableReading
     /// <summary>The places of the columns that have no meaning.</summary>
     public IEnumerable<int> Free => Enumerable.Range(0, Titles.Length).Except(_readers.Select(r => r.Place));
 
+    /// <summary>The columns with degrees, or with both degrees of a place.</summary>
+    public IEnumerable<ColumnReader> PlaceReaders =>
+        _readers.Where(reader => reader.Column.HasPlaces || reader.Column.Form == CellForm.Degrees);
+
+    /// <summary>This table and those that were read with it so far, which mostly come from the same office.</summary>
+    public IReadOnlyList<TableReading> TablesOfImport => _choices?.Tables ?? [this];
+
+    /// <summary>Whether the user can say how a column is to be read.</summary>
+    public bool TakesOptions => _choices is not null;
+
     public ColumnReader? this[string key] => _readers.Find(reader => reader.Column.Key == key);
 
     public string Option(string key, string value) => _choices?.Option(this, key, value) ?? "";
@@ -66,6 +77,10 @@ internal sealed partial class TableReading
     /// <summary>Reports a problem, by default in the header, with the option that mends it.</summary>
     public void Ask(string column, string found, string expected, string? remedy, int? line = null) =>
         Table.Refuse(line, column, found, expected, _choices is null ? null : remedy);
+
+    /// <summary>Warns of what is read although it is in doubt. A column gets one warning for all its rows.</summary>
+    public void Warn(string column, string sentence, string remedy, int? line = null) =>
+        _warnings.Add((column, sentence, remedy, line));
 
     /// <summary>The items of the rows. The notes receive what was understood and what was not.</summary>
     public List<TableItem> Read(string file, ICollection<string> notes)
@@ -75,7 +90,8 @@ internal sealed partial class TableReading
         var keys = new Dictionary<string, int>(StringComparer.Ordinal);
         JsonObject[] values = [.. Rows.Select(row => Read(row, keys))];
         IEnumerable<string> meanings = _choices is null ? [] : Meanings(file, values);
-        foreach (string note in meanings.Concat(Remarks(values).Select(remark => $"{file}: {remark}")))
+        IEnumerable<string> remarks = Remarks(values).Concat(Warnings());
+        foreach (string note in meanings.Concat(remarks.Select(remark => $"{file}: {remark}")))
         {
             notes.Add(note);
         }
@@ -146,19 +162,50 @@ internal sealed partial class TableReading
             .. (from place in Free
                 let match = Titles[place].Match(column, Layout.Fillers, names)
                 where match?.Likeness == likeness
-                let reader = new ColumnReader(this, place, column, [])
+                let reader = new ColumnReader(this, place, column, []) { IsGuessed = IsGuess(place, column, likeness) }
                 where likeness == Likeness.Whole || (reader.IsPlausible && (likeness == Likeness.Among
                     || column.Resembles is null || reader.Cells.Take(TextTable.TitleRows).Any(column.Resembles)))
                 group reader by (!reader.Cells.Any(), match!.Value.Rank)).MinBy(equal => equal.Key)?.ToList() ?? [],
         ];
-        _readers.AddRange(best.Take(1));
-        if (column is not ({ IsKey: true } or { Form: CellForm.Text, Notation: null })
-            && best.Skip(1).Any(other => !other.Cells.SequenceEqual(best[0].Cells)))
+        if (best.Length < 2 || column is { IsKey: true } or { Form: CellForm.Text, Notation: null }
+            || best.All(other => other.Cells.SequenceEqual(best[0].Cells)))
         {
-            Ask(column.Key, $"the columns {string.Join(" and ", best.Select(r => r.Title))}", "one of them",
-                "say " + string.Join(" or ", best.Select(reader => Option(column.Key, NameOf(reader.Place)))));
+            _readers.AddRange(best.Take(1));
+            return;
+        }
+
+        ChooseAmong([.. best.OrderBy(reader => PrecedenceOf(reader.Place))]);
+    }
+
+    /// <summary>Takes the first of several columns that differ, and asks unless its title has precedence.</summary>
+    private void ChooseAmong(ColumnReader[] rivals)
+    {
+        static string TitlesOf(IEnumerable<ColumnReader> some) => string.Join(" and ", some.Select(one => one.Title));
+        string OptionsFor(IEnumerable<ColumnReader> some) =>
+            string.Join(" or ", some.Select(one => Option(one.Column.Key, NameOf(one.Place))));
+
+        ColumnReader first = rivals[0];
+        _readers.Add(first);
+        if (PrecedenceOf(first.Place) < PrecedenceOf(rivals[1].Place))
+        {
+            Warn(
+                first.Column.Key, $"{first.Title} is read, not {TitlesOf(rivals[1..])}",
+                $"{OptionsFor(rivals[1..])} says otherwise");
+        }
+        else
+        {
+            Ask(first.Column.Key, $"the columns {TitlesOf(rivals)}", "one of them", $"say {OptionsFor(rivals)}");
         }
     }
+
+    /// <summary>The position of a column's title among the established ones; their number if it is none.</summary>
+    private int PrecedenceOf(int place) => Layout.EstablishedTitles.TakeWhile(name => !Titles[place].Is(name)).Count();
+
+    /// <summary>A title such as <c>size</c> or <c>appointment</c> must not stop a table that runs without it.</summary>
+    private bool IsGuess(int place, TableColumn column, Likeness likeness) =>
+        likeness == Likeness.Vague && Layout.EstablishedTitles.Count > 0
+        && PrecedenceOf(place) == Layout.EstablishedTitles.Count
+        && !column.HasPlaces && column.Form is not (CellForm.Degrees or CellForm.Metres);
 
     /// <summary>What names a column in an option: its title, or its number if another has the same.</summary>
     public string NameOf(int place) =>
@@ -177,13 +224,9 @@ internal sealed partial class TableReading
 
         Queue<int> degrees = new(Free.Where(AreDegrees).OrderBy(place => Table.Names[place].ToUpperInvariant() is var t
             && (t.Contains("LAT", StringComparison.Ordinal) || t.EndsWith('Y')) ? 0 : 1));
-        if (way is ["x", "y"] && way.All(key => this[key] is { StatedUnit: null } axis && AreDegrees(axis.Place)))
+        if (way is ["x", "y"] && this["x"] is { } x && this["y"] is { } y && MayBeDegrees(x) && MayBeDegrees(y))
         {
-            (string x, string y) = (this["x"]!.Title, this["y"]!.Title);
-            (string lat, string lon) =
-                Math.Abs(ColumnReader.Decimal(this["y"]!.Cells.First()) ?? 0) > 90 ? (x, y) : (y, x);
-            Ask($"{x}, {y}", "numbers that look like degrees", "their meaning", $"say {Option("lat", lat)} "
-                + $"{Option("lon", lon)} or the reverse, or {this["x"]!.With("km")} {this["y"]!.With("km")}");
+            AskWhatAxesMean(x, y);
             _readers.RemoveAll(reader => way.Contains(reader.Column.Key));
             return;
         }
@@ -195,8 +238,47 @@ internal sealed partial class TableReading
             string guess = column.Form == CellForm.Degrees && degrees.TryDequeue(out int at) ? NameOf(at) : "COLUMN";
             Ask(column.Key, "no such column", $"one among {string.Join(", ", Table.Names)}",
                 $"say which, as in {Option(column.Key, guess)}"
-                + (guess == "COLUMN" && way.Contains(column.Key) ? "; addresses are not looked up" : ""));
+                + (guess == "COLUMN" && way.Contains(column.Key) ? OtherWaysThan(way) : ""));
         }
+    }
+
+    private string OtherWaysThan(string[] way)
+    {
+        string[] others = [.. Layout.Places.Where(keys => keys != way)
+            .Select(keys => string.Join(' ', keys.Select(key => Option(key, "COLUMN"))))];
+        return (others is [] ? "" : $", or give the place by {string.Join(" or ", others)}")
+            + "; addresses are not looked up";
+    }
+
+    /// <summary>Whole numbers are asked about as lengths, with degrees as the last answer.</summary>
+    private bool MayBeDegrees(ColumnReader axis)
+    {
+        if (axis.StatedUnit is not null)
+        {
+            return false;
+        }
+
+        double?[] degrees = [.. axis.Cells.Select(PlaceCell.Degrees)];
+        return AreDegrees(axis.Place)
+            || (axis.Unit == "" && !degrees.Contains(null) && degrees.Any(value => value % 1 != 0));
+    }
+
+    private void AskWhatAxesMean(ColumnReader x, ColumnReader y)
+    {
+        string AsDegrees(ColumnReader lat, ColumnReader lon) =>
+            $"{Option("lat", NameOf(lat.Place))} {Option("lon", NameOf(lon.Place))}";
+
+        List<string> answers = [AsDegrees(y, x), AsDegrees(x, y)];
+        if (y.Cells.Any(cell => PlaceCell.Degrees(cell) is < -90 or > 90))
+        {
+            answers.Reverse();
+        }
+
+        answers.Add($"{x.With("km")} {y.With("km")}");
+        answers.Add($"{x.With("m")} {y.With("m")}");
+        Ask(
+            $"{x.Title}, {y.Title}", "numbers that look like degrees", "their meaning",
+            "say " + string.Join(" or ", answers));
     }
 
     private bool AreDegrees(int place) =>
@@ -222,10 +304,23 @@ internal sealed partial class TableReading
         }
     }
 
+    /// <summary>The first ten of a list, for a sentence.</summary>
+    public static string Some<T>(IEnumerable<T> all) =>
+        string.Join(", ", all.Take(10)) + (all.Skip(10).Any() ? " ..." : "");
+
+    private IEnumerable<string> Warnings()
+    {
+        foreach (var ofColumn in _warnings.GroupBy(warning => warning.Column))
+        {
+            (string column, string sentence, string remedy, _) = ofColumn.First();
+            int[] lines = [.. ofColumn.Select(warning => warning.Line).OfType<int>()];
+            string rows = lines is [] ? "" : $", row {Some(lines)}";
+            yield return $"warning: {column}{rows}: {sentence}" + (TakesOptions ? $"; {remedy}" : "");
+        }
+    }
+
     private IEnumerable<string> Remarks(JsonObject[] values)
     {
-        static string Some<T>(IEnumerable<T> all) =>
-            string.Join(", ", all.Take(10)) + (all.Skip(10).Any() ? " ..." : "");
         int[] left = [.. Free.Where(place => !_unitColumns.Contains(place) || Free.Contains(place - 1))];
         if (left.Length > 0)
         {
@@ -234,11 +329,18 @@ internal sealed partial class TableReading
 
         foreach (int place in left)
         {
-            if (Rows.FindAll(row => Withdrawn().IsMatch(row.Cells[place])) is [var first, ..] all)
+            string title = TableColumn.Fold(ColumnTitle.Spaced(Table.Names[place]));
+            if (Rows.FindAll(row => WithdrawnRows.IsMarked(title, row.Cells[place])) is [var first, ..] all)
             {
-                yield return $"rows count although {Table.Names[place]} says {InstanceText.Quoted(first.Cells[place])}"
-                    + $"; to leave them out, delete row {Some(all.Select(row => row.Line))}";
+                yield return $"warning: rows count although {Table.Names[place]} says "
+                    + $"{InstanceText.Quoted(first.Cells[place])}; to leave them out, delete row "
+                    + Some(all.Select(row => row.Line));
             }
+        }
+
+        foreach (string note in _readers.Select(reader => reader.NoteOnMarks()).OfType<string>())
+        {
+            yield return note;
         }
 
         foreach (ColumnReader reader in _readers.Where(reader => reader.Column.HasClocks))
@@ -279,10 +381,4 @@ internal sealed partial class TableReading
     /// <summary>A first hour from 1 to 5, without a leading zero, am or pm: <c>1-4</c>, <c>after 2:30</c>.</summary>
     [GeneratedRegex(@"\A(?:\p{L}+ )*[1-5](?::[0-9]{2})?(?: ?[-–] ?[1-9](?::[0-9]{2})?)?\z")]
     private static partial Regex SmallHour();
-
-    [GeneratedRegex(
-        @"\A(?:cancell?ed|void|inactive|unavailable|out of service|workshop|maintenance|completed?|finished"
-        + @"|in shop|storniert|werkstatt|erledigt)\z",
-        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
-    private static partial Regex Withdrawn();
 }

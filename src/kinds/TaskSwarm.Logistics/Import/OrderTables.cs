@@ -19,6 +19,26 @@ internal static class OrderTables
     private const string Capacities =
         "max* capacity* cap* max_capacity* load* max_load* load_capacity* kapazitat* capacidad* capacite*";
 
+    // For TableLayout.EstablishedTitles: only the order among the titles of one meaning matters.
+    private const string EstablishedInBoth =
+        "lat latitude breitengrad lon lng long longitude langengrad kg parcels packages boxes pakete colli packstucke "
+        + "m3 volume volumen pallets paletten demand quantity menge capacity kapazitat skills priority prioritat prio "
+        + "from von to bis";
+
+    private const string EstablishedInOrders =
+        "weight mass gewicht payload opening_hours window time_window delivery_window slot offnungszeiten "
+        + "oeffnungszeiten zeitfenster lieferfenster pickup_window window_start window_from time_window_start tw_start "
+        + "earliest open opens window_end window_to time_window_end tw_end latest close closes delivery_date "
+        + "lieferdatum liefertag date datum service_time stop_time standzeit servicezeit service duration dauer setup "
+        + "setup_time parking order_type auftragsart";
+
+    private const string EstablishedInVehicles =
+        "max max_kg payload nutzlast max_weight capacity_kg zuladung load_kg max_parcels max_packages max_boxes "
+        + "max_pakete max_m3 max_volume max_pallets max_paletten working_hours hours arbeitszeit shift_start "
+        + "schichtbeginn shift_end schichtende start end ende break breaks pause max_stops max_duty max_arbeitszeit "
+        + "range reichweite max_km charge_time turnaround reload speed eur_per_km cost_per_km per_km eur_per_hour "
+        + "cost_per_hour per_hour wage fixed_cost";
+
     private static readonly TableColumn[] Addresses =
     [
         new("customer", CellForm.Text, "customer", "customer_name", "recipient consignee", "kunde", "empfanger",
@@ -93,6 +113,7 @@ internal static class OrderTables
             + "shipping")
             .Split(' '),
         Places = Places,
+        EstablishedTitles = $"{EstablishedInBoth} {EstablishedInOrders}".Split(' '),
         Numbered = "order",
         Check = Check,
     };
@@ -133,7 +154,7 @@ internal static class OrderTables
             Time("turnaround", "turnaround reload reload_time"),
             Number("count", "pcs", "count", "quantity qty", "anzahl", "num_vehicles number_of_vehicles"),
             Number("kg", "kg", $"payload max_payload nutzlast zuladung {Limits("weight")} {Capacities}",
-                "* max? weight? mass? gewicht?"),
+                "* max? weight? mass? gewicht?") with { IsOftenThousands = true },
             Number("parcels", "pcs", Limits("parcels parcel packages boxes pakete colli crates"),
                 "parcels packages boxes pakete colli packstucke", "pieces"),
             Number("m3", "m3", $"{Limits("volume vol cube")} {Capacities}", "volume volumen ladevolumen m3 cbm cube"),
@@ -152,6 +173,7 @@ internal static class OrderTables
     {
         Fillers = "vehicle truck van fahrzeug technician avg average cargo location".Split(' '),
         Places = Places,
+        EstablishedTitles = $"{EstablishedInBoth} {EstablishedInVehicles}".Split(' '),
         Numbered = "vehicle",
         Check = Check,
     };
@@ -214,7 +236,7 @@ internal static class OrderTables
             && OrderCells.Breaks($"{values["break.from"]}-{values["break.to"]}") is null)
         {
             ColumnReader half = table[rest.GetPropertyName()]!;
-            half.Refuse(row, "both ends of a break, as times of day", half.LeaveOut);
+            half.Warn(row, "is ignored: a break needs both of its ends, as times of day", half.LeaveOut);
         }
 
         foreach ((string both, string key) in new[] { (Window, ""), ("shift", ""), ("pickup.window", "pickup.") })
@@ -226,7 +248,9 @@ internal static class OrderTables
                 string drop = other.Peek(row)?.ToString().EndsWith(" 00:00:00", StringComparison.Ordinal) == true
                     && both != "shift" ? table.Option(key + "date", other.Title)
                     : $"{table.Option(key + From, "")} {table.Option(key + To, "")}";
-                other.Refuse(row, $"the times of {table[both]!.Title}", $"say {drop} or {table.Option(both, "")}");
+                other.Warn(
+                    row, $"is ignored beside the times of {table[both]!.Title}",
+                    $"say {drop} or {table.Option(both, "")}");
             }
         }
 
@@ -235,8 +259,10 @@ internal static class OrderTables
             && string.CompareOrdinal(to, from) < 0 && table[To]!.TextIn(row) is var end
             && ClockCell.Read(end) == to && ClockCell.Period($"{from}-{end}") is null)
         {
-            table[To]!.Refuse(
-                row, $"a time after {from}, with am or pm, or {to} for the next day", table[To]!.LeaveOut);
+            ColumnReader last = table[To]!;
+            last.Refuse(
+                row, $"a time after {from}, with am or pm, or {to} for the next day",
+                $"say {last.With($"{end}={ClockCell.Read(to + " pm")}")} or {last.With($"{end}={to}")}");
         }
     }
 

@@ -5,9 +5,6 @@ internal sealed class OrdersImporter : ITableImporter
     /// <summary>The largest capacity that a scenario can have.</summary>
     private const double Unlimited = 1_000_000_000;
 
-    private static readonly (string Load, string LoadUnit, string Key, string Unit)[] Imperial =
-        [("kg", "lb", "kg", "lb"), ("m3", "ft3", "m3", "ft3"), ("kg", "lb", "speed", "mph")];
-
     public string Name => "orders";
 
     public string Description => "a table of orders (CSV, Excel, JSON), with --vehicles for the fleet";
@@ -34,7 +31,7 @@ internal sealed class OrdersImporter : ITableImporter
                 new SourcePlace(path, 0, 0), "", "orders without vehicles", "a table of vehicles: --vehicles FILE"));
         }
 
-        problems.AddRange(choices.Tables.Count < 2 ? [] : choices.Unused().Concat(BareBesideImperial(choices.Tables)));
+        problems.AddRange(choices.Tables.Count < 2 ? [] : choices.Unused());
         var scenario = new FleetScenario();
         if (choices.Streets is { } streets)
         {
@@ -45,9 +42,9 @@ internal sealed class OrdersImporter : ITableImporter
         if (problems.Count == 0)
         {
             new TableDepots(scenario, choices, problems, notes, rows).Add(orders, vehicles);
+            new TableLoads(choices.Tables[0], choices.Tables[1], problems, notes).Match(orders, vehicles);
             Add(orders, OrderTables.Orders, scenario.Requests);
             Add(vehicles, OrderTables.Vehicles, scenario.Vehicles);
-            problems.AddRange(LoadsWithoutCapacity(scenario, choices.Tables[0], choices.Tables[1], orders));
         }
 
         return problems.Count > 0 ? result : result with { Scenario = Write(path, other ?? path, scenario, notes) };
@@ -72,57 +69,6 @@ internal sealed class OrdersImporter : ITableImporter
             records.Add(layout.ToRecord(item.Record));
         });
     }
-
-    /// <summary>Beside pounds or cubic feet, a load or speed without a unit is hardly metric.</summary>
-    private static IEnumerable<Problem> BareBesideImperial(List<TableReading> tables) =>
-        from usual in Imperial
-        where tables.Exists(table => Quantity.SizeOf(UnitOf(table[usual.Load]) ?? "", usual.LoadUnit) == 1)
-        from table in tables
-        let bare = table[usual.Key]
-        where UnitOf(bare) == ""
-        select new Problem(
-            table.Table.PlaceOf(0), bare!.Title, $"no unit, beside loads in {usual.LoadUnit}", "a unit",
-            $"say {bare.With(usual.Unit)} or {bare.With(bare.Column.Units[0])}");
-
-    /// <summary>Empty for bare numbers; null without any.</summary>
-    private static string? UnitOf(ColumnReader? reader) =>
-        reader?.Cells.FirstOrDefault() is { } cell ? reader.StatedUnit ?? ColumnReader.Split(cell).Unit : null;
-
-    /// <summary>Such a load would ride without a limit, though it is often the same as a capacity of another name.
-    /// </summary>
-    private static IEnumerable<Problem> LoadsWithoutCapacity(
-        FleetScenario scenario, TableReading orders, TableReading vehicles, List<TableItem> rows)
-    {
-        string[] limited = Array.FindAll(OrderTables.Loads, load => vehicles[load]?.Cells.Any() == true);
-        List<string> spare = [.. limited.Where(load => orders[load] is null)];
-        foreach (string load in OrderTables.Loads.Where(load => limited.Length > 0 && vehicles[load] is null))
-        {
-            if (scenario.Requests.FindIndex(request => (double?)request["load"]?[load] > 0) is >= 0 and var first)
-            {
-                string? same = load == "units" && spare is [var other, ..] ? orders.Option(other, orders[load]!.Title)
-                    : spare.Remove("units") ? vehicles.Option(load, vehicles["units"]!.Title)
-                    : null;
-                string? unread = load == "units" && spare is [var key, ..] ? UnreadLoad(orders, key) : null;
-                string leaveOut = orders[load]!.LeaveOut;
-                yield return new Problem(
-                    rows[first].Place, orders[load]!.Title, $"a load in {load}, for which no vehicle has a capacity",
-                    $"one in {string.Join(" or ", limited)}",
-                    unread is not null
-                        ? $"{unread} is not read: add a column {spare[0]} with each order's total; then {leaveOut}"
-                        : same is null ? $"{leaveOut}, or {vehicles.Option(load, "COLUMN")} names its capacity"
-                        : $"{same} matches them, or {leaveOut}");
-            }
-        }
-    }
-
-    /// <summary>A column of numbers such as <c>Unit Weight</c>, beside which a quantity counts pieces.</summary>
-    private static string? UnreadLoad(TableReading orders, string load) => (
-        from place in orders.Free
-        let title = orders.Table.Names[place]
-        let words = ColumnTitle.Spaced(title).Replace("gewicht", " gewicht", StringComparison.Ordinal)
-        where TableColumn.Fold(words).Split('_').Any(word => orders.Layout.ColumnOf(word)?.Key == load)
-            && orders.Rows.Exists(row => row.Cells[place] is [>= '0' and <= '9', ..])
-        select title).FirstOrDefault();
 
     private static string Write(string path, string other, FleetScenario scenario, List<string> notes)
     {
@@ -156,10 +102,11 @@ internal sealed class OrdersImporter : ITableImporter
         {
             JsonObject[] open = [.. scenario.Vehicles.Where(v => v["capacity"]?[load] is null)];
             Array.ForEach(open, vehicle => vehicle["capacity"]?.AsObject().Add(load, Unlimited));
-            if (open.Length > 0)
+
+            // TableLoads has warned of a load that no vehicle limits.
+            if (open.Length > 0 && open.Length < scenario.Vehicles.Count)
             {
-                notes.Add(Invariant($"{open.Length} of {scenario.Vehicles.Count} vehicles have no limit for {load}")
-                    + (open.Length < scenario.Vehicles.Count ? "" : $"; --column vehicles.{load}=COLUMN names one"));
+                notes.Add(Invariant($"{open.Length} of {scenario.Vehicles.Count} vehicles have no limit for {load}"));
             }
         }
     }

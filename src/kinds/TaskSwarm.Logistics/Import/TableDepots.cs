@@ -96,6 +96,31 @@ internal sealed partial class TableDepots(
         }
 
         orders.RemoveAll(depots.Contains);
+        WarnOfOrdersCalledDepot(orders);
+    }
+
+    /// <summary>Such a row stays an order, since goods are delivered to depots too.</summary>
+    private void WarnOfOrdersCalledDepot(List<TableItem> orders)
+    {
+        TableReading table = choices.Tables[0];
+        HashSet<int> lines = [.. orders.Select(order => order.Place.Line)];
+        int?[] labels = [table["name"]?.Place, table["customer"]?.Place, table["address"]?.Place];
+        foreach (int place in labels.OfType<int>().Concat(table.Free))
+        {
+            // A column that names a depot in most rows says where the goods come from.
+            List<TableRow> called = table.Rows.FindAll(
+                row => lines.Contains(row.Line) && DepotWord().IsMatch(row.Cells[place]));
+            if (called.Count == 0 || (called.Count > 1 && 2 * called.Count > orders.Count))
+            {
+                continue;
+            }
+
+            lines.ExceptWith(called.Select(row => row.Line));
+            notes.Add($"{Path.GetFileName(table.Table.PlaceOf(0).File)}: warning: {table.Table.Names[place]}, row "
+                + $"{TableReading.Some(called.Select(row => row.Line))}: {InstanceText.Quoted(called[0].Cells[place])} "
+                + "is read as an order; if the vehicles start there, delete the row and give its place with --depot "
+                + (table["x"] is null ? "LAT,LON" : "X,Y"));
+        }
     }
 
     /// <summary>The name of a depot as it was first written; adds it if it is new.</summary>
@@ -125,4 +150,11 @@ internal sealed partial class TableDepots(
         @"^(?:(?:main |central )?d[eé]p[oôó](?:t|sito)[-_ ]?\d*|(?:main|central) warehouse)$",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.Multiline)]
     private static partial Regex DepotName();
+
+    /// <summary>A label of at most three words that may mean a depot, but not the shop <c>Home Depot</c>.</summary>
+    [GeneratedRegex(
+        @"\A(?!home |office )(?:\w+[- ])?(?:d[eé]p[oôó](?:t|sito)|warehouse|hub|(?:haupt|zentral)?lager|betriebshof"
+        + @"|distribution cent(?:er|re))(?:\d+|[-_ ]+\(?\w+\)?)?\z",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    private static partial Regex DepotWord();
 }

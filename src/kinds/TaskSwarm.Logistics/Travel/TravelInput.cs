@@ -11,6 +11,7 @@ internal sealed class TravelInput(ScenarioReading<LogisticsSections> scenario, W
 
     private readonly Dictionary<string, RoadTimes> _models = new(StringComparer.Ordinal);
     private readonly Dictionary<string, MatrixFile?> _files = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _idleProfiles = new(StringComparer.Ordinal);
     private readonly bool _hasSetups = scenario.Sections.Requests!.Any(
         r => r.Pickup?.Setup.Micros > 0 || r.Delivery?.Setup.Micros > 0);
 
@@ -36,8 +37,17 @@ internal sealed class TravelInput(ScenarioReading<LogisticsSections> scenario, W
         MatrixFile? file = profile.Matrix is { } path ? Open(path) : null;
         string[] known =
             [.. (Travel?.Profiles ?? []).Select(p => p.Key), .. (file?.Profiles ?? []).Select(p => p.Profile)];
-        if (group.Profile is { } named && !known.Contains(name)
-            && !(name == UsualProfile && file?.Profiles is [{ Profile: "" }])
+        if (name != "" && known is [] && profile.Matrix is null && _streets is null)
+        {
+            // A fleet's table names its profiles whether or not today's run has a map.
+            if (_idleProfiles.Add(name))
+            {
+                scenario.Note($"warning: the profile {name} changes nothing without streets or a matrix; "
+                    + "its vehicles drive at their speed");
+            }
+        }
+        else if (group.Profile is { } named && !known.Contains(name)
+            && !(name == UsualProfile && file?.Profiles is null or [{ Profile: "" }])
             && (profile.Matrix is null || file is not null))
         {
             string others = _streets is null ? "of the matrix's file" : "car, lorry, bicycle or foot";

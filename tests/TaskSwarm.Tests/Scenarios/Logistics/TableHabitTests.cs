@@ -18,53 +18,48 @@ public sealed partial class TableHabitTests : DispatcherTest
     private bool _hasDecimalComma;
 
     [Fact]
-    public void Randomly_formatted_tables_import_the_same_day_or_are_refused_as_ambiguous()
+    public void Randomly_formatted_tables_import_the_same_day_or_offer_the_option_that_does()
     {
-        IScenarioImporter importer = Shipped.Catalog.Importers.Single(i => i.ReadsTables);
         int asked = 0;
         for (int seed = 0; seed < Days; seed++)
         {
             _random = new Random(seed);
             _hasDecimalComma = Any(true, false);
             Item[] orders = Items(2, 9), vans = Items(1, 4);
-            string[][] first = Table(
-            [
-                Names(orders, "A", "order_id", "Order No.", "Auftrag", "ID", "CustomerID"), .. Places(orders),
-                Masses(orders, "weight", "Gewicht", "Gross Wt", "quantity", "order weight"), Services(orders),
-                .. Periods(orders, "Time window", Any(("tw_start", "tw_end"), ("von", "bis"), ("Ready", "Due"))),
-                [Any("order_date", "distance_km", "Breite", "price"), "", .. orders.Select(_ => "12")],
-            ]);
-            string[][] second = Table(
-            [
-                Names(vans, "V", "vehicle", "Kennzeichen", "Truck ID"),
-                [Any("start", "Depot", "location"), "", .. vans.Select(_ => "48.15, 11.55")],
-                Masses(vans, "max", "Nutzlast", "capacity", "Maximum weight"),
-                .. Periods(vans, "Shift", Any(("shift_start", "shift_end"), ("Start time", "End time"))),
-                [Any("max_kmh", "Länge", "empty weight", "fuel_capacity"), "", .. vans.Select(_ => "80")],
-            ]);
-            string book = PathOf("day.xlsx");
-            bool isWorkbook = _random.Next(5) == 0;
-            if (isWorkbook)
+            string[][] first = OrderTable(orders), second = VehicleTable(vans);
+            string path = PathOf("day.xlsx");
+            string? other = null;
+            if (_random.Next(5) == 0)
             {
-                SaveWorkbook(book, Shuffled(("a", first), ("b", second), ("Notes", [["Read me"], ["later"]])));
+                SaveWorkbook(path, Shuffled(("a", first), ("b", second), ("Notes", [["Read me"], ["later"]])));
+            }
+            else
+            {
+                path = Save("o.csv", Text(first));
+                other = Save("v.csv", Text(second));
             }
 
-            ImportResult read = isWorkbook
-                ? importer.ImportFile(book)
-                : importer.ImportFile(Save("o.csv", Text(first)), Save("v.csv", Text(second)));
+            ImportResult read = Import(path, other, []);
 
             string shown = $"seed {seed}\n{Text(first)}\n{Text(second)}\n{string.Join('\n', read.Problems)}";
             read.Problems.ShouldAllBe(p => $"{p.Hint}".StartsWith("say --column", StringComparison.Ordinal), shown);
-            asked += read.Scenario is null ? 1 : 0;
-            if (read.Scenario?.Split("depots:\n") is [_, var lists])
+            if (read.Scenario is null)
             {
-                Seconds().Replace(lists, time => Invariant($"{TimeText.Parse(time.Value)!.Value.Micros / 60e6}min"))
-                    .ShouldBe(Scenario(orders, vans), shown);
+                asked++;
+                continue;
             }
+
+            // Decimal commas beside degrees with points can look exactly like another day, which a note must name.
+            if (_hasDecimalComma)
+            {
+                read = Import(path, other, read.Notes.SelectMany(note => OfferOfDecimalComma().Matches(note)));
+            }
+
+            Lists(read).ShouldBe(Scenario(orders, vans), shown);
         }
 
         // Many of these days have a column of which every mark could be that of 1.125 or of 1,125.
-        asked.ShouldBeInRange(1, Days / 2);
+        asked.ShouldBeInRange(1, Days / 3);
     }
 
     internal static void SaveWorkbook(string path, params (string Name, string[][] Rows)[] sheets) => MiniExcel.SaveAs(
@@ -72,6 +67,17 @@ public sealed partial class TableHabitTests : DispatcherTest
         sheets.ToDictionary(sheet => sheet.Name, sheet => (object)sheet.Rows.Select(row => Enumerable.Range(0, 12)
             .ToDictionary(i => $"c{i}", i => (object?)row.ElementAtOrDefault(i))).ToList()),
         printHeader: false, overwriteFile: true);
+
+    private static ImportResult Import(string path, string? other, IEnumerable<Match> options)
+    {
+        var choices = new TableChoices { Columns = [.. options.Select(o => (o.Groups[1].Value, o.Groups[2].Value))] };
+        return Shipped.Catalog.Importers.OfType<ITableImporter>().Single(importer => importer.ReadsTables)
+            .ImportFile(path, other, choices);
+    }
+
+    private static string Lists(ImportResult read) => Seconds().Replace(
+        read.Scenario!.Split("depots:\n")[1],
+        time => Invariant($"{TimeText.Parse(time.Value)!.Value.Micros / 60e6}min"));
 
     private static string Scenario(Item[] orders, Item[] vans) => string.Concat(
     [
@@ -82,6 +88,23 @@ public sealed partial class TableHabitTests : DispatcherTest
         .. orders.Select((o, i) => Invariant($"  - {{ name: A{i}, load: {{ kg: {o.Kg} }}, delivery: {{ at: ")
             + Invariant($"{{ lat: {o.Lat:0.###}, lon: {o.Lon:0.###} }}, window: {o.From:HH:mm}-{o.To:HH:mm}, ")
             + Invariant($"service: {o.Minutes}min }} }}\n")),
+    ]);
+
+    private string[][] OrderTable(Item[] orders) => Table(
+    [
+        Names(orders, "A", "order_id", "Order No.", "Auftrag", "ID", "CustomerID"), .. Places(orders),
+        Masses(orders, "weight", "Gewicht", "Gross Wt", "quantity", "order weight"), Services(orders),
+        .. Periods(orders, "Time window", Any(("tw_start", "tw_end"), ("von", "bis"), ("Ready", "Due"))),
+        [Any("order_date", "distance_km", "Breite", "price"), "", .. orders.Select(_ => "12")],
+    ]);
+
+    private string[][] VehicleTable(Item[] vans) => Table(
+    [
+        Names(vans, "V", "vehicle", "Kennzeichen", "Truck ID"),
+        [Any("start", "Depot", "location"), "", .. vans.Select(_ => "48.15, 11.55")],
+        Masses(vans, "max", "Nutzlast", "capacity", "Maximum weight"),
+        .. Periods(vans, "Shift", Any(("shift_start", "shift_end"), ("Start time", "End time"))),
+        [Any("max_kmh", "Länge", "empty weight", "fuel_capacity"), "", .. vans.Select(_ => "80")],
     ]);
 
     private T Any<T>(params T[] some) => some[_random.Next(some.Length)];
@@ -168,6 +191,9 @@ public sealed partial class TableHabitTests : DispatcherTest
 
     [GeneratedRegex(@"^\d+\.(\d{2}|\d{5})$")]
     private static partial Regex DecimalPoint();
+
+    [GeneratedRegex(@"--column ([\w.]+)='?([^']+:decimal-comma)'? reads it as")]
+    private static partial Regex OfferOfDecimalComma();
 
     private sealed record Item(double Lat, double Lon, double Kg, int Minutes, TimeOnly From, TimeOnly To);
 }

@@ -17,7 +17,6 @@ public sealed partial class TableOptionTests : DispatcherTest
     [InlineData("lat;lon;Gross Wt;Net Wt\n48.1;11.5;6;5", Van, "{ kg: 6 }")]
     [InlineData("lat;lon;kg;kg\n48.1;11.5;6;5", Van, "{ kg: 6 }")]
     [InlineData("lat;lon;demand\n48.1;11.5;6", Van, "{ kg: 6 }")]
-    [InlineData("lat;lon;kg;pallets\n48.1;11.5;6;1", Van, "load: { kg: 6 }")]
     [InlineData("lat;lon;service\n48.1;11.5;600", Van, "service: 600s")]
     [InlineData("lat;lon;from;to\n48.1;11.5;900;1200", Van, "09:00-12:00")]
     [InlineData("lat;lon;date\n48.1;11.5;02/03/2026", Van, "2026-03-02")]
@@ -33,11 +32,13 @@ public sealed partial class TableOptionTests : DispatcherTest
     [InlineData(Order, "vehicle;Nutzlast (kg)\na;1.200\nb;950", "{ kg: 1200 }")]
     [InlineData(Order, "vehicle;capacity\nvan;70", "{ kg: 70 }")]
     [InlineData(Order, "vehicle;speed\nvan;0", "speed: 40km/h")]
-    [InlineData("lat;lon;lbs\n48.1;11.5;6", "vehicle;Payload\nvan;10000", "{ kg: 4535.92")]
-    [InlineData(Order, "vehicle,lat,lon,max_kg\nvan,48.1,11.5,1.200", "{ kg: 1200 }")]
-    [InlineData("lat;lon;window;Deadline\n48.1;11.5;8-18;09:00", Van, "window: 08:00-18:00")]
-    [InlineData("lat;lon;window;Due Date\n48.1;11.5;8-18;2026-03-02", Van, "\"2026-03-02 18:00\"")]
-    [InlineData("lat;lon;lbs\n48.1;11.5;6", "vehicle;speed\nvan;30", "speed: 48.28")]
+    [InlineData(Order, "vehicle;lat;lon;max_kg\nvan;48.1;11.5;1.200", "{ kg: 1200 }")]
+    [InlineData("lat;lon;kg\n48.1;11.5;1.200\n48.2;11.5;950", Van, "{ kg: 1200 }")]
+    [InlineData("lat;lon;kg\n48,123;11,512;1.125", Van, "{ kg: 1125 }")]
+    [InlineData("lat;lon;weight_g\n48.1;11.5;1.125", Van, "{ kg: 1.125 }")]
+    [InlineData("lat;lon;kg\n48,1;11,5;5", "vehicle;lat;lon;max_kg\nvan;48.1;11.5;1.125", "{ kg: 1125 }")]
+    [InlineData("X;Y\n11.5;48.1", "vehicle;lat;lon\nvan;48.15;11.55", "at: { lat: 48.1, lon: 11.5 }")]
+    [InlineData("lat;lon;from;to\n48.1;11.5;9;5", Van, "09:00-17:00")]
     public void The_first_suggested_column_option_resolves_an_ambiguity(string orders, string vehicles, string written)
     {
         Import(orders, vehicles).ShouldBe(ExitCode.Usage);
@@ -51,6 +52,28 @@ public sealed partial class TableOptionTests : DispatcherTest
         ];
 
         Import(orders, vehicles, options).ShouldBe(ExitCode.Done, Said);
+
+        Day.ShouldContain(written);
+    }
+
+    [Theory]
+    [InlineData("X;Y\n48.1;11.5", "lat=X lon=Y", "at: { lat: 48.1, lon: 11.5 }")]
+    [InlineData("X;Y\n11;48", "lon=X lat=Y", "at: { lat: 48, lon: 11 }")]
+    [InlineData("X;Y\n11.512;48.123", "x=X:m y=Y:m", "at: [11.512, 48.123]")]
+    [InlineData("lat;lon;from_x;from_y\n48;11;11.6;48.2", "pickup.lon=from_x pickup.lat=from_y", "{ lat: 48.2, lon")]
+    [InlineData("lat;lon;service\n48.1;11.5;0.0125", "service=service:d", "service: 1080s")]
+    [InlineData("lat;lon;service\n48.1;11.5;90000", "service=service:ms", "service: 90s")]
+    [InlineData("lat;lon;from;to\n48.1;11.5;900;1200", "from= to=", "at: { lat: 48.1, lon: 11.5 } }")]
+    [InlineData("lat;lon;demand\n48.1;11.5;6", "m3=demand", "load: { m3: 6 }")]
+    public void A_question_offers_the_less_likely_answer_too(string orders, string answers, string written)
+    {
+        const string Vehicles = "vehicle;max_kg;max_m3\nvan;2000;9";
+        Import(orders, Vehicles).ShouldBe(ExitCode.Usage);
+        string[] columns = answers.Split(' ');
+        columns.ShouldAllBe(column => Said.Contains("--column " + column, StringComparison.Ordinal), Said);
+
+        Import(orders, Vehicles, [.. columns.SelectMany(column => new[] { "--column", column })])
+            .ShouldBe(ExitCode.Done, Said);
 
         Day.ShouldContain(written);
     }
@@ -125,7 +148,7 @@ public sealed partial class TableOptionTests : DispatcherTest
     [Theory]
     [InlineData("Weight;UoM", "1,1;TO", "kg=Weight", "found '1,1 TO'; expected a known unit")]
     [InlineData("Weight (cwt)", "2", "kg=#3", "found the unit cwt; expected a mass")]
-    [InlineData("kg", "2", "vehicles.costPerKm=Pence per mile", "found a price by the mile")]
+    [InlineData("kg", "2", "vehicles.costPerKm=Pence per mile", "costPerKm; say --column vehicles.costPerMile=")]
     [InlineData("Rate (pcs/hr)", "60", "service=#3", "found a rate")]
     public void A_strange_unit_is_not_taken_for_the_usual(string titles, string cells, string column, string message)
     {

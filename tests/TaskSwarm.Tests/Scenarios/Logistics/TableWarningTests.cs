@@ -1,0 +1,121 @@
+using Shouldly;
+using TaskSwarm.App;
+using Xunit;
+
+namespace TaskSwarm.Tests.Scenarios.Logistics;
+
+/// <summary>Tables that run, with a note or a warning about what is in doubt.</summary>
+public sealed class TableWarningTests : DispatcherTest
+{
+    private const string Order = "lat,lon,kg\n48.1,11.5,5";
+    private const string Van = "vehicle,max_kg\nvan,2000";
+
+    private string Day => File.ReadAllText(PathOf("day.yaml"));
+
+    [Theory]
+    [InlineData("parcels", "parcels")]
+    [InlineData("volume", "m3")]
+    [InlineData("quantity", "units")]
+    [InlineData("pallets", "pallets")]
+    public void A_second_load_without_a_capacity_limits_nothing(string title, string load)
+    {
+        Import($"lat,lon,weight_kg,{title}\n48.1,11.5,5,3", Van);
+
+        Day.ShouldContain($"capacity: {{ kg: 2000, {load}: 1000000000 }}");
+        Said.ShouldContain($"orders.csv: warning: {title}: this load limits nothing");
+    }
+
+    [Fact]
+    public void Orders_with_every_kind_of_load_are_limited_by_the_one_with_a_capacity()
+    {
+        Import("lat,lon,kg,parcels,volume,pallets,quantity\n48.1,11.5,5,4,3,2,1", Van);
+
+        Day.ShouldContain("load: { kg: 5 }");
+    }
+
+    [Fact]
+    public void Orders_none_of_whose_loads_has_a_capacity_are_refused()
+    {
+        TryImport("lat,lon,parcels,pallets\n48.1,11.5,5,3", Van).ShouldBe(ExitCode.Usage);
+
+        Said.ShouldContain("found a load in parcels, for which no vehicle has a capacity");
+    }
+
+    [Theory]
+    [InlineData("lat,lon,kg\n48.11,11.50,1.200\n48.12,11.51,2.500", "'1.200' is read as 1.2", "{ kg: 1.2 }")]
+    [InlineData("lat,lon,kg\n48.111,11.502,1.200\n48.121,11.512,950", "'1.200' is read as 1.2", "{ kg: 1.2 }")]
+    [InlineData("lat;lon;kg\n48.111;11.502;1.200\n48.121;11.512;5", "'1.200' is read as 1.2", "{ kg: 1.2 }")]
+    [InlineData("gps;kg\n48.11, 11.50;12.750", "decimal-comma reads it as 12750", "{ kg: 12.75 }")]
+    [InlineData("lat;lon;kg\n48.11;11.50;1,200", "'1,200' is read as 1200", "{ kg: 1200 }")]
+    [InlineData("lat;lon;kg\n48,11;11,50;1.200", "'1.200' is read as 1200", "{ kg: 1200 }")]
+    [InlineData("lat;lon;kg\n48,11;11,50;1,125\n48,12;11,51;950", "'1,125' is read as 1.125", "{ kg: 1.125 }")]
+    public void The_other_numbers_of_a_file_say_what_a_mark_means(string orders, string note, string written)
+    {
+        Import(orders, Van);
+
+        Day.ShouldContain(written);
+        Said.ShouldContain(note);
+    }
+
+    [Fact]
+    public void A_column_that_shows_its_own_mark_needs_no_note()
+    {
+        Import("lat,lon,kg\n48.11,11.50,1.200\n48.12,11.51,0.350", Van);
+
+        Day.ShouldContain("{ kg: 1.2 }");
+        Said.ShouldNotContain("is read as");
+    }
+
+    [Theory]
+    [InlineData("weight,net_weight", "6,5", "{ kg: 6 }", "kg: weight is read, not net_weight; --column kg=net_weight")]
+    [InlineData("boxes,parcels", "6,5", "{ parcels: 5 }", "parcels: parcels is read, not boxes")]
+    [InlineData("window,Deadline", "8-18,09:00", "08:00-18:00", "Deadline, row 2: '09:00' is ignored beside the times")]
+    [InlineData("window,Due Date", "8-18,2026-03-02", "08:00-18:00", "say --column date='Due Date' or")]
+    [InlineData("size", "5\n48.2,11.6,XL", "{ units: 5 }", "size, row 3: 'XL' is ignored; expected a number")]
+    [InlineData("location,kg", "Main Depot,3", "{ kg: 3 }", "location, row 2: 'Main Depot' is read as an order")]
+    [InlineData("customer,kg", "Zentrallager,3", "{ kg: 3 }", "customer, row 2: 'Zentrallager' is read as an order")]
+    public void A_doubt_about_orders_is_a_warning(string titles, string cells, string written, string warning)
+    {
+        Import($"lat,lon,{titles}\n48.1,11.5,{cells}", "vehicle\nvan");
+
+        Day.ShouldContain(written);
+        Said.Split('\n').ShouldContain(line => IsWarning(line, warning), Said);
+    }
+
+    [Theory]
+    [InlineData(Order, "is_available", "0", "name: van", "although is_available says '0'; to leave them out, delete")]
+    [InlineData(Order, "OutOfService", "yes", "name: van", "rows count although OutOfService says 'yes'")]
+    [InlineData(Order, "status", "In repair", "name: van", "rows count although status says 'In repair'")]
+    [InlineData(Order, "profile", "car", "profile: car", "the profile car changes nothing without streets")]
+    [InlineData(Order, "break_start", "12:00", "name: van", "'12:00' is ignored: a break needs both of its ends")]
+    [InlineData("lat,lon,demand_kg\n48.1,11.5,6", "capacity", "70", "capacity: { kg: 70 }", "is read in kg to limit")]
+    [InlineData("lat,lon,lbs\n48.1,11.5,6", "Payload", "900", "{ kg: 900 }", "say --column vehicles.kg=Payload:lb")]
+    [InlineData("lat,lon,lbs\n48.1,11.5,6", "speed", "30", "speed: 30km/h", "say --column vehicles.speed=speed:mph")]
+    public void A_doubt_about_vehicles_is_a_warning(
+        string orders, string title, string cell, string written, string warning)
+    {
+        Import(orders, $"vehicle,{title}\nvan,{cell}");
+
+        Day.ShouldContain(written);
+        Said.Split('\n').ShouldContain(line => IsWarning(line, warning), Said);
+    }
+
+    [Fact]
+    public void Ordinary_tables_get_no_warning()
+    {
+        Import(
+            "customer,source,lat,lon,kg\nHome Depot,Main Depot,48.1,11.5,5\nMiller,Main Depot,48.2,11.5,5",
+            "vehicle,max_kg,is_available,trailer\nvan,900,1,0");
+
+        Said.ShouldNotContain("warning");
+    }
+
+    private static bool IsWarning(string line, string text) =>
+        line.Contains("warning: ", StringComparison.Ordinal) && line.Contains(text, StringComparison.Ordinal);
+
+    private void Import(string orders, string vehicles) => TryImport(orders, vehicles).ShouldBe(ExitCode.Done, Said);
+
+    private int TryImport(string orders, string vehicles) => Try(
+        "import", Save("orders.csv", orders), "--vehicles", Save("vehicles.csv", vehicles),
+        "--out", PathOf("day.yaml"));
+}
