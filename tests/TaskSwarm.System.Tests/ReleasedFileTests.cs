@@ -20,7 +20,9 @@ public sealed partial class ReleasedFileTests : IDisposable
 
     public static TheoryData<string> Policies => [.. Released.Files("results", "*.onnx")];
 
-    public static TheoryData<string> Commands => [.. Released.Files("", "commands.txt")];
+    /// <summary>Those beside tables are run, not just parsed, by <see cref="ReleasedTableTests"/>.</summary>
+    public static TheoryData<string> Commands =>
+        [.. Released.Files("", "commands.txt").Except(Released.Files("tables", "commands.txt"))];
 
     private static IEnumerable<string> ScenarioFiles => Released.Files("scenarios", "*.yaml")
         .Concat(Released.Files("new", "*.yaml")).Where(file => PublicFiles.HasItsData(Released.PathOf(file)));

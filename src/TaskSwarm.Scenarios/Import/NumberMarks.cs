@@ -54,7 +54,8 @@ internal static class NumberMarks
         return open.All(number => number.EndsWith('0')) && (isOftenThousands || !hasPoints);
     }
 
-    private static bool ShowsDecimalComma(string cell) => WritingHabits.DecimalCommaIn(cell) == true;
+    private static bool ShowsDecimalComma(string cell) =>
+        WritingHabits.DecimalCommaIn(ColumnReader.Split(cell).Number) == true;
 
     private static bool IsPlace(string cell) => PlaceCell.Degrees(cell) is not null || PlaceCell.Read(cell) is not null;
 }
