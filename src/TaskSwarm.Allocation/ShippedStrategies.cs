@@ -19,26 +19,27 @@ public static class ShippedStrategies
             Rules = StaticAllocator.Rules,
             Replans = false,
         },
-        Central("priority", "most urgent first, to the first agent that can hold it", _ => new PriorityAllocator()) with
+        Rule("priority", "most urgent first, to the first agent that can hold it", _ => new PriorityAllocator()) with
         {
             Replans = false,
+            ReplansForUrgent = true,
         },
-        Central("load-balancing", "least loaded, two choices or work stealing", o => new LoadBalancer(o)) with
+        Rule("load-balancing", "least loaded, two choices or work stealing", o => new LoadBalancer(o)) with
         {
             WatchesIdle = true,
             Rules = LoadBalancer.Rules,
         },
-        Central("spt", "list scheduling, shortest task first", _ => ListScheduler.ShortestFirst()),
-        Central("edd", "list scheduling, earliest due date first", _ => ListScheduler.EarliestDueFirst()),
-        Central("atc", "list scheduling, most urgent by value and slack first", _ =>
+        Rule("spt", "list scheduling, shortest task first", _ => ListScheduler.ShortestFirst()),
+        Rule("edd", "list scheduling, earliest due date first", _ => ListScheduler.EarliestDueFirst()),
+        Rule("atc", "list scheduling, most urgent by value and slack first", _ =>
             ListScheduler.ApparentTardinessCost()),
         Central("fifo", "list scheduling, in the order in which inputs are done", _ => ListScheduler.FirstInFirstOut()),
-        Central("longest-path", "list scheduling, longest path first", _ => ListScheduler.LongestPathFirst()),
-        Central("heft", "earliest finish by upward rank, in gaps (HEFT)", _ => new Heft()),
-        Central("genetic", "evolution of plans with local improvement", o => new GeneticAllocator(o)),
-        Central("annealing", "simulated annealing of plans", o => new AnnealingAllocator(o)),
-        Central("quantum-annealing", "path-integral annealing of a QUBO", o => new QuantumAnnealer(o)),
-        Central("adaptive", "learns which strategy works best (bandit)", o => new AdaptiveAllocator(o)),
+        Rule("longest-path", "list scheduling, longest path first", _ => ListScheduler.LongestPathFirst()),
+        Rule("heft", "earliest finish by upward rank, in gaps (HEFT)", _ => new Heft()),
+        Search("genetic", "evolution of plans with local improvement", o => new GeneticAllocator(o)),
+        Search("annealing", "simulated annealing of plans", o => new AnnealingAllocator(o)),
+        Search("quantum-annealing", "path-integral annealing of a QUBO", o => new QuantumAnnealer(o)),
+        Rule("adaptive", "learns which strategy works best (bandit)", o => new AdaptiveAllocator(o)),
         new("contract-net", StrategyFamily.ContractNet, "each task to the lowest bid (FIPA contract net)")
         {
             Rules = ContractNetAllocator.Rules,
@@ -72,10 +73,20 @@ public static class ShippedStrategies
         {
             Router = o => new LargeNeighbourhoodSearch(o.Effort),
         },
-        Central("lp", "linear relaxation, rounded; matching by levels", _ => new LpAllocator()),
-        Central("mip", "the exact model, by CP-SAT in deterministic time", o => new MipAllocator(o.Effort)),
+        Rule("lp", "linear relaxation, rounded; matching by levels", _ => new LpAllocator()),
+        Search("mip", "the exact model, by CP-SAT in deterministic time", o => new MipAllocator(o.Effort)),
     ];
 
     private static Strategy Central(string name, string description, Func<StrategyOptions, IAllocator> allocator) =>
         new(name, StrategyFamily.Central, description) { Replans = true, Allocator = allocator };
+
+    /// <summary>A central strategy that does not search, so that the way in which it breaks ties shapes its plan.
+    /// </summary>
+    private static Strategy Rule(string name, string description, Func<StrategyOptions, IAllocator> allocator) =>
+        Central(name, description, allocator) with { NeedsNeutralOrder = static _ => true };
+
+    /// <summary>A central strategy that searches from the plans of rules. Where agents travel, those follow the file
+    /// from place to place, which a short search does not undo.</summary>
+    private static Strategy Search(string name, string description, Func<StrategyOptions, IAllocator> allocator) =>
+        Central(name, description, allocator) with { NeedsNeutralOrder = static problem => problem.HasTravel };
 }

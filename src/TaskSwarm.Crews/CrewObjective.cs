@@ -41,6 +41,7 @@ internal sealed class CrewObjective
             _stakes[whole] = StakesOf(whole, lowest);
         }
 
+        HasPriorities = plan.Whole.Tasks.Any(task => task.Priority != lowest);
         MeanSeconds = _stakes.Select(static stakes => stakes.Seconds).DefaultIfEmpty().Average();
         bool hasDue = _weights.Tardiness > 0 && Array.Exists(_stakes, static stakes => double.IsFinite(stakes.Due));
         IsOrderOfInterest = tasks.HasTravel || hasDue || _weights.Worth > 0 || _weights.Response > Slight * Pace
@@ -72,6 +73,9 @@ internal sealed class CrewObjective
 
     public double MeanSeconds { get; }
 
+    /// <summary>Whether some task is more urgent than another.</summary>
+    public bool HasPriorities { get; }
+
     /// <summary>Whether the order of a queue without idle time matters.</summary>
     public bool IsOrderOfInterest { get; }
 
@@ -98,6 +102,9 @@ internal sealed class CrewObjective
 
     /// <summary>The same from its end.</summary>
     public double TailOf(int task) => this[task].Tail;
+
+    /// <summary>The highest priority of a task, and of those that are known with it and wait for it.</summary>
+    public int PriorityOf(int task) => this[task].Priority;
 
     /// <summary>The latest end, in seconds, that lets a task and all that waits for it be in time.</summary>
     public double DueOf(int task) => this[task].Due;
@@ -160,8 +167,10 @@ internal sealed class CrewObjective
             (due, weight) = next.Due - next.Seconds < due ? (next.Due - next.Seconds, next.Weight) : (due, weight);
         }
 
+        int priority = _tasks.SuccessorsOf(whole).Where(next => _tasks.KnownFrom(next) <= _tasks.KnownFrom(whole))
+            .Select(next => _stakes[next].Priority).Append(task.Priority).Max();
         return new Stakes(
-            _tasks.Abilities.MeanSeconds(whole), tail, due, weight,
+            _tasks.Abilities.MeanSeconds(whole), tail, due, weight, priority,
             Response: _weights.Response * (isLast || !_tasks.Plan.HasDefaultObjective ? 1 : WithinJob),
             Urgency: Math.Max(_weights.Response, 100 * Slight * Pace) * (task.Priority - lowestPriority));
     }
@@ -170,8 +179,9 @@ internal sealed class CrewObjective
     /// <param name="Tail">See <see cref="TailOf"/>.</param>
     /// <param name="Due">See <see cref="DueOf"/>.</param>
     /// <param name="Weight">The weight of the task whose due time that follows from.</param>
+    /// <param name="Priority">See <see cref="PriorityOf"/>.</param>
     /// <param name="Response">The weight of its response time.</param>
     /// <param name="Urgency">What its priority adds to that.</param>
     private readonly record struct Stakes(
-        double Seconds, double Tail, double Due, double Weight, double Response, double Urgency);
+        double Seconds, double Tail, double Due, double Weight, int Priority, double Response, double Urgency);
 }

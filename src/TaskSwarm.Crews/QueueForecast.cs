@@ -65,7 +65,7 @@ internal sealed class QueueForecast
 
         QueuePlace best = Cheapest(new QueuedTask(task, parts, inputs, IsFixed: false));
         return double.IsFinite(best.Cost)
-            ? BidDecision.Propose(best.Cost, new BidTerms
+            ? BidDecision.Propose(best.Cost + Premium(), new BidTerms
             {
                 Metres = best.Metres,
                 Backlog = Whole.Backlog,
@@ -116,6 +116,23 @@ internal sealed class QueueForecast
     }
 
     public QueueForecast Without(int task) => new(_begun, [.. Waiting.Where(waiting => waiting.Task != task)]);
+
+    /// <summary>The queue with its first waiting tasks only.</summary>
+    public QueueForecast First(int count) => count == Waiting.Count ? this : new(_begun, [.. Waiting.Take(count)]);
+
+    /// <summary>When the task in a place of the queue is expected to end.</summary>
+    public SimTime EndOf(int place) => _times[place].End;
+
+    /// <summary>Where no re-auction corrects an award, the specialist wins among equal bidders, not the first in the
+    /// file. The other stays free for tasks that need it.</summary>
+    private double Premium()
+    {
+        const double PerSkill = 1e-9;
+        CrewPlan plan = Tasks.Plan;
+        return plan.Options.Rule == StrategyOptions.PlainRule && plan.Whole.Objective.IsTimed
+            ? PerSkill * ulong.PopCount(plan.Whole.Agents[_begun.Agent].Skills)
+            : 0;
+    }
 
     /// <summary>A task comes after coalitions, and after what ends before its inputs, which may depend on it.</summary>
     private int FirstPlaceFor(QueuedTask added)

@@ -43,6 +43,7 @@ internal sealed class StaticAllocator(StrategyOptions options) : IAllocator
 /// <summary>
 /// Highest priority first (then the longest path to the end, then the earliest release), each task to the first agent
 /// with sufficient capacity at the earliest time: first fit. Urgent tasks never wait for others; costs are ignored.
+/// A task inherits the priority of those that wait for it.
 /// </summary>
 internal sealed class PriorityAllocator : IAllocator
 {
@@ -54,8 +55,11 @@ internal sealed class PriorityAllocator : IAllocator
     {
         var graph = new PrecedenceGraph(problem);
         double[] path = graph.UpwardRanks();
+        int[] priorities = graph.Backwards(
+            [.. problem.Tasks.Select(task => task.Priority)],
+            (int[] known, int task) => graph.SuccessorsOf(task).Select(s => known[s.Task]).Append(known[task]).Max());
         return ScheduleBuilder.InOrder(
-            problem, graph.Order(t => (-problem.Tasks[t].Priority, -path[t], problem.Tasks[t].Release.Micros)),
+            problem, graph.Order(t => (-priorities[t], -path[t], problem.Tasks[t].Release.Micros)),
             (builder, task) => builder.TryPlaceWhereLeast(task, (_, start) => start));
     }
 }

@@ -122,6 +122,21 @@ internal sealed record BidderState(
             [.. offered.Select(o => (o.Task, o.Terms.Parts, worker.ExpectedAt(o.Terms, context.Now)))]);
     }
 
+    /// <summary>The state ahead of the queued tasks that those on offer overtake. These still use their budget.
+    /// </summary>
+    public BidderState AheadOfLessUrgent(WorkerAgent worker, AgentContext context)
+    {
+        QueueForecast queue = worker.ForecastQueue(context);
+        int count = Overtaking.CountAhead(worker.Member.Tasks, queue, [.. Tasks.Select(t => (t.Task, t.Ready))]);
+        AgentForecast ahead = queue.First(count).Whole;
+        AllocationAgent early = ahead.ToAgent();
+        return this with
+        {
+            Self = Self with { FreeFrom = early.FreeFrom, Place = early.Place },
+            Place = ahead.Leg.Goal,
+        };
+    }
+
     /// <summary>The allocation problem of this agent alone, with index 0 and the tasks as offered.</summary>
     public AllocationProblem ToProblem(CrewTasks tasks)
     {

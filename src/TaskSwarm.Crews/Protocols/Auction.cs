@@ -15,7 +15,7 @@ internal sealed record AuctionCall(
     public int SizeBytes => 64 + Tasks.Sum(t => t.SizeBytes) + Won.Sum(t => t.SizeBytes);
 }
 
-/// <summary>A bid of the marginal cost of a bundle: all of its tasks (ascending, each with its planned times) or none.
+/// <summary>A bid of the marginal cost of a bundle: all of its tasks (in order, each with its planned times) or none.
 /// It is valid while all of them are on offer.</summary>
 internal sealed record AuctionBid(
     IReadOnlyList<int> Tasks, double Cost, IReadOnlyList<(SimTime Start, SimTime End)> Times)

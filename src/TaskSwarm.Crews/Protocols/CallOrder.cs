@@ -12,9 +12,21 @@ internal sealed class CallOrder
     /// <summary>All tasks that can be called for, and some that could be when they last moved.</summary>
     private readonly SortedSet<int> _candidates;
 
+    /// <summary>The position of each task of the plan in its <see cref="NeutralOrder"/>; null if ties go by number.
+    /// </summary>
+    private readonly int[]? _positions;
+
     public CallOrder(CrewState crew)
     {
         _crew = crew;
+
+        // Plain awards are appended and final, so the order of the calls is the order of the work.
+        CrewPlan plan = crew.Plan;
+        if (plan.Options.Rule == StrategyOptions.PlainRule && crew.Tasks.HasTravel && !plan.IsLarge)
+        {
+            _positions = CrewSnapshot.Inverse(new NeutralOrder(plan.Whole).Tasks, plan.Whole.Tasks.Count);
+        }
+
         _candidates = new SortedSet<int>(crew.In(TaskPhase.Open), Comparer<int>.Create(Compare));
         crew.Follow(OnMoved);
     }
@@ -44,7 +56,13 @@ internal sealed class CallOrder
         ? [task]
         : _crew.SuccessorsOf(task).Where(successor => _crew[successor].Phase == TaskPhase.Open));
 
-    private int Compare(int task, int other) => KeyOf(_crew.Tasks, task).CompareTo(KeyOf(_crew.Tasks, other));
+    private int Compare(int task, int other) => KeyOf(task).CompareTo(KeyOf(other));
+
+    private (int Priority, double Due, double Rank, int Position, int Task) KeyOf(int task)
+    {
+        (int priority, double due, double rank, _) = KeyOf(_crew.Tasks, task);
+        return (priority, due, rank, _positions?[_crew.Tasks.WholeOf(task)] ?? 0, task);
+    }
 
     /// <summary>Sorts tasks into this order.</summary>
     public static (int Priority, double Due, double Rank, int Task) KeyOf(CrewTasks tasks, int task)

@@ -24,6 +24,8 @@ internal sealed class CentralPlanner : AllocationInitiator
             | (Plan.Strategy.WatchesIdle ? AllocationChange.Idle : AllocationChange.None);
     }
 
+    private bool ReplansForUrgent => Plan.Strategy.ReplansForUrgent && Crew.Tasks.Objective.HasPriorities;
+
     public override bool IsReady(AgentContext context) => !_thinking;
 
     public override IReadOnlyList<Decision> OnChange(AgentContext context, AllocationChange changes) =>
@@ -42,7 +44,7 @@ internal sealed class CentralPlanner : AllocationInitiator
 
     private List<Decision> Think(AgentContext context)
     {
-        var snapshot = CrewSnapshot.Of(Crew, context.Now, Plan.Strategy.Replans);
+        CrewSnapshot snapshot = SnapshotAt(context.Now);
         if (snapshot.Tasks.Count == 0 || snapshot.Agents.Count == 0)
         {
             return [.. PutOff(snapshot.Tasks, ReasonCode.NobodyUp)];
@@ -50,7 +52,10 @@ internal sealed class CentralPlanner : AllocationInitiator
 
         string? why = _allocator.Objection(snapshot.Problem);
         Guard.ThrowIf(why is not null, $"The strategy '{Plan.Strategy.Name}' does not support this scenario: {why}");
-        Assignment answer = _allocator.Allocate(snapshot.Problem, context.Stream(StreamPurposes.Allocation));
+        RandomStream random = context.Stream(StreamPurposes.Allocation);
+        Assignment answer = Plan.Strategy.NeedsNeutralOrder(snapshot.Problem)
+            ? new NeutralOrder(snapshot.Problem).Allocate(_allocator, random)
+            : _allocator.Allocate(snapshot.Problem, random);
         string choice = (_allocator as ILearningAllocator)?.Choice ?? _allocator.Name;
         PlannedAward[] awards = [.. snapshot.AwardsOf(answer, Crew.Tasks)];
         SimDuration thinking = Plan.ThinkingStep * answer.Effort;
@@ -74,6 +79,28 @@ internal sealed class CentralPlanner : AllocationInitiator
         return [];
     }
 
+    private CrewSnapshot SnapshotAt(SimTime now)
+    {
+        IEnumerable<int> open = Crew.In(TaskPhase.Open).Where(task => !IsPutOff(task));
+        if (ReplansForUrgent && Overtaking.FirstRelease(Crew, now, open) is SimTime release)
+        {
+            return CrewSnapshot.Of(Crew, now, task => Crew[task].Phase == TaskPhase.Open || Crew[task].End > release);
+        }
+
+        return CrewSnapshot.Of(Crew, now, Plan.Strategy.Replans);
+    }
+
+    /// <summary>Held tasks for which a plan has no room wait behind it, so that they take none from urgent ones.
+    /// </summary>
+    private IEnumerable<PlannedAward> Displaced(IReadOnlyList<PlannedAward> awards)
+    {
+        SimTime end = awards.Where(award => award.Team.Count > 0).Select(award => award.Order.End)
+            .DefaultIfEmpty(SimTime.Zero).Max();
+        IEnumerable<int> held = awards.Where(award => award.Team.Count == 0).Select(award => award.Task.Number)
+            .Where(task => Crew[task].Phase == TaskPhase.Held).OrderBy(task => Crew[task].Order);
+        return Overtaking.Behind(Crew, end, held);
+    }
+
     /// <summary>The awards that are still valid: agents may have failed or tasks started meanwhile.</summary>
     private List<Decision> Apply(IReadOnlyList<PlannedAward> awards)
     {
@@ -82,10 +109,11 @@ internal sealed class CentralPlanner : AllocationInitiator
 
         // The next plan may have a place with an agent that has come back meanwhile.
         bool isOutdated = Crew.Up.Except(_plannedFor).Any();
+        bool movesHeld = Plan.Strategy.Replans || ReplansForUrgent;
         foreach (PlannedAward award in awards)
         {
             TaskPhase phase = Crew[award.Task.Number].Phase;
-            bool isFree = phase == TaskPhase.Open || (phase == TaskPhase.Held && Plan.Strategy.Replans);
+            bool isFree = phase == TaskPhase.Open || (phase == TaskPhase.Held && movesHeld);
             if (award.Team.Count == 0)
             {
                 decisions.AddRange(isOutdated ? [] : PutOff([award.Task.Number], ReasonCode.NotPlanned));
@@ -95,6 +123,11 @@ internal sealed class CentralPlanner : AllocationInitiator
                 _feedback?.Place(_thought, award.Task.Number);
                 decisions.Add(award);
             }
+        }
+
+        if (ReplansForUrgent)
+        {
+            decisions.AddRange(Displaced(awards));
         }
 
         _feedback?.Applied(_thought);

@@ -77,6 +77,7 @@ internal sealed record MemberLost(int Epoch, int Member) : INegotiationMessage, 
 /// Allocation by consensus: the dispatcher starts a consensus for each wave of tasks, and awards what the agents claim.
 /// A wave takes open tasks in the order of <see cref="TaskOrder"/>, none of which depends on another of the wave. If
 /// message loss leads to conflicting claims, the higher bid wins. Changes during a consensus are left to the next one.
+/// Tasks that are more urgent than awarded ones form a wave of their own, and overtake them (<see cref="Overtaking"/>).
 /// </summary>
 internal sealed class ConsensusInitiator(CrewState crew, ContractNetInitiator contractNet)
     : AllocationInitiator(crew, contractNet)
@@ -126,7 +127,7 @@ internal sealed class ConsensusInitiator(CrewState crew, ContractNetInitiator co
     private Decision[] Open(AgentContext context)
     {
         var snapshot = CrewSnapshot.Of(Crew, context.Now, replan: false);
-        int[] wave = Wave(snapshot);
+        int[] wave = Wave(snapshot, context.Now);
         if (wave.Length == 0 || snapshot.Agents.Count == 0)
         {
             return [.. PutOff(wave.Select(t => snapshot.Tasks[t]), ReasonCode.NobodyUp)];
@@ -149,7 +150,7 @@ internal sealed class ConsensusInitiator(CrewState crew, ContractNetInitiator co
     }
 
     /// <summary>The tasks of the next wave, as indices in the problem, ascending.</summary>
-    private int[] Wave(CrewSnapshot snapshot)
+    private int[] Wave(CrewSnapshot snapshot, SimTime now)
     {
         var wave = new SortedSet<int>();
         foreach (int task in TaskOrder.Of(snapshot.Problem)
@@ -162,7 +163,14 @@ internal sealed class ConsensusInitiator(CrewState crew, ContractNetInitiator co
             }
         }
 
-        return [.. wave];
+        if (Overtaking.FirstRelease(Crew, now, wave.Select(t => snapshot.Tasks[t])) is null)
+        {
+            return [.. wave];
+        }
+
+        int PriorityOf(int task) => Crew.Tasks.Objective.PriorityOf(snapshot.Tasks[task]);
+        int highest = wave.Max(PriorityOf);
+        return [.. wave.Where(task => PriorityOf(task) == highest)];
     }
 
     private Decision[] CloseIfComplete(AgentContext context) => _claims.TryEnd() ? Close(context) : [];
@@ -182,14 +190,21 @@ internal sealed class ConsensusInitiator(CrewState crew, ContractNetInitiator co
             call.Epoch, call.Members.Count, missing, call.Tasks.Count, winners.Count,
             claims.Select(c => c.Rounds).DefaultIfEmpty(0).Max(),
             Math.Min(call.Tasks.Count, bundles) * call.Diameter, conflicts, claims.Sum(c => c.RisingGains)));
-        IEnumerable<Decision> awards = winners
-            .Where(w => Crew[w.Key].Phase == TaskPhase.Open && Crew.IsUp(w.Value.Agent))
-            .Select(w => AwardOf(w.Key, w.Value.Agent, w.Value.Claim.Start, w.Value.Claim.End))
-            .OrderBy(a => a.Order).ThenBy(a => a.Task.Number);
+        PlannedAward[] awards =
+        [
+            .. winners.Where(w => Crew[w.Key].Phase == TaskPhase.Open && Crew.IsUp(w.Value.Agent))
+                .Select(w => AwardOf(w.Key, w.Value.Agent, w.Value.Claim.Start, w.Value.Claim.End))
+                .OrderBy(a => a.Order).ThenBy(a => a.Task.Number),
+        ];
         IEnumerable<Decision> unclaimed = missing == 0 || winners.Count == 0
             ? PutOff(call.Tasks.Select(t => t.Task).Where(t => !winners.ContainsKey(t)), ReasonCode.NotClaimed)
             : [];
-        Decision[] decisions = [.. awards, .. unclaimed];
+
+        // Agents have bid ahead of only those tasks that all on offer overtake.
+        int lowest = call.Tasks.Min(t => Crew.Tasks.Objective.PriorityOf(t.Task));
+        IEnumerable<Decision> overtaken = Overtaking.MakeWay(Crew, context.Now, awards)
+            .Where(moved => Crew.Tasks.Objective.PriorityOf(moved.Task.Number) < lowest);
+        Decision[] decisions = [.. awards, .. overtaken, .. unclaimed];
         return decisions.Length > 0 ? decisions : Open(context);
     }
 }

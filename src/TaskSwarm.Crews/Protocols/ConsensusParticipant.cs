@@ -57,7 +57,7 @@ internal sealed class ConsensusParticipant(WorkerAgent worker) : AllocationParti
     private void Begin(AgentContext context, ConsensusCall call)
     {
         _call = call;
-        _state = BidderState.Of(Worker, context, call.From, call.Tasks, []);
+        _state = BidderState.Of(Worker, context, call.From, call.Tasks, []).AheadOfLessUrgent(Worker, context);
         _bundle = Plan.Strategies.CreateConsensus(Plan.Strategy.Name, AgentOf(Index), BundleLimit(call));
         for (int at = 0; at < call.Tasks.Count; at++)
         {

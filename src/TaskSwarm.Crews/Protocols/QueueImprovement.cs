@@ -38,7 +38,7 @@ internal sealed class QueueImprovement(CrewPlan plan, QueueBoard board, RandomSt
             }
         }
 
-        // The search forms no coalitions.
+        // The search changes one team at a time, while the central form composes them all for each order.
         if (!searches || isThorough || Problem.Tasks.Any(static task => task.IsCoalition))
         {
             long share = searches ? Math.Min(tries * 2 / 5, QueueSearch.PlansFor(Problem) * Pairs / 4) : tries;

@@ -2,8 +2,9 @@ namespace TaskSwarm.Crews.Protocols;
 
 /// <summary>
 /// Improves the queues of a re-auction by the contract types of Sandholm (AAAI Spring Symposium 1998): tasks and runs
-/// of tasks move, are swapped or reversed, and two agents exchange the rest of their queues. Slightly worse plans are
-/// accepted at first (threshold accepting; Dueck and Scheuer, J. Comput. Phys. 90(1), 1990).
+/// of tasks move, are swapped or reversed, and two agents exchange the rest of their queues. Coalitions also change
+/// their members (<see cref="TeamMoves"/>). Slightly worse plans are accepted at first (threshold accepting; Dueck and
+/// Scheuer, J. Comput. Phys. 90(1), 1990).
 /// </summary>
 internal sealed class QueueSearch(QueueBoard board, RandomStream random)
 {
@@ -16,6 +17,10 @@ internal sealed class QueueSearch(QueueBoard board, RandomStream random)
 
     private const int LongestRun = 3;
 
+    /// <summary>How many searches a plan with coalitions gets. Teams tie queues together, so that few single moves
+    /// improve a plan, and one search often ends far from the best.</summary>
+    private const int SearchesWithTeams = 20;
+
     private readonly AllocationProblem _problem = board.Problem;
     private readonly int _count = board.Problem.Tasks.Count;
     private readonly bool _travels = board.Problem.HasTravel;
@@ -24,6 +29,9 @@ internal sealed class QueueSearch(QueueBoard board, RandomStream random)
     private readonly int[]?[] _able = new int[board.Problem.Tasks.Count][];
     private readonly int[] _marks = new int[board.Problem.Tasks.Count];
     private readonly int[] _moved = new int[board.Problem.Tasks.Count];
+    private readonly TeamMoves? _teams =
+        board.Problem.Tasks.Any(static task => task.IsCoalition) ? new TeamMoves(board.Problem, random) : null;
+
     private int _mark;
 
     /// <summary>How many plans are worth trying: a few times the number of single moves.</summary>
@@ -32,6 +40,37 @@ internal sealed class QueueSearch(QueueBoard board, RandomStream random)
 
     /// <summary>The best plan that is found from another, with about so many placements tried at most.</summary>
     public (QueuePlan Plan, double Price) Improve(QueuePlan start, long tries)
+    {
+        long until = board.Tried + tries;
+        (QueuePlan Plan, double Price) best = Search(start, tries);
+        for (int search = 1; _teams is not null && search < SearchesWithTeams && board.Tried < until; search++)
+        {
+            QueuePlan shaken = Shake(best.Plan, best.Price);
+            (QueuePlan Plan, double Price) found = Search(shaken, until - board.Tried);
+            best = found.Price < best.Price ? found : best;
+        }
+
+        return best;
+    }
+
+    /// <summary>Makes random moves whatever they cost, but drops no task, so that the next search starts elsewhere
+    /// (iterated local search).</summary>
+    private QueuePlan Shake(QueuePlan plan, double price)
+    {
+        QueuePlan shaken = plan;
+        for (int move = 0; move < 2 * _count; move++)
+        {
+            QueuePlan trial = shaken.Copy();
+            if (Change(trial) is not null && board.Price(trial) - price < _problem.Objective.Unplaced / 2)
+            {
+                shaken = trial;
+            }
+        }
+
+        return shaken;
+    }
+
+    private (QueuePlan Plan, double Price) Search(QueuePlan start, long tries)
     {
         (QueuePlan best, QueuePlan current, QueuePlan trial) = (start.Copy(), start.Copy(), start.Copy());
         (long from, long plans) = (board.Tried, PlansFor(_problem));
@@ -81,13 +120,18 @@ internal sealed class QueueSearch(QueueBoard board, RandomStream random)
     }
 
     /// <summary>Changes a plan at random.</summary>
-    /// <returns>The agents whose queues have changed; null if none has.</returns>
+    /// <returns>The agents whose queues have changed, -1 for any; null if none has.</returns>
     private (int, int)? Change(QueuePlan plan)
     {
         int at = random.NextInt(_count), near = 2 * (_problem.Agents.Count + 1);
         int to = random.NextInt(3) == 0
             ? random.NextInt(_count)
             : Math.Clamp(at + random.NextInt((2 * near) + 1) - near, 0, _count - 1);
+        if (_teams is not null && _problem.Tasks[plan.Order[at]].IsCoalition && random.NextInt(2) == 0)
+        {
+            return ChangeTeams(_teams, plan, at, to) ? (-1, -1) : null;
+        }
+
         return random.NextInt(10) switch
         {
             < 2 when _travels => MoveBehindNeighbour(plan, at),
@@ -96,6 +140,25 @@ internal sealed class QueueSearch(QueueBoard board, RandomStream random)
             < 9 => Swap(plan, at, to),
             _ => ExchangeRest(plan, at, AnyFor(plan.Order[at])),
         };
+    }
+
+    /// <summary>Changes the team of a task, in its position or in another, or the teams of all that follow.</summary>
+    private bool ChangeTeams(TeamMoves teams, QueuePlan plan, int at, int to)
+    {
+        int choice = random.NextInt(3);
+        if (choice == 0)
+        {
+            return teams.ExchangeRest(plan, at);
+        }
+
+        bool hasChanged = teams.Recruit(plan, plan.Order[at]);
+        if (choice == 1 || at == to)
+        {
+            return hasChanged;
+        }
+
+        Shift(plan.Order, at, to);
+        return true;
     }
 
     /// <summary>Moves a task to a position and an agent, now and then with the next ones of its queue.</summary>

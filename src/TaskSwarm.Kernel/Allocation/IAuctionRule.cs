@@ -22,15 +22,15 @@ public interface IAuctionRule
 
 /// <summary>An all-or-nothing bid for a bundle of tasks.</summary>
 /// <param name="Bidder">The bidding agent.</param>
-/// <param name="Tasks">The tasks, ascending by number.</param>
+/// <param name="Tasks">The tasks, in the order in which the bidder would do them.</param>
 /// <param name="Cost">Marginal cost of the bundle for the bidder; lower is better.</param>
 public sealed record BundleBid(AgentId Bidder, IReadOnlyList<TaskId> Tasks, double Cost);
 
 /// <summary>
 /// One agent's bids in a multi-task auction: the marginal costs (<see cref="PlacementBid"/>) of all open tasks, kept
-/// sorted, and bundles of the cheapest ones. A bundle is priced by adding its tasks to the schedule in ascending order;
-/// bundles are ranked by mean cost per task. Bundles that cost at least as much as leaving their tasks undone are not
-/// bid for.
+/// sorted, and bundles of the cheapest ones. A bundle is priced by adding its tasks to the schedule: the cheapest first
+/// if agents travel, otherwise in ascending order. Bundles are ranked by mean cost per task. Bundles that cost at least
+/// as much as leaving their tasks undone are not bid for.
 /// </summary>
 /// <param name="problem">The problem.</param>
 /// <param name="schedule">The agent's schedule, updated by its owner.</param>
@@ -46,6 +46,7 @@ public sealed class BundleBidder(
     private readonly Func<int, long> _ready = ready;
     private readonly AgentSchedule _schedule = schedule;
     private readonly AgentSchedule _trial = trial;
+    private readonly bool _travels = problem.HasTravel;
     private readonly double[] _cost = new double[problem.Tasks.Count];
     private readonly SortedSet<(double Cost, int Task)> _singles = [];
 
@@ -86,7 +87,8 @@ public sealed class BundleBidder(
             return [.. _singles.Take(count).Select(s => new BundleBid(bidder, [new TaskId(s.Task)], s.Cost))];
         }
 
-        int[] pool = [.. _singles.Take(Pool).Select(s => s.Task).Order()];
+        IEnumerable<int> cheapest = _singles.Take(Pool).Select(s => s.Task);
+        int[] pool = [.. _travels ? cheapest : cheapest.Order()];
         var bids = new List<(double Mean, int[] Tasks, double Cost)>();
         for (int set = 1; set < 1 << pool.Length; set++)
         {

@@ -77,4 +77,8 @@ public sealed class PairTable
 
         return new PairTable(values, tasks, 1);
     }
+
+    /// <summary>A view with other indices: each array has the present index for each new one.</summary>
+    internal PairTable InOrder(int[] agents, int[] tasks) =>
+        new([], 0, 0, (agent, task) => this[agents[agent], tasks[task]]);
 }

@@ -6,7 +6,7 @@ namespace TaskSwarm.Kernel.Allocation;
 /// tasks already in the path. If value counts, the score is the value at the start minus the cost; if only cost counts,
 /// a constant minus the cost; otherwise the urgency (an integer, see <see cref="TaskOrder"/>) plus 1 / (1 + bid), with
 /// the bid of <see cref="PlacementBid"/> in mean durations: the most urgent task goes to the agent that finishes it
-/// first.
+/// first, and of equally urgent tasks an agent takes the one that it finishes first.
 /// </summary>
 /// <param name="basis">The parameters shared by all agents.</param>
 /// <param name="agent">The agent, with slots busy as in <see cref="AllocationAgent.FreeFrom"/>.</param>
@@ -14,6 +14,10 @@ namespace TaskSwarm.Kernel.Allocation;
 /// <see cref="Timetable.Impossible"/>.</param>
 public sealed class PathScore(PathScoreBasis basis, int agent, Func<int, long> ready)
 {
+    /// <summary>What each of its skills adds to an agent's bids, in mean durations. Of equal bidders the specialist
+    /// wins, not the first in the file, and the other stays free for tasks that need it.</summary>
+    private const double SkillPremium = 1e-9;
+
     private readonly PathScoreBasis _basis = basis;
     private readonly AllocationProblem _problem = basis.Problem;
     private readonly Func<int, long> _ready = ready;
@@ -79,7 +83,8 @@ public sealed class PathScore(PathScoreBasis basis, int agent, Func<int, long> r
         }
 
         double bid = PlacementBid.Of(_problem, task, _agent, start, _schedule.Load) - Math.Min(0, _basis.LeastCost);
-        return _basis.Urgency[task] + (1 / (1 + Math.Max(0, bid / _basis.Scale)));
+        double versatility = SkillPremium * ulong.PopCount(_problem.Agents[_agent].Skills);
+        return _basis.Urgency[task] + (1 / (1 + Math.Max(0, bid / _basis.Scale) + versatility));
     }
 
     private long StartAt(int position, int task, long ready)
@@ -137,7 +142,8 @@ public sealed class PathScoreBasis
     /// unassigned task, or, where that is more than a thousand times any cost, the highest cost plus 1.</summary>
     public double CostCeiling { get; }
 
-    /// <summary>Urgency of each task; the highest number goes first; see <see cref="TaskOrder"/>.</summary>
+    /// <summary>Urgency of each task; the highest number goes first; see <see cref="TaskOrder"/>. Equally urgent tasks
+    /// have the same number.</summary>
     public IReadOnlyList<int> Urgency { get; }
 
     /// <summary>The lowest weighted cost of any assignment.</summary>
@@ -151,13 +157,9 @@ public sealed class PathScoreBasis
     /// <summary>Computes the parameters.</summary>
     public static PathScoreBasis Of(AllocationProblem problem)
     {
-        int[] urgency = new int[problem.Tasks.Count];
-        IReadOnlyList<int> order = TaskOrder.Of(problem);
-        for (int at = 0; at < order.Count; at++)
-        {
-            urgency[order[at]] = order.Count - at;
-        }
-
+        // Taking the longer of two tasks first gains less than their difference, which must be worth a trip.
+        bool keepsDueTimes = problem.Objective.Tardiness > 0;
+        int[] urgency = TaskOrder.UrgenciesOf(problem, keepsDueTimes ? 0 : MeanTravelMicros(problem));
         (double least, double most, double sum, long count) = (0, 0, 0, 0);
         for (int t = 0; t < problem.Tasks.Count; t++)
         {
@@ -183,4 +185,29 @@ public sealed class PathScoreBasis
     public static PathScoreBasis Told(
         AllocationProblem problem, IReadOnlyList<int> urgency, double leastCost, double costCeiling, double scale) =>
         new PathScoreBasis(problem, urgency, leastCost, costCeiling, scale);
+
+    /// <summary>The mean time in which an agent reaches a task that it can do.</summary>
+    private static double MeanTravelMicros(AllocationProblem problem)
+    {
+        if (!problem.HasTravel)
+        {
+            return 0;
+        }
+
+        double sum = 0;
+        long count = 0;
+        for (int task = 0; task < problem.Tasks.Count; task++)
+        {
+            for (int agent = 0; agent < problem.Agents.Count; agent++)
+            {
+                if (problem.CanDo(agent, task))
+                {
+                    sum += problem.TravelMicros(agent, -1, task);
+                    count++;
+                }
+            }
+        }
+
+        return sum / Math.Max(1, count);
+    }
 }

@@ -19,6 +19,14 @@ public sealed record Strategy(string Name, StrategyFamily Family, string Descrip
     /// <summary>Whether an idle agent triggers planning.</summary>
     public bool WatchesIdle { get; init; }
 
+    /// <summary>Whether a task that is more urgent than awarded ones triggers their replanning, although
+    /// <see cref="Replans"/> is false.</summary>
+    internal bool ReplansForUrgent { get; init; }
+
+    /// <summary>Whether a crew presents a problem in its <see cref="NeutralOrder"/>, since the plan would otherwise
+    /// depend on the order of the file.</summary>
+    internal Predicate<AllocationProblem> NeedsNeutralOrder { get; init; } = static _ => false;
+
     /// <summary>Makes the centralised form, which every strategy has, except that of a
     /// <see cref="ControlMethod"/>.</summary>
     public required Func<StrategyOptions, IAllocator> Allocator { get; init; }

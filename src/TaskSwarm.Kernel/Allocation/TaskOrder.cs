@@ -1,24 +1,47 @@
 namespace TaskSwarm.Kernel.Allocation;
 
 /// <summary>
-/// Priority order for strategies that allocate one task after another: predecessors first; then higher priority; then
-/// by objective. Tardiness: least slack first (latest start that keeps all successors in time). Makespan, and all
-/// problems with precedence: highest upward rank first, the longest path to the end with mean durations and transfers
-/// (Topcuoglu, Hariri and Wu, IEEE TPDS 13(3), 2002). Response: shortest first.
+/// Priority order for strategies that allocate one task after another: predecessors first; then higher priority, which
+/// a task inherits from those that wait for it; then by objective. Tardiness: least slack first (latest start that
+/// keeps all successors in time). Makespan, and all problems with precedence: highest upward rank first, the longest
+/// path to the end with mean durations and transfers (Topcuoglu, Hariri and Wu, IEEE TPDS 13(3), 2002). Response:
+/// shortest first.
 /// </summary>
 public static class TaskOrder
 {
     /// <summary>Every task once, as indices into <see cref="AllocationProblem.Tasks"/>.</summary>
-    public static IReadOnlyList<int> Of(AllocationProblem problem)
+    public static IReadOnlyList<int> Of(AllocationProblem problem) => Sort(problem).Order;
+
+    /// <summary>A number from 1 for each task; the highest comes first. Tasks of one priority share a number if their
+    /// keys differ by no more than a tolerance in microseconds, so that no index decides between them.</summary>
+    internal static int[] UrgenciesOf(AllocationProblem problem, double tolerance)
     {
-        int count = problem.Tasks.Count;
-        double[] mean = [.. Enumerable.Range(0, count).Select(t => MeanDuration(problem, t))];
+        (List<int> order, int[] priorities, double[] keys) = Sort(problem);
+        int[] urgencies = new int[order.Count];
+        int first = 0;
+        for (int at = 0; at < order.Count; at++)
+        {
+            int task = order[at];
+            int leader = order[first];
+
+            // Keys are infinite where nothing is due.
+            bool isClose = keys[task] == keys[leader] || Math.Abs(keys[task] - keys[leader]) <= tolerance;
+            if (!isClose || priorities[task] != priorities[leader])
+            {
+                first = at;
+            }
+
+            urgencies[task] = order.Count - first;
+        }
+
+        return urgencies;
+    }
+
+    /// <summary>What orders tasks of one priority, lowest first, given their mean durations in microseconds.</summary>
+    internal static double[] KeysOf(AllocationProblem problem, double[] mean)
+    {
         ILookup<int, int> consumers = Successors(problem.Tasks.Select(task => task.Inputs));
-        List<int> forwards = TopologicalOrder.Of(count, t => consumers[t]);
-        double[] key = forwards.Count == count
-            ? Keys(problem, mean, consumers, Enumerable.Reverse(forwards))
-            : throw new ArgumentException("The inputs of the tasks form a cycle.", nameof(problem));
-        return TopologicalOrder.Of(count, t => consumers[t], t => (-problem.Tasks[t].Priority, key[t]));
+        return Keys(problem, mean, consumers, Backwards(problem, consumers));
     }
 
     internal static ILookup<int, int> Successors(IEnumerable<IReadOnlyList<TaskInput>> inputs) =>
@@ -37,6 +60,34 @@ public static class TaskOrder
         }
 
         return able == 0 ? 0 : sum / able;
+    }
+
+    private static (List<int> Order, int[] Priorities, double[] Keys) Sort(AllocationProblem problem)
+    {
+        int count = problem.Tasks.Count;
+        double[] mean = [.. Enumerable.Range(0, count).Select(t => MeanDuration(problem, t))];
+        ILookup<int, int> consumers = Successors(problem.Tasks.Select(task => task.Inputs));
+        List<int> backwards = Backwards(problem, consumers);
+        double[] keys = Keys(problem, mean, consumers, backwards);
+        int[] priorities = new int[count];
+        foreach (int task in backwards)
+        {
+            priorities[task] = consumers[task].Select(t => priorities[t]).Append(problem.Tasks[task].Priority).Max();
+        }
+
+        return (TopologicalOrder.Of(count, t => consumers[t], t => (-priorities[t], keys[t])), priorities, keys);
+    }
+
+    private static List<int> Backwards(AllocationProblem problem, ILookup<int, int> consumers)
+    {
+        List<int> order = TopologicalOrder.Of(problem.Tasks.Count, t => consumers[t]);
+        if (order.Count < problem.Tasks.Count)
+        {
+            throw new ArgumentException("The inputs of the tasks form a cycle.", nameof(problem));
+        }
+
+        order.Reverse();
+        return order;
     }
 
     private static double[] Keys(

@@ -198,6 +198,13 @@ internal static class SomeCrews
     public static bool IsIndex(FieldInfo field) =>
         ObjectLayout.IsTransient(field) && field.Name is "_index" or "_onMoved" or "_order";
 
+    /// <summary>Leaves out the exact solution that small runs are compared with, which takes longer than they do.
+    /// </summary>
+    public static Simulation WithoutOptimum(Simulation simulation) => simulation with
+    {
+        CreateReaders = () => [.. simulation.CreateReaders().Where(reader => reader is not OptimumReader)],
+    };
+
     public static CrewLog LogOf(RunResult result) => result.Readers.OfType<CrewLog>().Single();
 
     public static CrewPlan PlanOf(string strategy, AllocationProblem whole) => new()

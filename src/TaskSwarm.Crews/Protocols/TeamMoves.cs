@@ -1,0 +1,110 @@
+namespace TaskSwarm.Crews.Protocols;
+
+/// <summary>The moves of a <see cref="QueueSearch"/> that change the members of coalitions. Every team that they form
+/// has all skills of its task, and no member that it could do without.</summary>
+internal sealed class TeamMoves(AllocationProblem problem, RandomStream random)
+{
+    private readonly int[]?[] _able = new int[problem.Tasks.Count][];
+
+    /// <summary>Lets a random agent join the team of a task, in place of those whom it makes redundant.</summary>
+    /// <returns>Whether the team has changed.</returns>
+    public bool Recruit(QueuePlan plan, int task)
+    {
+        int[] able = AbleFor(task);
+        if (able.Length == 0)
+        {
+            return false;
+        }
+
+        int newcomer = able[random.NextInt(able.Length)];
+        IReadOnlyList<int> present = plan.Teams[task];
+        if (present.Contains(newcomer))
+        {
+            return false;
+        }
+
+        // One member leaves even if it takes several others to replace it.
+        int leaver = present.Count > 0 ? present[random.NextInt(present.Count)] : -1;
+        int first = random.NextInt(able.Length);
+        IEnumerable<int> others = able.Skip(first).Concat(able.Take(first));
+        IEnumerable<int> candidates = present.Concat(others).Where(agent => agent != leaver);
+        return Form(plan, task, candidates.Prepend(newcomer).Append(leaver).Where(agent => agent >= 0));
+    }
+
+    /// <summary>Lets two agents trade places in all teams from a position of the order on, where skills allow.
+    /// </summary>
+    /// <returns>Whether a team has changed.</returns>
+    public bool ExchangeRest(QueuePlan plan, int at)
+    {
+        IReadOnlyList<int> team = plan.Teams[plan.Order[at]];
+        if (team.Count == 0)
+        {
+            return false;
+        }
+
+        int one = team[random.NextInt(team.Count)];
+        int other = random.NextInt(problem.Agents.Count);
+        bool hasChanged = false;
+        foreach (int task in plan.Order.AsSpan(at))
+        {
+            IReadOnlyList<int> members = plan.Teams[task];
+            bool hasOne = members.Contains(one);
+            int leaver = hasOne ? one : other;
+            int newcomer = hasOne ? other : one;
+            if (hasOne != members.Contains(other) && problem.CanDo(newcomer, task))
+            {
+                hasChanged |= Form(plan, task, members.Where(agent => agent != leaver).Prepend(newcomer));
+            }
+        }
+
+        return hasChanged;
+    }
+
+    /// <summary>Gives a task to the first candidates that have its skills together, if there are such.</summary>
+    private bool Form(QueuePlan plan, int task, IEnumerable<int> candidates)
+    {
+        ulong needed = problem.Tasks[task].Skills;
+        ulong missing = needed;
+        var members = new List<int>();
+        foreach (int agent in candidates)
+        {
+            if (members.Count == 0 || (missing & problem.Agents[agent].Skills) != 0)
+            {
+                members.Add(agent);
+                missing &= ~problem.Agents[agent].Skills;
+            }
+
+            if (missing == 0)
+            {
+                DropRedundant(members, needed);
+                members.Sort();
+                plan.Teams[task] = members;
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    private void DropRedundant(List<int> members, ulong needed)
+    {
+        for (int at = members.Count - 1; at >= 0 && members.Count > 1; at--)
+        {
+            ulong rest = 0;
+            foreach (int member in members)
+            {
+                rest |= member == members[at] ? 0 : problem.Agents[member].Skills;
+            }
+
+            if ((rest & needed) == needed)
+            {
+                members.RemoveAt(at);
+            }
+        }
+    }
+
+    private int[] AbleFor(int task) => _able[task] ??= FindAble(task);
+
+    private int[] FindAble(int task) =>
+        [.. Enumerable.Range(0, problem.Agents.Count).Where(agent => problem.CanDo(agent, task))];
+}
