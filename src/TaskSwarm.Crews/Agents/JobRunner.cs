@@ -174,6 +174,12 @@ internal sealed class JobRunner(
             return false;
         }
 
+        if (job.IsTeamwork && context.Now < teamwork.PromisesFrom)
+        {
+            alarms.WakeAt(context, teamwork.PromisesFrom);
+            return false;
+        }
+
         if (job.IsTeamwork)
         {
             return teamwork.Promise(context, job, EarliestStart(context, job, there, inputs));

@@ -50,6 +50,21 @@ internal sealed class Teamwork(
         }
     }
 
+    /// <summary>When the first promise may be made. A team that has fixed its start keeps its task, so it waits for
+    /// the re-auction, which takes at most nine tenths of the planning. The rest is for agreeing on the start.
+    /// </summary>
+    public SimTime PromisesFrom
+    {
+        get
+        {
+            CrewPlan plan = member.Plan;
+            long notice = Math.Max(plan.Opening.Micros / 20, 4 * plan.Arrival.Micros);
+            return plan is { ImprovesQueues: true, HasPeers: false }
+                ? new SimTime(Math.Max(0, plan.Opening.Micros - notice))
+                : SimTime.Zero;
+        }
+    }
+
     /// <summary>Promises to be available from a given time.</summary>
     /// <returns>Whether all members have promised, so that the start is fixed or missed.</returns>
     public bool Promise(AgentContext context, Job job, SimTime ready)
