@@ -8,8 +8,8 @@ namespace TaskSwarm.Benchmarks;
 /// <summary>
 /// Solution quality: runs every Li and Lim instance of a folder and compares the driven routes with the best known
 /// plans. <c>--set DIR</c> (with <c>best_known.csv</c> and <c>instances/</c>), <c>--plain</c> for the contract net
-/// without re-auction, <c>--strategy NAME</c>, <c>--seed N</c>, <c>--only PREFIX</c>, <c>--instances A,B</c>,
-/// <c>--plans DIR</c> for plans in the public checker's format.
+/// without re-auction, <c>--rounds N</c> for bids only, <c>--strategy NAME</c>, <c>--seed N</c>, <c>--only PREFIX</c>,
+/// <c>--instances A,B</c>, <c>--plans DIR</c> for plans in the public checker's format.
 /// </summary>
 public static class LiLimWorkload
 {
@@ -46,7 +46,7 @@ public static class LiLimWorkload
         }
 
         (double vehicleGap, double distanceGap) = (gaps.Average(g => g.Vehicles), gaps.Average(g => g.Distance));
-        string strategy = Option(args, "--strategy") ?? (args.Contains("--plain") ? "without re-auction" : "default");
+        string strategy = StrategyOf(args);
         Console.WriteLine("| strategy | instances | extra vehicles | distance | worst distance |");
         Console.WriteLine("|---|---:|---:|---:|---:|");
         Console.WriteLine(string.Create(
@@ -55,6 +55,21 @@ public static class LiLimWorkload
             + $"| {gaps.Max(g => g.Distance):+0.0;-0.0} % |"));
         Print($"{(isComplete ? "every request was served in time" : "NOT every request was served in time")}");
         return isComplete ? 0 : 1;
+    }
+
+    private static string StrategyOf(string[] args)
+    {
+        if (Option(args, "--strategy") is { } strategy)
+        {
+            return strategy;
+        }
+
+        if (args.Contains("--plain"))
+        {
+            return "without re-auction";
+        }
+
+        return Option(args, "--rounds") is null ? "default" : "bids only";
     }
 
     private static Simulation Load(string path, string[] args)
@@ -71,7 +86,8 @@ public static class LiLimWorkload
             ? scenario.Replace("reauction: {", "reauction: { enabled: false,", StringComparison.Ordinal)
             : scenario;
         scenario = scenario.Replace("seed: 1\n", $"seed: {Option(args, "--seed") ?? "1"}\n", StringComparison.Ordinal);
-        ScenarioResult loaded = Shipped.Loader.LoadText(path, scenario, new ScenarioOverrides());
+        string[] changes = Option(args, "--rounds") is { } rounds ? [$"reauction.rounds={rounds}"] : [];
+        ScenarioResult loaded = Shipped.Loader.LoadText(path, scenario, new ScenarioOverrides { Set = changes });
         return loaded.Simulation ?? throw new InvalidDataException(loaded.Problems[0].ToString());
     }
 

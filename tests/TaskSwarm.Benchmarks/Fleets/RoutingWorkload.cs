@@ -13,7 +13,14 @@ internal sealed class RoutingWorkload(Func<string, string?> option, string bench
     private const string Vehicles = "scenarios/logistics/tables/vehicles.csv";
     private const string LargeDay = "city-1-5000";
 
+    /// <summary>The parts whose costs are compared with those of another solver.</summary>
+    private static readonly string[] ComparedParts = ["x", "days", "central", "mixed", "trips"];
+
     private int Most => (int)Table.Number(option("--most") ?? "1000");
+
+    /// <summary>With <c>--rounds</c>, the options by which vehicles only bid, and disclose no route; else null.
+    /// </summary>
+    private string[]? BidsOnly => option("--rounds") is { } rounds ? ["--set", $"reauction.rounds={rounds}"] : null;
 
     private OrderedDictionary<string, Func<Row>> Parts => new()
     {
@@ -64,6 +71,12 @@ internal sealed class RoutingWorkload(Func<string, string?> option, string bench
             return 2;
         }
 
+        if (BidsOnly is not null && chosen.Except(ComparedParts).Any())
+        {
+            Console.Error.WriteLine($"--rounds needs --only with some of {string.Join(", ", ComparedParts)}.");
+            return 2;
+        }
+
         Row[] rows = [.. chosen.Select(part => Parts[part]())];
         Console.WriteLine("| problems | result | seconds | MB | goal |\n|---|---|---:|---:|---|");
         Array.ForEach(rows, Console.WriteLine);
@@ -82,14 +95,16 @@ internal sealed class RoutingWorkload(Func<string, string?> option, string bench
             MeasuredPlan peer = option("--vroom") is { } vroom ? bench.SolveBy(vroom, problem) : new MeasuredPlan(
                 Table.Number(row["processor_seconds"]), 0, Table.Number(row["cost"]),
                 (int)Table.Number(row["unserved"]));
-            pairs.Add((bench.Solve(problem), peer));
+            pairs.Add((bench.Solve(problem, BidsOnly ?? []), peer));
             Console.WriteLine(Invariant($"  VROOM: cost {peer.Cost}, {peer.Unserved} unserved, {peer.Seconds:0.0} s"));
         }
 
         double[] gaps = [.. pairs.Select(pair => (pair.Ours.Cost / pair.Peer.Cost) - 1)];
         double seconds = pairs.Average(pair => pair.Peer.Seconds);
+        string method = BidsOnly is null ? "" : ", bids only";
         return new Row(
-            Invariant($"{gaps.Length} {title}"), Invariant($"{Gaps(gaps)} to VROOM, which takes {seconds:0.0} s"),
+            Invariant($"{gaps.Length} {title}{method}"),
+            Invariant($"{Gaps(gaps)} to VROOM, which takes {seconds:0.0} s"),
             [.. pairs.Select(pair => pair.Ours)],
             gaps.Average() < 0 && gaps.Max() <= 0.02 && pairs.Average(pair => pair.Ours.Seconds) <= seconds
             && pairs.All(pair => pair.Ours.Unserved <= pair.Peer.Unserved));
@@ -97,18 +112,21 @@ internal sealed class RoutingWorkload(Func<string, string?> option, string bench
 
     private Row BesideBest(string title, string variant, double goal)
     {
-        (List<MeasuredPlan> plans, List<double> gaps) = ([], []);
+        List<MeasuredPlan> plans = [];
+        List<double> gaps = [];
+        string[] options = BidsOnly ?? ["--strategy", "large-neighbourhood-search"];
+        string method = BidsOnly is null ? "central search" : "bids only";
         foreach (IReadOnlyDictionary<string, string> row in Table.Read(Path.Combine(benchmarks, Name), "best_known.csv")
             .Where(row => row["variant"] == variant)
             .Where(row => new VrplibInstance(bench.Instance(row["instance"])).Customers <= 500).Take(Most))
         {
-            plans.Add(bench.Solve(bench.Instance(row["instance"]), "--strategy", "large-neighbourhood-search"));
+            plans.Add(bench.Solve(bench.Instance(row["instance"]), options));
             gaps.Add((plans[^1].Cost / Table.Number(row["best_known"])) - 1);
             Console.WriteLine(Invariant($"  {gaps[^1]:+0.00%;-0.00%} to the best known"));
         }
 
         return new Row(
-            Invariant($"{gaps.Count} {title}, central search"), $"{Gaps([.. gaps])} to the best known", [.. plans],
+            Invariant($"{gaps.Count} {title}, {method}"), $"{Gaps([.. gaps])} to the best known", [.. plans],
             gaps.Max() <= goal && plans.All(plan => plan.Seconds <= 120));
     }
 
