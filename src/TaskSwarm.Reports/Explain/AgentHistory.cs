@@ -46,11 +46,14 @@ internal sealed class AgentHistory(RunFacts facts, RunTimes times, AgentId agent
         double span = Math.Max(1, facts.SimulatedTime.Micros);
         double busy = (times.BusyOrDown(agent) - down).Micros / span;
         double idle = Math.Max(0, 1 - busy - (down.Micros / span));
-        int done = _tasks.Values.Count(t => t.End is TaskCompleted completed && completed.By == agent);
+        int counted = _tasks.Values.Count(IsCountedFor);
+        int unheard = _tasks.Values.Count(task => !IsCountedFor(task) && task.Awards.Exists(IsDoneUnheard));
+        string unknown = unheard == 0 ? "" : $" ({Readable.Of(unheard, "report")} never arrived)";
         Sentence text =
             $"{facts.NameOf(agent)} was asked about {Readable.Of(parts.Count(p => p.IsAsked), "task")}, bid for "
-            + $"{parts.Count(p => p.HasBid):N0}, won {parts.Count(p => p.HasWon):N0} and did {done:N0}; it worked "
-            + $"{busy:P0} of the time and was idle {idle:P0}{If(down.Micros > 0, $", down {down.Micros / span:P0}")}";
+            + $"{parts.Count(p => p.HasBid):N0}, won {parts.Count(p => p.HasWon):N0} and did "
+            + $"{counted + unheard:N0}{unknown}; it worked {busy:P0} of the time and was idle "
+            + $"{idle:P0}{If(down.Micros > 0, $", down {down.Micros / span:P0}")}";
         KeyValuePair<Cause, int>[] lost =
         [
             .. parts.Select(p => p.Lost).Where(c => c != Cause.None).CountBy(c => c)
@@ -61,6 +64,11 @@ internal sealed class AgentHistory(RunFacts facts, RunTimes times, AgentId agent
             ExplanationOutcome.Agent, lost.FirstOrDefault().Key,
             why.Length > 0 ? (Sentence)$"{text}. What it did not get: {why}." : $"{text}.");
     }
+
+    private bool IsCountedFor(TaskLife task) => task.End is TaskCompleted completed && completed.By == agent;
+
+    /// <summary>Whether the agent did the work of an award, but its report was lost.</summary>
+    private bool IsDoneUnheard(AwardRecord award) => award.Winner == agent && award.Report.IsLost;
 
     /// <summary>Merges consecutive refusals for the same reason into one entry.</summary>
     private static List<HistoryEntry> Shorten(IReadOnlyList<HistoryEntry> entries)
@@ -189,6 +197,10 @@ internal sealed class AgentHistory(RunFacts facts, RunTimes times, AgentId agent
         {
             string late = history.Late.Micros > 0 ? $", {history.Late} late" : "";
             _timeline.Add(completed.CompletedAt, EntryKind.End, agent, $"has done {name}{late}");
+        }
+        else if (IsDoneUnheard(award))
+        {
+            AddLoss($"has done {name}, but its report", agent, award.Initiator, award.Report);
         }
     }
 }

@@ -216,7 +216,7 @@ internal static class LedgerExplainer
         int done = tasks.Count(t => t.State == TaskState.Done);
         return new Explanation(agent, timeline.Entries, new Conclusion(
             ExplanationOutcome.Agent, Cause.None,
-            $"{agent} did {Readable.Of(done, "task")} and held {tasks.Length - done} more at the end."));
+            $"{agent} reported {Readable.Of(done, "task")} done and held {tasks.Length - done} more at the end."));
     }
 
     private static Sentence End(RunFacts facts, TaskRecord task, string? holder) => task.State switch
