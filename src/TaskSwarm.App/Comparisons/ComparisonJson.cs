@@ -12,7 +12,7 @@ internal static class ComparisonJson
         {
             ["scenario"] = plan.Scenario,
             ["kind"] = plan.Kind,
-            ["version"] = RunReport.Version,
+            ["version"] = VersionOf(result),
             [plan.ColumnWord == "strategy" ? "strategies" : "settings"] = plan.Columns.Select(c => c.Name),
             ["seeds"] = plan.Seeds,
             ["completed"] = result.All.Count(r => r.IsComplete),
@@ -29,6 +29,11 @@ internal static class ComparisonJson
             }),
             ["runs"] = result.All.Select(r => Run(plan, r)),
         };
+        if (result.Note is string note)
+        {
+            json["note"] = note;
+        }
+
         if (result.Effects.Count > 0)
         {
             json["effects"] = result.Effects.Select(e => new
@@ -44,6 +49,16 @@ internal static class ComparisonJson
 
         return RunJson.Text(json);
     }
+
+    /// <summary>The version that made all runs; this program's if they differ, as each run names its own.</summary>
+    private static string VersionOf(ComparisonResult result)
+    {
+        string[] versions = [.. result.All.Select(VersionOf).OfType<string>().Distinct()];
+        return versions is [string only] ? only : RunReport.Version;
+    }
+
+    private static string? VersionOf(ComparedRun run) =>
+        run.Outcome == "not run" ? null : run.Version ?? RunReport.Version;
 
     private static object Metric(ComparisonPlan plan, MetricComparison metric) => new
     {
@@ -92,6 +107,7 @@ internal static class ComparisonJson
             ["outcome"] = run.Outcome,
             ["leftMoreUndone"] = run.LeftMoreUndone,
             ["digest"] = run.Digest,
+            ["version"] = VersionOf(run),
             ["metrics"] = run.Metrics,
         };
         if (!run.IsComplete)

@@ -9,6 +9,8 @@ internal static class ComparisonSummary
     public const string LeftMoreUndoneTitle =
         "Completed fewer tasks than another run with the same seed (makespan and costs are not compared)";
 
+    public const string MissedPurposeTitle = "Failed, but ran to the end (counted in the means)";
+
     public const string Tests = "paired t-test and signed-rank test, Holm-corrected, both p < 0.05";
 
     private const int MaxNames = 8;
@@ -42,7 +44,7 @@ internal static class ComparisonSummary
     /// <summary>Explains the n of <see cref="Mean"/>; empty if no mean has one.</summary>
     public static string FewerRuns(ComparisonResult result) =>
         result.Metrics.SelectMany(m => m.Estimates).Any(e => e.Count > 0 && e.Count < result.Seeds.Count)
-            ? " n: mean of only n runs; the others lack the metric, did not complete, or completed fewer tasks."
+            ? " n: mean of only n runs; the others lack the metric, were cut short, or completed fewer tasks."
             : "";
 
     /// <summary>The metrics in display order: as requested by the user, or else significant differences first, equal
@@ -71,8 +73,15 @@ internal static class ComparisonSummary
 
     /// <summary>Columns with runs that completed fewer tasks than others, one per line.</summary>
     public static IReadOnlyList<string> LeftMoreUndone(ComparisonResult result) =>
+        ColumnsWith(result, run => run.LeftMoreUndone);
+
+    /// <summary>Columns with runs whose mission failed, one per line.</summary>
+    public static IReadOnlyList<string> MissedPurpose(ComparisonResult result) =>
+        ColumnsWith(result, run => run.HasMissedPurpose);
+
+    private static string[] ColumnsWith(ComparisonResult result, Func<ComparedRun, bool> isCounted) =>
     [
-        .. result.Runs.Select((column, c) => (Name: result.Columns[c].Name, Runs: column.Count(r => r.LeftMoreUndone)))
+        .. result.Runs.Select((column, c) => (Name: result.Columns[c].Name, Runs: column.Count(isCounted)))
             .Where(c => c.Runs > 0)
             .Select(c => $"{c.Name}: {Readable.Count(c.Runs)} of {Readable.Of(result.Seeds.Count, "run")}"),
     ];
@@ -223,8 +232,25 @@ internal static class ComparisonReport
         ])));
     }
 
-    /// <summary>Markdown: the table, the test results, and the first different awards.</summary>
+    /// <summary>Markdown: what is amiss, the table, the test results, and the first different awards.</summary>
     public static string Markdown(ComparisonResult result)
+    {
+        var paragraphs = new List<string>();
+        if (result.Note is string note)
+        {
+            paragraphs.Add(note);
+        }
+
+        if (ComparisonSummary.MissedPurpose(result) is { Count: > 0 } failed)
+        {
+            paragraphs.Add($"{ComparisonSummary.MissedPurposeTitle}: {string.Join("; ", failed)}.");
+        }
+
+        paragraphs.Add(MarkdownFigures(result));
+        return string.Join("\n\n", paragraphs);
+    }
+
+    private static string MarkdownFigures(ComparisonResult result)
     {
         if (result.Effects.Count > 0)
         {

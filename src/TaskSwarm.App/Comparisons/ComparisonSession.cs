@@ -119,6 +119,9 @@ internal sealed class ComparisonSession(
 
     private (JobClient Client, string Job)? _attached;
 
+    /// <inheritdoc cref="ComparisonResult.Note"/>
+    private string? _note;
+
     /// <summary>The design of a sweep; null for a comparison of strategies.</summary>
     public SweepDesign? Design { get; init; }
 
@@ -184,9 +187,17 @@ internal sealed class ComparisonSession(
         }))
         {
             progress = new ComparisonProgress(plan.Runs, results);
-            using var display = new ProgressDisplay(
-                terminal, (elapsed, width) => StatusLine.Of(plan.Scenario, progress, elapsed, width));
-            make(progress, signals.Token);
+            if (results?.FormerRelease is string release)
+            {
+                _note = $"These runs are of {plan.Scenario} as version {release} shipped it. This version has changed "
+                    + "the scenario, so no run was added. To run today's scenario, give --results another file.";
+            }
+            else
+            {
+                using var display = new ProgressDisplay(
+                    terminal, (elapsed, width) => StatusLine.Of(plan.Scenario, progress, elapsed, width));
+                make(progress, signals.Token);
+            }
         }
 
         int code = plan.StressRuns is null ? Show(plan.ResultOf(progress.Results), plot) : Show(plan, progress.Results);
@@ -231,9 +242,17 @@ internal sealed class ComparisonSession(
         }
 
         OutputFile.Require(file, mayReplace: true, "--results");
-        string version = ProgramBuild.Of(catalog.Kinds.Single(k => k.Name == plan.Kind));
-        ResultsFile results = ResultsFile.Open(file, plan, version, failed, out string objection)
-            ?? throw new UsageException($"--results {file}: {objection}");
+        IScenarioKind kind = catalog.Kinds.Single(k => k.Name == plan.Kind);
+        bool isShipped = plan.Text == kind.Template || ShippedScenarios.Has(plan.File, plan.Text);
+        ResultsFile results = ResultsFile.Open(file, plan, ProgramBuild.Of(kind), isShipped, failed, out string why)
+            ?? throw new UsageException($"--results {file}: {why}");
+        if (results.FormerRelease is not null)
+        {
+            terminal.Error.WriteLine($"{file}: reporting its {Readable.Count(results.Runs.Count)} of "
+                + $"{Readable.Of(plan.Runs, "run")}, made before an update changed {plan.Scenario}");
+            return results;
+        }
+
         if (results.Runs.Count > 0)
         {
             // Who has changed the code since may want the runs of other builds anew.
@@ -256,11 +275,15 @@ internal sealed class ComparisonSession(
     /// <returns>The exit code.</returns>
     public int Show(ComparisonResult result, SweepPlot? plot = null)
     {
-        result = FindMetrics(result);
+        result = FindMetrics(result) with { Note = _note };
         int written = Math.Max(
             Report(result), plot is null ? ExitCode.Done : OutputFile.SavePlot(terminal, plot.File, plot.Of(result)));
         ComparisonPlan plan = result.Plan;
-        foreach (ComparedRun run in result.All.Where(r => r.Outcome == "failed"))
+
+        // The report counts the failed missions, which may be thousands; one of each column is enough to look into.
+        IEnumerable<ComparedRun> missions = result.All.Where(r => r.HasMissedPurpose).DistinctBy(r => r.Column);
+        IEnumerable<ComparedRun> broken = result.All.Where(r => r.Outcome == "failed" && !r.Counts);
+        foreach (ComparedRun run in broken.Concat(missions.Take(MaxReasons)))
         {
             ComparisonColumn column = plan.Columns[run.Column];
             ulong seed = plan.Seeds[run.Seed];

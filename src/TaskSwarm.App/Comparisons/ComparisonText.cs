@@ -15,6 +15,12 @@ internal static class ComparisonText
         console.MarkupLine($"[bold]{Markup.Escape(result.Plan.Scenario)}[/] ({result.Plan.Kind}): "
             + $"{Readable.Count(result.Columns.Count)} {Columns(result.Plan.ColumnWord, result.Columns.Count)} "
             + $"with {Readable.Of(result.Seeds.Count, "seed")} each, {runs}");
+        if (result.Note is string note)
+        {
+            console.MarkupLine($"[yellow]{Markup.Escape(note)}[/]");
+        }
+
+        WriteList(console, ComparisonSummary.MissedPurposeTitle, ComparisonSummary.MissedPurpose(result));
         WriteList(console, ComparisonSummary.LeftMoreUndoneTitle, ComparisonSummary.LeftMoreUndone(result));
         if (result.Effects.Count > 0)
         {
@@ -30,7 +36,7 @@ internal static class ComparisonText
         int missing = result.All.Count(r => r.Outcome == "not run");
         WriteList(console, "Excluded runs",
         [
-            .. result.All.Where(r => !r.IsComplete && r.Outcome != "not run").Select(
+            .. result.All.Where(r => !r.Counts && r.Outcome != "not run").Select(
                 r => $"{result.Columns[r.Column].Name}, seed {result.Seeds[r.Seed]}: {r.Outcome}"
                     + (r.Reason.Length == 0 || r.Reason == r.Outcome ? "" : $", {r.Reason}")),
             .. missing > 0 ? (string[])[$"{Readable.Of(missing, "run")} not started"] : [],

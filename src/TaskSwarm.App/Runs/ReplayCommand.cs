@@ -168,7 +168,8 @@ internal sealed class ReplayCommand(Terminal terminal, ScenarioCatalog catalog)
         var json = new Dictionary<string, object?>
         {
             ["run"] = run.Record.Id,
-            ["version"] = RunReport.Version,
+            ["version"] = run.Record.Version,
+            ["verifiedWith"] = RunReport.Version,
             ["outcome"] = made.Mismatch is not null ? "differs" : interrupted ? "interrupted" : "genuine",
             ["windows"] = made.Windows,
             ["fromSeconds"] = made.From.Seconds,

@@ -34,7 +34,7 @@ internal static class RunJson
                 u => new { reason = u.Reason, count = u.Tasks.Count, tasks = u.Tasks.Select(t => t.Name) }),
             ["audit"] = Audit(result.Audit),
             ["run"] = report.Run,
-            ["version"] = RunReport.Version,
+            ["version"] = report.MadeBy,
             ["scenario"] = simulation.Name,
             ["kind"] = simulation.Kind,
             ["strategy"] = simulation.Strategy,
@@ -54,6 +54,11 @@ internal static class RunJson
             ["metrics"] = result.Metrics.Values,
             ["violations"] = result.Violations.Select(v => v.ToText(result.AgentNames)),
         };
+        if (report.RoutePlanning is string planning)
+        {
+            json["planning"] = planning;
+        }
+
         if (report.Trouble is StoreException trouble)
         {
             json["storeError"] = trouble.Message;

@@ -30,15 +30,22 @@ internal sealed record RunReport(string Run, StoredEnding Ending)
     public static string Version { get; } =
         typeof(RunReport).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!.InformationalVersion;
 
-    /// <summary>The run's outcome as one word. A run that violated an invariant, or missed its purpose for good,
-    /// has failed, even if the kernel completed it.</summary>
-    public string Outcome => Result.Outcome switch
-    {
-        RunOutcome.Failed => "failed",
-        _ when Result.Violations.Count > 0 || Shortfall.IsFailure(Result) => "failed",
-        RunOutcome.Interrupted => "interrupted",
-        _ => "completed",
-    };
+    /// <summary>The version that made the run: for a stored run it need not be this program's.</summary>
+    public string MadeBy { get; init; } = Version;
+
+    /// <summary>The run's outcome as one word.</summary>
+    public string Outcome => RunVerdict.Of(Result).Outcome;
+
+    /// <summary>Who chose a fleet's routes; null for other kinds, for a plan that was driven as it is, and for runs of
+    /// versions that did not record it.</summary>
+    public string? RoutePlanning =>
+        (Result.Metrics.Find("planning.disclosed"), Result.Metrics.Find("planning.central")) switch
+        {
+            (null, _) => null,
+            (_, > 0) => "central",
+            ( > 0, _) => "disclosed in groups",
+            _ => "bids only",
+        };
 
     public Shortfall Shortfall => Shortfall.Of(Result);
 
@@ -131,7 +138,8 @@ internal sealed class RunOutput(Terminal terminal, bool json, bool all, string? 
     {
         if (run.Ending is StoredEnding ending)
         {
-            return Show(RunReport.Of(new RecordedRun(run.Record.Id, ending), run.Record.Keep));
+            var report = RunReport.Of(new RecordedRun(run.Record.Id, ending), run.Record.Keep);
+            return Show(report with { MadeBy = run.Record.Version });
         }
 
         terminal.Error.WriteLine($"Run {run.Record.Id} was interrupted, so it has no summary yet.");

@@ -12,6 +12,7 @@ internal static class RunSummary
     private const int MaxFigures = 4;
     private const int NameWidth = 8;
     private const string None = "none";
+    private const string TotalCost = "cost.total";
 
     /// <summary>With fewer events per window, opening and closing a window costs more than its events.</summary>
     private const double NearlyEmpty = 4;
@@ -24,7 +25,7 @@ internal static class RunSummary
     private static readonly string[] SaidAbove =
     [
         "failures.total", "failures.detected", "failures.recovered", "network.messages", "kernel.events.per.window",
-        "kernel.lookahead.seconds", "tasks.violations",
+        "kernel.lookahead.seconds", "tasks.violations", "planning.central", "planning.disclosed",
     ];
 
     /// <summary>Writes how the run went, in about ten lines, and the table of its agents if it has one.</summary>
@@ -36,7 +37,7 @@ internal static class RunSummary
         WriteFacts(
             console,
             [
-                Kind(result), .. Settings(result), .. Work(result), .. Asked(result),
+                Kind(report), .. Settings(result), .. Work(result), .. Asked(result),
                 Time(report, withSpeed: false), .. Ended(result),
             ]);
         MetricTables.WritePairs(console, "results", NameWidth + 4, MainFigures(result));
@@ -153,10 +154,10 @@ internal static class RunSummary
     {
         RunResult result = report.Result;
         double perSecond = result.Events / Math.Max(report.WallSeconds, 1e-6);
-        string lookahead = Readable.Time(result.Simulation.Network.Lookahead.Seconds);
+        string lookahead = Lookahead(result);
         return
         [
-            Kind(result), .. Settings(result),
+            Kind(report), .. Settings(result),
             .. result.Agents > 0 ? [("agents", Agents(report))] : (Fact[])[],
             ("tasks", Tasks(result.Ledger)), ("failures", Failures(result.Metrics)), .. Asked(result),
             Time(report, withSpeed: true), .. Ended(result),
@@ -168,8 +169,17 @@ internal static class RunSummary
         ];
     }
 
-    private static Fact Kind(RunResult result) => ("kind", Markup.Escape(
-        $"{result.Simulation.Kind}, strategy {result.Simulation.Strategy}, seed {result.Simulation.Seed}"));
+    /// <summary>By the run's own metric: the simulation of a stored run is loaded with today's defaults.</summary>
+    private static string Lookahead(RunResult result) => Readable.Time(
+        result.Metrics.Find("kernel.lookahead.seconds") ?? result.Simulation.Network.Lookahead.Seconds);
+
+    private static Fact Kind(RunReport report)
+    {
+        Simulation simulation = report.Result.Simulation;
+        string planning = report.RoutePlanning is string method ? $"; planning: {method}" : "";
+        return ("kind", Markup.Escape(
+            $"{simulation.Kind}, strategy {simulation.Strategy}, seed {simulation.Seed}{planning}"));
+    }
 
     /// <summary>What the run aimed at and how soon it notices a failure: unless stated, both follow from the tasks.
     /// </summary>
@@ -230,14 +240,17 @@ internal static class RunSummary
         yield return ("run", Markup.Escape(report.Run));
     }
 
-    /// <summary>The most informative metrics, one of each quantity: a mean is not followed by its percentiles.
-    /// </summary>
+    /// <summary>The most informative metrics, one of each quantity: a mean is not followed by its percentiles. A
+    /// total cost is always among them, since it is what a fleet minimises.</summary>
     private static IEnumerable<(string Label, string Value)> MainFigures(RunResult result)
     {
         string? group = null;
-        foreach (string name in new MetricCatalog(result.Simulation.MetricGoals).Rank(result.Metrics.Values.Keys)
-            .Except([.. SaidAbove, "tasks.success.rate"]).DistinctBy(n => string.Join('.', n.Split('.').Take(2)))
-            .Take(MaxFigures))
+        IEnumerable<string> leading = new MetricCatalog(result.Simulation.MetricGoals).Rank(result.Metrics.Values.Keys)
+            .Except([.. SaidAbove, "tasks.success.rate"])
+            .DistinctBy(name => string.Join('.', name.Split('.').Take(2)))
+            .Take(MaxFigures);
+        string[] cost = result.Metrics.Find(TotalCost) is null ? [] : [TotalCost];
+        foreach (string name in cost.Union(leading))
         {
             var format = MetricFormat.Of(name);
             bool isPlain = format.Label == format.Group || format.Group == group;
@@ -329,7 +342,7 @@ internal static class RunSummary
         if (isSlow && advice.Length == 0 && each < NearlyEmpty && result.Windows > ManyWindows)
         {
             yield return $"[yellow]Windows are nearly empty[/]: {Readable.Digits(each)} events each. A window spans "
-                + $"{Readable.Time(result.Simulation.Network.Lookahead.Seconds)} of simulated time, the scenario's "
+                + $"{Lookahead(result)} of simulated time, the scenario's "
                 + "smallest link latency. A longer latency would take less real time to simulate, but changes the "
                 + "results; more workers will not help.";
         }

@@ -19,6 +19,11 @@ internal static class ShippedScenarios
     public static string AsTyped(string file) =>
         Path.GetDirectoryName(Path.GetDirectoryName(file)) == Folder ? NameOf(file) : file;
 
+    /// <summary>Whether a file with a text is a shipped scenario, or an unchanged copy such as that in a clone.
+    /// </summary>
+    public static bool Has(string file, string text) => Files().Any(
+        shipped => NameOf(shipped) == NameOf(file) && (shipped == file || File.ReadAllText(shipped) == text));
+
     /// <summary>Lets a command's only argument be a scenario's name in place of a file. Several values may instead be
     /// ids of runs, which can look like names.</summary>
     public static Command ByName(Command command, bool severalAreRuns = false)

@@ -329,8 +329,7 @@ internal sealed class JobQueue(
         try
         {
             return (run, run.State != RunState.Failed || (await archive.FindAsync(id)).Ending is not { } ending ? ""
-                : new ComparedRun(0, 0).Ended(ending.Result, null).Reason is [_, ..] reason ? reason
-                : Shortfall.Of(ending.Result).Text);
+                : RunVerdict.Of(ending.Result).Reason);
         }
         catch (RunArchiveException e)
         {

@@ -64,11 +64,6 @@ public sealed class ConsensusMonitor(CrewPlan plan) : IRunMonitor, IMessageReade
     public void Report(MetricSet metrics)
     {
         ArgumentNullException.ThrowIfNull(metrics);
-        if (_known.Count == 0)
-        {
-            return;
-        }
-
         Consensus[] over = [.. _known.Values.Where(c => c.Reached is not null)];
         foreach (Consensus consensus in over.Where(IsPromised))
         {

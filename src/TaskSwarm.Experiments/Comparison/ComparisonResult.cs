@@ -1,5 +1,6 @@
 using TaskSwarm.Experiments.Sweeps;
 using TaskSwarm.Hosting;
+using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Metrics;
 
 namespace TaskSwarm.Experiments.Comparison;
@@ -14,6 +15,9 @@ internal sealed record ComparisonResult(
 
     public IReadOnlyList<ulong> Seeds => Plan.Seeds;
 
+    /// <summary>What a reader must know before any figure; null if there is nothing.</summary>
+    public string? Note { get; init; }
+
     /// <summary>All runs, column by column.</summary>
     public IEnumerable<ComparedRun> All => Runs.SelectMany(c => c);
 
@@ -26,7 +30,7 @@ internal sealed record ComparisonResult(
 
     public static ComparisonResult Of(ComparisonPlan plan, IReadOnlyList<IReadOnlyList<ComparedRun>> runs)
     {
-        runs = MarkIncomplete(runs);
+        runs = MarkIncomplete(OmittedZeros.Restore(runs));
         var catalog = new MetricCatalog(runs.SelectMany(c => c).SelectMany(r => r.Goals).Distinct());
         IReadOnlyList<string> names = plan.Metrics.Count > 0
             ? plan.Metrics
@@ -43,7 +47,7 @@ internal sealed record ComparisonResult(
         const double Tolerance = 0.01;
         double LeastShare(int seed)
         {
-            double most = runs.Select(column => column[seed]).Where(r => r.IsComplete).Select(r => r.ShareDone)
+            double most = runs.Select(column => column[seed]).Where(r => r.Counts).Select(r => r.ShareDone)
                 .DefaultIfEmpty().Max();
             return most < 1 ? most - Tolerance : most;
         }
@@ -52,7 +56,7 @@ internal sealed record ComparisonResult(
         return
         [
             .. runs.Select(column => column.Select(
-                (run, seed) => run with { LeftMoreUndone = run.IsComplete && run.ShareDone < least[seed] }).ToArray()),
+                (run, seed) => run with { LeftMoreUndone = run.Counts && run.ShareDone < least[seed] }).ToArray()),
         ];
     }
 
@@ -99,7 +103,7 @@ internal sealed record MetricComparison(
         string metric, IReadOnlyList<IReadOnlyList<ComparedRun>> runs, MetricGoal? goal, bool isComparable)
     {
         double? ValueOf(ComparedRun run) =>
-            run.IsComplete && (isComparable || !run.LeftMoreUndone)
+            run.Counts && (isComparable || !run.LeftMoreUndone)
             && run.Metrics.TryGetValue(metric, out double value)
                 ? value
                 : null;
@@ -137,9 +141,15 @@ internal sealed record ComparedRun(int Column, int Seed)
     /// <summary>Why it did not complete, for display; empty if it completed.</summary>
     public string Reason { get; init; } = "";
 
+    /// <inheritdoc cref="RunVerdict.HasMissedPurpose"/>
+    public bool HasMissedPurpose { get; init; }
+
     public string? Digest { get; init; }
 
-    /// <summary>The metrics up to the run's end; only those of completed runs are compared.</summary>
+    /// <summary>The version that made it, if it comes from a store or a results file; else null.</summary>
+    public string? Version { get; init; }
+
+    /// <summary>The metrics up to the run's end; see <see cref="Counts"/>.</summary>
     public IReadOnlyDictionary<string, double> Metrics { get; init; } = new SortedDictionary<string, double>();
 
     /// <summary>The directions of its kind's metrics.</summary>
@@ -155,27 +165,25 @@ internal sealed record ComparedRun(int Column, int Seed)
     /// <summary>The first award of each task, for the first seed; null for the others.</summary>
     public IReadOnlyList<FirstAward>? Awards { get; init; }
 
-    /// <summary>This run with its result. The first awards, if known, are asked for only if it completed.</summary>
+    /// <summary>This run with its result. The first awards, if known, are asked for only if it counts.</summary>
     internal ComparedRun Ended(RunResult result, Func<IReadOnlyList<FirstAward>>? awards)
     {
-        (string outcome, string reason) = result switch
+        var verdict = RunVerdict.Of(result);
+        ComparedRun run = this with
         {
-            { Failure: RunFailure f } => ("failed", $"{f.Agent} at {f.Time} on {f.Event}: {f.Message}"),
-            { Violations: [var first, ..] } => ("failed", first.ToText(result.AgentNames)),
-            { Outcome: RunOutcome.Interrupted } => ("interrupted", "interrupted"),
-            _ => ("completed", ""),
-        };
-        return this with
-        {
-            Outcome = outcome,
-            Reason = reason,
+            Outcome = verdict.Outcome,
+            Reason = verdict.Reason,
+            HasMissedPurpose = verdict.HasMissedPurpose,
             Digest = result.Digest,
             Metrics = result.Metrics.Values,
             Goals = result.Simulation.MetricGoals,
-            Awards = outcome == "completed" ? awards?.Invoke() : null,
         };
+        return run.Counts ? run with { Awards = awards?.Invoke() } : run;
     }
 
-    /// <summary>Whether the run completed, so that its metrics count.</summary>
     public bool IsComplete => Outcome == "completed";
+
+    /// <summary>Whether its metrics are compared. Those of a failed mission are: a mean of collisions without the runs
+    /// that collided would be zero.</summary>
+    public bool Counts => IsComplete || HasMissedPurpose;
 }

@@ -83,6 +83,7 @@ internal sealed class ComparisonService(
                 trial.Name, trial.Seed, run.Outcome, run.Reason, run.Digest,
                 new(run.Metrics.ToDictionary(), StringComparer.Ordinal), run.Awards?.Select(ResultsAward.Of).ToArray())
             {
+                HasMissedPurpose = run.HasMissedPurpose,
                 Facts = trial.HasFacts ? StressFacts.Of(result) : null,
             };
         }
@@ -231,7 +232,8 @@ internal static class StoredComparison
                 $"Run {run.Record.Id} was interrupted; resume it before comparing.");
         }
 
-        return new ComparedRun(column, 0).Ended(result, run.Record.Keep != RunKeep.Events ? null : () =>
+        var stored = new ComparedRun(column, 0) { Version = run.Record.Version };
+        return stored.Ended(result, run.Record.Keep != RunKeep.Events ? null : () =>
         {
             var log = new AwardLog();
             foreach (EventRecord record in archive.WindowsAsync(run, SimTime.Zero, SimTime.Never)

@@ -36,8 +36,18 @@ internal sealed class ResultsFile : IDisposable
     private string _headVersion;
     private bool _isBroken;
 
-    private ResultsFile(ComparisonPlan plan, string version, FileStream file, Action<string> failed) =>
-        (_plan, _version, _headVersion, _file, _failed) = (plan, version, version, file, failed);
+    private ResultsFile(ComparisonPlan plan, string version, FileStream file, Action<string> failed)
+    {
+        _plan = plan;
+        _version = version;
+        _headVersion = version;
+        _file = file;
+        _failed = failed;
+    }
+
+    /// <summary>If the runs are those of a shipped scenario that has changed since, the version that had it; else
+    /// null. No run may then be added, since it would be of another scenario.</summary>
+    public string? FormerRelease { get; private set; }
 
     /// <summary>The runs that the file held when it was opened, by the numbers of their trials.</summary>
     public Dictionary<int, ResultsLine> Runs { get; } = [];
@@ -54,10 +64,11 @@ internal sealed class ResultsFile : IDisposable
     /// <param name="plan">The comparison.</param>
     /// <param name="version">The version and the build of the program. Runs of others are kept: an update, which need
     /// not change the version, must not cost anyone the runs that were made before.</param>
+    /// <param name="isShipped">Whether the scenario comes with the program, so that an update can change it.</param>
     /// <param name="failed">Called once, on any thread, if a run cannot be written; with the reason.</param>
     /// <param name="objection">Why the file cannot be used; empty if it can. It is then unchanged.</param>
     public static ResultsFile? Open(
-        string path, ComparisonPlan plan, string version, Action<string> failed, out string objection)
+        string path, ComparisonPlan plan, string version, bool isShipped, Action<string> failed, out string objection)
     {
         FileStream? file = null;
         try
@@ -65,7 +76,7 @@ internal sealed class ResultsFile : IDisposable
             // Without a buffer each run is one write, which another process sees whole.
             file = new FileStream(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None, bufferSize: 0);
             var results = new ResultsFile(plan, version, file, failed);
-            objection = results.Read(ResultsHeader.Of(plan, version));
+            objection = results.Read(ResultsHeader.Of(plan, version), isShipped);
             if (objection.Length == 0)
             {
                 return results;
@@ -145,7 +156,7 @@ internal sealed class ResultsFile : IDisposable
 
     /// <summary>Reads the file and leaves it ready to append.</summary>
     /// <returns>Why the file cannot be used; empty if it can.</returns>
-    private string Read(ResultsHeader expected)
+    private string Read(ResultsHeader expected, bool isShipped)
     {
         byte[] head = LineOf(expected);
         long whole = EndOfLastLine();
@@ -183,9 +194,21 @@ internal sealed class ResultsFile : IDisposable
             return difference;
         }
 
+        _headVersion = version;
+        if (found.Hash != expected.Hash)
+        {
+            if (!isShipped || version == _version)
+            {
+                return $"contains results of {found.Scenario} before it was changed";
+            }
+
+            FormerRelease = ResultsLine.ReleaseOf(version);
+            ReadRuns();
+            return "";
+        }
+
         // Behind the last line feed is what a killed process had begun to write.
         _file.SetLength(whole);
-        _headVersion = version;
         ReadRuns();
         _file.Position = whole;
         return "";
@@ -202,10 +225,13 @@ internal sealed class ResultsFile : IDisposable
                 || !seeds.TryGetValue(result.Seed, out int seed))
             {
                 DamagedLines++;
+                continue;
             }
-            else if (Runs.TryAdd(_plan.NumberOf(column, seed), result))
+
+            string version = result.Version ?? _headVersion;
+            if (Runs.TryAdd(_plan.NumberOf(column, seed), result with { Version = version }) && version != _version)
             {
-                RunsOfOtherBuilds += (result.Version ?? _headVersion) == _version ? 0 : 1;
+                RunsOfOtherBuilds++;
             }
         }
     }
@@ -289,19 +315,32 @@ internal sealed record ResultsHeader(
             [.. plan.Columns.Select(Describe)]);
     }
 
-    /// <summary>How the comparison of a file differs from this one, for the user; null if it does not.</summary>
+    /// <summary>How the comparison of a file differs from this one, apart from the scenario's content, for the user;
+    /// null if it does not.</summary>
     public string? DifferenceFrom(ResultsHeader found, string columnWord)
     {
-        int column = Enumerable.Range(0, Math.Min(Columns.Count, found.Columns.Count))
-            .FirstOrDefault(i => Columns[i] != found.Columns[i], -1);
-        return found.Scenario != Scenario ? $"contains results of the scenario {found.Scenario}, not of {Scenario}"
-            : found.Seeds != Seeds ? $"contains results of the seeds {found.Seeds}, not of {Seeds}"
-            : column >= 0 ? $"contains results of other runs: {columnWord} {column + 1} is {found.Columns[column]}, "
-                + $"not {Columns[column]}"
-            : found.Columns.Count != Columns.Count
-                ? $"contains results of other runs: {columnWord} count is {found.Columns.Count}, not {Columns.Count}"
-            : found.Hash != Hash ? $"contains results of {Scenario} before it was changed"
-            : null;
+        if (found.Scenario != Scenario)
+        {
+            return $"contains results of the scenario {found.Scenario}, not of {Scenario}";
+        }
+
+        if (found.Seeds != Seeds)
+        {
+            return $"contains results of the seeds {found.Seeds}, not of {Seeds}";
+        }
+
+        for (int column = 0; column < Math.Min(Columns.Count, found.Columns.Count); column++)
+        {
+            if (Columns[column] != found.Columns[column])
+            {
+                return $"contains results of other runs: {columnWord} {column + 1} is {found.Columns[column]}, "
+                    + $"not {Columns[column]}";
+            }
+        }
+
+        return found.Columns.Count == Columns.Count
+            ? null
+            : $"contains results of other runs: {columnWord} count is {found.Columns.Count}, not {Columns.Count}";
     }
 
     private static string Describe(ComparisonColumn column) => string.Join(' ', (string[])
@@ -343,7 +382,14 @@ internal sealed record ResultsLine(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DayOutcome[]? Days { get; init; }
 
+    /// <inheritdoc cref="ComparedRun.HasMissedPurpose"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool HasMissedPurpose { get; init; }
+
     internal bool IsComplete => Outcome == "completed";
+
+    /// <summary>A version without the build that follows it in a results file.</summary>
+    public static string ReleaseOf(string version) => version.Split(',')[0];
 
     public string Checksum() => StableHash.Of((this with { Check = "" }).ToJson())
         .ToString("x16", CultureInfo.InvariantCulture);
@@ -356,7 +402,9 @@ internal sealed record ResultsLine(
     {
         Outcome = Outcome,
         Reason = Reason,
+        HasMissedPurpose = HasMissedPurpose,
         Digest = Digest,
+        Version = Version is null ? null : ReleaseOf(Version),
         Metrics = new SortedDictionary<string, double>(Metrics, StringComparer.Ordinal),
         Goals = plan.Goals,
         Awards = Awards?.Select(a => a.ToAward()).ToArray(),

@@ -25,7 +25,8 @@ internal sealed class PersistedRun
         {
             try
             {
-                return Timeline.Last;
+                // Loading fills in today's defaults. The run's own are in its row and its ending, if anywhere.
+                return Timeline.Last with { Strategy = record.Strategy, Objective = null, FailureNoticedWithin = null };
             }
             catch (RunArchiveException)
             {

@@ -66,12 +66,9 @@ internal sealed class RunRecording(RunService service, StorageSettings settings,
     private async Task<StoreException?> CompleteAsync(RunWriter writer, StoredEnding ending)
     {
         RunResult result = ending.Result;
-        RunState state = result.Outcome switch
-        {
-            RunOutcome.Failed => RunState.Failed,
-            RunOutcome.Interrupted => RunState.Interrupted,
-            _ => Shortfall.IsFailure(result) ? RunState.Failed : RunState.Completed,
-        };
+
+        // An interrupted run must stay open to be resumed, whatever has gone wrong in it so far.
+        RunState state = result.Outcome == RunOutcome.Interrupted ? RunState.Interrupted : RunVerdict.Of(result).State;
         StoredLayout layout = RunLayouts.OfWindows(kind);
         try
         {

@@ -40,8 +40,8 @@ internal sealed class RunService(ILogger log)
             : Watched(run, settings, cancellation);
         log.Information(
             "{Scenario} ended at {SimulatedSeconds} s: {Outcome} ({Reason}), {Events} events, digest {Digest}",
-            simulation.Name, result.SimulatedTime.Seconds, result.Outcome, result.EndReason, result.Events,
-            result.Digest);
+            simulation.Name, result.SimulatedTime.Seconds, RunVerdict.Of(result).State, result.EndReason,
+            result.Events, result.Digest);
         if (result.Failure is RunFailure failure)
         {
             RunLog.WriteFailure(

@@ -66,7 +66,8 @@ internal sealed record EndingData(
     SimDuration Lookahead, IReadOnlyList<KeyValuePair<string, double>> Metrics, IReadOnlyList<Violation> Violations,
     IReadOnlyList<string> Agents, IReadOnlyList<SquadSize> Squads, IReadOnlyList<TaskRecord> Tasks,
     IReadOnlyList<RunFile>? Files, IReadOnlyList<string>? Troubles = null, bool HasFailed = false,
-    AuditReport? Audit = null)
+    AuditReport? Audit = null, string? Objective = null, SimDuration? FailureNoticedWithin = null,
+    bool HasAccrualDetector = false)
 {
     /// <summary>Begins the data, where the first version has the kind of host, which is not negative.</summary>
     private const int Mark = -1;
@@ -81,7 +82,8 @@ internal sealed record EndingData(
             result.AgentNames, SquadSize.Of(result.Simulation), [.. result.Ledger.Tasks],
             result.Reader<IFileSource>()?.Files(result.AgentNames),
             [.. result.Readers.OfType<ITroubleSource>().SelectMany(r => r.Troubles)],
-            Shortfall.IsFailure(result), result.Audit);
+            Shortfall.IsFailure(result), result.Audit, result.Simulation.Objective,
+            result.Simulation.FailureNoticedWithin, result.Simulation.HasAccrualDetector);
     }
 
     /// <summary>The id of the layout of an ending; null for nothing, and for an ending by the first version.</summary>
@@ -131,7 +133,12 @@ internal sealed record EndingData(
         ];
         var result = new RunResult
         {
-            Simulation = simulation,
+            Simulation = simulation with
+            {
+                Objective = Objective,
+                FailureNoticedWithin = FailureNoticedWithin,
+                HasAccrualDetector = HasAccrualDetector,
+            },
             Outcome = Outcome,
             EndReason = Reason,
             Failure = Failure,

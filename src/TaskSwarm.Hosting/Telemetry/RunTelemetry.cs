@@ -1,4 +1,5 @@
 using System.Diagnostics.Metrics;
+using TaskSwarm.Hosting.Runs;
 
 namespace TaskSwarm.Hosting.Telemetry;
 
@@ -136,13 +137,19 @@ internal static class RunSpan
 
     public static void Finish(Activity? span, RunResult result)
     {
-        span?.SetTag("taskswarm.run.outcome", result.Outcome.ToString().ToLowerInvariant());
-        span?.SetTag("taskswarm.run.digest", result.Digest);
-        span?.SetTag("taskswarm.run.events", result.Events);
-        span?.SetTag("taskswarm.run.simulated_time", result.SimulatedTime.Seconds);
-        if (result.Outcome == RunOutcome.Failed)
+        if (span is null)
         {
-            span?.SetStatus(ActivityStatusCode.Error, result.EndReason);
+            return;
+        }
+
+        var verdict = RunVerdict.Of(result);
+        span.SetTag("taskswarm.run.outcome", verdict.Outcome);
+        span.SetTag("taskswarm.run.digest", result.Digest);
+        span.SetTag("taskswarm.run.events", result.Events);
+        span.SetTag("taskswarm.run.simulated_time", result.SimulatedTime.Seconds);
+        if (verdict.State == RunState.Failed)
+        {
+            span.SetStatus(ActivityStatusCode.Error, verdict.Reason);
         }
     }
 }

@@ -37,6 +37,10 @@ internal abstract class RunAudit : IRunReader
     /// <summary>Why tasks were not done, where the whole run tells more than their last refusal.</summary>
     public virtual IEnumerable<TaskCause> Causes(RunResult result) => [];
 
+    /// <summary>Why the run ended. The agent that ends it says what it believes, which the events may contradict.
+    /// </summary>
+    public virtual string TrueEndReason(string stated) => stated;
+
     /// <summary>A finding if the run reports a metric with another value than the right one, which the events give. The
     /// tolerance is the greatest difference that rounding explains, in the metric's unit.</summary>
     protected static IEnumerable<AuditFinding> Total(RunResult result, string metric, double right, double tolerance) =>

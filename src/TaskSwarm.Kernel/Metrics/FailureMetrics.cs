@@ -61,11 +61,7 @@ internal sealed class FailureMetrics : IRunReader
         metrics.Set("failures.recovered", _recovered);
         metrics.Set("failures.false.alarms", _falseAlarms);
         metrics.Set("failures.lost.work.seconds", _lostWork.Seconds);
-        if (_successions > 0)
-        {
-            metrics.Set("failures.successions", _successions);
-        }
-
+        metrics.Set("failures.successions", _successions);
         _detection.Report(metrics, "failures.detection.seconds");
         _recovery.Report(metrics, "failures.recovery.seconds");
         _down.Report(metrics, "failures.downtime.seconds");

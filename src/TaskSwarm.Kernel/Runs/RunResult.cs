@@ -97,7 +97,11 @@ public sealed record RunResult
         return reader.Former is null ? result.Audited() : result;
     }
 
-    internal RunResult Audited() => this with { Audit = AuditReport.Of(this) };
+    internal RunResult Audited() => this with
+    {
+        Audit = AuditReport.Of(this),
+        EndReason = Readers.OfType<RunAudit>().Aggregate(EndReason, (reason, audit) => audit.TrueEndReason(reason)),
+    };
 }
 
 /// <summary>How a run ended.</summary>

@@ -91,7 +91,9 @@ public sealed class TaskLedger : IRunMonitor
     {
         TaskState.Announced when task.AnnouncedAt == SimTime.Never => new(null, task.Reason),
         TaskState.Announced => new(task.State, task.Reason),
-        TaskState.Awarded when isHolderBusy => new(task.State, "but its agent was busy until the end"),
+
+        // The ledger cannot tell an agent that still works from one whose report was lost.
+        TaskState.Awarded when isHolderBusy => new(task.State, "but its agent had not reported an earlier task done"),
         TaskState.Awarded => new(task.State, "but not begun when the run ended"),
         TaskState.Started => new(task.State, "but not reported done when the run ended"),
         _ => new(task.State, task.Reason ?? "no reason given"),
@@ -305,6 +307,9 @@ internal static class TaskMetrics
         metrics.Set("tasks.success.rate", (double)ledger.Done / total);
         metrics.Set("tasks.reannouncements", ledger.Tasks.Sum(t => t.Reannouncements));
         metrics.Set("tasks.reallocations", ledger.Tasks.Sum(t => Math.Max(0, t.Attempts - 1)));
+
+        // The readers that notice work done twice come later, and replace this.
+        metrics.Set("tasks.redundant", 0);
         Times(ledger, metrics);
         Lateness(ledger, metrics);
         Fairness(ledger, metrics);
@@ -325,6 +330,10 @@ internal static class TaskMetrics
             double makespan = (done.Max(t => t.EndedAt) - tasks.Min(t => t.Release)).Seconds;
             metrics.Set("tasks.makespan.seconds", makespan);
             metrics.Set("tasks.throughput.per.second", makespan > 0 ? ledger.Done / makespan : double.NaN);
+        }
+        else
+        {
+            metrics.Set("tasks.throughput.per.second", 0);
         }
     }
 

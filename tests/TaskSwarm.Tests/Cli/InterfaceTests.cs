@@ -185,6 +185,13 @@ public sealed partial class InterfaceTests : CommandLineTest
                 .Select(column => $"csv compare, sweep: {column}"));
         }
 
+        // As if an earlier version had shipped another scenario.
+        string former = Path.Combine(_folder, "0.results");
+        File.WriteAllText(former, File.ReadAllText(former)
+            .Replace("\"hash\":\"", "\"hash\":\"0", StringComparison.Ordinal)
+            .Replace(", build ", ", build 0", StringComparison.Ordinal));
+        string[] again = [.. comparisons[0].Item2, "--results", former, "--format", "json"];
+        lines.AddRange(Fields("compare, sweep", JsonNode.Parse(Output(Shipped.Catalog, again))));
         ShouldBeListed(lines);
     }
 
@@ -294,6 +301,7 @@ public sealed partial class InterfaceTests : CommandLineTest
         var host = new HostSettings(HostKind.Sequential, 1, 1);
         AuditFinding[] found = [new("windows", "order-1", "is served early", SimTime.Zero)];
         RunResult result = SequentialHost.Run(simulation) with { Audit = new(["windows"], 1, found, found, []) };
+        result.Metrics.Set("planning.disclosed", 0);
         return new RunReport("k7f2", new(result, host, 1, "taskswarm run"))
         {
             Trouble = new StoreException("the disk is full"),

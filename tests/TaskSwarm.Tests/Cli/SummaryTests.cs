@@ -21,7 +21,9 @@ public sealed class SummaryTests : CommandLineTest
     {
         string summary = RunTown("--store", "none");
 
-        summary.ShouldContain("  results   requests served 3, vehicles used ");
+        summary.ShouldContain("  results   cost total ");
+        summary.ShouldContain(", requests served 3, vehicles used ");
+        summary.ShouldContain("; planning: central");
         summary.ShouldContain("\n  drone ");
         summary.ShouldNotContain("median");
         summary.Split("\n\n")[1].Split('\n').Length.ShouldBeLessThanOrEqualTo(10);

@@ -1,6 +1,8 @@
+using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Shouldly;
 using TaskSwarm.App;
+using TaskSwarm.App.Runs;
 using TaskSwarm.Workflow;
 using Xunit;
 
@@ -86,6 +88,32 @@ public sealed partial class SweepTests : CommandLineTest
         Call(Shipped.Catalog, [.. Arguments(keepsFile: true)]).ShouldBe(ExitCode.Usage);
 
         _error.ToString().ShouldContain(cause);
+    }
+
+    [Theory]
+    [InlineData(12, ExitCode.Done)]
+    [InlineData(5, ExitCode.Failed)]
+    public void Results_of_a_scenario_that_an_update_has_changed_are_reported_and_get_no_new_run(int runs, int code)
+    {
+        string[] arguments = [.. Arguments(), "--format", "json"];
+        string file = Path.Combine(_folder, "jobs.yaml");
+        string shipped = File.ReadAllText(file);
+        File.WriteAllText(file, shipped.Replace("price: 3", "price: 40", StringComparison.Ordinal));
+        Call(Shipped.Catalog, arguments).ShouldBe(ExitCode.Done);
+        string[] lines = File.ReadAllLines(Results)[..(1 + runs)];
+        lines[0] = lines[0].Replace(RunReport.Version, "0.1.0", StringComparison.Ordinal);
+        File.WriteAllLines(Results, lines);
+        File.WriteAllText(file, shipped);
+        _out.GetStringBuilder().Clear();
+
+        Call(Shipped.Catalog, arguments).ShouldBe(code, _error.ToString());
+
+        JsonNode report = JsonNode.Parse(_out.ToString())!;
+        $"{report["note"]}".ShouldStartWith("These runs are of my-workflow as version 0.1.0 shipped it.");
+        $"{report["version"]}".ShouldBe("0.1.0");
+        report["runs"]!.AsArray().Select(run => (string?)run!["digest"]).OfType<string>()
+            .ShouldBe(lines[1..].Select(line => $"{JsonNode.Parse(line)!["digest"]}"), ignoreOrder: true);
+        File.ReadAllLines(Results).ShouldBe(lines);
     }
 
     [Fact]

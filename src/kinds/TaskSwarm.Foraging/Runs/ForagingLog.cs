@@ -38,17 +38,17 @@ internal sealed class ForagingLog : IRunReader
 
     public void Report(MetricSet metrics)
     {
+        metrics.Set("foraging.episodes", _episodes);
+        metrics.Set("foraging.steps", _steps);
         if (_episodes == 0)
         {
             return;
         }
 
         double mean = _returns / _episodes;
-        metrics.Set("foraging.episodes", _episodes);
         metrics.Set("foraging.return.mean", mean);
         metrics.Set("foraging.return.deviation", Math.Sqrt(Math.Max(0, (_squares / _episodes) - (mean * mean))));
         metrics.Set("foraging.steps.mean", (double)_steps / _episodes);
-        metrics.Set("foraging.steps", _steps);
         metrics.Set("foraging.loads.collected.share", (double)_collected / _loads);
         metrics.Set("foraging.complete.share", (double)_complete / _episodes);
     }

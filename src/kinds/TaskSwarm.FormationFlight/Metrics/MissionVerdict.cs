@@ -122,7 +122,7 @@ internal sealed class MissionVerdict(FlightPlan plan)
             metrics.Set("pads.waiting.seconds", _renewals.Sum(each => each.Waited));
         }
 
-        metrics.Set("drones.landed", _landings.Count > 0 ? _landings.Count : double.NaN);
+        metrics.Set("drones.landed", _landings.Count);
         metrics.Set("landing.from.home.largest.m", _landings.Select(l => l.FromHome).DefaultIfEmpty(double.NaN).Max());
         metrics.Set("fence.breaches", plan.Airspace.Fence is null ? double.NaN : _breaches);
         if (Search is { } search)

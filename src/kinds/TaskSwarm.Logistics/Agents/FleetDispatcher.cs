@@ -162,8 +162,7 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
         }
     }
 
-    protected virtual void OnIdle(AgentContext context) =>
-        context.FinishRun("every request is closed and the vehicles are back");
+    protected virtual void OnIdle(AgentContext context) => context.FinishRun(FleetAudit.AllAreBack);
 
     /// <summary>The vehicles of other dispatchers to call for a task.</summary>
     protected virtual IEnumerable<AgentId> OthersFor(AgentContext context, TaskSpec task) => [];

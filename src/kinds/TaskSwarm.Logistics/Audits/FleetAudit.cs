@@ -10,6 +10,9 @@ internal sealed class FleetAudit(FleetPlan plan, IReadOnlyList<Fault> faults) : 
     /// <summary>Times and lengths are rounded, and messages take time: microseconds.</summary>
     public const long Slack = 1_000_000;
 
+    /// <summary>Why a dispatcher ends the run. It does not wait for vehicles that it takes for lost.</summary>
+    public const string AllAreBack = "every request is closed and the vehicles are back";
+
     private const long SlackMillimetres = 1000;
     private const string Travel = "travel";
     private const string Range = "range";
@@ -87,6 +90,18 @@ internal sealed class FleetAudit(FleetPlan plan, IReadOnlyList<Fault> faults) : 
         // A leg or a wait across a change of prices has both.
         .. _isRepriced ? [] : Total(result, "cost.total", _cost / 1e9, 0.005 + (_cost / 1e18)),
     ];
+
+    public override string TrueEndReason(string stated)
+    {
+        int away = _days.Values.Count(day => day is { Since: not null, Back: null });
+        if (stated != AllAreBack || away == 0)
+        {
+            return stated;
+        }
+
+        string who = away == 1 ? "1 vehicle is" : Invariant($"{away:N0} vehicles are");
+        return $"every request is closed, but {who} not back";
+    }
 
     /// <summary>Microseconds in words.</summary>
     public static string Span(long micros) => new SimDuration(micros).InWords();

@@ -10,6 +10,14 @@ internal static class TradeGroups
     private const int MaxUnassigned = 300;
     private const int MaxHeld = 2000;
 
+    /// <summary>How many groups of about <paramref name="size"/> requests there are, if so many busy vehicles hold so
+    /// many requests.</summary>
+    public static int CountFor(int busy, int held, int size)
+    {
+        int bySize = Math.Max(1, Math.Min(busy / 3, (held + (size / 2)) / size));
+        return Math.Max(bySize, Math.Min(busy, 1 + (held / MaxHeld)));
+    }
+
     /// <summary>Forms groups with about <paramref name="size"/> requests, and deals out the idle vehicles.</summary>
     public static List<TradeGroup> Form(
         IReadOnlyDictionary<int, VehicleState> fleet, ILookup<int, TransportRequest> held, int size,
@@ -19,10 +27,8 @@ internal static class TradeGroups
         var centres = busy.ToDictionary(v => v, v => held[v].Aggregate(
             Vec3.Zero, (sum, request) => sum + request.Delivery.Place) * (1.0 / held[v].Count()));
         int total = busy.Sum(v => held[v].Count());
-        int count = Math.Max(1, Math.Min(busy.Count / 3, (total + (size / 2)) / size));
-        count = Math.Max(count, Math.Min(busy.Count, 1 + (total / MaxHeld)));
         List<TradeGroup> groups = [];
-        for (; count > 0; count--)
+        for (int count = CountFor(busy.Count, total, size); count > 0; count--)
         {
             Vec3 seed = busy.Count > 0 ? centres[busy[random.NextInt(busy.Count)]] : default;
             List<int> near = [.. busy.OrderBy(v => centres[v].DistanceTo(seed) * random.NextUniform(1, 1.5))

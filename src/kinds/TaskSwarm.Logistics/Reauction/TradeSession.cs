@@ -42,18 +42,28 @@ internal sealed class TradeSession(FleetPlan plan, FleetState fleet, IReadOnlyCo
 
     protected override RoundInitiator Rounds => _isTrading ? _deals : base.Rounds;
 
-    /// <summary>A fleet of several groups divides each stage into rounds, so that requests can cross their borders.
-    /// </summary>
-    private int RoundsOfStage => Math.Clamp(_owners.Count / 250, 1, 3);
+    private int RoundsOfStage => RoundsOfStageFor(_owners.Count);
 
     private int PlannedRounds => Stages.Length * RoundsOfStage;
 
     private int[] Unassigned => Fleet.Holdings.Of(AuctionState.Nobody).ToArray();
 
+    /// <summary>Whether vehicles trade before the day, if the longest route has so many requests.</summary>
+    public static bool Trades(FleetPlan plan, int longestRoute) =>
+        plan.Reauction is { Rounds: > 0, TradeEffort: > 0 } && longestRoute <= MaxRequestsOfRoute;
+
+    /// <summary>The requests in the largest group that the first rounds of trades aim at.</summary>
+    public static int LargestGroup(int rounds, int requests) =>
+        Stages.Take(1 + ((rounds - 1) / RoundsOfStageFor(requests))).Max(stage => stage.Size);
+
+    /// <summary>A fleet of several groups divides each stage into rounds, so that requests can cross their borders.
+    /// </summary>
+    private static int RoundsOfStageFor(int requests) => Math.Clamp(requests / 250, 1, 3);
+
     protected override bool TryBegin(AgentContext context, AllocationChange changes)
     {
-        bool trades = Plan.Reauction is { Rounds: > 0, TradeEffort: > 0 }
-            && Fleet.Available.All(vehicle => Fleet.Holdings.Of(vehicle).Length <= MaxRequestsOfRoute);
+        int longest = Fleet.Available.Select(vehicle => Fleet.Holdings.Of(vehicle).Length).DefaultIfEmpty().Max();
+        bool trades = Trades(Plan, longest);
         bool isEarly = context.Now.Micros < Plan.PlanningEndMicros;
         _isTraded &= (changes & (AllocationChange.NewTasks | AllocationChange.Lost | AllocationChange.Back)) == 0;
         (RoundStep last, int[] before) = (LastRound, _leftOut);

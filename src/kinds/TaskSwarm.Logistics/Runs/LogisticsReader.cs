@@ -23,6 +23,7 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
     private readonly Distribution _lateness = new();
     private readonly HashSet<int> _delivered = [];
     private readonly HashSet<int> _servedLate = [];
+    private readonly DisclosureLog _disclosure = new();
     private long _doneLate;
     private long _onTime;
     private long _served;
@@ -65,6 +66,7 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
 
     public void OnEvent(in EventRecord record)
     {
+        _disclosure.OnEvent(record, plan);
         int vehicle = FleetDirectory.IndexOf(record.Agent);
         switch (record.Event)
         {
@@ -166,6 +168,7 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
             metrics.Set("planning.effort", _planningEffort);
         }
 
+        _disclosure.Report(metrics, plan);
         metrics.Set("requests.passed.on", _transfers);
         metrics.Set("breakdowns.loads.stranded", _strandedLoads);
         metrics.Set("breakdowns.loads.kept", _broughtOn);

@@ -98,7 +98,8 @@ internal sealed class ServingLog(ServingPlan plan, string title) : IRunReader, I
         long arrived = plan.ArrivingBefore(metrics.At).Count() + _laterTurns;
         metrics.Set("requests.within.level.share", (double)_answered.Count(a => a.IsWithinLevel) / arrived);
         metrics.Set("requests.late", _answered.Count(a => !a.IsWithinLevel));
-        metrics.Set("requests.goodput.per.second", _answered.Count(a => a.IsWithinLevel) / _last.Seconds);
+        int good = _answered.Count(a => a.IsWithinLevel);
+        metrics.Set("requests.goodput.per.second", good == 0 ? 0 : good / _last.Seconds);
         metrics.Set("requests.right.share", (double)_answered.Count(a => a.IsRight) / _answered.Count);
         metrics.Set("requests.preemptions", _preemptions);
         metrics.Set("requests.doubtful", _doubtful);

@@ -125,11 +125,6 @@ internal sealed class SplitMetrics(CrewLog crew)
 
     public void Report(MetricSet metrics, IReadOnlyList<PlannedTask> tasks)
     {
-        if (_splits.Count == 0)
-        {
-            return;
-        }
-
         metrics.Set("splits", _splits.Count);
         int[] steps =
         [
