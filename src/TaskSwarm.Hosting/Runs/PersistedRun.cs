@@ -1,3 +1,4 @@
+using System.Text.Json;
 using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.Hosting.Runs;
@@ -25,8 +26,7 @@ internal sealed class PersistedRun
         {
             try
             {
-                // Loading fills in today's defaults. The run's own are in its row and its ending, if anywhere.
-                return Timeline.Last with { Strategy = record.Strategy, Objective = null, FailureNoticedWithin = null };
+                return WithoutDefaults(Timeline.Last);
             }
             catch (RunArchiveException)
             {
@@ -83,6 +83,15 @@ internal sealed class PersistedRun
     /// <summary>Its result and summary; null if the run was interrupted before they were stored.</summary>
     /// <exception cref="RunArchiveException">The ending cannot be read.</exception>
     public StoredEnding? Ending => _ending.Value;
+
+    /// <summary>Loading fills in today's defaults. The run's own are in its row and its ending, if anywhere.</summary>
+    private Simulation WithoutDefaults(Simulation loaded)
+    {
+        using var scenario = JsonDocument.Parse(Description.Scenarios[^1].Document);
+        bool statesObjective =
+            StoredHistory.ValueAt(scenario.RootElement, "allocation.objective") is { ValueKind: JsonValueKind.Object };
+        return loaded with { Strategy = Record.Strategy, Objective = statesObjective ? loaded.Objective : null };
+    }
 }
 
 /// <summary>A request for a persisted run cannot be fulfilled. The message is for users.</summary>

@@ -22,7 +22,7 @@ internal sealed record StoredEnding(RunResult Result, HostSettings Settings, dou
             return former is null
                 ? Read(simulation, data)
                 : EndingData.Find(data, former)?.ToEnding(simulation)
-                    ?? Read(simulation, new StateReader(data) { Former = former });
+                    ?? Read(simulation with { FailureNoticedWithin = null }, new StateReader(data) { Former = former });
         }
         catch (InvalidOperationException e)
         {
@@ -67,7 +67,7 @@ internal sealed record EndingData(
     IReadOnlyList<string> Agents, IReadOnlyList<SquadSize> Squads, IReadOnlyList<TaskRecord> Tasks,
     IReadOnlyList<RunFile>? Files, IReadOnlyList<string>? Troubles = null, bool HasFailed = false,
     AuditReport? Audit = null, string? Objective = null, SimDuration? FailureNoticedWithin = null,
-    bool HasAccrualDetector = false)
+    bool HasAccrualDetector = false, bool HasSettings = false)
 {
     /// <summary>Begins the data, where the first version has the kind of host, which is not negative.</summary>
     private const int Mark = -1;
@@ -83,7 +83,7 @@ internal sealed record EndingData(
             result.Reader<IFileSource>()?.Files(result.AgentNames),
             [.. result.Readers.OfType<ITroubleSource>().SelectMany(r => r.Troubles)],
             Shortfall.IsFailure(result), result.Audit, result.Simulation.Objective,
-            result.Simulation.FailureNoticedWithin, result.Simulation.HasAccrualDetector);
+            result.Simulation.FailureNoticedWithin, result.Simulation.HasAccrualDetector, HasSettings: true);
     }
 
     /// <summary>The id of the layout of an ending; null for nothing, and for an ending by the first version.</summary>
@@ -133,12 +133,7 @@ internal sealed record EndingData(
         ];
         var result = new RunResult
         {
-            Simulation = simulation with
-            {
-                Objective = Objective,
-                FailureNoticedWithin = FailureNoticedWithin,
-                HasAccrualDetector = HasAccrualDetector,
-            },
+            Simulation = WithOwnSettings(simulation),
             Outcome = Outcome,
             EndReason = Reason,
             Failure = Failure,
@@ -153,6 +148,23 @@ internal sealed record EndingData(
             Audit = Audit,
         };
         return new StoredEnding(result, new HostSettings(Host, Workers, Regions), WallSeconds, Reproduce);
+    }
+
+    private Simulation WithOwnSettings(Simulation simulation)
+    {
+        if (!HasSettings)
+        {
+            // The versions that stored an audit but no settings all derive the heartbeat as this one does. Whoever
+            // changes that rule must leave the time out for their runs too.
+            return Audit is null ? simulation with { FailureNoticedWithin = null } : simulation;
+        }
+
+        return simulation with
+        {
+            Objective = Objective,
+            FailureNoticedWithin = FailureNoticedWithin,
+            HasAccrualDetector = HasAccrualDetector,
+        };
     }
 
     /// <summary>What a run's readers had found wrong with it.</summary>
