@@ -22,7 +22,7 @@ internal sealed record StoredEnding(RunResult Result, HostSettings Settings, dou
             return former is null
                 ? Read(simulation, data)
                 : EndingData.Find(data, former)?.ToEnding(simulation)
-                    ?? Read(simulation, new StateReader(data) { Former = former });
+                    ?? Read(simulation with { FailureNoticedWithin = null }, new StateReader(data) { Former = former });
         }
         catch (InvalidOperationException e)
         {
@@ -66,7 +66,8 @@ internal sealed record EndingData(
     SimDuration Lookahead, IReadOnlyList<KeyValuePair<string, double>> Metrics, IReadOnlyList<Violation> Violations,
     IReadOnlyList<string> Agents, IReadOnlyList<SquadSize> Squads, IReadOnlyList<TaskRecord> Tasks,
     IReadOnlyList<RunFile>? Files, IReadOnlyList<string>? Troubles = null, bool HasFailed = false,
-    AuditReport? Audit = null)
+    AuditReport? Audit = null, string? Objective = null, SimDuration? FailureNoticedWithin = null,
+    bool HasAccrualDetector = false, bool HasSettings = false)
 {
     /// <summary>Begins the data, where the first version has the kind of host, which is not negative.</summary>
     private const int Mark = -1;
@@ -81,7 +82,8 @@ internal sealed record EndingData(
             result.AgentNames, SquadSize.Of(result.Simulation), [.. result.Ledger.Tasks],
             result.Reader<IFileSource>()?.Files(result.AgentNames),
             [.. result.Readers.OfType<ITroubleSource>().SelectMany(r => r.Troubles)],
-            Shortfall.IsFailure(result), result.Audit);
+            Shortfall.IsFailure(result), result.Audit, result.Simulation.Objective,
+            result.Simulation.FailureNoticedWithin, result.Simulation.HasAccrualDetector, HasSettings: true);
     }
 
     /// <summary>The id of the layout of an ending; null for nothing, and for an ending by the first version.</summary>
@@ -131,7 +133,7 @@ internal sealed record EndingData(
         ];
         var result = new RunResult
         {
-            Simulation = simulation,
+            Simulation = WithOwnSettings(simulation),
             Outcome = Outcome,
             EndReason = Reason,
             Failure = Failure,
@@ -146,6 +148,23 @@ internal sealed record EndingData(
             Audit = Audit,
         };
         return new StoredEnding(result, new HostSettings(Host, Workers, Regions), WallSeconds, Reproduce);
+    }
+
+    private Simulation WithOwnSettings(Simulation simulation)
+    {
+        if (!HasSettings)
+        {
+            // The versions that stored an audit but no settings all derive the heartbeat as this one does. Whoever
+            // changes that rule must leave the time out for their runs too.
+            return Audit is null ? simulation with { FailureNoticedWithin = null } : simulation;
+        }
+
+        return simulation with
+        {
+            Objective = Objective,
+            FailureNoticedWithin = FailureNoticedWithin,
+            HasAccrualDetector = HasAccrualDetector,
+        };
     }
 
     /// <summary>What a run's readers had found wrong with it.</summary>
