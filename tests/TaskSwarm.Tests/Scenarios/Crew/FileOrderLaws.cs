@@ -30,6 +30,7 @@ public sealed class FileOrderLaws
     /// <summary>Tasks that differ only in their places, listed along the road, or from one end to the other and back.
     /// </summary>
     [Theory]
+    [Trait("Category", "Long")]
     [MemberData(nameof(Allocations))]
     public void The_order_of_places_in_a_file_does_not_change_the_mean_makespan(string allocation) =>
         AssertSameMeans(allocation, random =>
@@ -47,6 +48,7 @@ public sealed class FileOrderLaws
 
     /// <summary>The longest tasks are best begun first, and agents with a rare skill are best kept free.</summary>
     [Theory]
+    [Trait("Category", "Long")]
     [MemberData(nameof(Allocations))]
     public void The_order_of_durations_in_a_file_does_not_change_the_mean_makespan(string allocation) =>
         AssertSameMeans(allocation, random =>
