@@ -14,6 +14,9 @@ internal static class RunSummary
     private const string None = "none";
     private const string TotalCost = "cost.total";
 
+    /// <summary>A mean wait for the network that slows negotiations down: a fifth of the usual time for bids.</summary>
+    private const double LongWaitSeconds = 0.1;
+
     /// <summary>With fewer events per window, opening and closing a window costs more than its events.</summary>
     private const double NearlyEmpty = 4;
 
@@ -37,7 +40,7 @@ internal static class RunSummary
         WriteFacts(
             console,
             [
-                Kind(report), .. Settings(result), .. Work(result), .. Asked(result),
+                Kind(report), .. Settings(result), .. Work(result), .. Congestion(result), .. Asked(result),
                 Time(report, withSpeed: false), .. Ended(result),
             ]);
         MetricTables.WritePairs(console, "results", NameWidth + 4, MainFigures(result));
@@ -159,8 +162,8 @@ internal static class RunSummary
         [
             Kind(report), .. Settings(result),
             .. result.Agents > 0 ? [("agents", Agents(report))] : (Fact[])[],
-            ("tasks", Tasks(result.Ledger)), ("failures", Failures(result.Metrics)), .. Asked(result),
-            Time(report, withSpeed: true), .. Ended(result),
+            ("tasks", Tasks(result.Ledger)), ("failures", Failures(result.Metrics)), .. Congestion(result),
+            .. Asked(result), Time(report, withSpeed: true), .. Ended(result),
             ("work", $"{Readable.Of(result.Events, "event")} ({Readable.Short(perSecond)}/s), "
                 + Readable.Of(result.Messages, "message")),
             ("windows", $"{Readable.Count(result.Windows)} of {lookahead}, "
@@ -209,6 +212,23 @@ internal static class RunSummary
         .Concat(result.Metrics.Find("plan.moved") is double moved
             ? [("plan", $"{Readable.Of((long)moved, "order")} moved to another vehicle")]
             : []);
+
+    /// <summary>Names a lack of bandwidth where it holds messages up for longer than their links do.</summary>
+    private static Fact[] Congestion(RunResult result)
+    {
+        double waited = result.Metrics.Find("network.waiting.seconds.mean") ?? 0;
+        if (waited < Math.Max(LongWaitSeconds, result.Simulation.Network.Link(0, 0).Latency.Seconds))
+        {
+            return [];
+        }
+
+        string medium = result.Simulation.Channel is null ? "their sender's link" : "the shared channel";
+        return
+        [
+            ("network", $"[yellow]full[/]: messages waited {Readable.Time(waited)} on average for {medium} "
+                + "[grey](network.bandwidth)[/]"),
+        ];
+    }
 
     /// <summary>Whom calls for proposals went to, if not to all who could do the task.</summary>
     private static Fact[] Asked(RunResult result)
@@ -307,7 +327,7 @@ internal static class RunSummary
             + $", {Readable.Count(recovered)} recovered" + After(metrics.Find("failures.recovery.seconds.mean"));
         long successions = Whole(metrics, "failures.successions");
         return (detected >= total && recovered >= total ? text : $"[yellow]{text}[/]")
-            + (successions > 0 ? $"; {Readable.Of(successions, "change")} of leader" : "") + mistakes;
+            + (successions > 0 ? $"; {Readable.Of(successions, "change")} of leader (ideal)" : "") + mistakes;
     }
 
     private static string After(double? seconds) => seconds is double s ? $" (mean {Readable.Time(s)})" : "";

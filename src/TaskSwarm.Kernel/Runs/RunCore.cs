@@ -347,8 +347,8 @@ public sealed partial class RunCore
         metrics.Set("network.lost", _traffic.Lost);
         metrics.Set("network.undelivered", _traffic.Dropped);
         double agents = Math.Max(1, _cells.Count - Simulation.Agents.Count(static agent => agent.IsEnvironment));
-        metrics.Set("network.messages.per.agent", _traffic.Sent / agents);
-        metrics.Set("network.bytes.per.agent", _traffic.Bytes / agents);
+        metrics.Set("network.per.agent.messages", _traffic.Sent / agents);
+        metrics.Set("network.per.agent.bytes", _traffic.Bytes / agents);
         metrics.Set("network.waiting.seconds.mean", _traffic.Waited / 1e6 / Math.Max(1, _traffic.Sent));
     }
 

@@ -108,7 +108,7 @@ public sealed class ChannelTests
         run.Notes(1).ShouldBe(["1.11 from 0"]);
         run.Notes(2).ShouldBe(["1.11 from 0"]);
         run.Notes(0).ShouldBe(["1.21 from 1", "1.31 from 2"]);
-        result.Metrics.Find("network.bytes.per.agent").ShouldBe(100);
+        result.Metrics.Find("network.per.agent.bytes").ShouldBe(100);
         result.Metrics.Find("network.waiting.seconds.mean")!.Value.ShouldBe((0.1 + 0.2) / 4, 1e-9);
     }
 

@@ -8,19 +8,19 @@ namespace TaskSwarm.Tests.Scenarios.Crew;
 
 public sealed class RadioTests
 {
-    /// <summary>The robot needs 50 s for the first task, and is then at its place when the second becomes known.
+    /// <summary>The robot stays at its first task. Beyond the range, it can neither report that nor hear of the second.
     /// </summary>
     [Theory]
-    [InlineData(90, 1, 2)]
-    [InlineData(110, 1, 0)]
-    public void Range_is_measured_to_where_a_robot_is_now(int metres, int speed, int done) => TextRuns.Run($$"""
+    [InlineData(90, 2)]
+    [InlineData(110, 0)]
+    public void Range_is_measured_to_where_a_robot_is_now(int metres, int done) => TextRuns.Run($$"""
         taskswarm: 1
         kind: assignment
         name: errand
         duration: 20min
         network: { range: 100m }
         dispatcher: { at: [0m, 0m] }
-        agents: [{ name: robot, at: [0m, 0m], speed: {{speed}}m/s }]
+        agents: [{ name: robot, at: [0m, 0m], speed: 1m/s }]
         tasks:
           - { name: out, at: [{{metres}}m, 0m], duration: 30s }
           - { name: home, at: [0m, 0m], duration: 30s, known: 10min }
