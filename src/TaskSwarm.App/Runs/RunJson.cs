@@ -66,15 +66,7 @@ internal static class RunJson
 
         if (report.Cluster is ClusterCost cost)
         {
-            json["cluster"] = new
-            {
-                nodes = cost.Nodes,
-                divisions = cost.Divisions,
-                windows = cost.Windows,
-                bytesSent = cost.BytesSent,
-                bytesPerMessage = Math.Round(cost.BytesPerMessage(result.Messages), 3),
-                waitMillisecondsPerWindow = Math.Round(cost.WaitedMilliseconds, 4),
-            };
+            json["cluster"] = Cluster(cost, result.Messages);
         }
 
         if (result.Failure is RunFailure failure)
@@ -92,6 +84,16 @@ internal static class RunJson
 
         return Text(json);
     }
+
+    private static object Cluster(ClusterCost cost, long messages) => new
+    {
+        nodes = cost.Nodes,
+        divisions = cost.Divisions,
+        windows = cost.Windows,
+        bytesSent = cost.BytesSent,
+        bytesPerMessage = Math.Round(cost.BytesPerMessage(messages), 3),
+        waitMillisecondsPerWindow = Math.Round(cost.WaitedMilliseconds, 4),
+    };
 
     private static object? Audit(AuditReport? audit) => audit is null ? null : new
     {
