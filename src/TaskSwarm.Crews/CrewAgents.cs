@@ -43,15 +43,25 @@ public static class CrewAgents
         if (scenario.HasPeers)
         {
             scenario.WarnIfGiven(
-                "peers make no plan together", "allocation.thinking", "allocation.effort", "allocation.maxRounds");
+                "peers make no plan together", "allocation.thinking", "allocation.effort", "allocation.maxRounds",
+                "allocation.maxReannouncements");
+            return;
         }
-        else if (plan.Strategy.Family is StrategyFamily.Auction or StrategyFamily.Consensus)
+
+        Strategy strategy = plan.Strategy;
+        if (strategy.Family is StrategyFamily.Auction or StrategyFamily.Consensus)
         {
-            scenario.WarnIfGiven($"with {plan.Strategy.Name} the dispatcher makes no plan", "allocation.thinking");
+            scenario.WarnIfGiven($"with {strategy.Name} the dispatcher makes no plan", "allocation.thinking");
         }
-        else if (plan.Strategy.Family == StrategyFamily.Central)
+
+        if (strategy.Family == StrategyFamily.Central)
         {
-            scenario.WarnIfGiven($"with {plan.Strategy.Name} nobody bids", "faults.lie");
+            scenario.WarnIfGiven($"with {strategy.Name} nobody bids", "faults.lie");
+        }
+
+        if (strategy.Family == StrategyFamily.Consensus)
+        {
+            scenario.WarnIfGiven($"with {strategy.Name} only peers can lie; see allocation.initiator", "faults.lie");
         }
     }
 

@@ -204,6 +204,16 @@ public abstract partial class ScenarioReading
             WarnIfGiven($"the strategy {strategy.Name} does not use it", [.. unread.Select(f => $"allocation.{f}")]);
         }
 
+        if (Allocation.Options.Rule is { } rule && !strategy.Rules.Contains(rule))
+        {
+            WarnIfGiven($"{rule} is no variant of {strategy.Name}", "allocation.rule");
+        }
+
+        if (strategy.Name == "static" && Allocation.Options.Rule != "table")
+        {
+            WarnIfGiven("static follows it only with rule: table", "allocation.table");
+        }
+
         if (strategy.Family != StrategyFamily.Consensus)
         {
             WarnIfGiven("only the strategy cbba talks along a graph", "allocation.topology");
@@ -308,13 +318,7 @@ public abstract partial class ScenarioReading
                 + $"{(Link.Latency + Link.Jitter) * 2} would let all arrive");
         }
 
-        if (!agents.Any(agent => agent.IsLeader))
-        {
-            WarnIfGiven(
-                "the scenario has no leader that another agent could succeed", "supervision.succession",
-                "supervision.standby", "squads.supervision.succession", "squads.supervision.standby");
-        }
-
+        WarnOfUnusedSupervision(hasLeader: agents.Any(agent => agent.IsLeader));
         var plan = new FaultPlan(roster, End, _problems);
         foreach (FaultDeclaration fault in _common.Faults)
         {
@@ -343,6 +347,29 @@ public abstract partial class ScenarioReading
                 ? () => [.. StandardMonitors.Create(), new DirectoryMetrics(directory)]
                 : StandardMonitors.Create,
         };
+    }
+
+    private void WarnOfUnusedSupervision(bool hasLeader)
+    {
+        if (!hasLeader)
+        {
+            WarnIfGiven(
+                "the scenario has no leader that another agent could succeed", "supervision.succession",
+                "supervision.standby", "squads.supervision.succession", "squads.supervision.standby");
+        }
+
+        if (_common.Supervision.Succession == SuccessionRule.None
+            && !_common.Squads.Any(squad => squad.Supervision?.Succession == SuccessionRule.Auto))
+        {
+            WarnIfGiven("supervision.succession is none", "supervision.standby", "squads.supervision.standby");
+        }
+
+        if (_common.Supervision.Policy != SupervisionDirective.Restart)
+        {
+            WarnIfGiven(
+                "only the policy restart uses it", "supervision.backoff", "supervision.backoffFactor",
+                "supervision.maxBackoff", "supervision.maxRestarts", "supervision.within");
+        }
     }
 
     private SourcePlace Place => _context.Fields.Place;

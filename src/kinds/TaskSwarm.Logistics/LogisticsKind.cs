@@ -127,7 +127,7 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
         }
 
         UnfitRequests.Warn(scenario, found.Fleet);
-        WarnOfUnusedFields(scenario);
+        UnusedFleetFields.Warn(scenario);
         FitHeartbeat(scenario, found);
         AllocationSettings settings = scenario.ForFleet(found.Fleet.Count, MaxCalled(scenario, found), CalledFirst);
         ReauctionSection reauction = scenario.Sections.Reauction;
@@ -162,28 +162,6 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
             ThinkingStep = settings.Thinking,
         };
         return SimulationOf(scenario, DistrictMap.Apply(scenario, plan));
-    }
-
-    private static void WarnOfUnusedFields(ScenarioReading scenario)
-    {
-        scenario.WarnIfGiven(
-            "vehicles minimise their cost; change it by their prices, or by balance", "allocation.objective");
-        if (scenario.Allocation.Strategy.Name == "contract-net")
-        {
-            scenario.WarnIfGiven("reauction.rounds limits the re-auctions of vehicles", "allocation.maxRounds");
-        }
-
-        if (scenario.HasPeers)
-        {
-            scenario.WarnIfGiven("peers make no plan together", "allocation.thinking", "allocation.effort");
-        }
-        else
-        {
-            scenario.WarnIfGiven("only peers talk along a graph", "allocation.topology");
-        }
-
-        // Trades and the search for slack follow the effort under every strategy.
-        scenario.WarnOfOtherStrategies("effort");
     }
 
     private static Simulation? SimulationOf(ScenarioReading<LogisticsSections> scenario, FleetPlan plan)

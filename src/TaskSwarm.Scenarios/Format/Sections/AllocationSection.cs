@@ -33,7 +33,7 @@ internal sealed record AllocationSection(
         + "list of pairs of agents", Default = "complete")]
     Topology Topology,
     [Field("variant of the strategy, such as round-robin")] Located<string>? Rule,
-    [Name("assignment for the strategy static: agent names by task name", Default = "{}")]
+    [Name("assignment for the strategy static with the rule table: agent names by task name", Default = "{}")]
     IReadOnlyList<KeyValuePair<string, Located<string>>> Table,
     [Field(
         "maximum rounds of an iterated call, or of a contract net's re-auction", Min = 1, Max = 1000, Default = 3)]

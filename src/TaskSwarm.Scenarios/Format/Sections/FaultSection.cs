@@ -68,7 +68,7 @@ internal sealed record PartitionFault(
 [Section("a slow-down")]
 internal sealed record SlowFault(
     [Field("start time")] Located<SimDuration> At,
-    [Agents("agents that move slower")] Names Slow,
+    [Agents("agents that move and work slower")] Names Slow,
     [Field("factor on their speed", Above = 0, Max = 10)] double Factor,
     [Field("duration (default: until the end)", Above = "0s")] SimDuration? For) : FaultDeclaration
 {

@@ -23,6 +23,14 @@ public sealed class UnusedFieldTests
             "crew.yaml:7:42: allocation.population: warning: has no effect, because the strategy spt does not use it",
         ]);
 
+    [Theory]
+    [InlineData("allocation: { strategy: static, table: { t: b } }", "allocation.table")]
+    [InlineData("allocation: { strategy: cbba }\nfaults: [{ at: 0s, lie: a, factor: 9 }]", "faults[0].lie")]
+    [InlineData("supervision: { policy: stop, backoff: 2s }", "supervision.backoff")]
+    [InlineData("supervision: { succession: none, standby: a }", "supervision.standby")]
+    public void A_field_that_another_one_turns_off_is_named(string fields, string named) =>
+        NotesOf(Crew + fields).ShouldHaveSingleItem().ShouldContain($"{named}: warning: has no effect");
+
     [Fact]
     public void A_field_that_the_strategy_reads_is_not_named() =>
         NotesOf(Crew + "allocation: { strategy: genetic, population: 9 }").ShouldBeEmpty();
