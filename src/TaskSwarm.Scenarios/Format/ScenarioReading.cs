@@ -213,6 +213,16 @@ public abstract partial class ScenarioReading
             WarnIfGiven($"the strategy {strategy.Name} does not use it", [.. unread.Select(f => $"allocation.{f}")]);
         }
 
+        if (Allocation.Options.Rule is { } rule && !strategy.Rules.Contains(rule))
+        {
+            WarnIfGiven($"{rule} is no variant of {strategy.Name}", "allocation.rule");
+        }
+
+        if (strategy.Name == "static" && Allocation.Options.Rule != "table")
+        {
+            WarnIfGiven("static follows it only with rule: table", "allocation.table");
+        }
+
         if (strategy.Family != StrategyFamily.Consensus)
         {
             WarnIfGiven("only the strategy cbba talks along a graph", "allocation.topology");
@@ -308,13 +318,7 @@ public abstract partial class ScenarioReading
         _allocation.RequireRule(Allocation.Strategy.Rules, _problems);
         roster.Find([.. _allocation.Table.Select(entry => entry.Value)]);
         CheckTimeForBids();
-        if (!agents.Any(agent => agent.IsLeader))
-        {
-            WarnIfGiven(
-                "the scenario has no leader that another agent could succeed", "supervision.succession",
-                "supervision.standby", "squads.supervision.succession", "squads.supervision.standby");
-        }
-
+        WarnOfUnusedSupervision(hasLeader: agents.Any(agent => agent.IsLeader));
         var plan = new FaultPlan(roster, End, _problems);
         foreach (FaultDeclaration fault in _common.Faults)
         {
@@ -376,6 +380,29 @@ public abstract partial class ScenarioReading
         else if (Link.Hops > 1 && TalkTime * 2 > _allocation.ReplyWithin.Value)
         {
             Note($"bids over {Link.Hops} hops come after allocation.replyWithin; {TalkTime * 2} would let all arrive");
+        }
+    }
+
+    private void WarnOfUnusedSupervision(bool hasLeader)
+    {
+        if (!hasLeader)
+        {
+            WarnIfGiven(
+                "the scenario has no leader that another agent could succeed", "supervision.succession",
+                "supervision.standby", "squads.supervision.succession", "squads.supervision.standby");
+        }
+
+        if (_common.Supervision.Succession == SuccessionRule.None
+            && !_common.Squads.Any(squad => squad.Supervision?.Succession == SuccessionRule.Auto))
+        {
+            WarnIfGiven("supervision.succession is none", "supervision.standby", "squads.supervision.standby");
+        }
+
+        if (_common.Supervision.Policy != SupervisionDirective.Restart)
+        {
+            WarnIfGiven(
+                "only the policy restart uses it", "supervision.backoff", "supervision.backoffFactor",
+                "supervision.maxBackoff", "supervision.maxRestarts", "supervision.within");
         }
     }
 
