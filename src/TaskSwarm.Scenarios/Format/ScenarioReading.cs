@@ -194,7 +194,7 @@ public abstract partial class ScenarioReading
     public void WarnIfGiven(string reason, params IReadOnlyList<string> fields) => _context.Unused.Warn(reason, fields);
 
     /// <summary>Warns of the fields of <c>allocation</c> that belong to other strategies than the chosen one.</summary>
-    /// <param name="readByKind">Those of <see cref="UnusedFields.OfStrategies"/> that the kind reads itself.</param>
+    /// <param name="readByKind">Those of these fields that the kind reads itself, under every strategy.</param>
     internal void WarnOfOtherStrategies(params IReadOnlyList<string> readByKind)
     {
         Strategy strategy = Allocation.Strategy;
@@ -204,7 +204,7 @@ public abstract partial class ScenarioReading
             WarnIfGiven($"the strategy {strategy.Name} does not use it", [.. unread.Select(f => $"allocation.{f}")]);
         }
 
-        if (Allocation.Options.Rule is { } rule && !strategy.Rules.Contains(rule))
+        if (Allocation.Options.Rule is { } rule && !strategy.Rules.Contains(rule) && !readByKind.Contains("rule"))
         {
             WarnIfGiven($"{rule} is no variant of {strategy.Name}", "allocation.rule");
         }

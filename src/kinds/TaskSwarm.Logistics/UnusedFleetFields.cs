@@ -42,7 +42,7 @@ internal static class UnusedFleetFields
             scenario.WarnIfGiven("only peers talk along a graph", "allocation.topology");
         }
 
-        // Trades and the search for slack follow the effort under every strategy.
-        scenario.WarnOfOtherStrategies("effort");
+        // Trades and the search for slack follow the effort under every strategy, and the rule plain ends re-auctions.
+        scenario.WarnOfOtherStrategies("effort", "rule");
     }
 }

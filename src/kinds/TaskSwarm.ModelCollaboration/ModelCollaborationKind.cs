@@ -1,6 +1,7 @@
 using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Codec;
-using TaskSwarm.ModelCollaboration.DataSharing;
+using TaskSwarm.ModelCollaboration.Consensus;
+using TaskSwarm.ModelCollaboration.Gossip;
 using TaskSwarm.ModelCollaboration.Serving;
 using TaskSwarm.ModelCollaboration.ShardTraining;
 
@@ -100,9 +101,9 @@ public sealed class ModelCollaborationKind : IScenarioKind<CollaborationSections
     private static void WarnOfUnusedFields(ScenarioReading scenario, ProtocolSection protocol)
     {
         scenario.WarnIfGiven("members have no places", "network.range", "network.links.range");
-        if (protocol is DataSharingSection)
+        if (protocol is ConsensusSection or GossipSection)
         {
-            scenario.WarnIfGiven("members that share data compute nothing", "faults.slow");
+            scenario.WarnIfGiven("members train once, before any fault, and then only exchange", "faults.slow");
         }
 
         if (protocol is not (ShardTrainingSection or ServingSection))
