@@ -119,6 +119,9 @@ public sealed class AgentContext
     internal bool IsInRange(AgentId other) => Reading.Run.Simulation.Network.IsInRange(
         new(Self, Reading.Reacting.NetworkGroup, other, Reading.Run.NetworkGroupOf(other), 0, Now), World);
 
+    /// <summary>Decides which of the broadcasts that are no messages an agent hears.</summary>
+    internal Broadcasts Broadcasts => Reading.Run.Broadcasts;
+
     /// <summary>Whether an agent is of a type; its state is not for other agents to read.</summary>
     internal bool IsA<TAgent>(AgentId agent) => Reading.Run.CellAt(agent).Agent is TAgent;
 

@@ -38,6 +38,7 @@ public sealed partial class RunCore
         Simulation = simulation;
         World = new WorldView(simulation.World);
         Succession = new Succession(simulation, World);
+        Broadcasts = new Broadcasts(this);
         _readers = ReadersOf(simulation);
         _ledger = (TaskLedger)_readers[0];
         _messageReaders = [.. _readers.OfType<IMessageReader>()];
@@ -88,6 +89,8 @@ public sealed partial class RunCore
     public RunProgress Progress { get; } = new();
 
     internal Succession Succession { get; }
+
+    internal Broadcasts Broadcasts { get; }
 
     internal bool ReadsMessages => _messageReaders.Length > 0;
 
@@ -145,7 +148,7 @@ public sealed partial class RunCore
         }
 
         (_previous, _isOpen) = (_window, true);
-        var end = SimTime.Min(start + Simulation.Network.Lookahead, Simulation.End + new SimDuration(1));
+        var end = SimTime.Min(start + Simulation.WindowLength, Simulation.End + new SimDuration(1));
         _window = window = new Window(_window.Number + 1, start, end);
         Observer?.OnOpen(window);
         return true;

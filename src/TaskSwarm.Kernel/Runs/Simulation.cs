@@ -38,6 +38,14 @@ public sealed record Simulation
     /// <summary>The shape of space.</summary>
     public WorldSpec World { get; init; } = WorldSpec.Unbounded;
 
+    /// <summary>The period in which bodies move and must see each other move; null if there is none.</summary>
+    internal SimDuration? BodyPeriod { get; init; }
+
+    /// <summary>The lookahead, or the period of the bodies if that is shorter: they are published between windows.
+    /// </summary>
+    internal SimDuration WindowLength =>
+        BodyPeriod is SimDuration period && period < Network.Lookahead ? period : Network.Lookahead;
+
     /// <summary>Where on the Earth the run takes place; null for a scenario in metres. Agents never see it.</summary>
     public MapProjection? Map { get; init; }
 

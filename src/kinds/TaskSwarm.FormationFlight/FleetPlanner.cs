@@ -17,7 +17,7 @@ internal static class FleetPlanner
         [
             .. types.Select((type, i) => new DroneType(
                 types.Take(i).Sum(earlier => earlier.Size), type.Model,
-                type.Dynamics == Dynamics.Ideal ? GpsSection.Off : type.Gps)),
+                type.Dynamics == Dynamics.Ideal ? GpsSection.Off : type.Gps, type.Sensor ?? 0)),
         ];
     }
 

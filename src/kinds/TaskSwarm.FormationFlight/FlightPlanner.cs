@@ -27,7 +27,6 @@ internal static class FlightPlanner
             return null;
         }
 
-        CheckTick(scenario, control.Tick);
         bool isIdeal = drones.Dynamics == Dynamics.Ideal;
         IReadOnlyList<DroneType> types = FleetPlanner.Types(scenario);
         GpsSection gps = types.MaxBy(type => type.Gps.Noise)!.Gps;
@@ -41,6 +40,7 @@ internal static class FlightPlanner
             Model = FleetPlanner.Weakest([.. types.Select(type => type.Model)]),
             Types = types,
             Sensing = sections.Sensing,
+            SensorRange = types[0].SensorRange,
             Ideal = isIdeal,
             Gps = gps,
             GpsErrors = new GpsErrors(scenario.Seed, pads.Count),
@@ -100,11 +100,6 @@ internal static class FlightPlanner
             file.Problem("a show", "none with a control.law", "each drone follows its own path"));
         return paths;
     }
-
-    private static void CheckTick(ScenarioReading scenario, Located<SimDuration> tick) =>
-        scenario.RefuseIf(tick.Value < scenario.Link.Latency, tick.Problem(
-            tick.Value.ToString(), $"at least the network's latency {scenario.Link.Latency}",
-            "positions are updated once per latency, so drones would steer by stale ones"));
 
     private static InteractionGraph? GraphOf(ScenarioReading scenario, int slots, ControlSection control)
     {

@@ -57,6 +57,7 @@ public sealed class FormationFlightKind : IScenarioKind<FormationFlightSections>
         new("energy.kj", MetricDirection.Lower) { GainsByUndoneTasks = true },
         new("drones.fallen", MetricDirection.Lower, IsShown: false),
         new("formation.slots.missed", MetricDirection.Lower, IsShown: false),
+        new("formation.fallbacks", MetricDirection.Lower, IsShown: false),
         new("formation.rmse.*", MetricDirection.Lower, IsShown: false),
         new("formation.losses.recovered", MetricDirection.Higher, IsShown: false),
         new("collisions.*", MetricDirection.Lower, IsShown: false),
@@ -109,6 +110,7 @@ public sealed class FormationFlightKind : IScenarioKind<FormationFlightSections>
         Simulation? simulation = hasStation ? AssembleAround(scenario, plan) : AssemblePeers(scenario, plan);
         return simulation is null ? null : simulation with
         {
+            BodyPeriod = plan.Tick,
             Unannounced = plan.Unannounced,
             Briefing = () => new PreflightReport(plan, hasOwnClimb).Lines(),
             CreateReaders = () => [new FlightReader(plan)],

@@ -14,7 +14,9 @@ internal sealed record FormationFlightSections(
     [Field("the ground station", Default = "{}")] GroundSection Ground,
     [Field("pads on which batteries are swapped or charged", MaxItems = 100, Default = "[]")]
     IReadOnlyList<PadSection> Pads,
-    [Field("what drones know of each other: positions with their noise and delay, or true ones", Default = "noisy")]
+    [Field(
+        "what drones know of each other: what their radios and sensors report, or as an ideal the truth",
+        Default = "noisy")]
     Sensing Sensing);
 
 internal enum Sensing
@@ -43,6 +45,8 @@ internal sealed record DronesSection(
     Dynamics Dynamics,
     [Inline] DroneModel Model,
     [Field("positioning accuracy: rtk, standard, off, or a receiver", Default = "rtk")] GpsSection Gps,
+    [Field("range of a sensor that sees other drones without radio (default: none)", Above = "0m", Max = "10km")]
+    double? Sensor,
     [Field("start positions", Default = "{}")] StartSection Start,
     [Field("show file with a timed path for each drone, instead of a mission")] Located<string>? Paths)
     : ICheckedSection, IShaped<DronesSection>

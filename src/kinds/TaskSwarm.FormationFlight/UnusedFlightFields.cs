@@ -6,12 +6,18 @@ internal static class UnusedFlightFields
     public static void Warn(ScenarioReading<FormationFlightSections> scenario, FlightPlan plan)
     {
         WarnOfStart(scenario);
+        WarnOfSensor(scenario, plan);
         if (plan.Ground == AgentId.None)
         {
             scenario.WarnIfGiven("these drones have no tasks to bid for", "allocation.*", "faults.lie");
-            scenario.WarnIfGiven(
-                "drones hear each other's positions without the network", "network.loss", "network.bandwidth",
-                "network.range", "network.links", "faults.cut", "faults.partition", "faults.silence");
+            scenario.WarnIfGiven("the broadcasts of positions take no bandwidth", "network.bandwidth");
+            if (plan.Sensing == Sensing.Exact)
+            {
+                scenario.WarnIfGiven(
+                    "with sensing: exact, drones know each other's positions without the network", "network.loss",
+                    "network.range", "network.links", "faults.cut", "faults.partition", "faults.silence");
+            }
+
             return;
         }
 
@@ -42,6 +48,18 @@ internal static class UnusedFlightFields
         if (!plan.CanUseDirectory && scenario.Allocation.ContractNet.Directory is not null)
         {
             scenario.WarnIfGiven("the ground station knows which drones to call", "allocation.directory");
+        }
+    }
+
+    private static void WarnOfSensor(ScenarioReading scenario, FlightPlan plan)
+    {
+        if (plan.Sensing == Sensing.Exact)
+        {
+            scenario.WarnIfGiven("with sensing: exact, drones know where all others are", "drones.sensor");
+        }
+        else if (plan.Guard is null && !plan.IsFlock)
+        {
+            scenario.WarnIfGiven("these drones do not avoid each other", "drones.sensor");
         }
     }
 

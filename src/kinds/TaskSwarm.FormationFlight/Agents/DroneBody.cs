@@ -41,7 +41,7 @@ internal sealed class DroneBody(FlightPlan plan)
     public Body Estimate => new(State.Position + _gpsError, State.Velocity);
 
     /// <summary>What it compares with the drones <see cref="Around"/>.</summary>
-    public Body Reported => Around.IsExact ? State.Body : Estimate;
+    public Body Reported => Around.IsNoiseless ? State.Body : Estimate;
 
     public Surroundings Around { get; } = new(plan);
 
@@ -74,7 +74,7 @@ internal sealed class DroneBody(FlightPlan plan)
     public void Sense(AgentContext context)
     {
         _gpsError = _gps.Estimate(context, State.Body) - State.Position;
-        Around.Sense(context, State.Body);
+        Around.Sense(context, State.Body, _gpsError);
         WatchDrones(context);
         WatchObstacles(context);
     }

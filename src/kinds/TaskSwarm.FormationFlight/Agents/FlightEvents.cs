@@ -37,6 +37,12 @@ internal sealed record LeadershipTaken(int Term) : DomainEvent, INotableEvent
     EventNote? INotableEvent.Note => new("leads the formation");
 }
 
+/// <summary>A drone has for some seconds not heard those whom its control law follows, and flies by the plan.</summary>
+internal sealed record FellBackOnPlan : DomainEvent, INotableEvent
+{
+    EventNote? INotableEvent.Note => new("hears nobody to follow, and flies by the plan", IsFault: true);
+}
+
 /// <summary>A drone is down to its reserve, with so many joules left; it leaves the formation and lands.</summary>
 internal sealed record DroneRetired(double Energy) : DomainEvent, INotableEvent
 {

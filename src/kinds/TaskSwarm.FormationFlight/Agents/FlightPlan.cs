@@ -19,6 +19,9 @@ internal sealed record FlightPlan
 
     public Sensing Sensing { get; init; }
 
+    /// <summary>In a plan <see cref="For"/> a drone, how far it sees other drones without radio, m.</summary>
+    public double SensorRange { get; init; }
+
     public IReadOnlyList<BatteryPad> BatteryPads { get; init; } = [];
 
     /// <summary>Whether drones track the commanded velocity exactly, without mass, drag, limits or wind, as linear
@@ -77,6 +80,9 @@ internal sealed record FlightPlan
 
     public SimDuration Tick => Control.Tick.Value;
 
+    /// <summary>By how much the longest delay of a message exceeds a tick.</summary>
+    public SimDuration Lateness => TalkTime > Tick ? TalkTime - Tick : SimDuration.Zero;
+
     public bool HasPads => BatteryPads.Count > 0;
 
     public bool IsFlock => Control.Law == ControlLaw.Flocking;
@@ -103,9 +109,14 @@ internal sealed record FlightPlan
 
     public DroneType TypeOf(int drone) => Types[Sorted.LastUpTo(Types, drone, static type => type.First)];
 
-    /// <summary>The plan as a drone sees it, with its own model and receiver.</summary>
-    public FlightPlan For(int drone) =>
-        Types.Count > 1 ? this with { Model = TypeOf(drone).Model, Gps = TypeOf(drone).Gps } : this;
+    /// <summary>The plan as a drone sees it, with its own model, receiver and sensor.</summary>
+    public FlightPlan For(int drone)
+    {
+        DroneType type = TypeOf(drone);
+        return Types.Count > 1
+            ? this with { Model = type.Model, Gps = type.Gps, SensorRange = type.SensorRange }
+            : this;
+    }
 
     public static string NameOf(int drone, int drones) =>
         "drone-" + Invariant($"{drone + 1}").PadLeft(Math.Max(2, Invariant($"{drones}").Length), '0');
@@ -132,7 +143,7 @@ internal sealed record FlightPlan
 }
 
 /// <summary>Drones that are alike, numbered from <paramref name="First"/>.</summary>
-internal sealed record DroneType(int First, DroneModel Model, GpsSection Gps);
+internal sealed record DroneType(int First, DroneModel Model, GpsSection Gps, double SensorRange);
 
 internal enum BidMeasure
 {

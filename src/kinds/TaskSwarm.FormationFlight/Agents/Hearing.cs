@@ -1,39 +1,269 @@
+using System.Runtime.InteropServices;
+
 namespace TaskSwarm.FormationFlight.Agents;
 
+/// <summary>A drone that listens in one tick.</summary>
+/// <param name="Id">The drone.</param>
+/// <param name="Now">The tick.</param>
+/// <param name="Position">Where it truly is, m.</param>
+/// <param name="Error">From there to where it takes itself to be, m.</param>
+/// <param name="Radio">Decides which broadcasts reach it.</param>
+/// <param name="World">Where the senders truly are.</param>
+internal readonly record struct Listener(
+    AgentId Id, SimTime Now, Vec3 Position, Vec3 Error, Broadcasts Radio, WorldView World);
+
 /// <summary>
-/// What a drone hears of others. Each broadcasts where it takes itself to be, and its velocity; the listener gets that
-/// after the network's delay, at most a tick, and carries it forward in a straight line.
+/// What a drone knows of others. In each tick, every flight controller broadcasts where it takes itself to be, its
+/// velocity, and whether its computer is down. The listener gets that after the link's delay or not at all, carries
+/// the last report forward, and forgets a drone that it hears no more. A sensor reports at once and without error.
 /// </summary>
+/// <remarks>In a tick, call <see cref="Listen"/> for the drones nearby by ascending number, then
+/// <see cref="Finish"/>.</remarks>
 internal sealed class Hearing(FlightPlan plan)
 {
-    private readonly double _delay = Math.Min(plan.TalkTime.Seconds, plan.Tick.Seconds);
-    private readonly double _shareOfTick = Math.Min(1, plan.TalkTime.Seconds / plan.Tick.Seconds);
-    private List<(AgentId Drone, Vec3 Velocity)> _before = [];
-    private List<(AgentId Drone, Vec3 Velocity)> _latest = [];
-    private SimTime _at;
+    /// <summary>A report is used for so long after it has arrived, and for at least so many ticks.</summary>
+    private const long MemoryMicros = 1_000_000, MemoryTicks = 3;
+
+    private readonly SimDuration _tick = plan.Tick;
+    private readonly SimDuration _oldest =
+        plan.Lateness + new SimDuration(Math.Max(MemoryMicros, MemoryTicks * plan.Tick.Micros));
+    private readonly bool _isNoisy = Margins.ForNoise(plan) > 0;
+    private readonly double _sensorRange = plan.SensorRange;
+
+    /// <summary>The drones that are near or remembered, by ascending number.</summary>
+    private readonly List<Sender> _senders = [];
+
+    /// <summary>The broadcasts that take longer than a tick, by the microsecond of the tick that gets them.</summary>
+    private readonly SortedDictionary<long, List<Sighting>> _underWay = [];
+    [Transient]
     private int _next;
 
-    /// <summary>A drone as it is heard. In a tick, drones are asked for by ascending number.</summary>
-    public Body Of(AgentId drone, Body truth, SimTime now)
+    /// <summary>Forgets everything, after a restart.</summary>
+    public void Reset()
     {
-        if (now != _at)
+        _senders.Clear();
+        _underWay.Clear();
+    }
+
+    /// <summary>Takes what sensor and radio report in this tick of a drone, which is given as it truly is.</summary>
+    public void Listen(in Listener listener, in Contact other)
+    {
+        PassOver(listener, before: other.Id.Index);
+        SimTime now = listener.Now;
+        if (_next == _senders.Count || _senders[_next].Drone != other.Id)
         {
-            (_before, _latest, _next, _at) = (_latest, _before, now - _at == plan.Tick ? 0 : _latest.Count, now);
-            _latest.Clear();
+            _senders.Insert(_next, new Sender { Drone = other.Id, NearAt = now });
         }
 
-        while (_next < _before.Count && _before[_next].Drone < drone)
+        ref Sender sender = ref CollectionsMarshal.AsSpan(_senders)[_next++];
+        Vec3 change = sender.NearAt + _tick == now ? other.Body.Velocity - sender.Velocity : Vec3.Zero;
+        sender.Velocity = other.Body.Velocity;
+        sender.NearAt = now;
+
+        double metres = listener.Position.DistanceTo(other.Body.Position);
+        if (metres < _sensorRange)
         {
-            _next++;
+            // A sensor measures from the drone, whose own error so cancels; it cannot see into a computer.
+            Body sensed = other.Body with { Position = other.Body.Position + listener.Error };
+            sender.Take(sensed, isDown: false, other.IsAirborne, now);
+            return;
+        }
+
+        if (listener.Radio.DelayOf(other.Id, listener.Id, now, metres) is not SimDuration delay)
+        {
+            return;
+        }
+
+        SimDuration late = LatenessOf(delay);
+        Body heard = Broadcast(other, change, delay - late, isLate: late.Micros > 0, now);
+        if (late.Micros == 0)
+        {
+            sender.Take(heard, other.IsDown, other.IsAirborne, now);
+        }
+        else
+        {
+            Postpone(new Sighting(other with { Body = heard }, now), now + late);
+        }
+    }
+
+    /// <summary>Ends the tick, and takes the broadcasts of earlier ticks that arrive in it.</summary>
+    public void Finish(in Listener listener)
+    {
+        PassOver(listener, before: int.MaxValue);
+        _next = 0;
+        if (_underWay.Count > 0 && _underWay.Remove(listener.Now.Micros, out List<Sighting>? arrived))
+        {
+            foreach (Sighting sighting in arrived)
+            {
+                Deliver(sighting);
+            }
+        }
+    }
+
+    /// <summary>Adds the drones that it knows of, where it expects them now, by ascending number.</summary>
+    public void Recall(SimTime now, List<Contact> known)
+    {
+        foreach (ref readonly Sender sender in CollectionsMarshal.AsSpan(_senders))
+        {
+            if (IsKnown(sender, now))
+            {
+                known.Add(new Contact(sender.Drone, Expected(sender, now), sender.IsDown, sender.IsAirborne));
+            }
+        }
+    }
+
+    /// <summary>The same for those who need only the bodies. A parked drone reports no height.</summary>
+    public void Recall(SimTime now, List<Body> known)
+    {
+        foreach (ref readonly Sender sender in CollectionsMarshal.AsSpan(_senders))
+        {
+            if (IsKnown(sender, now))
+            {
+                Body body = Expected(sender, now);
+                known.Add(sender.IsAirborne ? body : Body.At(plan.Airspace.Terrain.Below(body.Position)));
+            }
+        }
+    }
+
+    /// <summary>Where a drone seems to be that it has not listened for; null unless the sensor sees it, or one of its
+    /// last broadcasts has arrived. This is for drones that stand or hover, so the age of that does not count.
+    /// </summary>
+    public Vec3? LookUp(in Listener listener, AgentId drone, Vec3 truth)
+    {
+        double metres = listener.Position.DistanceTo(truth);
+        if (metres < _sensorRange)
+        {
+            return truth + listener.Error;
+        }
+
+        SimTime now = listener.Now;
+        for (SimTime at = now; at > SimTime.Zero && now - at <= _oldest; at -= _tick)
+        {
+            if (listener.Radio.DelayOf(drone, listener.Id, at, metres) is SimDuration delay
+                && at + LatenessOf(delay) <= now)
+            {
+                return truth + ErrorOf(drone, now);
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>The whole ticks by which a delay exceeds the tick in which the broadcast is made.</summary>
+    private SimDuration LatenessOf(SimDuration delay) =>
+        delay <= _tick ? SimDuration.Zero : _tick * ((delay.Micros - 1) / _tick.Micros);
+
+    private Vec3 ErrorOf(AgentId drone, SimTime now) =>
+        _isNoisy ? plan.GpsErrors.Of(plan, drone.Index, now) : Vec3.Zero;
+
+    /// <summary>What a drone said some time before the end of a tick, carried forward to that end. Without GPS noise,
+    /// a delay within one tick is neglected, as the theory of the control laws does.</summary>
+    private Body Broadcast(in Contact other, Vec3 change, SimDuration before, bool isLate, SimTime now)
+    {
+        if (!_isNoisy && !isLate)
+        {
+            return other.Body;
         }
 
         // Acceleration is constant during a tick, so the velocities at its ends give the change that is not yet heard.
-        Vec3 unheard = _next < _before.Count && _before[_next].Drone == drone
-            ? (truth.Velocity - _before[_next].Velocity) * _shareOfTick
-            : Vec3.Zero;
-        _latest.Add((drone, truth.Velocity));
+        double seconds = before.Seconds;
+        Vec3 unheard = change * (seconds / _tick.Seconds);
         return new Body(
-            truth.Position - (unheard * (_delay / 2)) + plan.GpsErrors.Of(plan, drone.Index, now),
-            truth.Velocity - unheard);
+            other.Body.Position - (unheard * (seconds / 2)) + ErrorOf(other.Id, now), other.Body.Velocity - unheard);
+    }
+
+    private void Postpone(Sighting sighting, SimTime until)
+    {
+        if (!_underWay.TryGetValue(until.Micros, out List<Sighting>? due))
+        {
+            due = [];
+            _underWay.Add(until.Micros, due);
+        }
+
+        due.Add(sighting);
+    }
+
+    private void Deliver(Sighting sighting)
+    {
+        Contact other = sighting.Contact;
+        int place = CollectionsMarshal.AsSpan(_senders).BinarySearch(new SenderKey(other.Id));
+        if (place < 0)
+        {
+            place = ~place;
+            _senders.Insert(place, new Sender { Drone = other.Id, NearAt = sighting.At });
+        }
+
+        // The sensor may have seen it since.
+        ref Sender sender = ref CollectionsMarshal.AsSpan(_senders)[place];
+        if (!sender.IsReported || sender.ReportedAt < sighting.At)
+        {
+            sender.Take(other.Body, other.IsDown, other.IsAirborne, sighting.At);
+        }
+    }
+
+    /// <summary>Goes past the drones that are no longer near, or no longer there. The listener cannot tell which, so
+    /// it drops one only if it hears it from afar, or has not heard it for too long.</summary>
+    private void PassOver(in Listener listener, int before)
+    {
+        while (_next < _senders.Count && _senders[_next].Drone.Index < before)
+        {
+            Sender sender = _senders[_next];
+            if (!IsKnown(sender, listener.Now)
+                || listener.Radio.DelayOf(sender.Drone, listener.Id, listener.Now, listener.World) <= _tick)
+            {
+                _senders.RemoveAt(_next);
+            }
+            else
+            {
+                _next++;
+            }
+        }
+    }
+
+    private bool IsKnown(in Sender sender, SimTime now) => sender.IsReported && now - sender.ReportedAt <= _oldest;
+
+    private Body Expected(in Sender sender, SimTime now)
+    {
+        Body last = sender.Reported;
+        if (sender.ReportedAt == now)
+        {
+            return last;
+        }
+
+        double seconds = (now - sender.ReportedAt).Seconds;
+        return sender.IsDown
+            ? SeparationGuard.Braked(last, plan.BrakingSeconds, seconds)
+            : new Body(last.Position + (last.Velocity * seconds), last.Velocity);
+    }
+
+    /// <summary>A broadcast, with the tick for which it holds.</summary>
+    private readonly record struct Sighting(Contact Contact, SimTime At);
+
+    private readonly record struct SenderKey(AgentId Drone) : IComparable<Sender>
+    {
+        public int CompareTo(Sender other) => Drone.Index.CompareTo(other.Drone.Index);
+    }
+
+    /// <summary>The last report of a drone, and what is needed to make its next broadcast.</summary>
+    /// <param name="Drone">The drone.</param>
+    /// <param name="IsReported">Whether there is a report.</param>
+    /// <param name="IsDown">Whether it says that the computer is down.</param>
+    /// <param name="IsAirborne">Whether it says that the drone is in the air.</param>
+    /// <param name="ReportedAt">The tick for which it holds.</param>
+    /// <param name="Reported">Its position and velocity.</param>
+    /// <param name="NearAt">The last tick in which the drone was near.</param>
+    /// <param name="Velocity">Its true velocity then, m/s: for its broadcasts, never for decisions.</param>
+    private record struct Sender(
+        AgentId Drone, bool IsReported, bool IsDown, bool IsAirborne, SimTime ReportedAt, Body Reported,
+        SimTime NearAt, Vec3 Velocity)
+    {
+        public void Take(Body body, bool isDown, bool isAirborne, SimTime at)
+        {
+            IsReported = true;
+            IsDown = isDown;
+            IsAirborne = isAirborne;
+            ReportedAt = at;
+            Reported = body;
+        }
     }
 }

@@ -1,3 +1,5 @@
+using System.Runtime.InteropServices;
+
 namespace TaskSwarm.FormationFlight.Agents;
 
 /// <summary>A drone nearby. One that is down has a crashed computer, and only brakes.</summary>
@@ -23,17 +25,24 @@ internal sealed class Surroundings(FlightPlan plan)
     private readonly Hearing _nearby = new(plan);
     private readonly Hearing _inRange = new(plan);
     private readonly double _noise = Margins.ForNoise(plan);
+    private readonly bool _knowsTruth = plan.Sensing == Sensing.Exact;
     private readonly List<AgentId> _near = [];
     private readonly List<int> _hazards = [];
     private readonly double _tickSeconds = plan.Tick.Seconds;
+
+    /// <summary>Where the drone truly is in this tick, and how far from there it takes itself to be, m.</summary>
+    [Transient]
+    private Vec3 _position;
+    [Transient]
+    private Vec3 _error;
     private SimTime _nextScan;
     private double _closest = double.PositiveInfinity;
 
-    /// <summary>Whether drones know each other's true positions.</summary>
-    public bool IsExact => _noise <= 0;
+    /// <summary>Whether the positions that drones compare are free of GPS errors.</summary>
+    public bool IsNoiseless => _noise <= 0;
 
-    /// <summary>The drones as they are heard, by ascending number.</summary>
-    public List<Contact> Drones => IsExact ? _contacts : _heard;
+    /// <summary>The drones as they are heard or sensed, by ascending number.</summary>
+    public List<Contact> Drones => _knowsTruth ? _contacts : _heard;
 
     /// <summary>The same as they are: for collisions, never for decisions.</summary>
     public List<Contact> Truth => _contacts;
@@ -58,46 +67,84 @@ internal sealed class Surroundings(FlightPlan plan)
         return terrain.HeightOf(body.Position) > 0 ? body : Body.At(terrain.Below(body.Position));
     }
 
-    public void Reset() => _nextScan = SimTime.Zero;
-
-    public void Sense(AgentContext context, Body self)
+    public void Reset()
     {
+        _nextScan = SimTime.Zero;
+        _nearby.Reset();
+        _inRange.Reset();
+    }
+
+    /// <summary>Begins a tick of a drone that takes itself to be <paramref name="gpsError"/> from where it is.
+    /// </summary>
+    public void Sense(AgentContext context, Body self, Vec3 gpsError)
+    {
+        _position = self.Position;
+        _error = IsNoiseless ? Vec3.Zero : gpsError;
         if (context.Now >= _nextScan)
         {
             Scan(context, self);
         }
 
         _contacts.Clear();
-        _heard.Clear();
         foreach (AgentId drone in _near)
         {
             if (context.World.HasBody(drone))
             {
                 SimTime down = context.World.DownSince(drone);
-                Contact other = ContactOf(drone, Locate(plan, context.World.BodyOf(drone), down, context.Now), down);
-                _contacts.Add(other);
-                if (!IsExact && plan.Guard is not null)
-                {
-                    _heard.Add(other with { Body = _nearby.Of(drone, other.Body, context.Now) });
-                }
+                _contacts.Add(ContactOf(drone, Locate(plan, context.World.BodyOf(drone), down, context.Now), down));
             }
+        }
+
+        if (!_knowsTruth && (plan.Guard is not null || IsNoiseless))
+        {
+            HearNearby(ListenerOf(context));
         }
     }
 
-    /// <summary>All drones within a range as they are heard, by ascending number. A parked one reports no height.
-    /// </summary>
-    public void Within(AgentContext context, Vec3 position, double range, List<Body> found)
+    /// <summary>The drones within a range as they are heard or sensed, by ascending number, for a drone that asks in
+    /// every tick.</summary>
+    public void Follow(AgentContext context, Vec3 position, double range, List<Body> found)
     {
-        context.World.Neighbours(position, range, context.Self, _sensed);
-        found.Clear();
-        foreach (Neighbour other in _sensed)
+        if (_knowsTruth)
+        {
+            Within(context, position, range, found);
+            return;
+        }
+
+        Listener listener = ListenerOf(context);
+        listener.World.Neighbours(position, range, listener.Id, _sensed);
+        foreach (ref readonly Neighbour other in CollectionsMarshal.AsSpan(_sensed))
         {
             if (other.Id != plan.Ground)
             {
-                var body = new Body(position + other.Offset, other.Velocity);
-                body = Locate(plan, body, context.World.DownSince(other.Id), context.Now);
-                Body heard = IsExact ? body : _inRange.Of(other.Id, body, context.Now);
-                found.Add(IsAirborne(body) ? heard : Body.At(heard.Position with { Z = body.Position.Z }));
+                _inRange.Listen(listener, ContactOf(listener, position, other));
+            }
+        }
+
+        _inRange.Finish(listener);
+        found.Clear();
+        _inRange.Recall(listener.Now, found);
+    }
+
+    /// <summary>The same for a single look around any place. A parked drone reports no height.</summary>
+    public void Within(AgentContext context, Vec3 place, double range, List<Body> found)
+    {
+        Listener listener = ListenerOf(context);
+        listener.World.Neighbours(place, range, listener.Id, _sensed);
+        found.Clear();
+        foreach (Neighbour neighbour in _sensed)
+        {
+            if (neighbour.Id == plan.Ground)
+            {
+                continue;
+            }
+
+            Contact other = ContactOf(listener, place, neighbour);
+            Body truth = other.Body;
+            Vec3? known = _knowsTruth ? truth.Position : _inRange.LookUp(listener, other.Id, truth.Position);
+            if (known is Vec3 at)
+            {
+                found.Add(other.IsAirborne ? new Body(at, truth.Velocity) : Body.At(at with { Z = truth.Position.Z }));
             }
         }
     }
@@ -158,6 +205,29 @@ internal sealed class Surroundings(FlightPlan plan)
     private Contact ContactOf(AgentId drone, Body body, SimTime downSince) =>
         new(drone, body, downSince < SimTime.Never, IsAirborne(body));
 
+    /// <summary>A drone that was found around a place, as it truly is.</summary>
+    private Contact ContactOf(in Listener listener, Vec3 place, in Neighbour other)
+    {
+        SimTime down = listener.World.DownSince(other.Id);
+        var published = new Body(place + other.Offset, other.Velocity);
+        return ContactOf(other.Id, Locate(plan, published, down, listener.Now), down);
+    }
+
+    private Listener ListenerOf(AgentContext context) =>
+        new(context.Self, context.Now, _position, _error, context.Broadcasts, context.World);
+
+    private void HearNearby(in Listener listener)
+    {
+        foreach (Contact other in _contacts)
+        {
+            _nearby.Listen(listener, other);
+        }
+
+        _nearby.Finish(listener);
+        _heard.Clear();
+        _nearby.Recall(listener.Now, _heard);
+    }
+
     private void Scan(AgentContext context, Body self)
     {
         // Ideal drones have no top speed that would bound what can happen between two looks.
@@ -169,6 +239,12 @@ internal sealed class Surroundings(FlightPlan plan)
         double braking = plan.BrakingSeconds;
         GuardParameters? guard = plan.Guard;
         double near = skin + ((guard?.Downwash + _noise) ?? Math.Max(plan.Control.Separation, plan.Control.Collision));
+        if (guard is not null && !_knowsTruth)
+        {
+            // A drone must be listened to so early that its broadcasts arrive before it matters.
+            near += 4 * plan.TopSpeed * plan.Lateness.Seconds;
+        }
+
         double range = guard is null ? near : near + (braking * (self.Velocity.Length + plan.TopSpeed));
         double sensing = plan.Ideal ? near : plan.Control.Sensing;
         context.World.Neighbours(self.Position, Math.Max(range, sensing), context.Self, _sensed);

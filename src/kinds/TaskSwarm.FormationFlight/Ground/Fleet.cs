@@ -6,8 +6,15 @@ internal sealed class Fleet(FlightPlan plan, Predicate<AgentId> isUnheard)
     /// <summary>How many drones are called where not all are.</summary>
     private const int Shortlist = 8;
 
+    /// <summary>How much longer a search waits for a lost drone before it gives up what only that one can do, s.
+    /// </summary>
+    private const double SearchPatience = 120;
+
     private readonly StatusReport?[] _reports = new StatusReport?[plan.Drones.Count];
     private readonly bool[] _isBusy = new bool[plan.Drones.Count];
+
+    /// <summary>For how long each drone that counts as failed has not been heard while others were, s.</summary>
+    private readonly double[] _silence = new double[plan.Drones.Count];
     private readonly Dictionary<TaskId, AgentId> _holders = [];
     private readonly Dictionary<AgentId, PadReport> _padReports = [];
 
@@ -42,9 +49,39 @@ internal sealed class Fleet(FlightPlan plan, Predicate<AgentId> isUnheard)
 
     public bool IsFree(AgentId drone) => !_isBusy[drone.Index] && IsAble(drone);
 
-    /// <summary>Whether a drone takes tasks, now or when it is heard again.</summary>
-    public bool MayFly(AgentContext context, AgentId drone) =>
-        WithdrawalOf(drone) == Withdrawal.None && !context.World.HasLeft(drone);
+    /// <summary>Whether a drone takes tasks, now or when it is heard again. One that has been silent for long is
+    /// written off.</summary>
+    public bool MayFly(AgentId drone) =>
+        WithdrawalOf(drone) == Withdrawal.None && _silence[drone.Index] <= PatienceWith(drone);
+
+    /// <summary>The same with more patience, since a task that is given up stays undone.</summary>
+    public bool MaySearch(AgentId drone) =>
+        WithdrawalOf(drone) == Withdrawal.None && _silence[drone.Index] <= PatienceWith(drone) + SearchPatience;
+
+    /// <summary>Whether every drone has withdrawn or left the run. No station could know the latter, so this serves
+    /// only to end a run in which no drone would act on an order any more.</summary>
+    public bool IsSpent(AgentContext context) =>
+        plan.Drones.All(drone => WithdrawalOf(drone) != Withdrawal.None || context.World.HasLeft(drone));
+
+    /// <summary>Listens for the positions of the drones that count as failed: one whose computer is down still
+    /// broadcasts, and is waited for. While the station hears nobody, the fault may be its own, and it blames none.
+    /// </summary>
+    public void Listen(AgentContext context, SimDuration sinceLast)
+    {
+        bool hearsAny = plan.Drones.Any(drone => !isUnheard(drone));
+        foreach (AgentId drone in plan.Drones)
+        {
+            if (!isUnheard(drone)
+                || context.Broadcasts.DelayOf(drone, context.Self, context.Now, context.World) is not null)
+            {
+                _silence[drone.Index] = 0;
+            }
+            else if (hearsAny)
+            {
+                _silence[drone.Index] += sinceLast.Seconds;
+            }
+        }
+    }
 
     /// <summary>The few of some drones that are nearest to a task, by ascending number.</summary>
     public IReadOnlyList<AgentId> Nearest(IEnumerable<AgentId> drones, TaskSpec task) =>
@@ -67,6 +104,14 @@ internal sealed class Fleet(FlightPlan plan, Predicate<AgentId> isUnheard)
         {
             _isBusy[drone.Index] = false;
         }
+    }
+
+    /// <summary>The time in which a drone that has lost the station would turn home and be in range again, s.</summary>
+    private double PatienceWith(AgentId drone)
+    {
+        const double Detours = 2;
+        double metres = plan.RadioRange > 0 ? PositionOf(drone).DistanceTo(plan.Pads[drone.Index]) : 0;
+        return plan.Control.LinkTimeout.Seconds + (Detours * metres / plan.CruiseSpeed);
     }
 }
 

@@ -118,6 +118,7 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
         }
 
         context.Schedule(BroadcastEvery, tag);
+        _fleet.Listen(context, BroadcastEvery);
         _pads.Proceed(context.Now);
         IReadOnlyList<TaskSpec> begun = Proceed(context);
 
@@ -162,7 +163,7 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
     private IReadOnlyList<TaskSpec> Proceed(AgentContext context)
     {
         bool isFlown = _isClosing && _leg == _plan.Legs.Count - 1;
-        if (!_isGivenUp && !isFlown && !_plan.Drones.Any(drone => _fleet.MayFly(context, drone)))
+        if (!_isGivenUp && !isFlown && _fleet.IsSpent(context))
         {
             GiveUp(context);
         }

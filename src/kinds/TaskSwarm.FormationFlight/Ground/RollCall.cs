@@ -14,7 +14,7 @@ internal sealed class RollCall(FlightPlan plan, Fleet fleet, ContractNetInitiato
     {
         _leg = leg.Number;
         _failures.Clear();
-        AgentId[] drones = [.. plan.Drones.Where(drone => leg is ShowLeg || fleet.MayFly(context, drone))];
+        AgentId[] drones = [.. plan.Drones.Where(drone => leg is ShowLeg || fleet.MayFly(drone))];
         context.Emit(new LegBegan(_leg, leg.Name, leg is ShowLeg ? drones.Length : 0));
         return
         [
@@ -32,11 +32,11 @@ internal sealed class RollCall(FlightPlan plan, Fleet fleet, ContractNetInitiato
             {
                 contracts.Abandon(context, task.Id, reason);
             }
-            else if (!fleet.MayFly(context, drone) && Leg is ShowLeg)
+            else if (!fleet.MayFly(drone) && Leg is ShowLeg)
             {
                 contracts.Abandon(context, task.Id, fleet.WithdrawalOf(drone).Text());
             }
-            else if (!fleet.MayFly(context, drone))
+            else if (!fleet.MayFly(drone))
             {
                 contracts.CancelTask(context, task.Id, fleet.WithdrawalOf(drone).Text());
             }

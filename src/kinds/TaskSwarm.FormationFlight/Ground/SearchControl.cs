@@ -42,13 +42,13 @@ internal sealed class SearchControl(FlightPlan plan, Fleet fleet, ContractNetIni
             contracts.Announce(context, visit);
         }
 
-        bool hasSensors = plan.Drones.Any(drone => Leg.Detection[drone.Index] > 0 && fleet.MayFly(context, drone));
+        bool hasSensors = plan.Drones.Any(drone => Leg.Detection[drone.Index] > 0 && fleet.MaySearch(drone));
         foreach (TaskSpec task in contracts.WaitingTasks.ToArray())
         {
             string? why = _failures.GetValueOrDefault(task.Id) >= MaxFailures ? Searcher.Unreachable
                 : !hasSensors && Leg.IsStrip(task.Id) ? "no drone with a sensor is left"
                 : _beyond.ContainsKey(task.Id)
-                    && !plan.Drones.Any(d => CanDo(d, task.Id) && fleet.MayFly(context, d)) ? PadRange.Beyond
+                    && !plan.Drones.Any(d => CanDo(d, task.Id) && fleet.MaySearch(d)) ? PadRange.Beyond
                 : null;
             if (why is not null)
             {

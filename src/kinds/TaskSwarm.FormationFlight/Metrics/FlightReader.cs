@@ -6,8 +6,13 @@ namespace TaskSwarm.FormationFlight.Metrics;
 /// <summary>
 /// Reads a flight from its committed events: groups samples into instants of the whole swarm, for metrics and plots.
 /// </summary>
-internal sealed class FlightReader(FlightPlan plan) : IRunReader, IPlotSource, ITroubleSource, IForkReader
+internal sealed class FlightReader(FlightPlan plan)
+    : IRunReader, IPlotSource, ITroubleSource, IAdviceSource, IForkReader
 {
+    private const string ExactSensing =
+        "sensing: exact is an ideal: each drone knew where the others truly were, whatever the network and the GPS. "
+        + "Without it, drones know only what they hear or sense.";
+
     private readonly List<(AgentId Agent, DroneSampled Sample)> _open = [];
     private readonly List<FlightInstant> _instants = [];
     private readonly SortedDictionary<int, ThinnedPath> _tracks = [];
@@ -45,6 +50,8 @@ internal sealed class FlightReader(FlightPlan plan) : IRunReader, IPlotSource, I
     public IReadOnlyList<string> Troubles => _verdict.Troubles;
 
     public bool HasFailed => _verdict.HasFailed;
+
+    public IReadOnlyList<string> Advice => plan.Sensing == Sensing.Exact ? [ExactSensing] : [];
 
     private FlightPlan Plan => plan;
 

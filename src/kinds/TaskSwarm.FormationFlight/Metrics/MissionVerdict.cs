@@ -20,6 +20,8 @@ internal sealed class MissionVerdict(FlightPlan plan)
 
     /// <summary>The drones that have lost contact with the station, and have begun no task since.</summary>
     private readonly SortedSet<AgentId> _unlinked = [];
+    private readonly StripCoverage _strips = new(plan);
+    private readonly Fallbacks _fallbacks = new(plan);
     private MissionGivenUp? _givenUp;
 
     /// <summary>False if this state was restored from a version that did not have it, and knows nothing.</summary>
@@ -50,6 +52,8 @@ internal sealed class MissionVerdict(FlightPlan plan)
     public void OnEvent(in EventRecord record)
     {
         _hasRead = true;
+        _strips.OnEvent(record);
+        _fallbacks.OnEvent(record);
         switch (record.Event)
         {
             case DroneSampled sample:
@@ -77,7 +81,8 @@ internal sealed class MissionVerdict(FlightPlan plan)
                 _found.TryAdd(found.Target, record.Time.Seconds);
                 break;
             case TaskCompleted done when plan.LegOf(done.Task) is SearchLeg leg && leg.IsStrip(done.Task):
-                _swept += LengthOf(leg.Strips[leg.IndexOf(done.Task)]);
+                int strip = leg.IndexOf(done.Task);
+                _swept += _strips.Finish(strip) ? LengthOf(leg.Strips[strip]) : 0;
                 break;
             case LinkLost:
                 _unlinked.Add(record.Agent);
@@ -116,6 +121,11 @@ internal sealed class MissionVerdict(FlightPlan plan)
             metrics.Set("formation.halted.seconds", plan.HasPads ? _halted : double.NaN);
         }
 
+        if (plan.Control.Law is ControlLaw.LeaderFollower or ControlLaw.Consensus)
+        {
+            metrics.Set("formation.fallbacks", _fallbacks.Count);
+        }
+
         foreach (bool isSwap in plan.BatteryPads.Select(pad => pad.Section.Swap is not null).Distinct())
         {
             metrics.Set(isSwap ? "battery.swaps" : "battery.charges", _renewals.Count(each => each.IsSwap == isSwap));
@@ -127,7 +137,8 @@ internal sealed class MissionVerdict(FlightPlan plan)
         metrics.Set("fence.breaches", plan.Airspace.Fence is null ? double.NaN : _breaches);
         if (Search is { } search)
         {
-            metrics.Set("search.coverage", Math.Round(_swept / search.Strips.Sum(LengthOf), 9));
+            double flown = _swept + _strips.UnfinishedMetres;
+            metrics.Set("search.coverage", Math.Round(flown / search.Strips.Sum(LengthOf), 9));
             metrics.Set("search.targets.found", _found.Count);
             metrics.Set("search.last.found.seconds", _found.Values.DefaultIfEmpty(double.NaN).Max());
         }
@@ -181,6 +192,11 @@ internal sealed class MissionVerdict(FlightPlan plan)
                 $"{FlightPlan.NameOf(worst.Drone.Index, plan.Drones.Count)} ended leg {worst.Leg + 1} ")
                 + Invariant($"{worst.Metres:0.#} m from its slot")
                 + (_missed.Count > 1 ? $", and {Some(_missed.Count - 1, "other slot")} stayed empty" : "");
+        }
+
+        if (_fallbacks.Trouble is string fallbacks)
+        {
+            yield return fallbacks;
         }
 
         if (_pathsLeft > 0)

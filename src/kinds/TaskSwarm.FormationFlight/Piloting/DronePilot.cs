@@ -146,7 +146,7 @@ internal sealed class DronePilot(FlightPlan plan, int number) : ITrack
     private Setpoint Flock(AgentContext context, DroneBody body)
     {
         Body self = body.Reported;
-        body.Around.Within(context, self.Position, plan.Flock.Range, _flock);
+        body.Around.Follow(context, self.Position, plan.Flock.Range, _flock);
         Vec3 wanted = FlockingLaw.DesiredVelocity(plan.Flock, self, _flock, plan.Arena, plan.Obstacles);
         return new Setpoint(wanted with { Z = Math.Clamp(plan.Flock.Height - body.Estimate.Position.Z, -1, 1) });
     }

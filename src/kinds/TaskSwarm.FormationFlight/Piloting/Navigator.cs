@@ -118,7 +118,7 @@ internal sealed class Navigator(FlightPlan plan)
     private Vec3? GiveWay(AgentContext context, DroneBody body)
     {
         const double Next = 1.15, Room = 2, YieldSeconds = 8;
-        if (body.Around.IsExact || !body.IsAirborne || plan.Guard is not { } guard)
+        if (body.Around.IsNoiseless || !body.IsAirborne || plan.Guard is not { } guard)
         {
             return null;
         }

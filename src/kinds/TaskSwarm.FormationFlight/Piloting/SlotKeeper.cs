@@ -7,6 +7,9 @@ internal sealed class SlotKeeper(FlightPlan plan) : ITrack
     /// </summary>
     private const double LiftHeight = 4, LiftSpeed = 2;
 
+    /// <summary>A drone reports that it flies by the plan after so long, s. An election takes less.</summary>
+    private const double FallbackSeconds = 5;
+
     private readonly Leadership _lead = new();
     private readonly SlotEntry _entry = new(plan);
     private readonly SortedDictionary<int, (Vec3 Position, SimTime At)> _heard = [];
@@ -20,6 +23,9 @@ internal sealed class SlotKeeper(FlightPlan plan) : ITrack
 
     /// <summary>From its slot to where it began the transit; null before its first tick in the slot.</summary>
     private Vec3? _gap;
+
+    /// <summary>For how many ticks on end its control law has had nobody to follow.</summary>
+    private int _ticksUnguided;
 
     /// <summary>Own slot; -1 without one.</summary>
     public int Slot { get; private set; } = -1;
@@ -120,7 +126,7 @@ internal sealed class SlotKeeper(FlightPlan plan) : ITrack
         var state = new ConsensusState(Slot, body);
         foreach (int neighbour in plan.Graph.Neighbours(Slot))
         {
-            if (neighbour < _mission.Holders.Length && _mission.Holders[neighbour] != AgentId.None)
+            if (IsHeld(neighbour))
             {
                 context.Send(_mission.Holders[neighbour], state);
             }
@@ -192,13 +198,16 @@ internal sealed class SlotKeeper(FlightPlan plan) : ITrack
         Reference frame = FrameAt(context.Now.Seconds);
         if (control.Law == ControlLaw.Consensus)
         {
+            List<Vec3> agreement = Agreement(context.Now, frame);
+            NoteGuidance(context, isMissing: agreement.Count == 0 && plan.Graph!.Neighbours(Slot).Any(IsHeld));
             return ConsensusLaw.Tracking(
-                position - VectorMath.Turn(offset, frame.Heading), Agreement(context.Now, frame), frame,
-                frame.VelocityAt(offset), control.Gain.Value, _lead.Term > 0 ? control.Pin : 0);
+                position - VectorMath.Turn(offset, frame.Heading), agreement, frame, frame.VelocityAt(offset),
+                control.Gain.Value, _lead.Term > 0 ? control.Pin : 0);
         }
 
-        if (_lead.Beacon is not { Slot: >= 0 } beacon || beacon.Leg != _mission.Leg || beacon.Slot >= Shape.Count
-            || context.Now - beacon.At > control.LeaderTimeout)
+        LeaderState? beacon = context.Now - _lead.Beacon?.At <= control.LeaderTimeout ? _lead.Beacon : null;
+        NoteGuidance(context, isMissing: beacon is null && _lead.Leader != context.Self);
+        if (beacon is not { Slot: >= 0 } || beacon.Leg != _mission.Leg || beacon.Slot >= Shape.Count)
         {
             return null;
         }
@@ -209,6 +218,19 @@ internal sealed class SlotKeeper(FlightPlan plan) : ITrack
             beacon.Leader.Velocity - (VectorMath.RightOf(displacement) * frame.TurnRate));
         return LeaderFollowerLaw.DesiredVelocity(
             position, leader, displacement, control.Gain.Value, control.Deceleration);
+    }
+
+    private bool IsHeld(int slot) => slot < _mission.Holders.Length && _mission.Holders[slot] != AgentId.None;
+
+    /// <summary>Reports once for each long spell in which the drone hears none of those whom it should follow.
+    /// </summary>
+    private void NoteGuidance(AgentContext context, bool isMissing)
+    {
+        _ticksUnguided = isMissing ? _ticksUnguided + 1 : 0;
+        if (_ticksUnguided == 1 + (int)Math.Ceiling(FallbackSeconds / plan.Tick.Seconds))
+        {
+            context.Emit(new FellBackOnPlan());
+        }
     }
 
     /// <summary>Where the neighbours that are still heard take the formation's origin to be, m.</summary>

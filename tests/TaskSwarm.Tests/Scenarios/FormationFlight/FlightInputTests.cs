@@ -82,12 +82,6 @@ public sealed class FlightInputTests
         "test.yaml:6:47: control.sample: found 0.1s; expected a multiple of the control period 0.03s")]
     [InlineData(
         "drones: { count: 4 }\n"
-        + "control: { law: flocking, tick: 10ms }\n"
-        + "network: { latency: 20ms }",
-        "test.yaml:6:33: control.tick: found 0.01s; expected at least the network's latency 0.02s; "
-        + "positions are updated once per latency, so drones would steer by stale ones")]
-    [InlineData(
-        "drones: { count: 4 }\n"
         + "control: { law: flocking, separation: 0.5m }",
         "test.yaml:6:39: control.separation: found 0.5 m; expected more than the collision distance 0.6 m")]
     [InlineData(

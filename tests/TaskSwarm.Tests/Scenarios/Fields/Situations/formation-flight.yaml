@@ -65,6 +65,16 @@ situations:
     control: { tick: 100ms, law: flocking }
     flock: { arena: { radius: 20m } }
   - <<: *plain
+    name: deaf
+    x-for: drones.sensor
+    network: { loss: 100% }
+    drones: { count: 4, sensor: 8m, start: { at: [0, 0, 50] } }
+  - <<: *plain
+    name: deaf-types
+    x-for: drones...sensor
+    network: { loss: 100% }
+    drones: [{ count: 4, sensor: 8m, start: { at: [0, 0, 50] } }]
+  - <<: *plain
     name: search
     x-for: search
     x-try: { "search.sensors[].drones": drone-01 }

@@ -1,0 +1,93 @@
+namespace TaskSwarm.Kernel.World;
+
+/// <summary>
+/// Decides who hears the frequent broadcasts of which no message is made, such as the positions of drones. The answer
+/// is a function of seed, sender, receiver, instant and link, so a listener gets it on any node, and a broadcast costs
+/// nothing for those who do not listen. They use no bandwidth. Immutable.
+/// </summary>
+internal sealed class Broadcasts(RunCore run)
+{
+    private readonly NetworkModel _network = run.Simulation.Network;
+    private readonly LinkCut[] _cuts = [.. run.Simulation.Network.Cuts];
+    private readonly ulong _key = StableHash.Combine(run.Simulation.Seed, StableHash.Of("broadcasts"));
+    private readonly Dictionary<AgentId, Fault.Silence[]> _silences = run.Simulation.Faults.OfType<Fault.Silence>()
+        .GroupBy(static silence => silence.Agent)
+        .ToDictionary(static silences => silences.Key, static silences => silences.ToArray());
+
+    /// <summary>How long a broadcast takes to a receiver, with the whole jitter; null if it never arrives.</summary>
+    /// <param name="sender">Who broadcasts.</param>
+    /// <param name="receiver">Who listens.</param>
+    /// <param name="at">The instant of the broadcast.</param>
+    /// <param name="metres">The true distance between the two.</param>
+    public SimDuration? DelayOf(AgentId sender, AgentId receiver, SimTime at, double metres)
+    {
+        LinkSpec link = _network.Link(run.NetworkGroupOf(sender), run.NetworkGroupOf(receiver));
+        double loss = ChanceOfLoss(link, metres);
+        if (loss > 0 && Draw(sender, receiver, at) < loss)
+        {
+            return null;
+        }
+
+        if ((_cuts.Length > 0 && IsCut(sender, receiver, at)) || (_silences.Count > 0 && IsSilent(sender, at)))
+        {
+            return null;
+        }
+
+        return link.Latency + link.Jitter;
+    }
+
+    /// <summary>The same between the published places of two agents. One that has left broadcasts nothing, and a role
+    /// that has been taken over listens where its holder is.</summary>
+    public SimDuration? DelayOf(AgentId sender, AgentId receiver, SimTime at, WorldView world)
+    {
+        if (!world.HasBody(sender))
+        {
+            return null;
+        }
+
+        AgentId holder = world.Table.HolderOf(receiver);
+        double metres = world.HasBody(holder)
+            ? world.Displacement(world.BodyOf(holder).Position, world.BodyOf(sender).Position).Length
+            : 0;
+        return DelayOf(sender, holder, at, metres);
+    }
+
+    /// <summary>The chance, from 0 to 1, that a link loses a broadcast over a distance.</summary>
+    private static double ChanceOfLoss(LinkSpec link, double metres) =>
+        link.Range > 0 && metres > link.Range ? 1 : link.Loss;
+
+    /// <summary>A number from 0 to below 1, independent for each pair, direction and instant.</summary>
+    private double Draw(AgentId sender, AgentId receiver, SimTime at)
+    {
+        const int Bits = 53;
+        ulong pair = ((ulong)sender.Index << 32) | (uint)receiver.Index;
+        ulong hash = StableHash.Combine(StableHash.Combine(_key, (ulong)at.Micros), pair);
+        return (long)(hash >> (64 - Bits)) * (1.0 / (1L << Bits));
+    }
+
+    private bool IsCut(AgentId sender, AgentId receiver, SimTime at)
+    {
+        foreach (LinkCut cut in _cuts)
+        {
+            if (cut.Stops(sender, receiver, at))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    private bool IsSilent(AgentId sender, SimTime at)
+    {
+        foreach (Fault.Silence silence in _silences.GetValueOrDefault(sender, []))
+        {
+            if (silence.At <= at && at < silence.Until)
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+}

@@ -1,0 +1,60 @@
+using TaskSwarm.Kernel.Faults;
+
+namespace TaskSwarm.FormationFlight.Metrics;
+
+/// <summary>Finds the drones that flew by their plan because they did not hear those whom their law follows.</summary>
+internal sealed class Fallbacks(FlightPlan plan)
+{
+    private const int MaxNamed = 5;
+
+    private readonly SortedSet<AgentId> _drones = [];
+
+    /// <summary>The drones that have claimed a term and are up, and whether they hold a slot.</summary>
+    private readonly SortedDictionary<AgentId, (int Term, bool HasSlot)> _leaders = [];
+
+    public int Count => _drones.Count;
+
+    /// <summary>A clause that names them; null if there are none.</summary>
+    public string? Trouble
+    {
+        get
+        {
+            if (_drones.Count == 0)
+            {
+                return null;
+            }
+
+            string names = string.Join(
+                ", ", _drones.Take(MaxNamed).Select(drone => FlightPlan.NameOf(drone.Index, plan.Drones.Count)));
+            string more = _drones.Count > MaxNamed ? Invariant($" and {_drones.Count - MaxNamed} more") : "";
+            return plan.Control.Law == ControlLaw.Consensus
+                ? $"{names}{more} heard no neighbour and flew by the plan instead"
+                : $"{names}{more} did not hear the leader and flew by the plan instead";
+        }
+    }
+
+    public void OnEvent(in EventRecord record)
+    {
+        switch (record.Event)
+        {
+            case DroneSampled sample when _leaders.TryGetValue(record.Agent, out (int Term, bool HasSlot) leader):
+                _leaders[record.Agent] = (leader.Term, sample.Slot >= 0);
+                break;
+            case FellBackOnPlan:
+                _drones.Add(record.Agent);
+                break;
+            case LeadershipTaken taken when plan.Control.Law == ControlLaw.LeaderFollower:
+                // A leader flies by the plan, so one that is elected beside a working leader has fallen back on it.
+                if (_leaders.Values.Any(former => former.Term == taken.Term - 1 && former.HasSlot))
+                {
+                    _drones.Add(record.Agent);
+                }
+
+                _leaders[record.Agent] = (taken.Term, true);
+                break;
+            case AgentCrashed or DroneFell:
+                _leaders.Remove(record.Agent);
+                break;
+        }
+    }
+}
