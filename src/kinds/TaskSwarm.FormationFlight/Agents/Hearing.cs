@@ -21,8 +21,8 @@ internal readonly record struct Listener(
 /// <see cref="Finish"/>.</remarks>
 internal sealed class Hearing(FlightPlan plan)
 {
-    /// <summary>A report is used for so long after it has arrived, and for at least so many ticks.</summary>
-    private const long MemoryMicros = 1_000_000, MemoryTicks = 3;
+    /// <summary>A drone is forgotten when so many of its broadcasts on end are missing, for at least so long.</summary>
+    private const long MemoryTicks = 10, MemoryMicros = 500_000;
 
     private readonly SimDuration _tick = plan.Tick;
     private readonly SimDuration _oldest =

@@ -16,8 +16,12 @@ internal sealed class Surroundings(FlightPlan plan)
     /// <summary>Speed at which drones move apart when they are at the separation, m/s.</summary>
     private const double Push = 2;
 
-    [Transient]
-    private readonly List<Neighbour> _sensed = [];
+    /// <summary>Scratch memory that the drones of a thread share, so that it stays in the processor's cache.</summary>
+    [ThreadStatic]
+    private static List<Neighbour>? s_found;
+    [ThreadStatic]
+    private static List<Body>? s_followed;
+
     [Transient]
     private readonly List<Contact> _contacts = [];
     [Transient]
@@ -102,18 +106,18 @@ internal sealed class Surroundings(FlightPlan plan)
     }
 
     /// <summary>The drones within a range as they are heard or sensed, by ascending number, for a drone that asks in
-    /// every tick.</summary>
-    public void Follow(AgentContext context, Vec3 position, double range, List<Body> found)
+    /// every tick. They are valid until the next call on this thread.</summary>
+    public ReadOnlySpan<Body> Follow(AgentContext context, Vec3 position, double range)
     {
+        List<Body> found = s_followed ??= [];
         if (_knowsTruth)
         {
             Within(context, position, range, found);
-            return;
+            return CollectionsMarshal.AsSpan(found);
         }
 
         Listener listener = ListenerOf(context);
-        listener.World.Neighbours(position, range, listener.Id, _sensed);
-        foreach (ref readonly Neighbour other in CollectionsMarshal.AsSpan(_sensed))
+        foreach (ref readonly Neighbour other in TrulyWithin(context, position, range))
         {
             if (other.Id != plan.Ground)
             {
@@ -124,15 +128,15 @@ internal sealed class Surroundings(FlightPlan plan)
         _inRange.Finish(listener);
         found.Clear();
         _inRange.Recall(listener.Now, found);
+        return CollectionsMarshal.AsSpan(found);
     }
 
     /// <summary>The same for a single look around any place. A parked drone reports no height.</summary>
     public void Within(AgentContext context, Vec3 place, double range, List<Body> found)
     {
         Listener listener = ListenerOf(context);
-        listener.World.Neighbours(place, range, listener.Id, _sensed);
         found.Clear();
-        foreach (Neighbour neighbour in _sensed)
+        foreach (Neighbour neighbour in TrulyWithin(context, place, range))
         {
             if (neighbour.Id == plan.Ground)
             {
@@ -200,6 +204,14 @@ internal sealed class Surroundings(FlightPlan plan)
             || (!other.IsAirborne && Lot(other.Id) < Lot(context.Self)));
     }
 
+    /// <summary>The other agents around a place, valid until the next call on this thread.</summary>
+    private static ReadOnlySpan<Neighbour> TrulyWithin(AgentContext context, Vec3 place, double range)
+    {
+        List<Neighbour> found = s_found ??= [];
+        context.World.Neighbours(place, range, context.Self, found);
+        return CollectionsMarshal.AsSpan(found);
+    }
+
     private bool IsAirborne(Body body) => plan.Airspace.Terrain.HeightOf(body.Position) > 0;
 
     private Contact ContactOf(AgentId drone, Body body, SimTime downSince) =>
@@ -247,9 +259,8 @@ internal sealed class Surroundings(FlightPlan plan)
 
         double range = guard is null ? near : near + (braking * (self.Velocity.Length + plan.TopSpeed));
         double sensing = plan.Ideal ? near : plan.Control.Sensing;
-        context.World.Neighbours(self.Position, Math.Max(range, sensing), context.Self, _sensed);
         _near.Clear();
-        foreach (Neighbour other in _sensed)
+        foreach (Neighbour other in TrulyWithin(context, self.Position, Math.Max(range, sensing)))
         {
             bool isDown = context.World.DownSince(other.Id) < SimTime.Never;
             Vec3 closest = guard is null ? other.Offset : VectorMath.NearestOnSegment(

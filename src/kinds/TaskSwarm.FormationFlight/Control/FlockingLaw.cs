@@ -13,7 +13,7 @@ internal static class FlockingLaw
     public static Vec3 DesiredVelocity(
         FlockingParameters p,
         Body self,
-        IReadOnlyList<Body> neighbours,
+        ReadOnlySpan<Body> neighbours,
         Arena? arena,
         IReadOnlyList<SolidObstacle> obstacles)
     {
@@ -52,6 +52,11 @@ internal static class FlockingLaw
     {
         Vec3 difference = other.Velocity - self.Velocity;
         double speed = difference.Length;
+        if (speed <= p.FrictionSlack)
+        {
+            return Vec3.Zero;
+        }
+
         double r = (self.Position - other.Position).Length;
         double braking = BrakingCurve.Speed(r - p.FrictionOffset, p.FrictionDeceleration, p.FrictionGain);
         double allowed = Math.Max(p.FrictionSlack, braking);

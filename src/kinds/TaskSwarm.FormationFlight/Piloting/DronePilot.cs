@@ -8,8 +8,6 @@ internal readonly record struct TaskOutcome(string? Failure);
 internal sealed class DronePilot(FlightPlan plan, int number) : ITrack
 {
     private readonly Navigator _navigator = new(plan);
-    [Transient]
-    private readonly List<Body> _flock = [];
     private MissionState _mission = MissionState.None;
     private TaskId? _task;
     private Vec3? _hover;
@@ -146,8 +144,8 @@ internal sealed class DronePilot(FlightPlan plan, int number) : ITrack
     private Setpoint Flock(AgentContext context, DroneBody body)
     {
         Body self = body.Reported;
-        body.Around.Follow(context, self.Position, plan.Flock.Range, _flock);
-        Vec3 wanted = FlockingLaw.DesiredVelocity(plan.Flock, self, _flock, plan.Arena, plan.Obstacles);
+        ReadOnlySpan<Body> others = body.Around.Follow(context, self.Position, plan.Flock.Range);
+        Vec3 wanted = FlockingLaw.DesiredVelocity(plan.Flock, self, others, plan.Arena, plan.Obstacles);
         return new Setpoint(wanted with { Z = Math.Clamp(plan.Flock.Height - body.Estimate.Position.Z, -1, 1) });
     }
 }
