@@ -74,6 +74,9 @@ public abstract partial class ScenarioReading
     /// <summary>The allocation settings.</summary>
     public AllocationSettings Allocation { get; private set; }
 
+    /// <summary>False if no agent ever bids, so that the network may be slower than the timeout for bids.</summary>
+    internal bool HasBids { get; set; } = true;
+
     /// <summary>Gives a contract net of many agents a directory, unless the scenario has chosen. Kinds call this where
     /// a directory costs less than 1% of quality, before they read <see cref="Allocation"/>.</summary>
     /// <param name="agents">How many agents could be called.</param>
@@ -299,10 +302,10 @@ public abstract partial class ScenarioReading
         _allocation.RequireRule(Allocation.Strategy.Rules, _problems);
         roster.Find([.. _allocation.Table.Select(entry => entry.Value)]);
         // A call and a bid each take the latency.
-        this.RefuseIf(_allocation.ReplyWithin.Value < Link.Latency * 2, _allocation.ReplyWithin.Problem(
+        this.RefuseIf(HasBids && _allocation.ReplyWithin.Value < Link.Latency * 2, _allocation.ReplyWithin.Problem(
             _allocation.ReplyWithin.Value.ToString(), $"at least {Link.Latency * 2}, twice the network's latency",
             "every bid would come late"));
-        if ((Link.Latency * 2) + Link.Jitter > _allocation.ReplyWithin.Value)
+        if (HasBids && (Link.Latency * 2) + Link.Jitter > _allocation.ReplyWithin.Value)
         {
             Note($"with a jitter of {Link.Jitter}, most bids come after allocation.replyWithin; "
                 + $"{(Link.Latency + Link.Jitter) * 2} would let all arrive");

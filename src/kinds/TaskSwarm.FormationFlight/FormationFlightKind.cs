@@ -134,6 +134,8 @@ public sealed class FormationFlightKind : IScenarioKind<FormationFlightSections>
             });
         }
 
+        scenario.HasBids = plan.Ground != AgentId.None;
+
         // A directory that is not asked is not reported.
         Simulation simulation = scenario.Assemble(agents);
         return options.Directory is null ? simulation with { CreateMonitors = StandardMonitors.Create } : simulation;

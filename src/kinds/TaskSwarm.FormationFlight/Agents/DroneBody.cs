@@ -23,6 +23,7 @@ internal sealed class DroneBody(FlightPlan plan)
     private const double Span = 0.6;
 
     private readonly GpsReceiver _gps = new(plan);
+    private readonly OwnBroadcasts _said = new(plan);
     [Transient]
     private readonly SeparationGuard _guard =
         new(plan.BrakingSeconds, plan.Tick.Seconds, plan.Model.MaxAcceleration, plan.TopSpeed);
@@ -60,6 +61,7 @@ internal sealed class DroneBody(FlightPlan plan)
     {
         State = new DroneState(body.Position, body.Velocity, energyJoules);
         _gps.Reset();
+        _said.Reset();
         Around.Reset();
         context.Publish(body);
     }
@@ -75,6 +77,7 @@ internal sealed class DroneBody(FlightPlan plan)
     {
         _gpsError = _gps.Estimate(context, State.Body) - State.Position;
         Around.Sense(context, State.Body, _gpsError);
+        _said.Add(Reported);
         WatchDrones(context);
         WatchObstacles(context);
     }
@@ -169,7 +172,9 @@ internal sealed class DroneBody(FlightPlan plan)
         _guard.StayBetween(setpoint.Floor, plan.Airspace.Ceiling, Estimate.Position.Z);
         for (int i = 0; distances is not null && i < Around.Drones.Count; i++)
         {
-            _guard.Avoid(distances, Around.Drones[i]);
+            Contact other = Around.Drones[i];
+            bool isLate = other.Delay.Micros > 0 && !other.IsDown;
+            _guard.Avoid(distances, other, isLate ? _said.HeardAfter(other.Delay) : null);
         }
 
         foreach (int index in Around.Hazards)

@@ -65,7 +65,7 @@ internal sealed class Hearing(FlightPlan plan)
         {
             // A sensor measures from the drone, whose own error so cancels; it cannot see into a computer.
             Body sensed = other.Body with { Position = other.Body.Position + listener.Error };
-            sender.Take(sensed, isDown: false, other.IsAirborne, now);
+            sender.Take(other with { Body = sensed, IsDown = false }, now);
             return;
         }
 
@@ -78,11 +78,11 @@ internal sealed class Hearing(FlightPlan plan)
         Body heard = Broadcast(other, change, delay - late, isLate: late.Micros > 0, now);
         if (late.Micros == 0)
         {
-            sender.Take(heard, other.IsDown, other.IsAirborne, now);
+            sender.Take(other with { Body = heard }, now);
         }
         else
         {
-            Postpone(new Sighting(other with { Body = heard }, now), now + late);
+            Postpone(new Sighting(other with { Body = heard, Delay = delay }, now), now + late);
         }
     }
 
@@ -107,7 +107,10 @@ internal sealed class Hearing(FlightPlan plan)
         {
             if (IsKnown(sender, now))
             {
-                known.Add(new Contact(sender.Drone, Expected(sender, now), sender.IsDown, sender.IsAirborne));
+                known.Add(new Contact(sender.Drone, Expected(sender, now), sender.IsDown, sender.IsAirborne)
+                {
+                    Delay = sender.Delay,
+                });
             }
         }
     }
@@ -197,7 +200,7 @@ internal sealed class Hearing(FlightPlan plan)
         ref Sender sender = ref CollectionsMarshal.AsSpan(_senders)[place];
         if (!sender.IsReported || sender.ReportedAt < sighting.At)
         {
-            sender.Take(other.Body, other.IsDown, other.IsAirborne, sighting.At);
+            sender.Take(other, sighting.At);
         }
     }
 
@@ -251,19 +254,21 @@ internal sealed class Hearing(FlightPlan plan)
     /// <param name="IsAirborne">Whether it says that the drone is in the air.</param>
     /// <param name="ReportedAt">The tick for which it holds.</param>
     /// <param name="Reported">Its position and velocity.</param>
+    /// <param name="Delay">How long it took, if that was more than a tick.</param>
     /// <param name="NearAt">The last tick in which the drone was near.</param>
     /// <param name="Velocity">Its true velocity then, m/s: for its broadcasts, never for decisions.</param>
     private record struct Sender(
         AgentId Drone, bool IsReported, bool IsDown, bool IsAirborne, SimTime ReportedAt, Body Reported,
-        SimTime NearAt, Vec3 Velocity)
+        SimDuration Delay, SimTime NearAt, Vec3 Velocity)
     {
-        public void Take(Body body, bool isDown, bool isAirborne, SimTime at)
+        public void Take(in Contact report, SimTime at)
         {
             IsReported = true;
-            IsDown = isDown;
-            IsAirborne = isAirborne;
+            IsDown = report.IsDown;
+            IsAirborne = report.IsAirborne;
             ReportedAt = at;
-            Reported = body;
+            Reported = report.Body;
+            Delay = report.Delay;
         }
     }
 }

@@ -3,7 +3,11 @@ using System.Runtime.InteropServices;
 namespace TaskSwarm.FormationFlight.Agents;
 
 /// <summary>A drone nearby. One that is down has a crashed computer, and only brakes.</summary>
-internal readonly record struct Contact(AgentId Id, Body Body, bool IsDown, bool IsAirborne);
+internal readonly record struct Contact(AgentId Id, Body Body, bool IsDown, bool IsAirborne)
+{
+    /// <summary>How long its broadcast took, if that was more than a tick; else zero.</summary>
+    public SimDuration Delay { get; init; }
+}
 
 /// <summary>
 /// The drones and hazards that matter to one drone in this tick. A few times a second it looks as far as braking

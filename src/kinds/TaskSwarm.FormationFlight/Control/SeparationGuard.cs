@@ -77,16 +77,23 @@ internal sealed class SeparationGuard(double brakingSeconds, double tickSeconds,
 
     /// <summary>Keeps the separation from a drone. One that is down takes no share, and its stopping point is at rest.
     /// </summary>
-    public void Avoid(GuardParameters p, Contact contact)
+    /// <param name="p">The distances.</param>
+    /// <param name="contact">The other drone.</param>
+    /// <param name="asHeard">Where that one takes this one to be, if they hear each other late. Both then divide the
+    /// same gap, from the old states that both know, and each has to keep within its share what it has done since.
+    /// </param>
+    public void Avoid(GuardParameters p, Contact contact, Body? asHeard = null)
     {
+        Body own = asHeard ?? _self;
         Body other = contact.Body;
-        Vec3 apart = p.Flatten(_self.Position - other.Position);
-        Vec3 stops = apart + (p.Flatten(_self.Velocity - other.Velocity) * brakingSeconds);
+        Vec3 unheard = p.Flatten(StoppingPoint(_self, brakingSeconds) - StoppingPoint(own, brakingSeconds));
+        Vec3 apart = p.Flatten(own.Position - other.Position);
+        Vec3 stops = apart + (p.Flatten(own.Velocity - other.Velocity) * brakingSeconds);
         Vec3 closest = VectorMath.NearestOnSegment(apart, stops);
         double distance = contact.IsAirborne ? p.Separation : p.FromParked;
 
         // Most neighbours leave more room than a stopping point can cover in one tick.
-        double ample = distance + (4 * _reach * tickSeconds);
+        double ample = distance + (4 * _reach * tickSeconds) + (2 * unheard.Length);
         if (closest.LengthSquared > ample * ample)
         {
             return;
@@ -94,11 +101,13 @@ internal sealed class SeparationGuard(double brakingSeconds, double tickSeconds,
 
         Vec3 normal = VectorMath.DirectionOr(closest, apart.Normalized());
         double gap = normal.Dot(stops) - distance;
+        double gained = normal.Dot(unheard);
         normal = p.Flatten(normal);
 
         // Of two that fly the same way, the one behind gets more of the gap; the shares still add up to it.
-        double common = 0.5 * (_self.Velocity + other.Velocity).Dot(normal) * tickSeconds;
-        Add(normal, contact.IsDown ? gap : gap < 0 ? gap / 2 : Math.Clamp((gap / 2) - common, 0, gap));
+        double common = 0.5 * (own.Velocity + other.Velocity).Dot(normal) * tickSeconds;
+        double share = gap < 0 ? gap / 2 : Math.Clamp((gap / 2) - common, 0, gap);
+        Add(normal, (contact.IsDown ? gap : share) + gained);
     }
 
     /// <summary>Keeps the clearance from a hazard, for a drone that takes itself to be at a position.</summary>

@@ -85,6 +85,13 @@ public sealed class RadioTests
         flown.Result.Audit!.Findings.ShouldBeEmpty();
     }
 
+    /// <summary>The ways of twelve drones from their pads to their slots cross.</summary>
+    [Fact]
+    public void Drones_that_hear_each_other_half_a_second_late_keep_apart() =>
+        FlownMission.Of(SomeFlight.Shipped(
+            "v-formation", "network.latency=500ms", "allocation.replyWithin=2s", "duration=15s"))
+            .SmallestDistance().ShouldBeGreaterThan(0.95 * 3);
+
     [Theory]
     [InlineData(0)]
     [InlineData(0, "network.loss=30%")]
@@ -96,7 +103,9 @@ public sealed class RadioTests
 
     [Theory]
     [InlineData(DeafDrones)]
-    [InlineData("faults=[{ at: 12s, cut: { between: \"drone-*\", and: \"drone-*\" } }]")]
+    [InlineData(
+        "faults=[{ at: 12s, cut: { between: drone-01, and: [drone-02, drone-03] } }, "
+        + "{ at: 12s, cut: { between: drone-02, and: drone-03 } }]")]
     public void Followers_that_do_not_hear_their_leader_are_named(string deafness)
     {
         var flown = FlownMission.Of(Vee, deafness);
