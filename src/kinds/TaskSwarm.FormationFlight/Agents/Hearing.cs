@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 
 namespace TaskSwarm.FormationFlight.Agents;
@@ -25,6 +26,7 @@ internal sealed class Hearing(FlightPlan plan)
     private const long MemoryTicks = 10, MemoryMicros = 500_000;
 
     private readonly SimDuration _tick = plan.Tick;
+    private readonly double _tickSeconds = plan.Tick.Seconds;
     private readonly SimDuration _oldest =
         plan.Lateness + new SimDuration(Math.Max(MemoryMicros, MemoryTicks * plan.Tick.Micros));
     private readonly bool _isNoisy = Margins.ForNoise(plan) > 0;
@@ -48,11 +50,10 @@ internal sealed class Hearing(FlightPlan plan)
     /// <summary>Takes what sensor and radio report in this tick of a drone, which is given as it truly is.</summary>
     public void Listen(in Listener listener, in Contact other)
     {
-        PassOver(listener, before: other.Id.Index);
         SimTime now = listener.Now;
-        if (_next == _senders.Count || _senders[_next].Drone != other.Id)
+        if (!IsNext(other.Id))
         {
-            _senders.Insert(_next, new Sender { Drone = other.Id, NearAt = now });
+            MakeNext(listener, other.Id);
         }
 
         ref Sender sender = ref CollectionsMarshal.AsSpan(_senders)[_next++];
@@ -65,7 +66,7 @@ internal sealed class Hearing(FlightPlan plan)
         {
             // A sensor measures from the drone, whose own error so cancels; it cannot see into a computer.
             Body sensed = other.Body with { Position = other.Body.Position + listener.Error };
-            sender.Take(other with { Body = sensed, IsDown = false }, now);
+            sender.Take(other with { IsDown = false }, sensed, now);
             return;
         }
 
@@ -78,7 +79,7 @@ internal sealed class Hearing(FlightPlan plan)
         Body heard = Broadcast(other, change, delay - late, isLate: late.Micros > 0, now);
         if (late.Micros == 0)
         {
-            sender.Take(other with { Body = heard }, now);
+            sender.Take(other, heard, now);
         }
         else
         {
@@ -161,6 +162,7 @@ internal sealed class Hearing(FlightPlan plan)
 
     /// <summary>What a drone said some time before the end of a tick, carried forward to that end. Without GPS noise,
     /// a delay within one tick is neglected, as the theory of the control laws does.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private Body Broadcast(in Contact other, Vec3 change, SimDuration before, bool isLate, SimTime now)
     {
         if (!_isNoisy && !isLate)
@@ -170,7 +172,7 @@ internal sealed class Hearing(FlightPlan plan)
 
         // Acceleration is constant during a tick, so the velocities at its ends give the change that is not yet heard.
         double seconds = before.Seconds;
-        Vec3 unheard = change * (seconds / _tick.Seconds);
+        Vec3 unheard = change * (seconds / _tickSeconds);
         return new Body(
             other.Body.Position - (unheard * (seconds / 2)) + ErrorOf(other.Id, now), other.Body.Velocity - unheard);
     }
@@ -200,7 +202,20 @@ internal sealed class Hearing(FlightPlan plan)
         ref Sender sender = ref CollectionsMarshal.AsSpan(_senders)[place];
         if (!sender.IsReported || sender.ReportedAt < sighting.At)
         {
-            sender.Take(other, sighting.At);
+            sender.Take(other, other.Body, sighting.At);
+        }
+    }
+
+    private bool IsNext(AgentId drone) =>
+        _next < _senders.Count && CollectionsMarshal.AsSpan(_senders)[_next].Drone == drone;
+
+    /// <summary>Moves on to the entry of a drone, and makes one if the drone is new.</summary>
+    private void MakeNext(in Listener listener, AgentId drone)
+    {
+        PassOver(listener, before: drone.Index);
+        if (!IsNext(drone))
+        {
+            _senders.Insert(_next, new Sender { Drone = drone, NearAt = listener.Now });
         }
     }
 
@@ -225,6 +240,7 @@ internal sealed class Hearing(FlightPlan plan)
 
     private bool IsKnown(in Sender sender, SimTime now) => sender.IsReported && now - sender.ReportedAt <= _oldest;
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private Body Expected(in Sender sender, SimTime now)
     {
         Body last = sender.Reported;
@@ -261,13 +277,13 @@ internal sealed class Hearing(FlightPlan plan)
         AgentId Drone, bool IsReported, bool IsDown, bool IsAirborne, SimTime ReportedAt, Body Reported,
         SimDuration Delay, SimTime NearAt, Vec3 Velocity)
     {
-        public void Take(in Contact report, SimTime at)
+        public void Take(in Contact report, in Body body, SimTime at)
         {
             IsReported = true;
             IsDown = report.IsDown;
             IsAirborne = report.IsAirborne;
             ReportedAt = at;
-            Reported = report.Body;
+            Reported = body;
             Delay = report.Delay;
         }
     }

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 
 namespace TaskSwarm.FormationFlight.Agents;
@@ -222,11 +223,14 @@ internal sealed class Surroundings(FlightPlan plan)
         new(drone, body, downSince < SimTime.Never, IsAirborne(body));
 
     /// <summary>A drone that was found around a place, as it truly is.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private Contact ContactOf(in Listener listener, Vec3 place, in Neighbour other)
     {
         SimTime down = listener.World.DownSince(other.Id);
-        var published = new Body(place + other.Offset, other.Velocity);
-        return ContactOf(other.Id, Locate(plan, published, down, listener.Now), down);
+        var body = new Body(place + other.Offset, other.Velocity);
+        return down == SimTime.Never
+            ? new Contact(other.Id, body, IsDown: false, IsAirborne(body))
+            : ContactOf(other.Id, Locate(plan, body, down, listener.Now), down);
     }
 
     private Listener ListenerOf(AgentContext context) =>

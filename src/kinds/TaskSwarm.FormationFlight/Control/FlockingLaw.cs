@@ -40,6 +40,12 @@ internal static class FlockingLaw
     public static Vec3 Repulsion(FlockingParameters p, Vec3 self, Vec3 other)
     {
         Vec3 apart = self - other;
+        if (apart.LengthSquared > p.RepulsionRange * p.RepulsionRange)
+        {
+            // Most neighbours are too far to be worth a square root.
+            return Vec3.Zero;
+        }
+
         double r = apart.Length;
         return r >= p.RepulsionRange || r < 1e-9
             ? Vec3.Zero
