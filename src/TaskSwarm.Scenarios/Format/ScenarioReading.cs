@@ -79,6 +79,9 @@ public abstract partial class ScenarioReading
     /// <summary>The allocation settings.</summary>
     public AllocationSettings Allocation { get; private set; }
 
+    /// <summary>False if no agent ever bids, so that the network may be slower than the timeout for bids.</summary>
+    internal bool HasBids { get; set; } = true;
+
     /// <summary>Gives a contract net of many agents a directory, unless the scenario has chosen. Kinds call this where
     /// a directory costs less than 1% of quality, before they read <see cref="Allocation"/>.</summary>
     /// <param name="agents">How many agents could be called.</param>
@@ -317,7 +320,11 @@ public abstract partial class ScenarioReading
         RequireDeclared(members, specs);
         _allocation.RequireRule(Allocation.Strategy.Rules, _problems);
         roster.Find([.. _allocation.Table.Select(entry => entry.Value)]);
-        CheckTimeForBids();
+        if (HasBids)
+        {
+            CheckTimeForBids();
+        }
+
         WarnOfUnusedSupervision(hasLeader: agents.Any(agent => agent.IsLeader));
         var plan = new FaultPlan(roster, End, _problems);
         foreach (FaultDeclaration fault in _common.Faults)

@@ -13,7 +13,7 @@ internal static class FlockingLaw
     public static Vec3 DesiredVelocity(
         FlockingParameters p,
         Body self,
-        IReadOnlyList<Body> neighbours,
+        ReadOnlySpan<Body> neighbours,
         Arena? arena,
         IReadOnlyList<SolidObstacle> obstacles)
     {
@@ -40,6 +40,12 @@ internal static class FlockingLaw
     public static Vec3 Repulsion(FlockingParameters p, Vec3 self, Vec3 other)
     {
         Vec3 apart = self - other;
+        if (apart.LengthSquared > p.RepulsionRange * p.RepulsionRange)
+        {
+            // Most neighbours are too far to be worth a square root.
+            return Vec3.Zero;
+        }
+
         double r = apart.Length;
         return r >= p.RepulsionRange || r < 1e-9
             ? Vec3.Zero
@@ -52,6 +58,11 @@ internal static class FlockingLaw
     {
         Vec3 difference = other.Velocity - self.Velocity;
         double speed = difference.Length;
+        if (speed <= p.FrictionSlack)
+        {
+            return Vec3.Zero;
+        }
+
         double r = (self.Position - other.Position).Length;
         double braking = BrakingCurve.Speed(r - p.FrictionOffset, p.FrictionDeceleration, p.FrictionGain);
         double allowed = Math.Max(p.FrictionSlack, braking);

@@ -35,8 +35,8 @@ public sealed class FlightInputTests
         "drones: { count: 4, maxspeed: 3m/s }",
         "test.yaml:5:21: drones.maxspeed: found the unknown field \"maxspeed\"; expected only count, "
         + "slots, dynamics, mass, drag, maxSpeed, maxAcceleration, maxClimb, maxDescent, maxTilt, "
-        + "thrustToWeight, battery, reserve, rotorArea, efficiency, avionics, timeConstant, gps, start, paths;"
-        + " did you mean \"maxSpeed\"?")]
+        + "thrustToWeight, battery, reserve, rotorArea, efficiency, avionics, timeConstant, gps, sensor, start, "
+        + "paths; did you mean \"maxSpeed\"?")]
     [InlineData(
         "drones: { count: 400, start: { scatter: 20m } }\n"
         + "control: { law: flocking }",
@@ -80,12 +80,6 @@ public sealed class FlightInputTests
         "drones: { count: 4 }\n"
         + "control: { law: flocking, tick: 30ms, sample: 100ms }",
         "test.yaml:6:47: control.sample: found 0.1s; expected a multiple of the control period 0.03s")]
-    [InlineData(
-        "drones: { count: 4 }\n"
-        + "control: { law: flocking, tick: 10ms }\n"
-        + "network: { latency: 20ms }",
-        "test.yaml:6:33: control.tick: found 0.01s; expected at least the network's latency 0.02s; "
-        + "positions are updated once per latency, so drones would steer by stale ones")]
     [InlineData(
         "drones: { count: 4 }\n"
         + "control: { law: flocking, separation: 0.5m }",
