@@ -215,7 +215,7 @@ public static class StableHash
     }
 
     /// <summary>A hash as a number from 0 to below 1, for a draw that is a function of what was hashed.</summary>
-    internal static double Share(ulong hash) => (hash >> 11) * (1.0 / (1UL << 53));
+    internal static double Share(ulong hash) => (long)(hash >> 11) * (1.0 / (1L << 53));
 
     /// <summary>Folds one more number into a chain; the order of calls matters.</summary>
     public static ulong Combine(ulong hash, ulong value) =>

@@ -7,10 +7,8 @@ namespace TaskSwarm.Kernel.World;
 /// </summary>
 internal sealed class Broadcasts(RunCore run)
 {
-    /// <summary>Sets these draws apart from others. Any name gives the same statistics. This one was picked because the
-    /// losses that it gives the scenario v-formation alter no drone's track, so that its digest is the released one.
-    /// </summary>
-    private const string Purpose = "signal-lot";
+    /// <summary>Sets these draws apart from others.</summary>
+    private const string Purpose = "broadcast";
 
     private readonly NetworkModel _network = run.Simulation.Network;
     private readonly LinkCut[] _cuts = [.. run.Simulation.Network.Cuts];
@@ -29,6 +27,11 @@ internal sealed class Broadcasts(RunCore run)
         LinkSpec link = _network.Link(run.NetworkGroupOf(sender), run.NetworkGroupOf(receiver));
         double loss = ChanceOfLoss(link, metres);
         if (loss > 0 && Draw(sender, receiver, at) < loss)
+        {
+            return null;
+        }
+
+        if (link.Burst.Micros > 0 && Bursts.IsBad(link, run.Simulation.Seed, sender, receiver, at))
         {
             return null;
         }
@@ -57,17 +60,24 @@ internal sealed class Broadcasts(RunCore run)
         return DelayOf(sender, holder, at, metres);
     }
 
-    /// <summary>The chance, from 0 to 1, that a link loses a broadcast over a distance.</summary>
-    private static double ChanceOfLoss(LinkSpec link, double metres) =>
-        link.Range > 0 && metres > link.Range ? 1 : link.Loss;
+    /// <summary>The chance, from 0 to 1, that a link loses a broadcast over a distance, other than in a burst.
+    /// </summary>
+    private static double ChanceOfLoss(LinkSpec link, double metres)
+    {
+        if (link.Range > 0 && metres > link.Range)
+        {
+            return 1;
+        }
+
+        double loss = link.Burst.Micros > 0 ? 0 : link.Loss;
+        return link.Fading is { } fading ? 1 - ((1 - loss) * (1 - fading.OutageAt(metres))) : loss;
+    }
 
     /// <summary>A number from 0 to below 1, independent for each pair, direction and instant.</summary>
     private double Draw(AgentId sender, AgentId receiver, SimTime at)
     {
-        const int Bits = 53;
         ulong pair = ((ulong)sender.Index << 32) | (uint)receiver.Index;
-        ulong hash = StableHash.Combine(StableHash.Combine(_key, (ulong)at.Micros), pair);
-        return (long)(hash >> (64 - Bits)) * (1.0 / (1L << Bits));
+        return StableHash.Share(StableHash.Combine(StableHash.Combine(_key, (ulong)at.Micros), pair));
     }
 
     private bool IsCut(AgentId sender, AgentId receiver, SimTime at)

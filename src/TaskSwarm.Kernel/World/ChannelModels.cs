@@ -24,23 +24,21 @@ internal static class Bursts
 {
     private const double InverseOfE = 0.36787944117144233;
 
-    /// <summary>Whether the link between two agents is in its bad state.</summary>
-    /// <param name="link">The link's loss, which is its share of time in that state, and the mean length of a burst.
-    /// </param>
-    /// <param name="crossing">The agents, the instant and the run's seed.</param>
-    public static bool IsBad(LinkSpec link, in NetworkModel.Crossing crossing)
+    /// <summary>Whether the link between two agents is in its bad state at an instant. The link's loss is its share of
+    /// time in that state.</summary>
+    public static bool IsBad(LinkSpec link, ulong seed, AgentId one, AgentId other, SimTime at)
     {
         if (link.Loss is <= 0 or >= 1)
         {
             return link.Loss >= 1;
         }
 
-        int low = Math.Min(crossing.Sender.Index, crossing.Receiver.Index);
-        int high = Math.Max(crossing.Sender.Index, crossing.Receiver.Index);
-        ulong pair = StableHash.Combine(StableHash.Combine(crossing.Seed, (ulong)low), (ulong)high);
+        int low = Math.Min(one.Index, other.Index);
+        int high = Math.Max(one.Index, other.Index);
+        ulong pair = StableHash.Combine(StableHash.Combine(seed, (ulong)low), (ulong)high);
 
         // Time is counted in cells that hold one point on average. The latest point before the instant decides.
-        double cells = crossing.At.Micros / (link.Burst.Micros * (1 - link.Loss));
+        double cells = at.Micros / (link.Burst.Micros * (1 - link.Loss));
         for (long cell = (long)cells; ; cell--)
         {
             if (LatestDraw(StableHash.Combine(pair, (ulong)cell), until: cells - cell) is double draw)

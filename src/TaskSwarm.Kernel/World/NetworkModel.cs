@@ -110,10 +110,11 @@ public sealed class NetworkModel
         // Every random number is drawn whatever the outcome: a cut then shifts no later draw, and paired runs stay
         // paired.
         bool isLost = link.Burst.Micros > 0
-            ? Bursts.IsBad(link, crossing)
+            ? Bursts.IsBad(link, crossing.Seed, crossing.Sender, crossing.Receiver, crossing.At)
             : link.Loss > 0 && random.NextDouble() < link.Loss;
         long jitter = link.Jitter.Micros > 0 ? (long)(random.NextDouble() * (link.Jitter.Micros + 1)) : 0;
-        bool hasFaded = link.Fading is { } fading && random.NextDouble() < fading.OutageAt(MetresOf(crossing, world));
+        bool hasFaded = link.Fading is { } fading && MetresOf(crossing, world) is double metres
+            && random.NextDouble() < fading.OutageAt(metres);
         if (isLost || hasFaded || (link.Range > 0 && !InRange(crossing, link.Range, world)) || IsCut(crossing))
         {
             return null;
@@ -130,12 +131,12 @@ public sealed class NetworkModel
         return link.Range <= 0 || InRange(crossing, link.Range * link.Hops, world);
     }
 
-    /// <summary>The distance between sender and receiver; 0 if one has no place.</summary>
-    private static double MetresOf(in Crossing crossing, WorldView world) =>
+    /// <summary>The distance between sender and receiver; null if one has no place.</summary>
+    private static double? MetresOf(in Crossing crossing, WorldView world) =>
         world.HasBody(crossing.Sender) && world.HasBody(crossing.Receiver)
             ? world.Displacement(world.BodyOf(crossing.Sender).Position, world.BodyOf(crossing.Receiver).Position)
                 .Length
-            : 0;
+            : null;
 
     private static bool InRange(in Crossing crossing, double range, WorldView world)
     {
