@@ -21,7 +21,7 @@ public static class CrewAgents
         return [dispatcher, .. Members(plan, index => new WorkerAgent(new CrewMember(tasks, index)))];
     }
 
-    private static bool HasPlaces(CrewPlan plan) => plan.Whole.HasTravel && plan.Whole.Travel is null;
+    internal static bool HasPlaces(CrewPlan plan) => plan.Whole.HasTravel && plan.Whole.Travel is null;
 
     private static IEnumerable<AgentBlueprint> Members(CrewPlan plan, Func<int, Agent> create)
     {
@@ -38,6 +38,7 @@ public static class CrewAgents
         if (!HasPlaces(plan))
         {
             scenario.WarnIfGiven("the agents have no places", "network.range", "network.links.range");
+            scenario.WarnIfGiven("the agents have no places", "allocation.senseWithin");
         }
 
         if (scenario.HasPeers)

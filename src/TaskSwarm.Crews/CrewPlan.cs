@@ -60,6 +60,9 @@ public sealed partial record CrewPlan
     /// <summary>Whether workers order their own queues, since no dispatcher fills the gaps.</summary>
     internal bool HasPeers { get; init; }
 
+    /// <summary>Whether the bytes of inputs stand for parts that are carried from agent to agent.</summary>
+    internal bool MovesParts { get; init; }
+
     /// <summary>The allocation strategy.</summary>
     public required Strategy Strategy { get; init; }
 

@@ -11,6 +11,13 @@ internal sealed class CrewPeers(PeerSettings settings, CrewTasks tasks) : SwarmP
 
     public bool HasTeams { get; } = tasks.Plan.Whole.Tasks.Any(static task => task.IsCoalition);
 
+    /// <summary>The tasks whose output is data, which only its maker has. The output of another task is the news that
+    /// it is done, or a part that is carried away even from a broken machine.</summary>
+    public IReadOnlySet<int> WithData { get; } = tasks.Plan.Whole.Tasks.SelectMany(static task => task.Inputs)
+        .Where(input => input.Bytes > 0 && !tasks.Plan.MovesParts).Select(static input => input.Task).ToHashSet();
+
+    public override bool HasPlaces => CrewAgents.HasPlaces(tasks.Plan);
+
     public override IEnumerable<int> Cancelled => tasks.Plan.Cancelled;
 
     /// <summary>Why peers cannot do a plan; null if they can.</summary>

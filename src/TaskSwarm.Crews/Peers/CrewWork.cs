@@ -8,6 +8,9 @@ internal sealed class CrewWork(CrewPeers plan, int index) : PeerWork(plan, Agent
 {
     private readonly WorkerAgent _worker = new(new CrewMember(plan.Crew, index));
 
+    /// <summary>The <see cref="PeerBoard.Changes"/> when the peer last looked for lost outputs.</summary>
+    private int _changesSeen;
+
     public override Agent Worker => _worker;
 
     public override bool IsBroken => _worker.IsBroken;
@@ -23,11 +26,13 @@ internal sealed class CrewWork(CrewPeers plan, int index) : PeerWork(plan, Agent
     /// <summary>Radio range, and the tasks that it learns of, depend on its place.</summary>
     public override void Locate(AgentContext context)
     {
-        Vec3 place = _worker.PositionAt(context.Now);
+        Vec3 place = PlaceAt(context.Now);
         if (context.World.HasBody(context.Self) && place != context.World.BodyOf(context.Self).Position)
         {
             context.Publish(Body.At(place));
         }
+
+        base.Locate(context);
     }
 
     public override Func<TaskSpec, double?> CostsAfter(AgentContext context, IEnumerable<TaskSpec> taken)
@@ -54,14 +59,25 @@ internal sealed class CrewWork(CrewPeers plan, int index) : PeerWork(plan, Agent
         {
             Tell(context, new Disband(job.Task, job.Attempt));
         }
+
+        if (_changesSeen != Board.Changes)
+        {
+            ReplaceLostOutputs(context);
+        }
     }
+
+    public override void OnHeartbeat(AgentContext context) => ReplaceLostOutputs(context);
+
+    protected override Vec3 PlaceAt(SimTime now) => _worker.PositionAt(now);
 
     protected override BidDecision Quote(AgentContext context, TaskSpec task) => IsRetired
         ? BidDecision.Refuse("retired")
         : _worker.ForecastQueue(context).Bid(task.Id.Number, parts: 1, InputsAt(context, task));
 
-    protected override BidDecision? Requote(AgentContext context, TaskId task) => _worker.ForecastQueue(context)
-        .Without(task.Number).Bid(task.Number, parts: 1, InputsAt(context, Board.SpecOf(task)));
+    protected override BidDecision? Requote(AgentContext context, TaskId task) => Board.HasInputs(task)
+        ? _worker.ForecastQueue(context).Without(task.Number)
+            .Bid(task.Number, parts: 1, InputsAt(context, Board.SpecOf(task)))
+        : null;
 
     protected override void Hand(AgentContext context, AcceptProposal accept, PeerAward? award)
     {
@@ -95,7 +111,8 @@ internal sealed class CrewWork(CrewPeers plan, int index) : PeerWork(plan, Agent
     {
         IMessage? answer = message switch
         {
-            Fetch fetch when Board.ClosingOf(new TaskId(fetch.Task)) is { } done && done.By != AgentId.None =>
+            Fetch fetch when !plan.WithData.Contains(fetch.Task)
+                && Board.ClosingOf(new TaskId(fetch.Task)) is { } done && done.By != AgentId.None =>
                 new Output(fetch.Task, SimTime.Max(done.At, context.Now)),
             StillWaiting job when !IsClaimed(job) => new Disband(job.Task, job.Attempt),
             PartDone part when Board.ClosingOf(new TaskId(part.Task)) is { } closed => closed.Attempt == part.Attempt
@@ -109,6 +126,34 @@ internal sealed class CrewWork(CrewPeers plan, int index) : PeerWork(plan, Agent
         }
     }
 
+    /// <summary>Data is lost with a silent maker, so its task is done again once another needs it, as in MapReduce.
+    /// The holder of that other task first gives it up, unless it has received the data.</summary>
+    private void ReplaceLostOutputs(AgentContext context)
+    {
+        if (plan.WithData.Count > 0 && !plan.Settings.Agents.All(Contacts.IsLive))
+        {
+            foreach (Job job in _worker.Jobs.Where(job => job.Terms.Inputs.Any(IsAwaitedInVain)).ToArray())
+            {
+                TakeBack(context, job.Id, "the maker of its input is silent");
+            }
+
+            while (Board.Vacancies.SelectMany(vacancy => plan[vacancy.Task].Spec.After).Where(IsLost).Take(1).ToArray()
+                is [TaskId lost])
+            {
+                Contacts.Reopen(context.Now, lost);
+            }
+        }
+
+        _changesSeen = Board.Changes;
+    }
+
+    private bool IsAwaitedInVain(InputSource input) => plan.WithData.Contains(input.Task)
+        && !Contacts.IsLive(AgentOf(input.Agent))
+        && _worker.Supplies.Made(input.Task) is null && _worker.Supplies.Received(input.Task) is null;
+
+    private bool IsLost(TaskId input) =>
+        plan.WithData.Contains(input.Number) && !Contacts.IsLive(Board.ClosingOf(input)!.Value.By);
+
     private bool HasLostMember(Job job) =>
         !job.Committed && job.Terms.Team.Any(member => !Contacts.IsLive(AgentOf(member)));
 
@@ -120,14 +165,16 @@ internal sealed class CrewWork(CrewPeers plan, int index) : PeerWork(plan, Agent
     private SimTime InputsAt(AgentContext context, TaskSpec task) =>
         task.After.Count == 0 ? SimTime.Zero : _worker.ExpectedAt(TermsOf(context, task.Id.Number), context.Now);
 
-    /// <summary>An input comes from its maker; from the shared store if the maker is lost or out of reach.</summary>
+    /// <summary>Data comes from its maker, and so does a part while its maker answers. For any other input the peer
+    /// itself stands in for the store, by the news that it has heard.</summary>
     private CrewTerms TermsOf(AgentContext context, int task)
     {
         InputSource SourceOf(TaskInput input)
         {
             Completion made = Board.ClosingOf(new TaskId(input.Task))!.Value;
-            bool isThere = made.By == context.Self || (Contacts.IsLive(made.By) && context.IsInRange(made.By));
-            return new InputSource(input.Task, input.Bytes, isThere ? PlaceOf(made.By) : InputSource.Store, made.At);
+            bool isSent = made.By == context.Self || plan.WithData.Contains(input.Task)
+                || (input.Bytes > 0 && Contacts.IsLive(made.By));
+            return new InputSource(input.Task, input.Bytes, isSent ? PlaceOf(made.By) : InputSource.Store, made.At);
         }
 
         return new CrewTerms(Parts: 1, [.. Tasks[task].Inputs.Select(SourceOf)], default, [index], Repeat: 0);

@@ -45,7 +45,6 @@ internal sealed class CallTurns(PeerWork work)
     {
         if (Board.VacancyOf(task) is Vacancy vacancy)
         {
-            work.Deeds.Add(new Deed.PassedOn(task));
             (vacancy.IsMine, vacancy.From) = (false, now + Plan.PauseAfter(Board.Find(task)!.Setbacks++));
         }
     }
@@ -60,14 +59,14 @@ internal sealed class CallTurns(PeerWork work)
 
         Next = SimTime.Never;
         CallTurn? turn = (Own(context.Now) ?? TakenUp(context)) is TaskId task
-            ? new CallTurn(task, [.. Plan.Settings.Agents.Where(peer => MayCall(context, peer, task))])
+            ? new CallTurn(task, [.. Plan.Settings.Agents.Where(peer => MayCall(peer, task))])
             : Offer(context);
         _changesSeen = turn is null ? Board.Changes : -1;
         return turn;
     }
 
-    private bool MayCall(AgentContext context, AgentId peer, TaskId task) => Plan.CanDo(peer, task)
-        && (peer == context.Self || (work.Contacts.IsLive(peer) && work.Contacts.IsInReach(context, peer)));
+    /// <summary>A peer cannot know who is in range now, so it calls all that it has heard of lately.</summary>
+    private bool MayCall(AgentId peer, TaskId task) => Plan.CanDo(peer, task) && work.Contacts.IsLive(peer);
 
     private TaskId? Own(SimTime now)
     {
@@ -98,7 +97,7 @@ internal sealed class CallTurns(PeerWork work)
                 break;
             }
 
-            SimTime from = Plan.IsKnownToAll
+            SimTime from = Plan.IsMission
                 ? SimTime.Max(vacancy.From, vacancy.Since + Plan.Arrival)
                 : OutOfTurn(vacancy);
             if (IsDue(context.Now, from) && work.Bid(context, Board.SpecOf(vacancy.Task)) is { Refusal: null } bid
@@ -123,7 +122,7 @@ internal sealed class CallTurns(PeerWork work)
 
         Claim last = waiting.MaxBy(static claim => claim.End);
         AgentId[] idle =
-            [.. work.Contacts.Live.Where(peer => work.Contacts.IsIdle(peer) && MayCall(context, peer, last.Task))];
+            [.. work.Contacts.Live.Where(peer => work.Contacts.IsIdle(peer) && MayCall(peer, last.Task))];
         if (idle.Length == 0 || Board.Find(last.Task) is null)
         {
             return null;

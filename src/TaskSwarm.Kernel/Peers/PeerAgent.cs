@@ -21,7 +21,11 @@ internal sealed class PeerAgent(PeerWork work) : Agent, IStopsAtCrash
     private readonly IPeerProtocol _protocol =
         work.Board.Plan.Settings.Consensus is null ? new PeerCalls(work) : new PeerConsensus(work);
 
-    private (bool IsUnderWay, bool IsBroken) _reported;
+    private Deed.Changed _reported = new(IsBusy: false, IsBroken: false);
+    private bool _expectsWork;
+
+    /// <summary>The <see cref="PeerBoard.Changes"/> for which <see cref="_expectsWork"/> holds.</summary>
+    private int _changesSeen;
     private SimTime _wakeAt = SimTime.Never;
 
     public override bool KeepsJournal => true;
@@ -32,8 +36,8 @@ internal sealed class PeerAgent(PeerWork work) : Agent, IStopsAtCrash
 
     private SwarmPlan Plan => work.Board.Plan;
 
-    /// <inheritdoc cref="PeerBoard.Revise"/>
-    public void Revise(bool isRevised) => work.Board.Revise(isRevised);
+    /// <inheritdoc cref="PeerWork.Revise"/>
+    public void Revise(SimTime now, IReadOnlyList<TaskId>? undone) => work.Revise(now, undone);
 
     public override void OnScenarioChanged(AgentContext context)
     {
@@ -61,7 +65,7 @@ internal sealed class PeerAgent(PeerWork work) : Agent, IStopsAtCrash
         {
             moving.OnCrash(context, isLost);
             work.Listen(context);
-            work.Locate(context);
+            work.OnCrash(context);
             SendDeeds(context);
         }
     }
@@ -79,9 +83,9 @@ internal sealed class PeerAgent(PeerWork work) : Agent, IStopsAtCrash
         {
             Hear(context.Now, news);
         }
-        else if (message is Whereabouts load)
+        else if (message is LoadsSeen seen)
         {
-            work.Board.Track(context.Now, load);
+            work.See(context, seen);
         }
         else if (work.IsBroken)
         {
@@ -132,9 +136,9 @@ internal sealed class PeerAgent(PeerWork work) : Agent, IStopsAtCrash
 
     private void Hear(SimTime now, TaskNews news)
     {
-        foreach (Completion completion in news.Closed)
+        foreach (TaskId task in news.Cancelled)
         {
-            work.Board.Close(now, completion);
+            work.Board.CloseUndone(now, task);
         }
 
         foreach (TaskId task in news.Appeared)
@@ -153,7 +157,11 @@ internal sealed class PeerAgent(PeerWork work) : Agent, IStopsAtCrash
 
         work.Locate(context);
         work.Contacts.Beat(context);
+        work.Board.Expire(context.Now);
+        work.OnHeartbeat(context);
         work.RefuseWhatIsImpossible(context);
+        work.ReportKnowledge();
+        _changesSeen = -1;
         _protocol.OnHeartbeat(context);
     }
 
@@ -164,6 +172,8 @@ internal sealed class PeerAgent(PeerWork work) : Agent, IStopsAtCrash
             work.SettleDisputes(context);
             work.GoOn(context);
             SimTime next = _protocol.GoOn(context);
+            work.AfterAllocating(context);
+            next = SimTime.Min(next, work.NextStep);
             if (next < _wakeAt)
             {
                 _wakeAt = next;
@@ -173,10 +183,17 @@ internal sealed class PeerAgent(PeerWork work) : Agent, IStopsAtCrash
             work.Contacts.SendChanges(context);
         }
 
-        if (_reported != (work.IsUnderWay, work.IsBroken))
+        if (_changesSeen != work.Board.Changes)
         {
-            _reported = (work.IsUnderWay, work.IsBroken);
-            work.Deeds.Insert(0, new Deed.Changed(work.IsUnderWay, work.IsBroken));
+            _changesSeen = work.Board.Changes;
+            _expectsWork = work.ExpectsWork;
+        }
+
+        bool isBusy = work.IsUnderWay || _expectsWork;
+        if (_reported.IsBusy != isBusy || _reported.IsBroken != work.IsBroken)
+        {
+            _reported = new Deed.Changed(isBusy, work.IsBroken);
+            work.Deeds.Insert(0, _reported);
         }
 
         SendDeeds(context);

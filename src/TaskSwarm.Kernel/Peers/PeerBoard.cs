@@ -10,6 +10,9 @@ internal sealed class PeerBoard(SwarmPlan plan, AgentId self)
     private readonly SortedDictionary<TaskId, Completion> _closed = [];
     private readonly SortedDictionary<(int Rank, int Task), Vacancy> _vacant = [];
 
+    /// <summary>The number of the last call for each closed task that may have to be done again.</summary>
+    private readonly SortedDictionary<TaskId, int> _lastCalls = [];
+
     public SwarmPlan Plan => plan;
 
     public AgentId Self => self;
@@ -26,6 +29,9 @@ internal sealed class PeerBoard(SwarmPlan plan, AgentId self)
     /// <summary>This peer's tasks that are closed, or claimed by another too.</summary>
     public SortedSet<TaskId> Disputed { get; } = [];
 
+    /// <summary>This peer's loads that are not where it is going to fetch them.</summary>
+    public SortedSet<TaskId> Misplaced { get; } = [];
+
     public KnownTask? Find(TaskId task) => _known.GetValueOrDefault(task);
 
     public Vacancy? VacancyOf(TaskId task) => _vacant.GetValueOrDefault(KeyOf(task));
@@ -39,8 +45,11 @@ internal sealed class PeerBoard(SwarmPlan plan, AgentId self)
     public bool HasInputs(TaskId task) =>
         plan[task].Spec.After.All(input => ClosingOf(input) is { } closed && closed.By != AgentId.None);
 
+    /// <summary>Whether a task lacks neither an input nor its load, as far as this peer knows.</summary>
+    public bool IsReady(TaskId task) => HasInputs(task) && Find(task)?.Load?.IsMissing != true;
+
     /// <summary>The task as it is now: a load may lie where its carrier was lost.</summary>
-    public TaskSpec SpecOf(TaskId task) => Find(task)?.LeftAt is Vec3 place
+    public TaskSpec SpecOf(TaskId task) => Find(task)?.Load?.Place is Vec3 place
         ? plan[task].Spec with { Locations = [place, plan[task].Spec.Locations[^1]] }
         : plan[task].Spec;
 
@@ -72,18 +81,33 @@ internal sealed class PeerBoard(SwarmPlan plan, AgentId self)
         }
     }
 
-    public void Track(SimTime now, Whereabouts load)
+    /// <returns>Whether the sighting changes where this peer would look for the load.</returns>
+    public bool Track(SimTime now, LoadSighting sighting)
     {
-        if (Learn(now, load.Task) is KnownTask known)
+        TaskId task = sighting.Task;
+        if (Learn(now, task) is not KnownTask known)
         {
-            (known.Carrier, known.LeftAt) = (load.Carrier, load.Carrier == AgentId.None ? load.Place : null);
-            if (load.Carrier != AgentId.None && load.Carrier != self && IsHeld(load.Task))
-            {
-                Disputed.Add(load.Task);
-            }
-
-            Refresh(now, load.Task, isMine: false);
+            return false;
         }
+
+        known.Load ??= new LoadBelief();
+        if (!known.Load.Add(sighting, plan.Settings.SenseWithin is null ? null : plan[task].Spec.Locations[^1]))
+        {
+            return false;
+        }
+
+        if (sighting.Carrier != self)
+        {
+            known.Claims.Remove(sighting.Carrier);
+        }
+
+        if (known.Claims.TryGetValue(self, out Claim own) && !own.IsStarted)
+        {
+            Misplaced.Add(task);
+        }
+
+        Refresh(now, task, isMine: false);
+        return true;
     }
 
     /// <summary>Ends a claim.</summary>
@@ -98,50 +122,102 @@ internal sealed class PeerBoard(SwarmPlan plan, AgentId self)
         return VacancyOf(task);
     }
 
+    /// <summary>Notes how a task has ended. The news that it was done replaces the belief that it was not.</summary>
     public void Close(SimTime now, Completion completion)
     {
         TaskId task = completion.Task;
-        if (!_closed.TryAdd(task, completion))
+        if (completion.At > plan[task].Spec.Deadline)
+        {
+            completion = completion with { By = AgentId.None };
+        }
+
+        if (ClosingOf(task) is { } earlier && (earlier.By != AgentId.None || completion.By == AgentId.None))
         {
             return;
         }
 
+        _closed[task] = completion;
         if (IsHeld(task) && completion.By != self)
         {
             Disputed.Add(task);
         }
 
-        _known.Remove(task);
-        Refresh(now, task, isMine: false);
-        foreach (TaskId successor in plan.Successors[task])
+        if (_known.Remove(task, out KnownTask? known) && plan.Successors.Contains(task))
         {
-            Refresh(now, successor, isMine: completion.By == self);
+            _lastCalls[task] = known.Announcement;
+        }
+
+        Refresh(now, task, isMine: false);
+        RefreshSuccessors(now, task, isMine: completion.By == self);
+    }
+
+    public void CloseUndone(SimTime now, TaskId task) => Close(now, new Completion(task, 0, AgentId.None, now));
+
+    /// <summary>Closes the tasks whose deadline has passed, which every peer can tell by its clock.</summary>
+    public void Expire(SimTime now)
+    {
+        if (!plan.HasDeadlines)
+        {
+            return;
+        }
+
+        foreach (TaskId task in Unfinished.Where(task => now - plan.Arrival > plan[task].Spec.Deadline).ToArray())
+        {
+            CloseUndone(now, task);
         }
     }
 
-    /// <summary>The holder that goes on with a task, by a rule that gives all peers the same answer: the carrier of a
-    /// load, else one that has begun, else the lowest bid. Of two that have begun, the one that ends first.</summary>
-    public AgentId? RightfulHolderOf(TaskId task) => Find(task) is not KnownTask known ? null
-        : known.Carrier != AgentId.None ? known.Carrier
-        : known.Claims.OrderBy(held => HasBegun(held.Value) ? held.Value.End : SimTime.Never)
+    /// <summary>Makes a task that was done vacant again, because its output cannot be had.</summary>
+    public void Reopen(SimTime now, TaskId task)
+    {
+        _closed.Remove(task, out Completion done);
+        _known[task] = new KnownTask { Attempt = done.Attempt, Announcement = _lastCalls.GetValueOrDefault(task) };
+        Refresh(now, task, isMine: false);
+        RefreshSuccessors(now, task, isMine: false);
+    }
+
+    /// <summary>The holder that goes on with a task, by a rule that gives all peers the same answer: one that has
+    /// begun, else the lowest bid. Of two that have begun, the one that ends first. Only with a load aboard a peer
+    /// trusts its own eyes.</summary>
+    public AgentId? RightfulHolderOf(TaskId task)
+    {
+        if (Find(task) is not KnownTask known)
+        {
+            return null;
+        }
+
+        if (plan.AreLoads && known.Claims.GetValueOrDefault(self).IsStarted)
+        {
+            return self;
+        }
+
+        return known.Claims.OrderBy(static held => held.Value.IsStarted ? held.Value.End : SimTime.Never)
             .ThenBy(static held => held.Value.Cost).Select(static held => (AgentId?)held.Key).FirstOrDefault();
-
-    /// <summary>Whether a task can no longer change hands.</summary>
-    public bool IsUnderWay(KnownTask known) => known.Carrier != AgentId.None || known.Claims.Values.Any(HasBegun);
-
-    /// <summary>Of loads the world says that.</summary>
-    private bool HasBegun(Claim claim) => claim.IsStarted && !plan.AreLoads;
+    }
 
     /// <summary>Sorts the vacancies by the ranks of a fork; after a revision all tasks get a new chance.</summary>
     public void Revise(bool isRevised)
     {
         Vacancy[] vacancies = [.. _vacant.Values];
         _vacant.Clear();
-        Array.ForEach(vacancies, vacancy => _vacant.Add(KeyOf(vacancy.Task), vacancy));
+        foreach (Vacancy vacancy in vacancies)
+        {
+            _vacant.Add(KeyOf(vacancy.Task), vacancy);
+        }
+
         foreach (KnownTask known in _known.Values.Where(_ => isRevised))
         {
-            (known.Refusal, known.Setbacks) = (null, 0);
+            known.Refusal = null;
+            known.Setbacks = 0;
             Changes++;
+        }
+    }
+
+    private void RefreshSuccessors(SimTime now, TaskId task, bool isMine)
+    {
+        foreach (TaskId successor in plan.Successors[task])
+        {
+            Refresh(now, successor, isMine);
         }
     }
 
@@ -150,7 +226,7 @@ internal sealed class PeerBoard(SwarmPlan plan, AgentId self)
     private void Refresh(SimTime now, TaskId task, bool isMine)
     {
         Changes++;
-        if (Find(task) is { Claims.Count: 0 } known && known.Carrier == AgentId.None && HasInputs(task))
+        if (Find(task) is { Claims.Count: 0 } && IsReady(task))
         {
             _vacant.TryAdd(KeyOf(task), new Vacancy { Task = task, Since = now, From = now, IsMine = isMine });
         }
@@ -178,11 +254,14 @@ internal sealed class KnownTask
     /// <summary>Why this peer will never take it, once it has told the world so.</summary>
     public string? Refusal { get; set; }
 
-    /// <summary>The working vehicle that has a load aboard.</summary>
-    public AgentId Carrier { get; set; } = AgentId.None;
+    /// <summary>Where its load may be; null while nothing speaks against its origin.</summary>
+    public LoadBelief? Load { get; set; }
 
-    /// <summary>Where a load lies whose carrier has broken down.</summary>
-    public Vec3? LeftAt { get; set; }
+    /// <summary>Whether the world was last told that this peer takes it to be ready; null before it was told.</summary>
+    public bool? WasReady { get; set; }
+
+    /// <summary>Whether it can no longer change hands.</summary>
+    public bool IsUnderWay => Claims.Values.Any(static claim => claim.IsStarted);
 }
 
 /// <summary>A task that needs a holder.</summary>

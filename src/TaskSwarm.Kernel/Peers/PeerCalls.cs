@@ -1,8 +1,8 @@
 namespace TaskSwarm.Kernel.Peers;
 
 /// <summary>
-/// The contract net among peers. The initiator of a task calls those in reach, itself included, and awards it; the
-/// winner's claim tells all. <see cref="CallTurns"/> decides who calls for what.
+/// The contract net among peers. The initiator of a task calls those that count as up, itself included, and awards
+/// it; the winner's claim tells all. <see cref="CallTurns"/> decides who calls for what.
 /// </summary>
 internal sealed class PeerCalls(PeerWork work) : IPeerProtocol
 {
@@ -108,7 +108,7 @@ internal sealed class PeerCalls(PeerWork work) : IPeerProtocol
     {
         TaskId task = call.Conversation.Task;
         bool isSettled = Board.Find(task) is not KnownTask known || known.Attempt > call.Attempt
-            || Board.IsUnderWay(known) || known.Claims.Keys.Any(holder => holder != context.Self);
+            || known.IsUnderWay || known.Claims.Keys.Any(holder => holder != context.Self);
         if (!isSettled && context.Now < call.Until && (call.IsAwarded || call.Awaited.Count > 0))
         {
             return false;
@@ -197,7 +197,7 @@ internal sealed class PeerCalls(PeerWork work) : IPeerProtocol
 
     private BidDecision BidFor(AgentContext context, AgentId initiator, TaskId task)
     {
-        if (Board.Find(task) is KnownTask known && !Board.IsUnderWay(known) && !Board.IsHeld(task))
+        if (Board.Find(task) is KnownTask known && !known.IsUnderWay && !Board.IsHeld(task))
         {
             return work.Bid(context, Board.SpecOf(task));
         }

@@ -13,6 +13,9 @@ internal sealed class PeerContacts(PeerBoard board)
     /// <summary>The heartbeats that a status needs to reach the largest swarm with that fan-out.</summary>
     private const int Spreading = 3;
 
+    /// <summary>The draws depend on who is in range, so they must not shift those of the worker.</summary>
+    private const string HearersStream = "hearers";
+
     private readonly Contact[] _contacts = [.. board.Plan.Settings.Agents.Select(
         static agent => new Contact { Status = new PeerStatus(agent, SimTime.Zero, SimTime.Zero) })];
 
@@ -41,12 +44,36 @@ internal sealed class PeerContacts(PeerBoard board)
 
     public bool IsIdle(AgentId peer) => this[peer].Status.Claims.IsEmpty;
 
-    /// <summary>Whether a message would get to a peer as far as distance goes, as a radio's does without knowing.
-    /// </summary>
-    public bool IsInReach(AgentContext context, AgentId peer) => peer != board.Self
-        && Plan.Settings.Links?.Contains((board.Self, peer)) != false && context.IsInRange(peer);
+    public bool HasRefused(AgentId peer, TaskId task) => this[peer].Status.Refused.Contains(task);
 
-    public AgentId[] InReach(AgentContext context) => [.. Plan.Settings.Agents.Where(p => IsInReach(context, p))];
+    /// <summary>The receivers of a broadcast. A radio reaches them without knowing who they are, so no decision may
+    /// depend on this.</summary>
+    public AgentId[] InReach(AgentContext context) =>
+    [
+        .. Plan.Settings.Agents.Where(peer => peer != board.Self
+            && Plan.Settings.Links?.Contains((board.Self, peer)) != false && context.IsInRange(peer)),
+    ];
+
+    /// <summary>Notes where this peer has its loads; the others hear of it with its next status.</summary>
+    public void MoveTo(SimTime now, Vec3 place) => Own = Own with { Fix = (place, now) };
+
+    /// <summary>Opens a task again whose maker is silent, unless a peer that is up has done it too.</summary>
+    public void Reopen(SimTime now, TaskId task)
+    {
+        board.Reopen(now, task);
+        foreach (PeerStatus status in _contacts.Where(static c => !c.IsSuspected).Select(static c => c.Status))
+        {
+            foreach (Claim claim in status.Claims.Where(claim => claim.Task == task))
+            {
+                board.Add(now, status.Agent, claim);
+            }
+
+            foreach (Completion done in status.Done.Where(done => done.Task == task))
+            {
+                board.Close(now, done);
+            }
+        }
+    }
 
     /// <summary>Changes this peer's own lists; the others hear of it at the end of the reaction.</summary>
     public void Revise(PeerStatus own) => Own = own with { Revision = Own.Revision + 1 };
@@ -76,7 +103,7 @@ internal sealed class PeerContacts(PeerBoard board)
         AgentId[] hearers = InReach(context);
         for (int i = 0; hearers.Length > FanOut && i < FanOut; i++)
         {
-            int drawn = i + context.Random.NextInt(hearers.Length - i);
+            int drawn = i + context.Stream(HearersStream).NextInt(hearers.Length - i);
             (hearers[i], hearers[drawn]) = (hearers[drawn], hearers[i]);
         }
 
@@ -125,17 +152,25 @@ internal sealed class PeerContacts(PeerBoard board)
             _accrual.Hear(status.Agent, status.Beat, status.UpSince, isBeating: true);
         }
 
-        bool hasNews = status.Revision > former.Revision || contact.HasLapsed;
-        (contact.Status, contact.HeardAt) = (status, _accrual.Trust(status.Agent, now));
-        (contact.IsSuspected, contact.HasLapsed) = (false, false);
-        if (!hasNews)
+        bool hadLapsed = contact.HasLapsed;
+        contact.Status = status;
+        contact.HeardAt = _accrual.Trust(status.Agent, now);
+        contact.IsSuspected = false;
+        contact.HasLapsed = false;
+        if (status.Revision <= former.Revision && !hadLapsed)
         {
             return;
         }
 
-        foreach (Completion completion in status.Done.Skip(former.Done.Length))
+        // What a peer has done may have been opened again while it was silent.
+        foreach (Completion completion in status.Done.Skip(hadLapsed ? 0 : former.Done.Length))
         {
             board.Close(now, completion);
+        }
+
+        foreach (LoadSighting sighting in status.Sightings.Skip(former.Sightings.Length))
+        {
+            board.Track(now, sighting);
         }
 
         foreach (Claim claim in status.Claims)
@@ -170,6 +205,11 @@ internal sealed class PeerContacts(PeerBoard board)
         List<TaskId> lost = [];
         foreach (Claim claim in last.Claims)
         {
+            if (claim.IsStarted && last.Fix is { } fix)
+            {
+                board.Track(context.Now, new LoadSighting(claim.Task, last.Agent, fix.Place, fix.At));
+            }
+
             if (board.Remove(context.Now, last.Agent, claim.Task) is Vacancy vacancy)
             {
                 lost.Add(claim.Task);

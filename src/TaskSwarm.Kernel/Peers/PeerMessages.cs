@@ -20,10 +20,20 @@ internal sealed record PeerStatus(AgentId Agent, SimTime Beat, SimTime UpSince)
     /// <summary>The tasks of which it was the first to learn; the list only grows.</summary>
     public ImmutableArray<TaskId> Learnt { get; init; } = [];
 
-    /// <summary>The tasks that it has done; the list only grows.</summary>
+    /// <summary>The tasks that it has done or spoilt; the list only grows.</summary>
     public ImmutableArray<Completion> Done { get; init; } = [];
 
-    public int SizeBytes => 24 + (20 * Claims.Length) + (2 * Learnt.Length) + (8 * Done.Length);
+    /// <summary>The tasks that it will never take.</summary>
+    public ImmutableArray<TaskId> Refused { get; init; } = [];
+
+    /// <summary>What it has seen of loads; the list only grows.</summary>
+    public ImmutableArray<LoadSighting> Sightings { get; init; } = [];
+
+    /// <summary>Where it last had loads aboard, and when; null if it never had.</summary>
+    public (Vec3 Place, SimTime At)? Fix { get; init; }
+
+    public int SizeBytes => 24 + (20 * Claims.Length) + (2 * (Learnt.Length + Refused.Length)) + (8 * Done.Length)
+        + (20 * Sightings.Length) + (Fix is null ? 0 : 16);
 }
 
 /// <summary>The statuses of the sender and of others that it has heard of.</summary>
@@ -41,40 +51,4 @@ internal sealed record PeerAward(SimTime CalledAt, double NextBest, IReadOnlyLis
     : IMessage
 {
     public int SizeBytes => 24 + (4 * Team.Count);
-}
-
-/// <summary>From the world to a peer: tasks that it learns of, and tasks that are over: their inputs, or tasks that
-/// nobody wants any longer.</summary>
-internal sealed record TaskNews(IReadOnlyList<TaskId> Appeared, IReadOnlyList<Completion> Closed) : IMessage;
-
-/// <summary>From the world to a peer: where a load is. Nobody can load what is aboard another vehicle, or elsewhere.
-/// Its carrier is <see cref="AgentId.None"/> if it lies in a broken-down vehicle.</summary>
-internal sealed record Whereabouts(TaskId Task, AgentId Carrier, Vec3 Place) : IMessage;
-
-/// <summary>From a peer to the world: something that has happened, of which other peers learn nothing this way.
-/// </summary>
-internal abstract record Deed : IMessage
-{
-    /// <summary>The peer has come upon a task.</summary>
-    public sealed record Found(TaskId Task) : Deed;
-
-    /// <summary>It has loads aboard at a place.</summary>
-    public sealed record Carries(IReadOnlyList<TaskId> Loads, Vec3 Place) : Deed;
-
-    public sealed record Did(Completion Completion) : Deed;
-
-    /// <summary>It will never take a task, since it cannot even now that it is idle.</summary>
-    public sealed record Refused(TaskId Task, string Reason) : Deed;
-
-    /// <summary>It has found nobody for a task.</summary>
-    public sealed record PassedOn(TaskId Task) : Deed;
-
-    /// <summary>It has made a task impossible for all.</summary>
-    public sealed record Spoilt(TaskId Task, Reason Reason) : Deed;
-
-    /// <summary>It has set out or is back, has broken down or is repaired.</summary>
-    public sealed record Changed(bool IsUnderWay, bool IsBroken) : Deed;
-
-    /// <summary>It is up again, and may have missed news.</summary>
-    public sealed record Restarted : Deed;
 }

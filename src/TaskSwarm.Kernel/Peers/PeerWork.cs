@@ -9,6 +9,9 @@ internal abstract class PeerWork
     /// <summary>Empty between two reactions.</summary>
     private readonly Queue<IMessage> _said = new();
 
+    /// <summary>The <see cref="PeerBoard.Changes"/> when the world was last told what the peer knows.</summary>
+    private int _changesReported;
+
     protected PeerWork(SwarmPlan plan, AgentId self)
     {
         Board = new PeerBoard(plan, self);
@@ -36,15 +39,39 @@ internal abstract class PeerWork
     /// <summary>Whether the worker will never be able to do more than it can now.</summary>
     public virtual bool IsIdle => Participant.Held.Count == 0;
 
+    /// <summary>Whether the peer holds a task, or knows of one that may yet fall to it. The task may long be done.
+    /// </summary>
+    public bool ExpectsWork => !Contacts.Own.Claims.IsEmpty || Board.Unfinished.Any(MayTake);
+
+    /// <summary>When <see cref="AfterAllocating"/> has to be called, if nothing happens until then.</summary>
+    public virtual SimTime NextStep => SimTime.Never;
+
     protected abstract ContractNetParticipant Participant { get; }
 
     private AgentId Self => Board.Self;
 
     private AgentId Centre => Board.Plan.Settings.World;
 
-    /// <summary>Lets the world know where the worker is, unless it does so itself. Called with each heartbeat, and
-    /// when it begins a task.</summary>
+    /// <summary>Lets the world know where the worker is, and looks around. Called with each heartbeat, and when it
+    /// begins a task.</summary>
     public virtual void Locate(AgentContext context)
+    {
+        if (Board.Plan.Settings.SenseWithin is not null && Board.Plan.HasPlaces)
+        {
+            Deeds.Add(new Deed.Looks(PlaceAt(context.Now)));
+        }
+    }
+
+    /// <summary>Called when the peer has found out who is silent, before it refuses or calls for anything.</summary>
+    public virtual void OnHeartbeat(AgentContext context)
+    {
+    }
+
+    /// <summary>Called when the worker has stopped at a crash.</summary>
+    public virtual void OnCrash(AgentContext context) => Locate(context);
+
+    /// <summary>Handles what a vehicle sees of loads.</summary>
+    public virtual void See(AgentContext context, LoadsSeen seen)
     {
     }
 
@@ -59,11 +86,11 @@ internal abstract class PeerWork
             return BidDecision.Refuse(refusal);
         }
 
-        BidDecision bid = Board.HasInputs(task.Id) ? Quote(context, task) : BidDecision.Refuse("awaits its inputs");
+        BidDecision bid = Board.IsReady(task.Id) ? Quote(context, task) : BidDecision.Refuse("awaits its inputs");
         return bid.Refusal is null ? BidDecision.Propose(bid.Cost * context.BidFactor, bid.Terms) : bid;
     }
 
-    /// <summary>Tells the world of the vacant tasks that the worker cannot do although it is idle.</summary>
+    /// <summary>Tells all of the vacant tasks that the worker cannot do although it is idle.</summary>
     public void RefuseWhatIsImpossible(AgentContext context)
     {
         foreach (Vacancy vacancy in IsIdle ? Board.Vacancies : [])
@@ -73,15 +100,67 @@ internal abstract class PeerWork
             {
                 known.Refusal = reason;
                 Deeds.Add(new Deed.Refused(vacancy.Task, reason));
+                Contacts.Revise(Contacts.Own with { Refused = Contacts.Own.Refused.Add(vacancy.Task) });
             }
         }
     }
 
-    /// <summary>Learns of a task before others do.</summary>
+    /// <summary>Lets the world note what the peer has learnt since the last time.</summary>
+    public void ReportKnowledge()
+    {
+        if (_changesReported == Board.Changes)
+        {
+            return;
+        }
+
+        _changesReported = Board.Changes;
+        List<TaskId> ready = [];
+        List<TaskId> blocked = [];
+        foreach (TaskId task in Board.Unfinished)
+        {
+            KnownTask known = Board.Find(task)!;
+            bool isReady = known.Claims.Count > 0 || Board.IsReady(task);
+            if (known.WasReady != isReady)
+            {
+                known.WasReady = isReady;
+                (isReady ? ready : blocked).Add(task);
+            }
+        }
+
+        if (ready.Count + blocked.Count > 0)
+        {
+            Deeds.Add(new Deed.Knows(ready, blocked));
+        }
+    }
+
+    /// <summary>Follows a fork.</summary>
+    /// <param name="now">Its instant.</param>
+    /// <param name="undone">The tasks that have ended undone, which a revised scenario does not offer again; null if
+    /// the scenario is not revised.</param>
+    public void Revise(SimTime now, IReadOnlyList<TaskId>? undone)
+    {
+        Board.Revise(isRevised: undone is not null);
+        foreach (TaskId task in undone ?? [])
+        {
+            Board.CloseUndone(now, task);
+        }
+
+        if (undone is not null && !Contacts.Own.Refused.IsEmpty)
+        {
+            Contacts.Revise(Contacts.Own with { Refused = [] });
+        }
+    }
+
+    /// <summary>Learns of a task from the world. Peers take turns to call for the tasks that all are given.</summary>
     public void Learn(SimTime now, TaskId task)
     {
-        bool isCommon = Board.Plan.IsCommon(task);
-        if (Board.Find(task) is null && Board.Learn(now, task, isFirst: !isCommon) is not null && !isCommon)
+        SwarmPlan plan = Board.Plan;
+        if (plan.IsCommon(task))
+        {
+            bool isItsTurn = task.Number % plan.Settings.Agents.Count == plan.IndexOf(Self);
+            Board.Learn(now, task, isFirst: isItsTurn && !plan.IsMission);
+        }
+        else if (Board.Find(task) is null && Board.Learn(now, task, isFirst: true) is not null)
         {
             Contacts.Revise(Contacts.Own with { Learnt = Contacts.Own.Learnt.Add(task) });
         }
@@ -119,9 +198,17 @@ internal abstract class PeerWork
         return raised;
     }
 
-    /// <summary>Gives up the tasks that another peer has done or has the better claim to.</summary>
+    /// <summary>Gives up the tasks that another peer has done or has the better claim to, and the loads that are not
+    /// where the worker would fetch them.</summary>
     public void SettleDisputes(AgentContext context)
     {
+        while (Board.Misplaced.Count > 0)
+        {
+            TaskId load = Board.Misplaced.Min;
+            Board.Misplaced.Remove(load);
+            TakeBack(context, load, "its load is not there");
+        }
+
         while (Board.Disputed.Count > 0)
         {
             TaskId task = Board.Disputed.Min;
@@ -130,9 +217,9 @@ internal abstract class PeerWork
             {
                 Contacts.Revise(Contacts.Own);
             }
-            else if (Participant.Find(task) is HeldTask held)
+            else
             {
-                Tell(context, new Cancel(held.Conversation, held.Round, held.Attempt, "held by another or closed"));
+                TakeBack(context, task, "held by another or closed");
             }
         }
     }
@@ -166,6 +253,13 @@ internal abstract class PeerWork
     {
     }
 
+    /// <summary>Called in the same reactions, after it has allocated.</summary>
+    public virtual void AfterAllocating(AgentContext context)
+    {
+    }
+
+    protected abstract Vec3 PlaceAt(SimTime now);
+
     /// <summary>The worker's marginal cost of a task whose inputs are done.</summary>
     protected abstract BidDecision Quote(AgentContext context, TaskSpec task);
 
@@ -184,6 +278,15 @@ internal abstract class PeerWork
         Listen(context);
     }
 
+    /// <summary>Takes a task back from the worker, if it has it.</summary>
+    protected void TakeBack(AgentContext context, TaskId task, string reason)
+    {
+        if (Participant.Find(task) is HeldTask held)
+        {
+            Tell(context, new Cancel(held.Conversation, held.Round, held.Attempt, reason));
+        }
+    }
+
     /// <summary>Comes upon a task that the world has not announced.</summary>
     protected void Discover(AgentContext context, TaskId task)
     {
@@ -192,6 +295,15 @@ internal abstract class PeerWork
             Deeds.Add(new Deed.Found(task));
             Learn(context.Now, task);
         }
+    }
+
+    private bool MayTake(TaskId task)
+    {
+        SwarmPlan plan = Board.Plan;
+        bool IsWilling(AgentId peer) =>
+            Contacts.IsLive(peer) && plan.CanDo(peer, task) && !Contacts.HasRefused(peer, task);
+        return Board.Find(task)!.Refusal is null && plan.CanDo(Self, task) && Board.IsReady(task)
+            && plan.AreEnough(plan.Settings.Agents.Where(IsWilling), task);
     }
 
     private void Replace(AgentContext context, Claim claim, Claim changed)
@@ -237,7 +349,9 @@ internal abstract class PeerWork
     {
         if (reason.Code == ReasonCode.Scrapped)
         {
-            Board.Close(context.Now, new Completion(task, 0, AgentId.None, context.Now));
+            var spoilt = new Completion(task, 0, AgentId.None, context.Now);
+            Board.Close(context.Now, spoilt);
+            Contacts.Revise(Contacts.Own with { Done = Contacts.Own.Done.Add(spoilt) });
             Deeds.Add(new Deed.Spoilt(task, reason));
         }
 

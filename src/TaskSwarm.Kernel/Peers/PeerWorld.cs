@@ -1,18 +1,18 @@
-using static System.FormattableString;
-
 namespace TaskSwarm.Kernel.Peers;
 
 /// <summary>
-/// The world in which peers work; it allocates nothing. Tasks appear in it, and the nearest peer that could do one
-/// learns of it; the next does if that peer is down or finds nobody. It tracks loads, records what is done, withdraws
-/// what nobody can do any more, and ends the run. It tells a peer nothing else of what others do.
+/// The world in which peers work. A peer learns from it only the tasks that the scenario gives it, and what it senses
+/// where it is. Beyond that the world is an observer: it records what is done and what nobody can do any more, and
+/// ends the run, but tells no peer of it.
 /// </summary>
 internal class PeerWorld(SwarmPlan plan) : Agent
 {
-    private readonly SortedDictionary<TaskId, Order> _open = [];
+    private readonly SortedDictionary<TaskId, WorldTask> _open = [];
     private readonly SortedDictionary<TaskId, Completion> _closed = [];
-    private readonly SortedSet<AgentId> _underWay = [];
+    private readonly SortedSet<TaskId> _cancelled = [];
+    private readonly SortedSet<AgentId> _busy = [];
     private readonly SortedSet<AgentId> _broken = [];
+    private readonly LoadPlaces _loads = new(plan);
 
     /// <summary>The tasks that a fork has revised, and whether their release or due time differs.</summary>
     private readonly SortedDictionary<TaskId, bool> _revised = [];
@@ -43,10 +43,9 @@ internal class PeerWorld(SwarmPlan plan) : Agent
             _revised[task.Id] = (task.Release, task.Due) != (plan[task.Id].Spec.Release, plan[task.Id].Spec.Due);
         }
 
-        foreach (Order order in _open.Values)
+        foreach (WorldTask task in _open.Values)
         {
-            order.Refusals.Clear();
-            order.Tried.Clear();
+            task.Refusals.Clear();
         }
     }
 
@@ -69,36 +68,37 @@ internal class PeerWorld(SwarmPlan plan) : Agent
         switch (message)
         {
             case Deed.Found found when IsUnknown(found.Task):
-                Announce(context, found.Task).Told = sender;
+                Announce(context, found.Task).Tell(sender);
+                break;
+            case Deed.Looks looks:
+                ShowSurroundings(context, sender, looks.Place);
+                break;
+            case Deed.Reaches reaches:
+                Show(context, sender, _loads.Reach(context.Now, sender, reaches, peer => IsUp(context, peer)));
                 break;
             case Deed.Carries carries:
-                Track(context, sender, carries);
+                Show(context, sender, _loads.Carry(sender, carries, peer => IsUp(context, peer)));
                 break;
             case Deed.Did did:
                 Record(context, did.Completion);
                 break;
-            case Deed.Refused refused when _open.TryGetValue(refused.Task, out Order? order):
-                order.Refusals[sender] = refused.Reason;
-                Reconsider(context, [refused.Task]);
+            case Deed.Refused refused when _open.TryGetValue(refused.Task, out WorldTask? task):
+                task.Refusals[sender] = refused.Reason;
+                CloseImpossible(context, [refused.Task]);
                 break;
-            case Deed.PassedOn passed when _open.TryGetValue(passed.Task, out Order? order) && order.Tried.Add(sender):
-                Reconsider(context, [passed.Task]);
+            case Deed.Knows knows:
+                Note(sender, knows);
                 break;
             case Deed.Spoilt spoilt:
-                Withdraw(context, new TaskFailed(spoilt.Task, spoilt.Reason));
+                CloseUndone(context, new TaskFailed(spoilt.Task, spoilt.Reason));
                 break;
             case Deed.Changed changed:
-                _ = changed.IsUnderWay ? _underWay.Add(sender) : _underWay.Remove(sender);
-                _ = changed.IsBroken ? _broken.Add(sender) : _broken.Remove(sender);
+                Include(_busy, sender, changed.IsBusy);
+                Include(_broken, sender, changed.IsBroken);
                 break;
             case Deed.Restarted:
-                Tell(context, sender, [.. _open.Keys.Where(task => _open[task].Told == sender || plan.IsCommon(task))]);
-                context.Send(sender, new TaskNews([], [.. _closed.Values.Where(end => IsUndone(end.Task))]));
-                foreach (Whereabouts load in _open.Values.Select(static order => order.Load).OfType<Whereabouts>())
-                {
-                    context.Send(sender, load);
-                }
-
+                TaskId[] given = [.. _open.Keys.Where(task => _open[task].Told.Contains(sender))];
+                context.Send(sender, new TaskNews(given, [.. _cancelled]));
                 break;
         }
 
@@ -115,7 +115,7 @@ internal class PeerWorld(SwarmPlan plan) : Agent
             case ExpiryTag moved when context.Now < plan[moved.Task].Spec.Deadline:
                 break;
             case ExpiryTag expiry:
-                Withdraw(context, new TaskExpired(expiry.Task));
+                CloseUndone(context, new TaskExpired(expiry.Task));
                 break;
             default:
                 context.Schedule(plan.Options.Heartbeat, tag);
@@ -126,10 +126,11 @@ internal class PeerWorld(SwarmPlan plan) : Agent
         Settle(context);
     }
 
-    /// <summary>Ends the run if nothing is left to do; called after each reaction.</summary>
+    /// <summary>Ends the run if no task is open, and no peer believes that it has work ahead; called after each
+    /// reaction.</summary>
     protected void Settle(AgentContext context)
     {
-        if (Proceed(context, _awaited + _open.Count == 0 && !_underWay.Any(peer => IsUp(context, peer))))
+        if (Proceed(context, _awaited + _open.Count == 0 && !_busy.Any(peer => IsUp(context, peer))))
         {
             context.FinishRun("every task is closed");
         }
@@ -142,7 +143,29 @@ internal class PeerWorld(SwarmPlan plan) : Agent
     /// <summary>How a task ends that nobody can do.</summary>
     protected virtual TaskEvent EndOf(TaskId task, Reason reason) => new TaskFailed(task, reason);
 
+    private static void Include(SortedSet<AgentId> peers, AgentId peer, bool isMember)
+    {
+        if (isMember)
+        {
+            peers.Add(peer);
+        }
+        else
+        {
+            peers.Remove(peer);
+        }
+    }
+
+    private static void Show(AgentContext context, AgentId vehicle, LoadsSeen seen)
+    {
+        if (!seen.IsEmpty)
+        {
+            context.Send(vehicle, seen);
+        }
+    }
+
     private bool IsUnknown(TaskId task) => !_open.ContainsKey(task) && !_closed.ContainsKey(task);
+
+    private bool IsUndone(TaskId task) => _closed.TryGetValue(task, out Completion end) && end.By == AgentId.None;
 
     private bool IsUp(AgentContext context, AgentId peer) =>
         !context.World.HasLeft(peer) && context.World.DownSince(peer) == SimTime.Never && !_broken.Contains(peer);
@@ -151,22 +174,22 @@ internal class PeerWorld(SwarmPlan plan) : Agent
     {
         TaskId[] appeared = [.. tasks.Where(IsUnknown)];
         _awaited -= appeared.Length;
-        Array.ForEach(appeared, task => Announce(context, task));
-        if (plan.IsKnownToAll)
+        foreach (TaskId task in appeared)
         {
-            context.Broadcast(plan.Settings.Agents, new TaskNews(appeared, []));
+            Announce(context, task);
         }
 
-        Reconsider(context, appeared);
+        CloseImpossible(context, appeared);
+        Give(context, [.. appeared.Where(_open.ContainsKey)]);
     }
 
-    private Order Announce(AgentContext context, TaskId task)
+    private WorldTask Announce(AgentContext context, TaskId task)
     {
         TaskSpec spec = plan[task].Spec;
         SimTime release = plan[task].KnownFrom < SimTime.Never ? spec.Release : context.Now;
         context.Emit(new TaskAnnounced(task, spec.Name, release, spec.Due));
         AwaitDeadline(context, task);
-        return _open[task] = new Order();
+        return _open[task] = new WorldTask();
     }
 
     private void AwaitDeadline(AgentContext context, TaskId task)
@@ -178,17 +201,93 @@ internal class PeerWorld(SwarmPlan plan) : Agent
         }
     }
 
+    /// <summary>Gives new tasks to the peers that the scenario names. This happens once for each task.</summary>
+    private void Give(AgentContext context, TaskId[] tasks)
+    {
+        IEnumerable<IGrouping<AgentId, TaskId>> shares =
+            from task in tasks
+            where !plan.MustBeSensed(task)
+            from peer in plan.IsCommon(task) ? plan.Settings.Agents : Nearest(context, task)
+            group task by peer;
+        foreach (IGrouping<AgentId, TaskId> share in shares)
+        {
+            Tell(context, share.Key, [.. share]);
+        }
+    }
+
+    private void Tell(AgentContext context, AgentId peer, TaskId[] tasks)
+    {
+        foreach (TaskId task in tasks)
+        {
+            _open[task].Tell(peer);
+        }
+
+        if (tasks.Length > 0)
+        {
+            context.Send(peer, new TaskNews(tasks, []));
+        }
+    }
+
+    /// <summary>The nearest peer that is up and could do a task, if there is one. Tasks without a place, or equally
+    /// near to several peers, go to them in turn.</summary>
+    private IEnumerable<AgentId> Nearest(AgentContext context, TaskId task)
+    {
+        AgentId[] able = [.. plan.Settings.Agents.Where(peer => plan.CanDo(peer, task))];
+        double DistanceOf(AgentId peer) => plan[task].Spec.Locations is [Vec3 place, ..] && context.World.HasBody(peer)
+            ? context.World.BodyOf(peer).Position.DistanceTo(place)
+            : 0;
+        return Enumerable.Range(task.Number, able.Length).Select(turn => able[turn % able.Length])
+            .Where(peer => IsUp(context, peer)).OrderBy(DistanceOf).Take(1);
+    }
+
+    private void ShowSurroundings(AgentContext context, AgentId peer, Vec3 place)
+    {
+        bool IsNear(TaskId task) => _loads.CarrierOf(task) is null
+            && plan[task].Spec.Locations is [Vec3 at, ..] && at.DistanceTo(place) <= plan.Settings.SenseWithin;
+        Tell(context, peer, [.. _open.Keys.Where(task => !_open[task].Knowers.Contains(peer) && IsNear(task))]);
+        Show(context, peer, new LoadsSeen(place)
+        {
+            Stranded = _loads.StrandedNear(context.Now, place, other => IsUp(context, other)),
+        });
+    }
+
+    private void Note(AgentId peer, Deed.Knows knows)
+    {
+        foreach (TaskId task in knows.Ready.Where(_open.ContainsKey))
+        {
+            _open[task].Knowers.Add(peer);
+            _open[task].Ready.Add(peer);
+        }
+
+        foreach (TaskId task in knows.Blocked.Where(_open.ContainsKey))
+        {
+            _open[task].Knowers.Add(peer);
+            _open[task].Ready.Remove(peer);
+        }
+    }
+
+    /// <summary>A change of the scenario is given to all peers, as the scenario itself was.</summary>
     private void FollowRevision(AgentContext context)
     {
-        foreach (TaskId task in plan.Cancelled.Select(static number => new TaskId(number))
-            .Where(task => IsUnknown(task) || _revised.ContainsKey(task)))
+        TaskId[] cancelled =
+        [
+            .. plan.Cancelled.Select(static number => new TaskId(number))
+                .Where(task => IsUnknown(task) || _revised.ContainsKey(task)),
+        ];
+        foreach (TaskId task in cancelled)
         {
             if (IsUnknown(task))
             {
                 Announce(context, task);
             }
 
-            Withdraw(context, new TaskCancelled(task, Revision.Cancelled));
+            CloseUndone(context, new TaskCancelled(task, Revision.Cancelled));
+        }
+
+        if (cancelled.Length > 0)
+        {
+            _cancelled.UnionWith(cancelled);
+            context.Broadcast(plan.Settings.Agents, new TaskNews([], cancelled));
         }
 
         foreach ((TaskId task, bool hasOtherTimes) in _revised.Where(revised => _open.ContainsKey(revised.Key)))
@@ -200,99 +299,62 @@ internal class PeerWorld(SwarmPlan plan) : Agent
             }
         }
 
-        Reconsider(context, [.. _revised.Keys]);
+        CloseImpossible(context, [.. _revised.Keys]);
         _revised.Clear();
-    }
-
-    /// <summary>A load is with the first that takes it, until that one breaks down.</summary>
-    private void Track(AgentContext context, AgentId carrier, Deed.Carries carries)
-    {
-        foreach (TaskId task in carries.Loads.Where(_open.ContainsKey))
-        {
-            Order order = _open[task];
-            AgentId former = order.Load?.Carrier ?? AgentId.None;
-            if (former == AgentId.None || former == carrier)
-            {
-                order.Load = new Whereabouts(task, carrier, carries.Place);
-            }
-
-            if (former != carrier)
-            {
-                context.Broadcast(former == AgentId.None ? plan.Settings.Agents : [carrier], order.Load!);
-            }
-        }
     }
 
     private void Look(AgentContext context)
     {
-        foreach (Order order in _open.Values)
+        int left = plan.Settings.Agents.Count(context.World.HasLeft);
+        if (left > _left)
         {
-            if (order.Load is { } load && load.Carrier != AgentId.None && !IsUp(context, load.Carrier))
-            {
-                context.Broadcast(plan.Settings.Agents, order.Load = load with { Carrier = AgentId.None });
-            }
+            _left = left;
+            CloseImpossible(context, [.. _open.Keys]);
         }
 
-        int left = plan.Settings.Agents.Count(context.World.HasLeft);
-        bool hasAnyLeft = left > _left;
-        _left = left;
-        Reconsider(context, [.. _open.Where(open => hasAnyLeft || NeedsFinder(context, open.Key)).Select(o => o.Key)]);
+        // A task that appeared while all who could do it were down goes to the first that is up.
+        Give(context, [.. _open.Keys.Where(task => _open[task].Knowers.Count == 0)]);
+        new Stalls(plan, _open, _loads).Record(context);
+        CloseForgotten(context);
     }
 
-    private bool NeedsFinder(AgentContext context, TaskId task) => !plan.IsCommon(task) && _open[task] is var order
-        && (order.Told == AgentId.None || !IsUp(context, order.Told) || order.Refusals.ContainsKey(order.Told)
-            || order.Tried.Contains(order.Told));
-
-    /// <summary>Withdraws the tasks that nobody can do, and lets a peer learn of each other that needs one.</summary>
-    private void Reconsider(AgentContext context, TaskId[] tasks)
+    /// <summary>Once all peers rest and all other tasks are closed, nobody will come upon a task that no peer knows.
+    /// </summary>
+    private void CloseForgotten(AgentContext context)
     {
-        List<(AgentId Peer, TaskId Task)> told = [];
+        bool IsForgotten(TaskId task) =>
+            _open[task].Stall is not null && Stalls.IsForgotten(context.World, _open[task]);
+        bool Rests(AgentId peer) => context.World.HasLeft(peer) || (IsUp(context, peer) && !_busy.Contains(peer));
+        if (_awaited > 0 || !plan.Settings.Agents.All(Rests)
+            || !_open.Keys.All(task => IsForgotten(task) || plan[task].Spec.After.Any(_open.ContainsKey)))
+        {
+            return;
+        }
+
+        foreach (TaskEvent end in _open.Keys.Where(IsForgotten).Select(t => EndOf(t, _open[t].Obstacle!)).ToArray())
+        {
+            CloseUndone(context, end);
+        }
+    }
+
+    /// <summary>Closes those of some tasks that lack an input for good, or that all remaining peers have refused.
+    /// </summary>
+    private void CloseImpossible(AgentContext context, TaskId[] tasks)
+    {
         foreach (TaskId task in tasks.Where(_open.ContainsKey))
         {
-            Order order = _open[task];
-            AgentId[] able =
-            [
-                .. plan.Settings.Agents.Except(order.Refusals.Keys)
-                    .Where(peer => plan.CanDo(peer, task) && !context.World.HasLeft(peer)),
-            ];
+            IEnumerable<AgentId> able = plan.Settings.Agents.Except(_open[task].Refusals.Keys)
+                .Where(peer => plan.CanDo(peer, task) && !context.World.HasLeft(peer));
+            bool isOnItsWay = _loads.CarrierOf(task) is AgentId carrier && !context.World.HasLeft(carrier);
             if (plan[task].Spec.After.Where(IsUndone).ToArray() is [var input, ..])
             {
-                Withdraw(context, new TaskFailed(task, new Reason(ReasonCode.InputNotDone, plan[input].Spec.Name)));
+                CloseUndone(context, new TaskFailed(task, new Reason(ReasonCode.InputNotDone, plan[input].Spec.Name)));
             }
-            else if (!plan.AreEnough(able, task))
+            else if (!isOnItsWay && !plan.AreEnough(able, task))
             {
-                Withdraw(context, EndOf(task, order.WhyNobody()));
-            }
-            else if (NeedsFinder(context, task) && Nearest(context, able.Except(order.Tried), task) is AgentId finder)
-            {
-                told.Add((order.Told = finder, task));
+                CloseUndone(context, EndOf(task, _open[task].WhyNobody()));
             }
         }
-
-        foreach (IGrouping<AgentId, TaskId> news in told.GroupBy(static each => each.Peer, static each => each.Task))
-        {
-            Tell(context, news.Key, [.. news]);
-        }
-    }
-
-    /// <summary>Whoever learns of a task also sees whether its inputs are there.</summary>
-    private void Tell(AgentContext context, AgentId peer, TaskId[] tasks) => context.Send(peer, new TaskNews(
-        tasks, [.. tasks.Where(HasInputs).SelectMany(task => plan[task].Spec.After).Select(input => _closed[input])]));
-
-    private bool HasInputs(TaskId task) => plan[task].Spec.After.All(_closed.ContainsKey);
-
-    private bool IsUndone(TaskId task) => _closed.TryGetValue(task, out Completion end) && end.By == AgentId.None;
-
-    /// <summary>Tasks without a place, or equally near to several peers, go to them in turn.</summary>
-    private AgentId? Nearest(AgentContext context, IEnumerable<AgentId> able, TaskId task)
-    {
-        AgentId[] up = [.. able.Where(peer => IsUp(context, peer))];
-        double DistanceOf(AgentId peer) => plan[task].Spec.Locations is [Vec3 place, ..] && context.World.HasBody(peer)
-            ? context.World.BodyOf(peer).Position.DistanceTo(place)
-            : 0;
-        return up.Index()
-            .OrderBy(peer => DistanceOf(peer.Item)).ThenBy(peer => peer.Index == task.Number % up.Length ? 0 : 1)
-            .Select(static peer => (AgentId?)peer.Item).FirstOrDefault();
     }
 
     private void Record(AgentContext context, Completion done)
@@ -306,62 +368,43 @@ internal class PeerWorld(SwarmPlan plan) : Agent
         }
         else if (done.At > plan[done.Task].Spec.Deadline)
         {
-            Withdraw(context, new TaskExpired(done.Task));
+            CloseUndone(context, new TaskExpired(done.Task));
         }
         else
         {
-            _open.Remove(done.Task);
-            _closed[done.Task] = done;
+            Close(done);
             context.Emit(new TaskCompleted(done.Task, done.Attempt, done.By, done.At));
-            foreach (TaskId next in plan.Successors[done.Task]
-                .Where(task => _open.ContainsKey(task) && HasInputs(task) && _open[task].Told != AgentId.None))
-            {
-                Tell(context, _open[next].Told, [next]);
-            }
         }
     }
 
     /// <summary>Closes a task as not done, and all that need its output.</summary>
-    private void Withdraw(AgentContext context, TaskEvent end)
+    private void CloseUndone(AgentContext context, TaskEvent end)
     {
-        List<Completion> gone = [];
         var ends = new Queue<TaskEvent>([end]);
         while (ends.TryDequeue(out TaskEvent? next))
         {
-            if (_open.Remove(next.Task))
+            if (!_open.ContainsKey(next.Task))
             {
-                gone.Add(_closed[next.Task] = new Completion(next.Task, 0, AgentId.None, context.Now));
-                context.Emit(next);
-                var reason = new Reason(ReasonCode.InputNotDone, plan[next.Task].Spec.Name);
-                foreach (TaskId successor in plan.Successors[next.Task])
-                {
-                    ends.Enqueue(plan.Cancelled.Contains(successor.Number)
-                        ? new TaskCancelled(successor, Revision.Cancelled)
-                        : new TaskFailed(successor, reason));
-                }
+                continue;
+            }
+
+            Close(new Completion(next.Task, 0, AgentId.None, context.Now));
+            context.Emit(next);
+            var reason = new Reason(ReasonCode.InputNotDone, plan[next.Task].Spec.Name);
+            foreach (TaskId successor in plan.Successors[next.Task])
+            {
+                ends.Enqueue(plan.Cancelled.Contains(successor.Number)
+                    ? new TaskCancelled(successor, Revision.Cancelled)
+                    : new TaskFailed(successor, reason));
             }
         }
-
-        context.Broadcast(gone.Count > 0 ? plan.Settings.Agents : [], new TaskNews([], gone));
     }
 
-    private sealed class Order
+    private void Close(Completion end)
     {
-        /// <summary>The peer that has learnt of it last.</summary>
-        public AgentId Told { get; set; } = AgentId.None;
-
-        /// <summary>The peers that have called for it in vain.</summary>
-        public SortedSet<AgentId> Tried { get; } = [];
-
-        /// <summary>Null unless it is a load that has left its origin.</summary>
-        public Whereabouts? Load { get; set; }
-
-        public SortedDictionary<AgentId, string> Refusals { get; } = [];
-
-        public Reason WhyNobody() => Refusals.Count == 0 ? ReasonCode.NobodyToCall : new Reason(
-            ReasonCode.NoBids,
-            string.Join(", ", Refusals.Values.Order(StringComparer.Ordinal).CountBy(static reason => reason)
-                .Select(static count => Invariant($"{count.Value} refused: {count.Key}"))));
+        _open.Remove(end.Task);
+        _closed[end.Task] = end;
+        _loads.Remove(end.Task);
     }
 
     private sealed record ArrivalTag : IMessage;

@@ -1,5 +1,18 @@
 namespace TaskSwarm.Kernel.Peers;
 
+/// <summary>Which peers learn of a task without a message from another.</summary>
+internal enum KnownTo
+{
+    /// <summary>The nearest peer that is up and could do it, when it appears.</summary>
+    Nearest,
+
+    /// <summary>All peers, when it appears.</summary>
+    All,
+
+    /// <summary>Only those that come near it.</summary>
+    Sensed,
+}
+
 /// <summary>What a scenario's common sections say about its peers.</summary>
 /// <param name="World">The agent that stands in the leader's place; see <see cref="PeerWorld"/>.</param>
 /// <param name="Agents">The peers, ascending and without gaps.</param>
@@ -10,6 +23,12 @@ internal sealed record PeerSettings(
 {
     /// <summary>Whether distance can part two peers.</summary>
     public bool HasRange { get; init; }
+
+    /// <summary>Null leaves the choice to the kind.</summary>
+    public KnownTo? KnownTo { get; init; }
+
+    /// <summary>How far a peer senses tasks and stranded loads, in metres; null if it does not.</summary>
+    public double? SenseWithin { get; init; }
 
     /// <summary>Creates a peer's side of CBBA; null in a contract net.</summary>
     public Func<AgentId, IBundleConsensus>? Consensus { get; init; }
@@ -44,8 +63,18 @@ internal abstract class SwarmPlan(PeerSettings settings, IReadOnlyList<PeerTask>
     /// <summary>After this time a message has arrived or is lost.</summary>
     public SimDuration Arrival => settings.TalkTime + new SimDuration(1);
 
-    /// <summary>Whether the tasks are a mission that all peers are given; otherwise one peer learns of each.</summary>
-    public virtual bool IsKnownToAll => false;
+    /// <summary>How long before it takes a load a vehicle has to look for it, so that it has seen it by then.</summary>
+    public SimDuration LookAhead => Arrival * 2;
+
+    public bool HasDeadlines { get; } = tasks.Any(static task => task.Spec.Deadline < SimTime.Never);
+
+    /// <summary>Whether the tasks are a mission: all peers know them unless the scenario says otherwise, and each
+    /// calls at once for the task that suits it best.</summary>
+    public virtual bool IsMission => false;
+
+    public virtual bool HasPlaces => true;
+
+    public KnownTo KnownTo => settings.KnownTo ?? (IsMission ? KnownTo.All : KnownTo.Nearest);
 
     /// <summary>Whether a task that has begun is a load, which is where its holder is.</summary>
     public virtual bool AreLoads => false;
@@ -61,7 +90,11 @@ internal abstract class SwarmPlan(PeerSettings settings, IReadOnlyList<PeerTask>
     public int IndexOf(AgentId peer) => peer.Index - settings.Agents[0].Index;
 
     /// <summary>Whether all peers learn of a task when it appears.</summary>
-    public bool IsCommon(TaskId task) => IsKnownToAll && this[task].KnownFrom < SimTime.Never;
+    public bool IsCommon(TaskId task) => KnownTo == KnownTo.All && this[task].KnownFrom < SimTime.Never;
+
+    /// <summary>Whether no peer is given a task. One without a place cannot be sensed, so it is given to one.</summary>
+    public bool MustBeSensed(TaskId task) =>
+        KnownTo == KnownTo.Sensed && HasPlaces && this[task].Spec.Locations.Count > 0;
 
     /// <summary>How long a peer leaves a task alone after it has got nowhere with it so many times before.</summary>
     public SimDuration PauseAfter(int setbacks) =>

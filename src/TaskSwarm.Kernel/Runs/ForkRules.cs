@@ -38,6 +38,10 @@ internal sealed record ForkPoint(RunCore Parent, SimTime At)
     /// <summary>The first instant that can be changed.</summary>
     public SimTime Now => SimTime.Max(At, Parent.Now);
 
+    /// <summary>The tasks that have ended without being done.</summary>
+    public IEnumerable<TaskId> Undone => ((TaskLedger)Parent.Readers[0]).Tasks
+        .Where(static task => task.IsFinal && task.State != TaskState.Done).Select(static task => task.Id);
+
     /// <summary>The record of a task; null unless it is announced.</summary>
     public TaskRecord? Find(int task) => ((TaskLedger)Parent.Readers[0]).Find(new TaskId(task));
 

@@ -51,9 +51,10 @@ internal sealed class StateTransfer(RunCore parent, RunCore branch)
         }
 
         SimTime now = fork.Now;
+        TaskId[]? undone = revision is null ? null : [.. fork.Undone];
         foreach (PeerAgent peer in branch.Cells.Select(static cell => cell.Agent).OfType<PeerAgent>())
         {
-            peer.Revise(isRevised: revision is not null);
+            peer.Revise(now, undone);
         }
 
         if (revision is not null)

@@ -1,4 +1,5 @@
 using TaskSwarm.Kernel.Monitors;
+using TaskSwarm.Kernel.Peers;
 
 namespace TaskSwarm.Kernel.Tasks;
 
@@ -100,6 +101,11 @@ public sealed class TaskLedger : IRunMonitor
     /// <inheritdoc/>
     public void OnEvent(in EventRecord record)
     {
+        if (record.Event is TaskStalled stalled && Find(stalled.Task) is { IsFinal: false } open)
+        {
+            Stall(open, stalled.Obstacle);
+        }
+
         if (record.Event is not TaskEvent taskEvent)
         {
             return;
@@ -201,6 +207,16 @@ public sealed class TaskLedger : IRunMonitor
             default:
                 Forbid(record, task, step);
                 break;
+        }
+    }
+
+    private static void Stall(TaskRecord task, string? obstacle)
+    {
+        task.Reason = obstacle;
+        if (obstacle is not null)
+        {
+            task.State = TaskState.Announced;
+            task.Holder = AgentId.None;
         }
     }
 

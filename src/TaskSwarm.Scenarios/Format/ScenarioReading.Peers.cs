@@ -39,10 +39,19 @@ public abstract partial class ScenarioReading
             return null;
         }
 
+        if (_allocation is { KnownTo: { Value: KnownTo.Sensed } sensed, SenseWithin: null })
+        {
+            _problems.Add(sensed.Problem(
+                "\"sensed\" without a distance", "allocation.senseWithin beside it", "such as senseWithin: 50m"));
+            return null;
+        }
+
         AgentId[] peers = [.. Enumerable.Range(leader.Index == 0 ? 1 : 0, names.Count).Select(n => new AgentId(n))];
         return new PeerSettings(leader, peers, options, TalkTime)
         {
             HasRange = HasRange,
+            KnownTo = _allocation.KnownTo?.Value,
+            SenseWithin = _allocation.SenseWithin,
             Consensus = isConsensus ? peer => strategies.CreateConsensus(strategy.Name, peer, int.MaxValue) : null,
             Links = (isConsensus ? Allocation.Topology.LinksOf(this, names) : null)
                 ?.SelectMany(link => new[] { (peers[link.From], peers[link.To]), (peers[link.To], peers[link.From]) })

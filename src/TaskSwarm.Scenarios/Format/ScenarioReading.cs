@@ -272,6 +272,7 @@ public abstract partial class ScenarioReading
             RefusePeers($"scenarios of the kind {_context.Kind.Name} have no form without a centre");
         }
 
+        WarnIfGiven("only peers learn of tasks by themselves", "allocation.knownTo", "allocation.senseWithin");
         return Combine(agents);
     }
 

@@ -62,12 +62,17 @@ public sealed class AssignmentKind : IScenarioKind<AssignmentSections>
     Simulation? IScenarioKind<AssignmentSections>.Build(ScenarioReading<AssignmentSections> scenario)
     {
         ArgumentNullException.ThrowIfNull(scenario);
-        var plans = new AssignmentPlans(scenario);
+        if (Groups.Expand(scenario) is not { } groups)
+        {
+            return null;
+        }
+
+        var plans = new AssignmentPlans(scenario, groups);
         return plans.Make() is { } plan
             ? CrewAgents.Simulate(scenario, plan, (log, _) => new AssignmentLog(
                 log, plans.Written, scenario.Sections.Sense == Sense.Max, scenario.Sections.BestKnown)
             {
-                NewRoutes = () => new VisitReader(new CrewLog(plan, scenario.Name), scenario.Sections.Tasks),
+                NewRoutes = () => new VisitReader(new CrewLog(plan, scenario.Name), groups.Tasks),
             })
             : null;
     }

@@ -5,13 +5,13 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Assignments;
 
-internal sealed class AssignmentPlans(ScenarioReading<AssignmentSections> scenario)
+internal sealed class AssignmentPlans(ScenarioReading<AssignmentSections> scenario, Groups groups)
 {
     // With costs and budgets, arms that optimise load or completion time leave tasks unassigned.
     private static readonly IReadOnlyList<string> ArmsForCost = ["lp", "load-balancing", "priority", "static"];
 
-    private readonly IReadOnlyList<AgentDeclaration> _agents = scenario.Sections.Agents;
-    private readonly IReadOnlyList<TaskDeclaration> _tasks = scenario.Sections.Tasks;
+    private readonly IReadOnlyList<AgentDeclaration> _agents = groups.Agents;
+    private readonly IReadOnlyList<TaskDeclaration> _tasks = groups.Tasks;
     private readonly SkillCatalog _skills = new(scenario);
     private readonly SimTime _opening = SimTime.Zero + scenario.Sections.Planning;
     private int[] _types = [];
@@ -130,7 +130,8 @@ internal sealed class AssignmentPlans(ScenarioReading<AssignmentSections> scenar
     private AllocationObjective DefaultObjective()
     {
         (bool hasDue, bool decays) = (_tasks.Any(t => t.DueToEnd() is not null), _tasks.Any(t => t.Decay > 0));
-        bool hasArrivals = _tasks.Take(scenario.CountAtStart(nameof(AssignmentSections.Tasks), _tasks.Count))
+        IReadOnlyList<TaskDeclaration> listed = scenario.Sections.Tasks;
+        bool hasArrivals = listed.Take(scenario.CountAtStart(nameof(AssignmentSections.Tasks), listed.Count))
             .Any(t => t.Known > SimDuration.Zero);
         double time = hasDue ? 0.01 : 1;
         return _tasks.Any(t => t.Cost is not null) ? new AllocationObjective { Cost = 1, Tardiness = hasDue ? 100 : 0 }

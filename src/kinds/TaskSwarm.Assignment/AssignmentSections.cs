@@ -9,8 +9,9 @@ internal sealed record AssignmentSections(
         Max = "3650d", Default = "10s")]
     SimDuration Planning,
     [Field("whether the numbers under cost are costs (min) or profits (max)", Default = "min")] Sense Sense,
-    [Field("agents that can do tasks", MinItems = 1, MaxItems = 10_000)] IReadOnlyList<AgentDeclaration> Agents,
-    [Field("tasks to assign", MinItems = 1, MaxItems = 100_000)] IReadOnlyList<TaskDeclaration> Tasks,
+    [Field("agents that can do tasks", MinItems = 1, MaxItems = Groups.MaxAgents)]
+    IReadOnlyList<AgentDeclaration> Agents,
+    [Field("tasks to assign", MinItems = 1, MaxItems = Groups.MaxTasks)] IReadOnlyList<TaskDeclaration> Tasks,
     [Field("the best known cost, profit, worth or makespan in seconds, for comparison", Above = 0)] double? BestKnown,
     [Field("names of tasks that are no longer wanted", MaxItems = 100_000, Default = "[]")]
     IReadOnlyList<Located<string>> Cancelled,
@@ -20,9 +21,14 @@ internal sealed record AssignmentSections(
 [Section("an agent")]
 internal sealed record AgentDeclaration(
     [Name("name of the agent")] Located<string> Name,
+    [Field("number of such agents; their names get numbers", Min = 1, Max = Groups.MaxAgents, Default = 1)] int Count,
     [Field("limit on the total need of its tasks (default: unlimited)", Min = 0, Max = 1e9)] double? Budget,
     [Name("skills of the agent", MaxItems = 64, Default = "[]")] Located<IReadOnlyList<string>> Skills,
     [Field("start position", Min = "-20000km", Max = "20000km", Dimensions = 2)] Vec3? At,
+    [Field(
+        "instead of at: two opposite corners of a rectangle, in which the seed draws each start", Min = "-20000km",
+        Max = "20000km", Dimensions = 2, MinItems = 2, MaxItems = 2)]
+    Located<IReadOnlyList<Vec3>>? Area,
     [Field("required end position", Min = "-20000km", Max = "20000km", Dimensions = 2)] Vec3? Home,
     [Field("travel speed; omit it if the agent does not travel", Min = "0.001m/s", Max = "100000m/s")] double? Speed,
     [Field("maximum number of tasks (default: unlimited)", Min = 1, Max = 1_000_000)] int? MaxTasks);
@@ -31,6 +37,7 @@ internal sealed record AgentDeclaration(
 [Section("a task")]
 internal sealed record TaskDeclaration(
     [Name("name of the task")] Located<string> Name,
+    [Field("number of such tasks; their names get numbers", Min = 1, Max = Groups.MaxTasks, Default = 1)] int Count,
     [Field(
         "cost, or profit with sense: max; one number, or one for each agent", Min = -1e9, Max = 1e9, OrSingle = true,
         MinItems = 1, MaxItems = 10_000)]
@@ -48,6 +55,10 @@ internal sealed record TaskDeclaration(
     [Name("required skills", MaxItems = 64, Default = "[]")] Located<IReadOnlyList<string>> Skills,
     [Field("whether several agents may combine their skills to do it", Default = false)] bool Team,
     [Field("location of the task", Min = "-20000km", Max = "20000km", Dimensions = 2)] Vec3? At,
+    [Field(
+        "instead of at: two opposite corners of a rectangle, in which the seed draws each place", Min = "-20000km",
+        Max = "20000km", Dimensions = 2, MinItems = 2, MaxItems = 2)]
+    Located<IReadOnlyList<Vec3>>? Area,
     [Name("tasks that must be done first", MaxItems = 10_000, Default = "[]")] IReadOnlyList<Located<string>> After,
     [Field("earliest start", Max = "3650d", Default = "0s")] SimDuration Release,
     [Field("time at which the dispatcher learns of it (default: during planning)", Max = "3650d")] SimDuration? Known,

@@ -59,6 +59,7 @@ internal sealed class ShopPlans(ScenarioReading<ManufacturingSections> scenario)
                 MaxReannouncements = new ContractNetOptions().MaxReannouncements,
                 KeepsPossibleTasks = true,
             },
+            MovesParts = true,
             KnownFrom = [.. steps.Select(s => s.Job.Known)],
             Pausing = _declared.Shifts is not { } shifts
                 ? []

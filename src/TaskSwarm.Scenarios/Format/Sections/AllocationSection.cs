@@ -1,4 +1,5 @@
 using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Peers;
 
 namespace TaskSwarm.Scenarios.Format.Sections;
 
@@ -10,6 +11,14 @@ internal sealed record AllocationSection(
         "who calls for bids: a centre, such as the dispatcher, or the peers themselves (crews, vehicles, searches)",
         Default = "centre")]
     Located<InitiatorChoice> Initiator,
+    [Field(
+        "which peers learn of a new task without a message: the nearest that could do it, all, or those that sense it "
+        + "(default: nearest; all in a search)")]
+    Located<KnownTo>? KnownTo,
+    [Field(
+        "distance within which a peer senses open tasks and stranded loads (default: it senses none)", Above = "0m",
+        Max = "20000km")]
+    double? SenseWithin,
     [Field("timeout for bids", Above = "0s", Default = "500ms")] Located<SimDuration> ReplyWithin,
     [Field("heartbeat interval of agents that hold tasks (default: 1s; longer for long work)", Above = "0s")]
     SimDuration? Heartbeat,

@@ -31,14 +31,17 @@ internal sealed class DroneWork(SearchPeers plan, int number) : PeerWork(plan, n
             }
         }
 
-        // Before the first message of the world, it knows of no strip either.
+        // A drone that has just started may not have heard of the strips yet.
         if (!_isLanding && !_drone.HasWithdrawn && plan.Landing is { } landing
-            && Board.ClosingOf(plan.Search.TaskOf(0)) is not null && Board.Unfinished.All(plan.IsLanding))
+            && context.Now >= Contacts.Own.UpSince + plan.Options.Lease
+            && Board.Unfinished.All(task => plan.IsLanding(task) || IsHopeless(context.Self, task)))
         {
             _isLanding = true;
             Discover(context, landing.TaskOf(number));
         }
     }
+
+    protected override Vec3 PlaceAt(SimTime now) => _drone.Position;
 
     protected override BidDecision Quote(AgentContext context, TaskSpec task)
     {
@@ -67,6 +70,15 @@ internal sealed class DroneWork(SearchPeers plan, int number) : PeerWork(plan, n
         {
             _unreachable.Add(failure.Conversation.Task);
         }
+    }
+
+    /// <summary>Whether every drone that could do a task has refused it or is silent. A drone without a sensor waits
+    /// for those that may only be out of range, since they may find a target for it.</summary>
+    private bool IsHopeless(AgentId self, TaskId task)
+    {
+        bool awaitsSilent = plan.Settings.HasRange && !plan.CanDo(self, task);
+        return Board.VacancyOf(task) is not null && plan.Settings.Agents.All(drone => !plan.CanDo(drone, task)
+            || Contacts.HasRefused(drone, task) || (!Contacts.IsLive(drone) && !awaitsSilent));
     }
 
     private double SecondsFor(TaskSpec task)

@@ -2,8 +2,8 @@ using TaskSwarm.Kernel.Peers;
 
 namespace TaskSwarm.FormationFlight.Peers;
 
-/// <summary>The tasks of a search without a ground station. All drones know the strips; the finder of a target comes
-/// upon its visits, and each drone upon its own landing once it knows of nothing left to do.</summary>
+/// <summary>The tasks of a search without a ground station. The finder of a target comes upon its visits, and each
+/// drone upon its own landing once it knows of nothing left to do.</summary>
 internal sealed class SearchPeers(PeerSettings settings, FlightPlan flight) : SwarmPlan(settings, [.. TasksOf(flight)])
 {
     public FlightPlan Flight => flight;
@@ -12,7 +12,7 @@ internal sealed class SearchPeers(PeerSettings settings, FlightPlan flight) : Sw
 
     public LandingLeg? Landing => flight.LegAt(1) as LandingLeg;
 
-    public override bool IsKnownToAll => true;
+    public override bool IsMission => true;
 
     public static bool CanFly(FlightPlan flight) => flight.Legs is [SearchLeg] or [SearchLeg, LandingLeg];
 

@@ -51,6 +51,9 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
     /// <summary>Whether the vehicle is in its depot, or where its last tour has ended.</summary>
     public bool IsBack => IsInDepot || _isAtEnd;
 
+    /// <summary>When it next departs, arrives, or begins or ends a service; null if it waits for nothing.</summary>
+    public long? WakeAt => _wakeAt;
+
     public bool CanTurn => !_odometer.IsMoving || CanTurnBefore(_odometer.Leg.To);
 
     private Route Route => bidder.Route;

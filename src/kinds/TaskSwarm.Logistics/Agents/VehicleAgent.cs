@@ -53,6 +53,9 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash
 
     public IReadOnlyList<LoadAboard> Loads => _cargo.Loads();
 
+    /// <inheritdoc cref="Driver.WakeAt"/>
+    public long? WakeAt => _driver.WakeAt;
+
     public IReadOnlyList<Stop> Stops => _bidder.Route.Stops;
 
     private long ReplyMicros => _plan.ContractNet.ReplyWithin.Micros;

@@ -17,14 +17,24 @@ internal sealed class VehicleWork(FleetPeers plan, int index) : PeerWork(plan, F
 
     private readonly VehicleAgent _vehicle = new(plan.Fleet, index);
 
-    /// <summary>When a repaired vehicle has heard who has fetched its loads.</summary>
+    /// <summary>The loads that the vehicle counts as aboard, though it has seen that they are not.</summary>
+    private readonly SortedSet<int> _phantoms = [];
+
+    /// <summary>When a repaired vehicle has seen which of its loads were fetched.</summary>
     private SimTime _clearAt = SimTime.Never;
+
+    /// <summary>The driver's last step before which the vehicle has looked for loads.</summary>
+    private long? _lookedBefore;
 
     public override Agent Worker => _vehicle;
 
     public override bool IsUnderWay => !_vehicle.IsBack;
 
     public override bool IsIdle => base.IsIdle && _vehicle.IsBack && _clearAt == SimTime.Never;
+
+    public override SimTime NextStep => _vehicle.WakeAt is long step && step != _lookedBefore
+        ? new SimTime(step) - plan.LookAhead
+        : SimTime.Never;
 
     protected override ContractNetParticipant Participant => _vehicle.Participant;
 
@@ -34,8 +44,45 @@ internal sealed class VehicleWork(FleetPeers plan, int index) : PeerWork(plan, F
     {
         if (_vehicle.Loads is { Count: > 0 } loads)
         {
-            Deeds.Add(new Deed.Carries(
-                [.. loads.Select(static load => new TaskId(load.Request))], _vehicle.PositionAt(context.Now)));
+            Vec3 place = PlaceAt(context.Now);
+            Deeds.Add(new Deed.Carries([.. loads.Select(static load => new TaskId(load.Request))], place));
+            Contacts.MoveTo(context.Now, place);
+        }
+
+        base.Locate(context);
+    }
+
+    /// <summary>Its tracker sends a last message with the place of its loads, which may get lost like any other.
+    /// </summary>
+    public override void OnCrash(AgentContext context)
+    {
+        base.OnCrash(context);
+        if (_vehicle.Loads.Count > 0)
+        {
+            Contacts.Revise(Contacts.Own);
+            Contacts.SendChanges(context);
+        }
+    }
+
+    public override void See(AgentContext context, LoadsSeen seen)
+    {
+        foreach (TaskId load in seen.Gone)
+        {
+            Miss(context, load, seen.Place);
+        }
+
+        foreach (LoadSighting sighting in seen.Stranded)
+        {
+            Report(context.Now, sighting);
+        }
+
+        foreach (TaskId load in seen.Contested.Where(load => !IsAboard(load.Number)))
+        {
+            TakeBack(context, load, "another vehicle is taking its load");
+            if (Board.VacancyOf(load) is Vacancy vacancy)
+            {
+                vacancy.From = context.Now + plan.PauseAfter(Board.Find(load)!.Setbacks++);
+            }
         }
     }
 
@@ -54,12 +101,38 @@ internal sealed class VehicleWork(FleetPeers plan, int index) : PeerWork(plan, F
 
     public override void GoOn(AgentContext context)
     {
+        // The driver finishes a stop that it has begun before it can drop a load.
+        foreach (int phantom in _phantoms.ToArray())
+        {
+            Tell(context, new LoadIsGone(phantom));
+        }
+
+        _phantoms.RemoveWhere(phantom => !IsAboard(phantom));
         if (context.Now >= _clearAt)
         {
             _clearAt = SimTime.Never;
             Tell(context, new ResumeTour([], _vehicle.Loads));
         }
     }
+
+    /// <summary>Just before the driver's next step, looks for the loads that it would take there.</summary>
+    public override void AfterAllocating(AgentContext context)
+    {
+        if (context.Now < NextStep || _vehicle.WakeAt is not long step)
+        {
+            return;
+        }
+
+        _lookedBefore = step;
+        Vec3 place = PlaceAt(new SimTime(step));
+        TaskId[] sought = [.. Contacts.Own.Claims.Select(static c => c.Task).Where(load => IsSoughtAt(load, place))];
+        if (sought.Length > 0)
+        {
+            Deeds.Add(new Deed.Reaches(sought, place));
+        }
+    }
+
+    protected override Vec3 PlaceAt(SimTime now) => _vehicle.PositionAt(now);
 
     protected override BidDecision Quote(AgentContext context, TaskSpec task)
     {
@@ -69,13 +142,13 @@ internal sealed class VehicleWork(FleetPeers plan, int index) : PeerWork(plan, F
         return bid.Refusal is null ? BidDecision.Propose(bid.Cost + (fit?.Penalty ?? 0), bid.Terms) : bid;
     }
 
+    /// <summary>The vehicle stays in its depot for a moment: for further calls, and to see whether the load is there.
+    /// </summary>
     protected override void Hand(AgentContext context, AcceptProposal accept, PeerAward? award) =>
         Tell(context, accept with
         {
             Task = FitNow(accept.Task, context.Now)?.Task ?? accept.Task,
-            Terms = context.Now.Micros >= Fleet.PlanningEndMicros && Board.Vacancies.Count() is > 0 and int more
-                ? new MoreCalls(more)
-                : null,
+            Terms = context.Now.Micros >= Fleet.PlanningEndMicros ? new MoreCalls(Board.Vacancies.Count()) : null,
         });
 
     protected override void OnSaid(AgentContext context, IMessage message)
@@ -87,6 +160,39 @@ internal sealed class VehicleWork(FleetPeers plan, int index) : PeerWork(plan, F
         else if (message is CancelAnswer kept)
         {
             Tell(context, new LoadIsGone(kept.Conversation.Task.Number));
+        }
+    }
+
+    private bool IsAboard(int request) => _vehicle.Loads.Any(load => load.Request == request);
+
+    private bool IsSoughtAt(TaskId load, Vec3 place)
+    {
+        IReadOnlyList<Vec3> stops = Board.SpecOf(load).Locations;
+        Vec3 source = stops.Count > 1 || Fleet.Requests[load.Number].IsReturn ? stops[0] : Fleet.Fleet[index].Depot;
+        return source.DistanceTo(place) <= LoadPlaces.ArmsLength && !IsAboard(load.Number);
+    }
+
+    /// <summary>Notes that a load is not at a place, neither lying there nor aboard.</summary>
+    private void Miss(AgentContext context, TaskId load, Vec3 place)
+    {
+        if (IsAboard(load.Number))
+        {
+            _phantoms.Add(load.Number);
+            Board.Track(context.Now, new LoadSighting(load, context.Self, place, context.Now));
+            Report(context.Now, new LoadSighting(load, AgentId.None, place, context.Now));
+        }
+        else if (IsSoughtAt(load, place))
+        {
+            Report(context.Now, new LoadSighting(load, AgentId.None, Board.Find(load)?.Load?.Place, context.Now));
+        }
+    }
+
+    /// <summary>Passes on what is news, so that no other vehicle drives in vain.</summary>
+    private void Report(SimTime now, LoadSighting sighting)
+    {
+        if (Board.Track(now, sighting))
+        {
+            Contacts.Revise(Contacts.Own with { Sightings = Contacts.Own.Sightings.Add(sighting) });
         }
     }
 

@@ -1,0 +1,97 @@
+namespace TaskSwarm.Kernel.Peers;
+
+/// <summary>
+/// Where the loads really are: at their origin, aboard one vehicle, or delivered. A load changes vehicles only where
+/// its carrier stands broken down. A vehicle learns of all this only at the place where it is.
+/// </summary>
+internal sealed class LoadPlaces(SwarmPlan plan)
+{
+    /// <summary>Places that are nearer to each other are the same: metres.</summary>
+    public const double ArmsLength = 1;
+
+    private readonly SortedDictionary<TaskId, (AgentId Carrier, Vec3 Place)> _aboard = [];
+
+    /// <summary>Who is about to take a load. Of two that come at the same instant, only one can.</summary>
+    private readonly SortedDictionary<TaskId, (AgentId Vehicle, SimTime Until)> _reachedFor = [];
+    private readonly SortedSet<TaskId> _removed = [];
+
+    /// <summary>Null unless the task is a load that is aboard a vehicle.</summary>
+    public AgentId? CarrierOf(TaskId load) =>
+        _aboard.TryGetValue(load, out (AgentId Carrier, Vec3 Place) aboard) ? aboard.Carrier : null;
+
+    /// <summary>Takes a load out of the world, when its task is closed.</summary>
+    public void Remove(TaskId load)
+    {
+        if (plan.AreLoads)
+        {
+            _aboard.Remove(load);
+            _reachedFor.Remove(load);
+            _removed.Add(load);
+        }
+    }
+
+    public LoadsSeen Reach(SimTime now, AgentId vehicle, Deed.Reaches reaches, Predicate<AgentId> isUp)
+    {
+        List<TaskId> gone = [];
+        List<TaskId> contested = [];
+        foreach (TaskId load in reaches.Loads)
+        {
+            if (!IsAtHand(load, vehicle, reaches.Place, isUp))
+            {
+                gone.Add(load);
+            }
+            else if (_reachedFor.TryGetValue(load, out (AgentId Vehicle, SimTime Until) first)
+                && first.Vehicle != vehicle && now <= first.Until)
+            {
+                contested.Add(load);
+            }
+            else
+            {
+                _reachedFor[load] = (vehicle, now + plan.LookAhead);
+            }
+        }
+
+        return new LoadsSeen(reaches.Place)
+        {
+            Gone = gone,
+            Contested = contested,
+            Stranded = StrandedNear(now, reaches.Place, isUp),
+        };
+    }
+
+    public LoadsSeen Carry(AgentId vehicle, Deed.Carries carries, Predicate<AgentId> isUp)
+    {
+        List<TaskId> gone = [];
+        foreach (TaskId load in carries.Loads)
+        {
+            if (IsAtHand(load, vehicle, carries.Place, isUp))
+            {
+                _aboard[load] = (vehicle, carries.Place);
+            }
+            else
+            {
+                gone.Add(load);
+            }
+        }
+
+        return new LoadsSeen(carries.Place) { Gone = gone };
+    }
+
+    /// <summary>The loads of broken-down vehicles that can be sensed from a place.</summary>
+    public LoadSighting[] StrandedNear(SimTime now, Vec3 place, Predicate<AgentId> isUp) =>
+    [
+        .. from load in _aboard
+           where load.Value.Place.DistanceTo(place) <= plan.Settings.SenseWithin && !isUp(load.Value.Carrier)
+           select new LoadSighting(load.Key, load.Value.Carrier, load.Value.Place, now),
+    ];
+
+    private bool IsAtHand(TaskId load, AgentId vehicle, Vec3 place, Predicate<AgentId> isUp)
+    {
+        if (!_aboard.TryGetValue(load, out (AgentId Carrier, Vec3 Place) aboard))
+        {
+            return !_removed.Contains(load);
+        }
+
+        return aboard.Carrier == vehicle || (!isUp(aboard.Carrier) && aboard.Place.DistanceTo(place) <= ArmsLength);
+    }
+}

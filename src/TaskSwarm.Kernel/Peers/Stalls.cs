@@ -1,0 +1,94 @@
+namespace TaskSwarm.Kernel.Peers;
+
+/// <summary>No peer is at work on a task, for lack of knowledge. Only an observer can tell.</summary>
+/// <param name="Task">The task.</param>
+/// <param name="Obstacle">What is lacking; null once that is over.</param>
+internal sealed record TaskStalled(TaskId Task, string? Obstacle) : DomainEvent, IExplainedEvent
+{
+    public EventExplanation Explain() => Obstacle is null
+        ? new(ExplanationKind.Work, Task, "sees that it can go on")
+        : new(ExplanationKind.Failure, Task, $"sees that nobody has it: {Obstacle}");
+}
+
+/// <summary>Finds out, for the reports of a run, which open tasks the peers do not know enough of.</summary>
+internal sealed class Stalls(SwarmPlan plan, SortedDictionary<TaskId, WorldTask> open, LoadPlaces loads)
+{
+    public static bool IsForgotten(WorldView world, WorldTask task) => task.Knowers.All(world.HasLeft);
+
+    /// <summary>Records the obstacles that have lasted for longer than news usually takes.</summary>
+    public void Record(AgentContext context)
+    {
+        SimDuration patience = plan.Options.Lease + plan.Options.Heartbeat;
+        foreach ((TaskId id, WorldTask task) in open)
+        {
+            string? obstacle = ObstacleOf(context, id, task);
+            if (obstacle != task.Obstacle)
+            {
+                task.Obstacle = obstacle;
+                task.ObstacleSince = context.Now;
+            }
+
+            if (obstacle != task.Stall && (obstacle is null || context.Now - task.ObstacleSince >= patience))
+            {
+                task.Stall = obstacle;
+                context.Emit(new TaskStalled(id, obstacle));
+            }
+        }
+    }
+
+    private static string WhyUnknown(AgentContext context, WorldTask task, bool isSensed) => task.Knowers.Count switch
+    {
+        0 => isSensed ? "no peer has come near it" : "no peer that could do it is up",
+        1 => $"only {context.NameOf(task.Knowers.Min)} knew of it, and was lost",
+        _ => "all peers that knew of it were lost",
+    };
+
+    private string? ObstacleOf(AgentContext context, TaskId id, WorldTask task)
+    {
+        WorldView world = context.World;
+        if (IsForgotten(world, task))
+        {
+            return WhyUnknown(context, task, plan.MustBeSensed(id));
+        }
+
+        bool IsWilling(AgentId peer) =>
+            !world.HasLeft(peer) && plan.CanDo(peer, id) && !task.Refusals.ContainsKey(peer);
+        if (plan.AreEnough(task.Ready.Where(IsWilling), id))
+        {
+            return null;
+        }
+
+        if (!plan.AreEnough(task.Knowers.Where(IsWilling), id))
+        {
+            return plan[id].Spec.IsTeamwork
+                ? "too few peers have heard of it to form its team"
+                : "no peer that could do it has heard of it";
+        }
+
+        if (loads.CarrierOf(id) is AgentId carrier && world.HasLeft(carrier))
+        {
+            return $"its load lies in {context.NameOf(carrier)}, which was lost, and no peer has found it";
+        }
+
+        return InputObstacleOf(context.Now, id);
+    }
+
+    private string? InputObstacleOf(SimTime now, TaskId id)
+    {
+        bool isAnyOpen = false;
+        foreach (TaskId input in plan[id].Spec.After)
+        {
+            WorldTask? earlier = open.GetValueOrDefault(input);
+            if (earlier?.Stall is not null)
+            {
+                return "it comes after a task that nobody has";
+            }
+
+            isAnyOpen |= earlier is not null || plan[input].KnownFrom > now;
+        }
+
+        return isAnyOpen || plan[id].Spec.After.Count == 0
+            ? null
+            : "the results that it needs have reached no peer that could do it";
+    }
+}

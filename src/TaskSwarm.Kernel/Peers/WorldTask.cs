@@ -1,0 +1,37 @@
+using static System.FormattableString;
+
+namespace TaskSwarm.Kernel.Peers;
+
+/// <summary>The record that the <see cref="PeerWorld"/> keeps of a task that has appeared and is not closed.</summary>
+internal sealed class WorldTask
+{
+    /// <summary>The peers that were given the task, or have sensed it.</summary>
+    public SortedSet<AgentId> Told { get; } = [];
+
+    /// <summary>The peers that know of it, from the world or from others.</summary>
+    public SortedSet<AgentId> Knowers { get; } = [];
+
+    /// <summary>Those of them that believe that it can be done now.</summary>
+    public SortedSet<AgentId> Ready { get; } = [];
+
+    public SortedDictionary<AgentId, string> Refusals { get; } = [];
+
+    /// <summary>What kept it from being done when the world looked last; null if nothing did.</summary>
+    public string? Obstacle { get; set; }
+
+    public SimTime ObstacleSince { get; set; }
+
+    /// <summary>The obstacle of the last <see cref="TaskStalled"/>.</summary>
+    public string? Stall { get; set; }
+
+    public void Tell(AgentId peer)
+    {
+        Told.Add(peer);
+        Knowers.Add(peer);
+    }
+
+    public Reason WhyNobody() => Refusals.Count == 0 ? ReasonCode.NobodyToCall : new Reason(
+        ReasonCode.NoBids,
+        string.Join(", ", Refusals.Values.Order(StringComparer.Ordinal).CountBy(static reason => reason)
+            .Select(static count => Invariant($"{count.Value} refused: {count.Key}"))));
+}

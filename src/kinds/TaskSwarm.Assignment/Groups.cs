@@ -1,0 +1,74 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.World;
+
+namespace TaskSwarm.Assignments;
+
+/// <summary>The agents and tasks of a scenario one by one: an entry with a <c>count</c> stands for several, and one
+/// with an <c>area</c> has its places drawn from the seed.</summary>
+internal sealed record Groups(IReadOnlyList<AgentDeclaration> Agents, IReadOnlyList<TaskDeclaration> Tasks)
+{
+    public const int MaxAgents = 10_000;
+    public const int MaxTasks = 100_000;
+
+    /// <summary>Null if problems were reported.</summary>
+    public static Groups? Expand(ScenarioReading<AssignmentSections> scenario)
+    {
+        AssignmentSections listed = scenario.Sections;
+        Entry[] agents = [.. listed.Agents.Select(agent => new Entry(agent.Name, agent.Count, agent.At, agent.Area))];
+        Entry[] tasks = [.. listed.Tasks.Select(task => new Entry(task.Name, task.Count, task.At, task.Area))];
+        bool areAgentsValid = Check(scenario, nameof(AssignmentSections.Agents), agents, MaxAgents);
+        bool areTasksValid = Check(scenario, nameof(AssignmentSections.Tasks), tasks, MaxTasks);
+        if (!areAgentsValid || !areTasksValid)
+        {
+            return null;
+        }
+
+        return new Groups(
+            [
+                .. listed.Agents.SelectMany((agent, index) => agents[index].Members(scenario.Seed, "starts")
+                    .Select(member => agent with { Name = member.Name, At = member.At })),
+            ],
+            [
+                .. listed.Tasks.SelectMany((task, index) => tasks[index].Members(scenario.Seed, "places")
+                    .Select(member => task with { Name = member.Name, At = member.At })),
+            ]);
+    }
+
+    private static bool Check(ScenarioReading scenario, string list, Entry[] entries, int most)
+    {
+        long total = entries.Sum(entry => (long)entry.Count);
+        bool isValid = total <= most;
+        if (!isValid)
+        {
+            scenario.Problem(list, Invariant($"counts that add up to {total}"), Invariant($"at most {most}"));
+        }
+
+        foreach (Entry entry in entries)
+        {
+            if (entry is { At: not null, Area: { } area })
+            {
+                scenario.Problem(area.Problem("both at and area", "one of them"));
+                isValid = false;
+            }
+        }
+
+        return isValid;
+    }
+
+    private sealed record Entry(Located<string> Name, int Count, Vec3? At, Located<IReadOnlyList<Vec3>>? Area)
+    {
+        /// <summary>Each entry has its own stream, so that more members or other entries move no place.</summary>
+        public IEnumerable<(Located<string> Name, Vec3? At)> Members(ulong seed, string purpose)
+        {
+            var random = new RandomStream(seed, Name.Value, purpose);
+            foreach (string name in NumberedNames.Of(Name.Value, Count))
+            {
+                Vec3? place = Area?.Value is [Vec3 corner, Vec3 opposite]
+                    ? new Vec3(random.NextUniform(corner.X, opposite.X), random.NextUniform(corner.Y, opposite.Y), 0)
+                    : At;
+                yield return (Name with { Value = name }, place);
+            }
+        }
+    }
+}
