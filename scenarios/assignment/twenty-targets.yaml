@@ -10,7 +10,7 @@ description: Five robots without a centre visit 20 targets that all of them know
 seed: 1
 duration: 30min
 
-allocation: { initiator: peers, knownTo: all, heartbeat: 5s }
+allocation: { initiator: peers, knownTo: all, heartbeat: 20s }
 
 agents:
   - { name: robot, count: 5, area: [[0m, 0m], [100m, 100m]], speed: 1m/s }

@@ -24,6 +24,10 @@ internal sealed class NegotiationMetrics : IRunReader
     private long _late;
     private long _redundant;
 
+    /// <summary>Peers report the work done twice even if there is none, so that means over runs include it.</summary>
+    [Transient]
+    public bool HasPeers { get; init; }
+
     public void OnEvent(in EventRecord record)
     {
         switch (record.Event)
@@ -46,7 +50,7 @@ internal sealed class NegotiationMetrics : IRunReader
     public void Report(MetricSet metrics)
     {
         // Strategies without calls do work twice too.
-        if (_rounds + _redundant > 0)
+        if (_rounds + _redundant > 0 || HasPeers)
         {
             metrics.Set("tasks.redundant", _redundant);
         }

@@ -71,7 +71,8 @@ public sealed partial class RunCore
             Workers = simulation.Workers,
             IsOfFork = simulation.Past.Count > 0,
         },
-        new FailureMetrics(), new NegotiationMetrics(), .. simulation.CreateReaders(), .. simulation.CreateMonitors(),
+        new FailureMetrics(), new NegotiationMetrics { HasPeers = simulation.PeerWorld is not null },
+        .. simulation.CreateReaders(), .. simulation.CreateMonitors(),
         .. simulation.CreateAudits(),
     ];
 

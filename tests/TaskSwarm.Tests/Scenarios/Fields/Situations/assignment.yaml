@@ -18,3 +18,8 @@ situations:
       - { name: frame, skills: [lift, weld], team: true, at: [8, 2], duration: 10s, after: [unload] }
       - { name: seam, skills: [weld], at: [8, 4], duration: 5s, need: 2, cost: 3, known: 8s, release: 20s, due: 40s }
   - { <<: *base, name: worth, x-for: tasks...(value|decay), allocation: { heartbeat: 5s, objective: { worth: 1 } } }
+  - <<: *base
+    name: drawn
+    x-for: (agents|tasks)...(count|area)
+    agents: [{ name: robot, count: 2, area: [[1, 1], [9, 9]], speed: 1m/s }]
+    tasks: [{ name: target, count: 3, area: [[1, 1], [9, 9]], duration: 10s, known: 8s }]

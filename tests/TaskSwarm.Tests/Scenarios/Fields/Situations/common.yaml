@@ -13,7 +13,7 @@ situations:
     taskswarm: 1
     kind: assignment
     name: crew
-    x-for: (?!supervision|squads|allocation.(population|generations|window|topology|table|arms|thinking|effort))
+    x-for: (?!supervision|squads|allocation.(population|generations|window|topo|table|arms|thinking|effort|known|sense))
     x-fork: 3s
     x-try: { "network.links[].from": b, "network.links[].to": b }
     duration: 1min
@@ -79,6 +79,11 @@ situations:
   - { <<: *base, name: directory, x-for: allocation.directory,
       allocation: { heartbeat: 1s, directory: { first: 1, renew: 2s } } }
   - { <<: *base, name: consensus, x-for: allocation.topology, allocation: { heartbeat: 1s, strategy: cbba } }
+  - <<: *base
+    name: peers
+    x-for: allocation.(knownTo|senseWithin)
+    network: {}
+    allocation: { heartbeat: 1s, initiator: peers, knownTo: sensed, senseWithin: 3m }
   - { <<: *base, name: rounds, x-for: allocation.maxRounds,
       allocation: { heartbeat: 1s, strategy: iterated-contract-net } }
   - <<: *base
