@@ -66,6 +66,9 @@ public sealed partial record CrewPlan
     /// <summary>The shortest range of a radio, m; null if the network does not depend on distance.</summary>
     internal double? RadioReach { get; init; }
 
+    /// <summary>Whether the bytes of inputs stand for parts that are carried from agent to agent.</summary>
+    internal bool MovesParts { get; init; }
+
     /// <summary>The allocation strategy.</summary>
     public required Strategy Strategy { get; init; }
 

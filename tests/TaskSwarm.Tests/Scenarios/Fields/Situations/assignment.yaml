@@ -20,3 +20,8 @@ situations:
   - { <<: *base, name: worth, x-for: tasks...(value|decay), allocation: { heartbeat: 5s, objective: { worth: 1 } } }
   - { <<: *base, name: radio, x-for: dispatcher, x-try: { dispatcher.at: [-9, 0] }, network: { range: 15m },
       dispatcher: { at: [5, 5] } }
+  - <<: *base
+    name: drawn
+    x-for: (agents|tasks)...(count|area)
+    agents: [{ name: robot, count: 2, area: [[1, 1], [9, 9]], speed: 1m/s }]
+    tasks: [{ name: target, count: 3, area: [[1, 1], [9, 9]], duration: 10s, known: 8s }]
