@@ -119,6 +119,18 @@ public sealed class AgentContext
     internal bool IsInRange(AgentId other) => Reading.Run.Simulation.Network.IsInRange(
         new(Self, Reading.Reacting.NetworkGroup, other, Reading.Run.NetworkGroupOf(other), 0, Now), World);
 
+    /// <summary>Whether a load is at hand where the agent is. Nothing else about it can be sensed.</summary>
+    internal bool FindsLoad(int load, Vec3 here) => Reading.Run.Loads.IsAtHand(load, Self, here);
+
+    /// <summary>Whether a load that the agent has taken is still with it.</summary>
+    internal bool HoldsLoad(int load) => Reading.HoldsLoad(load);
+
+    /// <summary>Takes a load that the agent has found; it may then get <see cref="AnotherWasQuicker"/>.</summary>
+    internal void TakeLoad(int load, Vec3 here) => Acting.MoveLoad(load, here, isTaken: true);
+
+    /// <summary>Lets a load that the agent holds lie where it is, for whoever takes it next.</summary>
+    internal void LeaveLoad(int load, Vec3 here) => Acting.MoveLoad(load, here, isTaken: false);
+
     /// <summary>Whether an agent is of a type; its state is not for other agents to read.</summary>
     internal bool IsA<TAgent>(AgentId agent) => Reading.Run.CellAt(agent).Agent is TAgent;
 

@@ -40,6 +40,8 @@ internal sealed class Outbox
     /// <summary>Roles that were taken over.</summary>
     public List<(AgentId Leader, AgentId Holder)> Holders { get; } = [];
 
+    public List<LoadMove> LoadMoves { get; } = [];
+
     public List<Escalation> Escalations { get; } = [];
 
     public List<(SimTime At, AgentId Agent, string Reason)> Finishes { get; } = [];
@@ -48,8 +50,9 @@ internal sealed class Outbox
 
     public TrafficCounts Traffic;
 
-    /// <summary>Whether an agent was spawned, a failure escalated, or the run is to end.</summary>
-    public bool HasRareOutput => Spawns.Count + Escalations.Count + Finishes.Count + Failures.Count > 0;
+    /// <summary>Whether an agent was spawned, a load moved, a failure escalated, or the run is to end.</summary>
+    public bool HasRareOutput =>
+        Spawns.Count + LoadMoves.Count + Escalations.Count + Finishes.Count + Failures.Count > 0;
 
     /// <summary>The place of one more message to another region.</summary>
     public ref Envelope Add(int region, SimTime arrival)
@@ -89,6 +92,7 @@ internal sealed class Outbox
         Outages.Clear();
         Holders.Clear();
         Spawns.Clear();
+        LoadMoves.Clear();
         Escalations.Clear();
         Finishes.Clear();
         Failures.Clear();

@@ -63,6 +63,7 @@ public sealed partial class RegionCore
         _outgoingCount = 0;
         _emitted.Clear();
         _spawned.Clear();
+        _loadMoves.Clear();
         CollectionsMarshal.SetCount(_outbox.Bodies, _committedBodies);
         _stopReason = null;
         _finishReason = null;
@@ -195,7 +196,7 @@ public sealed partial class RegionCore
             CommitEmitted(cell);
         }
 
-        if (_spawned.Count > 0 || _stopReason is not null || _finishReason is not null)
+        if (_spawned.Count + _loadMoves.Count > 0 || _stopReason is not null || _finishReason is not null)
         {
             CommitRare(cell);
         }
@@ -327,6 +328,7 @@ public sealed partial class RegionCore
         }
 
         _spawned.Clear();
+        CommitLoadMoves();
         if (_finishReason is string finish)
         {
             _outbox.Finishes.Add((_now, cell.Id, finish));

@@ -27,6 +27,9 @@ public sealed partial class RunCore
     /// recorder.</summary>
     internal ulong WindowChain { get; private set; }
 
+    /// <summary>Where the loads are; agents sense them only at their own places.</summary>
+    internal LoadTable Loads { get; } = new();
+
     /// <summary>Cancelled when long computations of agents should end; see <see cref="Interruption"/>.</summary>
     internal CancellationToken Stopping { get; set; }
 
@@ -58,6 +61,7 @@ public sealed partial class RunCore
         if (Array.Exists(_regions, static region => region.Outbox.HasRareOutput))
         {
             CommitSpawns();
+            CommitLoads();
             InOrder(o => o.Escalations, e => (e.At, e.Agent)).ForEach(Escalate);
             CommitEnds();
         }
@@ -180,6 +184,19 @@ public sealed partial class RunCore
             SimTime birth = spawn.At + Simulation.Network.Lookahead;
             Tell(child.Id, birth, KernelCommand.Start.Instance);
             Tell(spawn.Parent.Id, birth, new AgentSpawned(child.Id, name));
+        }
+    }
+
+    /// <summary>Agents see loads as they were when the window opened, so two may take the same. The first has it.
+    /// </summary>
+    private void CommitLoads()
+    {
+        foreach (LoadMove move in InOrder(o => o.LoadMoves, m => (m.At, m.Agent)))
+        {
+            if (!Loads.Apply(move))
+            {
+                Tell(move.Agent, move.At + Simulation.Network.Lookahead, new AnotherWasQuicker(move.Load));
+            }
         }
     }
 

@@ -41,7 +41,7 @@ public sealed partial class RunCore
 
     private void CaptureCounters(StateWriter writer) => FieldCodec<RunState>.Write(writer, new RunState(
         _cells.Count, _window, _environmentSequence, _supervisorSequence, WindowChain, _events, _traffic,
-        [.. _squadRestarts.Select(static restarts => restarts ?? [])]));
+        [.. _squadRestarts.Select(static restarts => restarts ?? [])], Loads.Places));
 
     private void CaptureBodies(StateWriter writer) =>
         _cells.ForEach(cell => FieldCodec<Body?>.Write(writer, World.HasBody(cell.Id) ? World.BodyOf(cell.Id) : null));
@@ -146,12 +146,13 @@ public sealed partial class RunCore
     private int RestoreCounters(StateReader state)
     {
         (int agents, _window, _environmentSequence, _supervisorSequence, WindowChain, _events, _traffic,
-            IReadOnlyList<List<SimTime>> restarts) = state.Read<RunState>();
+            IReadOnlyList<List<SimTime>> restarts, IReadOnlyList<LoadPlace>? loads) = state.Read<RunState>();
         Guard.ThrowIf(
             (agents != _cells.Count && !state.AddsAgents) || restarts.Count != _squadRestarts.Length,
             $"the state has {agents} agents in {restarts.Count} squads, the scenario has {_cells.Count} in "
             + $"{_squadRestarts.Length}");
         _squadRestarts = [.. restarts];
+        Loads.Restore(loads ?? []);
         return agents;
     }
 
@@ -197,5 +198,5 @@ public sealed partial class RunCore
     /// <summary>The state of a run between two windows, except agents, bodies, pending events and readers.</summary>
     private readonly record struct RunState(
         int Agents, Window Window, long EnvironmentSequence, long SupervisorSequence, ulong Chain, long Events,
-        TrafficCounts Traffic, IReadOnlyList<List<SimTime>> SquadRestarts);
+        TrafficCounts Traffic, IReadOnlyList<List<SimTime>> SquadRestarts, IReadOnlyList<LoadPlace>? Loads);
 }

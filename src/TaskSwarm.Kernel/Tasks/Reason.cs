@@ -84,6 +84,9 @@ public enum ReasonCode
 
     /// <summary>The holder doubts its result: a better agent should repeat the task.</summary>
     Doubtful,
+
+    /// <summary>The holder has not found the task's load where it was said to be.</summary>
+    LoadMissing,
 }
 
 /// <summary>A <see cref="ReasonCode"/> with details. A kind's own reasons are plain strings.</summary>
@@ -137,6 +140,7 @@ public readonly record struct Reason(ReasonCode Code, string? Detail = null)
         ReasonCode.Overrun => "it takes too long",
         ReasonCode.Scrapped => "scrapped",
         ReasonCode.Doubtful => "doubtful answer",
+        ReasonCode.LoadMissing => "its load was not found",
         _ => throw new ArgumentOutOfRangeException(nameof(code), code, "This reason has no words."),
     };
 }

@@ -32,6 +32,7 @@ internal static class PlainWords
         [ReasonCode.Overrun] = new("took too long", IsOfHolder: true),
         [ReasonCode.Scrapped] = new("spoilt beyond repair"),
         [ReasonCode.Doubtful] = new("was unsure of its answer", IsOfHolder: true),
+        [ReasonCode.LoadMissing] = new("did not find the load", IsOfHolder: true),
 
         // These have no code: agents record the text, which is part of the digest.
         [Reason.DeadlinePassed] = new(Expired),

@@ -65,6 +65,7 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
         new("stops.lateness.*", MetricDirection.Lower, IsShown: false),
         new("vehicles.standing.hours", MetricDirection.Lower, IsShown: false),
         new("vehicles.tours", MetricDirection.Lower, IsShown: false),
+        new(VainTrips.Metric, MetricDirection.Lower, IsShown: false),
     ];
 
     /// <inheritdoc/>
@@ -230,10 +231,11 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
                     Declared = scenario.Sections.Requests ?? [],
                 },
                 .. plan.Kept is null ? [] : new[] { new MovedOrders(plan.Kept) },
+                new VainTrips(plan),
             ],
             CreateAudits = () =>
             [
-                new OrderAudit(plan, units), new FleetAudit(plan, simulation.Faults),
+                new OrderAudit(plan, units), new FleetAudit(plan, simulation.Faults), new CustodyAudit(plan),
                 .. plan.Kept is { IsAsIs: true } ? [] : new[] { new UnservedOrders(plan, units) },
             ],
             Forks = new FleetForks(plan, scenario.Sections),

@@ -265,9 +265,9 @@ public sealed class SuccessionTests
         alone.Metrics.Values["requests.within.level.share"].ShouldBe(0.6, tolerance: 0.015);
     }
 
-    /// <summary>The first van delivers behind the cut, and the second drives there too.</summary>
+    /// <summary>The first van delivers behind the cut, and the second finds nothing where it was last heard.</summary>
     [Fact]
-    public void A_request_that_two_vans_deliver_is_served_once()
+    public void A_request_for_which_two_vans_drive_is_served_once()
     {
         IReadOnlyDictionary<string, double> metrics = TextRuns.Run("""
             taskswarm: 1
@@ -282,7 +282,7 @@ public sealed class SuccessionTests
             faults: [{ at: 5min, cut: { between: [van-1] } }]
             """).Metrics.Values;
 
-        (metrics["requests.served"], metrics["tasks.redundant"]).ShouldBe((1, 1));
+        (metrics["requests.served"], metrics["tasks.redundant"], metrics["trips.in.vain"]).ShouldBe((1, 0, 1));
     }
 
     /// <summary>Without a fault the six rounds take 15 s; a round that is ignored would wait for an hour.</summary>

@@ -3,6 +3,9 @@ namespace TaskSwarm.Logistics.Agents;
 /// <summary>The loads aboard a vehicle and its awards, both by the numbers of their requests.</summary>
 internal sealed class Cargo(ContractNetParticipant participant)
 {
+    /// <summary>By request, where the vehicle has last looked for its load in vain.</summary>
+    private readonly SortedDictionary<int, Vec3> _missedAt = [];
+
     public SortedSet<int> Aboard { get; } = [];
 
     /// <summary>The total load on the current leg.</summary>
@@ -24,6 +27,29 @@ internal sealed class Cargo(ContractNetParticipant participant)
         0, int.MaxValue);
 
     public void Start(AgentContext context, int request) => participant.Start(context, new TaskId(request));
+
+    /// <summary>Whether a load is aboard, or lies at the place where the vehicle is.</summary>
+    public bool Finds(AgentContext context, int request, Vec3 here) =>
+        Aboard.Contains(request) || context.FindsLoad(request, here);
+
+    /// <summary>Takes a load aboard that it <see cref="Finds"/>.</summary>
+    public void Load(AgentContext context, int request, Vec3 here)
+    {
+        if (Aboard.Add(request))
+        {
+            context.TakeLoad(request, here);
+        }
+    }
+
+    /// <summary>Reports that a load is not where the vehicle is, and gives up its award.</summary>
+    public void Miss(AgentContext context, int request, Vec3 here)
+    {
+        _missedAt[request] = here;
+        context.Emit(new LoadMissed(request, here));
+        Fail(context, [request], ReasonCode.LoadMissing);
+    }
+
+    public bool HasMissed(int request, Vec3 place) => _missedAt.TryGetValue(request, out Vec3 at) && at == place;
 
     /// <summary>Unloads a request, and completes its award unless that has been withdrawn.</summary>
     public void Deliver(AgentContext context, int request)

@@ -107,7 +107,7 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
                 return;
             }
 
-            if (!Route.IsTourOver)
+            if (!Route.IsTourOver && !DropMissingInDepot(context))
             {
                 Depart(context);
             }
@@ -168,9 +168,14 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
     public void SkipStop(AgentContext context)
     {
         _skipsStop = true;
-        Route.StartFrom(
-            WithBreaks(Steps.Skipping(Current!.Value, _mode == Mode.Waiting ? _arrived : _odometer.Arrival)));
-        if (_mode == Mode.Waiting)
+        long free = _mode switch
+        {
+            Mode.Waiting => _arrived,
+            Mode.Serving => context.Now.Micros,
+            _ => _odometer.Arrival,
+        };
+        Route.StartFrom(WithBreaks(Steps.Skipping(Current!.Value, free)));
+        if (_mode is Mode.Waiting or Mode.Serving)
         {
             LeaveStop();
         }
@@ -303,6 +308,30 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
         return Route.Count == 0 || DropUnconfirmed(context); // The next stop may lack its award as well.
     }
 
+    /// <summary>Gives up the deliveries of the next tour whose loads are no longer in the depot.</summary>
+    /// <returns>Whether there were any, so that the departure has to be planned again.</returns>
+    private bool DropMissingInDepot(AgentContext context)
+    {
+        if (!Route.Start.InDepot)
+        {
+            return false;
+        }
+
+        int[] missing =
+        [
+            .. from stop in StopsOfTour
+               where stop.Kind == StopKind.DropOff && !cargo.Finds(context, stop.Request.Id, _spec.Depot)
+               select stop.Request.Id,
+        ];
+        foreach (int request in missing)
+        {
+            bidder.Drop(request);
+            cargo.Miss(context, request, _spec.Depot);
+        }
+
+        return missing.Length > 0;
+    }
+
     private void Depart(AgentContext context)
     {
         if (Route.Start.InDepot)
@@ -339,7 +368,7 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
         _odometer.BeginTour();
         foreach (Stop stop in StopsOfTour.Where(s => s.Kind == StopKind.DropOff))
         {
-            cargo.Aboard.Add(stop.Request.Id);
+            cargo.Load(context, stop.Request.Id, _spec.Depot);
             cargo.Start(context, stop.Request.Id);
         }
     }
@@ -395,7 +424,18 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
             return;
         }
 
-        (_mode, _began) = (Mode.Serving, context.Now.Micros);
+        if (RouteSteps.TakesLoadAt(stop) && !cargo.Finds(context, stop.Request.Id, stop.Place))
+        {
+            bidder.AbandonRound();
+            SkipStop(context);
+            bidder.Drop(stop.Request.Id);
+            bidder.NextVersion();
+            cargo.Miss(context, stop.Request.Id, stop.Place);
+            return;
+        }
+
+        _mode = Mode.Serving;
+        _began = context.Now.Micros;
         Rule?.Serve(ref _clock, null, _began, stop.ServiceMicros);
         if (stop.Kind is StopKind.Pickup or StopKind.Collection)
         {
@@ -404,7 +444,7 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
 
         if (RouteSteps.TakesLoadAt(stop))
         {
-            cargo.Aboard.Add(stop.Request.Id);
+            cargo.Load(context, stop.Request.Id, stop.Place);
             SendStatus(context);
         }
 

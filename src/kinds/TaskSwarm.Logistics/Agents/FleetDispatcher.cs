@@ -124,6 +124,11 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
 
     protected override void Settle(AgentContext context)
     {
+        foreach (TaskId task in _fleet.Traced)
+        {
+            ContractNet.Reannounce(context, task, "its load was reported elsewhere");
+        }
+
         while (_returned.Count > 0 && !ContractNet.IsCalling && !AwaitsSession)
         {
             var id = new TaskId(_returned.Min);
@@ -188,7 +193,7 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
 
     private void CallIfWaiting(AgentContext context, TaskId task)
     {
-        if (ContractNet.IsWaiting(task))
+        if (ContractNet.IsWaiting(task) && !_fleet.IsMissing(task.Number))
         {
             ContractNet.CallFor(context, task);
         }
@@ -212,9 +217,10 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
             : new Decision.Abandon(task.Id, "it is not in the plan"));
     }
 
-    /// <summary>With a router, requests are not announced: they wait for the next planning session.</summary>
+    /// <summary>With a router, requests are not announced: they wait for the next planning session. One whose load
+    /// is missing waits for news of it.</summary>
     public bool CallsAtOnce(AgentContext context, TaskSpec task) =>
-        _plan.Router is null && !_returned.Contains(task.Id.Number);
+        _plan.Router is null && !_returned.Contains(task.Id.Number) && !_fleet.IsMissing(task.Id.Number);
 
     protected override IReadOnlyList<AgentId> ParticipantsFor(AgentContext context, TaskSpec task)
     {
@@ -223,12 +229,18 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
             return []; // Routes are changing conditionally: the call is repeated after the retry time.
         }
 
+        if (_fleet.IsMissing(task.Id.Number))
+        {
+            return [];
+        }
+
         return _fleet.OnlyVehicleFor(task.Id.Number) is { } only
             ? [FleetDirectory.Vehicle(only)]
             : [.. base.ParticipantsFor(context, task), .. OthersFor(context, task)];
     }
 
-    protected override bool MayCall(AgentContext context, TaskSpec task, AgentId agent) => !_session.IsOpen
+    protected override bool MayCall(AgentContext context, TaskSpec task, AgentId agent) =>
+        !_session.IsOpen && !_fleet.IsMissing(task.Id.Number)
         && (_fleet.OnlyVehicleFor(task.Id.Number) is not { } only || FleetDirectory.Vehicle(only) == agent);
 
     public IEnumerable<AgentId> Recommend(AgentContext context, TaskSpec task, int count, Predicate<AgentId> isWanted)
@@ -298,7 +310,7 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
         _kept.Add(task.Id.Number);
         TransportRequest request = Late(_plan.RequestOf(task));
         return Enumerable.Range(0, _plan.Fleet.Count).Any(v => BeginOf(context, v, request) is not null)
-            || IsCarried(context, task);
+            || IsCarried(context, task) || _fleet.IsMissing(task.Id.Number);
     }
 
     private bool MayBeServedAfterRepair(AgentContext context, TaskSpec task)
@@ -364,14 +376,12 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
             _returned.Add(task.Id.Number);
         }
 
-        TaskSpec revised = task;
-        if (lastHolder != AgentId.None && _fleet.IsAboard(lastHolder, task.Id.Number))
+        if (lastHolder != AgentId.None && reason.Code == ReasonCode.LoadMissing)
         {
-            Vec3 at = _fleet.PositionOf(FleetDirectory.IndexOf(lastHolder));
-            revised = revised with { Locations = [at, task.Locations[^1]] };
-            context.Emit(new LoadStranded(task.Id.Number, at));
+            _fleet.RecordMiss(lastHolder, task);
         }
 
+        TaskSpec revised = Relocate(context, task, lastHolder);
         bool isRefused = reason.Code is ReasonCode.NoBids or ReasonCode.NoSufficientBid;
         if (isRefused && !_withoutRoom.Add(task.Id.Number) && context.Now.Micros >= _plan.PlanningEndMicros
             && _plan.ServesLate && !MayBeServedAfterRepair(context, revised))
@@ -382,6 +392,24 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
         }
 
         return _kept.Contains(task.Id.Number) ? AllowLateness(context, revised) : revised;
+    }
+
+    /// <summary>Moves the pickup to where the carrier of the load was last heard, if that carrier has just lost the
+    /// award, or the load was not found elsewhere.</summary>
+    private TaskSpec Relocate(AgentContext context, TaskSpec task, AgentId lastHolder)
+    {
+        int id = task.Id.Number;
+        Vec3? heardAt = lastHolder != AgentId.None && _fleet.IsAboard(lastHolder, id)
+            ? _fleet.PositionOf(FleetDirectory.IndexOf(lastHolder))
+            : _fleet.TraceOf(id);
+        if (heardAt is not Vec3 at)
+        {
+            return task;
+        }
+
+        _fleet.ForgetMiss(id);
+        context.Emit(new LoadStranded(id, at));
+        return task with { Locations = [at, task.Locations[^1]] };
     }
 
     protected bool IsNegotiating(AgentContext context) => _session.IsOpen || _fleet.IsCalling(context);

@@ -28,8 +28,8 @@ internal sealed record ResumeTour(IReadOnlyList<int> Fetched, IReadOnlyList<Load
     public int SizeBytes => 64 + (4 * Fetched.Count) + (8 * Kept.Count);
 }
 
-/// <summary>Tells a vehicle to drop a load that another vehicle has picked up or delivered after a presumed
-/// failure.</summary>
+/// <summary>Tells a vehicle that a load which it has reported aboard is another's, or no longer wanted.
+/// </summary>
 internal sealed record LoadIsGone(int Request) : IMessage;
 
 /// <summary>The terms of a call for a request that no vehicle has room for in its tours: additional tours are

@@ -11,6 +11,9 @@ internal sealed class FleetState(FleetPlan plan, ContractNetInitiator contractNe
         [.. plan.Fleet.Select(v => (v.Depot, false, SimTime.Zero))];
     private readonly SortedDictionary<int, (int Vehicle, int Attempt)> _carriers = [];
 
+    /// <summary>By request, where a vehicle has not found its load; null for the place where it first lay.</summary>
+    private readonly SortedDictionary<int, Vec3?> _searched = [];
+
     /// <summary>The vehicles that a directory has named and that have not been heard since. Only holders are watched
     /// then, so that is all there is to know of the failure of others.</summary>
     private readonly SortedSet<int> _silent = [];
@@ -33,11 +36,18 @@ internal sealed class FleetState(FleetPlan plan, ContractNetInitiator contractNe
     /// <summary>Its vehicles that are not considered failed.</summary>
     public IEnumerable<int> Available => Enumerable.Range(0, _vehicles.Length).Where(plan.Commands).Where(IsAvailable);
 
-    /// <summary>The open requests that no working vehicle has aboard, with their holders;
+    /// <summary>The open requests whose loads any vehicle could fetch, with their holders;
     /// <see cref="AuctionState.Nobody"/> for none.</summary>
     public IEnumerable<(TransportRequest Request, int Holder)> Assignable => contractNet.OpenTasks
-        .Where(t => CarrierOf(t.Id.Number) is null)
+        .Where(t => CarrierOf(t.Id.Number) is null && !IsMissing(t.Id.Number))
         .Select(t => (plan.RequestOf(t), FleetDirectory.IndexOf(contractNet.HolderOf(t.Id))));
+
+    /// <summary>The missing loads without a holder that have a <see cref="TraceOf"/>.</summary>
+    public TaskId[] Traced => _searched.Count == 0 ? [] :
+    [
+        .. _searched.Keys.Where(id => TraceOf(id) is not null).Select(id => new TaskId(id))
+            .Where(task => contractNet.HolderOf(task) == AgentId.None),
+    ];
 
     public Holdings Holdings => _holdings ??= IndexHoldings();
 
@@ -45,7 +55,7 @@ internal sealed class FleetState(FleetPlan plan, ContractNetInitiator contractNe
     public IEnumerable<(TransportRequest Request, int Holder)> AssignableAmong(IEnumerable<int> holders) =>
         from holder in holders.Append(AuctionState.Nobody)
         from id in Holdings.Of(holder).ToArray()
-        where CarrierOf(id) is null
+        where CarrierOf(id) is null && !IsMissing(id)
         select (plan.RequestOf(contractNet.Find(new TaskId(id))!), holder);
 
     /// <summary>The vehicles to call next for a task; they count as silent until they are heard.</summary>
@@ -144,8 +154,37 @@ internal sealed class FleetState(FleetPlan plan, ContractNetInitiator contractNe
         }
     }
 
+    /// <summary>Whether a load was not found, and no working vehicle has reported it. Nobody is sent for it then.
+    /// </summary>
+    public bool IsMissing(int request) => _searched.ContainsKey(request) && CarrierOf(request) is null;
+
+    /// <summary>Where the silent carrier of a missing load was last heard, unless the load was sought there.</summary>
+    public Vec3? TraceOf(int request)
+    {
+        int carrier = LastCarrierOf(request).Vehicle;
+        if (!IsMissing(request) || carrier == AuctionState.Nobody || !plan.Commands(carrier))
+        {
+            return null;
+        }
+
+        return PositionOf(carrier) == _searched[request] ? null : PositionOf(carrier);
+    }
+
+    /// <summary>Notes that a vehicle has not found the load of a task, whatever it has reported before.</summary>
+    public void RecordMiss(AgentId vehicle, TaskSpec task)
+    {
+        _searched[task.Id.Number] = task.Locations is [var place, _, ..] ? place : null;
+        if (IsAboard(vehicle, task.Id.Number))
+        {
+            _carriers.Remove(task.Id.Number);
+        }
+    }
+
+    public void ForgetMiss(int request) => _searched.Remove(request);
+
     public void Forget(int request)
     {
+        ForgetMiss(request);
         _carriers.Remove(request);
         _nextBids.Remove(request);
     }

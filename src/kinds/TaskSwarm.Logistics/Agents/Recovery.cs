@@ -1,17 +1,35 @@
 namespace TaskSwarm.Logistics.Agents;
 
 /// <summary>
-/// A vehicle's recovery from a breakdown. Others may have fetched its loads meanwhile, so with loads aboard it waits
-/// until the dispatcher says which are still its own.
+/// A vehicle's breakdown and recovery. While it stands, others can take its loads, and it sees which are gone. With the
+/// rest it waits until the dispatcher has called back those who were sent for them.
 /// </summary>
 internal sealed class Recovery(FleetPlan plan, VehicleSpec spec, VehicleBidder bidder, Cargo cargo, Driver driver)
 {
+    /// <summary>A repaired vehicle that gets no answer for so many leases delivers what it has.</summary>
+    private const int LeasesAwaited = 3;
+
+    /// <summary>A broken vehicle hears no acknowledgement, and nobody finds its loads if its report is lost.</summary>
+    private const int BreakdownReports = 3;
+
+    private SimTime _repairedAt;
+
     public bool AwaitsClearance { get; private set; }
 
     private Route Route => bidder.Route;
 
     /// <summary>Whether it goes on with its whole sheet after a repair, however late.</summary>
     private bool KeepsAllStops => plan.Kept is { IsAsIs: true, Times: not null };
+
+    /// <summary>Its tracker still says where it stands, so that others can fetch its loads there.</summary>
+    public void BreakDown(AgentContext context)
+    {
+        LeaveLoads(context);
+        for (int report = 0; report < BreakdownReports && cargo.Aboard.Count > 0; report++)
+        {
+            driver.SendStatus(context);
+        }
+    }
 
     /// <summary>
     /// Resets the vehicle to where it was at its last reaction. Its route keeps only the deliveries of loads aboard; an
@@ -42,6 +60,9 @@ internal sealed class Recovery(FleetPlan plan, VehicleSpec spec, VehicleBidder b
     /// <summary>Gives up the awards whose loads are not aboard, and asks for clearance for the others.</summary>
     public void ReportRepair(AgentContext context)
     {
+        NoticeFetchedLoads(context);
+        LeaveLoads(context);
+        _repairedAt = context.Now;
         cargo.Fail(context, KeepsAllStops ? [] : [.. cargo.Awarded.Except(cargo.Aboard)], ReasonCode.HolderBrokeDown);
         AwaitsClearance = cargo.Aboard.Count > 0;
         if (AwaitsClearance)
@@ -69,8 +90,18 @@ internal sealed class Recovery(FleetPlan plan, VehicleSpec spec, VehicleBidder b
         }
     }
 
-    public void AskForClearance(AgentContext context) =>
-        context.Send(plan.Dispatcher, new VehicleRepaired(driver.PositionAt(context.Now), cargo.Loads()));
+    /// <summary>Called with each heartbeat while the vehicle waits. Out of reach, it would wait for ever.</summary>
+    public void AskOrGoOn(AgentContext context)
+    {
+        if (context.Now - _repairedAt < plan.ContractNet.Lease * LeasesAwaited)
+        {
+            AskForClearance(context);
+        }
+        else
+        {
+            SetOut(context);
+        }
+    }
 
     public void Resume(AgentContext context, ResumeTour resume)
     {
@@ -89,34 +120,92 @@ internal sealed class Recovery(FleetPlan plan, VehicleSpec spec, VehicleBidder b
             return; // The award is in transit or was lost; the next request for clearance repeats it.
         }
 
+        SetOut(context);
+    }
+
+    /// <summary>Gives up a load that is said to be another's. One that still waits leaves it where it stands; one that
+    /// is under way with it knows better.</summary>
+    public void HandOver(AgentContext context, int request)
+    {
+        if (cargo.Aboard.Contains(request) && !AwaitsClearance)
+        {
+            return;
+        }
+
+        Remove(context, request);
+        cargo.Fail(context, [request], "another has the load");
+    }
+
+    /// <summary>Goes on without a load that another vehicle has taken a moment sooner.</summary>
+    public void ComeTooLate(AgentContext context, int request)
+    {
+        if (cargo.Aboard.Contains(request))
+        {
+            Remove(context, request);
+            cargo.Miss(context, request, driver.PositionAt(context.Now));
+        }
+    }
+
+    private void AskForClearance(AgentContext context)
+    {
+        NoticeFetchedLoads(context);
+        context.Send(plan.Dispatcher, new VehicleRepaired(driver.PositionAt(context.Now), cargo.Loads()));
+    }
+
+    private void SetOut(AgentContext context)
+    {
+        NoticeFetchedLoads(context);
+        foreach (int request in cargo.Aboard)
+        {
+            context.TakeLoad(request, driver.PositionAt(context.Now));
+        }
+
         AwaitsClearance = false;
         bidder.StartFrom(Route.Start with { Time = Math.Max(Route.Start.Time, context.Now.Micros) });
         Route.AllowLateness();
         driver.SendStatus(context);
     }
 
-    /// <summary>Removes a load that another vehicle has picked up, unless it is being unloaded right now.</summary>
-    public void HandOver(AgentContext context, int request)
+    private void LeaveLoads(AgentContext context)
     {
-        if (driver.IsServing(request))
+        foreach (int request in cargo.Aboard)
+        {
+            context.LeaveLoad(request, driver.PositionAt(context.Now));
+        }
+    }
+
+    private void NoticeFetchedLoads(AgentContext context)
+    {
+        foreach (int request in cargo.Aboard.Where(id => !context.HoldsLoad(id)).ToArray())
+        {
+            Remove(context, request);
+            cargo.Fail(context, [request], ReasonCode.LoadMissing);
+        }
+    }
+
+    /// <summary>Takes a load out of the cargo and the route.</summary>
+    private void Remove(AgentContext context, int request)
+    {
+        if (!cargo.Aboard.Remove(request))
         {
             return;
         }
 
-        if (cargo.Aboard.Remove(request))
+        bidder.AbandonRound();
+        bool isLoading = driver.IsServing(request) && RouteSteps.TakesLoadAt(driver.Current!.Value);
+        if (driver.IsHeadingFor(request) || driver.IsServing(request))
         {
-            bidder.AbandonRound();
-            if (driver.IsHeadingFor(request))
-            {
-                driver.SkipStop(context);
-            }
-
-            Unload(plan.Requests[request]);
-            Route.Remove(request);
-            bidder.NextVersion();
+            driver.SkipStop(context);
         }
 
-        cargo.Fail(context, [request], "another has the load");
+        // Skipping the pickup has already undone its load.
+        if (!isLoading)
+        {
+            Unload(plan.Requests[request]);
+        }
+
+        Route.Remove(request);
+        bidder.NextVersion();
     }
 
     private void Unload(TransportRequest request)

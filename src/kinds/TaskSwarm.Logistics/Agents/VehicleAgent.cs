@@ -82,6 +82,9 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash
             case LoadIsGone gone:
                 _recovery.HandOver(context, gone.Request);
                 break;
+            case AnotherWasQuicker quicker:
+                _recovery.ComeTooLate(context, quicker.Load);
+                break;
             default:
                 _participant.OnMessage(context, sender, message);
                 break;
@@ -130,15 +133,10 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash
         GoOn(context);
     }
 
-    /// <summary>Its tracker still says where it stands, so that others fetch its loads there.</summary>
     public void OnCrash(AgentContext context, bool isLost)
     {
         _lastFix = context.Now.Micros;
-        if (_cargo.Aboard.Count > 0)
-        {
-            _driver.SendStatus(context);
-        }
-
+        _recovery.BreakDown(context);
         if (isLost)
         {
             _driver.Halt(context, _lastFix);
@@ -188,6 +186,13 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash
         }
 
         _bidder.Drop(id);
+        TransportRequest wanted = _plan.RequestOf(call.Task);
+        if (_cargo.HasMissed(id, OriginOf(wanted)))
+        {
+            return BidDecision.Refuse(
+                "found no load there", new UnmetConstraint(Obstacle.Room, "has looked for the load there in vain"));
+        }
+
         _driver.AdvanceTo(context.Now.Micros);
         if (!_bidder.ExpectsMore && _plan is { Router: null, Reauction.Rounds: > 0 }
             && _plan.Requests[id] is { Pickup: not null } request && request.ReleaseMicros > _plan.PlanningEndMicros)
@@ -196,7 +201,7 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash
             _bidder.NextVersion();
         }
 
-        return _bids.For(_plan.RequestOf(call.Task), call.Terms);
+        return _bids.For(wanted, call.Terms);
     }
 
     public bool OnAwarded(AgentContext context, HeldTask held)
@@ -250,6 +255,9 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash
         _bidder.Drop(id);
         return true;
     }
+
+    private Vec3 OriginOf(TransportRequest request) =>
+        request.IsCollected ? request.Delivery.Place : request.Pickup?.Place ?? _spec.Depot;
 
     private void GoOn(AgentContext context)
     {
@@ -320,7 +328,7 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash
 
         if (_recovery.AwaitsClearance)
         {
-            _recovery.AskForClearance(context);
+            _recovery.AskOrGoOn(context);
         }
         else if (!_driver.IsBack)
         {

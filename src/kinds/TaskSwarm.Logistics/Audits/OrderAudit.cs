@@ -48,6 +48,9 @@ internal sealed class OrderAudit(FleetPlan plan, LoadUnits units) : RunAudit
                 // It gets a pickup in its depot if a fork adds a vehicle elsewhere.
                 _fetched.Add(started.Task.Number);
                 break;
+            case LoadMissed missed:
+                Unload(missed.Request, van);
+                break;
             case StopServed stop:
                 Serve(van, stop, record.Time);
                 break;

@@ -1,13 +1,10 @@
 using System.Globalization;
 using System.Text;
 using Shouldly;
-using TaskSwarm.Kernel.Events;
-using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Kernel.Time;
 using TaskSwarm.Logistics.Runs;
 
 namespace TaskSwarm.Tests.Scenarios.Logistics;
@@ -52,8 +49,7 @@ internal static class FaultyTown
                 StringComparison.Ordinal);
     }
 
-    /// <summary>Every load is delivered exactly once. Exception: if a vehicle crashed before its delivery report was
-    /// received, another may have been sent.</summary>
+    /// <summary>Every load is delivered exactly once.</summary>
     public static void AssertNothingIsLostOrDoubled(string town)
     {
         (RunResult result, SomeTown.EventKeeper events) = SomeTown.Watch(town);
@@ -63,15 +59,8 @@ internal static class FaultyTown
         result.Ledger.Tasks.ShouldAllBe(t => t.State == TaskState.Done, town);
         events.Records.Where(r => r.Event is StopServed { Kind: not StopKind.Pickup })
             .GroupBy(r => ((StopServed)r.Event).Request)
-            .Where(g => g.Count() > 1 && !BrokeDownUnheard(events.Records, g.First(), g.Key))
+            .Where(g => g.Count() > 1)
             .Select(g => g.Key).ShouldBeEmpty(town);
-    }
-
-    private static bool BrokeDownUnheard(IReadOnlyList<EventRecord> records, EventRecord delivery, int request)
-    {
-        SimTime heard = records.First(r => r.Event is TaskCompleted done && done.Task.Number == request).Time;
-        return records.Any(r => r.Event is AgentCrashed && r.Agent == delivery.Agent
-            && r.Time >= delivery.Time && r.Time < heard);
     }
 
     /// <summary>The crash of a random van, or of the dispatcher if there are no vans.</summary>

@@ -1,0 +1,21 @@
+namespace TaskSwarm.Kernel.Runs;
+
+/// <content>What the reacting agent does with loads; see <see cref="LoadTable"/>.</content>
+public sealed partial class RegionCore
+{
+    private readonly List<LoadMove> _loadMoves = [];
+
+    internal void MoveLoad(int load, Vec3 place, bool isTaken) =>
+        _loadMoves.Add(new LoadMove(_now, _reacting.Id, load, place, isTaken));
+
+    /// <summary>The table does not show yet what the agent has taken in this window.</summary>
+    internal bool HoldsLoad(int load) => _run.Loads.HolderOf(load) == _reacting.Id
+        || _outbox.LoadMoves.Concat(_loadMoves)
+            .Any(move => move.IsTaken && move.Load == load && move.Agent == _reacting.Id);
+
+    private void CommitLoadMoves()
+    {
+        _outbox.LoadMoves.AddRange(_loadMoves);
+        _loadMoves.Clear();
+    }
+}

@@ -1,0 +1,64 @@
+namespace TaskSwarm.Kernel.World;
+
+/// <summary>
+/// Where the loads of a run really are. Like bodies, they change only between windows, in every process alike. A load
+/// that nobody has taken yet has no entry: it lies where its scenario says. A delivered one stays with its last holder.
+/// </summary>
+internal sealed class LoadTable
+{
+    /// <summary>From how near a load can be taken, metres.</summary>
+    private const double Reach = 1;
+
+    private readonly SortedDictionary<int, LoadPlace> _places = [];
+
+    /// <summary>The loads that have been taken, by number.</summary>
+    public IReadOnlyList<LoadPlace> Places => [.. _places.Values];
+
+    /// <summary>The agent that took a load last; <see cref="AgentId.None"/> if none has.</summary>
+    public AgentId HolderOf(int load) => _places.TryGetValue(load, out LoadPlace place) ? place.Holder : AgentId.None;
+
+    /// <summary>Whether an agent at a place can take a load, or has it already.</summary>
+    public bool IsAtHand(int load, AgentId agent, Vec3 at) => !_places.TryGetValue(load, out LoadPlace place)
+        || (place.LiesAt is Vec3 lying ? lying.DistanceTo(at) <= Reach : place.Holder == agent);
+
+    /// <returns>False if the load was to be taken, but another agent has been quicker.</returns>
+    public bool Apply(in LoadMove move)
+    {
+        if (move.IsTaken && !IsAtHand(move.Load, move.Agent, move.Place))
+        {
+            return false;
+        }
+
+        if (move.IsTaken)
+        {
+            _places[move.Load] = new LoadPlace(move.Load, move.Agent, LiesAt: null);
+        }
+        else if (HolderOf(move.Load) == move.Agent)
+        {
+            _places[move.Load] = new LoadPlace(move.Load, move.Agent, move.Place);
+        }
+
+        return true;
+    }
+
+    public void Restore(IEnumerable<LoadPlace> places)
+    {
+        _places.Clear();
+        foreach (LoadPlace place in places)
+        {
+            _places[place.Load] = place;
+        }
+    }
+}
+
+/// <summary>Where a load is that has left its origin.</summary>
+/// <param name="Load">Its number.</param>
+/// <param name="Holder">The agent that took it last.</param>
+/// <param name="LiesAt">Where others can take it; null while it moves with its holder.</param>
+internal readonly record struct LoadPlace(int Load, AgentId Holder, Vec3? LiesAt);
+
+/// <summary>An agent takes a load, or lets it lie where it is.</summary>
+internal readonly record struct LoadMove(SimTime At, AgentId Agent, int Load, Vec3 Place, bool IsTaken);
+
+/// <summary>The world tells an agent that another has taken a load a moment before it, in the same window.</summary>
+internal sealed record AnotherWasQuicker(int Load) : IMessage;

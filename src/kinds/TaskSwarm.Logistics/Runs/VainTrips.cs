@@ -1,0 +1,65 @@
+using TaskSwarm.Kernel.Metrics;
+
+namespace TaskSwarm.Logistics.Runs;
+
+/// <summary>Counts the trips at whose end a vehicle did not find the load that it came for. Several loads that it
+/// misses at one place in a row make one trip.</summary>
+internal sealed class VainTrips(FleetPlan plan) : IRunReader, ITroubleSource
+{
+    public const string Metric = "trips.in.vain";
+
+    /// <summary>The vehicles that have driven since they last served a stop or missed a load.</summary>
+    private readonly SortedSet<int> _driven = [];
+    private int _trips;
+    private int _firstVehicle;
+    private int _firstRequest;
+
+    public IReadOnlyList<string> Troubles => _trips switch
+    {
+        0 => [],
+        1 => [$"1 trip in vain ({First})"],
+        _ => [Invariant($"{_trips:N0} trips in vain (first {First})")],
+    };
+
+    private string First => $"{plan.Fleet[_firstVehicle].Name} did not find {plan.Requests[_firstRequest].Name}";
+
+    public void OnEvent(in EventRecord record)
+    {
+        int vehicle = FleetDirectory.IndexOf(record.Agent);
+        switch (record.Event)
+        {
+            case LegDriven { Millimetres: > 0 }:
+                _driven.Add(vehicle);
+                break;
+            case StopServed or TourEnded:
+                _driven.Remove(vehicle);
+                break;
+            case LoadMissed missed when _driven.Contains(vehicle):
+                Count(vehicle, missed.Request);
+                break;
+        }
+    }
+
+    public void Report(MetricSet metrics) => metrics.Set(Metric, _trips);
+
+    private void Count(int vehicle, int request)
+    {
+        _driven.Remove(vehicle);
+        if (_trips == 0)
+        {
+            _firstVehicle = vehicle;
+            _firstRequest = request;
+        }
+
+        _trips++;
+    }
+}
+
+/// <summary>A vehicle was to take a load aboard, but it was not there.</summary>
+internal sealed record LoadMissed(int Request, Vec3 At) : DomainEvent, IExplainedEvent, INotableEvent
+{
+    EventNote? INotableEvent.Note => new("does not find a load", IsFault: true, Task: new TaskId(Request));
+
+    public EventExplanation Explain() => new(
+        ExplanationKind.Failure, new TaskId(Request), "finds nothing: the load has left with another vehicle");
+}
