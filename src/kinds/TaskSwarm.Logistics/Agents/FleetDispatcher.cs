@@ -360,6 +360,9 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
 
     public void OnFailureDetected(AgentContext context, AgentId failed) => Note(AllocationChange.Lost);
 
+    public void OnBack(AgentContext context, AgentId agent) =>
+        _fleet.ExcuseReports(context.Now, FleetDirectory.IndexOf(agent));
+
     /// <summary>
     /// A load in a broken-down vehicle is to be picked up there. If no vehicle can serve a request in time, not even
     /// with an additional tour or after a repair, its window is extended with each announcement: late is better than

@@ -75,6 +75,9 @@ internal sealed class FleetState(FleetPlan plan, ContractNetInitiator contractNe
 
     public void Hear(AgentId sender) => _silent.Remove(FleetDirectory.IndexOf(sender));
 
+    /// <summary>A vehicle that was out of reach has had no chance to report that it is still on tour.</summary>
+    public void ExcuseReports(SimTime now, int vehicle) => _vehicles[vehicle].At = now;
+
     /// <summary>Whether a vehicle is available, not retired, and has answered its last call.</summary>
     public bool Answers(int vehicle) =>
         IsAvailable(vehicle) && !_silent.Contains(vehicle) && !plan.Retired.Contains(vehicle);

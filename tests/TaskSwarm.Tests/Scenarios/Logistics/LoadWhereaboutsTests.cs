@@ -33,7 +33,6 @@ public sealed class LoadWhereaboutsTests : DispatcherTest
     [InlineData(CutOff, "")]
     [InlineData(CutOff, ", strategy: large-neighbourhood-search")]
     [InlineData("faults: [{ at: 305s, silence: van-1, for: 1h }]", "")]
-    [InlineData("network: { range: 2450m }", "")]
     public void One_van_drives_in_vain_for_the_load_of_one_that_is_only_unheard(string trouble, string allocation)
     {
         Day day = Watch(Vans(trouble, allocation: allocation));
@@ -41,6 +40,15 @@ public sealed class LoadWhereaboutsTests : DispatcherTest
         day.Deliverers.ShouldBe(["van-1"]);
         (day.Result.Ledger.Done, day["trips.in.vain"]).ShouldBe((1, 1));
         day["distance.km"].ShouldBe(2 * (6 + 2.4), tolerance: 0.01);
+    }
+
+    [Fact]
+    public void A_van_that_leaves_the_range_delivers_alone_and_is_awaited()
+    {
+        Day day = Watch(Vans("network: { range: 2450m }"));
+
+        day.Deliverers.ShouldBe(["van-1"]);
+        (day.Result.Ledger.Done, day["trips.in.vain"], day["vehicle.van-1.distance.km"]).ShouldBe((1, 1, 12));
     }
 
     [Fact]
