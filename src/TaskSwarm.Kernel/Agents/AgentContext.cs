@@ -120,7 +120,7 @@ public sealed class AgentContext
         new(Self, Reading.Reacting.NetworkGroup, other, Reading.Run.NetworkGroupOf(other), 0, Now), World);
 
     /// <summary>Whether a load is at hand where the agent is. Nothing else about it can be sensed.</summary>
-    internal bool FindsLoad(int load, Vec3 here) => Reading.Run.Loads.IsAtHand(load, Self, here);
+    internal bool FindsLoad(int load, Vec3 here) => Reading.Run.Loads.IsAtHand(load, here);
 
     /// <summary>Whether a load that the agent has taken is still with it.</summary>
     internal bool HoldsLoad(int load) => Reading.HoldsLoad(load);

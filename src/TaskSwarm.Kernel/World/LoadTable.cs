@@ -17,14 +17,15 @@ internal sealed class LoadTable
     /// <summary>The agent that took a load last; <see cref="AgentId.None"/> if none has.</summary>
     public AgentId HolderOf(int load) => _places.TryGetValue(load, out LoadPlace place) ? place.Holder : AgentId.None;
 
-    /// <summary>Whether an agent at a place can take a load, or has it already.</summary>
-    public bool IsAtHand(int load, AgentId agent, Vec3 at) => !_places.TryGetValue(load, out LoadPlace place)
-        || (place.LiesAt is Vec3 lying ? lying.DistanceTo(at) <= Reach : place.Holder == agent);
+    /// <summary>Whether a load can be taken at a place. Only its origin is ever tried for one without an entry.
+    /// </summary>
+    public bool IsAtHand(int load, Vec3 at) => !_places.TryGetValue(load, out LoadPlace place)
+        || (place.LiesAt is Vec3 lying && lying.DistanceTo(at) <= Reach);
 
     /// <returns>False if the load was to be taken, but another agent has been quicker.</returns>
     public bool Apply(in LoadMove move)
     {
-        if (move.IsTaken && !IsAtHand(move.Load, move.Agent, move.Place))
+        if (move.IsTaken && !IsAtHand(move.Load, move.Place))
         {
             return false;
         }
@@ -54,7 +55,8 @@ internal sealed class LoadTable
 /// <summary>Where a load is that has left its origin.</summary>
 /// <param name="Load">Its number.</param>
 /// <param name="Holder">The agent that took it last.</param>
-/// <param name="LiesAt">Where others can take it; null while it moves with its holder.</param>
+/// <param name="LiesAt">Where others can take it; null while it moves with its holder, and once it is
+/// delivered.</param>
 internal readonly record struct LoadPlace(int Load, AgentId Holder, Vec3? LiesAt);
 
 /// <summary>An agent takes a load, or lets it lie where it is.</summary>
