@@ -186,10 +186,9 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
         _waiting.Enqueue(task.Number);
     }
 
-    /// <summary>Whether a load is aboard a vehicle that works or may be repaired.</summary>
-    private bool IsCarried(AgentContext context, TaskSpec task) =>
-        _fleet.LastCarrierOf(task.Id.Number).Vehicle is not AuctionState.Nobody and var vehicle
-            && !context.World.HasLeft(FleetDirectory.Vehicle(vehicle));
+    /// <summary>Whether a load is aboard some vehicle. One that is silent may be repaired, or only cut off.</summary>
+    private bool IsCarried(TaskSpec task) =>
+        _fleet.LastCarrierOf(task.Id.Number).Vehicle != AuctionState.Nobody || _fleet.IsMissing(task.Id.Number);
 
     private void CallIfWaiting(AgentContext context, TaskId task)
     {
@@ -310,7 +309,7 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
         _kept.Add(task.Id.Number);
         TransportRequest request = Late(_plan.RequestOf(task));
         return Enumerable.Range(0, _plan.Fleet.Count).Any(v => BeginOf(context, v, request) is not null)
-            || IsCarried(context, task) || _fleet.IsMissing(task.Id.Number);
+            || IsCarried(task);
     }
 
     private bool MayBeServedAfterRepair(AgentContext context, TaskSpec task)
@@ -328,7 +327,7 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
         var route = new Route(spec, Route.StartInDepot(spec, context.Now.Micros), []);
         bool isBarred = _plan.Kept?.Bars(spec.Name, request.Id) == true;
         Insertion at = isBarred ? Insertion.None : route.BestInsertion(request);
-        if (context.World.HasLeft(FleetDirectory.Vehicle(vehicle)) || _plan.Retired.Contains(vehicle) || !at.IsFeasible)
+        if (_plan.Retired.Contains(vehicle) || !at.IsFeasible)
         {
             return null;
         }

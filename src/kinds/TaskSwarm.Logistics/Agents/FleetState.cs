@@ -198,9 +198,8 @@ internal sealed class FleetState(FleetPlan plan, ContractNetInitiator contractNe
     private bool CannotBeBack(AgentContext context, int vehicle)
     {
         (Vec3 from, _, SimTime at) = _vehicles[vehicle];
-        (VehicleSpec spec, AgentId agent) = (plan.Fleet[vehicle], FleetDirectory.Vehicle(vehicle));
+        VehicleSpec spec = plan.Fleet[vehicle];
         return plan.ContractNet.Directory is not null
-            && !context.World.HasLeft(agent) && context.World.DownSince(agent) == SimTime.Never
             && (context.Now - at).Micros <= spec.TripAt(from, spec.LastPlace, at.Micros).Micros;
     }
 

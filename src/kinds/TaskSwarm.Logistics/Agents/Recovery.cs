@@ -10,7 +10,7 @@ internal sealed class Recovery(FleetPlan plan, VehicleSpec spec, VehicleBidder b
     private const int LeasesAwaited = 3;
 
     /// <summary>A broken vehicle hears no acknowledgement, and nobody finds its loads if its report is lost.</summary>
-    private const int BreakdownReports = 3;
+    private const int ReportsOnBadLink = 4;
 
     private SimTime _repairedAt;
 
@@ -22,10 +22,11 @@ internal sealed class Recovery(FleetPlan plan, VehicleSpec spec, VehicleBidder b
     private bool KeepsAllStops => plan.Kept is { IsAsIs: true, Times: not null };
 
     /// <summary>Its tracker still says where it stands, so that others can fetch its loads there.</summary>
-    public void BreakDown(AgentContext context)
+    public void BreakDown(AgentContext context, bool isLinkBad)
     {
         LeaveLoads(context);
-        for (int report = 0; report < BreakdownReports && cargo.Aboard.Count > 0; report++)
+        int reports = isLinkBad ? ReportsOnBadLink : 1;
+        for (int report = 0; report < reports && cargo.Aboard.Count > 0; report++)
         {
             driver.SendStatus(context);
         }

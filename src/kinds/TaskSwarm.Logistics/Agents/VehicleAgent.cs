@@ -21,6 +21,7 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash
     private readonly RouteBids _bids;
     private readonly Driver _driver;
     private readonly Recovery _recovery;
+    private readonly DispatcherLink _link;
     private readonly bool _isRetired;
 
     /// <summary>Time of the last reaction or crash. After a restart the vehicle stands where it was then.</summary>
@@ -36,6 +37,7 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash
         _bids = new RouteBids(_spec, _bidder, plan.Skills);
         _driver = new Driver(plan, index, _bidder, _cargo);
         _recovery = new Recovery(plan, _spec, _bidder, _cargo, _driver);
+        _link = new DispatcherLink(plan);
         Refit = new RouteRefit(plan, index, _bidder, _cargo, _driver);
         _isRetired = plan.Retired.Contains(index);
     }
@@ -71,6 +73,7 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash
 
     public override void OnMessage(AgentContext context, AgentId sender, IMessage message)
     {
+        _link.Hear(context.Now, sender);
         switch (message)
         {
             case RoundCall call:
@@ -136,7 +139,7 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash
     public void OnCrash(AgentContext context, bool isLost)
     {
         _lastFix = context.Now.Micros;
-        _recovery.BreakDown(context);
+        _recovery.BreakDown(context, _link.IsBad);
         if (isLost)
         {
             _driver.Halt(context, _lastFix);
@@ -166,6 +169,13 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash
         if (_isRetired)
         {
             return _cargo.Aboard.Contains(call.Task.Id.Number) ? BidDecision.Propose(0) : BidDecision.Refuse("retired");
+        }
+
+        if (_plan.Districts is not null && _link.IsSilent(context.Now))
+        {
+            // A request that it won for another district would pass to a dispatcher that may be gone.
+            return BidDecision.Refuse(
+                "without dispatcher", new UnmetConstraint(Obstacle.Room, "does not hear its dispatcher"));
         }
 
         if (_bidder.IsPinned(call.Task.Id.Number) && _bidder.Has(call.Task.Id.Number) && !_recovery.AwaitsClearance)
@@ -312,6 +322,7 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash
     private void OnHeartbeat(AgentContext context)
     {
         long now = context.Now.Micros;
+        _link.CountHeartbeat(context.Now);
         if (now - _roundOpened >= LapseFactor * ReplyMicros)
         {
             // The outcome was lost. Undoing the round is safe: awards and cancellations carry its result.

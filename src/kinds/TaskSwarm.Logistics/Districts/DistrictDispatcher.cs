@@ -66,9 +66,8 @@ internal sealed class DistrictDispatcher : FleetDispatcher, IInitiatorHost, IDel
     /// serve it alone for less.</summary>
     protected override IEnumerable<AgentId> OthersFor(AgentContext context, TaskSpec task)
     {
-        bool IsUp(AgentId leader) => !context.World.HasLeft(leader) && context.World.DownSince(leader) == SimTime.Never;
         HashSet<int> asked = [.. Enumerable.Range(0, Map.Count)
-            .Where(d => d != Plan.District && IsUp(Map.DispatcherOf(d)))
+            .Where(d => d != Plan.District)
             .OrderBy(d => Map.Centres[d].DistanceTo(task.Locations[^1]))
             .Take(_reach.GetValueOrDefault(task.Id.Number, Neighbours))];
         long Alone(AgentId vehicle) =>
@@ -77,7 +76,7 @@ internal sealed class DistrictDispatcher : FleetDispatcher, IInitiatorHost, IDel
             ? Plan.Vehicles.Min(Alone)
             : null;
         return Map.OfVehicle.Index().Where(v => asked.Contains(v.Item)).Select(v => FleetDirectory.Vehicle(v.Index))
-            .Where(vehicle => !context.World.HasLeft(vehicle) && (own is null || Alone(vehicle) < own));
+            .Where(vehicle => own is null || Alone(vehicle) < own);
     }
 
     protected override bool CallsFurther(AgentContext context, TaskSpec task)
@@ -90,7 +89,7 @@ internal sealed class DistrictDispatcher : FleetDispatcher, IInitiatorHost, IDel
     protected override bool Recalls(AgentContext context, AgentId carrier, LoadAboard load)
     {
         int district = _passed.GetValueOrDefault(load.Request, Plan.District);
-        if (district == Plan.District || context.World.HasLeft(Map.DispatcherOf(district)))
+        if (district == Plan.District)
         {
             return false;
         }

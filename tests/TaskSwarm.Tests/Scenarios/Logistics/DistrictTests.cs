@@ -22,6 +22,17 @@ public sealed class DistrictTests : DispatcherTest
         SomeTown.Load(Towns(Milk)).Agents.Select(agent => $"{agent.Squad}/{agent.Name}").ShouldBe(
             ["district-1/dispatcher-1", "district-1/west", "district-2/east", "district-2/dispatcher-2"]);
 
+    /// <summary>The order starts in the west, where its door is, and the van from the east would be cheaper.</summary>
+    [Fact]
+    public void No_order_passes_to_a_dispatcher_that_its_vehicles_no_longer_hear()
+    {
+        string towns = Towns(
+            "{ name: call, release: 1h, delivery: { at: [19km, 0km] } }",
+            "supervision: { succession: none }\nfaults: [{ at: 10min, crash: dispatcher-2, permanent: true }]");
+
+        SomeTown.Run(towns.Replace("skills: cold", "costPerKm: 0.1", StringComparison.Ordinal)).Ledger.Done.ShouldBe(1);
+    }
+
     [Fact]
     public void Sectors_end_where_their_vehicles_are_nearly_full()
     {

@@ -69,7 +69,7 @@ public sealed class LoadWhereaboutsLaws
             seed: {{seed}}
             duration: 8h
             planning: 2min
-            network: { latency: 20ms, jitter: {{10 * random.NextInt(2)}}ms, loss: {{15 * random.NextInt(3)}}%{{range}} }
+            network: { jitter: {{10 * random.NextInt(2)}}ms, loss: {{15 * random.NextInt(3)}}%{{range}}, latency: 20ms }
             {{Organisations[random.NextInt(Organisations.Length)]}}
             reauction: { rounds: 10, dayRounds: 5 }
             depots: { hub: [0m, 0m] }

@@ -108,13 +108,27 @@ public sealed class ShiftTests
     [Fact]
     public void A_request_that_no_van_can_ever_serve_fails_soon()
     {
-        (RunResult result, _) = SomeTown.Watch(OneVan("capacity: { kg: 20 }, range: 30km", """
-              - { name: far, load: { kg: 1 }, delivery: { at: [16km, 0km] } }
-              - { name: lost, load: { kg: 1 }, delivery: { at: [1km, 0km], window: [4h, 5h] } }
-            """, "faults: [ { at: 5min, crash: van, permanent: true } ]"));
+        RunResult result = SomeTown.Run(OneVan(
+            "capacity: { kg: 20 }, range: 30km", "  - { name: far, load: { kg: 1 }, delivery: { at: [16km, 0km] } }"));
 
-        result.Ledger.CountOf(TaskState.Failed).ShouldBe(2);
+        result.Ledger.CountOf(TaskState.Failed).ShouldBe(1);
         result.SimulatedTime.Seconds.ShouldBeLessThan(3600);
+    }
+
+    /// <summary>Until a repair the two days differ in nothing that the dispatcher can notice.</summary>
+    [Fact]
+    public void A_request_waits_for_a_lost_van_as_for_one_in_repair_until_its_shift_is_over()
+    {
+        static TaskRecord RequestAfter(string crash) => SomeTown.Run(OneVan(
+            "capacity: { kg: 20 }, shift: [0h, 6h]",
+            "  - { name: a, load: { kg: 1 }, delivery: { at: [1km, 0km], window: [4h, 5h] } }",
+            $"faults: [ {{ at: 5min, crash: van, {crash} }} ]")).Ledger.Tasks.Single();
+
+        TaskRecord lost = RequestAfter("permanent: true");
+
+        lost.State.ShouldBe(TaskState.Failed);
+        lost.EndedAt.Seconds.ShouldBeGreaterThan(6 * 3600);
+        lost.EndedAt.ShouldBe(RequestAfter("repair: 15h").EndedAt);
     }
 
     [Property(MaxTest = 200)]

@@ -42,7 +42,8 @@ public sealed class SkillTests
     {
         RunResult result = SomeTown.Run(Town + "\nfaults: [ { at: 1min, crash: truck, permanent: true } ]\n");
 
-        result.Ledger.Tasks.Select(t => t.State).ShouldBe([TaskState.Failed, TaskState.Done, TaskState.Failed]);
+        // For all that the dispatcher knows, the truck may still be repaired.
+        result.Ledger.Tasks.Select(t => t.State).ShouldBe([TaskState.Announced, TaskState.Done, TaskState.Announced]);
     }
 
     [Fact]
