@@ -11,7 +11,7 @@ namespace TaskSwarm.System.Tests;
 public sealed partial class ObservationTests
 {
     private const string Couriers = "scenarios/logistics/city-couriers.yaml";
-    private const string CouriersDigest = "1d85db9ef8d9cf0cc7c2202557875fe8";
+    private const string CouriersDigest = "c0233b887947e69c29ce126c6af921be";
 
     private static readonly TimeSpan WaitLimit = TimeSpan.FromMinutes(2);
 
