@@ -124,6 +124,11 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
 
     protected override void Settle(AgentContext context)
     {
+        foreach (TaskId task in _fleet.Traced)
+        {
+            ContractNet.Reannounce(context, task, "its load was reported elsewhere");
+        }
+
         while (_returned.Count > 0 && !ContractNet.IsCalling && !AwaitsSession)
         {
             var id = new TaskId(_returned.Min);
@@ -180,14 +185,13 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
         _waiting.Enqueue(task.Number);
     }
 
-    /// <summary>Whether a load is aboard a vehicle that works or may be repaired.</summary>
-    private bool IsCarried(AgentContext context, TaskSpec task) =>
-        _fleet.LastCarrierOf(task.Id.Number).Vehicle is not AuctionState.Nobody and var vehicle
-            && !context.World.HasLeft(FleetDirectory.Vehicle(vehicle));
+    /// <summary>Whether a load is aboard some vehicle. One that is silent may be repaired, or only cut off.</summary>
+    private bool IsCarried(TaskSpec task) =>
+        _fleet.LastCarrierOf(task.Id.Number).Vehicle != AuctionState.Nobody || _fleet.IsMissing(task.Id.Number);
 
     private void CallIfWaiting(AgentContext context, TaskId task)
     {
-        if (ContractNet.IsWaiting(task))
+        if (ContractNet.IsWaiting(task) && !_fleet.IsMissing(task.Number))
         {
             ContractNet.CallFor(context, task);
         }
@@ -211,9 +215,10 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
             : new Decision.Abandon(task.Id, "it is not in the plan"));
     }
 
-    /// <summary>With a router, requests are not announced: they wait for the next planning session.</summary>
+    /// <summary>With a router, requests are not announced: they wait for the next planning session. One whose load
+    /// is missing waits for news of it.</summary>
     public bool CallsAtOnce(AgentContext context, TaskSpec task) =>
-        _plan.Router is null && !_returned.Contains(task.Id.Number);
+        _plan.Router is null && !_returned.Contains(task.Id.Number) && !_fleet.IsMissing(task.Id.Number);
 
     protected override IReadOnlyList<AgentId> ParticipantsFor(AgentContext context, TaskSpec task)
     {
@@ -222,12 +227,18 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
             return []; // Routes are changing conditionally: the call is repeated after the retry time.
         }
 
+        if (_fleet.IsMissing(task.Id.Number))
+        {
+            return [];
+        }
+
         return _fleet.OnlyVehicleFor(task.Id.Number) is { } only
             ? [FleetDirectory.Vehicle(only)]
             : [.. base.ParticipantsFor(context, task), .. OthersFor(context, task)];
     }
 
-    protected override bool MayCall(AgentContext context, TaskSpec task, AgentId agent) => !_session.IsOpen
+    protected override bool MayCall(AgentContext context, TaskSpec task, AgentId agent) =>
+        !_session.IsOpen && !_fleet.IsMissing(task.Id.Number)
         && (_fleet.OnlyVehicleFor(task.Id.Number) is not { } only || FleetDirectory.Vehicle(only) == agent);
 
     public IEnumerable<AgentId> Recommend(AgentContext context, TaskSpec task, int count, Predicate<AgentId> isWanted)
@@ -297,7 +308,7 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
         _kept.Add(task.Id.Number);
         TransportRequest request = Late(_plan.RequestOf(task));
         return Enumerable.Range(0, _plan.Fleet.Count).Any(v => BeginOf(context, v, request) is not null)
-            || IsCarried(context, task);
+            || IsCarried(task);
     }
 
     private bool MayBeServedAfterRepair(AgentContext context, TaskSpec task)
@@ -315,7 +326,7 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
         var route = new Route(spec, Route.StartInDepot(spec, context.Now.Micros), []);
         bool isBarred = _plan.Kept?.Bars(spec.Name, request.Id) == true;
         Insertion at = isBarred ? Insertion.None : route.BestInsertion(request);
-        if (context.World.HasLeft(FleetDirectory.Vehicle(vehicle)) || _plan.Retired.Contains(vehicle) || !at.IsFeasible)
+        if (_plan.Retired.Contains(vehicle) || !at.IsFeasible)
         {
             return null;
         }
@@ -347,6 +358,9 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
 
     public void OnFailureDetected(AgentContext context, AgentId failed) => Note(AllocationChange.Lost);
 
+    public void OnBack(AgentContext context, AgentId agent) =>
+        _fleet.ExcuseReports(context.Now, FleetDirectory.IndexOf(agent));
+
     /// <summary>
     /// A load in a broken-down vehicle is to be picked up there. If no vehicle can serve a request in time, not even
     /// with an additional tour or after a repair, its window is extended with each announcement: late is better than
@@ -363,14 +377,12 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
             _returned.Add(task.Id.Number);
         }
 
-        TaskSpec revised = task;
-        if (lastHolder != AgentId.None && _fleet.IsAboard(lastHolder, task.Id.Number))
+        if (lastHolder != AgentId.None && reason.Code == ReasonCode.LoadMissing)
         {
-            Vec3 at = _fleet.PositionOf(FleetDirectory.IndexOf(lastHolder));
-            revised = revised with { Locations = [at, task.Locations[^1]] };
-            context.Emit(new LoadStranded(task.Id.Number, at));
+            _fleet.RecordMiss(lastHolder, task);
         }
 
+        TaskSpec revised = Relocate(context, task, lastHolder);
         bool isRefused = reason.Code is ReasonCode.NoBids or ReasonCode.NoSufficientBid;
         if (isRefused && !_withoutRoom.Add(task.Id.Number) && context.Now.Micros >= _plan.PlanningEndMicros
             && _plan.ServesLate && !MayBeServedAfterRepair(context, revised))
@@ -381,6 +393,24 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
         }
 
         return _kept.Contains(task.Id.Number) ? AllowLateness(context, revised) : revised;
+    }
+
+    /// <summary>Moves the pickup to where the carrier of the load was last heard, if that carrier has just lost the
+    /// award, or the load was not found elsewhere.</summary>
+    private TaskSpec Relocate(AgentContext context, TaskSpec task, AgentId lastHolder)
+    {
+        int id = task.Id.Number;
+        Vec3? heardAt = lastHolder != AgentId.None && _fleet.IsAboard(lastHolder, id)
+            ? _fleet.PositionOf(FleetDirectory.IndexOf(lastHolder))
+            : _fleet.TraceOf(id);
+        if (heardAt is not Vec3 at)
+        {
+            return task;
+        }
+
+        _fleet.ForgetMiss(id);
+        context.Emit(new LoadStranded(id, at));
+        return task with { Locations = [at, task.Locations[^1]] };
     }
 
     protected bool IsNegotiating(AgentContext context) => _session.IsOpen || _fleet.IsCalling(context);

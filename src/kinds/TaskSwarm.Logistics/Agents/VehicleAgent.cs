@@ -21,6 +21,7 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash
     private readonly RouteBids _bids;
     private readonly Driver _driver;
     private readonly Recovery _recovery;
+    private readonly DispatcherLink _link;
     private readonly bool _isRetired;
 
     /// <summary>Time of the last reaction or crash. After a restart the vehicle stands where it was then.</summary>
@@ -36,6 +37,7 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash
         _bids = new RouteBids(_spec, _bidder, plan.Skills);
         _driver = new Driver(plan, index, _bidder, _cargo);
         _recovery = new Recovery(plan, _spec, _bidder, _cargo, _driver);
+        _link = new DispatcherLink(plan);
         Refit = new RouteRefit(plan, index, _bidder, _cargo, _driver);
         _isRetired = plan.Retired.Contains(index);
     }
@@ -74,6 +76,7 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash
 
     public override void OnMessage(AgentContext context, AgentId sender, IMessage message)
     {
+        _link.Hear(context.Now, sender);
         switch (message)
         {
             case RoundCall call:
@@ -84,6 +87,9 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash
                 break;
             case LoadIsGone gone:
                 _recovery.HandOver(context, gone.Request);
+                break;
+            case AnotherWasQuicker quicker:
+                _recovery.ComeTooLate(context, quicker.Load);
                 break;
             default:
                 _participant.OnMessage(context, sender, message);
@@ -133,15 +139,10 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash
         GoOn(context);
     }
 
-    /// <summary>Its tracker still says where it stands, so that others fetch its loads there.</summary>
     public void OnCrash(AgentContext context, bool isLost)
     {
         _lastFix = context.Now.Micros;
-        if (_cargo.Aboard.Count > 0)
-        {
-            _driver.SendStatus(context);
-        }
-
+        _recovery.BreakDown(context, _link.IsBad);
         if (isLost)
         {
             _driver.Halt(context, _lastFix);
@@ -173,6 +174,13 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash
             return _cargo.Aboard.Contains(call.Task.Id.Number) ? BidDecision.Propose(0) : BidDecision.Refuse("retired");
         }
 
+        if (_plan.Districts is not null && _link.IsSilent(context.Now))
+        {
+            // A request that it won for another district would pass to a dispatcher that may be gone.
+            return BidDecision.Refuse(
+                "without dispatcher", new UnmetConstraint(Obstacle.Room, "does not hear its dispatcher"));
+        }
+
         if (_bidder.IsPinned(call.Task.Id.Number) && _bidder.Has(call.Task.Id.Number) && !_recovery.AwaitsClearance)
         {
             return BidDecision.Propose(0); // The award was lost, and the stop keeps its place.
@@ -191,6 +199,13 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash
         }
 
         _bidder.Drop(id);
+        TransportRequest wanted = _plan.RequestOf(call.Task);
+        if (_cargo.HasMissed(id, OriginOf(wanted)))
+        {
+            return BidDecision.Refuse(
+                "found no load there", new UnmetConstraint(Obstacle.Room, "has looked for the load there in vain"));
+        }
+
         _driver.AdvanceTo(context.Now.Micros);
         if (!_bidder.ExpectsMore && _plan is { Router: null, Reauction.Rounds: > 0 }
             && _plan.Requests[id] is { Pickup: not null } request && request.ReleaseMicros > _plan.PlanningEndMicros)
@@ -199,7 +214,7 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash
             _bidder.NextVersion();
         }
 
-        return _bids.For(_plan.RequestOf(call.Task), call.Terms);
+        return _bids.For(wanted, call.Terms);
     }
 
     public bool OnAwarded(AgentContext context, HeldTask held)
@@ -254,6 +269,9 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash
         return true;
     }
 
+    private Vec3 OriginOf(TransportRequest request) =>
+        request.IsCollected ? request.Delivery.Place : request.Pickup?.Place ?? _spec.Depot;
+
     private void GoOn(AgentContext context)
     {
         _lastFix = context.Now.Micros;
@@ -307,6 +325,7 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash
     private void OnHeartbeat(AgentContext context)
     {
         long now = context.Now.Micros;
+        _link.CountHeartbeat(context.Now);
         if (now - _roundOpened >= LapseFactor * ReplyMicros)
         {
             // The outcome was lost. Undoing the round is safe: awards and cancellations carry its result.
@@ -323,7 +342,7 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash
 
         if (_recovery.AwaitsClearance)
         {
-            _recovery.AskForClearance(context);
+            _recovery.AskOrGoOn(context);
         }
         else if (!_driver.IsBack)
         {
