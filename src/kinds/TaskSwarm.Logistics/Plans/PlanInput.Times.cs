@@ -52,6 +52,18 @@ internal sealed partial class PlanInput
             AddTimes(times, route.Vehicle, own);
         }
 
+        string[] unstarted =
+        [
+            .. entries.Where(own => own.All(e => e.Row.Timing.Departure is null))
+                .Where(own => own.Any(e => (e.Row.Arrival ?? e.Row.Departure) is not null))
+                .Select(own => plan.Fleet[own.Key].Name),
+        ];
+        if (unstarted.Length > 0)
+        {
+            scenario.Note($"{_section.File.Value}: the times of {TableReading.Some(unstarted)} are planned anew: "
+                + "no start row gives a departure");
+        }
+
         return times;
     }
 

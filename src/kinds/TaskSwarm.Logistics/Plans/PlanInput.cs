@@ -184,9 +184,8 @@ internal sealed partial class PlanInput(ScenarioReading<LogisticsSections> scena
         foreach (IGrouping<TransportRequest, Entry> loose in entries.Where(e => e.Row.IsLoose).GroupBy(e => e.Request))
         {
             Route? with = _section.AsIs && !route.BestInsertion(loose.Key).IsFeasible ? null : route.With(loose.Key);
+            Warn(loose.First().Row, $"{loose.Key.Name} stands outside the tours of {van.Name}; {Placing(route, with)}");
             route = with ?? new Route(van, route.Start, [.. route.Stops, .. loose.Select(StopOf)]);
-            Warn(loose.First().Row, $"{loose.Key.Name} stands outside the tours of {van.Name}; it is put "
-                + (with is null ? "at their end" : "where it costs least in them"));
         }
 
         int[] culprits = RouteFaults.Culprits(
@@ -212,6 +211,20 @@ internal sealed partial class PlanInput(ScenarioReading<LogisticsSections> scena
             || (_section.Timed == true && entries.Any(e => e.Row.Timing.RestsOnRoad));
         (isGood ? [] : faults.Of(route)).ForEach(f => Warn(RowOf(f.Request), f.Text));
         return route;
+    }
+
+    /// <summary>Says where a loose order went, given the route with it; that is null if it fits nowhere.</summary>
+    private static string Placing(Route before, Route? with)
+    {
+        static int Reloads(Route route) => route.Stops.Count(stop => stop.Kind == StopKind.Reload);
+        if (with is null)
+        {
+            return "it is put at their end";
+        }
+
+        return Reloads(with) > Reloads(before)
+            ? "it fits into none of them, so the vehicle returns to its depot once more, which may split a tour"
+            : "it is put where it costs least in them";
     }
 
     private void Warn(PlanRow row, string text) => _warnings.Add((row.Place, text));

@@ -15,18 +15,20 @@ internal sealed class PlanSheet
     private static readonly string[] Generic = ["name", "id"];
 
     private readonly TableReading _sheet;
+    private readonly SheetColumns _columns;
     private readonly WorkingDays _days;
     private readonly bool _needsTimes;
     private readonly Dictionary<string, ColumnReader> _clocks = [];
 
-    private PlanSheet(TableReading sheet, WorkingDays days, bool needsTimes)
+    private PlanSheet(TableReading sheet, SheetColumns columns, WorkingDays days, bool needsTimes)
     {
         _sheet = sheet;
+        _columns = columns;
         _days = days;
         _needsTimes = needsTimes;
         foreach (TableColumn clock in (TableColumn[])[Arrival, Departure])
         {
-            if (sheet[clock.Key] is { } found)
+            if (columns[clock.Key] is { } found)
             {
                 _clocks[clock.Key] = needsTimes ? found : new ColumnReader(sheet, found.Place, clock, []);
             }
@@ -54,7 +56,16 @@ internal sealed class PlanSheet
                 continue;
             }
 
-            List<PlanRow> rows = new PlanSheet(sheet, new WorkingDays(scenario), needsTimes).Rows(path, notes);
+            var days = new WorkingDays(scenario);
+            var columns = new SheetColumns(sheet, days, path, notes);
+            columns.FindKinds();
+            if (section.Timed != false)
+            {
+                columns.FindTimes();
+                columns.WarnOfLostTimes();
+            }
+
+            List<PlanRow> rows = new PlanSheet(sheet, columns, days, needsTimes).Rows(path, notes);
             foreach (string note in notes)
             {
                 scenario.Note(note);
@@ -125,6 +136,7 @@ internal sealed class PlanSheet
                     + $"{Some(moved)}; renumber the stops, or delete their column to follow the rows");
             }
 
+            _columns.WarnIfToursAreLost(own.First().Vehicle, tours);
             rows.AddRange(PlanRowsOf(tours));
         }
 
@@ -189,7 +201,7 @@ internal sealed class PlanSheet
         TotalKm = Number(row, "total_km"),
     };
 
-    private string Cell(TableRow row, string key) => _sheet[key]?.TextIn(row) ?? "";
+    private string Cell(TableRow row, string key) => _columns[key]?.TextIn(row) ?? "";
 
     private double? Number(TableRow row, string key) => ColumnReader.Decimal(Cell(row, key).TrimStart('#'));
 

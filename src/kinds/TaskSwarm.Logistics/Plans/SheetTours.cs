@@ -140,5 +140,6 @@ internal sealed class SheetTours
 
     /// <summary>Whether numbers run as 1, 2, 3, 1, 2: those of several trips, which sorting would mix.</summary>
     private static bool CountsAnew(double[] numbers) =>
-        numbers.Zip(numbers.Skip(1)).All(pair => pair.Second == pair.First + 1 || pair.Second == numbers[0]);
+        numbers.Skip(1).Any(number => number == numbers[0])
+        && numbers.Zip(numbers.Skip(1)).All(pair => pair.Second == pair.First + 1 || pair.Second == numbers[0]);
 }

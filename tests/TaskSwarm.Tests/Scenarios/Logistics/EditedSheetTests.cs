@@ -24,13 +24,20 @@ public sealed class EditedSheetTests : DispatcherTest
     private const string B = "van-1,1,2,visit,b,08:40,11:00,10,20|";
     private const string C = "van-1,1,3,visit,c,11:10,11:10,10,30|";
     private const string End = "van-1,1,4,end,,11:40,,30,60|";
-    private const string Unedited = Titles + Start + A + B + C + End;
+    private const string Rows = Start + A + B + C + End;
+    private const string Unedited = Titles + Rows;
 
     [Theory]
     [InlineData(Unedited, "seed=1")]
     [InlineData(Unedited, "fromPlan.asIs=true")]
     [InlineData(Unedited, "cancelled=[c]")]
     [InlineData(Titles + C + End + A + Start + B, "seed=1")]
+    [InlineData(Titles + Start + End + A + B + C, "seed=1")]
+    [InlineData(Titles + A + B + C + End + Start, "seed=1")]
+    [InlineData("vehicle,tour,stop,Kind,order,arrival,departure,leg_km,total_km|" + Rows, "seed=1")]
+    [InlineData("vehicle,tour,stop,what,order,arrival,Out,leg_km,total_km|" + Rows, "seed=1")]
+    [InlineData("vehicle,Round,stop,Kind,order,In,Out,leg_km,total_km|" + Rows, "seed=1")]
+    [InlineData("vehicle,Round,stop,Kind,order,In,Out,leg_km,total_km|" + Rows, "fromPlan.timed=true")]
     public void A_sheet_with_the_same_stops_keeps_its_departure(string sheet, string change)
     {
         Keep(sheet, "--set", change);
@@ -52,6 +59,56 @@ public sealed class EditedSheetTests : DispatcherTest
 
         Said.ShouldContain("the times of van-1 are planned anew: " + reason);
         Sheet("what departure")[0].ShouldBe("start " + departure);
+    }
+
+    [Theory]
+    [InlineData("vehicle,order,departure|van-1,,08:20|van-1,a,08:30|van-1,b,11:00", "--column what=COLUMN keeps them")]
+    [InlineData("vehicle,what,order,Out|van-1,start,,08:20|van-1,,a,|van-1,,b,", "--column departure=Out keeps")]
+    [InlineData(Titles + A + B + C + End, "the times of van-1 are planned anew: no start row gives a departure")]
+    public void Times_that_the_columns_cannot_keep_are_named(string sheet, string note)
+    {
+        Run(Town, "--from-plan", Save("plan.csv", sheet.Replace('|', '\n')), "--as-is");
+
+        Said.ShouldContain(note);
+        Sheet("what departure")[0].ShouldBe("start 08:50");
+    }
+
+    [Fact]
+    public void A_sorted_sheet_keeps_the_departures_of_two_tours_if_a_column_numbers_them()
+    {
+        string plan = Save("plan.csv", """
+            vehicle,Round,stop,what,order,arrival,departure
+            van-1,1,0,start,,,08:20
+            van-1,1,2,end,,08:40,
+            van-1,2,0,start,,,10:00
+            van-1,2,3,end,,11:40,
+            van-1,1,1,visit,a,08:30,08:30
+            van-1,2,1,visit,b,10:20,11:00
+            van-1,2,2,visit,c,11:10,11:10
+            """);
+        Run(Town, "--from-plan", plan);
+        Said.ShouldContain("--column tour=COLUMN keeps them and their times");
+
+        Run(Town, "--from-plan", plan, "--as-is", "--column", "tour=Round");
+
+        Sheet("what departure").Where(row => row.StartsWith("start", StringComparison.Ordinal))
+            .ShouldBe(["start 08:20", "start 10:00"], Said);
+    }
+
+    [Fact]
+    public void A_moved_order_that_needs_another_tour_is_said_to()
+    {
+        Run(
+            """
+            depots: { hub: [0km, 0km] }
+            vehicles: [{ name: van, depot: hub, speed: 60km/h, capacity: { kg: 10 } }]
+            requests:
+              - { name: a, load: { kg: 8 }, delivery: { at: [10km, 0km] } }
+              - { name: b, load: { kg: 8 }, delivery: { at: [20km, 0km] } }
+            """,
+            "--from-plan", Save("plan.csv", "vehicle,what,order\nvan,,b\nvan,start,\nvan,,a\nvan,end,"));
+
+        Said.ShouldContain("b stands outside the tours of van; it fits into none of them");
     }
 
     [Fact]
