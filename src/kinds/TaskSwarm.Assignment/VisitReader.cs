@@ -1,4 +1,5 @@
 using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
@@ -14,6 +15,9 @@ internal sealed class VisitReader(CrewLog log, IReadOnlyList<TaskDeclaration> de
     private RouteOrder[] Orders => field ??= [.. _whole.Tasks.Zip(declared, (task, d) =>
         new RouteOrder(task.Id, task.Name, null, task.Place ?? default, []) { DeliveryLabel = new(null, d.Address) })];
 
+    /// <summary>The faults of the run; no event says when they change a speed.</summary>
+    public IReadOnlyList<Fault> Faults { get; init; } = [];
+
     public DrivenRoutes Routes =>
         new([.. CrewLog.ByAgent(log.Done).OrderBy(own => own.Key).Select(TourOf)], Orders, [], log.Plan.Opening);
 
@@ -23,10 +27,12 @@ internal sealed class VisitReader(CrewLog log, IReadOnlyList<TaskDeclaration> de
     {
         AllocationAgent agent = _whole.Agents[own.Key];
         List<RouteStop> stops = [At(RouteStopKind.Start, agent.Place, log.Plan.Opening)];
-        SimDuration WayTo(Vec3 place) => SimDuration.FromSeconds(stops[^1].Place.DistanceTo(place) / agent.Speed);
+        var pace = new Pace(
+            agent.Speed, [.. Faults.OfType<Fault.SlowDown>().Where(f => CrewAgents.PlaceOf(f.Agent) == own.Key)]);
+        double WayTo(Vec3 place) => stops[^1].Place.DistanceTo(place);
         void Add(RouteStop next)
         {
-            var left = SimTime.Max(stops[^1].Served, next.Arrived - WayTo(next.Place));
+            var left = SimTime.Max(stops[^1].Served, pace.DepartureFor(next.Arrived, WayTo(next.Place)));
             RouteStop last = stops.Count == 1 ? At(RouteStopKind.Start, agent.Place, left) : stops[^1];
             stops[^1] = last with { Left = left };
             stops.Add(next with { Metres = last.Place.DistanceTo(next.Place), Driving = next.Arrived - left });
@@ -50,7 +56,7 @@ internal sealed class VisitReader(CrewLog log, IReadOnlyList<TaskDeclaration> de
 
         if (agent.Home is { } home)
         {
-            Add(At(RouteStopKind.End, home, stops[^1].Served + WayTo(home)));
+            Add(At(RouteStopKind.End, home, pace.ArrivalAfter(stops[^1].Served, WayTo(home))));
         }
 
         return new DrivenTour(agent.Name, own.Key, 1, own.Sum(w => log.Plan.WrittenCost![own.Key, w.Task]), stops);
