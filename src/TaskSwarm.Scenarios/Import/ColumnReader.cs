@@ -6,6 +6,7 @@ namespace TaskSwarm.Scenarios.Import;
 internal sealed partial class ColumnReader(TableReading table, int place, TableColumn column, string[] how)
 {
     private const double MaxNumber = 1e12;
+    private const double MinGridMetres = 10_000;
     private const string UnitExpected = "a unit for these numbers";
 
     /// <summary>Few enough for the errors of all columns to be listed.</summary>
@@ -46,13 +47,19 @@ internal sealed partial class ColumnReader(TableReading table, int place, TableC
     /// <summary>The unit of bare numbers; empty if they have none or it is open.</summary>
     public string Unit => field ??= (HasOpenClocks
         ? table.ClockUnit
-        : StatedUnit ?? (column.BareUnit is { } usual ? usual(Median) : column.Units.FirstOrDefault())) ?? "";
+        : StatedUnit ?? GridUnit ?? UsualUnit) ?? "";
 
     /// <summary>Whether its first cells are what the meaning needs.</summary>
     public bool IsPlausible => column.IsKey
         ? Cells.Distinct().Count() == Cells.Count()
         : Cells.Take(TextTable.TitleRows).Any(cell => (column.HasClocks && ClockCell.NumbersIn(cell).Length > 0)
             || Value(cell) is not null || _answers.Length > 0);
+
+    private string? UsualUnit => column.BareUnit is { } usual ? usual(Median) : column.Units.FirstOrDefault();
+
+    /// <summary>National grids count metres, and no other unit gives numbers as large as theirs.</summary>
+    private string? GridUnit =>
+        column.Form == CellForm.Metres && GridAxis().IsMatch(Title) && Median >= MinGridMetres ? "m" : null;
 
     private bool IsYesOrNo => _isYesOrNo ??= Cells.All(YesOrNo().IsMatch)
         && (table.Titles[place].Match(column, []) is null || Cells.Any(cell => cell.Length > 1));
@@ -178,6 +185,10 @@ internal sealed partial class ColumnReader(TableReading table, int place, TableC
     /// <summary>The option that says one more thing about it.</summary>
     public string With(string word) => table.Option(column.Key, string.Join(':', [table.NameOf(place), .. how, word]));
 
+    /// <summary>The option that gives it another meaning, and keeps what the user has said of its notation.</summary>
+    public string As(string key, params string[] more) => table.Option(key, string.Join(
+        ':', [table.NameOf(place), .. how.Where(word => column.SizeOf(ColumnTitle.Fold(word)) is null), .. more]));
+
     /// <summary>A cell without the apostrophe that marks text in spreadsheets, and as the user translates it.</summary>
     public string TextIn(TableRow row)
     {
@@ -276,7 +287,8 @@ internal sealed partial class ColumnReader(TableReading table, int place, TableC
         if (!isPlace && comma is null && WritingHabits.IsNumberInTwoWays(digits))
         {
             string[] forms = digits[^4] == '.' ? Forms[..2] : [Forms[1], Forms[0]];
-            _answers = [$"{With(forms[0])} for thousands", $"{With(forms[1])} for decimals"];
+            _answers = [.. forms.Select(form => Invariant(
+                $"{With(form)} (reads it as {new WritingHabits(form == Forms[0], null).Number(digits, false)})"))];
             return Not("a number that can be read in one way only");
         }
 
@@ -392,6 +404,9 @@ internal sealed partial class ColumnReader(TableReading table, int place, TableC
         + @"\p{L}{1,4}(?=\.?[)\]]\z)",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex Bracketed();
+
+    [GeneratedRegex("easting|northing|rechtswert|hochwert", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    private static partial Regex GridAxis();
 
     /// <summary>Pieces by the hour, or hours for a hundred pieces.</summary>
     [GeneratedRegex(

@@ -19,20 +19,22 @@ internal static class NumberMarks
         // Who writes decimal commas cannot well separate cells by commas.
         bool hasCommasBetweenCells = table.Table.Separator == ",";
         IEnumerable<string> cells = table.TablesOfImport.SelectMany(other => other.Rows).SelectMany(row => row.Cells);
-        if (!hasCommasBetweenCells && cells.Any(ShowsDecimalComma))
+        string[] open = Array.FindAll(numbers, WritingHabits.IsNumberInTwoWays);
+        bool isOpenByComma = open[0].Contains(',', StringComparison.Ordinal);
+        string[] places = [.. table.PlaceReaders.SelectMany(reader => reader.Cells).Where(IsPlace)];
+        bool hasPoints = others == false || places.Any(place => place.Contains('.', StringComparison.Ordinal));
+        bool hasCommasInPlaces = !hasPoints && places.Any(place => place.Contains(',', StringComparison.Ordinal));
+        if (!hasCommasBetweenCells && (hasCommasInPlaces || cells.Any(ShowsDecimalComma)))
         {
-            return null;
+            return isOpenByComma || hasPoints || cells.Any(ShowsDecimalPoint) ? null : true;
         }
 
-        string[] open = Array.FindAll(numbers, WritingHabits.IsNumberInTwoWays);
-        if (open[0].Contains(',', StringComparison.Ordinal))
+        if (isOpenByComma)
         {
             return others;
         }
 
-        string[] places = [.. table.PlaceReaders.SelectMany(reader => reader.Cells).Where(IsPlace)];
-        bool hasPoints = others == false || places.Any(place => place.Contains('.', StringComparison.Ordinal));
-        if (!hasPoints && places.Any(place => place.Contains(',', StringComparison.Ordinal)))
+        if (hasCommasInPlaces)
         {
             return null;
         }
@@ -56,6 +58,9 @@ internal static class NumberMarks
 
     private static bool ShowsDecimalComma(string cell) =>
         WritingHabits.DecimalCommaIn(ColumnReader.Split(cell).Number) == true;
+
+    private static bool ShowsDecimalPoint(string cell) =>
+        WritingHabits.DecimalCommaIn(ColumnReader.Split(cell).Number) == false;
 
     private static bool IsPlace(string cell) => PlaceCell.Degrees(cell) is not null || PlaceCell.Read(cell) is not null;
 }

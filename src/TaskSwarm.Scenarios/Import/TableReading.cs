@@ -72,6 +72,9 @@ internal sealed partial class TableReading
 
     public ColumnReader? this[string key] => _readers.Find(reader => reader.Column.Key == key);
 
+    /// <summary>Whether the user has named the column of a meaning, or left it out.</summary>
+    public bool IsChosen(string key) => _chosen.Contains(key);
+
     public string Option(string key, string value) => _choices?.Option(this, key, value) ?? "";
 
     /// <summary>Reports a problem, by default in the header, with the option that mends it.</summary>

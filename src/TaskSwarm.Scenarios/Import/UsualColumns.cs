@@ -20,8 +20,11 @@ internal static class UsualColumns
     {
         TableColumn Of(string own, CellForm form, string names) => new(key + own, form,
             [.. prefixes.Select(prefix => string.Join(' ', names.Split(' ').Select(name => prefix + name)))]);
-        TableColumn Axis(string x) =>
-            Of(x, CellForm.Metres, $"{x} {x}_coord {x}_coordinate coord_{x} {x}_pos") with { BareUnit = _ => null };
+        TableColumn Axis(string x, string inGrids) =>
+            Of(x, CellForm.Metres, $"{x} {x}_coord {x}_coordinate coord_{x} {x}_pos {inGrids}") with
+            {
+                BareUnit = _ => null,
+            };
         return
         [
             // Breite is also the width of a van or a parcel.
@@ -36,7 +39,7 @@ internal static class UsualColumns
                 Notation = (PlaceCell.Read, "a place such as 48.15, 11.55"),
                 HasPlaces = true,
             },
-            Axis("x"), Axis("y"),
+            Axis("x", "easting? eastings? rechtswert?"), Axis("y", "northing? northings? hochwert?"),
         ];
     }
 

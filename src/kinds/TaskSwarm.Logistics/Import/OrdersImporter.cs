@@ -39,6 +39,7 @@ internal sealed class OrdersImporter : ITableImporter
             result = result with { Files = [streets] };
         }
 
+        bool haveSpeeds = vehicles.TrueForAll(vehicle => vehicle.Record["speed"] is not null);
         if (problems.Count == 0)
         {
             new TableDepots(scenario, choices, problems, notes, rows).Add(orders, vehicles);
@@ -47,7 +48,9 @@ internal sealed class OrdersImporter : ITableImporter
             Add(vehicles, OrderTables.Vehicles, scenario.Vehicles);
         }
 
-        return problems.Count > 0 ? result : result with { Scenario = Write(path, other ?? path, scenario, notes) };
+        return problems.Count > 0
+            ? result
+            : result with { Scenario = Write(path, other ?? path, scenario, haveSpeeds, notes) };
 
         // Rows stay as they are until the depots are known.
         List<TableItem> Read(string file, TableLayout layout)
@@ -70,7 +73,7 @@ internal sealed class OrdersImporter : ITableImporter
         });
     }
 
-    private static string Write(string path, string other, FleetScenario scenario, List<string> notes)
+    private static string Write(string path, string other, FleetScenario scenario, bool haveSpeeds, List<string> notes)
     {
         List<JsonObject> vehicles = scenario.Vehicles;
         AddCapacities(scenario, notes);
@@ -83,7 +86,8 @@ internal sealed class OrdersImporter : ITableImporter
             }
         }
 
-        notes.Add(scenario.Head["travel"] is null ? OrderTables.AssumptionAt(OrderTables.UsualSpeed)
+        string speed = haveSpeeds ? "at their own speeds" : OrderTables.UsualSpeed;
+        notes.Add(scenario.Head["travel"] is null ? OrderTables.AssumptionAt(speed)
             : "vehicles drive at the speeds of the streets; turns and signals take no time");
         return scenario.ToYaml(path, other);
     }

@@ -23,7 +23,10 @@ internal sealed partial class TableDepots(
             _places.TryAdd(NameOf(vehicle)!, StartOf(vehicle)!);
         }
 
+        var flags = new DepotFlags(choices.Tables[0], orders, notes);
+        flags.Mark(vehicles.Select(NameOf).Concat(chosen));
         TakeRows(orders, areAllPlaced);
+        flags.WarnOfUnread();
         foreach (TableItem vehicle in vehicles.OrderBy(vehicle => StartOf(vehicle) is not null))
         {
             (string? name, JsonNode? start) = (NameOf(vehicle), StartOf(vehicle));
@@ -56,6 +59,8 @@ internal sealed partial class TableDepots(
             .Select(d => Refusal(d.Key, $"one of {string.Join(", ", scenario.Depots.Select(known => known.Key))}")));
     }
 
+    public static bool IsLoaded(TableItem row) => OrderTables.Loads.Any(load => (double?)row.Record[load] > 0);
+
     private static bool IsSame(string name, string other) => name.Equals(other, StringComparison.OrdinalIgnoreCase);
 
     private static Problem Refusal(string found, string expected) =>
@@ -82,7 +87,6 @@ internal sealed partial class TableDepots(
     /// demand.</summary>
     private void TakeRows(List<TableItem> orders, bool areAllPlaced)
     {
-        static bool IsLoaded(TableItem row) => OrderTables.Loads.Any(load => (double?)row.Record[load] > 0);
         TableItem? first = orders is [var top, _, _, ..] && orders.Skip(1).All(IsLoaded)
             && (top.Record["units"] is not null || (!areAllPlaced && (string?)top.Record["name"] == "0")) ? top : null;
         HashSet<TableItem> depots = [.. orders.Where(row => (string?)row.Record["type"] == Depot || (!IsLoaded(row)

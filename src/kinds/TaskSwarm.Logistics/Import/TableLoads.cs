@@ -1,13 +1,17 @@
 namespace TaskSwarm.Logistics.Import;
 
 /// <summary>Matches the loads of a table of orders with the capacities of a table of vehicles.</summary>
-internal sealed class TableLoads(TableReading orders, TableReading vehicles, List<Problem> problems, List<string> notes)
+internal sealed partial class TableLoads(
+    TableReading orders, TableReading vehicles, List<Problem> problems, List<string> notes)
 {
     private const string Kg = "kg";
     private const string Units = "units";
 
     private static readonly (string Load, string LoadUnit, string Key, string Unit)[] Imperial =
         [(Kg, "lb", Kg, "lb"), ("m3", "ft3", "m3", "ft3"), (Kg, "lb", "speed", "mph")];
+
+    /// <summary>The loads that can count anything.</summary>
+    private static readonly string[] Counts = [Units, "parcels", "pallets"];
 
     /// <summary>Titles of which a plain <c>capacity</c> is the counterpart, whatever their unit.</summary>
     private static readonly string[] Demands = ["demand", "quantity", "menge"];
@@ -17,6 +21,7 @@ internal sealed class TableLoads(TableReading orders, TableReading vehicles, Lis
     public void Match(List<TableItem> orderRows, List<TableItem> vehicleRows)
     {
         WarnOfBareNumbersBesideImperial();
+        WarnOfNumbersInBoth();
         List<string> columns = [.. OrderTables.Loads.Where(load => vehicles[load] is not null)];
         if (IsCapacityForDemandInKg())
         {
@@ -92,8 +97,37 @@ internal sealed class TableLoads(TableReading orders, TableReading vehicles, Lis
 
         string title = vehicles[Units]!.Title;
         Warn(vehicles, title, $"it has no unit, and is read in kg to limit {orders[Kg]!.Title}; "
-            + $"{vehicles.Option(Kg, title + ":t")} states another unit");
+            + $"{vehicles[Units]!.As(Kg, "t")} states another unit");
     }
+
+    /// <summary>Numbers under one title in both tables are mostly a load and its capacity.</summary>
+    private void WarnOfNumbersInBoth()
+    {
+        Queue<string> unused = new(Counts.Where(load => orders[load] is null && vehicles[load] is null));
+        ILookup<string, int> capacities =
+            UnreadAmounts(vehicles).ToLookup(place => TableColumn.Fold(vehicles.Table.Names[place]));
+        foreach (int place in UnreadAmounts(orders))
+        {
+            string title = orders.Table.Names[place];
+            if (capacities[TableColumn.Fold(title)].ToArray() is not [var other, ..])
+            {
+                continue;
+            }
+
+            string load = unused.TryDequeue(out string? free) ? free : Units;
+            Warn(orders, title, "both tables have this column, but it limits nothing; "
+                + $"{orders.Option(load, orders.NameOf(place))} {vehicles.Option(load, vehicles.NameOf(other))} "
+                + "makes it a load" + (free is null ? $" in place of the {load}" : ""));
+        }
+    }
+
+    private static IEnumerable<int> UnreadAmounts(TableReading table) =>
+        from place in table.Free
+        let title = TableColumn.Fold(ColumnTitle.Spaced(table.Table.Names[place]))
+        where !NoAmount().IsMatch(title) && table.Layout.ColumnOf(title) is null
+        let cells = table.Rows.Select(row => row.Cells[place]).Where(cell => cell != "").ToArray()
+        where cells.Length > 0 && cells.All(cell => Amount().IsMatch(ColumnReader.Split(cell).Number))
+        select place;
 
     /// <summary>Beside pounds or cubic feet, a load or speed without a unit may not be metric.</summary>
     private void WarnOfBareNumbersBesideImperial()
@@ -128,12 +162,12 @@ internal sealed class TableLoads(TableReading orders, TableReading vehicles, Lis
                 return $"{unread} is not read: add a column {spare[0]} with each order's total; then {reader.LeaveOut}";
             }
 
-            IEnumerable<string> options = spare.Select(other => orders.Option(other, reader.Title));
+            IEnumerable<string> options = spare.Select(other => reader.As(other));
             return $"{string.Join(" or ", options)} matches them, or {reader.LeaveOut}";
         }
 
         return spare.Contains(Units)
-            ? $"{vehicles.Option(load, vehicles[Units]!.Title)} matches them, or {reader.LeaveOut}"
+            ? $"{vehicles[Units]!.As(load)} matches them, or {reader.LeaveOut}"
             : $"{reader.LeaveOut}, or {vehicles.Option(load, "COLUMN")} names its capacity";
     }
 
@@ -145,4 +179,14 @@ internal sealed class TableLoads(TableReading orders, TableReading vehicles, Lis
         where TableColumn.Fold(words).Split('_').Any(word => orders.Layout.ColumnOf(word)?.Key == load)
             && orders.Rows.Exists(row => row.Cells[place] is [>= '0' and <= '9', ..])
         select title).FirstOrDefault();
+
+    /// <summary>Codes have leading zeros, and dates two points with two digits between them.</summary>
+    [GeneratedRegex(@"\A(?!0[0-9])[0-9]+(?:[., ][0-9]{3})*(?:[.,][0-9]+)?\z")]
+    private static partial Regex Amount();
+
+    /// <summary>Folded titles of numbers that name something.</summary>
+    [GeneratedRegex(
+        @"(?:\A|_)(?:id|no|nr|number|code|zip|plz|postcode|phone|tel|telefon|mobile|zone|region|gebiet|route|tour"
+        + @"|year|week|day|row|index)\z|nummer\z|\A[0-9]*\z")]
+    private static partial Regex NoAmount();
 }

@@ -47,6 +47,7 @@ public sealed class TableWarningTests : DispatcherTest
     [InlineData("lat;lon;kg\n48.111;11.502;1.200\n48.121;11.512;5", "'1.200' is read as 1.2", "{ kg: 1.2 }")]
     [InlineData("gps;kg\n48.11, 11.50;12.750", "decimal-comma reads it as 12750", "{ kg: 12.75 }")]
     [InlineData("lat;lon;kg\n48.11;11.50;1,200", "'1,200' is read as 1200", "{ kg: 1200 }")]
+    [InlineData("lat;lon;kg\n48,123;11,512;1.125", "'1.125' is read as 1125", "{ kg: 1125 }")]
     [InlineData("lat;lon;kg\n48,11;11,50;1.200", "'1.200' is read as 1200", "{ kg: 1200 }")]
     [InlineData("lat;lon;kg\n48,11;11,50;1,125\n48,12;11,51;950", "'1,125' is read as 1.125", "{ kg: 1.125 }")]
     public void The_other_numbers_of_a_file_say_what_a_mark_means(string orders, string note, string written)
@@ -100,6 +101,100 @@ public sealed class TableWarningTests : DispatcherTest
         Said.Split('\n').ShouldContain(line => IsWarning(line, warning), Said);
     }
 
+    [Theory]
+    [InlineData("lat;lon;kg\n48,111;11,502;12,5", "vehicle;max_kg\nvan;1.400")]
+    [InlineData("lat;lon;kg\n48,111;11,502;12", "vehicle;lat;lon;max_kg\nvan;48,100;11,500;1.400")]
+    public void Tables_with_decimal_commas_throughout_have_points_for_thousands(string orders, string vehicles)
+    {
+        Import(orders, vehicles);
+
+        Day.ShouldContain("{ kg: 1400 }");
+    }
+
+    [Fact]
+    public void An_offer_keeps_the_answer_to_an_earlier_question()
+    {
+        const string Vans = "vehicle;Capacity\nvan;1.400";
+        const string First = "vehicles.units=Capacity:decimal-comma";
+        const string Second = "vehicles.kg=Capacity:decimal-comma";
+        TryImport(Order, Vans).ShouldBe(ExitCode.Usage);
+        Said.ShouldContain(First + " (reads it as 1400)");
+        Said.ShouldContain("decimal-point (reads it as 1.4)");
+        TryImport(Order, Vans, "--column", First).ShouldBe(ExitCode.Usage);
+        Said.ShouldContain(Second + " matches them");
+
+        Import(Order, Vans, "--column", First, "--column", Second);
+
+        Day.ShouldContain("capacity: { kg: 1400");
+    }
+
+    [Theory]
+    [InlineData("1", "0")]
+    [InlineData("TRUE", "FALSE")]
+    [InlineData("x", "")]
+    public void A_column_of_flags_says_which_row_is_the_depot(string yes, string no)
+    {
+        Import($"name,lat,lon,Depot,kg\nYard,48.3,11.7,{yes},\nInn,48.1,11.5,{no},5\nMill,48.2,11.5,{no},5", Van);
+
+        Day.ShouldContain("depot: { lat: 48.3, lon: 11.7 }");
+        Day.ShouldNotContain("Yard");
+    }
+
+    [Fact]
+    public void Depots_may_be_called_0_and_1()
+    {
+        Import("name,lat,lon,depot\nInn,48.1,11.5,0\nMill,48.2,11.5,1", "vehicle,depot\nvan,0\ntruck,1");
+
+        Day.ShouldContain("name: Mill");
+    }
+
+    [Theory]
+    [InlineData("Depot", "depot=")]
+    [InlineData("is_depot", "name=name")]
+    public void A_flag_of_a_depot_that_is_not_read_is_a_warning(string title, string choice)
+    {
+        Import($"name,lat,lon,{title},kg\nYard,48.3,11.7,1,\nInn,48.1,11.5,0,5", Van, "--column", choice);
+
+        Said.ShouldContain($"row 2: the row is marked as a depot, but read as an order; --column depot={title} makes");
+    }
+
+    [Fact]
+    public void Numbers_under_one_title_in_both_tables_are_offered_as_a_load()
+    {
+        const string Orders = "lat;lon;Lademeter;Zone\n48,1;11,5;2,4;3";
+        const string Vans = "vehicle;Lademeter;Zone\nvan;7,2;3";
+        Import(Orders, Vans, "--column", "units=Lademeter", "--column", "vehicles.units=Lademeter");
+        Day.ShouldContain("load: { units: 2.4 }");
+        Day.ShouldContain("capacity: { units: 7.2 }");
+        Said.ShouldNotContain("warning");
+        File.Delete(PathOf("day.yaml"));
+
+        Import(Orders, Vans);
+
+        Said.ShouldContain("--column units=Lademeter --column vehicles.units=Lademeter makes it a load");
+    }
+
+    [Theory]
+    [InlineData("Easting,Northing", "530100,180200")]
+    [InlineData("Rechtswert,Hochwert", "691600,5334700")]
+    public void The_axes_of_a_national_grid_are_metres(string titles, string cells)
+    {
+        Import($"name,{titles}\nInn,{cells}", $"vehicle,{titles}\nvan,{cells}");
+
+        Said.ShouldContain($"x: {cells.Split(',')[0]} m");
+        Said.ShouldContain($"y: {cells.Split(',')[1]} m");
+    }
+
+    [Theory]
+    [InlineData("70", "vehicles drive at their own speeds")]
+    [InlineData("", "vehicles drive 40km/h")]
+    public void The_usual_speed_is_named_only_if_a_vehicle_has_it(string speed, string note)
+    {
+        Import(Order, $"vehicle,speed\nvan,60\ntruck,{speed}");
+
+        Said.ShouldContain(note);
+    }
+
     [Fact]
     public void Ordinary_tables_get_no_warning()
     {
@@ -113,9 +208,12 @@ public sealed class TableWarningTests : DispatcherTest
     private static bool IsWarning(string line, string text) =>
         line.Contains("warning: ", StringComparison.Ordinal) && line.Contains(text, StringComparison.Ordinal);
 
-    private void Import(string orders, string vehicles) => TryImport(orders, vehicles).ShouldBe(ExitCode.Done, Said);
+    private void Import(string orders, string vehicles, params string[] options) =>
+        TryImport(orders, vehicles, options).ShouldBe(ExitCode.Done, Said);
 
-    private int TryImport(string orders, string vehicles) => Try(
+    private int TryImport(string orders, string vehicles, params string[] options) => Try(
+    [
         "import", Save("orders.csv", orders), "--vehicles", Save("vehicles.csv", vehicles),
-        "--out", PathOf("day.yaml"));
+        "--out", PathOf("day.yaml"), .. options,
+    ]);
 }

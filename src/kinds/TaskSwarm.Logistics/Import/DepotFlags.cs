@@ -1,0 +1,77 @@
+namespace TaskSwarm.Logistics.Import;
+
+/// <summary>Reads a column that says by yes and no which rows of the orders are depots.</summary>
+internal sealed partial class DepotFlags(TableReading table, List<TableItem> orders, List<string> notes)
+{
+    private const string Depot = "depot";
+    private const RegexOptions AnyCase = RegexOptions.IgnoreCase | RegexOptions.CultureInvariant;
+
+    /// <summary>Gives the flagged rows the type of a depot.</summary>
+    /// <param name="depots">The names of depots, which may well be 0 and 1.</param>
+    public void Mark(IEnumerable<string?> depots)
+    {
+        IEnumerable<string?> typed =
+            orders.Where(row => (string?)row.Record["type"] == Depot).Select(row => (string?)row.Record["name"]);
+        if (table[Depot] is not { } column
+            || column.Cells.Intersect(depots.Concat(typed), StringComparer.OrdinalIgnoreCase).Any())
+        {
+            return;
+        }
+
+        List<TableItem> flagged = Flagged(column.TextIn);
+        if (flagged.Count == 0 || flagged.Exists(TableDepots.IsLoaded))
+        {
+            return;
+        }
+
+        foreach (TableItem row in orders)
+        {
+            row.Record.Remove(Depot);
+        }
+
+        foreach (TableItem row in flagged)
+        {
+            row.Record["type"] = Depot;
+        }
+    }
+
+    /// <summary>Warns of the orders that a column which is not read calls depots.</summary>
+    public void WarnOfUnread()
+    {
+        foreach (int place in table.Free.Where(place => FlagTitle().IsMatch(table.Table.Names[place])))
+        {
+            if (Flagged(row => row.Cells[place]) is not [var first, ..] flagged)
+            {
+                continue;
+            }
+
+            string remedy = flagged.Exists(TableDepots.IsLoaded)
+                ? "if the vehicles start there, delete the row and give its place with --depot"
+                : $"{table.Option(Depot, table.NameOf(place))} makes it one";
+            notes.Add($"{Path.GetFileName(first.Place.File)}: warning: {table.Table.Names[place]}, row "
+                + $"{TableReading.Some(flagged.Select(row => row.Place.Line))}: the row is marked as a depot, "
+                + $"but read as an order; {remedy}");
+        }
+    }
+
+    /// <summary>The orders with a yes; none if the column has other words, or calls most rows depots.</summary>
+    private List<TableItem> Flagged(Func<TableRow, string> cellOf)
+    {
+        if (!table.Rows.Select(cellOf).All(cell => Yes().IsMatch(cell) || No().IsMatch(cell)))
+        {
+            return [];
+        }
+
+        HashSet<int> lines = [.. table.Rows.Where(row => Yes().IsMatch(cellOf(row))).Select(row => row.Line)];
+        return 2 * lines.Count > table.Rows.Count ? [] : orders.FindAll(row => lines.Contains(row.Place.Line));
+    }
+
+    [GeneratedRegex(@"\A(?:1|x|y|yes|true|ja|wahr)\z", AnyCase)]
+    private static partial Regex Yes();
+
+    [GeneratedRegex(@"\A(?:0|n|no|false|nein|falsch|-)?\z", AnyCase)]
+    private static partial Regex No();
+
+    [GeneratedRegex(@"\A(?:ist?[ _]?)?(?:depot|warehouse|lager|hub)(?:[ _]?flag|\?)?\z", AnyCase)]
+    private static partial Regex FlagTitle();
+}
