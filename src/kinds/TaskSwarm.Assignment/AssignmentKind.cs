@@ -64,10 +64,13 @@ public sealed class AssignmentKind : IScenarioKind<AssignmentSections>
         ArgumentNullException.ThrowIfNull(scenario);
         var plans = new AssignmentPlans(scenario);
         return plans.Make() is { } plan
-            ? CrewAgents.Simulate(scenario, plan, (log, _) => new AssignmentLog(
+            ? CrewAgents.Simulate(scenario, plan, (log, faults) => new AssignmentLog(
                 log, plans.Written, scenario.Sections.Sense == Sense.Max, scenario.Sections.BestKnown)
             {
-                NewRoutes = () => new VisitReader(new CrewLog(plan, scenario.Name), scenario.Sections.Tasks),
+                NewRoutes = () => new VisitReader(new CrewLog(plan, scenario.Name), scenario.Sections.Tasks)
+                {
+                    Faults = faults,
+                },
             })
             : null;
     }
