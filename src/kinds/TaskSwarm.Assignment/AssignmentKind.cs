@@ -69,10 +69,10 @@ public sealed class AssignmentKind : IScenarioKind<AssignmentSections>
 
         var plans = new AssignmentPlans(scenario, groups);
         return plans.Make() is { } plan
-            ? CrewAgents.Simulate(scenario, plan, (log, _) => new AssignmentLog(
+            ? CrewAgents.Simulate(scenario, plan, (log, faults) => new AssignmentLog(
                 log, plans.Written, scenario.Sections.Sense == Sense.Max, scenario.Sections.BestKnown)
             {
-                NewRoutes = () => new VisitReader(new CrewLog(plan, scenario.Name), groups.Tasks),
+                NewRoutes = () => new VisitReader(new CrewLog(plan, scenario.Name), groups.Tasks) { Faults = faults },
             })
             : null;
     }
