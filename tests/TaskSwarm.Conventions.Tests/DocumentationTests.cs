@@ -90,6 +90,11 @@ public sealed partial class DocumentationTests
     public void The_front_page_and_the_readme_of_the_library_show_one_program() =>
         FirstProgram("README.md").ShouldBe(FirstProgram("src/TaskSwarm/README.md"));
 
+    [Fact]
+    public void The_tutorial_on_agents_shows_the_whole_sample_that_it_runs() =>
+        FirstProgram("docs/tutorials/own-agents.md")
+            .ShouldBe("csharp\n" + File.ReadAllText(Source.At("samples/Couriers/Program.cs")));
+
     private static IEnumerable<string> FilesIn(string[] folders, string pattern) =>
         folders.SelectMany(f => Directory.EnumerateFiles(Source.At(f), pattern, SearchOption.AllDirectories));
 
