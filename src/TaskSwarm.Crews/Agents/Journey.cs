@@ -4,12 +4,6 @@ namespace TaskSwarm.Crews.Agents;
 /// travel is the set-up.</summary>
 internal sealed class Journey(CrewMember member, WorkQueue queue, Alarms alarms)
 {
-    /// <summary>A worker shows the radio its place so often while it travels the radio's range.</summary>
-    private const int PlacesInRange = 20;
-
-    /// <summary>Limits the events on a way that is many times as long as the range.</summary>
-    private const int MaxPlacesOfLeg = 500;
-
     /// <summary>The task at which it worked last, or -1, and when it first set out from there.</summary>
     private (int Task, SimTime Left) _worked = (-1, SimTime.Never);
 
@@ -127,8 +121,7 @@ internal sealed class Journey(CrewMember member, WorkQueue queue, Alarms alarms)
         context.Publish(Body.At(Leg.PositionAt(context.Now)));
         if (leg == Leg && leg.Until > context.Now)
         {
-            double places = Math.Clamp(leg.From.DistanceTo(leg.To) / reach * PlacesInRange, 1, MaxPlacesOfLeg);
-            var step = new SimDuration(1 + (long)((leg.Until - leg.Since).Micros / places));
+            SimDuration step = PlaceUpdates.IntervalOf(leg.From.DistanceTo(leg.To), leg.Until - leg.Since, reach);
             context.Schedule(SimTime.Min(context.Now + step, leg.Until) - context.Now, new WorkerAgent.PlaceTag(leg));
         }
     }

@@ -20,6 +20,10 @@ public sealed class ContractNetParticipant(ContractNetOptions options, IParticip
     private TimerId _beat;
     private SimTime _upSince;
 
+    /// <summary>The reason with which a holder is asked to give up a task that its initiator no longer confirms.
+    /// </summary>
+    internal static Reason LeaseExpired => "lease expired";
+
     /// <summary>The held awards in order of arrival.</summary>
     public IReadOnlyList<HeldTask> Held => _held;
 
@@ -298,7 +302,7 @@ public sealed class ContractNetParticipant(ContractNetOptions options, IParticip
         {
             bool unheard = _initiators.Contains(held.Conversation.Initiator.Index)
                 && context.Now + options.Heartbeat - held.LeasedFrom > options.HolderLease;
-            if (unheard && !held.Started && _host.OnCancelled(context, held, "lease expired"))
+            if (unheard && !held.Started && _host.OnCancelled(context, held, LeaseExpired))
             {
                 _held.Remove(held);
             }

@@ -39,6 +39,9 @@ public sealed class AllocatorBatchRule(IAllocator allocator) : IBatchRule
     /// <inheritdoc/>
     public string Name => _allocator.Name;
 
+    /// <inheritdoc cref="Strategy.NeedsNeutralOrder"/>
+    internal Predicate<AllocationProblem>? NeedsNeutralOrder { get; init; }
+
     /// <summary>Why a strategy does not support batches of so many bidders and tasks; null if it does.</summary>
     public static string? Objection(IAllocator allocator, int agents, int tasks)
     {
@@ -58,7 +61,9 @@ public sealed class AllocatorBatchRule(IAllocator allocator) : IBatchRule
             return new Bid?[calls.Count];
         }
 
-        Assignment answer = _allocator.Allocate(problem, random);
+        Assignment answer = NeedsNeutralOrder?.Invoke(problem) == true
+            ? new NeutralOrder(problem).Allocate(_allocator, random)
+            : _allocator.Allocate(problem, random);
         Bid?[] winners =
         [
             .. calls.Select((call, t) => answer.Placements[t].IsPlaced

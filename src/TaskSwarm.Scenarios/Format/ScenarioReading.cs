@@ -128,7 +128,8 @@ public abstract partial class ScenarioReading
 
     /// <summary>Creates a rule that decides batches of calls, for strategies other than contract nets. It may learn, so
     /// agents must not share it.</summary>
-    public IBatchRule NewBatchRule() => new AllocatorBatchRule(NewBatchAllocator());
+    public IBatchRule NewBatchRule() =>
+        new AllocatorBatchRule(NewBatchAllocator()) { NeedsNeutralOrder = Allocation.Strategy.NeedsNeutralOrder };
 
     /// <summary>Why the strategy cannot decide batches of this size; null if it can.</summary>
     public string? BatchObjection(int agents, int tasks) =>
@@ -333,7 +334,7 @@ public abstract partial class ScenarioReading
             fault.AddTo(plan);
         }
         int[] groups = NetworkPlan.Make(_common.Network, roster, agents.Count, plan.Cuts, out NetworkModel? network);
-        _common.Network.WarnOfUnusedFields(this);
+        _common.Network.WarnOfUnusedFields(this, hasCuts: plan.Cuts.Count > 0);
         var simulation = new Simulation
         {
             Name = Name,

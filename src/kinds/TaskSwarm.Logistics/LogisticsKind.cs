@@ -154,6 +154,7 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
             Terms = new PlanTerms { Balance = scenario.Sections.Balance * PlanTerms.Unit },
             DayRounds = reauction.DayRounds,
             TalkTime = scenario.TalkTime,
+            RadioReach = scenario.ShortestReach,
             // All planning messages must be answered before the first vehicle leaves.
             PlanningEndMicros = Math.Max(0, day - (20 * settings.ContractNet.ReplyWithin.Micros)),
             Traffic = found.Traffic,

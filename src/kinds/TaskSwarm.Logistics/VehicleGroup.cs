@@ -37,7 +37,8 @@ internal sealed record VehicleGroup(
     SimDuration? MaxDuty,
     [Field("breaks of their drivers", MinItems = 1, MaxItems = 64)] IReadOnlyList<BreakDeclaration>? Breaks,
     [Name("travel time profile, such as truck or bike")] Located<string>? Profile,
-    [Field("factor on its speed, also on that of a matrix or of streets", Min = 0.01, Max = 10, Default = 1)] double SpeedFactor,
+    [Field("factor on its speed, also on that of a matrix or of streets", Min = 0.01, Max = 10, Default = 1)]
+    double SpeedFactor,
     [Field("cost per hour of driving, in addition to wages", Min = 0, Max = 1_000_000, Default = 0)]
     double CostPerDrivingHour,
     [Field("time to charge the whole range, in their depot or at chargers", Above = "0s", Max = "10d")]

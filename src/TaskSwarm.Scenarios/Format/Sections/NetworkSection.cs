@@ -43,11 +43,17 @@ internal sealed record NetworkSection(
     /// </summary>
     public double? ShortestReach() => Links.Select(link => link.Range).Append(Range).Append(Fading?.Distance).Min();
 
-    public void WarnOfUnusedFields(ScenarioReading scenario)
+    public void WarnOfUnusedFields(ScenarioReading scenario, bool hasCuts)
     {
-        if (Loss == 0 && !Links.Any(link => link.Loss > 0))
+        bool hasLoss = Loss > 0 || Links.Any(link => link.Loss > 0);
+        if (!hasLoss)
         {
             scenario.WarnIfGiven("no link has a loss", "network.burst");
+        }
+
+        if (Hops > 1 && !hasLoss && !hasCuts && ShortestReach() is null)
+        {
+            scenario.WarnIfGiven("every message reaches its receiver directly", "network.hops");
         }
 
         if (Shared && !Base.IsShared)
@@ -63,7 +69,7 @@ internal sealed record FadingSection(
         "distance at which the mean received power equals the receiver's sensitivity, so that 37% of messages arrive",
         Above = "0m")]
     double Distance,
-    [Field("path-loss exponent: 2 in free space, about 3 in towns, up to 6 in buildings", Min = 1, Max = 8, Default = 2)]
+    [Field("path-loss exponent: 2 in free space, 3 in towns, up to 6 in buildings", Min = 1, Max = 8, Default = 2)]
     double Exponent);
 
 /// <summary>Properties of the links between some agents that differ from the default link.</summary>

@@ -220,9 +220,19 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
 
     public void ReportPosition(AgentContext context)
     {
-        long now = context.Now.Micros;
-        context.Publish(now < Departure ? Body.At(PositionAt(context.Now)) : _odometer.BodyAt(now));
+        PublishPlace(context);
         SendStatus(context);
+    }
+
+    /// <summary>Shows the network where the vehicle is, unless it has left the leg for which the timer was set.
+    /// </summary>
+    public void ShowPlace(AgentContext context, VehicleAgent.PlaceTag tag)
+    {
+        if (_odometer.IsMoving && (tag.To, tag.Arrival) == (_odometer.Leg.To, _odometer.Arrival))
+        {
+            PublishPlace(context);
+            AwaitNextPlace(context);
+        }
     }
 
     public void SendStatus(AgentContext context) =>
@@ -391,7 +401,31 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
         _odometer.BeginLeg(leg, plan.Traffic.Arrival(leg));
         RestUntil(context, Departure);
         ReportPosition(context);
+        AwaitNextPlace(context);
         WaitsUntil(context, NextHalt);
+    }
+
+    private void PublishPlace(AgentContext context)
+    {
+        long now = context.Now.Micros;
+        context.Publish(now < Departure ? Body.At(PositionAt(context.Now)) : _odometer.BodyAt(now));
+    }
+
+    private void AwaitNextPlace(AgentContext context)
+    {
+        if (plan.RadioReach is not double reach)
+        {
+            return;
+        }
+
+        RoadLeg leg = _odometer.Leg;
+        var takes = new SimDuration(_odometer.Arrival - leg.DepartMicros);
+        SimDuration interval = PlaceUpdates.IntervalOf(leg.Millimetres / 1000.0, takes, reach);
+        long next = Math.Max(context.Now.Micros, leg.DepartMicros) + interval.Micros;
+        if (next < _odometer.Arrival)
+        {
+            context.Schedule(new SimTime(next) - context.Now, new VehicleAgent.PlaceTag(leg.To, _odometer.Arrival));
+        }
     }
 
     private void EndLeg(AgentContext context, long? at = null)

@@ -78,6 +78,9 @@ internal sealed record FleetPlan
     /// <summary>The names of the skills that requests require; the index is the number of the bit.</summary>
     public IReadOnlyList<string> Skills { get; init; } = [];
 
+    /// <summary>The shortest range of a radio, m; null if the network does not depend on distance.</summary>
+    public double? RadioReach { get; init; }
+
     public bool Commands(int vehicle) => (Districts?.OfVehicle[vehicle] ?? 0) == District;
 
     /// <summary>Increases with the polar angle from 0 to 4, without trigonometry.</summary>

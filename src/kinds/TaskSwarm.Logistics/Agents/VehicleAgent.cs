@@ -105,6 +105,10 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash
         {
             _driver.Wake(context, wake);
         }
+        else if (tag is PlaceTag place)
+        {
+            _driver.ShowPlace(context, place);
+        }
         else if (tag is ClearanceTag clearance)
         {
             _recovery.KeepAsking(context, clearance.NextWait);
@@ -259,6 +263,12 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash
             return false;
         }
 
+        // Beyond the radio's range, silence is expected. Vehicles that turned back then would never get there.
+        if (_plan.RadioReach is not null && !_driver.IsIdle && reason == ContractNetParticipant.LeaseExpired)
+        {
+            return false;
+        }
+
         _bidder.AbandonRound();
         if (_driver.IsFetching(id))
         {
@@ -352,4 +362,7 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash
 
     /// <summary>The timer of the <see cref="Driver"/>. Stored runs know it by this full name.</summary>
     internal sealed record WakeTag(int Number) : IMessage;
+
+    /// <summary>The timer at which a vehicle on a leg publishes its place.</summary>
+    internal sealed record PlaceTag(Vec3 To, long Arrival) : IMessage;
 }

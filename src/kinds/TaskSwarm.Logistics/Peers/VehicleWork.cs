@@ -66,6 +66,11 @@ internal sealed class VehicleWork(FleetPeers plan, int index) : PeerWork(plan, F
 
     public override void See(AgentContext context, LoadsSeen seen)
     {
+        if (IsUnderWay && seen.Gone.Where(load => IsSoughtAt(load, seen.Place)).ToArray() is [var first, ..])
+        {
+            context.Emit(new CameInVain(first.Number));
+        }
+
         foreach (TaskId load in seen.Gone)
         {
             Miss(context, load, seen.Place);

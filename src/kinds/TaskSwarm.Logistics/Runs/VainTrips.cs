@@ -37,6 +37,9 @@ internal sealed class VainTrips(FleetPlan plan) : IRunReader, ITroubleSource
             case LoadMissed missed when _driven.Contains(vehicle):
                 Count(vehicle, missed.Request);
                 break;
+            case CameInVain came:
+                Count(vehicle, came.Request);
+                break;
         }
     }
 
@@ -61,5 +64,11 @@ internal sealed record LoadMissed(int Request, Vec3 At) : DomainEvent, IExplaine
     EventNote? INotableEvent.Note => new("does not find a load", IsFault: true, Task: new TaskId(Request));
 
     public EventExplanation Explain() => new(
-        ExplanationKind.Failure, new TaskId(Request), "finds nothing: the load has left with another vehicle");
+        ExplanationKind.Failure, new TaskId(Request), "finds nothing: the load is not there");
+}
+
+/// <summary>A peer at the end of its way sees that the load is not there, and so does not try to take it.</summary>
+internal sealed record CameInVain(int Request) : DomainEvent, IExplainedEvent
+{
+    public EventExplanation Explain() => new LoadMissed(Request, default).Explain();
 }
