@@ -66,9 +66,10 @@ internal sealed class VehicleWork(FleetPeers plan, int index) : PeerWork(plan, F
 
     public override void See(AgentContext context, LoadsSeen seen)
     {
-        if (IsUnderWay && seen.Gone.Where(load => IsSoughtAt(load, seen.Place)).ToArray() is [var first, ..])
+        TaskId[] missed = [.. seen.Gone.Concat(seen.Contested).Where(load => IsSoughtAt(load, seen.Place))];
+        if (IsUnderWay && missed.Length > 0)
         {
-            context.Emit(new CameInVain(first.Number));
+            context.Emit(new CameInVain(missed[0].Number));
         }
 
         foreach (TaskId load in seen.Gone)

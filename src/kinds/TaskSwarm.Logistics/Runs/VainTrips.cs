@@ -10,6 +10,9 @@ internal sealed class VainTrips(FleetPlan plan) : IRunReader, ITroubleSource
 
     /// <summary>The vehicles that have driven since they last served a stop or missed a load.</summary>
     private readonly SortedSet<int> _driven = [];
+
+    /// <summary>A peer that sees another one take a load looks for it again later, from the same place.</summary>
+    private readonly SortedSet<(int Vehicle, int Request)> _cameFor = [];
     private int _trips;
     private int _firstVehicle;
     private int _firstRequest;
@@ -37,7 +40,8 @@ internal sealed class VainTrips(FleetPlan plan) : IRunReader, ITroubleSource
             case LoadMissed missed when _driven.Contains(vehicle):
                 Count(vehicle, missed.Request);
                 break;
-            case CameInVain came:
+            case CameInVain came when !_cameFor.Contains((vehicle, came.Request)):
+                _cameFor.Add((vehicle, came.Request));
                 Count(vehicle, came.Request);
                 break;
         }

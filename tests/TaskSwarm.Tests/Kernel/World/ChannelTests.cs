@@ -21,7 +21,7 @@ public sealed class ChannelTests
     [InlineData(0.6, 500)]
     public void Bursts_have_the_stated_share_of_time_and_the_stated_mean_length(double loss, int burstMillis)
     {
-        const int Samples = 1_000_000, StepMillis = 4;
+        const int Samples = 4_000_000, StepMillis = 6;
         LinkSpec link = Link with { Loss = loss, Burst = SimDuration.FromMillis(burstMillis) };
         int lost = 0, bursts = 0;
         bool wasBad = false;

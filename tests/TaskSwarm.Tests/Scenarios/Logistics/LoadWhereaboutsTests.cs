@@ -119,19 +119,20 @@ public sealed class LoadWhereaboutsTests : DispatcherTest
         day.Result.Ledger.Done.ShouldBe(1);
     }
 
-    /// <summary>The cut begins when all know of the box, and ends after its delivery.</summary>
+    /// <summary>The cut begins when all know of the box, and ends after its delivery. The second van has driven in
+    /// vain, unless the box lay in the depot.</summary>
     [Theory]
-    [InlineData(Box)]
-    [InlineData("{ name: box, load: { kg: 10 }, pickup: { at: [2km, 0km] }, delivery: { at: [6km, 0km] } }")]
-    [InlineData("{ name: box, load: { kg: 1 }, pickup: { at: [2km, 0m], service: 9s }, delivery: { at: [6km, 0m] } }")]
-    public void Of_two_peers_that_reach_for_a_load_at_once_one_gets_it(string request)
+    [InlineData(Box, 0)]
+    [InlineData("{ name: box, load: { kg: 10 }, pickup: { at: [2km, 0km] }, delivery: { at: [6km, 0km] } }", 1)]
+    [InlineData("{ name: box, load: { kg: 1 }, pickup: { at: [2km, 0], service: 9s }, delivery: { at: [6km, 0] } }", 1)]
+    public void Of_two_peers_that_reach_for_a_load_at_once_one_gets_it(string request, int tripsInVain)
     {
         string text = Vans(
             "faults: [{ at: 5s, cut: { between: van-1 }, for: 1h }]", request, ", initiator: peers", vans: 2);
         Day day = Watch(text);
 
         day.Deliverers.ShouldBe(["van-1"]);
-        day.Events.Of<LoadMissed>().ShouldHaveSingleItem();
+        day.Result.Metrics.Values["trips.in.vain"].ShouldBe(tripsInVain);
         Distributed.Run(TextRuns.Load(text), processes: 3, regions: 3, every: 0).Digest.ShouldBe(day.Result.Digest);
     }
 
