@@ -126,7 +126,7 @@ public sealed class StoredRunTests : CommandLineTest
         Run("explain", run, "push-ups").ShouldBe(ExitCode.Done);
         _out.ToString().ShouldContain("push-ups was done by recruit at ");
         Run("explain", run, "--agent", "recruit").ShouldBe(ExitCode.Done);
-        _out.ToString().ShouldContain("recruit did 1 task");
+        _out.ToString().ShouldContain("recruit reported 1 task done");
         Run("explain", run, "sit-ups").ShouldBe(ExitCode.Usage);
 
         Run("diff", whole, run).ShouldBe(ExitCode.Done);
