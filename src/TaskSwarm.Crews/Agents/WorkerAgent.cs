@@ -361,7 +361,7 @@ internal sealed class WorkerAgent : Agent, IParticipantHost
 
     internal sealed record EndTag(int Task, int Version) : IMessage;
 
-    internal sealed record PlaceTag(Leg Leg) : IMessage;
+    internal sealed record PlaceTag(Leg Leg) : IUnrecordedMessage;
 
     internal sealed record RetryTag : IMessage;
 

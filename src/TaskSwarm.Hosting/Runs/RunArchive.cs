@@ -1,7 +1,6 @@
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Peers;
-using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.Hosting.Runs;

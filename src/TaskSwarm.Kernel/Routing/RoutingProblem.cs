@@ -173,10 +173,6 @@ public sealed record VehicleState(
     }
 }
 
-/// <summary>A message that no stored window holds, since it is neither a negotiation message nor a part of one. So the
-/// routes and requests in it can get new fields, and older runs still continue under their id.</summary>
-internal interface IUnrecordedMessage : IMessage;
-
 /// <summary>What a solution in VROOM's format repeats of its problem.</summary>
 internal interface IRoutingFacts
 {

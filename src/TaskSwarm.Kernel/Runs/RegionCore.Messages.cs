@@ -14,7 +14,7 @@ public sealed partial class RegionCore
         if (frame.Payload is not null)
         {
             // A latency of one microsecond cannot be halved.
-            SimTime at = SimTime.Max(start + frame.Airtime + frame.Delay, _now + Network.Lookahead);
+            var at = SimTime.Max(start + frame.Airtime + frame.Delay, _now + Network.Lookahead);
             Deliver(at, frame.To, sender, frame.Sequence, frame.Payload);
         }
     }

@@ -84,9 +84,6 @@ public enum ReasonCode
 
     /// <summary>The holder doubts its result: a better agent should repeat the task.</summary>
     Doubtful,
-
-    /// <summary>The holder has not found the task's load where it was said to be.</summary>
-    LoadMissing,
 }
 
 /// <summary>A <see cref="ReasonCode"/> with details. A kind's own reasons are plain strings.</summary>
@@ -96,6 +93,11 @@ public readonly record struct Reason(ReasonCode Code, string? Detail = null)
 {
     internal const string DeadlinePassed = "deadline passed";
     internal const string ScriptedCrash = "crash in the scenario";
+
+    /// <summary>The holder has not found the task's load where it was said to be. It has no code, since a new one
+    /// changes the stored layout, and interrupted runs of earlier versions could not go on under their own id.
+    /// </summary>
+    internal const string LoadMissing = "its load was not found";
 
     /// <summary>The text in the event log and the digest, different for each code.</summary>
     public string Text => Code switch
@@ -140,7 +142,6 @@ public readonly record struct Reason(ReasonCode Code, string? Detail = null)
         ReasonCode.Overrun => "it takes too long",
         ReasonCode.Scrapped => "scrapped",
         ReasonCode.Doubtful => "doubtful answer",
-        ReasonCode.LoadMissing => "its load was not found",
         _ => throw new ArgumentOutOfRangeException(nameof(code), code, "This reason has no words."),
     };
 }

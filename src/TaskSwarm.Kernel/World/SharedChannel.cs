@@ -14,7 +14,7 @@ internal sealed class SharedChannel : Agent
     public override void OnMessage(AgentContext context, AgentId sender, IMessage message)
     {
         var frame = (AirFrame)message;
-        SimTime start = SimTime.Max(_busyUntil, frame.SentAt);
+        var start = SimTime.Max(_busyUntil, frame.SentAt);
         _busyUntil = start + frame.Airtime;
         context.PassOn(sender, frame, start);
     }
@@ -28,4 +28,5 @@ internal sealed class SharedChannel : Agent
 /// <param name="Airtime">Zero for the further receivers of a broadcast.</param>
 /// <param name="Delay">The time from the end of the airtime to the arrival.</param>
 internal sealed record AirFrame(
-    AgentId To, IMessage? Payload, long Sequence, SimTime SentAt, SimDuration Airtime, SimDuration Delay) : IMessage;
+    AgentId To, IMessage? Payload, long Sequence, SimTime SentAt, SimDuration Airtime, SimDuration Delay)
+    : IUnrecordedMessage;

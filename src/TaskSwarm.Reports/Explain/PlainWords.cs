@@ -32,10 +32,10 @@ internal static class PlainWords
         [ReasonCode.Overrun] = new("took too long", IsOfHolder: true),
         [ReasonCode.Scrapped] = new("spoilt beyond repair"),
         [ReasonCode.Doubtful] = new("was unsure of its answer", IsOfHolder: true),
-        [ReasonCode.LoadMissing] = new("did not find the load", IsOfHolder: true),
 
         // These have no code: agents record the text, which is part of the digest.
         [Reason.DeadlinePassed] = new(Expired),
+        [Reason.LoadMissing] = new("did not find the load", IsOfHolder: true),
         ["it failed its check"] = new("the work failed its check"),
         ["it fits into no route"] = new("no route has room"),
         ["it gives way to a more important one"] = new("more important work comes first"),

@@ -46,7 +46,7 @@ internal sealed class Cargo(ContractNetParticipant participant)
     {
         _missedAt[request] = here;
         context.Emit(new LoadMissed(request, here));
-        Fail(context, [request], ReasonCode.LoadMissing);
+        Fail(context, [request], Reason.LoadMissing);
     }
 
     public bool HasMissed(int request, Vec3 place) => _missedAt.TryGetValue(request, out Vec3 at) && at == place;

@@ -377,7 +377,7 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
             _returned.Add(task.Id.Number);
         }
 
-        if (lastHolder != AgentId.None && reason.Code == ReasonCode.LoadMissing)
+        if (lastHolder != AgentId.None && reason == Reason.LoadMissing)
         {
             _fleet.RecordMiss(lastHolder, task);
         }

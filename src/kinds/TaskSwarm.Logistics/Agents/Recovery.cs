@@ -180,7 +180,7 @@ internal sealed class Recovery(FleetPlan plan, VehicleSpec spec, VehicleBidder b
         foreach (int request in cargo.Aboard.Where(id => !context.HoldsLoad(id)).ToArray())
         {
             Remove(context, request);
-            cargo.Fail(context, [request], ReasonCode.LoadMissing);
+            cargo.Fail(context, [request], Reason.LoadMissing);
         }
     }
 
@@ -226,4 +226,4 @@ internal sealed class Recovery(FleetPlan plan, VehicleSpec spec, VehicleBidder b
 }
 
 /// <summary>The timer after which a repaired vehicle asks for clearance again.</summary>
-internal sealed record ClearanceTag(SimDuration NextWait) : IMessage;
+internal sealed record ClearanceTag(SimDuration NextWait) : IUnrecordedMessage;

@@ -364,5 +364,5 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash
     internal sealed record WakeTag(int Number) : IMessage;
 
     /// <summary>The timer at which a vehicle on a leg publishes its place.</summary>
-    internal sealed record PlaceTag(Vec3 To, long Arrival) : IMessage;
+    internal sealed record PlaceTag(Vec3 To, long Arrival) : IUnrecordedMessage;
 }
