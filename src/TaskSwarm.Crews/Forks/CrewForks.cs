@@ -50,6 +50,7 @@ internal sealed class CrewRevision(CrewTasks before, CrewTasks after, ForkPoint 
         ForkPoint.RefuseIf(
             Old.Opening != New.Opening && SimTime.Min(Old.Opening, New.Opening) < fork.Now,
             "moves the end of the planning");
+        ForkPoint.RefuseIf(Old.DispatcherPlace != New.DispatcherPlace, "moves the dispatcher from where it was set up");
         int[] announced = [.. Enumerable.Range(0, before.Count).Where(task => fork.Find(task) is not null)];
         int changes = Enumerable.Range(0, _workers.Length).Count(CheckAgent) + announced.Count(CheckTask);
         if (!CheckCalendar() && changes == 0 && New.Whole.Agents.Count == _workers.Length

@@ -11,11 +11,13 @@ internal static class UnusedFlightFields
         {
             scenario.WarnIfGiven("these drones have no tasks to bid for", "allocation.*", "faults.lie");
             scenario.WarnIfGiven("the broadcasts of positions take no bandwidth", "network.bandwidth");
+            scenario.WarnIfGiven("drones do not relay each other's positions", "network.hops");
             if (plan.Sensing == Sensing.Exact)
             {
                 scenario.WarnIfGiven(
                     "with sensing: exact, drones know each other's positions without the network", "network.loss",
-                    "network.range", "network.links", "faults.cut", "faults.partition", "faults.silence");
+                    "network.burst", "network.range", "network.fading", "network.links", "faults.cut",
+                    "faults.partition", "faults.silence");
             }
 
             return;
