@@ -42,7 +42,7 @@ internal sealed record ComparisonResult(
 
     /// <summary>Marks runs that completed fewer tasks than another run with the same seed. If no run completed all
     /// tasks, as with arrivals until the end, a difference of up to one percent is ignored.</summary>
-    private static ComparedRun[][] MarkIncomplete(IReadOnlyList<IReadOnlyList<ComparedRun>> runs)
+    private static ComparedRun[][] MarkIncomplete(ComparedRun[][] runs)
     {
         const double Tolerance = 0.01;
         double LeastShare(int seed)
@@ -52,7 +52,7 @@ internal sealed record ComparisonResult(
             return most < 1 ? most - Tolerance : most;
         }
 
-        double[] least = [.. Enumerable.Range(0, runs[0].Count).Select(LeastShare)];
+        double[] least = [.. Enumerable.Range(0, runs[0].Length).Select(LeastShare)];
         return
         [
             .. runs.Select(column => column.Select(

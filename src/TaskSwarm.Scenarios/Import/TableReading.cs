@@ -6,7 +6,7 @@ internal sealed partial class TableReading
     private readonly TableChoices? _choices;
     private readonly HashSet<string> _chosen = [];
     private readonly List<(int Line, string What)> _skipped = [];
-    private readonly List<(string Column, string Sentence, string Remedy, int? Line)> _warnings = [];
+    private readonly List<ColumnWarning> _warnings = [];
     private readonly Lazy<string?> _clockUnit;
     private readonly int[] _unitColumns;
     private List<ColumnReader> _readers = [];
@@ -83,7 +83,7 @@ internal sealed partial class TableReading
 
     /// <summary>Warns of what is read although it is in doubt. A column gets one warning for all its rows.</summary>
     public void Warn(string column, string sentence, string remedy, int? line = null) =>
-        _warnings.Add((column, sentence, remedy, line));
+        _warnings.Add(new ColumnWarning(column, sentence, remedy, line));
 
     /// <summary>The items of the rows. The notes receive what was understood and what was not.</summary>
     public List<TableItem> Read(string file, ICollection<string> notes)
@@ -313,7 +313,7 @@ internal sealed partial class TableReading
 
     private IEnumerable<string> Warnings()
     {
-        foreach (var ofColumn in _warnings.GroupBy(warning => warning.Column))
+        foreach (IGrouping<string, ColumnWarning> ofColumn in _warnings.GroupBy(warning => warning.Column))
         {
             (string column, string sentence, string remedy, _) = ofColumn.First();
             int[] lines = [.. ofColumn.Select(warning => warning.Line).OfType<int>()];
@@ -384,4 +384,6 @@ internal sealed partial class TableReading
     /// <summary>A first hour from 1 to 5, without a leading zero, am or pm: <c>1-4</c>, <c>after 2:30</c>.</summary>
     [GeneratedRegex(@"\A(?:\p{L}+ )*[1-5](?::[0-9]{2})?(?: ?[-–] ?[1-9](?::[0-9]{2})?)?\z")]
     private static partial Regex SmallHour();
+
+    private sealed record ColumnWarning(string Column, string Sentence, string Remedy, int? Line);
 }

@@ -64,8 +64,8 @@ public sealed class PeerKnowledgeLaws
     /// <returns>For how many of the peers no input differs.</returns>
     private static int CompareTwins(string one, string other, params string[] peers)
     {
-        Diary first = Diary.Of(one);
-        Diary second = Diary.Of(other);
+        var first = Diary.Of(one);
+        var second = Diary.Of(other);
 
         // The observer ends a run, so one twin may be longer.
         var end = SimTime.Min(first.End, second.End);
