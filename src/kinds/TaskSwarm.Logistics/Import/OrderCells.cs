@@ -4,6 +4,9 @@ namespace TaskSwarm.Logistics.Import;
 /// read.</summary>
 internal static partial class OrderCells
 {
+    /// <summary><c>00:00-00:00</c>, folded.</summary>
+    public const string MidnightToMidnight = "00_00_00_00";
+
     private const int DateLength = 10;
     private const string Span = @"\d+([.,]\d+)? ?(h|min)";
 
@@ -38,7 +41,7 @@ internal static partial class OrderCells
 
     public static JsonNode? Periods(string text) =>
         TableColumn.Fold(text) is "all_day" or "any" or "anytime" or "any_time" or "24h" or "24_7" or "ganztags"
-            or "ganztagig" or "00_00_00_00" ? []
+            or "ganztagig" or MidnightToMidnight ? []
         : All(Listed().Replace(text, "$1-$2"), part => ClockCell.Period(part));
 
     /// <summary><c>12:00-13:00 30min</c> begins within that hour; <c>12:00-12:30</c> is the break itself.</summary>

@@ -39,6 +39,8 @@ internal static class OrderTables
         + "range reichweite max_km charge_time turnaround reload speed eur_per_km cost_per_km per_km eur_per_hour "
         + "cost_per_hour per_hour wage fixed_cost";
 
+    private static readonly string[] PickupTimes = ["pickup.window", "pickup.from", "pickup.to", "pickup.date"];
+
     private static readonly TableColumn[] Addresses =
     [
         new("customer", CellForm.Text, "customer", "customer_name", "recipient consignee", "kunde", "empfanger",
@@ -254,6 +256,9 @@ internal static class OrderTables
             }
         }
 
+        WarnOfPickupTimesWithoutPlace(table, row, values);
+        WarnOfMidnightToMidnight(table, row, values);
+
         // From 9 to 5 is as doubtful in two cells as in one.
         if ((string?)values[From] is [_, _, ':', ..] from && (string?)values[To] is [_, _, ':', ..] to
             && string.CompareOrdinal(to, from) < 0 && table[To]!.TextIn(row) is var end
@@ -263,6 +268,39 @@ internal static class OrderTables
             last.Refuse(
                 row, $"a time after {from}, with am or pm, or {to} for the next day",
                 $"say {last.With($"{end}={ClockCell.Read(to + " pm")}")} or {last.With($"{end}={to}")}");
+        }
+    }
+
+    private static void WarnOfPickupTimesWithoutPlace(TableReading table, TableRow row, JsonObject values)
+    {
+        if (PlaceIn(values, "pickup.") is not null)
+        {
+            return;
+        }
+
+        foreach (string key in PickupTimes.Where(values.ContainsKey))
+        {
+            ColumnReader time = table[key]!;
+            time.Warn(row, "is ignored: the order has no pickup place", "add the columns pickup_lat and pickup_lon");
+        }
+    }
+
+    /// <summary>Some offices write it for all day, others for closed.</summary>
+    private static void WarnOfMidnightToMidnight(TableReading table, TableRow row, JsonObject values)
+    {
+        const string AllDay = "is read as all day, from midnight to midnight";
+        const string Remedy = "if it means closed or off duty, delete the row";
+        if (((string?)values[From], (string?)values[To]) is ("00:00", "00:00"))
+        {
+            table[To]!.Warn(row, AllDay, Remedy);
+        }
+
+        foreach (ColumnReader period in new[] { table[Window], table["shift"] }.OfType<ColumnReader>())
+        {
+            if (TableColumn.Fold(period.TextIn(row)) == OrderCells.MidnightToMidnight)
+            {
+                period.Warn(row, AllDay, Remedy);
+            }
         }
     }
 

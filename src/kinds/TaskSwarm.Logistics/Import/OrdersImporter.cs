@@ -86,6 +86,12 @@ internal sealed class OrdersImporter : ITableImporter
             }
         }
 
+        if (vehicles.TrueForAll(v => v["costPerKm"] is null)
+            && vehicles.Exists(v => (v["costPerHour"] ?? v["fixedCost"]) is not null))
+        {
+            notes.Add("no vehicle has a costPerKm: it is taken as 1 in the total cost; a column cost_per_km gives it");
+        }
+
         string speed = haveSpeeds ? "at their own speeds" : OrderTables.UsualSpeed;
         notes.Add(scenario.Head["travel"] is null ? OrderTables.AssumptionAt(speed)
             : "vehicles drive at the speeds of the streets; turns and signals take no time");

@@ -75,6 +75,10 @@ public sealed class TableWarningTests : DispatcherTest
     [InlineData("size", "5\n48.2,11.6,XL", "{ units: 5 }", "size, row 3: 'XL' is ignored; expected a number")]
     [InlineData("location,kg", "Main Depot,3", "{ kg: 3 }", "location, row 2: 'Main Depot' is read as an order")]
     [InlineData("customer,kg", "Zentrallager,3", "{ kg: 3 }", "customer, row 2: 'Zentrallager' is read as an order")]
+    [InlineData("pickup_window", "13:00-14:00", "48.1", "'13:00-14:00' is ignored: the order has no pickup place")]
+    [InlineData("pickup_from,pickup_to", "13:00,14:00", "48.1", "'14:00' is ignored: the order has no pickup place")]
+    [InlineData("open,close", "00:00,00:00", "00:00-24:00", "'00:00' is read as all day")]
+    [InlineData("window", "00:00-00:00", "48.1", "'00:00-00:00' is read as all day")]
     public void A_doubt_about_orders_is_a_warning(string titles, string cells, string written, string warning)
     {
         Import($"lat,lon,{titles}\n48.1,11.5,{cells}", "vehicle\nvan");
@@ -88,6 +92,8 @@ public sealed class TableWarningTests : DispatcherTest
     [InlineData(Order, "OutOfService", "yes", "name: van", "rows count although OutOfService says 'yes'")]
     [InlineData(Order, "status", "In repair", "name: van", "rows count although status says 'In repair'")]
     [InlineData(Order, "profile", "car", "profile: car", "the profile car changes nothing without streets")]
+    [InlineData(Order, "shift_start,shift_end", "00:00,00:00", "00:00-24:00", "'00:00' is read as all day")]
+    [InlineData(Order, "shift", "00:00 - 00:00", "name: van", "'00:00 - 00:00' is read as all day")]
     [InlineData(Order, "break_start", "12:00", "name: van", "'12:00' is ignored: a break needs both of its ends")]
     [InlineData("lat,lon,demand_kg\n48.1,11.5,6", "capacity", "70", "capacity: { kg: 70 }", "is read in kg to limit")]
     [InlineData("lat,lon,lbs\n48.1,11.5,6", "Payload", "900", "{ kg: 900 }", "say --column vehicles.kg=Payload:lb")]
@@ -109,6 +115,16 @@ public sealed class TableWarningTests : DispatcherTest
         Import(orders, vehicles);
 
         Day.ShouldContain("{ kg: 1400 }");
+    }
+
+    [Theory]
+    [InlineData("fixed_cost")]
+    [InlineData("eur_per_hour")]
+    public void A_price_of_kilometres_that_nobody_gave_is_named_beside_other_costs(string title)
+    {
+        Import(Order, $"vehicle,{title}\nvan,30");
+
+        Said.ShouldContain("no vehicle has a costPerKm: it is taken as 1");
     }
 
     [Fact]
