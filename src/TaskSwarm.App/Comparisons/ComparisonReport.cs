@@ -11,6 +11,8 @@ internal static class ComparisonSummary
 
     public const string MissedPurposeTitle = "Failed, but ran to the end (counted in the means)";
 
+    public const string WithFindingsTitle = "Has audit findings, which 'run' names (counted in the means)";
+
     public const string Tests = "paired t-test and signed-rank test, Holm-corrected, both p < 0.05";
 
     private const int MaxNames = 8;
@@ -78,6 +80,10 @@ internal static class ComparisonSummary
     /// <summary>Columns with runs whose mission failed, one per line.</summary>
     public static IReadOnlyList<string> MissedPurpose(ComparisonResult result) =>
         ColumnsWith(result, run => run.HasMissedPurpose);
+
+    /// <summary>Columns with runs that broke a rule, one per line.</summary>
+    public static IReadOnlyList<string> WithFindings(ComparisonResult result) =>
+        ColumnsWith(result, run => run.IsComplete && run.Findings > 0);
 
     private static string[] ColumnsWith(ComparisonResult result, Func<ComparedRun, bool> isCounted) =>
     [
@@ -244,6 +250,11 @@ internal static class ComparisonReport
         if (ComparisonSummary.MissedPurpose(result) is { Count: > 0 } failed)
         {
             paragraphs.Add($"{ComparisonSummary.MissedPurposeTitle}: {string.Join("; ", failed)}.");
+        }
+
+        if (ComparisonSummary.WithFindings(result) is { Count: > 0 } unlawful)
+        {
+            paragraphs.Add($"{ComparisonSummary.WithFindingsTitle}: {string.Join("; ", unlawful)}.");
         }
 
         paragraphs.Add(MarkdownFigures(result));

@@ -21,6 +21,7 @@ internal static class ComparisonText
         }
 
         WriteList(console, ComparisonSummary.MissedPurposeTitle, ComparisonSummary.MissedPurpose(result));
+        WriteList(console, ComparisonSummary.WithFindingsTitle, ComparisonSummary.WithFindings(result));
         WriteList(console, ComparisonSummary.LeftMoreUndoneTitle, ComparisonSummary.LeftMoreUndone(result));
         if (result.Effects.Count > 0)
         {

@@ -144,6 +144,9 @@ internal sealed record ComparedRun(int Column, int Seed)
     /// <inheritdoc cref="RunVerdict.HasMissedPurpose"/>
     public bool HasMissedPurpose { get; init; }
 
+    /// <summary>How many findings its audit has, such as an overloaded vehicle.</summary>
+    public int Findings { get; init; }
+
     public string? Digest { get; init; }
 
     /// <summary>The version that made it, if it comes from a store or a results file; else null.</summary>
@@ -174,6 +177,7 @@ internal sealed record ComparedRun(int Column, int Seed)
             Outcome = verdict.Outcome,
             Reason = verdict.Reason,
             HasMissedPurpose = verdict.HasMissedPurpose,
+            Findings = result.Audit?.Count ?? 0,
             Digest = result.Digest,
             Metrics = result.Metrics.Values,
             Goals = result.Simulation.MetricGoals,

@@ -84,6 +84,7 @@ internal sealed class ComparisonService(
                 new(run.Metrics.ToDictionary(), StringComparer.Ordinal), run.Awards?.Select(ResultsAward.Of).ToArray())
             {
                 HasMissedPurpose = run.HasMissedPurpose,
+                Findings = run.Findings,
                 Facts = trial.HasFacts ? StressFacts.Of(result) : null,
             };
         }

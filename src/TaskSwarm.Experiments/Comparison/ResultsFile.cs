@@ -386,6 +386,10 @@ internal sealed record ResultsLine(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool HasMissedPurpose { get; init; }
 
+    /// <inheritdoc cref="ComparedRun.Findings"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public int Findings { get; init; }
+
     internal bool IsComplete => Outcome == "completed";
 
     /// <summary>A version without the build that follows it in a results file.</summary>
@@ -403,6 +407,7 @@ internal sealed record ResultsLine(
         Outcome = Outcome,
         Reason = Reason,
         HasMissedPurpose = HasMissedPurpose,
+        Findings = Findings,
         Digest = Digest,
         Version = Version is null ? null : ReleaseOf(Version),
         Metrics = new SortedDictionary<string, double>(Metrics, StringComparer.Ordinal),

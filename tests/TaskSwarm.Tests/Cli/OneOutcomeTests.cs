@@ -60,6 +60,38 @@ public sealed class OneOutcomeTests : CommandLineTest
             .ShouldBe(reason);
 
     [Fact]
+    public void A_comparison_names_the_runs_that_overload_a_vehicle()
+    {
+        string sheet = Path.Combine(_folder, "plan.csv");
+        File.WriteAllText(sheet, "vehicle,order\nvan,flour\nvan,sugar\n");
+        string file = Write("""
+            kind: logistics
+            duration: 10h
+            depots: { hub: [0km, 0km] }
+            vehicles: [{ name: van, depot: hub, speed: 30km/h, capacity: { kg: 100 } }]
+            requests:
+              - { name: flour, load: { kg: 60 }, delivery: { at: [10km, 0km] } }
+              - { name: sugar, load: { kg: 60 }, delivery: { at: [11km, 0km] } }
+            fromPlan: { file: plan.csv }
+            """);
+        string[] sweep =
+        [
+            "sweep", file, "--set", "fromPlan.asIs=true,false", "--seeds", "1",
+            "--results", Path.Combine(_folder, "plans.jsonl"),
+        ];
+
+        string made = Text(ExitCode.Done, sweep);
+        string read = Text(ExitCode.Done, sweep);
+
+        foreach (string report in new[] { made, read })
+        {
+            report.ShouldContain("Has audit findings");
+            report.ShouldContain("true: 1 of 1 run");
+            report.ShouldNotContain("false: 1 of 1 run");
+        }
+    }
+
+    [Fact]
     public void The_summary_of_a_fleet_has_its_total_cost() =>
         Text(ExitCode.Done, "run", Write(Delivery), "--store", "none").ShouldContain("cost total 47,");
 
