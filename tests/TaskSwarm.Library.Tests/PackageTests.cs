@@ -66,8 +66,9 @@ public sealed class PackageTests : IDisposable
     private async Task TryProgramsOfOneFileAsync()
     {
         const string Tutorial = "docs/tutorials/own-agents.md";
-        await File.WriteAllTextAsync(_stranger.PathOf("cheapest.cs"), Stranger.ProgramOf(Tutorial));
-        (await _stranger.TypeAsync(Stranger.CommandsUnder("Add a strategy", Tutorial))).ShouldContain("cheapest-first");
+        const string Step = "Add a strategy";
+        await File.WriteAllTextAsync(_stranger.PathOf("cheapest.cs"), Stranger.ProgramUnder(Step, Tutorial));
+        (await _stranger.TypeAsync(Stranger.CommandsUnder(Step, Tutorial))).ShouldContain("cheapest-first");
 
         string program = await File.ReadAllTextAsync(WorkingCopy.PathOf("samples", "Warehouse", "Program.cs"));
         await File.WriteAllTextAsync(_stranger.PathOf("warehouse.cs"), "#:package TaskSwarm.App@0.2.0\n" + program);

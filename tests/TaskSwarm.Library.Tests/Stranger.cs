@@ -15,8 +15,13 @@ internal sealed class Stranger : IDisposable
     private string Home => PathOf("home");
 
     /// <summary>The first C# program of a page.</summary>
-    public static string ProgramOf(string page) =>
-        File.ReadAllText(WorkingCopy.PathOf(page)).Split("```csharp\n")[1].Split("```")[0];
+    public static string ProgramOf(string page) => FirstProgramIn(File.ReadAllText(WorkingCopy.PathOf(page)));
+
+    /// <summary>The first C# program under a heading of a page.</summary>
+    public static string ProgramUnder(string heading, string page) =>
+        FirstProgramIn(File.ReadAllText(WorkingCopy.PathOf(page)).Split($"# {heading}\n")[1]);
+
+    private static string FirstProgramIn(string text) => text.Split("```csharp\n")[1].Split("```")[0];
 
     /// <summary>The commands under a heading of a page: indented lines outside programs.</summary>
     public static string[] CommandsUnder(string heading, string page = InstallPage) =>
