@@ -72,7 +72,8 @@ public sealed partial class RegionCore
         else if (_run.Simulation.Channel is AgentId channel)
         {
             // All who hear a broadcast hear one transmission, but each relay makes another.
-            int transmissions = cell.IsSilent ? 0 : relays + (message.IsCopy ? 0 : 1);
+            int bySender = message.IsCopy ? 0 : 1;
+            int transmissions = cell.IsSilent ? 0 : bySender + relays;
             _outbox.Traffic.Bytes -= message.IsCopy ? size : 0;
             CommitToChannel(cell, message, channel, airtime * transmissions, delay);
         }
