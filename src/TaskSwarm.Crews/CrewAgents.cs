@@ -1,6 +1,7 @@
 using System.Numerics;
 using TaskSwarm.Crews.Forks;
 using TaskSwarm.Crews.Peers;
+using TaskSwarm.Kernel.Elections;
 using TaskSwarm.Kernel.Peers;
 
 namespace TaskSwarm.Crews;
@@ -81,7 +82,22 @@ public static class CrewAgents
         scenario.NoteIf(
             plan.RadioReach is not null && HasPlaces(plan) && plan.DispatcherPlace is null,
             "the dispatcher has no place, so it reaches every agent at any distance; dispatcher.at gives it one");
+        scenario.SelfContainedTasks = SelfContainedTasksOf(plan);
         return scenario.Assemble(Of(plan));
+    }
+
+    /// <summary>The tasks that need no dispatcher to split them, form their team or name their inputs.</summary>
+    private static IEnumerable<CommonTask> SelfContainedTasksOf(CrewPlan plan)
+    {
+        var tasks = new CrewTasks(plan);
+        foreach ((int whole, AllocationTask task) in plan.Whole.Tasks.Index())
+        {
+            if (task is { IsCoalition: false, Inputs.Count: 0 } && tasks.DivisibleOf(whole) is null
+                && !plan.Cancelled.Contains(whole))
+            {
+                yield return new CommonTask(tasks.SpecOf(tasks.NumberOf(whole)), tasks.KnownFrom(whole));
+            }
+        }
     }
 
     private static Simulation? AssemblePeers(ScenarioReading scenario, CrewPlan plan)

@@ -71,7 +71,8 @@ internal sealed class TaskProgress
     }
 
     /// <summary>The agents that work under an award with a given holder.</summary>
-    public IReadOnlyList<int> TeamOf(int attempt, int leader) => Teams.Find(t => t.Attempt == attempt).Team ?? [leader];
+    public IReadOnlyList<int> TeamOf(int attempt, int leader) =>
+        Teams.Find(t => t.Attempt == attempt && t.Team[0] == leader).Team ?? [leader];
 }
 
 /// <summary>The dispatcher's knowledge of all tasks and agents.</summary>

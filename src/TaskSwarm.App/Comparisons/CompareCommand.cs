@@ -10,7 +10,7 @@ internal sealed class CompareCommand(Terminal terminal, ScenarioCatalog catalog)
         "--strategies", "a,b,c", $"Strategies to compare (see '{CommandLine.Program} kinds')");
 
     private readonly Option<string?> _initiators = Options.Text(
-        "--initiators", "a,b,c", "Forms to compare under the same faults: centre, succession, peers");
+        "--initiators", "a,b,c", "Forms to compare under the same faults: centre, election, ideal, peers");
 
     private readonly StoreOption _store = new(terminal, catalog);
 
@@ -22,7 +22,7 @@ internal sealed class CompareCommand(Terminal terminal, ScenarioCatalog catalog)
         "compare", "Compare strategies or stored runs",
         "compare city-couriers --strategies contract-net,iterated-contract-net",
         "compare scenario.yaml --strategies static,mip --seeds 1..30 --format markdown --out table.md",
-        "compare two-valleys --initiators centre,succession,peers",
+        "compare two-valleys --initiators centre,election,peers",
         "compare k7f2 p3ab")
     {
         _subjects, _strategies, _initiators, _set, _store, _common.All,
@@ -70,8 +70,10 @@ internal sealed class CompareCommand(Terminal terminal, ScenarioCatalog catalog)
     {
         null => [],
         "centre" => ["allocation.initiator=centre", "supervision.succession=none"],
-        "succession" => ["allocation.initiator=centre", "supervision.succession=auto"],
+        "election" or "succession" => ["allocation.initiator=centre", "supervision.succession=election"],
+        "ideal" => ["allocation.initiator=centre", "supervision.succession=ideal"],
         "peers" => ["allocation.initiator=peers"],
-        _ => throw new UsageException($"--initiators: found \"{initiator}\", expected centre, succession or peers"),
+        _ => throw new UsageException(
+            $"--initiators: found \"{initiator}\", expected centre, election, ideal or peers"),
     };
 }

@@ -31,7 +31,7 @@ internal static class NextSteps
             ["compare", ShippedScenarios.AsTyped(options.File), .. ShellCommand.Changes(options.Overrides)];
         if (simulation.PeerWorld is not null)
         {
-            return [new("compare", [.. compare, "--initiators", "centre,succession,peers"])];
+            return [new("compare", [.. compare, "--initiators", "centre,election,peers"])];
         }
 
         // "learned" needs a policy, and "static" may need a table.

@@ -202,6 +202,7 @@ internal static class RunSummary
             .. simulation.FailureNoticedWithin is { } within
                 ? [$"{failure} is noticed within {Readable.Time(within.Seconds)}{unless}"]
                 : (string[])[],
+            .. simulation.Roles.Values.Any(static role => role.Election is null) ? ["ideal succession"] : (string[])[],
         ];
         return settings.Length == 0 ? [] : [("settings", string.Join("; ", settings))];
     }
@@ -313,7 +314,7 @@ internal static class RunSummary
         // A false alarm costs time only if a task is taken back.
         long alarms = Whole(metrics, "tasks.reannouncements") > 0 ? Whole(metrics, "failures.false.alarms") : 0;
         long twice = Whole(metrics, "tasks.redundant");
-        string mistakes = (alarms > 0 ? $"; [yellow]{Readable.Of(alarms, "false alarm")}[/]" : "")
+        string mistakes = Leaders(metrics) + (alarms > 0 ? $"; [yellow]{Readable.Of(alarms, "false alarm")}[/]" : "")
             + (twice > 0 ? $"; [yellow]{Readable.Of(twice, "task")} done twice[/]" : "");
         if (total == 0)
         {
@@ -325,9 +326,17 @@ internal static class RunSummary
         string text = $"{Readable.Count(total)}, {Readable.Count(detected)} detected"
             + After(metrics.Find("failures.detection.seconds.mean"))
             + $", {Readable.Count(recovered)} recovered" + After(metrics.Find("failures.recovery.seconds.mean"));
+        return (detected >= total && recovered >= total ? text : $"[yellow]{text}[/]") + mistakes;
+    }
+
+    /// <summary>A run that was stored before leaders were elected has no elections either.</summary>
+    private static string Leaders(MetricSet metrics)
+    {
         long successions = Whole(metrics, "failures.successions");
-        return (detected >= total && recovered >= total ? text : $"[yellow]{text}[/]")
-            + (successions > 0 ? $"; {Readable.Of(successions, "change")} of leader (ideal)" : "") + mistakes;
+        long interims = Whole(metrics, "failures.interim.leaders");
+        string how = Whole(metrics, "failures.elections") > 0 ? "elected" : "ideal";
+        return (successions > 0 ? $"; {Readable.Of(successions, "change")} of leader ({how})" : "")
+            + (interims > 0 ? $"; [yellow]{Readable.Of(interims, "interim leader")} cut off from the journal[/]" : "");
     }
 
     private static string After(double? seconds) => seconds is double s ? $" (mean {Readable.Time(s)})" : "";

@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel.Elections;
 using static TaskSwarm.Crews.CrewAgents;
 
 namespace TaskSwarm.Crews.Agents;
@@ -6,7 +7,7 @@ namespace TaskSwarm.Crews.Agents;
 /// Bids for tasks and queues those that it wins; its parts do the rest. Keeps a journal of finished work; a crash loses
 /// all unfinished tasks.
 /// </summary>
-internal sealed class WorkerAgent : Agent, IParticipantHost
+internal sealed class WorkerAgent : Agent, IParticipantHost, IInterimWorker
 {
     private readonly IReadOnlyList<string> _skills;
     private readonly ContractNetParticipant _participant;
@@ -204,6 +205,43 @@ internal sealed class WorkerAgent : Agent, IParticipantHost
         ? ForecastQueue(context).Bid(call.Task.Id.Number, terms.Parts, ExpectedAt(terms, context.Now))
         : BidDecision.Refuse("no terms");
 
+    /// <summary>Only the dispatcher forms teams.</summary>
+    public double? Quote(AgentContext context, CallForProposals call)
+    {
+        bool isAble = !IsBroken && !call.Task.IsTeamwork && !Member.Plan.Retired.Contains(Member.Index)
+            && Member.Tasks.CanDo(Member.Index, call.Task.Id.Number);
+        return isAble && Evaluate(context, call with { Terms = OwnTerms(call.Terms) }) is { Refusal: null } bid
+            ? bid.Cost
+            : null;
+    }
+
+    /// <summary>An interim leader keeps no queues, so the worker finds the task's place in its own.</summary>
+    public void Take(AgentContext context, AcceptProposal award)
+    {
+        int task = award.Task.Id.Number;
+        if (!IsBroken && !Holds(task))
+        {
+            CrewTerms terms = OwnTerms(award.Terms);
+            QueuePosition order = MakeRoom(context, task, terms.Parts, ExpectedAt(terms, context.Now));
+            OnMessage(context, DispatcherId, award with { Terms = terms with { Order = order } });
+        }
+    }
+
+    /// <summary>Reorders the queue for a further task, as a bid for it has assumed.</summary>
+    /// <returns>The position of that task.</returns>
+    public QueuePosition MakeRoom(AgentContext context, int task, int parts, SimTime inputsAt)
+    {
+        (int Task, QueuePosition Order)[] orders =
+        [
+            .. from planned in ForecastQueue(context).With(new QueuedTask(task, parts, inputsAt, IsFixed: false))
+               where !planned.Task.IsFixed
+               let queued = planned.Task.Task
+               select (queued, new QueuePosition(planned.Start, planned.End, Member.Tasks.RankOf(queued))),
+        ];
+        Reorder(orders);
+        return orders.First(each => each.Task == task).Order;
+    }
+
     public bool OnAwarded(AgentContext context, HeldTask held)
     {
         (int task, CrewTerms terms) = (held.Task.Id.Number, (CrewTerms)held.Terms!);
@@ -279,6 +317,11 @@ internal sealed class WorkerAgent : Agent, IParticipantHost
 
     public QueueForecast ForecastQueue(AgentContext context) =>
         _queue.Forecast(context.Now, context.SpeedFactor, _journey, _supplies);
+
+    /// <summary>The terms on which it would do a task alone; one that was never awarded has no inputs.</summary>
+    private CrewTerms OwnTerms(IMessage? earlier) => earlier is CrewTerms terms
+        ? terms with { Team = [Member.Index] }
+        : new CrewTerms(Parts: 1, Inputs: [], Order: default, [Member.Index], Repeat: 0);
 
     private void Handle(AgentContext context, AgentId sender, IMessage message)
     {

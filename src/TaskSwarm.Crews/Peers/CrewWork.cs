@@ -96,14 +96,8 @@ internal sealed class CrewWork(CrewPeers plan, int index) : PeerWork(plan, Agent
             return;
         }
 
-        var added = new QueuedTask(task, Parts: 1, InputsAt(context, accept.Task), IsFixed: false);
-        (int Task, QueuePosition Order)[] orders =
-        [
-            .. _worker.ForecastQueue(context).With(added).Where(static planned => !planned.Task.IsFixed)
-                .Select(planned => (planned.Task.Task, PositionOf(planned.Task.Task, planned.Start, planned.End))),
-        ];
-        _worker.Reorder(orders);
-        Tell(context, accept with { Terms = terms with { Order = orders.First(each => each.Task == task).Order } });
+        QueuePosition order = _worker.MakeRoom(context, task, parts: 1, InputsAt(context, accept.Task));
+        Tell(context, accept with { Terms = terms with { Order = order } });
     }
 
     /// <summary>Answers as <see cref="WorkerUpdates"/> does for a dispatcher.</summary>

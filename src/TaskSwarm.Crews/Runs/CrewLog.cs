@@ -86,6 +86,12 @@ public sealed class CrewLog(CrewPlan plan, string name) : IRunReader, IPlotSourc
                 break;
             case TaskCompleted completed when Find(completed) is CrewExecution done:
                 _done.Add(done);
+                if (done.Part == 0)
+                {
+                    // The leader on the other side of a partition may have given it up.
+                    _givenUp.Remove(done.Task);
+                }
+
                 break;
             case TaskFailed or TaskExpired:
                 _givenUp.Add(PlaceOf(((TaskEvent)record.Event).Task).Task);
@@ -214,12 +220,16 @@ public sealed class CrewLog(CrewPlan plan, string name) : IRunReader, IPlotSourc
         _committed[(work.Task.Number, work.Attempt)] = execution;
     }
 
-    /// <summary>An agent that is awarded a task that it has already done reports it under the new award.</summary>
-    private CrewExecution? Find(TaskCompleted completed) => Enumerable.Range(0, completed.Attempt)
-        .Select(earlier => _committed.GetValueOrDefault((completed.Task.Number, completed.Attempt - earlier)))
-        .Where((done, earlier) => done is not null && (earlier == 0
-            || (done.Agents[0] == CrewAgents.PlaceOf(completed.By) && done.End == completed.CompletedAt)))
-        .FirstOrDefault();
+    /// <summary>The work that a result reports. Its award may have another number: an agent reports a task that it has
+    /// already done under the new award, and leaders that do not hear each other count alike.</summary>
+    private CrewExecution? Find(TaskCompleted completed)
+    {
+        (int, int) place = PlaceOf(completed.Task);
+        bool IsReported(CrewExecution work) => (work.Task, work.Part) == place && work.End == completed.CompletedAt
+            && work.Agents.Contains(CrewAgents.PlaceOf(completed.By));
+        CrewExecution? awarded = _committed.GetValueOrDefault((completed.Task.Number, completed.Attempt));
+        return awarded is not null && IsReported(awarded) ? awarded : _worked.FindLast(IsReported) ?? awarded;
+    }
 
     /// <summary>The end of all work, including the return of agents that must end at home.</summary>
     private SimTime Last()

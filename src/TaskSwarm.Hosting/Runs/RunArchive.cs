@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel.Elections;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Peers;
@@ -183,6 +184,7 @@ internal sealed partial class RunArchive(
         bool IsAbsent(Type type) => type == typeof(ContractNetInitiator.InsistTag)
             || type.IsAssignableTo(typeof(IUnrecordedMessage))
             || (type == typeof(RoleTakenOver) && !last.Agents.Any(static agent => agent.IsLeader))
+            || (type.Namespace == typeof(LeaderElected).Namespace && !last.MayMissLeaders)
             || (type.Namespace == typeof(PeerAgent).Namespace && last.PeerWorld is null);
         return run.Former.Suits(StoredLayout.OfRecordsWithout(loader.AssemblyOf(run.Record.Kind), IsAbsent));
     }

@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using TaskSwarm.Kernel.Elections;
 
 namespace TaskSwarm.Kernel.Agents;
 
@@ -114,6 +115,21 @@ public sealed class AgentContext
 
     /// <summary>Takes back the messages that this reaction has sent to an agent so far, in their order.</summary>
     internal void Intercept(AgentId to, Queue<IMessage> taken) => Acting.Intercept(to, taken);
+
+    /// <summary>The agent of the reacting machine, for the electors beside it.</summary>
+    internal Agent Machine => Reading.Reacting.Agent;
+
+    /// <summary>What the scenario says about a leader's successors; null if it has none.</summary>
+    internal Role? RoleOf(AgentId leader) => Reading.Run.Succession.RoleOf(leader);
+
+    /// <summary>Null unless a leader's successors are elected.</summary>
+    internal Election? ElectionOf(AgentId leader) => RoleOf(leader)?.Election;
+
+    /// <inheritdoc cref="RegionCore.SendAside"/>
+    internal void SendAside(IReadOnlyList<AgentId> to, ElectionMessage message) => Acting.SendAside(to, message);
+
+    /// <summary>Sets a timer of an election.</summary>
+    internal void ScheduleAside(SimDuration delay, ElectionMessage tag) => Acting.ScheduleAside(delay, tag);
 
     /// <inheritdoc cref="RegionCore.PassOn"/>
     internal void PassOn(AgentId sender, AirFrame frame, SimTime start) => Acting.PassOn(sender, frame, start);

@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Elections;
+
 namespace TaskSwarm.Kernel.Faults;
 
 /// <summary>
@@ -7,7 +9,11 @@ namespace TaskSwarm.Kernel.Faults;
 /// </summary>
 /// <param name="Preferred">The agents that take over first, in this order; the others follow by number.</param>
 /// <param name="Timeout">How long the holder must be down or cut off; above zero.</param>
-internal sealed record Role(IReadOnlyList<AgentId> Preferred, SimDuration Timeout);
+internal sealed record Role(IReadOnlyList<AgentId> Preferred, SimDuration Timeout)
+{
+    /// <summary>How the agents find a successor; null if the supervisor, who knows everything, names one.</summary>
+    public Election? Election { get; init; }
+}
 
 /// <summary>The role of the agent that emits this has a new holder.</summary>
 /// <param name="Holder">The agent on whose machine it runs; the leader itself if it has returned to its own.</param>

@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Elections;
+
 namespace TaskSwarm.Kernel.Metrics;
 
 /// <summary>Failures, their detection and recovery times, and the work lost.</summary>
@@ -15,6 +17,8 @@ internal sealed class FailureMetrics : IRunReader
     private long _recovered;
     private long _falseAlarms;
     private long _successions;
+    private long _elections;
+    private long _interims;
     private SimDuration _lostWork;
 
     public void OnEvent(in EventRecord record)
@@ -44,6 +48,12 @@ internal sealed class FailureMetrics : IRunReader
             case FailureRecovered recovered:
                 Recover(record.Time, recovered.Failed);
                 break;
+            case LeaderElected:
+                _elections++;
+                break;
+            case InterimBegan:
+                _interims++;
+                break;
             case RoleTakenOver taken:
                 _successions++;
                 _openCrash[record.Agent.Index] = _lastCrash[record.Agent.Index] = taken.MissedSince;
@@ -62,6 +72,8 @@ internal sealed class FailureMetrics : IRunReader
         metrics.Set("failures.false.alarms", _falseAlarms);
         metrics.Set("failures.lost.work.seconds", _lostWork.Seconds);
         metrics.Set("failures.successions", _successions);
+        metrics.Set("failures.elections", _elections);
+        metrics.Set("failures.interim.leaders", _interims);
         _detection.Report(metrics, "failures.detection.seconds");
         _recovery.Report(metrics, "failures.recovery.seconds");
         _down.Report(metrics, "failures.downtime.seconds");

@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Elections;
+
 namespace TaskSwarm.Kernel.Monitors;
 
 /// <summary>
@@ -34,7 +36,7 @@ internal sealed class ContractNetMonitor(int maxWatched = 1_000_000) : IRunMonit
 
     public void OnMessage(in MessageRecord record)
     {
-        if (record.Message is not ContractNetMessage message)
+        if (record.Message is not ContractNetMessage message || InterimLeader.HasAwarded(message.Conversation))
         {
             return;
         }

@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Elections;
+
 namespace TaskSwarm.Kernel.Negotiation;
 
 /// <summary>
@@ -13,6 +15,7 @@ public sealed class ContractNetParticipant(ContractNetOptions options, IParticip
     private readonly List<HeldTask> _held = [];
     private readonly List<ContractNetMessage> _reports = [];
     private readonly SortedSet<int> _initiators = [];
+    private readonly List<InformDone> _results = [];
     private bool _beating;
 
     /// <summary>Heartbeats in succession that were sent without awards or reports, if there is a directory.</summary>
@@ -26,6 +29,10 @@ public sealed class ContractNetParticipant(ContractNetOptions options, IParticip
 
     /// <summary>The held awards in order of arrival.</summary>
     public IReadOnlyList<HeldTask> Held => _held;
+
+    /// <summary>What an interim leader needs to know of its work: the timely results that are not acknowledged, or all
+    /// if there are tasks that everybody knows.</summary>
+    internal IReadOnlyList<InformDone> Results => _results;
 
     /// <summary>The award of a task, or null.</summary>
     public HeldTask? Find(TaskId task) => _held.Find(h => h.Task.Id == task);
@@ -72,7 +79,7 @@ public sealed class ContractNetParticipant(ContractNetOptions options, IParticip
                 TakeBack(context, sender, cancel);
                 return true;
             case Acknowledge acknowledge:
-                _reports.RemoveAll(r => r.Conversation == acknowledge.Conversation);
+                Settle(context, acknowledge.Conversation);
                 return true;
             case HeartbeatHeard heard:
                 Prolong(sender, heard);
@@ -92,7 +99,7 @@ public sealed class ContractNetParticipant(ContractNetOptions options, IParticip
         }
 
         _beating = false;
-        SuspendLeases(context);
+        SuspendLeasesIdeally(context);
         DropExpiredLeases(context);
         Beat(context);
         return true;
@@ -113,7 +120,13 @@ public sealed class ContractNetParticipant(ContractNetOptions options, IParticip
     public void Complete(AgentContext context, TaskId task, double? result = null, SimTime? at = null)
     {
         HeldTask held = Drop(context, task);
-        Report(context, new InformDone(held.Conversation, held.Round, held.Attempt, at ?? context.Now, result));
+        var done = new InformDone(held.Conversation, held.Round, held.Attempt, at ?? context.Now, result);
+        if (done.CompletedAt <= held.Task.Deadline && WorksForInterim(context, held))
+        {
+            _results.Add(done);
+        }
+
+        Report(context, done);
     }
 
     /// <summary>Reports that an award cannot be carried out after all.</summary>
@@ -189,6 +202,18 @@ public sealed class ContractNetParticipant(ContractNetOptions options, IParticip
 
         Beat(context);
     }
+
+    private void Settle(AgentContext context, ConversationId acknowledged)
+    {
+        _reports.RemoveAll(report => report.Conversation == acknowledged);
+        if (_results.Count > 0 && context.ElectionOf(acknowledged.Initiator) is not { CommonTasks.Count: > 0 })
+        {
+            _results.RemoveAll(result => result.Conversation == acknowledged);
+        }
+    }
+
+    private bool WorksForInterim(AgentContext context, HeldTask held) =>
+        _host is IInterimWorker && context.ElectionOf(held.Conversation.Initiator) is not null;
 
     /// <summary>Whether an award is repeated only because the report of it has not arrived.</summary>
     private bool IsReported(AcceptProposal accept) => _reports.Exists(report =>
@@ -278,13 +303,14 @@ public sealed class ContractNetParticipant(ContractNetOptions options, IParticip
         }
     }
 
-    /// <summary>While an initiator is down, nobody can give its tasks to others, and after its restart it counts all
-    /// leases anew. So the holder goes on with them.</summary>
-    private void SuspendLeases(AgentContext context)
+    /// <summary>Under ideal succession the supervisor tells holders that their leader is down. Nobody can give its
+    /// tasks to others then, and after its restart it counts all leases anew. So the holder goes on with them.</summary>
+    private void SuspendLeasesIdeally(AgentContext context)
     {
         for (int i = 0; options.OutlastsInitiator && i < _held.Count; i++)
         {
-            if (context.World.DownSince(_held[i].Conversation.Initiator) < SimTime.Never)
+            AgentId initiator = _held[i].Conversation.Initiator;
+            if (context.World.DownSince(initiator) < SimTime.Never && context.RoleOf(initiator) is { Election: null })
             {
                 _held[i] = _held[i] with { LeasedFrom = SimTime.Max(_held[i].LeasedFrom, context.Now) };
             }
@@ -300,14 +326,20 @@ public sealed class ContractNetParticipant(ContractNetOptions options, IParticip
     {
         foreach (HeldTask held in _held.ToArray())
         {
-            bool unheard = _initiators.Contains(held.Conversation.Initiator.Index)
-                && context.Now + options.Heartbeat - held.LeasedFrom > options.HolderLease;
+            SimDuration overdue = context.Now + options.Heartbeat - held.LeasedFrom - options.HolderLease;
+            bool unheard = overdue.Micros > 0 && _initiators.Contains(held.Conversation.Initiator.Index)
+                && !AwaitsSuccessor(context, held, overdue);
             if (unheard && !held.Started && _host.OnCancelled(context, held, LeaseExpired))
             {
                 _held.Remove(held);
             }
         }
     }
+
+    /// <summary>Where leaders are elected, a silent one may be lost, and its successor would confirm the award.
+    /// </summary>
+    private bool AwaitsSuccessor(AgentContext context, HeldTask held, SimDuration overdue) =>
+        WorksForInterim(context, held) || overdue <= context.ElectionOf(held.Conversation.Initiator)?.Duration;
 
     private HeldTask Drop(AgentContext context, TaskId task)
     {

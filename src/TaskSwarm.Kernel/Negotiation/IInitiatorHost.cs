@@ -133,8 +133,8 @@ public sealed record ContractNetOptions
     /// </summary>
     internal bool IsAccrual { get; init; }
 
-    /// <summary>Whether holders learn from their supervisor that an initiator is down, and keep its awards meanwhile.
-    /// </summary>
+    /// <summary>Whether the protocol adapts to the network and to succession, as in scenario files. Programs keep the
+    /// timing that they were written for.</summary>
     internal bool OutlastsInitiator { get; init; }
 
     /// <summary>Re-announcements after which a task has failed, unless it is kept.</summary>

@@ -1,10 +1,12 @@
+using TaskSwarm.Kernel.Elections;
+
 namespace TaskSwarm.Kernel.Negotiation;
 
 /// <summary>
 /// An agent that bids for tasks and carries out its awards one after another (FIPA contract net, SC00029H). Derived
 /// classes define the bids and the duration of the work.
 /// </summary>
-public abstract class Participant : Agent, IParticipantHost
+public abstract class Participant : Agent, IParticipantHost, IInterimWorker
 {
     private readonly List<Job> _jobs = [];
     private SimTime _jobEnd;
@@ -105,6 +107,14 @@ public abstract class Participant : Agent, IParticipantHost
         ContractNet.OnRestart(context);
         BeginNext(context);
     }
+
+    ContractNetParticipant IInterimWorker.Participant => ContractNet;
+
+    double? IInterimWorker.Quote(AgentContext context, CallForProposals call) =>
+        Bid(context, call.Task) is { Refusal: null } bid ? bid.Cost : null;
+
+    void IInterimWorker.Take(AgentContext context, AcceptProposal award) =>
+        OnMessage(context, award.Conversation.Initiator, award);
 
     AgentDescription IParticipantHost.Describe(AgentContext context) => Describe(context);
 

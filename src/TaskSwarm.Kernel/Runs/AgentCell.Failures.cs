@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Elections;
+
 namespace TaskSwarm.Kernel.Runs;
 
 /// <content>Crashes, restarts and the other faults of a cell.</content>
@@ -50,6 +52,17 @@ public sealed partial class AgentCell
                 return Status == AgentStatus.Up
                     ? Guarded(region, now, "SpeedChanged", static (agent, context) => agent.OnSpeedChanged(context))
                     : null;
+            case KernelCommand.Written written:
+                return written.Incarnation == Incarnation ? HandleWritten(region, now, written.Event) : null;
+            case KernelCommand.LoseJournal lost:
+                return lost.Incarnation == Incarnation ? StepDown(region, now, CutOff, lost.Since) : null;
+            case KernelCommand.Install install:
+                return Status == AgentStatus.Down && install.Incarnation == Incarnation
+                    ? Install(region, now, install)
+                    : null;
+            case KernelCommand.WatchLeaders:
+                WakeElectors(region, now, heard: AgentId.None);
+                return null;
             default:
                 throw new InvalidOperationException($"The kernel has no rule for {command.GetType().Name}.");
         }
@@ -64,6 +77,7 @@ public sealed partial class AgentCell
             SaveCheckpoint(now);
         }
 
+        StartElectors(region, now);
         return crash;
     }
 
@@ -159,6 +173,8 @@ public sealed partial class AgentCell
         bool wasUp = Status == AgentStatus.Up;
         Incarnation++;
         _rare?.CancelledTimers = null;
+        _rare?.NearTimerAt = now;
+        _rare?.Tenure?.WrittenUntil = now;
         if (wasUp)
         {
             Rare.CrashedAt = now;
@@ -216,8 +232,10 @@ public sealed partial class AgentCell
         region.Begin(this, now).Emit(new AgentRestarted(restored, lost));
         region.Commit(this);
         DrawNextCrash(region, now);
-        return Guarded(region, now, "Restart", (agent, context) => agent.OnRestart(context, restored))
+        AgentCrash? crash = Guarded(region, now, "Restart", (agent, context) => agent.OnRestart(context, restored))
             ?? Update(region, now);
+        StartElectors(region, now);
+        return crash;
     }
 
     /// <summary>Notifies an agent of a changed scenario, if its state is outdated.</summary>
@@ -322,6 +340,18 @@ internal sealed class RareState
 
     /// <summary>Null unless the agent is a leader whose role has been in doubt.</summary>
     public Tenure? Tenure { get; set; }
+
+    /// <summary>One for each leader for whose role the agent votes; null if it has no part in elections.</summary>
+    public Elector[]? Electors { get; set; }
+
+    /// <summary>How many messages and timers of elections it has made.</summary>
+    public long SentAside { get; set; }
+
+    /// <summary>When the last of the agent's timers is due; kept only if it has a part in elections.</summary>
+    public SimTime LastTimerAt { get; set; }
+
+    /// <summary>The same for the timers that were set for at most a heartbeat.</summary>
+    public SimTime NearTimerAt { get; set; }
 
     /// <summary>
     /// Recomputed from all active factors in start order, so that an ended fault leaves no rounding error.

@@ -1,6 +1,7 @@
 namespace TaskSwarm.Kernel.Runs;
 
-/// <content>How the role of a leader moves to another machine; see <see cref="Role"/>.</content>
+/// <content>How the role of a leader moves to another machine, and how the supervisor chooses that machine where it is
+/// not elected; see <see cref="Role"/>.</content>
 public sealed partial class AgentCell
 {
     /// <summary>Whether the agent has a role that a fault of this run could take from its holder.</summary>
@@ -16,6 +17,13 @@ public sealed partial class AgentCell
     private AgentCrash? Strike(
         RegionCore region, SimTime now, string cause, SupervisionDirective directive, SimTime upAt)
     {
+        if (Election is not null)
+        {
+            // The cell stays in the run, since it stands for the journal too.
+            Tenure.MissedSince = Status == AgentStatus.Up ? now : Tenure.MissedSince;
+            return GoDown(region, now, cause, SupervisionDirective.Restart, upAt);
+        }
+
         if (!MayBeSucceeded || region.Run.Succession.RoleOf(Id) is not Role role || upAt <= now + role.Timeout
             || !region.Run.Succession.HasCandidates(Id))
         {
@@ -52,6 +60,11 @@ public sealed partial class AgentCell
     /// </summary>
     private AgentCrash? CheckHolder(RegionCore region, SimTime now)
     {
+        if (Election is not null)
+        {
+            return LeaveLostHolder(region, now);
+        }
+
         Succession succession = region.Run.Succession;
         SimDuration timeout = succession.RoleOf(Id)!.Timeout;
         SimTime soon = now + region.Run.Simulation.Network.Lookahead;
@@ -93,10 +106,8 @@ public sealed partial class AgentCell
         Succession succession = region.Run.Succession;
         if (succession.Choose(Id, now >= tenure.OwnUpAt, now) is AgentId next)
         {
-            (tenure.Holder, tenure.IsVacant, tenure.IsHolderSilent) = (next, false, false);
-            region.PublishHolder(this);
-            region.Begin(this, now).Emit(new RoleTakenOver(next, ++tenure.Term, tenure.MissedSince));
-            region.Commit(this);
+            tenure.Term++;
+            HandRoleTo(region, now, next);
             return true;
         }
 
@@ -110,6 +121,17 @@ public sealed partial class AgentCell
         }
 
         return false;
+    }
+
+    private void HandRoleTo(RegionCore region, SimTime now, AgentId holder)
+    {
+        Tenure tenure = Tenure;
+        tenure.Holder = holder;
+        tenure.IsVacant = false;
+        tenure.IsHolderSilent = false;
+        region.PublishHolder(this);
+        region.Begin(this, now).Emit(new RoleTakenOver(holder, tenure.Term, tenure.MissedSince));
+        region.Commit(this);
     }
 }
 
@@ -133,4 +155,11 @@ internal sealed class Tenure
     /// <summary>When the agents in reach are next counted during a cut; that takes as long as there are agents.
     /// </summary>
     public SimTime NextCount { get; set; }
+
+    /// <summary>When the journal has answered for all events so far; <see cref="SimTime.Never"/> if it will not.
+    /// </summary>
+    public SimTime WrittenUntil { get; set; }
+
+    /// <summary>When the copy that the journal has last sent arrives.</summary>
+    public SimTime CopiedUntil { get; set; }
 }

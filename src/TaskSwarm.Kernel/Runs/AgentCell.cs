@@ -1,10 +1,13 @@
+using TaskSwarm.Kernel.Elections;
+
 namespace TaskSwarm.Kernel.Runs;
 
 /// <summary>
 /// One agent with its kernel state: the agent object, its streams, counters, digest and failures. Hosts decide where
 /// and when a cell takes its turn; the cell defines what the turn does, so every host produces the same run.
 /// </summary>
-/// <remarks>Three files: turns, failures, and succession. All change the same fields in the middle of a turn.</remarks>
+/// <remarks>Five files: turns, failures, succession, journal and electors. All change the same fields in the middle of
+/// a turn.</remarks>
 public sealed partial class AgentCell
 {
     private readonly AgentBlueprint _blueprint;
@@ -217,6 +220,12 @@ public sealed partial class AgentCell
 
     private AgentCrash? HandleOne(RegionCore region, in Envelope envelope)
     {
+        // The shared channel carries the frames of elections like all others.
+        if (envelope.Sequence >= FirstAside && envelope.Payload is ElectionMessage)
+        {
+            return HandleAside(region, envelope);
+        }
+
         // Messages of other agents need no type check.
         if (envelope.TimerOf != 0 || envelope.Sender.Index < 0)
         {
@@ -234,6 +243,21 @@ public sealed partial class AgentCell
             return null;
         }
 
+        if (!HasPartInElections)
+        {
+            return HandleForAgent(region, envelope);
+        }
+
+        // A reaction may move the envelope in memory.
+        SimTime now = envelope.Time;
+        AgentId sender = envelope.Sender;
+        AgentCrash? crash = HandleForAgent(region, envelope);
+        WakeElectors(region, now, heard: sender);
+        return crash;
+    }
+
+    private AgentCrash? HandleForAgent(RegionCore region, in Envelope envelope)
+    {
         if (envelope.TimerOf != 0 && IsObsolete(envelope))
         {
             return null;
@@ -252,7 +276,13 @@ public sealed partial class AgentCell
             SaveCheckpoint(envelope.Time);
         }
 
-        return React(region, envelope);
+        if (IsAwayFromJournal)
+        {
+            WriteAhead(region, envelope);
+            return null;
+        }
+
+        return React(region, envelope, isRecorded: false);
     }
 
     /// <summary>Records a message from outside, also if the agent cannot handle it, since the run is repeated with it.
@@ -271,7 +301,8 @@ public sealed partial class AgentCell
     private bool IsObsolete(in Envelope timer) =>
         timer.TimerOf != Incarnation || _rare?.CancelledTimers?.Remove(timer.Sequence) == true;
 
-    private AgentCrash? React(RegionCore region, in Envelope envelope)
+    /// <summary>Lets the agent react to a timer, or to a message whose arrival may be recorded already.</summary>
+    private AgentCrash? React(RegionCore region, in Envelope envelope, bool isRecorded)
     {
         (ulong digest, long emitted, long sequence) = (Digest, Emitted, Sequence);
         AgentContext context = region.Begin(this, envelope.Time);
@@ -287,7 +318,10 @@ public sealed partial class AgentCell
             else
             {
                 Agent.OnMessage(context, envelope.Sender, envelope.Payload);
-                region.RecordMessage(this, isSent: false, envelope.Sender, envelope.Payload);
+                if (!isRecorded)
+                {
+                    region.RecordMessage(this, isSent: false, envelope.Sender, envelope.Payload);
+                }
             }
 
             region.Commit(this);

@@ -35,36 +35,51 @@ public sealed partial class RegionCore
             RecordMessage(cell, isSent: true, message.To, message.Payload);
         }
 
-        if (_fixedDelay.Micros > 0 && !cell.IsSilent)
+        if (message.Sequence >= AgentCell.FirstAside)
+        {
+            CommitAside(cell, message, size);
+        }
+        else if (_fixedDelay.Micros > 0 && !cell.IsSilent)
         {
             var at = new SimTime(SimDuration.Add(_now.Micros, _fixedDelay.Micros));
             Deliver(at, message.To, cell.Id, message.Sequence, message.Payload);
         }
         else
         {
-            CommitOverLink(cell, message, size);
+            CommitBetweenMachines(cell, message, size);
         }
     }
 
-    private void CommitOverLink(AgentCell cell, in Outgoing message, int size)
+    private void CommitBetweenMachines(AgentCell cell, in Outgoing message, int size)
     {
-        // A role that has been taken over uses the links of its holder.
-        AgentId from = cell.Holder;
-        AgentId to = World.Table.HolderOf(message.To);
-        int group = from == cell.Id ? cell.NetworkGroup : _run.NetworkGroupOf(from);
-        var crossing = new NetworkModel.Crossing(from, group, to, _run.NetworkGroupOf(to), size, _now) { Seed = Seed };
-        if ((from == to && cell.Id != message.To) || NetworkModel.IsOfEnvironment(crossing))
+        NetworkModel.Crossing crossing = CrossingTo(cell, World.Table.HolderOf(message.To), size);
+        if ((crossing.Sender == crossing.Receiver && cell.Id != message.To) || NetworkModel.IsOfEnvironment(crossing))
         {
             // What a silent peer does still happens in its world.
             bool isHeard = !cell.IsSilent || message.To == _run.Simulation.PeerWorld;
             Arrive(cell, message, isHeard ? _now + Network.Lookahead : null);
-            return;
         }
+        else
+        {
+            CommitOverLink(cell, message, crossing, StreamPurposes.Network);
+        }
+    }
 
+    /// <summary>A role that has been taken over uses the links of its holder.</summary>
+    private NetworkModel.Crossing CrossingTo(AgentCell cell, AgentId machine, int size)
+    {
+        AgentId from = cell.Holder;
+        int group = from == cell.Id ? cell.NetworkGroup : _run.NetworkGroupOf(from);
+        return new NetworkModel.Crossing(from, group, machine, _run.NetworkGroupOf(machine), size, _now) { Seed = Seed };
+    }
+
+    private void CommitOverLink(AgentCell cell, in Outgoing message, in NetworkModel.Crossing crossing, string stream)
+    {
         LinkSpec link = Network.LinkOf(crossing);
-        (SimDuration? delay, int relays) = FindWay(cell, crossing, link);
-        delay = cell.IsSilent ? null : delay;
-        SimDuration airtime = link.AirtimeOf(size);
+        (SimDuration? delay, int relays) = FindWay(cell.Stream(stream, Seed), crossing, link);
+        bool isSilent = cell.IsSilent;
+        delay = isSilent ? null : delay;
+        SimDuration airtime = link.AirtimeOf(crossing.SizeBytes);
         if (link.BitsPerSecond <= 0)
         {
             Arrive(cell, message, _now + delay);
@@ -73,8 +88,8 @@ public sealed partial class RegionCore
         {
             // All who hear a broadcast hear one transmission, but each relay makes another.
             int bySender = message.IsCopy ? 0 : 1;
-            int transmissions = cell.IsSilent ? 0 : bySender + relays;
-            _outbox.Traffic.Bytes -= message.IsCopy ? size : 0;
+            int transmissions = isSilent ? 0 : bySender + relays;
+            _outbox.Traffic.Bytes -= message.IsCopy ? crossing.SizeBytes : 0;
             CommitToChannel(cell, message, channel, airtime * transmissions, delay);
         }
         else
@@ -87,9 +102,9 @@ public sealed partial class RegionCore
 
     /// <summary>The delay of a message without any airtime, and how many agents relay it; no delay if it is lost.
     /// </summary>
-    private (SimDuration? Delay, int Relays) FindWay(AgentCell cell, in NetworkModel.Crossing crossing, LinkSpec link)
+    private (SimDuration? Delay, int Relays) FindWay(
+        RandomStream random, in NetworkModel.Crossing crossing, LinkSpec link)
     {
-        RandomStream random = cell.Stream(StreamPurposes.Network, Seed);
         SimDuration? direct = Network.Propagate(crossing, random, World);
         if (link.Hops == 1)
         {

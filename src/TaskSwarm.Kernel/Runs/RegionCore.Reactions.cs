@@ -225,8 +225,15 @@ public sealed partial class RegionCore
         return ref _outgoing[_outgoingCount++];
     }
 
-    private void CommitTimer(AgentCell cell, in Outgoing timer) =>
+    private void CommitTimer(AgentCell cell, in Outgoing timer)
+    {
+        if (cell.HasPartInElections && timer.Sequence < AgentCell.FirstAside)
+        {
+            cell.NoteTimer(_now, timer.DueAt, _run.ElectionHeartbeat);
+        }
+
         Route(timer.DueAt, cell.Id, timer.Sequence, timer.Payload, cell.Incarnation);
+    }
 
     internal void Route(in Envelope own) =>
         Route(own.Time, own.Receiver, own.Sequence, own.Payload, own.TimerOf);

@@ -4,7 +4,7 @@ namespace TaskSwarm.Kernel.Runs;
 /// One region of a partitioned run: its cells, their pending events, and their output in the window. Cells of one
 /// region take their turns one after another; regions run in parallel. The partition affects speed only.
 /// </summary>
-/// <remarks>Four files: this one, reactions, messages, and reports to other processes. Every event passes through the
+/// <remarks>Its other files hold reactions, messages, loads, elections and reports. Every event passes through the
 /// buffers that they share, so they stay fields of one object, which one thread owns.</remarks>
 public sealed partial class RegionCore
 {

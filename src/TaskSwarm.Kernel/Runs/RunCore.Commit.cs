@@ -110,8 +110,15 @@ public sealed partial class RunCore
             _committed.Sort(Compare);
         }
 
-        foreach (EventRecord record in _committed)
+        int kept = 0;
+        for (int i = 0; i < _committed.Count; i++)
         {
+            if (_ledger.Reconcile(_committed[i]) is not EventRecord record)
+            {
+                continue;
+            }
+
+            _committed[kept++] = record;
             if (record.Event is AgentCrashed)
             {
                 Progress.CountFailure();
@@ -122,6 +129,8 @@ public sealed partial class RunCore
                 reader.OnEvent(record);
             }
         }
+
+        CollectionsMarshal.SetCount(_committed, kept);
     }
 
     // With equal latencies and contiguous regions, events are usually in order already.

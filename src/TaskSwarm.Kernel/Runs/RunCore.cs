@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Elections;
+
 namespace TaskSwarm.Kernel.Runs;
 
 /// <summary>
@@ -39,6 +41,8 @@ public sealed partial class RunCore
         World = new WorldView(simulation.World);
         Succession = new Succession(simulation, World);
         Broadcasts = new Broadcasts(this);
+        MayMissLeaders = simulation.MayMissLeaders;
+        ElectionHeartbeat = simulation.Elections.FirstOrDefault()?.Heartbeat ?? SimDuration.Zero;
         _readers = ReadersOf(simulation);
         _ledger = (TaskLedger)_readers[0];
         _messageReaders = [.. _readers.OfType<IMessageReader>()];
@@ -92,6 +96,12 @@ public sealed partial class RunCore
     internal Succession Succession { get; }
 
     internal Broadcasts Broadcasts { get; }
+
+    /// <inheritdoc cref="Simulation.MayMissLeaders"/>
+    internal bool MayMissLeaders { get; }
+
+    /// <summary>The heartbeat of all elections; zero without any.</summary>
+    internal SimDuration ElectionHeartbeat { get; }
 
     internal bool ReadsMessages => _messageReaders.Length > 0;
 
@@ -247,6 +257,23 @@ public sealed partial class RunCore
         {
             AddCell(agents[i], agents[i].Name, placement[i]);
         }
+
+        if (Simulation.Elections.Any())
+        {
+            SeatElectors();
+        }
+    }
+
+    /// <summary>Gives the voters of this process their electors, and takes those away that no election needs.</summary>
+    internal void SeatElectors()
+    {
+        ILookup<AgentId, AgentId> leadersOf = Simulation.Elections
+            .SelectMany(static election => election.Voters, static (election, voter) => (election.Leader, voter))
+            .ToLookup(static seat => seat.voter, static seat => seat.Leader);
+        foreach (AgentCell cell in _cells.Where(cell => IsLocal(cell.Id)))
+        {
+            cell.Seat(leadersOf.Contains(cell.Id) || cell.Election is not null ? leadersOf[cell.Id] : null);
+        }
     }
 
     /// <summary>Whether the agent can crash: by a bug, by a fault, or with its squad after the fault of another.
@@ -260,8 +287,10 @@ public sealed partial class RunCore
         int squad = RequireSquad(blueprint, name);
         var id = new AgentId(_cells.Count);
         var cell = new AgentCell(id, name, blueprint, squad, _regions[region].IsRemote);
-        cell.MayBeSucceeded = blueprint.IsLeader && Succession.RoleOf(id) is not null
-            && Simulation.Faults.Count + Simulation.Network.Cuts.Count > 0;
+        cell.Election = Simulation.ElectionOf(id);
+        cell.MayBeSucceeded = cell.Election is null
+            ? Succession.RoleOf(id) is not null && Simulation.Faults.Count + Simulation.Network.Cuts.Count > 0
+            : MayMissLeaders;
         cell.Checkpoints = Simulation.Squads[squad].Policy.FromCheckpoint && (cell.MayBeSucceeded || MayCrash(id));
         _cells.Add(cell);
         Reserve(_cells.Count);
@@ -372,10 +401,25 @@ public sealed partial class RunCore
         return true;
     }
 
-    /// <summary>Says why a run has had to wait for its end, if a leader has left it.</summary>
-    private string LostLeader() => Simulation.Agents.Index()
-        .Where(agent => agent.Item.IsLeader && World.HasLeft(new AgentId(agent.Index)))
-        .Select(static agent => $"; {agent.Item.Name} was lost, and nobody took over").FirstOrDefault("");
+    /// <summary>Says why a run has had to wait for its end, if it was left without a leader.</summary>
+    private string LostLeader()
+    {
+        foreach ((int number, AgentBlueprint agent) in Simulation.Agents.Index().Where(static a => a.Item.IsLeader))
+        {
+            var leader = new AgentId(number);
+            if (World.HasLeft(leader))
+            {
+                return $"; {agent.Name} was lost, and nobody took over";
+            }
+
+            if (Simulation.ElectionOf(leader) is not null && World.DownSince(leader) < SimTime.Never)
+            {
+                return $"; {agent.Name} was down, and nobody took over its journal";
+            }
+        }
+
+        return "";
+    }
 
     /// <summary>Observes the run; null: none. Set before the next window.</summary>
     public IRunObserver? Observer { get; set; }

@@ -1,5 +1,6 @@
 using System.Collections.ObjectModel;
 using TaskSwarm.Kernel.Audits;
+using TaskSwarm.Kernel.Elections;
 using TaskSwarm.Kernel.Monitors;
 
 namespace TaskSwarm.Kernel.Runs;
@@ -63,6 +64,14 @@ public sealed record Simulation
 
     /// <summary>The roles of the leaders that are succeeded.</summary>
     internal IReadOnlyDictionary<AgentId, Role> Roles { get; init; } = ReadOnlyDictionary<AgentId, Role>.Empty;
+
+    /// <summary>The elections of the leaders that have one, by the leaders' numbers.</summary>
+    internal IEnumerable<Election> Elections =>
+        Roles.OrderBy(static role => role.Key).Select(static role => role.Value.Election).OfType<Election>();
+
+    /// <summary>Whether voters could ever miss a leader. Otherwise they need not ask for it, which would change nothing
+    /// but the count of messages.</summary>
+    internal bool MayMissLeaders => (Faults.Count > 0 || Network.FixedDelay is null) && Elections.Any();
 
     /// <summary>The agent in the leader's place if the others are peers; null if they are not.</summary>
     internal AgentId? PeerWorld { get; init; }
@@ -128,6 +137,8 @@ public sealed record Simulation
 
     /// <summary>Makes the audits of the kind; <see cref="AuditReport"/> has the part that all kinds share.</summary>
     internal Func<IReadOnlyList<RunAudit>> CreateAudits { get; init; } = static () => [];
+
+    internal Election? ElectionOf(AgentId leader) => Roles.GetValueOrDefault(leader)?.Election;
 
     internal Simulation After(Simulation parent, SimTime at)
     {

@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using TaskSwarm.Kernel.Elections;
 using TaskSwarm.Kernel.Forks;
 using TaskSwarm.Kernel.Peers;
 
@@ -69,7 +70,25 @@ internal sealed class StateTransfer(RunCore parent, RunCore branch)
 
         Array.ForEach(branch.Readers, reader => reader.OnScenarioChanged(now));
         TellOutdated(now);
+        ReviseElectors(now);
         return branch;
+    }
+
+    /// <summary>Electors begin to watch if the fork brings the first trouble, or the first elections.</summary>
+    private void ReviseElectors(SimTime now)
+    {
+        branch.SeatElectors();
+        branch.RemovePending(e => e.Payload is ElectionMessage message && After.ElectionOf(message.Leader) is null);
+        if (!branch.MayMissLeaders || parent.MayMissLeaders)
+        {
+            return;
+        }
+
+        foreach (AgentCell cell in branch.Cells.Take(parent.Cells.Count).Where(static cell => cell.HasPartInElections))
+        {
+            cell.RenewTrust(branch, now);
+            branch.Tell(cell.Id, now, new KernelCommand.WatchLeaders());
+        }
     }
 
     /// <summary>Messages that rest on the old scenario are lost, which all protocols survive.</summary>

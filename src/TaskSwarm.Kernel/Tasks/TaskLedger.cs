@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel.Elections;
 using TaskSwarm.Kernel.Monitors;
 using TaskSwarm.Kernel.Peers;
 
@@ -15,6 +16,7 @@ public sealed class TaskLedger : IRunMonitor
     private readonly ViolationList _violations = new();
     private long _overtaken;
     private long _begunAgain;
+    private bool _hasInterim;
 
     /// <summary>A ledger of tasks whose run has ended.</summary>
     public static TaskLedger Of(IEnumerable<TaskRecord> tasks)
@@ -46,6 +48,9 @@ public sealed class TaskLedger : IRunMonitor
     /// It must still be announced once and end once.</summary>
     [Transient]
     internal bool HasRivalInitiators { get; init; }
+
+    /// <summary>Whether two initiators may award a task at the same time.</summary>
+    private bool HasRivals => HasRivalInitiators || _hasInterim;
 
     /// <summary>How many agents could do tasks; 0 if that is unknown.</summary>
     [Transient]
@@ -100,9 +105,33 @@ public sealed class TaskLedger : IRunMonitor
         _ => new(task.State, task.Reason ?? "no reason given"),
     };
 
+    /// <summary>
+    /// Makes one history of what the leaders on two sides of a partition say: a task is announced once, and its first
+    /// result counts even if the other side has given it up.
+    /// </summary>
+    /// <returns>The event as it counts; null if it says nothing new.</returns>
+    internal EventRecord? Reconcile(in EventRecord record)
+    {
+        if (!_hasInterim || record.Event is not TaskEvent step || Find(step.Task) is not TaskRecord task)
+        {
+            return record;
+        }
+
+        return step switch
+        {
+            TaskAnnounced again when (again.Release, again.Due) == (task.Release, task.Due) => null,
+            TaskCompleted again when task.State == TaskState.Done && again.By != task.Holder =>
+                record with { Event = new WorkWasRedundant(task.Id, again.By) },
+            TaskCompleted when task.State is TaskState.Done or TaskState.Cancelled => null,
+            TaskFailed or TaskExpired or TaskCancelled when task.IsFinal => null,
+            _ => record,
+        };
+    }
+
     /// <inheritdoc/>
     public void OnEvent(in EventRecord record)
     {
+        _hasInterim |= record.Event is InterimBegan;
         if (record.Event is TaskStalled stalled && Find(stalled.Task) is { IsFinal: false } open)
         {
             Stall(open, stalled.Obstacle);
@@ -126,12 +155,16 @@ public sealed class TaskLedger : IRunMonitor
         {
             Step(record, task, taskEvent);
         }
+        else if (_hasInterim && taskEvent is TaskCompleted result && task.State != TaskState.Done)
+        {
+            Complete(task, result);
+        }
         else if (taskEvent is TaskStarted)
         {
             // A start event that was overtaken by the end of the task is not a second execution.
             _overtaken++;
         }
-        else if (!HasRivalInitiators || taskEvent is not (TaskAwarded or TaskReannounced))
+        else if (!HasRivals || taskEvent is not (TaskAwarded or TaskReannounced))
         {
             Forbid(record, task, taskEvent);
         }
@@ -164,7 +197,7 @@ public sealed class TaskLedger : IRunMonitor
         SimTime at = record.Time;
         switch (step)
         {
-            case TaskAwarded awarded when HasRivalInitiators
+            case TaskAwarded awarded when HasRivals
                 ? awarded.Attempt <= task.Attempts + 1
                 : task.State != TaskState.Started && awarded.Attempt == task.Attempts + 1:
                 task.State = TaskState.Awarded;
@@ -172,7 +205,7 @@ public sealed class TaskLedger : IRunMonitor
                 task.Holder = awarded.Winner;
                 task.FirstAwardAt = SimTime.Min(task.FirstAwardAt, at);
                 break;
-            case TaskStarted started when HasRivalInitiators && started.Attempt <= task.Attempts:
+            case TaskStarted started when HasRivals && started.Attempt <= task.Attempts:
                 (task.State, task.Holder, task.StartedAt) = (TaskState.Started, record.Agent, at);
                 break;
             case TaskStarted started when started.Attempt < task.Attempts || task.State == TaskState.Announced:
@@ -193,9 +226,7 @@ public sealed class TaskLedger : IRunMonitor
                 task.Reason = again.Reason.Text;
                 break;
             case TaskCompleted completed when completed.Attempt <= task.Attempts && completed.Attempt > 0:
-                task.Holder = completed.By;
-                End(task, TaskState.Done, completed.CompletedAt, null);
-                Done++;
+                Complete(task, completed);
                 break;
             case TaskFailed failed:
                 End(task, TaskState.Failed, at, failed.Reason.Text);
@@ -210,6 +241,13 @@ public sealed class TaskLedger : IRunMonitor
                 Forbid(record, task, step);
                 break;
         }
+    }
+
+    private void Complete(TaskRecord task, TaskCompleted result)
+    {
+        task.Holder = result.By;
+        End(task, TaskState.Done, result.CompletedAt, null);
+        Done++;
     }
 
     private static void Stall(TaskRecord task, string? obstacle)

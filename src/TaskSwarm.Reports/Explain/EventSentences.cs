@@ -1,6 +1,7 @@
 using System.Collections;
 using System.Collections.Concurrent;
 using System.Reflection;
+using TaskSwarm.Kernel.Elections;
 
 namespace TaskSwarm.Reports.Explain;
 
@@ -46,6 +47,9 @@ internal sealed class EventSentences(RunFacts facts, TaskLedger? ledger = null)
         AgentRestarted { LostWork.Micros: > 0 } e => $"is back, and has lost {e.LostWork} of work",
         AgentRestarted => $"is back",
         RoleTakenOver e => $"is taken over by {e.Holder}, for term {e.Term}",
+        LeaderElected e => $"is elected to succeed {e.Leader}, for term {e.Term}, with {Readable.Of(e.Votes, "vote")}",
+        InterimBegan e => $"cannot reach the journal of {e.Leader}, and leads its side without it",
+        TermRaised e => $"hears of another leader, and leads on in term {e.Term}",
         AgentStopped e => $"leaves the run{PlainWords.Aside(e.Reason)}",
         FailureDetected e => $"notices that {e.Failed} has failed",
         FailureRecovered e => $"has dealt with all tasks of {e.Failed}",

@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Elections;
+
 namespace TaskSwarm.Reports.Playback;
 
 /// <summary>An event that is marked on the bar of time; its agent is -1 for none. Among the kinds, a task is taken back
@@ -28,6 +30,7 @@ internal sealed class MomentLog(RunAccount account)
             AgentCrashed crashed => new(at, "crash", agent, null, PlainWords.Cause(crashed.Cause)),
             AgentRestarted => new(at, "recovery", agent, null, ""),
             RoleTakenOver taken => new(at, "note", taken.Holder.Index, null, "takes over the lead"),
+            InterimBegan => new(at, "note", record.Agent.Index, null, "leads its side without the journal"),
             AgentStopped stopped => new(at, "stop", agent, null, PlainWords.Cause(stopped.Reason)),
             FailureDetected detected => new(at, "detection", detected.Failed.Index, null, ""),
             TaskReannounced again when account.Find(again.Task)?.LostBy(at, again.Reason) is AgentId holder =>

@@ -1,5 +1,7 @@
+using TaskSwarm.Kernel.Elections;
 using TaskSwarm.Kernel.Monitors;
 using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Peers;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Scenarios.Format.Sections;
 
@@ -295,8 +297,27 @@ public abstract partial class ScenarioReading
             RefusePeers($"scenarios of the kind {_context.Kind.Name} have no form without a centre");
         }
 
-        WarnIfGiven("only peers learn of tasks by themselves", "allocation.knownTo", "allocation.senseWithin");
-        return Combine(agents);
+        WarnIfGiven("only peers sense tasks", "allocation.senseWithin");
+        return ShareTasks(Combine(agents));
+    }
+
+    /// <summary>The tasks that an interim leader can award if all agents know them; null if the kind has none. Kinds
+    /// set this before they call <see cref="Assemble"/>.</summary>
+    internal IEnumerable<CommonTask>? SelfContainedTasks { get; set; }
+
+    private Simulation ShareTasks(Simulation simulation)
+    {
+        if (_allocation.KnownTo?.Value != KnownTo.All || SelfContainedTasks is null || !simulation.Elections.Any())
+        {
+            WarnIfGiven(
+                "only peers learn of tasks by themselves, and with \"all\" a crew that elects its leader",
+                "allocation.knownTo");
+            return simulation;
+        }
+
+        CommonTask[] tasks = [.. SelfContainedTasks];
+        Role Shared(Role role) => role with { Election = role.Election! with { CommonTasks = tasks } };
+        return simulation with { Roles = simulation.Roles.ToDictionary(role => role.Key, role => Shared(role.Value)) };
     }
 
     private Simulation Combine(IReadOnlyList<AgentBlueprint> agents)
@@ -347,7 +368,7 @@ public abstract partial class ScenarioReading
             Agents = [.. members.Select((agent, index) => agent with { NetworkGroup = groups[index] })],
             Squads = specs,
             Faults = plan.Faults,
-            Roles = RolePlan.Of(members, _common, roster, Allocation.ContractNet.Lease),
+            Roles = new RolePlan(members, _common, roster, Allocation.ContractNet, TalkTime).Roles(),
             OnError = _common.OnError,
             Objective = ObjectiveText,
             FailureNoticedWithin = _failureNoticedWithin,
@@ -398,13 +419,23 @@ public abstract partial class ScenarioReading
         {
             WarnIfGiven(
                 "the scenario has no leader that another agent could succeed", "supervision.succession",
-                "supervision.standby", "squads.supervision.succession", "squads.supervision.standby");
+                "supervision.standby", "supervision.journal", "squads.supervision.succession",
+                "squads.supervision.standby", "squads.supervision.journal");
         }
 
-        if (_common.Supervision.Succession == SuccessionRule.None
-            && !_common.Squads.Any(squad => squad.Supervision?.Succession == SuccessionRule.Auto))
+        SuccessionRule[] rules =
+        [
+            _common.Supervision.Succession ?? SuccessionRule.Election,
+            .. _common.Squads.Select(squad => squad.Supervision?.Succession).OfType<SuccessionRule>(),
+        ];
+        if (rules.All(rule => rule == SuccessionRule.None))
         {
             WarnIfGiven("supervision.succession is none", "supervision.standby", "squads.supervision.standby");
+        }
+
+        if (hasLeader && rules.All(rule => rule is SuccessionRule.None or SuccessionRule.Ideal))
+        {
+            WarnIfGiven("no leader is elected", "supervision.journal", "squads.supervision.journal");
         }
 
         if (_common.Supervision.Policy != SupervisionDirective.Restart)

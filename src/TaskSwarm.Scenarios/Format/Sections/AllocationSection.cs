@@ -13,7 +13,7 @@ internal sealed record AllocationSection(
     Located<InitiatorChoice> Initiator,
     [Field(
         "which peers learn of a new task without a message: the nearest that could do it, all, or those that sense it "
-        + "(default: nearest; all in a search)")]
+        + "(default: nearest; all in a search); with a dispatcher, all lets interim leaders know every task")]
     Located<KnownTo>? KnownTo,
     [Field(
         "distance within which a peer senses open tasks and stranded loads (default: it senses none)", Above = "0m",

@@ -1,44 +1,97 @@
+using TaskSwarm.Kernel.Elections;
+using TaskSwarm.Kernel.Negotiation;
+
 namespace TaskSwarm.Scenarios.Format.Sections;
 
 internal enum SuccessionRule
 {
-    /// <summary>A standby takes over, or else another agent.</summary>
-    Auto,
+    /// <summary>The agents elect a successor by messages.</summary>
+    Election,
+
+    /// <summary>The supervisor, who knows which agents are up and which links are cut, names one.</summary>
+    Ideal,
 
     /// <summary>Nobody takes over.</summary>
     None,
+
+    /// <summary>The default, which is an election.</summary>
+    Auto,
 }
 
 /// <summary>Decides who succeeds the leaders of a scenario.</summary>
-internal static class RolePlan
+/// <param name="agents">The agents, in their squads.</param>
+/// <param name="common">The scenario's common sections.</param>
+/// <param name="roster">Reports unknown standbys and journals.</param>
+/// <param name="options">A leader is missed after a lease.</param>
+/// <param name="talkTime">The longest delay of a message.</param>
+internal sealed class RolePlan(
+    IReadOnlyList<AgentBlueprint> agents, CommonSections common, Roster roster, ContractNetOptions options,
+    SimDuration talkTime)
 {
-    /// <summary>The role of each leader that is succeeded: by the declared standbys, the other leaders, the members of
-    /// its squad, and then anybody. A holder is succeeded once it has been missed for the timeout. Unknown standbys are
-    /// reported.</summary>
-    public static IReadOnlyDictionary<AgentId, Role> Of(
-        IReadOnlyList<AgentBlueprint> agents, CommonSections common, Roster roster, SimDuration timeout)
-    {
-        IEnumerable<AgentId> Agents(Func<AgentBlueprint, bool> which) =>
-            agents.Index().Where(agent => which(agent.Item)).Select(static agent => new AgentId(agent.Index));
-        AgentId[] Standbys(SupervisionSection? section) =>
-            [.. (section?.Standby ?? []).SelectMany(name => roster.Find([name]).Order())];
+    /// <summary>How many other leaders vote for each. If all did, the cost of watching would grow with their square.
+    /// </summary>
+    private const int VotingLeaders = 2;
 
-        AgentId[] leaders = [.. Agents(static agent => agent.IsLeader)];
-        AgentId[] standbys = Standbys(common.Supervision);
+    private readonly AgentId[] _leaders =
+        [.. agents.Index().Where(static a => a.Item.IsLeader).Select(static a => new AgentId(a.Index))];
+
+    /// <summary>The role of each leader that is succeeded: by the declared standbys, the other leaders, the members of
+    /// its squad, and then anybody.</summary>
+    public IReadOnlyDictionary<AgentId, Role> Roles()
+    {
+        AgentId[] standbys = StandbysOf(common.Supervision);
+        AgentId? journal = JournalOf(common.Supervision);
         var squads = common.Squads.DistinctBy(static squad => squad.Name.Value).ToDictionary(
-            static squad => squad.Name.Value, squad => (squad.Supervision, Standbys: Standbys(squad.Supervision)));
+            static squad => squad.Name.Value,
+            squad => (squad.Supervision, Standbys: StandbysOf(squad.Supervision), JournalOf(squad.Supervision)));
         var roles = new Dictionary<AgentId, Role>();
-        foreach (IGrouping<string, AgentId> squad in leaders.GroupBy(leader => agents[leader.Index].Squad))
+        foreach (IGrouping<string, AgentId> squad in _leaders.GroupBy(leader => agents[leader.Index].Squad))
         {
-            (SupervisionSection? own, AgentId[]? ownStandbys) = squads.GetValueOrDefault(squad.Key);
-            if ((own?.Succession ?? common.Supervision.Succession) != SuccessionRule.None)
+            (SupervisionSection? own, AgentId[]? ownStandbys, AgentId? ownJournal) = squads.GetValueOrDefault(squad.Key);
+            SuccessionRule? rule = own?.Succession ?? common.Supervision.Succession;
+            if (rule == SuccessionRule.None)
             {
-                IEnumerable<AgentId> members = squads.Count == 0 ? [] : Agents(agent => agent.Squad == squad.Key);
-                var role = new Role([.. ownStandbys ?? [], .. standbys, .. leaders, .. members], timeout);
-                squad.ToList().ForEach(leader => roles.Add(leader, role));
+                continue;
+            }
+
+            AgentId[] first = [.. ownStandbys ?? [], .. standbys];
+            IEnumerable<AgentId> members = squads.Count == 0 ? [] : Agents(agent => agent.Squad == squad.Key);
+            var role = new Role([.. first, .. _leaders, .. members], options.Lease);
+            foreach (AgentId leader in squad)
+            {
+                roles[leader] = rule == SuccessionRule.Ideal
+                    ? role
+                    : role with { Election = ElectionOf(leader, first, ownJournal ?? journal ?? leader) };
             }
         }
 
         return roles;
     }
+
+    private Election ElectionOf(AgentId leader, AgentId[] standbys, AgentId journal)
+    {
+        // Squads with a leader of their own, such as other districts, have no say.
+        string squad = agents[leader.Index].Squad;
+        HashSet<string> led = [.. _leaders.Select(other => agents[other.Index].Squad)];
+        IEnumerable<AgentId> nextLeaders = _leaders.Where(other => other.Index > leader.Index)
+            .Concat(_leaders.Where(other => other.Index < leader.Index)).Take(VotingLeaders);
+        AgentId[] voters =
+        [
+            .. standbys.Concat(nextLeaders).Concat(Agents(agent => agent.Squad == squad && !agent.IsLeader))
+                .Concat(Agents(agent => !led.Contains(agent.Squad)))
+                .Where(voter => voter != leader).Distinct().Take(Election.MaxVoters),
+        ];
+        SimDuration roundTrip = talkTime * 2;
+        SimDuration pause = options.ReplyWithin > roundTrip ? options.ReplyWithin : roundTrip * 2;
+        return new Election(leader, voters, journal, options.Heartbeat, options.HolderLease, pause, roundTrip);
+    }
+
+    private IEnumerable<AgentId> Agents(Func<AgentBlueprint, bool> which) => agents.Index()
+        .Where(agent => !agent.Item.IsEnvironment && which(agent.Item)).Select(static agent => new AgentId(agent.Index));
+
+    private AgentId[] StandbysOf(SupervisionSection? section) =>
+        [.. (section?.Standby ?? []).SelectMany(name => roster.Find([name]).Order())];
+
+    private AgentId? JournalOf(SupervisionSection? section) =>
+        section?.Journal is { } name ? roster.Find([name]).Select(static id => (AgentId?)id).Min() : null;
 }

@@ -18,12 +18,13 @@ internal sealed class SquadPlan(IReadOnlyList<SquadDeclaration> declared, Proble
         RefuseBadNames();
         foreach (SourcePlace place in declared
             .Where(squad => squad.OnEscalation is { Succession: not null } or { Standby.Count: > 0 }
-                or { State: RestartState.Empty }
+                or { State: RestartState.Empty } or { Journal: not null }
                 || (squad.OnEscalation is { } on && on.CheckpointEvery != SupervisionPolicy.Default.CheckpointEvery))
             .Select(squad => squad.Name.Place))
         {
             problems.Doubt(
-                place, "onEscalation ignores state, checkpointEvery, succession and standby; set them in supervision",
+                place,
+                "onEscalation ignores state, checkpointEvery, succession, standby and journal; set them in supervision",
                 place);
         }
 
@@ -102,10 +103,14 @@ internal sealed record SupervisionSection(
     [Field("maximum restarts within the time window; then the agent is stopped", Min = 0, Max = 1_000_000, Default = 3)]
     int MaxRestarts,
     [Field("time window in which restarts are counted", Above = "0s", Default = "60s")] SimDuration Within,
-    [Field("auto (default): another agent takes over from a lost leader, such as a dispatcher; none: nobody does")]
+    [Field(
+        "who takes over from a lost leader, such as a dispatcher: the winner of an election (default, also called "
+        + "auto), the ideal choice of a supervisor that knows everything, or none")]
     SuccessionRule? Succession,
     [Agents("the agents that take over first, in this order", MinItems = 0, Default = "[]")]
-    IReadOnlyList<Located<string>> Standby)
+    IReadOnlyList<Located<string>> Standby,
+    [Name("the agent that keeps the leader's journal and gets new work (default: the place where the leader started)")]
+    Located<string>? Journal)
     : ICheckedSection
 {
     public void Check(SectionProblems problems) =>

@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Elections;
+
 namespace TaskSwarm.Logistics.Agents;
 
 /// <summary>
@@ -5,7 +7,7 @@ namespace TaskSwarm.Logistics.Agents;
 /// <see cref="Driver"/> follows it, and <see cref="Recovery"/> resumes it after a breakdown. The agent keeps a journal,
 /// so that a restart does not lose the loads aboard.
 /// </summary>
-internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash
+internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IInterimWorker
 {
     /// <summary>An open round is abandoned after this many reply times.</summary>
     private const int LapseFactor = 12;
@@ -219,6 +221,15 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash
         }
 
         return _bids.For(wanted, call.Terms);
+    }
+
+    public double? Quote(AgentContext context, CallForProposals call) =>
+        Evaluate(context, call with { Terms = null }) is { Refusal: null } bid ? bid.Cost : null;
+
+    public void Take(AgentContext context, AcceptProposal award)
+    {
+        _participant.OnMessage(context, award.Conversation.Initiator, award with { Terms = null });
+        GoOn(context);
     }
 
     public bool OnAwarded(AgentContext context, HeldTask held)

@@ -1,0 +1,17 @@
+namespace TaskSwarm.Kernel.Elections;
+
+/// <summary>
+/// An agent whose tasks are worth doing without the leader's journal, so that it works for an
+/// <see cref="InterimLeader"/>. It keeps its awards when their lease ends: its side will elect a leader, itself at
+/// worst.
+/// </summary>
+internal interface IInterimWorker
+{
+    ContractNetParticipant Participant { get; }
+
+    /// <summary>The cost of a task; null to refuse it. The terms are those of its last award, if it had one.</summary>
+    double? Quote(AgentContext context, CallForProposals call);
+
+    /// <summary>Takes an award that has the terms of its call.</summary>
+    void Take(AgentContext context, AcceptProposal award);
+}

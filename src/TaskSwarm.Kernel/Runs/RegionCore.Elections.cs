@@ -1,0 +1,89 @@
+using TaskSwarm.Kernel.Elections;
+
+namespace TaskSwarm.Kernel.Runs;
+
+/// <content>The ways of an election's messages, and of those between a journal and a machine elsewhere.</content>
+public sealed partial class RegionCore
+{
+    private const string ElectionStream = "election";
+
+    /// <summary>How many tries to reach a journal have the same wait, before it doubles.</summary>
+    private const int TriesPerDoubling = 4;
+
+    /// <summary>Broadcasts a message of an election; see <see cref="AgentCell.FirstAside"/>.</summary>
+    internal void SendAside(IReadOnlyList<AgentId> receivers, ElectionMessage message)
+    {
+        bool isCopy = false;
+        foreach (AgentId receiver in receivers)
+        {
+            ref Outgoing outgoing = ref NextOutgoing();
+            outgoing.Set(receiver, message, SimTime.Never, _reacting.NextAside());
+            outgoing.IsCopy = isCopy;
+            isCopy |= receiver != _reacting.Holder;
+        }
+    }
+
+    internal void ScheduleAside(SimDuration delay, ElectionMessage tag) =>
+        NextOutgoing().Set(_reacting.Id, tag, _now + delay, _reacting.NextAside());
+
+    /// <summary>
+    /// How long it takes a machine to exchange an entry or a copy with a leader's journal. It repeats its request until
+    /// the answer arrives, as TCP would; null if none does within a lease.
+    /// </summary>
+    internal SimDuration? AskJournal(AgentCell leader, AgentId machine, int bytes, SimTime from)
+    {
+        Election election = leader.Election!;
+        if (machine == election.Journal)
+        {
+            return Network.Lookahead;
+        }
+
+        bool isUp = election.Journal == leader.Id || _run.Succession.IsUp(election.Journal);
+        SimDuration waited = SimDuration.Zero;
+        for (int tries = 0; waited < election.Lease; tries++)
+        {
+            if (Cross(leader, machine, election.Journal, ElectionMessage.HeaderBytes, from + waited) is { } there && isUp
+                && Cross(leader, election.Journal, machine, bytes, from + waited + there) is { } back)
+            {
+                return waited + there + back;
+            }
+
+            waited += election.RoundTrip * (1L << (tries / TriesPerDoubling));
+        }
+
+        return null;
+    }
+
+    /// <summary>The time that one packet takes between two machines; null if it is lost.</summary>
+    private SimDuration? Cross(AgentCell leader, AgentId from, AgentId to, int bytes, SimTime at)
+    {
+        var crossing = new NetworkModel.Crossing(
+            from, _run.NetworkGroupOf(from), to, _run.NetworkGroupOf(to), bytes, at) { Seed = Seed };
+        LinkSpec link = Network.LinkOf(crossing);
+        (SimDuration? delay, int relays) = FindWay(leader.Stream(ElectionStream, Seed), crossing, link);
+        bool isLost = delay is null || _run.Succession.IsSilent(from, at, at);
+        _outbox.Traffic.Sent++;
+        _outbox.Traffic.Bytes += bytes;
+        _outbox.Traffic.Lost += isLost ? 1 : 0;
+        return isLost ? null : delay + (link.AirtimeOf(bytes) * (relays + 1));
+    }
+
+    private void CommitAside(AgentCell cell, in Outgoing message, int size)
+    {
+        var payload = (ElectionMessage)message.Payload;
+        AgentId to = payload switch
+        {
+            JournalClaim => _run.Simulation.ElectionOf(payload.Leader)!.Journal,
+            LeaderProbe => World.Table.HolderOf(payload.Leader),
+            _ => message.To,
+        };
+        if (to == cell.Holder)
+        {
+            Arrive(cell, message, _now + Network.Lookahead);
+        }
+        else
+        {
+            CommitOverLink(cell, message, CrossingTo(cell, to, size), ElectionStream);
+        }
+    }
+}
