@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using Akka.Actor;
 using Shouldly;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Faults;
@@ -119,10 +120,14 @@ public sealed class ActorHostTests
     [Fact]
     public void Nothing_of_a_run_stays_when_it_is_over()
     {
-        WeakReference run = RunAndForget();
+        (WeakReference run, ExtendedActorSystem system) = RunAndForget();
 
-        // The parent of all runs lets go of this one on a thread of the pool, which may get its turn much later.
+        // The parent of all runs lets go of this one on a thread of the pool. A collection stops all threads, so on a
+        // busy machine that thread would never get its turn between one collection and the next.
+        SpinWait.SpinUntil(HasLeftItsParent, TimeSpan.FromSeconds(30)).ShouldBeTrue();
         SpinWait.SpinUntil(IsCollected, TimeSpan.FromSeconds(30)).ShouldBeTrue();
+
+        bool HasLeftItsParent() => system.Guardian.GetChild(["runs", "forgotten"]).IsNobody();
 
         bool IsCollected()
         {
@@ -157,11 +162,12 @@ public sealed class ActorHostTests
     }
 
     [MethodImpl(MethodImplOptions.NoInlining)]
-    private static WeakReference RunAndForget()
+    private static (WeakReference Run, ExtendedActorSystem System) RunAndForget()
     {
         var run = new RunCore(SomeSwarm.Of(1), 3);
-        ActorHost.Run(run, new ActorHostOptions { Workers = 2 });
-        return new WeakReference(run);
+        ActorSystem? system = null;
+        ActorHost.Run(run, new ActorHostOptions { Workers = 2, RunName = "forgotten", OnSystem = own => system = own });
+        return (new WeakReference(run), (ExtendedActorSystem)system!);
     }
 
     private static RunResult Run(Simulation simulation) =>

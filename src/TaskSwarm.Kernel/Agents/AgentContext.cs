@@ -119,6 +119,9 @@ public sealed class AgentContext
     /// <summary>The agent of the reacting machine, for the electors beside it.</summary>
     internal Agent Machine => Reading.Reacting.Agent;
 
+    /// <summary>Whether that agent has a timer that is due within a heartbeat.</summary>
+    internal bool IsWokenSoon => Reading.Reacting.NearTimerAt > Now;
+
     /// <summary>What the scenario says about a leader's successors; null if it has none.</summary>
     internal Role? RoleOf(AgentId leader) => Reading.Run.Succession.RoleOf(leader);
 

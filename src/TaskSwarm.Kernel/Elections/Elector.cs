@@ -65,10 +65,9 @@ internal sealed class Elector : Agent
         }
     }
 
-    /// <summary>Asks for the leader if that is due, or else sees to it that it is woken in time.</summary>
-    /// <param name="context">The machine's context.</param>
-    /// <param name="isWokenSoon">Whether the machine has a timer within a heartbeat, and will call this then.</param>
-    public void Watch(AgentContext context, bool isWokenSoon)
+    /// <summary>Asks for the leader if that is due. The kernel calls this whenever the machine is active, so an own timer
+    /// is needed only if the machine has none soon.</summary>
+    public void Watch(AgentContext context)
     {
         if (_phase is not (Phase.Following or Phase.Waiting))
         {
@@ -79,7 +78,7 @@ internal sealed class Elector : Agent
         {
             Begin(context, Phase.Probing);
         }
-        else if (!isWokenSoon && !_isTimerSet)
+        else if (!context.IsWokenSoon && !_isTimerSet)
         {
             SetTimer(context, _doubtFrom - context.Now);
         }
@@ -151,7 +150,7 @@ internal sealed class Elector : Agent
         switch (_phase)
         {
             case Phase.Following or Phase.Waiting:
-                Watch(context, isWokenSoon: false);
+                Watch(context);
                 break;
             case Phase.Probing when hasTried:
                 Stand(context);
@@ -261,7 +260,10 @@ internal sealed class Elector : Agent
         // A leader at rest is only missed by an agent that acts, so watching it need not keep the run going.
         _timer++;
         _isTimerSet = false;
-        Watch(context, isWokenSoon: present.IsAtRest);
+        if (!present.IsAtRest)
+        {
+            Watch(context);
+        }
     }
 
     private void Hear(AgentContext context, AgentId interim, InterimBeat beat)
@@ -273,7 +275,7 @@ internal sealed class Elector : Agent
         {
             _term = Math.Max(_term, beat.Term);
             Follow(context, interim);
-            Watch(context, isWokenSoon: false);
+            Watch(context);
         }
 
         if (context.Machine is IInterimWorker { Participant: var participant })

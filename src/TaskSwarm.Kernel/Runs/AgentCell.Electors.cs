@@ -14,6 +14,9 @@ public sealed partial class AgentCell
     /// <summary>Whether the agent is a leader whose successors are elected, or a voter.</summary>
     internal bool HasPartInElections => _rare?.Electors is not null;
 
+    /// <inheritdoc cref="RareState.NearTimerAt"/>
+    internal SimTime NearTimerAt => Rare.NearTimerAt;
+
     internal long NextAside() => FirstAside + Rare.SentAside++;
 
     /// <summary>Gives the machine an elector for each of some roles. Those that it has keep their state.</summary>
@@ -76,7 +79,7 @@ public sealed partial class AgentCell
 
             if (region.Run.MayMissLeaders)
             {
-                elector.Watch(context, isWokenSoon: _rare!.NearTimerAt > now);
+                elector.Watch(context);
                 region.Commit(this);
             }
         }

@@ -174,7 +174,7 @@ public sealed partial class AgentCell
         Incarnation++;
         _rare?.CancelledTimers = null;
         _rare?.NearTimerAt = now;
-        _rare?.Tenure?.WrittenUntil = now;
+        _rare?.Tenure?.IsStalled = false;
         if (wasUp)
         {
             Rare.CrashedAt = now;
@@ -350,7 +350,7 @@ internal sealed class RareState
     /// <summary>When the last of the agent's timers is due; kept only if it has a part in elections.</summary>
     public SimTime LastTimerAt { get; set; }
 
-    /// <summary>The same for the timers that were set for at most a heartbeat.</summary>
+    /// <summary>When the last of those timers is due that were set for at most a heartbeat.</summary>
     public SimTime NearTimerAt { get; set; }
 
     /// <summary>

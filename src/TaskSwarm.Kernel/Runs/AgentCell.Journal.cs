@@ -87,7 +87,7 @@ public sealed partial class AgentCell
             region.RecordMessage(this, isSent: false, envelope.Sender, envelope.Payload);
         }
 
-        if (tenure.WrittenUntil == SimTime.Never)
+        if (tenure.IsStalled)
         {
             region.CountDropped(envelope);
         }
@@ -101,7 +101,7 @@ public sealed partial class AgentCell
         }
         else
         {
-            tenure.WrittenUntil = SimTime.Never;
+            tenure.IsStalled = true;
             region.CountDropped(envelope);
             region.Route(ToItself(now + Election!.Lease, new KernelCommand.LoseJournal(Incarnation, now)));
         }
@@ -145,9 +145,9 @@ public sealed partial class AgentCell
             return null;
         }
 
-        // The journal learns only by waiting that its holder does not answer.
-        SimTime sentAt = isUp ? now + election.Lease : now;
-        AgentCrash? deposed = isUp ? StepDown(region, now, CutOff, now) : null;
+        // Of a holder elsewhere the journal knows only that its lease has ended.
+        SimTime sentAt = IsAwayFromJournal ? SimTime.Max(now, tenure.WrittenUntil + election.Lease) : now;
+        AgentCrash? deposed = isUp ? StepDown(region, now, CutOff, SimTime.Min(now, tenure.WrittenUntil)) : null;
         var state = new StateWriter();
         AgentState.Write(state, Agent);
         if (region.AskJournal(this, claimant, (int)state.Content.Length, sentAt) is SimDuration copying)
@@ -183,6 +183,7 @@ public sealed partial class AgentCell
         }
 
         Tenure.Term = install.Term;
+        Tenure.WrittenUntil = now;
         HandRoleTo(region, now, install.Holder);
         AgentCrash? crash = Revive(region, now);
         if (crash is null)

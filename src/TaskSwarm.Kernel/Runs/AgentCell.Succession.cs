@@ -156,9 +156,11 @@ internal sealed class Tenure
     /// </summary>
     public SimTime NextCount { get; set; }
 
-    /// <summary>When the journal has answered for all events so far; <see cref="SimTime.Never"/> if it will not.
-    /// </summary>
+    /// <summary>When the journal has last answered its holder elsewhere, which renews the holder's lease.</summary>
     public SimTime WrittenUntil { get; set; }
+
+    /// <summary>Whether the holder waits for an answer of the journal that will not come.</summary>
+    public bool IsStalled { get; set; }
 
     /// <summary>When the copy that the journal has last sent arrives.</summary>
     public SimTime CopiedUntil { get; set; }

@@ -1,8 +1,9 @@
 using Shouldly;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Elections;
 using TaskSwarm.Kernel.Events;
-using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Runs;
 using Xunit;
 
@@ -10,8 +11,9 @@ namespace TaskSwarm.Tests.Scenarios;
 
 /// <summary>
 /// Three robots share two tasks. Every crash, during the first call or during the work, is combined with every way to
-/// part the agents in two, and with every choice of lost messages, heartbeats included. The ledger requires each award
-/// of a task to have the next number, so two leaders that awarded in one term would be a violation.
+/// part the agents in two, and with every choice of lost messages, heartbeats included. No task may be lost, and no term
+/// may have two leaders. The messages of elections are lost with the cuts only; <see cref="ElectionLaws"/> loses them at
+/// random.
 /// </summary>
 public sealed class EnumeratedTroubleTests
 {
@@ -66,36 +68,24 @@ public sealed class EnumeratedTroubleTests
     private static int Run(Simulation simulation, string faults, int[] lost, int maxLost)
     {
         var wire = new Wire(lost, simulation.PeerWorld);
-        RunResult run = SequentialHost.Run(simulation with
-        {
-            Agents = [.. simulation.Agents.Select(a => a with { Create = () => new Tapped(a.Create(), wire) })],
-            CreateReaders = () => [.. simulation.CreateReaders(), wire],
-        });
-
         string trouble = $"[{faults}] without the messages [{string.Join(", ", lost)}]";
-        (run.Outcome, run.Ledger.Done, run.Violations.Count).ShouldBe((RunOutcome.Completed, 2, 0), trouble);
-        wire.Terms.ShouldBe(Enumerable.Range(2, wire.Terms.Count), trouble);
+        Simulation tapped = simulation with
+        {
+            Agents = [.. simulation.Agents.Select(a => a with { Create = () => Tapped.Of(a.Create(), wire) })],
+        };
+
+        TermLog.Of(tapped, trouble).Result.Ledger.Done.ShouldBe(2, trouble);
         int next = lost.LastOrDefault(-1) + 1;
         return 1 + Enumerable.Range(next, lost.Length < maxLost ? wire.Sent - next : 0)
             .Sum(message => Run(simulation, faults, [.. lost, message], maxLost));
     }
 
-    /// <summary>Numbers the messages of a run, and records its terms.</summary>
-    private sealed class Wire(int[] lost, AgentId? world) : IRunReader
+    /// <summary>Numbers the messages of a run.</summary>
+    private sealed class Wire(int[] lost, AgentId? world)
     {
         private readonly Queue<IMessage> _taken = new();
 
         public int Sent { get; private set; }
-
-        public List<int> Terms { get; } = [];
-
-        public void OnEvent(in EventRecord record)
-        {
-            if (record.Event is RoleTakenOver taken)
-            {
-                Terms.Add(taken.Term);
-            }
-        }
 
         public void Carry(AgentContext context)
         {
@@ -113,12 +103,28 @@ public sealed class EnumeratedTroubleTests
         }
     }
 
-    private sealed class Tapped(Agent agent, Wire wire) : Agent
+    private sealed class TappedWorker(Agent agent, Wire wire) : Tapped(agent, wire), IInterimWorker
+    {
+        public ContractNetParticipant Participant => Worker.Participant;
+
+        private IInterimWorker Worker => (IInterimWorker)Inner;
+
+        public double? Quote(AgentContext context, CallForProposals call) => Worker.Quote(context, call);
+
+        public void Take(AgentContext context, AcceptProposal award) => Worker.Take(context, award);
+    }
+
+    private class Tapped(Agent agent, Wire wire) : Agent
     {
         [Transient]
         private readonly Wire _wire = wire;
 
         public override bool KeepsJournal => agent.KeepsJournal;
+
+        protected Agent Inner => agent;
+
+        public static Tapped Of(Agent agent, Wire wire) =>
+            agent is IInterimWorker ? new TappedWorker(agent, wire) : new Tapped(agent, wire);
 
         public override void OnStart(AgentContext context)
         {

@@ -1,18 +1,17 @@
 using Shouldly;
 using TaskSwarm.Experiments.Stress;
 using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Events;
-using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Regret;
+using TaskSwarm.Scenarios.Format;
 using Xunit;
 
 namespace TaskSwarm.Tests.Scenarios;
 
-/// <summary>Three robots get a task every 100 s. With a heartbeat of 10 s, a leader is missed for 30 s before it is
-/// succeeded.</summary>
+/// <summary>Three robots get a task every 100 s. With a heartbeat of 10 s, a leader is missed for 30 s before the
+/// ideal supervisor names a successor; see <see cref="ElectionTests"/> for the default.</summary>
 public sealed class SuccessionTests
 {
     private const string Lost = "{ at: 250s, crash: dispatcher, permanent: true }";
@@ -135,7 +134,8 @@ public sealed class SuccessionTests
     public void A_snapshot_or_a_fork_in_other_regions_goes_on_to_the_same_digest(int seconds)
     {
         Simulation simulation = TextRuns.Load(Scenario(
-            Lost + ", { at: 350s, cut: { between: [a] } }", "network: { latency: 10ms, jitter: 5ms, loss: 20% }"));
+            Lost + ", { at: 350s, cut: { between: [a] } }",
+            "network: { latency: 10ms, jitter: 5ms, loss: 20% }\nsupervision: { succession: ideal }"));
         var run = new RunCore(simulation, regions: 2);
         while (run.Now < SimTime.FromSeconds(seconds) && run.TryOpenWindow(out Window window))
         {
@@ -149,20 +149,25 @@ public sealed class SuccessionTests
         SequentialHost.Run(run.Branch(simulation, 3, run.Now)).Digest.ShouldBe(digest);
     }
 
-    /// <summary>One robot has both tasks, and begins the second at 100 s, long after its lease would have ended.
+    /// <summary>One robot has both tasks, and could begin the second at 110 s, long after its lease has ended. Without
+    /// succession it cannot tell the crash from a cut, gives the task up, and gets it again at 420 s + 30 s to 40 s.
     /// </summary>
-    [Fact]
-    public void Agents_go_on_with_what_they_hold_while_nobody_leads() => TextRuns.Run("""
-        taskswarm: 1
-        kind: assignment
-        name: queue
-        duration: 1h
-        allocation: { heartbeat: 10s }
-        supervision: { succession: none }
-        agents: [{ name: a }]
-        tasks: [{ name: t1, duration: 100s }, { name: t2, duration: 100s }]
-        faults: [{ at: 20s, crash: dispatcher, repair: 400s }]
-        """).Metrics.Values["tasks.makespan.seconds"].ShouldBe(200, tolerance: 1);
+    [Theory]
+    [InlineData("election", 200, 201)]
+    [InlineData("ideal", 200, 201)]
+    [InlineData("none", 540, 551)]
+    public void Agents_go_on_with_what_they_hold_if_a_successor_will_confirm_it(string rule, int least, int most) =>
+        TextRuns.Run($$"""
+            taskswarm: 1
+            kind: assignment
+            name: queue
+            duration: 1h
+            allocation: { heartbeat: 10s }
+            supervision: { succession: {{rule}} }
+            agents: [{ name: a }]
+            tasks: [{ name: t1, duration: 100s }, { name: t2, duration: 100s }]
+            faults: [{ at: 20s, crash: dispatcher, repair: 400s }]
+            """).Metrics.Values["tasks.makespan.seconds"].ShouldBeInRange(least, most);
 
     /// <summary>The plan gives the fast unit a task each second, so a lease of 3 s always runs. It is lost after ten
     /// and missed within two leases and a heartbeat; the other twenty then take 2 s each.</summary>
@@ -226,6 +231,7 @@ public sealed class SuccessionTests
             kind: workflow
             name: twice
             duration: 1h
+            supervision: { succession: none }
             units: [{ name: u, count: 2, price: 1 }]
             tasks: [{ name: job, work: 100 }]
             faults: [{ at: 20s, cut: { between: [u-1] }, for: 200s }]
@@ -389,27 +395,11 @@ public sealed class SuccessionTests
             task => $"  - {{ name: t{task}, duration: 20s, known: {task}00s, release: {task}00s }}\n"));
 
     /// <returns>Each later term as its number, its holder, and the second in which it began.</returns>
-    private static (RunResult Run, string[] Terms) Run(string faults, string section = "", int tasks = 6)
+    private static (RunResult Run, string[] Terms) Run(string faults, string section = "")
     {
-        Simulation simulation = TextRuns.Load(Scenario(faults, section, tasks));
-        var terms = new TermLog();
-        RunResult run = SequentialHost.Run(
-            simulation with { CreateReaders = () => [.. simulation.CreateReaders(), terms] });
-        run.Outcome.ShouldBe(RunOutcome.Completed, run.Failure?.ToString());
-        run.Violations.ShouldBeEmpty(faults);
-        return (run, [.. terms.Terms.Select(t => $"{t.Term} {run.AgentNames[t.Holder.Index]} {t.Second}")]);
-    }
-
-    private sealed class TermLog : IRunReader
-    {
-        public List<(int Term, AgentId Holder, long Second)> Terms { get; } = [];
-
-        public void OnEvent(in EventRecord record)
-        {
-            if (record.Event is RoleTakenOver taken)
-            {
-                Terms.Add((taken.Term, taken.Holder, (long)record.Time.Seconds));
-            }
-        }
+        string[] ideal = section.Contains("succession", StringComparison.Ordinal) ? [] : ["supervision.succession=ideal"];
+        ScenarioResult loaded = Shipped.Loader.LoadText("some.yaml", Scenario(faults, section), new() { Set = ideal });
+        var log = TermLog.Of(loaded.Simulation!, faults);
+        return (log.Result, [.. log.Lines.Select(line => line.Split(' ')).Select(w => $"{w[^1]} {w[1]} {w[0]}")]);
     }
 }

@@ -58,6 +58,7 @@ public sealed class CommonFieldTests
         ("supervision.policy", "faults[]={ at: EARLY, crash: WORKER }", "supervision.policy=stop"),
         ("supervision.succession", LostLeader, "supervision.succession=none"),
         ("supervision.standby", LostLeader, "supervision.standby=LAST"),
+        ("supervision.journal", null, "supervision.journal=LAST"),
         ("crash", null, Crash),
         ("cut", null, "faults[]={ at: 0s, cut: { between: WORKER } }"),
         ("silence", null, "faults[]={ at: 0s, silence: WORKER }"),

@@ -8,6 +8,7 @@ unproven:
   "squads[].onEscalation.checkpointEvery": *ignored
   "squads[].onEscalation.succession": *ignored
   "squads[].onEscalation.standby": *ignored
+  "squads[].onEscalation.journal": *ignored
 situations:
   - &base
     taskswarm: 1
@@ -58,7 +59,8 @@ situations:
     name: supervised
     x-for: supervision|faults.*permanent
     x-try: { supervision.standby: c, "squads[].supervision.standby": c, "squads[].onEscalation.standby": c,
-             "squads[].agents": c }
+             "squads[].agents": c, supervision.journal: c, "squads[].supervision.journal": c,
+             "squads[].onEscalation.journal": c }
     supervision: &policy { maxRestarts: 2, checkpointEvery: 2s }
     faults:
       - { at: 6s, crash: a }
