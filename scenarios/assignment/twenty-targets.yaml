@@ -1,8 +1,8 @@
 # Five robots visit 20 targets in a square of 100 m. The seed draws all places, so each seed is another layout. All
 # robots know all targets, but a robot learns that a target was visited only by a message. As more messages get lost,
-# peers visit more targets twice, while a dispatcher gets fewer visited:
+# peers and robots that elect leaders visit more targets twice, while a dispatcher alone gets fewer visited:
 #   taskswarm sweep twenty-targets --vary network.loss=0%..100% --points 11 --set allocation.initiator=centre,peers \
-#       --metric tasks.success.rate --metric tasks.redundant --plot visits.png
+#       --set supervision.succession=none,election --metric tasks.success.rate --metric tasks.redundant --plot visits.png
 taskswarm: 1
 kind: assignment
 name: twenty-targets

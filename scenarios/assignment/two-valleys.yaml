@@ -1,7 +1,7 @@
 # After a storm, robots repair lines in two valleys 5 km apart. Each repair is useless after a quarter of an hour, which
 # is too short to come from the other valley. The dispatcher is lost, and so is the link over the ridge. With a centre
-# the work stops, with a successor it goes on in one valley, and among peers in both:
-#   taskswarm compare two-valleys --initiators centre,succession,peers
+# the work stops, with an election it goes on in one valley, and among peers in both:
+#   taskswarm compare two-valleys --initiators centre,election,peers
 taskswarm: 1
 kind: assignment
 name: two-valleys

@@ -112,7 +112,18 @@ public sealed class TaskLedger : IRunMonitor
     /// <returns>The event as it counts; null if it says nothing new.</returns>
     internal EventRecord? Reconcile(in EventRecord record)
     {
-        if (!_hasInterim || record.Event is not TaskEvent step || Find(step.Task) is not TaskRecord task)
+        if (!_hasInterim)
+        {
+            return record;
+        }
+
+        if (record.Event is WorkWasRedundant repeated && Find(repeated.Task)?.Holder == repeated.By)
+        {
+            // That work has counted, since the other side was told of it first.
+            return null;
+        }
+
+        if (record.Event is not TaskEvent step || Find(step.Task) is not TaskRecord task)
         {
             return record;
         }

@@ -15,6 +15,13 @@ internal sealed class AgentHistory(RunFacts facts, RunTimes times, AgentId agent
     public void Add(SimTime at, EventExplanation told, string task) =>
         _timeline.Add(at, EntryOf(told.Kind), agent, $"{task}: {Plainly(told.Text, facts.NameOf(agent))}");
 
+    /// <summary>Adds an event of the agent in an election.</summary>
+    public void AddLead(in EventRecord record)
+    {
+        string text = EventSentences.OfElection(record.Event, facts)!;
+        _timeline.Add(record.Time, EntryKind.Plan, agent, $"{text}");
+    }
+
     public static EntryKind EntryOf(ExplanationKind kind) => kind switch
     {
         ExplanationKind.Plan => EntryKind.Plan,

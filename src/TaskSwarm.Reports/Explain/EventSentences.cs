@@ -25,6 +25,16 @@ internal sealed class EventSentences(RunFacts facts, TaskLedger? ledger = null)
         return OfTask(record) is FormattableString step ? Write(step, Word) : OfAgent(record.Agent, record.Event);
     }
 
+    /// <summary>What an event of an election says of its agent; null for other events.</summary>
+    public static string? OfElection(DomainEvent domainEvent, RunFacts facts) => domainEvent switch
+    {
+        LeaderElected e => $"is elected to succeed {facts.NameOf(e.Leader)}, for term {Readable.Count(e.Term)}, with "
+            + Readable.Of(e.Votes, "vote"),
+        InterimBegan e => $"cannot reach the journal of {facts.NameOf(e.Leader)}, and leads its side without it",
+        TermRaised e => $"hears of another leader, and leads on in term {Readable.Count(e.Term)}",
+        _ => null,
+    };
+
     private FormattableString? OfTask(in EventRecord record) => record.Event switch
     {
         TaskAnnounced e => $"{e.TaskName} is announced{ExplanationText.Times(record.Time, e.Release, e.Due)}",
@@ -47,9 +57,7 @@ internal sealed class EventSentences(RunFacts facts, TaskLedger? ledger = null)
         AgentRestarted { LostWork.Micros: > 0 } e => $"is back, and has lost {e.LostWork} of work",
         AgentRestarted => $"is back",
         RoleTakenOver e => $"is taken over by {e.Holder}, for term {e.Term}",
-        LeaderElected e => $"is elected to succeed {e.Leader}, for term {e.Term}, with {Readable.Of(e.Votes, "vote")}",
-        InterimBegan e => $"cannot reach the journal of {e.Leader}, and leads its side without it",
-        TermRaised e => $"hears of another leader, and leads on in term {e.Term}",
+        LeaderElected or InterimBegan or TermRaised => $"{OfElection(domainEvent, facts)}",
         AgentStopped e => $"leaves the run{PlainWords.Aside(e.Reason)}",
         FailureDetected e => $"notices that {e.Failed} has failed",
         FailureRecovered e => $"has dealt with all tasks of {e.Failed}",

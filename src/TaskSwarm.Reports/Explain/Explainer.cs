@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel.Elections;
 using static TaskSwarm.Reports.Explain.ExplanationText;
 
 namespace TaskSwarm.Reports.Explain;
@@ -93,6 +94,9 @@ internal sealed class Explainer
                 break;
             case TaskAwarded awarded:
                 _agents.GetValueOrDefault(awarded.Winner)?.Add(_account.Of(awarded.Task));
+                break;
+            case LeaderElected or InterimBegan or TermRaised:
+                _agents.GetValueOrDefault(record.Agent)?.AddLead(record);
                 break;
             case WorkWasRedundant redundant:
                 Note(redundant.Task, new HistoryEntry(

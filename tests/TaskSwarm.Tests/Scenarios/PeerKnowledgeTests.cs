@@ -153,8 +153,8 @@ public sealed class PeerKnowledgeTests
         Outcomes(Vans("senseWithin: 200m", Parcel, LostOutOfRange)).ShouldBe(["parcel: van-2"]);
 
     [Fact]
-    public void With_a_centre_loading_warns_that_the_fields_of_peers_have_no_effect() =>
-        LoadTargets("allocation.initiator=centre").Notes
+    public void With_a_centre_and_no_elections_loading_warns_that_the_fields_of_peers_have_no_effect() =>
+        LoadTargets("allocation.initiator=centre", "supervision.succession=none").Notes
             .ShouldContain(note => note.Contains("knownTo: warning: has no effect", StringComparison.Ordinal));
 
     [Theory]

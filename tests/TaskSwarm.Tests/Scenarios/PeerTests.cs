@@ -259,11 +259,12 @@ public sealed class PeerTests
     public void Scenarios_that_need_a_centre_refuse_peers_with_the_reason(string name, string reason) =>
         Load(name, "allocation.initiator=peers").Problems.ShouldHaveSingleItem().ToString().ShouldContain(reason);
 
-    /// <summary>One repair is over before the dispatcher is lost, and twelve are in the valley with the majority.
-    /// </summary>
+    /// <summary>One repair is over before the dispatcher is lost, and twelve are in the valley with the journal.
+    /// The other valley holds two, whose results only a leader of its own gets.</summary>
     [Theory]
     [InlineData(1, "allocation.initiator=centre", "supervision.succession=none")]
-    [InlineData(12, "allocation.initiator=centre")]
+    [InlineData(12, "allocation.initiator=centre", "supervision.succession=ideal")]
+    [InlineData(14, "allocation.initiator=centre")]
     [InlineData(24)]
     public void Tasks_done_in_two_valleys_depend_on_the_kind_of_initiator(int done, params string[] set) =>
         SequentialHost.Run(Load("assignment/two-valleys", set).Simulation!).Ledger.Done.ShouldBe(done);

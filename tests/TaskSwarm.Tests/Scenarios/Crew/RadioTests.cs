@@ -17,6 +17,7 @@ public sealed class RadioTests
         taskswarm: 1
         kind: assignment
         name: errand
+        supervision: { succession: none }
         duration: 20min
         network: { range: 100m }
         dispatcher: { at: [0m, 0m] }
