@@ -16,6 +16,7 @@ internal sealed partial class ColumnReader(TableReading table, int place, TableC
         ["decimal-comma", "decimal-point", "day-first", "month-first", "lon-lat", "lat-lon", ClockCell.AsClock, "skip"];
 
     private int _errors;
+    private bool _mayHaveThousands;
     private double? _median;
     private bool? _isYesOrNo;
     private string? _expected;
@@ -127,7 +128,8 @@ internal sealed partial class ColumnReader(TableReading table, int place, TableC
 
         string[] numbers = Numbers();
         if (Array.Find(numbers, WritingHabits.IsNumberInTwoWays) is not { } open
-            || numbers.Any(number => DecimalCommaIn(number) is not null) || Habits.HasDecimalComma is not { } comma)
+            || numbers.Any(number => DecimalCommaIn(number) is not null) || Habits.HasDecimalComma is not { } comma
+            || _mayHaveThousands)
         {
             return null;
         }
@@ -165,6 +167,10 @@ internal sealed partial class ColumnReader(TableReading table, int place, TableC
             Refuse(row, _expected ?? "a value in every row", column.IsRequired
                 ? $"{With("skip")} skips such rows"
                 : $"{LeaveOut}, or {With(row.Cells[place] + "=VALUE")} translates it");
+        }
+        else if (value is not null)
+        {
+            WarnOfOtherReading(row);
         }
 
         return value;
@@ -208,6 +214,22 @@ internal sealed partial class ColumnReader(TableReading table, int place, TableC
         return !isText && Nothing().IsMatch(cell) ? "" : cell is ['\'', <= '9', ..] ? cell.Trim('\'') : cell;
     }
 
+    /// <summary>Warns of a number that is read as it always was, although another reading is as likely.</summary>
+    private void WarnOfOtherReading(TableRow row)
+    {
+        (string digits, string unit) = Split(TextIn(row));
+        if (_mayHaveThousands && WritingHabits.IsNumberInTwoWays(digits))
+        {
+            double? read = Habits.Number(digits, isWhole: false);
+            double? other = new WritingHabits(true, null).Number(digits, isWhole: false);
+            Warn(row, Invariant($"is read as {read}"), Invariant($"{With(Forms[0])} reads it as {other}"));
+        }
+        else if (unit == "" && StatedUnit is null && Median >= column.DoubtfulFrom && Decimal(digits) is not null)
+        {
+            Warn(row, "is read as minutes", $"{With("s")} reads seconds");
+        }
+    }
+
     private bool? Either(int form) => how.Contains(Forms[form]) ? true : how.Contains(Forms[form + 1]) ? false : null;
 
     /// <summary>In a column of numbers, a repeated mark separates thousands; elsewhere it may be a telephone's.
@@ -243,7 +265,9 @@ internal sealed partial class ColumnReader(TableReading table, int place, TableC
 
         // No vehicle carries 900.000 kg.
         bool isOftenThousands = column.IsOftenThousands && numbers.All(number => number.Length <= "99.000".Length);
-        return NumberMarks.HasDecimalComma(table, isOftenThousands, numbers);
+        bool? hasComma = NumberMarks.HasDecimalComma(table, isOftenThousands, numbers);
+        _mayHaveThousands = hasComma == false && NumberMarks.AreInDoubt(table, isOftenThousands, numbers);
+        return hasComma;
     }
 
     private string AnswersForPriceBy(string unit)

@@ -39,7 +39,17 @@ internal static class NumberMarks
             return null;
         }
 
-        return hasCommasBetweenCells || !LookLikeThousands(isOftenThousands, numbers, open, hasPoints) ? false : null;
+        return hasCommasBetweenCells || hasPoints || !LookLikeThousands(isOftenThousands, numbers, open, hasPoints)
+            ? false
+            : null;
+    }
+
+    /// <summary>Whether a column that is read with decimal points may well have points for thousands.</summary>
+    public static bool AreInDoubt(TableReading table, bool isOftenThousands, string[] numbers)
+    {
+        string[] open = Array.FindAll(numbers, WritingHabits.IsNumberInTwoWays);
+        return table.Table.Separator != "," && open[0].Contains('.', StringComparison.Ordinal)
+            && LookLikeThousands(isOftenThousands, numbers, open, hasPoints: true);
     }
 
     /// <summary>Degrees are copied from maps with their points in any language, so a column can speak against them.

@@ -92,6 +92,9 @@ public sealed partial record TableColumn(string Key, CellForm Form, params strin
     /// <summary>The unit of bare numbers with a given median, or null to ask; by default that of its values.</summary>
     internal Func<double, string?>? BareUnit { get; init; }
 
+    /// <summary>The median from which bare numbers that are read as minutes may as well be seconds.</summary>
+    internal double DoubtfulFrom { get; init; } = double.PositiveInfinity;
+
     /// <summary>What a cell must be like for a vague name to count.</summary>
     internal Func<string, bool>? Resembles { get; init; }
 

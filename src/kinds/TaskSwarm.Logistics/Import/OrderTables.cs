@@ -187,9 +187,12 @@ internal static class OrderTables
     private static TableColumn Number(string key, string unit, params string[] names) =>
         new(key, CellForm.Number, names) { Units = [unit] };
 
-    /// <summary>Minutes, unless most are so few or so many that hours or seconds are as likely.</summary>
-    private static TableColumn Time(string key, params string[] names) =>
-        new(key, CellForm.Time, names) { BareUnit = median => median is 0 or (>= 1 and < 300) ? "min" : null };
+    /// <summary>Minutes, unless most are less than one or more than a working day.</summary>
+    private static TableColumn Time(string key, params string[] names) => new(key, CellForm.Time, names)
+    {
+        BareUnit = median => median is 0 or (>= 1 and <= 480) ? "min" : null,
+        DoubtfulFrom = 300,
+    };
 
     private static TableColumn Hours(string key, params string[] names) => new(key, CellForm.Time, names)
     {

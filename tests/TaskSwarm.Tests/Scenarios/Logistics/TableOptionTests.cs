@@ -32,8 +32,6 @@ public sealed partial class TableOptionTests : DispatcherTest
     [InlineData(Order, "vehicle;Nutzlast (kg)\na;1.200\nb;950", "{ kg: 1200 }")]
     [InlineData(Order, "vehicle;capacity\nvan;70", "{ kg: 70 }")]
     [InlineData(Order, "vehicle;speed\nvan;0", "speed: 40km/h")]
-    [InlineData(Order, "vehicle;lat;lon;max_kg\nvan;48.1;11.5;1.200", "{ kg: 1200 }")]
-    [InlineData("lat;lon;kg\n48.1;11.5;1.200\n48.2;11.5;950", Van, "{ kg: 1200 }")]
     [InlineData("lat;lon;kg\n48,123;11,512;1.125\n48.124;11.513;2,5\n48.125;11.514;2.5", Van, "{ kg: 1125 }")]
     [InlineData("lat;lon;weight_g\n48.1;11.5;1.125", Van, "{ kg: 1.125 }")]
     [InlineData("lat;lon;kg\n48,1;11,5;5", "vehicle;lat;lon;max_kg\nvan;48.1;11.5;1.125", "{ kg: 1125 }")]

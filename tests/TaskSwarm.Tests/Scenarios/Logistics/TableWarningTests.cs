@@ -127,6 +127,27 @@ public sealed class TableWarningTests : DispatcherTest
         Said.ShouldContain("no vehicle has a costPerKm: it is taken as 1");
     }
 
+    [Theory]
+    [InlineData("lat;lon;kg\n48.11;11.50;1.200\n48.12;11.51;800", "{ kg: 1.2 }", "decimal-comma reads it as 1200")]
+    [InlineData("lat,lon,service\n48.1,11.5,300", "service: 300min", "service:s reads seconds")]
+    public void A_number_with_two_likely_readings_is_read_as_ever_with_a_warning(
+        string orders, string written, string warning)
+    {
+        Import(orders, Van);
+
+        Day.ShouldContain(written);
+        Said.Split('\n').ShouldContain(line => IsWarning(line, warning), Said);
+    }
+
+    [Fact]
+    public void A_payload_with_a_point_follows_the_degrees_with_a_warning()
+    {
+        Import(Order, "vehicle;lat;lon;max_kg\nvan;48.1;11.5;1.200");
+
+        Day.ShouldContain("capacity: { kg: 1.2 }");
+        Said.Split('\n').ShouldContain(line => IsWarning(line, "decimal-comma reads it as 1200"), Said);
+    }
+
     [Fact]
     public void An_offer_keeps_the_answer_to_an_earlier_question()
     {
