@@ -10,7 +10,7 @@ namespace TaskSwarm.Kernel.World;
 internal sealed class SpatialGrid(WorldView world, WorldSpec spec)
 {
     private const int CellsPerAgent = 4;
-    private const int FewNeighbours = 32;
+    private const int FewNeighbours = 96;
 
     private readonly bool _wrapX = spec.WrapX > 0;
     private readonly bool _wrapY = spec.WrapY > 0;

@@ -157,6 +157,7 @@ internal sealed class Hearing(FlightPlan plan)
     private SimDuration LatenessOf(SimDuration delay) =>
         delay <= _tick ? SimDuration.Zero : _tick * ((delay.Micros - 1) / _tick.Micros);
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private Vec3 ErrorOf(AgentId drone, SimTime now) =>
         _isNoisy ? plan.GpsErrors.Of(plan, drone.Index, now) : Vec3.Zero;
 

@@ -122,7 +122,9 @@ internal sealed class Surroundings(FlightPlan plan)
         }
 
         Listener listener = ListenerOf(context);
-        foreach (ref readonly Neighbour other in TrulyWithin(context, position, range))
+        ReadOnlySpan<Neighbour> others = TrulyWithin(context, position, range);
+        plan.GpsErrors.ReadAhead(others);
+        foreach (ref readonly Neighbour other in others)
         {
             if (other.Id != plan.Ground)
             {

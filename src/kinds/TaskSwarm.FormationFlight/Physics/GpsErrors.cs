@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace TaskSwarm.FormationFlight.Physics;
 
 /// <summary>
@@ -14,8 +16,21 @@ internal sealed class GpsErrors(ulong seed, int drones)
     private readonly Lock _advancing = new();
 
     /// <summary>The error at an instant, m.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public Vec3 Of(FlightPlan plan, int drone, SimTime now) =>
         _latest[drone] is { } fix && fix.From <= now && now < fix.Until ? fix.Error : Advance(plan, drone, now);
+
+    /// <summary>Prefetches the errors of some drones, which lie anywhere in memory.</summary>
+    public void ReadAhead(ReadOnlySpan<Neighbour> others)
+    {
+        foreach (ref readonly Neighbour other in others)
+        {
+            if (other.Id.Index < _latest.Length)
+            {
+                ProcessorCache.ReadObject(_latest[other.Id.Index]);
+            }
+        }
+    }
 
     private Vec3 Advance(FlightPlan plan, int drone, SimTime now)
     {
