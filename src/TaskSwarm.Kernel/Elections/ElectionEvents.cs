@@ -12,3 +12,7 @@ internal sealed record InterimBegan(AgentId Leader, int Term) : DomainEvent;
 /// <summary>The leader that emits this has heard of an interim leader, and ends its term by beginning a later one.
 /// </summary>
 internal sealed record TermRaised(int Term) : DomainEvent;
+
+/// <summary>The leader that emits this has lost its holder or its journal. The crash that follows only stops the role,
+/// and is no failure of its own.</summary>
+internal sealed record RoleVacated : DomainEvent;

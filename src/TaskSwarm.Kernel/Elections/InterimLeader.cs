@@ -14,6 +14,9 @@ internal sealed class InterimLeader
     private readonly SortedDictionary<AgentId, SimTime> _followersHeard = [];
     private readonly SortedSet<AgentId> _awaited = [];
 
+    /// <summary>The silent followers of which some task has no new holder yet.</summary>
+    private readonly SortedSet<AgentId> _missed = [];
+
     /// <summary>The task of the pending call.</summary>
     private int? _called;
     private int _calls;
@@ -34,13 +37,14 @@ internal sealed class InterimLeader
         foreach ((TaskSpec task, SimTime knownFrom) in election.CommonTasks)
         {
             // Somebody may hold it, and has a lease to say so.
-            if (knownFrom <= context.Now && !_done.Contains(task.Id.Number)
-                && _open.TryAdd(task.Id.Number, new KnownTask(task, Terms: null, Attempt: 0, context.Now)))
+            if (knownFrom <= context.Now && !_done.Contains(task.Id.Number) && !_open.ContainsKey(task.Id.Number))
             {
+                _open[task.Id.Number] = new KnownTask(task, Terms: null, Attempt: 0, AgentId.None, context.Now);
                 context.Emit(new TaskAnnounced(task.Id, task.Name, task.Release, task.Due));
             }
         }
 
+        WatchFollowers(context, silentSince: context.Now - election.Lease);
         if (_called is null)
         {
             CallNext(context);
@@ -92,7 +96,7 @@ internal sealed class InterimLeader
         {
             // What an agent holds for another leader is that leader's concern, even if it falls silent.
             SimTime heardAt = report.Follows ? context.Now : SimTime.Never;
-            _open[held.Task.Id.Number] = new KnownTask(held.Task, held.Terms, held.Attempt, heardAt);
+            _open[held.Task.Id.Number] = new KnownTask(held.Task, held.Terms, held.Attempt, holder, heardAt);
         }
     }
 
@@ -109,11 +113,32 @@ internal sealed class InterimLeader
         }
     }
 
+    private void WatchFollowers(AgentContext context, SimTime silentSince)
+    {
+        foreach ((AgentId follower, _) in _followersHeard.Where(heard => heard.Value <= silentSince).ToArray())
+        {
+            _followersHeard.Remove(follower);
+            _missed.Add(follower);
+            context.Emit(new FailureDetected(follower));
+        }
+
+        ReportRecoveries(context);
+    }
+
+    private void ReportRecoveries(AgentContext context)
+    {
+        foreach (AgentId follower in _missed.Except(_open.Values.Select(static known => known.Holder)).ToArray())
+        {
+            _missed.Remove(follower);
+            context.Emit(new FailureRecovered(follower));
+        }
+    }
+
     private void CallNext(AgentContext context)
     {
         Election election = context.ElectionOf(Leader)!;
         SimTime silentSince = context.Now - election.Lease;
-        AgentId[] followers = [.. _followersHeard.Where(heard => heard.Value > silentSince).Select(heard => heard.Key)];
+        AgentId[] followers = [.. _followersHeard.Keys];
         KnownTask? next = _open.Values
             .Where(known => known.HeardAt <= silentSince && context.Now < known.Task.Deadline)
             .MinBy(static known => (known.HeardAt.Micros, -known.Task.Priority));
@@ -140,25 +165,25 @@ internal sealed class InterimLeader
         SimTime silentSince = context.Now - context.ElectionOf(Leader)!.Lease;
         if (_open.TryGetValue(number, out KnownTask? known) && known.HeardAt <= silentSince)
         {
-            int attempt = _best is Bid winner ? Award(context, known, winner) : known.Attempt;
-            _open[number] = known with { Attempt = attempt, HeardAt = context.Now };
+            KnownTask decided = _best is Bid winner ? Award(context, known, winner) : known;
+            _open[number] = decided with { HeardAt = context.Now };
+            ReportRecoveries(context);
         }
 
         CallNext(context);
     }
 
-    /// <returns>The number of the award.</returns>
-    private int Award(AgentContext context, KnownTask known, Bid winner)
+    private KnownTask Award(AgentContext context, KnownTask known, Bid winner)
     {
         int attempt = known.Attempt + 1;
         var conversation = new ConversationId(Leader, known.Task.Id, Announcement: -Term);
         var award = new AcceptProposal(conversation, Awards.Direct, known.Task, attempt) { Terms = known.Terms };
         context.Emit(new TaskAwarded(known.Task.Id, attempt, winner.Bidder, winner.Cost));
         context.SendAside([winner.Bidder], new InterimAward(Leader, award));
-        return attempt;
+        return known with { Attempt = attempt, Holder = winner.Bidder };
     }
 
     /// <summary>A task that is not done, with its latest award, and when it was last known to be taken care of.
     /// </summary>
-    private sealed record KnownTask(TaskSpec Task, IMessage? Terms, int Attempt, SimTime HeardAt);
+    private sealed record KnownTask(TaskSpec Task, IMessage? Terms, int Attempt, AgentId Holder, SimTime HeardAt);
 }

@@ -8,6 +8,9 @@ internal sealed class FailureMetrics : IRunReader
     private readonly Dictionary<int, SimTime> _openCrash = [];
     private readonly Dictionary<int, SimTime> _lastCrash = [];
     private readonly Dictionary<int, int> _notRecovered = [];
+
+    /// <summary>The leaders whose role waits for a holder although they have not crashed themselves.</summary>
+    private readonly HashSet<int> _vacant = [];
     private readonly Distribution _detection = new();
     private readonly Distribution _recovery = new();
     private readonly Distribution _down = new();
@@ -25,6 +28,16 @@ internal sealed class FailureMetrics : IRunReader
     {
         switch (record.Event)
         {
+            case RoleVacated:
+                _vacant.Add(record.Agent.Index);
+                break;
+            case AgentCrashed when _vacant.Contains(record.Agent.Index):
+                break;
+            case RoleTakenOver when _vacant.Contains(record.Agent.Index):
+                _successions++;
+                break;
+            case AgentRestarted when _vacant.Remove(record.Agent.Index):
+                break;
             case AgentCrashed:
                 _crashes++;
                 _openCrash[record.Agent.Index] = record.Time;

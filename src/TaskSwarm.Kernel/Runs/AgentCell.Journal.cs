@@ -73,6 +73,8 @@ public sealed partial class AgentCell
     private AgentCrash? StepDown(RegionCore region, SimTime now, string cause, SimTime missedSince)
     {
         Tenure.MissedSince = missedSince;
+        region.Begin(this, now).Emit(new RoleVacated());
+        region.Commit(this);
         return GoDown(region, now, cause, SupervisionDirective.Restart, SimTime.Never);
     }
 

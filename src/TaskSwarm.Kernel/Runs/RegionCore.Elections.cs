@@ -8,7 +8,7 @@ public sealed partial class RegionCore
     private const string ElectionStream = "election";
 
     /// <summary>How many tries to reach a journal have the same wait, before it doubles.</summary>
-    private const int TriesPerDoubling = 4;
+    private const int TriesPerDoubling = 16;
 
     /// <summary>Broadcasts a message of an election; see <see cref="AgentCell.FirstAside"/>.</summary>
     internal void SendAside(IReadOnlyList<AgentId> receivers, ElectionMessage message)

@@ -414,7 +414,7 @@ public sealed partial class RunCore
 
             if (Simulation.ElectionOf(leader) is not null && World.DownSince(leader) < SimTime.Never)
             {
-                return $"; {agent.Name} was down, and nobody took over its journal";
+                return $"; the role of {agent.Name} was vacant, since nobody could reach its journal";
             }
         }
 

@@ -16,7 +16,10 @@ public sealed class TaskLedger : IRunMonitor
     private readonly ViolationList _violations = new();
     private long _overtaken;
     private long _begunAgain;
-    private bool _hasInterim;
+
+    /// <summary>The agents that have been interim leaders, and the tasks whose last award is by one of them.</summary>
+    private readonly HashSet<AgentId> _interims = [];
+    private readonly HashSet<TaskId> _awardedByInterim = [];
 
     /// <summary>A ledger of tasks whose run has ended.</summary>
     public static TaskLedger Of(IEnumerable<TaskRecord> tasks)
@@ -49,8 +52,10 @@ public sealed class TaskLedger : IRunMonitor
     [Transient]
     internal bool HasRivalInitiators { get; init; }
 
+    private bool HasInterim => _interims.Count > 0;
+
     /// <summary>Whether two initiators may award a task at the same time.</summary>
-    private bool HasRivals => HasRivalInitiators || _hasInterim;
+    private bool HasRivals => HasRivalInitiators || HasInterim;
 
     /// <summary>How many agents could do tasks; 0 if that is unknown.</summary>
     [Transient]
@@ -106,13 +111,13 @@ public sealed class TaskLedger : IRunMonitor
     };
 
     /// <summary>
-    /// Makes one history of what the leaders on two sides of a partition say: a task is announced once, and its first
-    /// result counts even if the other side has given it up.
+    /// Makes one history of what the leaders on two sides of a partition say: a task is announced once, a leader
+    /// cannot take back what the other has awarded, and the first result counts even if the other side has given up.
     /// </summary>
     /// <returns>The event as it counts; null if it says nothing new.</returns>
     internal EventRecord? Reconcile(in EventRecord record)
     {
-        if (!_hasInterim)
+        if (!HasInterim)
         {
             return record;
         }
@@ -135,6 +140,7 @@ public sealed class TaskLedger : IRunMonitor
                 record with { Event = new WorkWasRedundant(task.Id, again.By) },
             TaskCompleted when task.State is TaskState.Done or TaskState.Cancelled => null,
             TaskFailed or TaskExpired or TaskCancelled when task.IsFinal => null,
+            TaskReannounced when _awardedByInterim.Contains(task.Id) => null,
             _ => record,
         };
     }
@@ -142,7 +148,11 @@ public sealed class TaskLedger : IRunMonitor
     /// <inheritdoc/>
     public void OnEvent(in EventRecord record)
     {
-        _hasInterim |= record.Event is InterimBegan;
+        if (record.Event is InterimBegan)
+        {
+            _interims.Add(record.Agent);
+        }
+
         if (record.Event is TaskStalled stalled && Find(stalled.Task) is { IsFinal: false } open)
         {
             Stall(open, stalled.Obstacle);
@@ -166,7 +176,7 @@ public sealed class TaskLedger : IRunMonitor
         {
             Step(record, task, taskEvent);
         }
-        else if (_hasInterim && taskEvent is TaskCompleted result && task.State != TaskState.Done)
+        else if (HasInterim && taskEvent is TaskCompleted result && task.State != TaskState.Done)
         {
             Complete(task, result);
         }
@@ -215,6 +225,7 @@ public sealed class TaskLedger : IRunMonitor
                 task.Attempts++;
                 task.Holder = awarded.Winner;
                 task.FirstAwardAt = SimTime.Min(task.FirstAwardAt, at);
+                NoteAwarder(task.Id, record.Agent);
                 break;
             case TaskStarted started when HasRivals && started.Attempt <= task.Attempts:
                 (task.State, task.Holder, task.StartedAt) = (TaskState.Started, record.Agent, at);
@@ -251,6 +262,18 @@ public sealed class TaskLedger : IRunMonitor
             default:
                 Forbid(record, task, step);
                 break;
+        }
+    }
+
+    private void NoteAwarder(TaskId task, AgentId awarder)
+    {
+        if (_interims.Contains(awarder))
+        {
+            _awardedByInterim.Add(task);
+        }
+        else
+        {
+            _awardedByInterim.Remove(task);
         }
     }
 

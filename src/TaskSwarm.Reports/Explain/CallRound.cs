@@ -110,6 +110,9 @@ internal sealed record AwardRecord(int Attempt, SimTime At, AgentId Winner, doub
     /// <summary>Whether the award was made without bids: by a plan or a re-auction.</summary>
     public bool IsDirect { get; set; }
 
+    /// <summary>Whether an interim leader made it, whose calls are not recorded.</summary>
+    public bool IsByInterim { get; set; }
+
     /// <summary>The message with the award; none outside a contract net.</summary>
     public Passage Message { get; } = new();
 

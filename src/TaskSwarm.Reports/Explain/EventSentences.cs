@@ -58,6 +58,7 @@ internal sealed class EventSentences(RunFacts facts, TaskLedger? ledger = null)
         AgentRestarted => $"is back",
         RoleTakenOver e => $"is taken over by {e.Holder}, for term {e.Term}",
         LeaderElected or InterimBegan or TermRaised => $"{OfElection(domainEvent, facts)}",
+        RoleVacated => $"has no holder that reaches its journal",
         AgentStopped e => $"leaves the run{PlainWords.Aside(e.Reason)}",
         FailureDetected e => $"notices that {e.Failed} has failed",
         FailureRecovered e => $"has dealt with all tasks of {e.Failed}",

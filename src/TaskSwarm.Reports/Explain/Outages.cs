@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Elections;
+
 namespace TaskSwarm.Reports.Explain;
 
 /// <summary>An interval during which an agent was down, from its crash or its departure from the run.</summary>
@@ -16,17 +18,27 @@ internal sealed record Outage(SimTime From, DomainEvent Start)
     /// <summary>Who ended the outage of a leader by taking over its role.</summary>
     public AgentId? Successor { get; set; }
 
+    /// <summary>Whether a leader has only lost the holder or the journal of its role.</summary>
+    public bool IsVacancy { get; init; }
+
     public Sentence Describe(RunFacts facts)
     {
         Sentence end = Successor is AgentId next ? $"is succeeded by {facts.NameOf(next)} at {Until}"
             : Until < SimTime.Never ? (Sentence)$"is down until {Until}" : $"does not come back";
-        return $"{(Start is AgentCrashed ? "crashes" : "leaves the run")}{PlainWords.Aside(Cause)} and {end}";
+        string what = Start switch
+        {
+            _ when IsVacancy => "stops leading",
+            AgentCrashed => "crashes",
+            _ => "leaves the run",
+        };
+        return $"{what}{PlainWords.Aside(Cause)} and {end}";
     }
 }
 
 internal sealed class Outages
 {
     private readonly SortedDictionary<AgentId, List<Outage>> _byAgent = [];
+    private readonly HashSet<AgentId> _vacating = [];
 
     /// <summary>The outages by agent, in order of the agents' numbers.</summary>
     public IEnumerable<(AgentId Agent, Outage Outage)> All =>
@@ -45,8 +57,12 @@ internal sealed class Outages
                 outage.Until = record.Time;
                 Down--;
                 break;
+            case RoleVacated:
+                _vacating.Add(record.Agent);
+                break;
             case AgentCrashed or AgentStopped when Current(record.Agent) is null:
-                _byAgent.GetOrAdd(record.Agent, static _ => []).Add(new Outage(record.Time, record.Event));
+                var begun = new Outage(record.Time, record.Event) { IsVacancy = _vacating.Remove(record.Agent) };
+                _byAgent.GetOrAdd(record.Agent, static _ => []).Add(begun);
                 Down++;
                 break;
         }

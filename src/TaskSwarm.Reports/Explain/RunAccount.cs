@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Elections;
+
 namespace TaskSwarm.Reports.Explain;
 
 /// <summary>
@@ -7,6 +9,7 @@ namespace TaskSwarm.Reports.Explain;
 internal sealed class RunAccount(IScenarioFacts? facts = null)
 {
     private readonly SortedDictionary<int, TaskLife> _lives = [];
+    private readonly HashSet<AgentId> _interims = [];
 
     /// <summary>The lives by the tasks' numbers, ascending.</summary>
     public IReadOnlyDictionary<int, TaskLife> Lives => _lives;
@@ -20,6 +23,15 @@ internal sealed class RunAccount(IScenarioFacts? facts = null)
         if (record.Event is TaskEvent step)
         {
             (step is TaskAnnounced ? Of(step.Task) : Find(step.Task))?.OnStep(record, step);
+            if (step is TaskAwarded && _interims.Contains(record.Agent) && Find(step.Task)?.Awards is [.., var award]
+                && award.Initiator == record.Agent)
+            {
+                award.IsByInterim = true;
+            }
+        }
+        else if (record.Event is InterimBegan)
+        {
+            _interims.Add(record.Agent);
         }
         else if (record.Event is IExplainedEvent explained && explained.Explain() is { Task: TaskId task } told
             && Find(task) is { } life)

@@ -15,9 +15,10 @@ internal sealed partial class TaskLife
     public List<HistoryEntry> Notes { get; } = [];
 
     /// <summary>The round that led to an award; null for an award without bids.</summary>
-    public CallRound? RoundOf(AwardRecord award) => award.IsDirect && Rounds.All(r => r.Market.Length == 0)
-        ? null
-        : Rounds.LastOrDefault(r => r.At <= award.At && r.Exchanges.Any(e => e.Answer is { IsBid: true }));
+    public CallRound? RoundOf(AwardRecord award) =>
+        award.IsByInterim || (award.IsDirect && Rounds.All(r => r.Market.Length == 0))
+            ? null
+            : Rounds.LastOrDefault(r => r.At <= award.At && r.Exchanges.Any(e => e.Answer is { IsBid: true }));
 
     /// <summary>Reads a message between the initiator and a participant.</summary>
     public void OnMessage(in MessageRecord record, ContractNetMessage message, AgentId participant)
@@ -44,7 +45,7 @@ internal sealed partial class TaskLife
                 break;
             case AcceptProposal accept:
                 Spec = accept.Task;
-                if (Find(accept.Attempt) is AwardRecord accepted)
+                if (Find(accept.Attempt, participant) is AwardRecord accepted)
                 {
                     (accepted.Initiator, accepted.IsDirect) = (initiator, accept.Round == 0);
                     accepted.Message.Add(record);
@@ -52,9 +53,9 @@ internal sealed partial class TaskLife
 
                 break;
             case InformDone done:
-                Find(done.Attempt)?.Report.Add(record);
+                Find(done.Attempt, participant)?.Report.Add(record);
                 break;
-            case InformFailure failure when Find(failure.Attempt) is AwardRecord award:
+            case InformFailure failure when Find(failure.Attempt, participant) is AwardRecord award:
                 award.GivenUp = failure.Reason;
                 break;
         }

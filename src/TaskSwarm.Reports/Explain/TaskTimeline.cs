@@ -115,7 +115,8 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
         string what = award.IsDirect && before is { Reason: null, GivenUp: null }
             ? $"passed on from {facts.NameOf(before.Winner)} to {name}"
             : award.IsDirect ? $"assigned to {name}" : $"assigned to {name} for {Number(award.Cost)}";
-        _timeline.Add(award.At, EntryKind.Award, award.Winner, $"{what}{Margin(award, round)}");
+        string by = award.IsByInterim ? $" by the interim leader {facts.NameOf(award.Initiator)}" : "";
+        _timeline.Add(award.At, EntryKind.Award, award.Winner, $"{what}{by}{Margin(award, round)}");
         AddDefeats(award, round);
         AddIfLost($"the assignment to {name}", award.Initiator, award.Winner, award.Message, award.Winner);
         _timeline.AddIfReached(award.StartedAt, EntryKind.Work, award.Winner, $"{name} begins");

@@ -55,6 +55,8 @@ public sealed class ElectionTests
 
         run.Lines[^1].ShouldBe("473 b has the journal in 3");
         run.Result.Ledger.Done.ShouldBe(6);
+        run.Result.Metrics.Values["failures.total"].ShouldBe(2);
+        run.Result.Metrics.Values["failures.successions"].ShouldBe(2);
     }
 
     /// <summary>Two tasks are done before the cut; the other four arrive behind it.</summary>
@@ -127,9 +129,15 @@ public sealed class ElectionTests
 
     /// <summary>Robot c has told the interim leader of its two tasks before it crashes.</summary>
     [Fact]
-    public void An_interim_leader_awards_the_tasks_of_a_lost_follower_again() =>
-        Run(Batch, "{ at: 15s, cut: { between: dispatcher } }, { at: 80s, crash: c, permanent: true }")
-            .Result.Ledger.Done.ShouldBe(6);
+    public void An_interim_leader_misses_a_lost_follower_and_awards_its_tasks_again()
+    {
+        RunResult run = Run(
+            Batch, "{ at: 15s, cut: { between: dispatcher } }, { at: 80s, crash: c, permanent: true }").Result;
+
+        run.Ledger.Done.ShouldBe(6);
+        run.Metrics.Values["failures.detected"].ShouldBe(1);
+        run.Metrics.Values["failures.recovered"].ShouldBe(1);
+    }
 
     /// <summary>Robot c crashes before anybody on its side has heard of its two tasks.</summary>
     [Theory]
