@@ -36,16 +36,16 @@ internal abstract record KernelCommand : IMessage
     internal sealed record Silence(bool Begins) : KernelCommand;
 
     /// <summary>The journal has answered, so a leader elsewhere may react to an event.</summary>
-    internal sealed record Written(int Incarnation, Envelope Event) : KernelCommand;
+    internal sealed record Written(int Incarnation, Envelope Event) : KernelCommand, IUnrecordedMessage;
 
     /// <summary>A leader elsewhere has tried for a lease to reach its journal.</summary>
-    internal sealed record LoseJournal(int Incarnation, SimTime Since) : KernelCommand;
+    internal sealed record LoseJournal(int Incarnation, SimTime Since) : KernelCommand, IUnrecordedMessage;
 
     /// <summary>The copy of a leader's journal has arrived at an elected machine.</summary>
-    internal sealed record Install(int Incarnation, AgentId Holder, int Term) : KernelCommand;
+    internal sealed record Install(int Incarnation, AgentId Holder, int Term) : KernelCommand, IUnrecordedMessage;
 
     /// <summary>A fork has added trouble, so the agent's electors begin to watch.</summary>
-    internal sealed record WatchLeaders : KernelCommand;
+    internal sealed record WatchLeaders : KernelCommand, IUnrecordedMessage;
 }
 
 /// <summary>A kernel command scheduled for a fault of the scenario.</summary>

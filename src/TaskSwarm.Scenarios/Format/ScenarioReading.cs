@@ -378,6 +378,12 @@ public abstract partial class ScenarioReading
                 ? () => [.. StandardMonitors.Create(), new DirectoryMetrics(directory)]
                 : StandardMonitors.Create,
         };
+        if (simulation.Elections.Any())
+        {
+            // They time an election, also in a kind whose agents do not bid.
+            _context.Unused.Exempt(["allocation.replyWithin", "allocation.heartbeat", "allocation.missedHeartbeats"]);
+        }
+
         return Link.IsShared ? WithChannel(simulation) : simulation;
     }
 

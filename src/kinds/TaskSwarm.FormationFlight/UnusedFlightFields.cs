@@ -25,8 +25,7 @@ internal static class UnusedFlightFields
 
         if (plan.Show is not null)
         {
-            scenario.WarnIfGiven(
-                "in a show each drone has its own path", "allocation.replyWithin", "allocation.rule", "faults.lie");
+            scenario.WarnIfGiven("in a show each drone has its own path", "allocation.rule", "faults.lie");
         }
 
         scenario.WarnIfGiven("drones bid their distance to a slot or strip", "allocation.objective");

@@ -90,12 +90,15 @@ public sealed class ModelCollaborationKind : IScenarioKind<CollaborationSections
             return null;
         }
 
+        if (!scenario.RequireUniqueNames(groups.Select(g => (g.Name, g.Names)), protocol.Servers)
+            || new ModelPlanBuilder(scenario).Build() is not { } plan)
+        {
+            return null;
+        }
+
+        Simulation? built = protocol.Build(new ProtocolContext(scenario, plan, [.. groups.SelectMany(g => g.Names)]));
         WarnOfUnusedFields(scenario, protocol);
-        return scenario.RequireUniqueNames(groups.Select(g => (g.Name, g.Names)), protocol.Servers)
-            && new ModelPlanBuilder(scenario).Build() is { } plan
-            && protocol.Build(new ProtocolContext(scenario, plan, [.. groups.SelectMany(g => g.Names)])) is { } built
-                ? built with { CreateAudits = () => [new TrainingAudit(plan, protocol.Terms)] }
-                : null;
+        return built is null ? null : built with { CreateAudits = () => [new TrainingAudit(plan, protocol.Terms)] };
     }
 
     private static void WarnOfUnusedFields(ScenarioReading scenario, ProtocolSection protocol)

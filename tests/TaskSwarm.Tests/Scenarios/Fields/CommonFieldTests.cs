@@ -26,7 +26,9 @@ public sealed class CommonFieldTests
     private static readonly (string Field, string? Given, string Change)[] Trials =
     [
         ("allocation.replyWithin", Loss, "allocation.replyWithin=1700ms"),
+        ("allocation.replyWithin", LostLeader, "allocation.replyWithin=1700ms"),
         ("allocation.heartbeat", LateCrash, "allocation.heartbeat=LATE"),
+        ("allocation.heartbeat", LostLeader, "allocation.heartbeat=LATE"),
         ("allocation.missedHeartbeats", LateCrash, "allocation.missedHeartbeats=1"),
         ("allocation.missedHeartbeats", Loss, "allocation.missedHeartbeats=1"),
         ("allocation.maxReannouncements", LateCrash, "allocation.maxReannouncements=0"),
