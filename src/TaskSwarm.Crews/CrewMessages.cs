@@ -13,7 +13,7 @@ internal readonly record struct QueuePosition(SimTime Start, SimTime End, int Ra
 /// <see cref="Unknown"/>.</summary>
 internal readonly record struct InputSource(int Task, double Bytes, int Agent, SimTime Expected)
 {
-    /// <summary>The input is in the shared store, which the dispatcher keeps.</summary>
+    /// <summary>The input is to be fetched from the <see cref="OutputStore"/>.</summary>
     public const int Store = -1;
 
     /// <summary>No agent produces the input yet.</summary>
@@ -48,6 +48,12 @@ internal sealed record OutputByTurn(int Task, SimTime Ready, SimTime Turn) : IMe
 
 /// <summary>Reports to the producer of an output that a task that needs it has begun.</summary>
 internal sealed record OutputTaken(int Task) : IMessage;
+
+/// <summary>Orders a worker to do a task again whose output is lost.</summary>
+internal sealed record Remake(int Task, CrewTerms Terms) : IUnrecordedMessage
+{
+    public int SizeBytes => 32 + Terms.SizeBytes;
+}
 
 /// <summary>Asks the dispatcher for the source of a task's output.</summary>
 internal sealed record WhereIs(int Task) : IMessage;

@@ -20,6 +20,7 @@ internal sealed partial class DispatcherAgent
     {
         _strategy = Plan.Strategy.Name;
         _arrivals.OnScenarioChanged();
+        _deadEnd.OnScenarioChanged();
         if (_revised is not null)
         {
             Array.ForEach(CrewAgents.WorkersOf(Plan), worker => ContractNet.Join(context, worker));

@@ -3,8 +3,8 @@ using static TaskSwarm.Crews.CrewAgents;
 namespace TaskSwarm.Crews.Agents;
 
 /// <summary>
-/// Announces tasks, carries out the decisions of the plan's strategy, and keeps the shared store. Knows the state of
-/// agents from their messages only.
+/// Announces tasks, carries out the decisions of the plan's strategy, and serves the store of outputs. Knows the
+/// state of agents from their messages only.
 /// </summary>
 internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBidJudge
 {
@@ -14,6 +14,9 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
     private readonly CrewQueues _queues;
     private readonly WorkerUpdates _updates;
     private readonly StragglerWatch _stragglers;
+    private readonly OutputStore _store;
+    private readonly LostOutputs _lostOutputs;
+    private readonly DeadEnd _deadEnd;
     private readonly SimTime[] _heardAt;
     private string _strategy;
 
@@ -27,6 +30,9 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
         _queues = new CrewQueues(Crew);
         _updates = new WorkerUpdates(Crew, ContractNet);
         _stragglers = new StragglerWatch(Crew, ContractNet);
+        _store = new OutputStore(Crew);
+        _lostOutputs = new LostOutputs(Crew, _store);
+        _deadEnd = new DeadEnd(Crew, _arrivals);
         _heardAt = new SimTime[Crew.Agents];
         _strategy = Plan.Strategy.Name;
     }
@@ -135,21 +141,22 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
         }
     }
 
-    /// <summary>Whether agents that are in repair, silent or busy could do a task later. Idle ones that do not take it
-    /// never will, once its inputs are there.</summary>
+    /// <summary>Whether agents that are silent or busy could do a task later: a silent one may be in repair.</summary>
     public bool MayStillBeDone(AgentContext context, TaskSpec spec)
     {
         int task = spec.Id.Number;
         int[] able =
         [
             .. Tasks.Abilities.AbleFor(Tasks.WholeOf(task))
-                .Where(a => !context.World.HasLeft(AgentOf(a)) && !Plan.Retired.Contains(a))
-                .Where(a => Crew.HasRoomFor(a, task)),
+                .Where(agent => !Plan.Retired.Contains(agent) && Crew.HasRoomFor(agent, task)),
         ];
-        ulong skills = able.Aggregate(0UL, (all, agent) => all | Plan.Whole.Agents[agent].Skills);
-        return context.Now <= Tasks[task].LatestStart && (Tasks[task].Skills & ~skills) == 0
-            && (!Array.TrueForAll(able, agent => Crew.IsIdle(agent) && !IsSilent(agent, task))
-                || (able.Length > 0 && Tasks[task].Inputs.Any(input => !Crew.IsDone(input.Task))));
+        if (context.Now > Tasks[task].LatestStart || !MayBeDoneBy(able, task))
+        {
+            return false;
+        }
+
+        _deadEnd.NoteKept(context, task, able, some => MayBeDoneBy(some, task));
+        return true;
     }
 
     /// <summary>Awards a task that its holders have returned as planned, if its new holders are up.</summary>
@@ -237,6 +244,7 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
         if (PlaceOf(sender) is >= 0 and int place && place < _heardAt.Length)
         {
             _heardAt[place] = context.Now;
+            _store.OnHeard(context, place);
         }
     }
 
@@ -255,7 +263,15 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
             Crew.SetSpeedFactor(PlaceOf(sender), speed.Factor);
             Note(AllocationChange.Outdated);
         }
-        else if (_updates.AnswerTo(message, PlaceOf(sender), context.Now) is IMessage answer)
+        else if (message is Fetch fetch)
+        {
+            Supply(context, PlaceOf(sender), fetch.Task);
+        }
+        else if (message is WhereIs input && _lostOutputs.IsOrdered(input.Task))
+        {
+            Supply(context, PlaceOf(sender), input.Task);
+        }
+        else if (_updates.AnswerTo(message, PlaceOf(sender)) is IMessage answer)
         {
             context.Send(sender, answer);
         }
@@ -328,6 +344,7 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
         }
 
         Crew.Move(task, TaskPhase.Done);
+        _store.OnDone(context.Now, task);
         Crew.RecordPlace(task, Crew[task].End - new SimDuration(1));
         _updates.SendSource(context, task);
         _splitter.Learn(context, task);
@@ -353,6 +370,8 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
         {
             context.FinishRun("every task is closed");
         }
+
+        _deadEnd.EndRunIfReached(context);
     }
 
     /// <summary>Announces all tasks that become known at the same time, so that they are planned together.</summary>
@@ -457,6 +476,45 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
         {
             Note(AllocationChange.Outdated);
         }
+    }
+
+    /// <summary>Answers a worker that lacks an input and does not get it from the producer.</summary>
+    private void Supply(AgentContext context, int worker, int task)
+    {
+        if (Crew[task].Phase != TaskPhase.Done)
+        {
+            return;
+        }
+
+        IMessage? answer = null;
+        if (_store.CanServe(worker, task, context.Now))
+        {
+            answer = _store.Download(worker, task, context.Now);
+        }
+        else if (_lostOutputs.IsProducerSilent(task, context.Now))
+        {
+            answer = _lostOutputs.Order(context, worker, task);
+            _deadEnd.NoteLacking(context, worker, task);
+        }
+
+        if (answer is not null)
+        {
+            context.Send(AgentOf(worker), answer);
+        }
+    }
+
+    /// <summary>Whether some able agents may yet do a task. Idle ones that do not take it never will, once its inputs
+    /// are there.</summary>
+    private bool MayBeDoneBy(int[] able, int task)
+    {
+        ulong skills = able.Aggregate(0UL, (all, agent) => all | Plan.Whole.Agents[agent].Skills);
+        if (able.Length == 0 || (Tasks[task].Skills & ~skills) != 0)
+        {
+            return false;
+        }
+
+        return Array.Exists(able, agent => !Crew.IsIdle(agent) || IsSilent(agent, task))
+            || Tasks[task].Inputs.Any(input => !Crew.IsDone(input.Task));
     }
 
     private void NoteProgress() => Note(Tasks.AreCalledLate ? AllocationChange.Again : AllocationChange.None);

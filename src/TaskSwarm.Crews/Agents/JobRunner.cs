@@ -60,7 +60,11 @@ internal sealed class JobRunner(
         else
         {
             context.Emit(new WorkCommitted(job.Id, job.Attempt, job.Terms.Team, job.Start, job.End));
-            participant.Complete(context, job.Id, at: job.End);
+            if (!job.IsRemake)
+            {
+                participant.Complete(context, job.Id, at: job.End);
+            }
+
             job.Committed = true;
             var done = new TeamDone(job.Task, job.Attempt, job.End);
             RecordDone(context, done, member.NeedOf(job));
@@ -277,6 +281,12 @@ internal sealed class JobRunner(
 
     private void Announce(AgentContext context, Job job)
     {
+        if (job.IsRemake)
+        {
+            context.Emit(new WorkBegan(job.Id, job.Attempt, job.Terms.Team));
+            return;
+        }
+
         participant.Start(context, job.Id);
         context.Emit(new WorkBegan(job.Id, job.Attempt, job.Terms.Team));
         context.Send(DispatcherId, new WorkStarted(job.Task, job.Attempt, job.Start));

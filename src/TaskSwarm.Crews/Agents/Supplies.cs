@@ -94,7 +94,7 @@ internal sealed class Supplies(CrewMember member, WorkQueue queue)
             context.Send(DispatcherId, new WhereIs(input.Task));
             if (context.Now - SimTime.Max(job.WaitingSince, input.Expected) > member.InputTimeout)
             {
-                // The producer may be running but unreachable; the store has the output too.
+                // The producer may be running but unreachable; the store may have the output too.
                 Subscribe(context, input.Task, InputSource.Store);
             }
         }

@@ -21,6 +21,14 @@ internal sealed class WorkQueue(CrewMember member)
         return job;
     }
 
+    /// <summary>Queues a task that is done, for the sake of its lost output.</summary>
+    public Job Add(Remake order)
+    {
+        Job job = Add(order.Task, attempt: 0, order.Terms);
+        job.IsRemake = true;
+        return job;
+    }
+
     public void Remove(Job? job) => _jobs.Remove(job!);
 
     public void Revise(Job job, CrewTerms terms)
@@ -112,6 +120,12 @@ internal sealed class WorkQueue(CrewMember member)
         var waiting = new List<QueuedTask>(_jobs.Count);
         foreach (Job job in _jobs)
         {
+            if (job is { IsRemake: true, Running: false })
+            {
+                // Strategies would take it for a task that they can move.
+                continue;
+            }
+
             if (!job.Running)
             {
                 SimTime together = job.IsStarting ? job.Start : job.IsTeamwork ? job.Order.Start : SimTime.Zero;
@@ -148,6 +162,9 @@ internal sealed class Job
 
     /// <summary>When the worker arrives at the task's location; <see cref="SimTime.Never"/> until it departs.</summary>
     public SimTime There { get; set; } = SimTime.Never;
+
+    /// <summary>Whether it only replaces a lost output. It has no award, so nothing about it is reported.</summary>
+    public bool IsRemake { get; set; }
 
     public bool Running { get; set; }
 

@@ -299,6 +299,9 @@ internal sealed class WorkerAgent : Agent, IParticipantHost
             case SourceIs source:
                 _supplies.Redirect(context, source);
                 break;
+            case Remake order:
+                Queue(context, order);
+                break;
             case OutputTaken taken:
                 _upkeep.OnOutputTaken(taken.Task);
                 break;
@@ -334,6 +337,14 @@ internal sealed class WorkerAgent : Agent, IParticipantHost
         }
     }
 
+    private void Queue(AgentContext context, Remake order)
+    {
+        if (_supplies.Made(order.Task) is null && _queue.Find(order.Task) is null)
+        {
+            _supplies.Subscribe(context, _queue.Add(order));
+        }
+    }
+
     /// <summary>Repeats requests for overdue inputs and replies.</summary>
     private void Retry(AgentContext context)
     {
@@ -347,7 +358,11 @@ internal sealed class WorkerAgent : Agent, IParticipantHost
             else if (!job.Running && job.WaitingSince < SimTime.Never
                 && (_supplies.AskAgain(context, job) || (job.IsTeamwork && context.Now >= job.Order.Start)))
             {
-                context.Send(DispatcherId, new StillWaiting(job.Task, job.Attempt, job.Order));
+                if (!job.IsRemake)
+                {
+                    context.Send(DispatcherId, new StillWaiting(job.Task, job.Attempt, job.Order));
+                }
+
                 _teamwork.AskAgain(context, job);
             }
         }

@@ -2,16 +2,14 @@ using static TaskSwarm.Crews.CrewAgents;
 
 namespace TaskSwarm.Crews.Agents;
 
-/// <summary>What the dispatcher sends to workers besides awards: sources of inputs, outputs from its store, and the
-/// state of coalitions.</summary>
+/// <summary>What the dispatcher sends to workers besides awards: sources of inputs, and the state of coalitions.
+/// </summary>
 internal sealed class WorkerUpdates(CrewState crew, ContractNetInitiator contractNet)
 {
     /// <summary>Answers a worker that has missed a message, or whose producer or leader has failed.</summary>
     /// <returns>Null if there is nothing to say, or if the message is no question.</returns>
-    public IMessage? AnswerTo(IMessage question, int worker, SimTime now) => question switch
+    public IMessage? AnswerTo(IMessage question, int worker) => question switch
     {
-        Fetch fetch when crew[fetch.Task] is { Phase: TaskPhase.Done } done =>
-            new Output(fetch.Task, SimTime.Max(done.End, now)),
         WhereIs input => SourceOf(input.Task),
 
         // The holder of an award also learns this from its heartbeats.

@@ -11,6 +11,7 @@ internal sealed class CrewAudit(CrewTasks tasks) : RunAudit
 
     private readonly List<WorkCommitted> _work = [];
     private readonly Dictionary<int, int> _parts = [];
+    private readonly LostAgents _lost = new();
     private SimTime? _changed;
 
     public override IReadOnlyList<string> Rules => ["windows", "capacities", "precedence", "travel", Shifts];
@@ -21,6 +22,7 @@ internal sealed class CrewAudit(CrewTasks tasks) : RunAudit
 
     public override void OnEvent(in EventRecord record)
     {
+        _lost.OnEvent(record);
         if (record.Event is WorkCommitted work)
         {
             _work.Add(work);
@@ -42,8 +44,50 @@ internal sealed class CrewAudit(CrewTasks tasks) : RunAudit
         .. _changed is null ? Totals(result) : [],
     ];
 
-    /// <summary>Names the skills that nobody has: the dispatcher knows only that it found no agent.</summary>
+    /// <summary>The dispatcher knows only that it found no agent.</summary>
     public override IEnumerable<TaskCause> Causes(RunResult result) =>
+        MissingSkills(result).Concat(Plan.HasPeers || _lost.IsEmpty ? [] : Stranded(result));
+
+    /// <summary>The open tasks that only lost agents could do, and those that wait for them.</summary>
+    private IEnumerable<TaskCause> Stranded(RunResult result)
+    {
+        ILookup<int, TaskRecord> open = result.Ledger.Tasks.Where(task => !task.IsFinal)
+            .ToLookup(task => tasks.WholeOf(task.Id.Number));
+        var causes = new SortedDictionary<int, string>();
+        foreach (int whole in open.Select(parts => parts.Key))
+        {
+            if (_lost.CauseFor(NeededFor(whole), result) is string cause)
+            {
+                causes[whole] = cause;
+            }
+        }
+
+        var stuck = new Queue<int>(causes.Keys);
+        while (stuck.TryDequeue(out int input))
+        {
+            string cause = $"waited for {Plan.Whole.Tasks[input].Name}, which was not done";
+            foreach (int successor in tasks.SuccessorsOf(input))
+            {
+                if (causes.TryAdd(successor, cause))
+                {
+                    stuck.Enqueue(successor);
+                }
+            }
+        }
+
+        return causes.SelectMany(cause => open[cause.Key].Select(task => new TaskCause(task.Id, cause.Value)));
+    }
+
+    /// <summary>The agents that can do a task; if a team now lacks skills, those that have them.</summary>
+    private AgentId[] NeededFor(int whole)
+    {
+        AllocationAgent[] able = [.. Plan.Whole.Agents.Where((_, agent) => Plan.Whole.CanDo(agent, whole))];
+        ulong missing = able.Where(agent => !_lost.Contains(agent.Id))
+            .Aggregate(Plan.Whole.Tasks[whole].Skills, static (rest, agent) => rest & ~agent.Skills);
+        return [.. able.Where(agent => missing == 0 || (agent.Skills & missing) != 0).Select(agent => agent.Id)];
+    }
+
+    private IEnumerable<TaskCause> MissingSkills(RunResult result) =>
         from task in result.Ledger.Tasks
         where task.State is not (TaskState.Done or TaskState.Cancelled)
         let whole = Plan.Whole.Tasks[tasks.WholeOf(task.Id.Number)]

@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Audits;
+
 namespace TaskSwarm.Crews.Runs;
 
 /// <summary>The successful execution of a task or part.</summary>
@@ -19,6 +21,7 @@ public sealed class CrewLog(CrewPlan plan, string name) : IRunReader, IPlotSourc
     private readonly SortedDictionary<(int Task, int Attempt), CrewExecution> _committed = [];
     private readonly SortedDictionary<int, int> _parts = [];
     private readonly SortedSet<int> _givenUp = [];
+    private readonly LostAgents _lost = new();
     private readonly List<Moment> _moments = [];
     private int _takenBack;
     private int _reallocated;
@@ -62,7 +65,7 @@ public sealed class CrewLog(CrewPlan plan, string name) : IRunReader, IPlotSourc
     /// <summary>Whether a job of consecutive tasks is late: it was not done when it was due, or never will be. The end
     /// of an unfinished job is the present time.</summary>
     internal bool IsLate(int first, int tasks, SimTime due, SimTime end) =>
-        end > due || (due < SimTime.Never && Enumerable.Range(first, tasks).Any(_givenUp.Contains));
+        end > due || (due < SimTime.Never && Enumerable.Range(first, tasks).Any(IsNeverDone));
 
     /// <summary>Reports the gap to the best known result, if there is one and all tasks are done. Unless given, the
     /// result reached is the makespan in seconds.</summary>
@@ -79,6 +82,7 @@ public sealed class CrewLog(CrewPlan plan, string name) : IRunReader, IPlotSourc
     /// <inheritdoc/>
     public void OnEvent(in EventRecord record)
     {
+        _lost.OnEvent(record);
         switch (record.Event)
         {
             case WorkCommitted work:
@@ -193,6 +197,19 @@ public sealed class CrewLog(CrewPlan plan, string name) : IRunReader, IPlotSourc
         ILookup<(int, int), CrewExecution> done = _done.ToLookup(d => (d.Task, d.Part));
         return _worked.Where(work => done[(work.Task, work.Part)].Any(
             counted => counted.Start != work.Start || !counted.Agents.SequenceEqual(work.Agents)));
+    }
+
+    /// <summary>Whether a task of the plan was given up, or is kept although only lost agents could do it.</summary>
+    private bool IsNeverDone(int task)
+    {
+        if (_givenUp.Contains(task))
+        {
+            return true;
+        }
+
+        return !_lost.IsEmpty && !Plan.Cancelled.Contains(task)
+            && _tasks.Abilities.AbleFor(task).Select(CrewAgents.AgentOf).All(_lost.Contains)
+            && _done.Count(done => done.Task == task) < _parts.GetValueOrDefault(task, 1);
     }
 
     /// <summary>Work keeps the price at which it began.</summary>

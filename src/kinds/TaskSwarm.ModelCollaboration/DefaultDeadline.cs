@@ -1,17 +1,15 @@
 namespace TaskSwarm.ModelCollaboration;
 
-/// <summary>How long a round waits if the scenario does not say: long enough for every answer that will come, so that
-/// it only ends the wait for members that dropped out and for lost messages.</summary>
+/// <summary>How long a round waits if the scenario does not say: long enough for every answer at the members' known
+/// speeds, so that it only ends the wait for members that dropped out and for lost messages. A server learns of faults
+/// that slow members down from their answers; see <see cref="AnswerTimes"/>.</summary>
 internal sealed class DefaultDeadline(ModelPlan plan, Simulation simulation)
 {
+    public const double LongestSeconds = 3650 * 86_400.0;
+
     /// <summary>Lets heartbeats at the default interval reveal a failure first, so that a short outage does not use up
     /// many rounds.</summary>
     private const double MarginSeconds = 5;
-
-    private const double LongestSeconds = 3650 * 86_400.0;
-
-    private readonly double _slowestFactor =
-        simulation.Faults.OfType<Fault.SlowDown>().Select(fault => fault.Factor).Append(1).Min();
 
     /// <summary>For a round of members.</summary>
     /// <param name="operations">The work of a member, by its number.</param>
@@ -28,7 +26,7 @@ internal sealed class DefaultDeadline(ModelPlan plan, Simulation simulation)
         int[] groups = [.. Enumerable.Range(0, simulation.Network.Groups)];
         double transfer = groups.SelectMany(from => groups.Select(to => simulation.Network.Link(from, to)))
             .Max(link => link.BitsPerSecond > 0 ? 8 * bytes / link.BitsPerSecond : 0);
-        double answer = (computing / _slowestFactor) + transfer + (2 * plan.TalkTime.Seconds);
+        double answer = computing + transfer + (2 * plan.TalkTime.Seconds);
         return SimDuration.FromSeconds(Math.Min(LongestSeconds, waiting + (2 * answer) + MarginSeconds));
     }
 }

@@ -8,6 +8,7 @@ internal sealed class ScatterGather(IEnumerable<AgentId> members, SimDuration he
 {
     private readonly PeerWatch _watch = new((heartbeat * 3) + talkTime);
     private readonly Inquiry _request = new();
+    private readonly AnswerTimes _times = new();
     private readonly SortedSet<AgentId> _lostRequests = [];
 
     /// <summary>The current members, in ascending order.</summary>
@@ -59,15 +60,26 @@ internal sealed class ScatterGather(IEnumerable<AgentId> members, SimDuration he
     /// <summary>Sample size for a share of the members; at least one.</summary>
     public static int SampleSize(double share, int members) => Math.Max(1, (int)Math.Round(share * members));
 
-    /// <summary>Sends a request to the given members, by index in ascending order; earlier requests expire.</summary>
-    public void Ask(AgentContext context, int[] asked, Func<int, IMessage> message, SimDuration deadline) =>
-        _request.Ask(context, asked.Select(member => Members[member]), agent => message(PlaceOf(agent)), deadline);
+    /// <summary>Sends a request to the given members, by index in ascending order; earlier requests expire. A
+    /// default deadline grows if members turn out to need longer.</summary>
+    public void Ask(
+        AgentContext context, int[] asked, Func<int, IMessage> message, SimDuration deadline, bool isDefault)
+    {
+        _times.OnAsked(context.Now, isMeasured: isDefault && asked.Length > 0);
+        _request.Ask(
+            context, asked.Select(member => Members[member]), agent => message(PlaceOf(agent)),
+            isDefault ? _times.DeadlineFor(deadline) : deadline);
+    }
 
     /// <summary>Repeats the request to the members that have not answered.</summary>
     public void Repeat(AgentContext context, Func<int, IMessage> message) =>
         _request.Repeat(context, agent => message(PlaceOf(agent)));
 
-    public void Answered(int member) => _request.Release(Members[member]);
+    public void Answered(SimTime now, int member)
+    {
+        _request.Release(Members[member]);
+        _times.OnAnswered(now);
+    }
 
     /// <summary>Records a message from a member; a heartbeat also shows whether it has restarted.</summary>
     public void Hear(AgentContext context, int member, IMessage message)
@@ -96,7 +108,13 @@ internal sealed class ScatterGather(IEnumerable<AgentId> members, SimDuration he
     {
         if (tag is not FailureCheckTimer)
         {
-            return _request.OnTimer(tag);
+            bool isOverdue = _request.OnTimer(tag);
+            if (isOverdue)
+            {
+                _times.OnDeadline(context.Now);
+            }
+
+            return isOverdue;
         }
 
         context.Schedule(heartbeat, new FailureCheckTimer());

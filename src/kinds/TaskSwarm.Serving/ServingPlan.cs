@@ -86,13 +86,10 @@ internal sealed record ServingPlan(
         return Draw(request, isSameForAll ? 1 : 2 + (ulong)model) < QualityOf(model, request);
     }
 
-    /// <summary>Whether a dearer model is left to answer a request again: only in a cascade.</summary>
-    public bool CanEscalate(int model, AgentContext context)
-    {
-        bool IsDearer(InstancePlan instance) => PriceOf(instance).Level > Models[model].Price.Level;
-        return IsCascade && Sorts.Any(IsDearer)
-            && Members.Any(member => IsDearer(Instances[member.Index]) && !context.World.HasLeft(member));
-    }
+    /// <summary>Whether the fleet has a dearer model to answer a request again: only in a cascade.</summary>
+    public bool CanEscalate(int model) => IsCascade && Sorts.Any(sort => IsDearer(sort, model));
+
+    public bool IsDearer(InstancePlan instance, int model) => PriceOf(instance).Level > Models[model].Price.Level;
 
     /// <summary>Whether the judge of a cascade accepts an answer; it errs independently for each model.</summary>
     public bool IsAccepted(int model, Request request) =>

@@ -26,11 +26,15 @@ public sealed class TrainingAuditTests
 
     [Theory]
     [InlineData("speed: 0.0002", "")]
-    [InlineData("speed: 0.01", "faults: [{ at: 0s, slow: odd, factor: 0.02 }]")]
     [InlineData("speed: 1", "network: { links: [{ from: server, to: odd, bandwidth: 20kbit/s }] }")]
     public void The_default_deadline_waits_for_slow_devices_and_links(string odd, string more) =>
         TextRuns.Run(Training(Averaging + ", heartbeat: 1min", odd) + more)
             .Metrics.Find("learning.updates.mean").ShouldBe(4);
+
+    [Fact]
+    public void The_default_deadline_does_not_foresee_a_fault_that_slows_one_of_four_devices() => TextRuns.Run(
+        Training(Averaging + ", heartbeat: 1min", "speed: 0.01") + "faults: [{ at: 0s, slow: odd, factor: 0.02 }]")
+        .Metrics.Find("learning.updates.mean").ShouldBe(3);
 
     [Theory]
     [InlineData(Averaging + ", deadline: 6min", "1 of 3 rounds trained", "10 min of waiting for answers: lower")]

@@ -58,10 +58,8 @@ internal sealed class Fleet(FlightPlan plan, Predicate<AgentId> isUnheard)
     public bool MaySearch(AgentId drone) =>
         WithdrawalOf(drone) == Withdrawal.None && _silence[drone.Index] <= PatienceWith(drone) + SearchPatience;
 
-    /// <summary>Whether every drone has withdrawn or left the run. No station could know the latter, so this serves
-    /// only to end a run in which no drone would act on an order any more.</summary>
-    public bool IsSpent(AgentContext context) =>
-        plan.Drones.All(drone => WithdrawalOf(drone) != Withdrawal.None || context.World.HasLeft(drone));
+    /// <summary>Whether every drone has withdrawn, or has been silent for so long that it is written off.</summary>
+    public bool IsSpent => !plan.Drones.Any(MaySearch);
 
     /// <summary>Listens for the positions of the drones that count as failed: one whose computer is down still
     /// broadcasts, and is waited for. While the station hears nobody, the fault may be its own, and it blames none.

@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Audits;
+
 namespace TaskSwarm.FormationFlight.Ground;
 
 /// <summary>How the ground station runs one sort of leg.</summary>
@@ -67,6 +69,8 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
     /// <summary>When the frame of the last formation sets off.</summary>
     public SimTime Departure => _formation.Departure;
 
+    private bool IsFlown => _isClosing && _leg == _plan.Legs.Count - 1;
+
     private ILegControl Control => _plan.Legs[_leg] switch
     {
         FormationLeg => _formation,
@@ -128,6 +132,8 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
         {
             _contracts.Announce(context, task);
         }
+
+        EndRunAtDeadEnd(context);
     }
 
     public IReadOnlyList<AgentId> ParticipantsFor(AgentContext context, TaskSpec task) =>
@@ -158,12 +164,23 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
 
     private bool IsFree(AgentId drone) => _fleet.IsFree(drone);
 
+    /// <summary>Ends a run in which no drone will be heard again. A station that hears nobody cannot know that, so this
+    /// is the act of an observer: it decides nothing, and only cuts the run short.</summary>
+    private void EndRunAtDeadEnd(AgentContext context)
+    {
+        bool IsGone(AgentId drone) => context.World.HasLeft(drone)
+            || (_fleet.WithdrawalOf(drone) != Withdrawal.None && _contracts.IsFailed(drone));
+        if (!_isGivenUp && !IsFlown && _plan.Drones.All(IsGone))
+        {
+            context.FinishRun(LostAgents.EndReason);
+        }
+    }
+
     /// <summary>Takes the mission's next step if it is due.</summary>
     /// <returns>The tasks of a leg that begins.</returns>
     private IReadOnlyList<TaskSpec> Proceed(AgentContext context)
     {
-        bool isFlown = _isClosing && _leg == _plan.Legs.Count - 1;
-        if (!_isGivenUp && !isFlown && _fleet.IsSpent(context))
+        if (!_isGivenUp && !IsFlown && _fleet.IsSpent)
         {
             GiveUp(context);
         }

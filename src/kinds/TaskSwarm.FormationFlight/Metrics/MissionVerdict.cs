@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Faults;
+
 namespace TaskSwarm.FormationFlight.Metrics;
 
 /// <summary>Reads from the events of a flight what went wrong with it, and whether it has failed for good.</summary>
@@ -20,12 +22,16 @@ internal sealed class MissionVerdict(FlightPlan plan)
 
     /// <summary>The drones that have lost contact with the station, and have begun no task since.</summary>
     private readonly SortedSet<AgentId> _unlinked = [];
+
+    /// <summary>The drones that are lost, or have left the mission for good.</summary>
+    private readonly SortedSet<AgentId> _gone = [];
     private readonly StripCoverage _strips = new(plan);
     private readonly Fallbacks _fallbacks = new(plan);
     private MissionGivenUp? _givenUp;
 
     /// <summary>False if this state was restored from a version that did not have it, and knows nothing.</summary>
     private bool _hasRead;
+    private bool _hasLostDrone;
     private int _legsEnded;
     private int _collisions;
     private int _breaches;
@@ -43,9 +49,11 @@ internal sealed class MissionVerdict(FlightPlan plan)
     public IEnumerable<int> Found => _found.Keys;
 
     public bool HasFailed => _fallen.Count + _failedTasks + _breaches + _pathsLeft > 0 || _givenUp is not null
-        || _landings.Exists(landing => landing.IsEmergency);
+        || HasNoDroneLeft || _landings.Exists(landing => landing.IsEmergency);
 
     public IReadOnlyList<string> Troubles => _hasRead ? [.. Accidents().Concat(Omissions()).Concat(plan.Findings)] : [];
+
+    private bool HasNoDroneLeft => _hasLostDrone && _gone.Count == plan.Drones.Count && _legsEnded < plan.Legs.Count;
 
     private SearchLeg? Search => plan.Legs.OfType<SearchLeg>().FirstOrDefault();
 
@@ -54,6 +62,13 @@ internal sealed class MissionVerdict(FlightPlan plan)
         _hasRead = true;
         _strips.OnEvent(record);
         _fallbacks.OnEvent(record);
+        if (record.Event is AgentStopped or DroneFell or DroneRetired or DroneWithdrew
+            && record.Agent.Index < plan.Drones.Count)
+        {
+            _gone.Add(record.Agent);
+            _hasLostDrone |= record.Event is AgentStopped;
+        }
+
         switch (record.Event)
         {
             case DroneSampled sample:
@@ -177,6 +192,10 @@ internal sealed class MissionVerdict(FlightPlan plan)
             yield return Invariant(
                 $"mission given up in leg {_givenUp.Leg + 1} of {plan.Legs.Count}: {_givenUp.Reason}")
                 + (!plan.HasPads && _givenUp.Reason == Withdrawal.Battery.Text() ? $" ({Remedy})" : "");
+        }
+        else if (HasNoDroneLeft)
+        {
+            yield return Invariant($"no drone is left in leg {_legsEnded + 1} of {plan.Legs.Count}");
         }
         else if (_legsEnded < plan.Legs.Count)
         {

@@ -123,7 +123,7 @@ internal sealed class EdgeServer : Agent
         // Numbers increase over all rounds of the cloud, even after a crash of the edge.
         int number = ((_order - 1) * Rounds) + _done + 1;
         int[] drawn = _members.Sample(context.Stream(Streams.Sampling), _plan.Options.Share);
-        _aggregator.Begin(context, number, drawn, _rate, _plan.Deadline);
+        _aggregator.Begin(context, number, drawn, _rate, _plan.Deadline, _plan.Options.Round.Deadline is null);
     }
 
     /// <summary>Takes over the members of failed edges, and returns those of recovered ones.</summary>

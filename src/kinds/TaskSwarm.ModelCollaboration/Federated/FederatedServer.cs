@@ -101,8 +101,10 @@ internal sealed class FederatedServer : Agent
         (double rate, double share) = Terms();
         int[] drawn = _members.Sample(context.Stream(Streams.Sampling), isAlone ? _plan.Options.Share : share);
         context.Emit(new RoundBegan(round, drawn.Length, rate));
+        bool asksMembers = isAlone || _plan.Edges.Count == 0;
+        SimDuration? stated = asksMembers ? _plan.Options.Round.Deadline : _plan.Options.Edges?.Value.Deadline;
         _aggregator.Begin(
-            context, round, drawn, rate, isAlone || _plan.Edges.Count == 0 ? _plan.Deadline : _plan.EdgeDeadline);
+            context, round, drawn, rate, asksMembers ? _plan.Deadline : _plan.EdgeDeadline, isDefault: stated is null);
     }
 
     /// <summary>The terms after the adjustments so far. They are no state, so that a fork can change them.</summary>

@@ -13,12 +13,12 @@ internal abstract class RoundAggregator(ScatterGather members)
     /// <summary>
     /// Begins a round, with a higher number than all before and the given members in ascending order.
     /// </summary>
-    public void Begin(AgentContext context, int round, int[] drawn, double rate, SimDuration deadline)
+    public void Begin(AgentContext context, int round, int[] drawn, double rate, SimDuration deadline, bool isDefault)
     {
         Round = round;
         Clear(drawn.Length);
         var request = new TrainingRequest(round, rate, Model);
-        Ask(context, drawn, _ => request, deadline);
+        Ask(context, drawn, _ => request, deadline, isDefault);
     }
 
     public abstract void OnMessage(AgentContext context, int member, IMessage message);
@@ -33,8 +33,8 @@ internal abstract class RoundAggregator(ScatterGather members)
     public abstract int? OnGathered(AgentContext context);
 
     protected virtual void Ask(
-        AgentContext context, int[] asked, Func<int, IMessage> message, SimDuration deadline) =>
-        Members.Ask(context, asked, message, deadline);
+        AgentContext context, int[] asked, Func<int, IMessage> message, SimDuration deadline, bool isDefault) =>
+        Members.Ask(context, asked, message, deadline, isDefault);
 
     /// <summary>Clears the last round; the next one has the given number of members.</summary>
     protected abstract void Clear(int count);
@@ -70,7 +70,7 @@ internal sealed class PlainAggregator(ScatterGather members, IAggregationRule ru
             _updates[member] = new ModelUpdate(model, update.Examples);
         }
 
-        Members.Answered(member);
+        Members.Answered(context.Now, member);
     }
 
     public override int? OnGathered(AgentContext context)

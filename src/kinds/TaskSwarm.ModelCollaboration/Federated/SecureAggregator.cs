@@ -30,7 +30,7 @@ internal sealed class SecureAggregator(ScatterGather members, SecureAggregationS
         };
         if (isNew)
         {
-            Members.Answered(member);
+            Members.Answered(context.Now, member);
         }
     }
 
@@ -64,7 +64,7 @@ internal sealed class SecureAggregator(ScatterGather members, SecureAggregationS
         }
 
         _step++;
-        Ask(context, left, Question, options.Step);
+        Ask(context, left, Question, options.Step, isDefault: false);
         return null;
     }
 
@@ -80,9 +80,9 @@ internal sealed class SecureAggregator(ScatterGather members, SecureAggregationS
     }
 
     protected override void Ask(
-        AgentContext context, int[] asked, Func<int, IMessage> message, SimDuration deadline)
+        AgentContext context, int[] asked, Func<int, IMessage> message, SimDuration deadline, bool isDefault)
     {
-        base.Ask(context, asked, message, deadline);
+        base.Ask(context, asked, message, deadline, isDefault);
         context.Schedule(options.Resend, new ResendTimer(Members.Number));
     }
 

@@ -81,7 +81,7 @@ internal sealed class Combiner(ModelPlan plan, FusionSection options, SimDuratio
 
         if (!isLate)
         {
-            _members.Answered(member);
+            _members.Answered(context.Now, member);
         }
     }
 
@@ -98,7 +98,7 @@ internal sealed class Combiner(ModelPlan plan, FusionSection options, SimDuratio
         int[] present = _members.Present;
         context.Emit(new RoundBegan(_round, present.Length, options.Training.Rate));
         var request = new PredictionRequest(_round);
-        _members.Ask(context, present, _ => request, deadline);
+        _members.Ask(context, present, _ => request, deadline, isDefault: options.Round.Deadline is null);
     }
 
     /// <summary>Fuses the received predictions, and returns the number of floating-point operations.</summary>

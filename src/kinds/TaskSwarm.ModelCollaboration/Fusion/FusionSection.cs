@@ -41,7 +41,7 @@ internal sealed record FusionSection(
             number => new FusionMember(plan, this, number),
             [new AgentBlueprint(Servers[0], () => new Combiner(plan, this, deadline))], () => [new FusionLog()]);
 
-        // Links and faults are known only now, and agents are made later.
+        // Links are known only now, and agents are made later.
         double images = plan.HeldOut!.Count + plan.Testing.Count;
         deadline = Round.Deadline ?? new DefaultDeadline(plan, simulation).ForMembers(
             member => plan.OperationsOf(member, Training) + (plan.OperationsPerImage(member) * images),

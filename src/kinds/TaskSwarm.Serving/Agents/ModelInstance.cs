@@ -14,6 +14,9 @@ internal sealed class ModelInstance : Agent, IParticipantHost
     private readonly ContractNetParticipant _participant;
     private readonly InferenceEngine _engine;
     private readonly LearnedBids? _learned;
+
+    /// <summary>The requests for which a router will take a doubtful answer.</summary>
+    private readonly SortedSet<int> _lastResorts = [];
     private ModelState _model;
     private SimTime _wakeAt = SimTime.Never;
     private TimerId _wake;
@@ -123,6 +126,10 @@ internal sealed class ModelInstance : Agent, IParticipantHost
         {
             Scale(context, order.Loads);
         }
+        else if (message is LastResort last)
+        {
+            _lastResorts.Add(last.Request);
+        }
         else if (_learned?.OnMessage(context, message) != true)
         {
             _participant.OnMessage(context, sender, message);
@@ -206,6 +213,7 @@ internal sealed class ModelInstance : Agent, IParticipantHost
     bool IParticipantHost.OnCancelled(AgentContext context, HeldTask held, Reason reason)
     {
         _engine.Abort(held.Task.Id.Number, context.Now);
+        _lastResorts.Remove(held.Task.Id.Number);
         return true;
     }
 
@@ -278,7 +286,8 @@ internal sealed class ModelInstance : Agent, IParticipantHost
 
         Request request = _plan.Requests[served.Request];
         _learned?.OnAnswer(context, _plan.StreamOf(request), held.Task.Release, served, request.Output);
-        bool isAccepted = !_plan.CanEscalate(_self.Model, context) || _plan.IsAccepted(_self.Model, request);
+        bool isLastResort = _lastResorts.Remove(served.Request);
+        bool isAccepted = isLastResort || !_plan.CanEscalate(_self.Model) || _plan.IsAccepted(_self.Model, request);
         context.Emit(new RequestAnswered(
             task, served.FirstToken, served.End, served.Cached, served.Preemptions, isAccepted));
         if (isAccepted)

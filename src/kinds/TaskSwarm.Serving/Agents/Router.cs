@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel.Audits;
 using TaskSwarm.Serving.Routing;
 
 namespace TaskSwarm.Serving.Agents;
@@ -139,6 +140,14 @@ internal sealed class Router : Dispatcher, IInitiatorHost
             _fleet.NoteAward(context.Now, winner.Bidder, _plan.Requests[task.Id.Number]);
             _shortlist.NoteAward(winner.Bidder.Index, _plan.Requests[task.Id.Number]);
         }
+
+        int model = _plan.Instances[winner.Bidder.Index].Model;
+        bool IsBetter(AgentId other) =>
+            _plan.IsDearer(_plan.Instances[other.Index], model) && !ContractNet.IsFailed(other);
+        if (_plan.CanEscalate(model) && !AbleFor(task).Any(IsBetter))
+        {
+            context.Send(winner.Bidder, new LastResort(task.Id.Number));
+        }
     }
 
     void IInitiatorHost.OnFailureDetected(AgentContext context, AgentId failed) => ExcludeIfFailed(failed);
@@ -169,14 +178,16 @@ internal sealed class Router : Dispatcher, IInitiatorHost
         return AwardDecision.Award(_bids.Best(context.Now, request, _routing.ExpectedOutput(request), bids));
     }
 
+    /// <summary>An instance that is silent may be in repair.</summary>
     bool IInitiatorHost.MayStillBeDone(AgentContext context, TaskSpec task)
     {
-        Request request = _plan.Requests[task.Id.Number];
-        bool IsAnyLeft() => _plan.Members.Any(instance => !context.World.HasLeft(instance)
-            && _fleet.MayAnswer(instance.Index, request, _routing.ExpectedOutput(request)));
+        bool isPossible = AbleFor(task).Any();
+        if (isPossible)
+        {
+            EndRunAtDeadEnd(context);
+        }
 
-        // A doubtful answer is better than none, if the dearer models have been lost since.
-        return IsAnyLeft() || (_fleet.Forget(request.Number) && IsAnyLeft());
+        return isPossible;
     }
 
     TaskSpec IInitiatorHost.Revise(AgentContext context, TaskSpec task, AgentId lastHolder, Reason reason)
@@ -189,6 +200,12 @@ internal sealed class Router : Dispatcher, IInitiatorHost
         else if (lastHolder != AgentId.None)
         {
             _fleet.NoteFailure(lastHolder);
+        }
+
+        // A doubtful answer is better than none, if the dearer models have fallen silent.
+        if (_fleet.IsEscalated(task.Id.Number) && AbleFor(task).All(ContractNet.IsFailed))
+        {
+            _fleet.Forget(task.Id.Number);
         }
 
         return task;
@@ -214,6 +231,33 @@ internal sealed class Router : Dispatcher, IInitiatorHost
         }
 
         FinishIfDone(context);
+    }
+
+    /// <summary>The instances that may answer a request as soon as they are up and have their models.</summary>
+    private IEnumerable<AgentId> AbleFor(TaskSpec task)
+    {
+        Request request = _plan.Requests[task.Id.Number];
+        double output = _routing.ExpectedOutput(request);
+        return _plan.Members.Where(instance => _fleet.MayAnswer(instance.Index, request, output));
+    }
+
+    /// <summary>Ends a run in which all that is left waits for instances that are lost for good. No router could know
+    /// that, so this is the act of an observer: it decides nothing, and only cuts the run short.</summary>
+    private void EndRunAtDeadEnd(AgentContext context)
+    {
+        if (_coming.Count > 0 || context.Now < _plan.EarliestEnd)
+        {
+            return;
+        }
+
+        bool IsStranded(TaskSpec task) => ContractNet.HolderOf(task.Id) == AgentId.None
+            && !_fleet.IsEscalated(task.Id.Number) && AbleFor(task).All(context.World.HasLeft);
+        bool areOthersThrough = _othersDone.Count == _plan.Routing.Routers - 1
+            || _plan.Members.All(context.World.HasLeft);
+        if (areOthersThrough && ContractNet.OpenTasks.All(IsStranded))
+        {
+            context.FinishRun(LostAgents.EndReason);
+        }
     }
 
     private void WaitForRequest(AgentContext context)

@@ -24,6 +24,10 @@ internal enum ModelState
 /// <summary>A router orders an instance on standby to load or unload its model.</summary>
 internal sealed record ScaleOrder(bool Loads) : IMessage;
 
+/// <summary>In a cascade, a router knows of no dearer model for a request that it has awarded, so it takes even a
+/// doubtful answer.</summary>
+internal sealed record LastResort(int Request) : IUnrecordedMessage;
+
 /// <summary>A router has no open requests left and expects no more; repeated until the run ends.</summary>
 internal sealed record RouterIsDone : IMessage;
 

@@ -80,8 +80,10 @@ internal sealed class FleetView(ServingPlan plan, int router)
     public void Escalate(int request, AgentId holder) =>
         _dearerThan[request] = plan.PriceOf(plan.Instances[holder.Index]).Level;
 
-    /// <summary>Allows all models for a request again; returns whether any was excluded.</summary>
-    public bool Forget(int request) => _dearerThan.Remove(request);
+    public bool IsEscalated(int request) => _dearerThan.ContainsKey(request);
+
+    /// <summary>Allows all models for a request again.</summary>
+    public void Forget(int request) => _dearerThan.Remove(request);
 
     /// <summary>The ready instances that may answer a request, by sort; no sort is empty.</summary>
     public List<ReadyInstances> SortsFor(Request request, double expectedOutput)

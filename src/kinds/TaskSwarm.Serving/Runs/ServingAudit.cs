@@ -28,6 +28,7 @@ internal sealed class ServingAudit(ServingSections written, ServingPlan plan) : 
     private readonly SortedDictionary<int, double> _rentedSeconds = [];
     private readonly SortedSet<int> _ready = [];
     private readonly RequestsInEngines _requests = new(plan);
+    private readonly LostAgents _lost = new();
 
     private SimTime _last;
     private SimTime _changed;
@@ -53,6 +54,7 @@ internal sealed class ServingAudit(ServingSections written, ServingPlan plan) : 
     public override void OnEvent(in EventRecord record)
     {
         _last = record.Time;
+        _lost.OnEvent(record);
         int agent = record.Agent.Index;
         switch (record.Event)
         {
@@ -104,6 +106,20 @@ internal sealed class ServingAudit(ServingSections written, ServingPlan plan) : 
             .. Sum("requests.within.level.share", (double)(_done - _late) / arrived), .. Sum("cost.usd", dollars),
             .. Sum("instances.hours", seconds / 3600), .. Sum("instances.utilisation", _workedSeconds / seconds),
         ];
+    }
+
+    /// <summary>Names the lost instances that open requests wait for: a router knows only that they are silent.
+    /// </summary>
+    public override IEnumerable<TaskCause> Causes(RunResult result)
+    {
+        foreach (int number in _open.Keys.TakeWhile(_ => !_lost.IsEmpty))
+        {
+            AgentId[] able = [.. plan.Members.Where(i => plan.Instances[i.Index].CanHold(plan.Requests[number]))];
+            if (_lost.CauseFor(able, result) is string cause)
+            {
+                yield return new TaskCause(new TaskId(number), cause);
+            }
+        }
     }
 
     private double RentedSeconds(int instance, SimTime until) => _rentedSeconds.GetValueOrDefault(instance)

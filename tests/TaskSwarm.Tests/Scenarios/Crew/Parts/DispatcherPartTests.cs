@@ -41,13 +41,13 @@ public sealed class DispatcherPartTests
     {
         CrewState crew = CrewOf(Plan);
         var updates = new WorkerUpdates(crew, _contractNet);
-        updates.AnswerTo(new PartDone(2, 1), worker: 1, At(9)).ShouldBeNull();
+        updates.AnswerTo(new PartDone(2, 1), worker: 1).ShouldBeNull();
 
         crew.Move(2, TaskPhase.Done, [0, 1]);
         (crew[2].DoneAttempt, crew[2].End) = (2, At(8));
 
-        updates.AnswerTo(new PartDone(2, 1), worker: 1, At(9)).ShouldBe(new PartWasted(2, 1));
-        updates.AnswerTo(new PartDone(2, 2), worker: 1, At(9)).ShouldBe(new TeamDone(2, 2, At(8)));
+        updates.AnswerTo(new PartDone(2, 1), worker: 1).ShouldBe(new PartWasted(2, 1));
+        updates.AnswerTo(new PartDone(2, 2), worker: 1).ShouldBe(new TeamDone(2, 2, At(8)));
     }
 
     [Fact]
