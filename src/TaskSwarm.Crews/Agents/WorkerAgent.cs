@@ -342,6 +342,9 @@ internal sealed class WorkerAgent : Agent, IParticipantHost, IInterimWorker
             case SourceIs source:
                 _supplies.Redirect(context, source);
                 break;
+            case Remake order:
+                Queue(context, order);
+                break;
             case OutputTaken taken:
                 _upkeep.OnOutputTaken(taken.Task);
                 break;
@@ -377,6 +380,14 @@ internal sealed class WorkerAgent : Agent, IParticipantHost, IInterimWorker
         }
     }
 
+    private void Queue(AgentContext context, Remake order)
+    {
+        if (_supplies.Made(order.Task) is null && _queue.Find(order.Task) is null)
+        {
+            _supplies.Subscribe(context, _queue.Add(order));
+        }
+    }
+
     /// <summary>Repeats requests for overdue inputs and replies.</summary>
     private void Retry(AgentContext context)
     {
@@ -390,7 +401,11 @@ internal sealed class WorkerAgent : Agent, IParticipantHost, IInterimWorker
             else if (!job.Running && job.WaitingSince < SimTime.Never
                 && (_supplies.AskAgain(context, job) || (job.IsTeamwork && context.Now >= job.Order.Start)))
             {
-                context.Send(DispatcherId, new StillWaiting(job.Task, job.Attempt, job.Order));
+                if (!job.IsRemake)
+                {
+                    context.Send(DispatcherId, new StillWaiting(job.Task, job.Attempt, job.Order));
+                }
+
                 _teamwork.AskAgain(context, job);
             }
         }
