@@ -170,6 +170,7 @@ internal sealed class JobRunner(
         }
 
         SimTime there = journey.SetOut(context, job, from);
+        supplies.DropBrokenTransfers(context, job);
         SimTime inputs = supplies.ReadyAt(job);
         if (inputs == SimTime.Never)
         {

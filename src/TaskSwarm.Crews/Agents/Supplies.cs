@@ -62,6 +62,20 @@ internal sealed class Supplies(CrewMember member, WorkQueue queue)
         }
     }
 
+    /// <summary>Forgets a job's data whose transfer from another worker has broken off, so that it is asked for again.
+    /// </summary>
+    public void DropBrokenTransfers(AgentContext context, Job job)
+    {
+        foreach (InputSource input in member.Plan.AreInputsData ? job.Terms.Inputs : [])
+        {
+            if (input.Bytes > 0 && Received(input.Task) is (>= 0 and int from, SimTime since)
+                && context.HasBrokenOff(AgentOf(from), since, since + Transfer(from, input.Bytes)))
+            {
+                _received.Remove(input.Task);
+            }
+        }
+    }
+
     /// <summary>Lets what is left of the transfer of a task's output go on at another rate. The whole transfer takes
     /// <paramref name="before"/> microseconds at the old rate, <paramref name="after"/> at the new one.</summary>
     public void Retime(int task, SimTime now, long before, long after)

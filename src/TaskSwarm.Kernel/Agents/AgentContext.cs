@@ -170,6 +170,11 @@ public sealed class AgentContext
     /// <summary>Decides which of the broadcasts that are no messages an agent hears.</summary>
     internal Broadcasts Broadcasts => Reading.Run.Broadcasts;
 
+    /// <summary>Whether data that the agent has been receiving from another has stopped coming before its end.
+    /// </summary>
+    internal bool HasBrokenOff(AgentId sender, SimTime since, SimTime end) =>
+        Reading.Run.Transfers.HasBrokenOff(sender, Self, since, SimTime.Min(end, Now), World);
+
     /// <summary>Whether a load is at hand where the agent is. Nothing else about it can be sensed.</summary>
     internal bool FindsLoad(int load, Vec3 here) => Reading.Run.Loads.IsAtHand(load, here);
 

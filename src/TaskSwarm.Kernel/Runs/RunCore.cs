@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel.Audits;
 using TaskSwarm.Kernel.Elections;
 
 namespace TaskSwarm.Kernel.Runs;
@@ -41,6 +42,7 @@ public sealed partial class RunCore
         World = new WorldView(simulation.World);
         Succession = new Succession(simulation, World);
         Broadcasts = new Broadcasts(this);
+        Transfers = new Transfers(simulation);
         MayMissLeaders = simulation.MayMissLeaders;
         ElectionHeartbeat = simulation.Elections.FirstOrDefault()?.Heartbeat ?? SimDuration.Zero;
         _readers = ReadersOf(simulation);
@@ -96,6 +98,8 @@ public sealed partial class RunCore
     internal Succession Succession { get; }
 
     internal Broadcasts Broadcasts { get; }
+
+    internal Transfers Transfers { get; }
 
     /// <inheritdoc cref="Simulation.MayMissLeaders"/>
     internal bool MayMissLeaders { get; }
@@ -343,6 +347,7 @@ public sealed partial class RunCore
         if (!interrupted)
         {
             Inspect(end + new SimDuration(1), isEnd: true);
+            _ledger.IsHopeless = _endReason == LostAgents.EndReason;
             bool IsAnnounced(TaskId task) => _ledger.Find(task) is not null;
             _ledger.AddUnannounced(
                 Simulation.Facts?.Unannounced(IsAnnounced) ?? Simulation.Unannounced?.Invoke(IsAnnounced) ?? [], end);

@@ -65,6 +65,10 @@ public sealed class TaskLedger : IRunMonitor
     [Transient]
     internal bool IsOfFork { get; init; }
 
+    /// <summary>Whether the run was ended because no open task could ever be done.</summary>
+    [Transient]
+    internal bool IsHopeless { get; set; }
+
     /// <summary>A task's record, or null.</summary>
     public TaskRecord? Find(TaskId task) => _tasks.GetValueOrDefault(task.Number);
 
@@ -434,7 +438,8 @@ internal static class TaskMetrics
         foreach (TaskRecord task in ledger.Tasks.Where(t => t.State != TaskState.Cancelled))
         {
             long late = Math.Max(0, (task.DoneBy(metrics.At) - task.Due).Micros);
-            misses += late > 0 || task.State is TaskState.Expired or TaskState.Failed ? 1 : 0;
+            bool isGivenUp = task.IsFinal ? task.State != TaskState.Done : ledger.IsHopeless;
+            misses += late > 0 || isGivenUp ? 1 : 0;
             tardiness += late;
         }
 

@@ -197,6 +197,21 @@ public sealed class ElectionTests
         SequentialHost.Run(run.Branch(simulation, 3, run.Now)).Digest.ShouldBe(digest);
     }
 
+    [Fact]
+    public void A_flight_that_goes_on_without_the_drones_behind_a_cut_says_so() => TextRuns.Run("""
+        taskswarm: 1
+        kind: formation-flight
+        name: halves
+        duration: 4min
+        drones: { count: 4 }
+        formations: { vee: { shape: vee }, ring: { shape: circle } }
+        mission:
+          at: [0, 0, 20]
+          legs: [{ formation: vee, waypoints: [[150, 0, 20]] }, { formation: ring, hold: 5s }, { land: home }]
+        faults: [{ at: 20s, cut: { between: [drone-01, drone-04] } }]
+        """).Readers.OfType<ITroubleSource>().SelectMany(reader => reader.Troubles)
+        .ShouldContain("2 drones lost contact with the station; the others flew on");
+
     private static string Tasks(int count, Func<int, string> fields) => string.Concat(
         Enumerable.Range(1, count).Select(task => $"  - {{ name: t{task}, {fields(task)} }}\n"));
 

@@ -32,6 +32,9 @@ internal sealed class MissionVerdict(FlightPlan plan)
     /// <summary>False if this state was restored from a version that did not have it, and knows nothing.</summary>
     private bool _hasRead;
     private bool _hasLostDrone;
+
+    /// <summary>Whether one of the drones without contact has lost it before the last leg.</summary>
+    private bool _isUnlinkedEarly;
     private int _legsEnded;
     private int _collisions;
     private int _breaches;
@@ -101,9 +104,11 @@ internal sealed class MissionVerdict(FlightPlan plan)
                 break;
             case LinkLost:
                 _unlinked.Add(record.Agent);
+                _isUnlinkedEarly |= _legsEnded < plan.Legs.Count - 1;
                 break;
             case TaskStarted:
                 _unlinked.Remove(record.Agent);
+                _isUnlinkedEarly &= _unlinked.Count > 0;
                 break;
             case MissionGivenUp givenUp:
                 _givenUp = givenUp;
@@ -203,6 +208,10 @@ internal sealed class MissionVerdict(FlightPlan plan)
                 ? "time ran out"
                 : $"{Some(_unlinked.Count, "drone")} lost contact with the station; mission unfinished";
             yield return Invariant($"{cause} in leg {_legsEnded + 1} of {plan.Legs.Count}");
+        }
+        else if (_isUnlinkedEarly)
+        {
+            yield return $"{Some(_unlinked.Count, "drone")} lost contact with the station; the others flew on";
         }
 
         if (_missed.MaxBy(missed => missed.Metres) is { } worst)

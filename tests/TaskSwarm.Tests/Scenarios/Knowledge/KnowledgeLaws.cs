@@ -11,11 +11,11 @@ namespace TaskSwarm.Tests.Scenarios.Knowledge;
 public sealed class KnowledgeLaws
 {
     private const int Quick = 1;
-    private const int Long = 6;
+    private const int Long = 4;
     private const int Exhaustive = 200;
     private const string ForGood = "permanent: true";
 
-    private static readonly string[] Successions = ["none"];
+    private static readonly string[] Successions = ["none", "election"];
 
     public static TheoryData<string, string, int> First => Cases(0, Quick);
 
@@ -58,6 +58,8 @@ public sealed class KnowledgeLaws
     [InlineData("workflow", "none", 2)]
     [InlineData("manufacturing", "none", 6)]
     [InlineData("serving", "none", 12)]
+    [InlineData("assignment", "election", 3)]
+    [InlineData("serving", "election", 12)]
     public void Nobody_notices_that_a_leader_behind_a_cut_is_in_repair(string kind, string succession, int seed)
     {
         var scenario = new TwinScenario(kind, seed, succession);

@@ -37,8 +37,19 @@ public sealed class OutputStoreTests
 
     [Fact]
     public void The_store_stays_behind_when_the_role_of_its_cut_off_dispatcher_moves() => ShouldEnd(
-        Run(LostAfterUpload + ", { at: 170s, cut: { between: dispatcher } }", spare: ", { name: spare, speed: 0.01 }"),
+        Run(
+            LostAfterUpload + ", { at: 170s, cut: { between: dispatcher } }",
+            spare: ", { name: spare, speed: 0.01 }", more: "supervision: { succession: ideal }"),
         at: 200 + 300 + 10, madeAgain: 1);
+
+    /// <summary>The transfer from the producer would last from 200 s to 300 s. It is missed after 40 s, at a heartbeat,
+    /// and the download from the store then takes its own 100 s.</summary>
+    [Theory]
+    [InlineData("{ at: 240s, cut: { between: fast } }")]
+    [InlineData("{ at: 240s, silence: fast }")]
+    [InlineData("{ at: 240s, crash: fast, permanent: true }")]
+    public void A_transfer_breaks_off_with_its_link_or_its_sender(string fault) =>
+        Run(fault).Ledger.Tasks.Max(task => task.EndedAt.Seconds).ShouldBeInRange(240 + 100 + 10, 240 + 100 + 10 + 10);
 
     [Theory]
     [InlineData(1)]

@@ -1,0 +1,32 @@
+namespace TaskSwarm.Kernel.World;
+
+/// <summary>Decides what becomes of long transfers of data, of whose packets no messages are made. Lost packets are
+/// repeated unnoticed, but a cut, a silence or a crash of the sender breaks a transfer off. Immutable.</summary>
+internal sealed class Transfers(Simulation simulation)
+{
+    private readonly ILookup<AgentId, (SimTime From, SimTime Until)> _mute =
+        simulation.Faults.SelectMany(MuteTimesOf).ToLookup(static time => time.Agent, static t => (t.From, t.Until));
+
+    /// <summary>Whether a transfer has broken off between two instants, of which the second is not in the future.
+    /// </summary>
+    public bool HasBrokenOff(AgentId sender, AgentId receiver, SimTime since, SimTime until, WorldView world)
+    {
+        if (until <= since)
+        {
+            return false;
+        }
+
+        // Random crashes are not listed in advance.
+        return world.DownSince(sender) < until
+            || _mute[sender].Any(mute => mute.From < until && mute.Until >= since)
+            || simulation.Network.Cuts.Any(
+                cut => cut.From < until && cut.Stops(sender, receiver, SimTime.Max(cut.From, since)));
+    }
+
+    private static IEnumerable<(AgentId Agent, SimTime From, SimTime Until)> MuteTimesOf(Fault fault) => fault switch
+    {
+        Fault.Crash crash => [(crash.Agent, crash.At, crash.Permanent ? SimTime.Never : crash.At)],
+        Fault.Silence silence => [(silence.Agent, silence.At, silence.Until)],
+        _ => [],
+    };
+}
