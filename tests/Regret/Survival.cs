@@ -1,8 +1,7 @@
 using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Logistics.Agents;
+using TaskSwarm.Kernel.Time;
 using TaskSwarm.Scenarios.Format;
 using static System.FormattableString;
 
@@ -10,14 +9,23 @@ namespace TaskSwarm.Regret;
 
 /// <summary>A run in trouble beside the same run without it.</summary>
 /// <param name="Trouble">The setting that causes it.</param>
-/// <param name="Done">Its tasks done, as a share of those in the calm run.</param>
+/// <param name="Count">Its tasks done.</param>
+/// <param name="Calm">The tasks done in the calm run.</param>
+/// <param name="Possible">As many of those as the <see cref="SurvivalReferee"/> has not proved impossible.</param>
 /// <param name="Time">When its last task was done, as a multiple of that in the calm run.</param>
-internal sealed record Ordeal(string Trouble, double Done, double Time);
+internal sealed record Ordeal(string Trouble, int Count, int Calm, int Possible, double Time)
+{
+    /// <summary>Its tasks done, as a share of what is possible.</summary>
+    public double Done => Possible == 0 ? 1 : (double)Count / Possible;
+
+    /// <summary>Its tasks done, as a share of those in the calm run.</summary>
+    public double DoneWithoutExcuse => (double)Count / Calm;
+}
 
 /// <summary>Measures what a scenario gets done without one of its agents, or on a bad network.</summary>
 internal sealed class Survival
 {
-    /// <summary>The share of the calm run's tasks that must be done.</summary>
+    /// <summary>The share of the possible tasks that must be done.</summary>
     public const double Enough = 0.95;
 
     /// <summary>The multiple of the calm run's time that a run with lost messages may take.</summary>
@@ -28,7 +36,8 @@ internal sealed class Survival
 
     private Survival(Func<ScenarioOverrides, ScenarioResult> load, string[] settings)
     {
-        (_load, _settings) = (load, settings);
+        _load = load;
+        _settings = settings;
         Calm = Run([]);
     }
 
@@ -63,7 +72,7 @@ internal sealed class Survival
                select Without(workers[turn % workers.Length], instant, instants);
     }
 
-    public Ordeal WithLoss() => Under("network.loss=25%", static _ => 0);
+    public Ordeal WithLoss() => Under("network.loss=25%", () => SurvivalReferee.DoneIn(Calm));
 
     private IEnumerable<AgentId> Agents => Calm.Simulation.Agents.Index().Where(agent => !agent.Item.IsEnvironment)
         .Select(agent => new AgentId(agent.Index));
@@ -76,65 +85,24 @@ internal sealed class Survival
         long at = (long)(LastDone(Calm) * 1000 * (instant + 0.5) / instants);
         return Under(
             Invariant($"faults[]={{at: {at}ms, crash: {Calm.AgentNames[lost.Index]}, permanent: true}}"),
-            run => Calm.Simulation.Agents[lost.Index].IsLeader ? 0 : Excused(run, lost));
+            () => SurvivalReferee.MostDone(Calm, lost, SimTime.Zero + SimDuration.FromMillis(at)));
     }
 
-    /// <summary>The referee: how many of the calm run's tasks no other agent could do. By the scenario, no other is
-    /// able to do the task even when idle, or no other vehicle has time left for it, or it needs the output of such
-    /// a task. A flight has a slot and a landing for each drone, and goes on without those of a lost one.</summary>
-    private int Excused(RunResult run, AgentId lost)
-    {
-        TaskRecord[] missing =
-        [
-            .. Calm.Ledger.Tasks.Where(
-                task => task.State == TaskState.Done && run.Ledger.Find(task.Id)?.State != TaskState.Done),
-        ];
-        if (run.Simulation.Facts is not IScenarioFacts facts)
-        {
-            return Math.Min(
-                missing.Count(task => run.Ledger.Find(task.Id) is null or { State: TaskState.Cancelled }),
-                Calm.Ledger.Tasks.Count(task => task.Holder == lost));
-        }
-
-        HashSet<string> impossible =
-        [
-            .. missing.Where(task => facts.Workers.All(other => other == lost
-                || facts.WhyUnable(other, task.Id) is not null
-                || (facts is FleetFacts fleet && !HasTimeLeft(run, fleet.Plan, other, task.Id))))
-                .Select(task => task.Name),
-        ];
-        for (int known = 0; known < impossible.Count;)
-        {
-            known = impossible.Count;
-            HashSet<string?> reasons = [.. impossible.Select(name => new Reason(ReasonCode.InputNotDone, name).Text)];
-            impossible.UnionWith(
-                missing.Where(task => reasons.Contains(run.Ledger.Find(task.Id)?.Reason)).Select(task => task.Name));
-        }
-
-        // A task that only the troubled run has done makes up for a missing one, which is not excused as well.
-        return Math.Clamp(Calm.Ledger.Done - run.Ledger.Done, 0, impossible.Count);
-    }
-
-    /// <summary>Whether a vehicle could have served a request after all that it has served, within its shift and, if
-    /// lateness is not allowed, the request's window.</summary>
-    private static bool HasTimeLeft(RunResult run, FleetPlan plan, AgentId agent, TaskId task)
-    {
-        VehicleSpec vehicle = plan.Fleet[FleetDirectory.IndexOf(agent)];
-        long back = run.Ledger.Tasks.Where(done => done.State == TaskState.Done && done.Holder == agent)
-            .Select(done => done.EndedAt.Micros
-                + vehicle.StraightTrip(plan.Requests[done.Id.Number].Delivery.Place, vehicle.Depot).Micros)
-            .Append(plan.Requests[task.Number].ReleaseMicros).Max();
-        TaskSpec spec = FleetPlan.TaskOf(plan.Requests[task.Number]);
-        return new Route(vehicle, Route.StartInDepot(vehicle, back), []).BestInsertion(
-            plan.RequestOf(plan.ServesLate ? spec with { WindowEnd = new(TimeWindow.Latest) } : spec)).IsFeasible;
-    }
-
-    private Ordeal Under(string trouble, Func<RunResult, int> excused)
+    /// <summary>A proof takes time, so the referee is asked only about a run that falls short of the calm one.
+    /// </summary>
+    private Ordeal Under(string trouble, Func<int> mostDone)
     {
         RunResult run = Run([trouble]);
-        int possible = Calm.Ledger.Done - excused(run);
-        return new Ordeal(
-            trouble, possible == 0 ? 1 : (double)run.Ledger.Done / possible, LastDone(run) / LastDone(Calm));
+        int done = SurvivalReferee.DoneIn(run);
+        int calm = SurvivalReferee.DoneIn(Calm);
+        int possible = done < calm ? mostDone() : calm;
+        if (possible < calm && done > possible)
+        {
+            throw new InvalidOperationException(Invariant(
+                $"{run.Simulation.Kind}, seed {run.Simulation.Seed}, with {trouble}: {done} of {possible} possible."));
+        }
+
+        return new Ordeal(trouble, done, calm, possible, LastDone(run) / LastDone(Calm));
     }
 
     private RunResult Run(string[] set)

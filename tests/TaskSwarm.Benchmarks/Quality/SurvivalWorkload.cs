@@ -9,6 +9,8 @@ internal static class SurvivalWorkload
 {
     public const string Name = "survival";
 
+    private const string Messages = "messages";
+
     /// <summary>Prints the table, and on the standard error each run that falls short.</summary>
     /// <param name="option">The values of <c>--kind</c>, <c>--scenario</c> and <c>--set</c>, separated by commas.
     /// </param>
@@ -17,53 +19,50 @@ internal static class SurvivalWorkload
     /// <returns>0 if no run falls short; else 1.</returns>
     public static int Run(Func<string, string?> option, Func<string, int, int> number)
     {
-        (int instants, int agents) = (number("--instants", 10), number("--agents", 1));
-        Console.WriteLine(
-            "| scenarios | leader lost | least done without leader | worker lost | least done without worker | "
-            + "messages lost | least done with loss | longest |");
-        Console.WriteLine("|---|---:|---:|---:|---:|---:|---:|---:|");
+        int instants = number("--instants", 10);
+        int agents = number("--agents", 1);
+        Console.WriteLine("| kind | lost | runs | with excuse | lowest | without excuse | lowest without | longest |");
+        Console.WriteLine("|---|---|---:|---:|---:|---:|---:|---:|");
         int shortRuns = 0;
         foreach ((string name, Func<Survival?>[] scenarios) in Groups(option, number("--count", 40)))
         {
-            Outcome[] outcomes =
+            Trial[] trials =
             [
-                .. scenarios.AsParallel().AsOrdered().Select((make, index) => make() is { } each
-                    ? new Outcome(
-                        index + 1, [.. each.WithoutLeader(instants)], [.. each.WithoutWorkers(instants, agents)],
-                        each.WithLoss())
-                    : null).OfType<Outcome>(),
+                .. scenarios.AsParallel().AsOrdered()
+                    .SelectMany((make, index) => TrialsOf(make(), index + 1, instants, agents)),
             ];
-            if (outcomes.Length > 0)
+            foreach (IGrouping<string, Trial> row in trials.GroupBy(trial => trial.Lost))
             {
-                Console.WriteLine(
-                    $"| {name} | {Cells(outcomes.SelectMany(outcome => outcome.Leader), IsDone)} | "
-                    + $"{Cells(outcomes.SelectMany(outcome => outcome.Workers), IsDone)} | "
-                    + $"{Cells(outcomes.Select(outcome => outcome.Loss), IsDoneInTime)} | "
-                    + Invariant($"{outcomes.Max(outcome => outcome.Loss.Time):0.00} x |"));
+                Console.WriteLine(Invariant($"| {name} | {row.Key} | {row.Count()} | ")
+                    + $"{Cells(row, ordeal => ordeal.Done)} | {Cells(row, ordeal => ordeal.DoneWithoutExcuse)} | "
+                    + Invariant($"{row.Max(trial => trial.Ordeal.Time):0.00} x |"));
             }
 
-            foreach ((int seed, Ordeal[] leader, Ordeal[] workers, Ordeal loss) in outcomes)
+            foreach ((int seed, _, Ordeal ordeal) in trials.Where(trial => !trial.Passes(trial.Ordeal.Done)))
             {
-                foreach (Ordeal ordeal in
-                    leader.Concat(workers).Where(each => !IsDone(each)).Concat(IsDoneInTime(loss) ? [] : [loss]))
-                {
-                    shortRuns++;
-                    Console.Error.WriteLine($"{name} {seed}: {ordeal}");
-                }
+                shortRuns++;
+                Console.Error.WriteLine(
+                    Invariant($"{name} {seed} with {ordeal.Trouble}: {ordeal.Count} done, {ordeal.Possible} possible, ")
+                    + Invariant($"{ordeal.Calm} when calm; {ordeal.Time:0.00} times as long"));
             }
         }
 
         return shortRuns == 0 ? 0 : 1;
     }
 
-    private static bool IsDone(Ordeal ordeal) => ordeal.Done >= Survival.Enough;
+    private static Trial[] TrialsOf(Survival? survival, int seed, int instants, int agents) => survival is null ? [] :
+    [
+        .. survival.WithoutLeader(instants).Select(ordeal => new Trial(seed, "leader", ordeal)),
+        .. survival.WithoutWorkers(instants, agents).Select(ordeal => new Trial(seed, "worker", ordeal)),
+        new Trial(seed, Messages, survival.WithLoss()),
+    ];
 
-    private static bool IsDoneInTime(Ordeal ordeal) => IsDone(ordeal) && ordeal.Time <= Survival.Slowest;
-
-    private static string Cells(IEnumerable<Ordeal> ordeals, Func<Ordeal, bool> holds) =>
-        ordeals.ToArray() is [_, ..] all
-            ? Invariant($"{all.Count(holds)} of {all.Length} | {all.Min(ordeal => ordeal.Done):0 %}")
-            : "none | ";
+    /// <summary>The share of the runs that pass, and the lowest share of tasks done.</summary>
+    private static string Cells(IEnumerable<Trial> trials, Func<Ordeal, double> done)
+    {
+        double passed = trials.Average(trial => trial.Passes(done(trial.Ordeal)) ? 1.0 : 0);
+        return Invariant($"{passed:0.0 %} | {trials.Min(trial => done(trial.Ordeal)):0.0 %}");
+    }
 
     private static IEnumerable<(string Name, Func<Survival?>[] Scenarios)> Groups(
         Func<string, string?> option, int count)
@@ -79,5 +78,11 @@ internal static class SurvivalWorkload
             [() => Survival.Of(overrides => Shipped.Loader.LoadFile(file, overrides), set)];
     }
 
-    private sealed record Outcome(int Seed, Ordeal[] Leader, Ordeal[] Workers, Ordeal Loss);
+    /// <summary>A troubled run of the scenario with a number, and what is lost in it.</summary>
+    private sealed record Trial(int Seed, string Lost, Ordeal Ordeal)
+    {
+        /// <summary>Lost messages cost no work, so they may not cost much time either.</summary>
+        public bool Passes(double done) =>
+            done >= Survival.Enough && (Lost != Messages || Ordeal.Time <= Survival.Slowest);
+    }
 }

@@ -15,7 +15,7 @@ public sealed class BenchmarkPageTests
     private static readonly (string Name, Func<JsonObject[], string> Show)[] Parts =
     [
         ("regret", Regret),
-        ("survival", Survival),
+        ("survival", Without()),
         ("routing", Without("goal")),
         ("on-time", Without()),
         ("li-lim", Without()),
@@ -71,20 +71,6 @@ public sealed class BenchmarkPageTests
             Cell(row, "kind"), Cell(row, "within 5 % of the best rule"), Cell(row, "worst"),
             Cell(row, "rules against the default").Split(',')[0],
         ]));
-
-    private static string Survival(JsonObject[] rows)
-    {
-        static string Runs(JsonObject row, string trouble, string least) =>
-            $"{Cell(row, trouble).Replace(" of ", "/", StringComparison.Ordinal)} ({Cell(row, $"least done {least}")})";
-
-        return Table(
-            ["kind", "leader lost", "worker lost", "messages lost"],
-            rows.Select(row => (string[])
-            [
-                Cell(row, "scenarios"), Runs(row, "leader lost", "without leader"),
-                Runs(row, "worker lost", "without worker"), Runs(row, "messages lost", "with loss"),
-            ]));
-    }
 
     private static string Quality(JsonObject[] rows)
     {

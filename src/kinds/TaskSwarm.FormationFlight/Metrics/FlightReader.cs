@@ -53,7 +53,7 @@ internal sealed class FlightReader(FlightPlan plan)
 
     public IReadOnlyList<string> Advice => plan.Sensing == Sensing.Exact ? [ExactSensing] : [];
 
-    private FlightPlan Plan => plan;
+    public FlightPlan Plan => plan;
 
     public void TakeOver(IRunReader before, ForkPoint fork)
     {

@@ -1,0 +1,56 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+
+namespace TaskSwarm.Regret;
+
+/// <summary>
+/// The world at the instant at which an agent is lost. Until then a troubled run is the calm one, so this is read from
+/// the calm one.
+/// </summary>
+/// <param name="Simulation">The calm scenario.</param>
+/// <param name="Lost">The agent.</param>
+/// <param name="At">The instant.</param>
+/// <param name="Events">All events of the calm run. A drive or a piece of work is recorded at its end, so later events
+/// tell what was under way at the instant.</param>
+/// <param name="Carriers">By request, the vehicle that has taken its load.</param>
+internal sealed record StateAtLoss(
+    Simulation Simulation, AgentId Lost, SimTime At, IReadOnlyList<EventRecord> Events,
+    IReadOnlyDictionary<int, AgentId> Carriers)
+{
+    /// <summary>The numbers of the tasks whose work had ended, whether or not its report had arrived.</summary>
+    public IReadOnlySet<int> Done { get; } = Events.Select(record => record.Event).OfType<TaskCompleted>()
+        .Where(done => done.CompletedAt <= At).Select(done => done.Task.Number).ToHashSet();
+
+    /// <summary>The events up to the instant.</summary>
+    public IEnumerable<EventRecord> Past => Events.TakeWhile(record => record.Time <= At);
+
+    public static StateAtLoss Of(Simulation calm, AgentId lost, SimTime at)
+    {
+        var log = new EventList();
+        var run = new RunCore(calm with { CreateReaders = () => [log] }, regions: 1);
+        IReadOnlyList<LoadPlace>? loads = null;
+        while (run.TryOpenWindow(out Window window))
+        {
+            if (window.Start > at)
+            {
+                loads ??= run.Loads.Places;
+            }
+
+            SequentialHost.Step(run, window);
+        }
+
+        loads ??= run.Loads.Places;
+        return new StateAtLoss(calm, lost, at, log.Events, loads.ToDictionary(load => load.Load, load => load.Holder));
+    }
+
+    private sealed class EventList : IRunReader
+    {
+        public List<EventRecord> Events { get; } = [];
+
+        public void OnEvent(in EventRecord record) => Events.Add(record);
+    }
+}

@@ -1,0 +1,55 @@
+using TaskSwarm.Crews;
+using TaskSwarm.FormationFlight.Metrics;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Logistics.Agents;
+using TaskSwarm.Serving;
+
+namespace TaskSwarm.Regret;
+
+/// <summary>
+/// Says how many tasks can still be done when an agent is lost. It reads the scenario's data and the state at that
+/// instant, and never sees the troubled run. Each bound leaves rules out but adds none, so no run can exceed it; what
+/// the referee cannot prove impossible, it expects.
+/// </summary>
+internal static class SurvivalReferee
+{
+    /// <summary>The tasks that a run has done.</summary>
+    public static int DoneIn(RunResult run) => run.Reader<FlightReader>() is { } flight
+        ? FlightBound.DoneIn(flight.Plan, run.Ledger)
+        : run.Ledger.Done;
+
+    /// <summary>An upper bound of the tasks done by the end of the run, if an agent is lost for good.</summary>
+    /// <returns>At most as many as the calm run has done.</returns>
+    public static int MostDone(RunResult calm, AgentId lost, SimTime at)
+    {
+        int wanted = DoneIn(calm);
+        if (calm.Simulation.Agents[lost.Index].IsLeader)
+        {
+            // Another agent can take over its role and its journal.
+            return wanted;
+        }
+
+        var state = StateAtLoss.Of(calm.Simulation, lost, at);
+        int bound = calm.Simulation.Facts switch
+        {
+            CrewFacts crew => CrewBound.Of(crew.Tasks.Plan, state, wanted),
+            FleetFacts fleet => FleetBound.Of(fleet.Plan, state, wanted),
+            ServingFacts serving => Answerable(serving.Plan, state),
+            _ when calm.Reader<FlightReader>() is { } flight => FlightBound.Of(flight.Plan, state),
+            _ => wanted,
+        };
+        return Math.Min(wanted, bound);
+    }
+
+    /// <summary>A request can wait, so it is impossible only if it is too long for all instances that are left.
+    /// </summary>
+    private static int Answerable(ServingPlan plan, StateAtLoss state)
+    {
+        int longest = plan.Instances.Where((_, index) => index != state.Lost.Index)
+            .Select(instance => instance.Context).DefaultIfEmpty(0).Max();
+        return plan.Requests.Count(
+            request => state.Done.Contains(request.Number) || request.Prompt + request.Output <= longest);
+    }
+}
