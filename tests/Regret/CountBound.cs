@@ -5,11 +5,12 @@ namespace TaskSwarm.Regret;
 /// <summary>Proves with CP-SAT how many tasks of a model can be done at most.</summary>
 internal static class CountBound
 {
-    /// <summary>One thread and a limit in steps give the same bound on every machine.</summary>
-    private const string Settings =
-        "num_workers:1 max_deterministic_time:1 linearization_level:2 cp_model_probing_level:0 symmetry_level:0 "
-        + "max_presolve_iterations:1";
+    /// <summary>One thread and a limit in steps give the same bound on every machine. The presolve of OR-Tools 9.15
+    /// drops feasible schedules from some of these models, and so proves bounds that runs exceed.</summary>
+    private const string Settings = "num_workers:1 max_deterministic_time:1 linearization_level:2 "
+        + "cp_model_presolve:false cp_model_probing_level:0 symmetry_level:0";
 
+    /// <summary>An upper bound of the tasks done.</summary>
     /// <param name="model">Rules that allow doing nothing.</param>
     /// <param name="tasks">Variables, each of which says that a task is done.</param>
     /// <param name="wanted">A count beyond which the bound is of no interest.</param>
