@@ -8,6 +8,7 @@ using TaskSwarm.Experiments.Sweeps;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Store;
 
@@ -237,8 +238,9 @@ internal static class StoredComparison
         return stored.Ended(result, run.Record.Keep != RunKeep.Events ? null : () =>
         {
             var log = new AwardLog();
-            foreach (EventRecord record in archive.WindowsAsync(run, SimTime.Zero, SimTime.Never)
-                .ToBlockingEnumerable().SelectMany(window => window.Events))
+            IEnumerable<EventRecord> events = archive.WindowsAsync(run, SimTime.Zero, SimTime.Never)
+                .ToBlockingEnumerable().SelectMany(window => window.Events);
+            foreach (EventRecord record in new TaskHistory().Of(events))
             {
                 log.OnEvent(record);
             }

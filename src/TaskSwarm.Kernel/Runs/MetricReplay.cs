@@ -18,9 +18,14 @@ public sealed class MetricReplay(Simulation simulation)
     /// <summary>Reads the next event.</summary>
     public void OnEvent(in EventRecord record)
     {
+        if (((TaskLedger)_readers[0]).Reconcile(record) is not EventRecord counted)
+        {
+            return;
+        }
+
         foreach (IRunReader reader in _readers)
         {
-            reader.OnEvent(record);
+            reader.OnEvent(counted);
         }
     }
 

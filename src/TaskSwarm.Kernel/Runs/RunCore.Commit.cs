@@ -110,15 +110,13 @@ public sealed partial class RunCore
             _committed.Sort(Compare);
         }
 
-        int kept = 0;
-        for (int i = 0; i < _committed.Count; i++)
+        foreach (EventRecord said in _committed)
         {
-            if (_ledger.Reconcile(_committed[i]) is not EventRecord record)
+            if (_ledger.Reconcile(said) is not EventRecord record)
             {
                 continue;
             }
 
-            _committed[kept++] = record;
             if (record.Event is AgentCrashed)
             {
                 Progress.CountFailure();
@@ -129,8 +127,6 @@ public sealed partial class RunCore
                 reader.OnEvent(record);
             }
         }
-
-        CollectionsMarshal.SetCount(_committed, kept);
     }
 
     // With equal latencies and contiguous regions, events are usually in order already.

@@ -29,9 +29,10 @@ internal sealed class Explainer
         _account = new RunAccount(_facts.Simulation.Facts);
         _times = new RunTimes(_facts, _account);
         _agents = agents.ToDictionary(a => a, a => new AgentHistory(_facts, _times, a));
+        var history = new TaskHistory();
         foreach (WindowRecord window in run.Windows(SimTime.Zero, SimTime.Never))
         {
-            foreach (EventRecord record in window.Events)
+            foreach (EventRecord record in history.Of(window.Events))
             {
                 OnEvent(record, name);
             }

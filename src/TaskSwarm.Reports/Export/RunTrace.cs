@@ -22,11 +22,13 @@ internal sealed class RunTrace(IRunHistory history)
         writer.Begin($"{facts.Simulation.Name} ({facts.Name})");
         work.AddFaults(facts.Simulation);
 
+        var counted = new TaskHistory();
+
         // What is open at the start of the interval follows from the events before it.
         foreach (WindowRecord window in history.Windows(SimTime.Zero, end))
         {
             cancellation.ThrowIfCancellationRequested();
-            foreach (EventRecord record in window.Events)
+            foreach (EventRecord record in counted.Of(window.Events))
             {
                 work.OnEvent(record);
             }

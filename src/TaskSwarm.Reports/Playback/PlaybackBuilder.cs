@@ -8,6 +8,7 @@ internal sealed class PlaybackBuilder
 {
     private const int MaxInstants = 200_000;
 
+    private readonly TaskHistory _history = new();
     private readonly HashSet<AgentId> _coordinators;
 
     public PlaybackBuilder(Simulation simulation)
@@ -77,7 +78,7 @@ internal sealed class PlaybackBuilder
 
     public void Add(WindowRecord window)
     {
-        foreach (EventRecord record in window.Events)
+        foreach (EventRecord record in _history.Of(window.Events))
         {
             AgentCount = Math.Max(AgentCount, record.Agent.Index + 1);
             AddInstant(Clock.Of(record.Time));

@@ -203,7 +203,7 @@ public sealed class ElectionTests
         kind: formation-flight
         name: halves
         duration: 4min
-        drones: { count: 4 }
+        drones: { count: 4, sensor: 30m }
         formations: { vee: { shape: vee }, ring: { shape: circle } }
         mission:
           at: [0, 0, 20]

@@ -61,15 +61,30 @@ public sealed class ConsensusRunTests
     public Property Under_loss_jitter_and_crashes_nothing_is_lost_or_done_twice() =>
         Prop.ForAll(Cases(5, 15), c => { UnderFaults(c); });
 
-    /// <summary>The report of task 0 is lost, and its agent crashes after task 2 has received the output.</summary>
+    /// <summary>The fast unit makes an output by 20 s, and the slow one has it at once. But the dispatcher does not hear
+    /// the fast unit, and has the task done again.</summary>
     [Fact]
     public void A_task_done_again_does_not_undo_what_was_made_of_its_first_output()
     {
-        CrewLog log = UnderFaults(new Case(1126164356, 2, 14, 0.1));
+        CrewLog log = TextRuns.Run("""
+            taskswarm: 1
+            kind: workflow
+            name: again
+            duration: 1h
+            planning: 10s
+            allocation: { strategy: cbba, heartbeat: 10s }
+            supervision: { succession: none }
+            units: [{ name: fast, speed: 10 }, { name: slow, speed: 1 }]
+            tasks:
+              - { name: make, work: 100 }
+              - { name: use, work: 1, only: [slow], inputs: [{ from: make, bytes: 1kB }] }
+            faults: [{ at: 15s, cut: { between: fast, and: dispatcher } }]
+            """).Readers.OfType<CrewMonitor>().Single().Log;
+
         CrewExecution[] twice = [.. log.Worked.Where(w => w.Task == 0)];
         twice.Length.ShouldBe(2);
         log.Done.Single(d => d.Task == 0).ShouldBe(twice[1]);
-        log.Done.Single(d => d.Task == 2).Start.ShouldBeInRange(twice[0].End, twice[1].Start);
+        log.Done.Single(d => d.Task == 1).Start.ShouldBeInRange(twice[0].End, twice[1].Start);
     }
 
     /// <summary>Message loss makes the leases of one task expire eleven times.</summary>

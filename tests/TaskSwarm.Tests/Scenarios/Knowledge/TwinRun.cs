@@ -20,8 +20,8 @@ internal sealed class TwinRun
     public TwinRun(Simulation simulation, string description)
     {
         _description = description;
-        _result = SequentialHost.Run(
-            simulation with { CreateReaders = () => [.. simulation.CreateReaders(), _notes] });
+        Simulation noted = simulation with { CreateReaders = () => [.. simulation.CreateReaders(), _notes] };
+        _result = SequentialHost.Run(new RunCore(noted, regions: 1) { Observer = _notes });
         _result.Outcome.ShouldBe(RunOutcome.Completed, $"{_result.Failure} in {description}");
         _result.Violations.ShouldBeEmpty(description);
     }
@@ -92,17 +92,29 @@ internal sealed class TwinRun
 
     private readonly record struct Note(SimTime At, int Agent, object What);
 
-    private sealed class Notebook : IMessageReader
+    /// <summary>An observer gets all that agents say; a reader only what counts where leaders are parted.</summary>
+    private sealed class Notebook : IMessageReader, IRunObserver
     {
         public List<Note> Events { get; } = [];
 
         public List<Note> Messages { get; } = [];
 
+        public void OnOpen(in Window window)
+        {
+        }
+
         public void OnEvent(in EventRecord record)
         {
-            // The true distance to the nearest drone is measured for the reports; the drone does not know it.
-            DomainEvent what = record.Event is DroneSampled sample ? sample with { Closest = 0 } : record.Event;
-            Events.Add(new Note(record.Time, record.Agent.Index, what));
+        }
+
+        public void OnCommit(RunCore run, in WindowTally tally)
+        {
+            foreach (EventRecord record in tally.Events)
+            {
+                // The true distance to the nearest drone is measured for the reports; the drone does not know it.
+                DomainEvent what = record.Event is DroneSampled sample ? sample with { Closest = 0 } : record.Event;
+                Events.Add(new Note(record.Time, record.Agent.Index, what));
+            }
         }
 
         public void OnMessage(in MessageRecord record) =>

@@ -42,14 +42,15 @@ public sealed class OutputStoreTests
             spare: ", { name: spare, speed: 0.01 }", more: "supervision: { succession: ideal }"),
         at: 200 + 300 + 10, madeAgain: 1);
 
-    /// <summary>The transfer from the producer would last from 200 s to 300 s. It is missed after 40 s, at a heartbeat,
-    /// and the download from the store then takes its own 100 s.</summary>
+    /// <summary>The transfer from the producer would last for 100 s. It is missed at a heartbeat after 240 s, and
+    /// the download from the store then takes its own 100 s.</summary>
     [Theory]
     [InlineData("{ at: 240s, cut: { between: fast } }")]
     [InlineData("{ at: 240s, silence: fast }")]
     [InlineData("{ at: 240s, crash: fast, permanent: true }")]
     public void A_transfer_breaks_off_with_its_link_or_its_sender(string fault) =>
-        Run(fault).Ledger.Tasks.Max(task => task.EndedAt.Seconds).ShouldBeInRange(240 + 100 + 10, 240 + 100 + 10 + 10);
+        Run(fault, use: ", only: [slow], release: 200s").SimulatedTime.Seconds
+            .ShouldBeInRange(240 + 100 + 10, 240 + 100 + 10 + 10);
 
     [Theory]
     [InlineData(1)]
@@ -109,7 +110,8 @@ public sealed class OutputStoreTests
         repeated.ShouldBePositive();
     }
 
-    private static RunResult Run(string faults, string spare = "", string more = "") => TextRuns.Run($$"""
+    private static RunResult Run(string faults, string spare = "", string more = "", string use = "") =>
+        TextRuns.Run($$"""
         taskswarm: 1
         kind: workflow
         name: store
@@ -119,7 +121,7 @@ public sealed class OutputStoreTests
         units: [{ name: fast, speed: 30, bandwidth: 8Mbit/s }, { name: slow, speed: 1, bandwidth: 8Mbit/s }{{spare}}]
         tasks:
           - { name: make, work: 300 }
-          - { name: use, work: 10, known: 190s, inputs: [{ from: make, bytes: 100MB }] }
+          - { name: use, work: 10, known: 190s, inputs: [{ from: make, bytes: 100MB }]{{use}} }
         faults: [{{faults}}]
         {{more}}
         """);
