@@ -65,8 +65,8 @@ internal sealed class Elector : Agent
         }
     }
 
-    /// <summary>Asks for the leader if that is due. The kernel calls this whenever the machine is active, so an own timer
-    /// is needed only if the machine has none soon.</summary>
+    /// <summary>Asks for the leader if that is due. The kernel calls this whenever the machine is active, so an own
+    /// timer is needed only if the machine has none soon.</summary>
     public void Watch(AgentContext context)
     {
         if (_phase is not (Phase.Following or Phase.Waiting))

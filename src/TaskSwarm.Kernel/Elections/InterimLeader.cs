@@ -5,8 +5,8 @@ namespace TaskSwarm.Kernel.Elections;
 /// <see cref="Election.CommonTasks"/>. It counts results, and auctions one by one the tasks whose holder it has not
 /// heard for a lease.
 /// </summary>
-/// <remarks>It awards in the name of the role and acknowledges nothing. So holders keep repeating their reports, and the
-/// holder of the journal learns of all work when it is heard again, without a hand-over.</remarks>
+/// <remarks>It awards in the name of the role and acknowledges nothing. So holders keep repeating their reports, and
+/// the holder of the journal learns of all work when it is heard again, without a hand-over.</remarks>
 internal sealed class InterimLeader
 {
     private readonly SortedDictionary<int, KnownTask> _open = [];

@@ -304,7 +304,7 @@ public sealed class ContractNetParticipant(ContractNetOptions options, IParticip
     }
 
     /// <summary>Under ideal succession the supervisor tells holders that their leader is down. Nobody can give its
-    /// tasks to others then, and after its restart it counts all leases anew. So the holder goes on with them.</summary>
+    /// tasks to others then, and after its restart it counts all leases anew. So the holder goes on.</summary>
     private void SuspendLeasesIdeally(AgentContext context)
     {
         for (int i = 0; options.OutlastsInitiator && i < _held.Count; i++)

@@ -42,8 +42,9 @@ public sealed partial class RegionCore
         SimDuration waited = SimDuration.Zero;
         for (int tries = 0; waited < election.Lease; tries++)
         {
-            if (Cross(leader, machine, election.Journal, ElectionMessage.HeaderBytes, from + waited) is { } there && isUp
-                && Cross(leader, election.Journal, machine, bytes, from + waited + there) is { } back)
+            SimTime at = from + waited;
+            if (Cross(leader, machine, election.Journal, ElectionMessage.HeaderBytes, at) is { } there && isUp
+                && Cross(leader, election.Journal, machine, bytes, at + there) is { } back)
             {
                 return waited + there + back;
             }

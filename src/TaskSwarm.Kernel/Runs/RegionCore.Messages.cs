@@ -70,7 +70,7 @@ public sealed partial class RegionCore
     {
         AgentId from = cell.Holder;
         int group = from == cell.Id ? cell.NetworkGroup : _run.NetworkGroupOf(from);
-        return new NetworkModel.Crossing(from, group, machine, _run.NetworkGroupOf(machine), size, _now) { Seed = Seed };
+        return new(from, group, machine, _run.NetworkGroupOf(machine), size, _now) { Seed = Seed };
     }
 
     private void CommitOverLink(AgentCell cell, in Outgoing message, in NetworkModel.Crossing crossing, string stream)

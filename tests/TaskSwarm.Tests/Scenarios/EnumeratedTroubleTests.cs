@@ -11,9 +11,9 @@ namespace TaskSwarm.Tests.Scenarios;
 
 /// <summary>
 /// Three robots share two tasks. Every crash, during the first call or during the work, is combined with every way to
-/// part the agents in two, and with every choice of lost messages, heartbeats included. No task may be lost, and no term
-/// may have two leaders. The messages of elections are lost with the cuts only; <see cref="ElectionLaws"/> loses them at
-/// random.
+/// part the agents in two, and with every choice of lost messages, heartbeats included. No task may be lost, and no
+/// term may have two leaders. The messages of elections are lost with the cuts only; <see cref="ElectionLaws"/> loses
+/// them at random.
 /// </summary>
 public sealed class EnumeratedTroubleTests
 {

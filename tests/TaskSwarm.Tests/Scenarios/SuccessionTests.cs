@@ -397,7 +397,8 @@ public sealed class SuccessionTests
     /// <returns>Each later term as its number, its holder, and the second in which it began.</returns>
     private static (RunResult Run, string[] Terms) Run(string faults, string section = "")
     {
-        string[] ideal = section.Contains("succession", StringComparison.Ordinal) ? [] : ["supervision.succession=ideal"];
+        bool hasRule = section.Contains("succession", StringComparison.Ordinal);
+        string[] ideal = hasRule ? [] : ["supervision.succession=ideal"];
         ScenarioResult loaded = Shipped.Loader.LoadText("some.yaml", Scenario(faults, section), new() { Set = ideal });
         var log = TermLog.Of(loaded.Simulation!, faults);
         return (log.Result, [.. log.Lines.Select(line => line.Split(' ')).Select(w => $"{w[^1]} {w[1]} {w[0]}")]);

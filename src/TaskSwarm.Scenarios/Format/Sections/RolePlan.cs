@@ -47,7 +47,8 @@ internal sealed class RolePlan(
         var roles = new Dictionary<AgentId, Role>();
         foreach (IGrouping<string, AgentId> squad in _leaders.GroupBy(leader => agents[leader.Index].Squad))
         {
-            (SupervisionSection? own, AgentId[]? ownStandbys, AgentId? ownJournal) = squads.GetValueOrDefault(squad.Key);
+            (SupervisionSection? own, AgentId[]? ownStandbys, AgentId? ownJournal) =
+                squads.GetValueOrDefault(squad.Key);
             SuccessionRule? rule = own?.Succession ?? common.Supervision.Succession;
             if (rule == SuccessionRule.None)
             {
@@ -87,7 +88,8 @@ internal sealed class RolePlan(
     }
 
     private IEnumerable<AgentId> Agents(Func<AgentBlueprint, bool> which) => agents.Index()
-        .Where(agent => !agent.Item.IsEnvironment && which(agent.Item)).Select(static agent => new AgentId(agent.Index));
+        .Where(agent => !agent.Item.IsEnvironment && which(agent.Item))
+        .Select(static agent => new AgentId(agent.Index));
 
     private AgentId[] StandbysOf(SupervisionSection? section) =>
         [.. (section?.Standby ?? []).SelectMany(name => roster.Find([name]).Order())];

@@ -61,8 +61,8 @@ public sealed class ConsensusRunTests
     public Property Under_loss_jitter_and_crashes_nothing_is_lost_or_done_twice() =>
         Prop.ForAll(Cases(5, 15), c => { UnderFaults(c); });
 
-    /// <summary>The fast unit makes an output by 20 s, and the slow one has it at once. But the dispatcher does not hear
-    /// the fast unit, and has the task done again.</summary>
+    /// <summary>The fast unit makes an output by 20 s, and the slow one has it at once. But the dispatcher does not
+    /// hear the fast unit, and has the task done again.</summary>
     [Fact]
     public void A_task_done_again_does_not_undo_what_was_made_of_its_first_output()
     {
