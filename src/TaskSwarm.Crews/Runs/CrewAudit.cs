@@ -46,7 +46,26 @@ internal sealed class CrewAudit(CrewTasks tasks) : RunAudit
 
     /// <summary>The dispatcher knows only that it found no agent.</summary>
     public override IEnumerable<TaskCause> Causes(RunResult result) =>
-        MissingSkills(result).Concat(Plan.HasPeers || _lost.IsEmpty ? [] : Stranded(result));
+        MissingSkills(result).Concat(Plan.HasPeers || _lost.IsEmpty ? [] : Stranded(result))
+            .Concat(GivenUpUnknowingly(result));
+
+    /// <summary>The tasks that the dispatcher has given up for lack of an input that was done out of its reach.
+    /// </summary>
+    private IEnumerable<TaskCause> GivenUpUnknowingly(RunResult result)
+    {
+        foreach (TaskRecord task in result.Ledger.Tasks.Where(static task => task.State == TaskState.Failed))
+        {
+            foreach (TaskInput input in Plan.Whole.Tasks[tasks.WholeOf(task.Id.Number)].Inputs)
+            {
+                if (result.Ledger.Find(new TaskId(tasks.NumberOf(input.Task))) is { State: TaskState.Done } done
+                    && task.Reason == new Reason(ReasonCode.InputNotDone, done.Name).Text)
+                {
+                    string cause = $"the dispatcher had not heard in time that {done.Name} was done";
+                    yield return new TaskCause(task.Id, cause);
+                }
+            }
+        }
+    }
 
     /// <summary>The open tasks that only lost agents could do, and those that wait for them.</summary>
     private IEnumerable<TaskCause> Stranded(RunResult result)

@@ -53,11 +53,15 @@ public sealed partial class RegionCore
     private void CommitBetweenMachines(AgentCell cell, in Outgoing message, int size)
     {
         NetworkModel.Crossing crossing = CrossingTo(cell, World.Table.HolderOf(message.To), size);
-        if ((crossing.Sender == crossing.Receiver && cell.Id != message.To) || NetworkModel.IsOfEnvironment(crossing))
+        bool isOnOneMachine = crossing.Sender == crossing.Receiver && cell.Id != message.To;
+        if (message.To == _run.Simulation.PeerWorld)
         {
             // What a silent peer does still happens in its world.
-            bool isHeard = !cell.IsSilent || message.To == _run.Simulation.PeerWorld;
-            Arrive(cell, message, isHeard ? _now + Network.Lookahead : null);
+            Arrive(cell, message, _now + Network.Lookahead);
+        }
+        else if (isOnOneMachine || NetworkModel.IsOfEnvironment(crossing))
+        {
+            Arrive(cell, message, cell.IsSilent ? null : _now + Network.Lookahead);
         }
         else
         {

@@ -67,6 +67,9 @@ public sealed class WorkflowKind : IScenarioKind<WorkflowSections>
     Simulation? IScenarioKind<WorkflowSections>.Build(ScenarioReading<WorkflowSections> scenario)
     {
         ArgumentNullException.ThrowIfNull(scenario);
+        scenario.NoteIf(
+            scenario.Link.BitsPerSecond > 0,
+            "network.bandwidth limits the messages of agents; the data of tasks moves at the bandwidth of the units");
         var plans = new WorkflowPlans(scenario);
         return plans.Make() is { } plan
             ? CrewAgents.Simulate(scenario, plan, (log, faults) => new WorkflowLog(

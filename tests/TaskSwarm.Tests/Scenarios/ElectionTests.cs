@@ -212,6 +212,33 @@ public sealed class ElectionTests
         """).Readers.OfType<ITroubleSource>().SelectMany(reader => reader.Troubles)
         .ShouldContain("2 drones lost contact with the station; the others flew on");
 
+    [Fact]
+    public void A_task_that_is_given_up_for_an_input_done_behind_a_cut_names_that_cause()
+    {
+        RunResult run = Run(
+            "  - { name: job, only: [b], duration: 100s, deadline: 200s }\n"
+            + "  - { name: next, only: [a], duration: 10s, after: [job] }",
+            "{ at: 15s, cut: { between: b } }").Result;
+
+        run.Ledger.Done.ShouldBe(1);
+        run.Audit!.Causes.ShouldHaveSingleItem().Text
+            .ShouldBe("the dispatcher had not heard in time that job was done");
+    }
+
+    /// <summary>The first van takes the load beyond the radio's range, so the second is sent for it too.</summary>
+    [Fact]
+    public void A_van_looks_for_a_load_in_vain_only_once() => TextRuns.Run("""
+        taskswarm: 1
+        kind: logistics
+        name: far
+        duration: 3h
+        allocation: { heartbeat: 1min }
+        network: { range: 2km }
+        depots: { hub: [0m, 0m] }
+        vehicles: [{ name: van, count: 2, depot: hub, speed: 10m/s }]
+        requests: [{ name: parcel, load: { kg: 1 }, pickup: { at: [3km, 0km] }, delivery: { at: [3km, 9km] } }]
+        """).Metrics.Values["trips.in.vain"].ShouldBe(1);
+
     private static string Tasks(int count, Func<int, string> fields) => string.Concat(
         Enumerable.Range(1, count).Select(task => $"  - {{ name: t{task}, {fields(task)} }}\n"));
 

@@ -152,6 +152,19 @@ public sealed class PeerKnowledgeTests
     public void A_van_that_can_sense_a_lost_one_searches_its_way() =>
         Outcomes(Vans("senseWithin: 200m", Parcel, LostOutOfRange)).ShouldBe(["parcel: van-2"]);
 
+    /// <summary>The job lasts from 10 s to 20 s.</summary>
+    [Fact]
+    public void Work_that_ends_while_its_peer_is_silent_is_done() => TextRuns.Run("""
+        taskswarm: 1
+        kind: assignment
+        name: mute
+        duration: 10min
+        allocation: { initiator: peers }
+        agents: [{ name: a }, { name: b }]
+        tasks: [{ name: job, only: [a], duration: 10s }]
+        faults: [{ at: 15s, silence: a, for: 20s }]
+        """).Metrics.Values["crew.makespan.seconds"].ShouldBe(10, tolerance: 0.1);
+
     [Fact]
     public void With_a_centre_and_no_elections_loading_warns_that_the_fields_of_peers_have_no_effect() =>
         LoadTargets("allocation.initiator=centre", "supervision.succession=none").Notes

@@ -235,6 +235,13 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IIn
     public bool OnAwarded(AgentContext context, HeldTask held)
     {
         int id = held.Task.Id.Number;
+        if (!_cargo.Aboard.Contains(id) && _cargo.HasMissed(id, OriginOf(_plan.RequestOf(held.Task))))
+        {
+            // A plan of all routes does not know where the vehicle has looked in vain.
+            DropStops(context, id);
+            return false;
+        }
+
         if (_bidder.Has(id) || _cargo.Aboard.Contains(id) || (_driver.IsFetching(id) && _driver.Goal is not null))
         {
             return true; // Agreed in a re-auction: the award only confirms it.
@@ -280,14 +287,19 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IIn
             return false;
         }
 
+        DropStops(context, id);
+        return true;
+    }
+
+    private void DropStops(AgentContext context, int request)
+    {
         _bidder.AbandonRound();
-        if (_driver.IsFetching(id))
+        if (_driver.IsFetching(request))
         {
             _driver.SkipStop(context);
         }
 
-        _bidder.Drop(id);
-        return true;
+        _bidder.Drop(request);
     }
 
     private Vec3 OriginOf(TransportRequest request) =>
