@@ -6,9 +6,10 @@ namespace TaskSwarm.Regret;
 internal static class CountBound
 {
     /// <summary>One thread and a limit in steps give the same bound on every machine. The presolve of OR-Tools 9.15
-    /// drops feasible schedules from some of these models, and so proves bounds that runs exceed.</summary>
+    /// drops feasible schedules from some of these models, and so proves bounds that runs exceed. Its handler of
+    /// SIGINT would replace that of the process.</summary>
     private const string Settings = "num_workers:1 max_deterministic_time:1 linearization_level:2 "
-        + "cp_model_presolve:false cp_model_probing_level:0 symmetry_level:0";
+        + "cp_model_presolve:false cp_model_probing_level:0 symmetry_level:0 catch_sigint_signal:false";
 
     /// <summary>An upper bound of the tasks done.</summary>
     /// <param name="model">Rules that allow doing nothing.</param>
