@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel.Monitors;
 using static System.FormattableString;
 
 namespace TaskSwarm.Kernel.Audits;
@@ -32,14 +33,30 @@ internal sealed record AuditReport(
         ];
         ILookup<bool, AuditFinding> delays = all.OrderBy(f => f.At ?? SimTime.Never).ToLookup(f => f.IsDelay);
         string[] common = [AuditFinding.Tasks, AuditFinding.Totals];
+        IEnumerable<TaskCause> causes =
+            Unheard(result).Concat(audits.SelectMany(audit => audit.Causes(result))).Concat(BeforeFork(result));
         return new AuditReport(
             [.. common.Union(audits.SelectMany(a => a.Rules))], delays[false].Count() + audits.Sum(a => a.Unlisted),
             [.. delays[false].Take(MaxListed)], [.. delays[true].Take(MaxListed)],
-            [.. audits.SelectMany(audit => audit.Causes(result)).Concat(BeforeFork(result)).Take(MaxListed)]);
+            [.. causes.Take(MaxListed)]);
     }
 
     /// <summary>Why a task was not done; null if nothing more is known than the ledger says.</summary>
     public string? CauseOf(TaskId task) => Causes.FirstOrDefault(cause => cause.Task == task).Text;
+
+    /// <summary>The tasks that a leader offers again, since it does not know that they are done.</summary>
+    private static IEnumerable<TaskCause> Unheard(RunResult result)
+    {
+        ContractNetMonitor? monitor = result.Readers.OfType<ContractNetMonitor>().FirstOrDefault();
+        foreach (TaskRecord task in result.Ledger.Tasks.Where(static task => task.State == TaskState.Announced))
+        {
+            if (monitor?.UnheardFinisherOf(task.Id) is AgentId by)
+            {
+                string name = result.AgentNames[by.Index];
+                yield return new TaskCause(task.Id, $"{name} did it, but no leader heard of that");
+            }
+        }
+    }
 
     private static IEnumerable<TaskCause> BeforeFork(RunResult result) => result.Simulation.Past is [.., var (fork, _)]
         ? result.Ledger.Tasks.Where(task => task.State == TaskState.Failed && task.EndedAt < fork)

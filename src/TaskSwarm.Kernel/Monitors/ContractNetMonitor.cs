@@ -21,10 +21,14 @@ internal sealed class ContractNetMonitor(int maxWatched = 1_000_000) : IRunMonit
 
     private readonly Dictionary<(ConversationId Conversation, AgentId Participant), Participation> _open = [];
     private readonly HashSet<int> _crashed = [];
+    private readonly Dictionary<TaskId, AgentId> _unheard = [];
     private readonly ViolationList _violations = new();
     private long _unwatched;
 
     public IReadOnlyList<Violation> Violations => _violations;
+
+    /// <summary>Who has reported a task done without being heard; null if nobody has.</summary>
+    public AgentId? UnheardFinisherOf(TaskId task) => _unheard.TryGetValue(task, out AgentId by) ? by : null;
 
     public void OnEvent(in EventRecord record)
     {
@@ -39,6 +43,15 @@ internal sealed class ContractNetMonitor(int maxWatched = 1_000_000) : IRunMonit
         if (record.Message is not ContractNetMessage message || InterimLeader.HasAwarded(message.Conversation))
         {
             return;
+        }
+
+        if (message is InformDone && record.IsSent)
+        {
+            _unheard[message.Conversation.Task] = record.Agent;
+        }
+        else if (message is InformDone)
+        {
+            _unheard.Remove(message.Conversation.Task);
         }
 
         AgentId initiator = message.Conversation.Initiator;

@@ -239,6 +239,31 @@ public sealed class ElectionTests
         requests: [{ name: parcel, load: { kg: 1 }, pickup: { at: [3km, 0km] }, delivery: { at: [3km, 9km] } }]
         """).Metrics.Values["trips.in.vain"].ShouldBe(1);
 
+    /// <summary>Each robot finishes the task that it has begun, and gives up its second.</summary>
+    [Fact]
+    public void Without_succession_work_that_no_leader_hears_of_is_named()
+    {
+        RunResult run = Run(
+            Batch, "{ at: 15s, cut: { between: dispatcher } }", "supervision: { succession: none }").Result;
+
+        run.Audit!.Causes.Select(cause => cause.Text).Order(StringComparer.Ordinal).ShouldBe(
+            [.. "abc".Select(robot => $"{robot} did it, but no leader heard of that")]);
+    }
+
+    [Fact]
+    public void Gossip_of_which_nothing_gets_through_is_no_success() => TextRuns.Run("""
+        taskswarm: 1
+        kind: model-collaboration
+        name: mute
+        duration: 5min
+        network: { loss: 100% }
+        data: { source: mnist-2000 }
+        model: { hidden: [8] }
+        members: [{ name: phone, count: 4 }]
+        collaboration: { protocol: gossip, graph: ring, exchanges: 2 }
+        """).Readers.OfType<ITroubleSource>().SelectMany(reader => reader.Troubles)
+        .ShouldContain(trouble => trouble.StartsWith("no exchange got through", StringComparison.Ordinal));
+
     private static string Tasks(int count, Func<int, string> fields) => string.Concat(
         Enumerable.Range(1, count).Select(task => $"  - {{ name: t{task}, {fields(task)} }}\n"));
 

@@ -4,7 +4,7 @@ namespace TaskSwarm.ModelCollaboration.Gossip;
 /// and after.</summary>
 /// <remarks>An exchange counts when the answering member moves. The asking member's model is fixed until it receives
 /// the mean, so it counts as moved at the same time.</remarks>
-internal sealed class GossipLog(PeerPlan plan) : IRunReader, IPlotSource
+internal sealed class GossipLog(PeerPlan plan) : IRunReader, IPlotSource, ITroubleSource
 {
     // Below this share, rounding of single-precision parameters contributes to the disagreement.
     private const double LeastShare = 1e-8;
@@ -22,6 +22,10 @@ internal sealed class GossipLog(PeerPlan plan) : IRunReader, IPlotSource
     private long _measured;
     private double _factors;
     private double _expected;
+
+    public IReadOnlyList<string> Troubles => _sums["gossip.exchanges"] == 0 && _sums["gossip.abandoned"] > 0
+        ? ["no exchange got through, so each member has only the model that it trained alone"]
+        : [];
 
     public void OnEvent(in EventRecord record)
     {
