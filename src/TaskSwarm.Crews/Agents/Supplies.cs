@@ -68,7 +68,7 @@ internal sealed class Supplies(CrewMember member, WorkQueue queue)
     {
         foreach (InputSource input in member.Plan.AreInputsData ? job.Terms.Inputs : [])
         {
-            if (input.Bytes > 0 && Received(input.Task) is (>= 0 and int from, SimTime since)
+            if (input.Bytes > 0 && Received(input.Task) is (int from, SimTime since) && from >= 0
                 && context.HasBrokenOff(AgentOf(from), since, since + Transfer(from, input.Bytes)))
             {
                 _received.Remove(input.Task);

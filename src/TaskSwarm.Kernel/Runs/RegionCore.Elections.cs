@@ -58,8 +58,11 @@ public sealed partial class RegionCore
     /// <summary>The time that one packet takes between two machines; null if it is lost.</summary>
     private SimDuration? Cross(AgentCell leader, AgentId from, AgentId to, int bytes, SimTime at)
     {
-        var crossing = new NetworkModel.Crossing(
-            from, _run.NetworkGroupOf(from), to, _run.NetworkGroupOf(to), bytes, at) { Seed = Seed };
+        int group = _run.NetworkGroupOf(from);
+        var crossing = new NetworkModel.Crossing(from, group, to, _run.NetworkGroupOf(to), bytes, at)
+        {
+            Seed = Seed,
+        };
         LinkSpec link = Network.LinkOf(crossing);
         (SimDuration? delay, int relays) = FindWay(leader.Stream(ElectionStream, Seed), crossing, link);
         bool isLost = delay is null || _run.Succession.IsSilent(from, at, at);

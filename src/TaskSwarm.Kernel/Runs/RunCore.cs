@@ -1,5 +1,4 @@
 using TaskSwarm.Kernel.Audits;
-using TaskSwarm.Kernel.Elections;
 
 namespace TaskSwarm.Kernel.Runs;
 
