@@ -15,6 +15,15 @@ internal static class Needs
         return path;
     }
 
+    /// <summary>The path of a program in the environment that <c>.ci/install-tools</c> makes.</summary>
+    public static string Tool(string name)
+    {
+        string? folder = Environment.GetEnvironmentVariable("TASKSWARM_TOOLS");
+        string path = Path.Combine(folder ?? "", "bin", name);
+        Skip.IfNot(folder is not null && File.Exists(path), $"TASKSWARM_TOOLS has no {name}: see .ci/install-tools");
+        return path;
+    }
+
     /// <summary>The content of a data set.</summary>
     public static byte[] DataSet(string name)
     {

@@ -1,8 +1,10 @@
 using Akka.Actor;
+using Microsoft.Extensions.AI;
 using TaskSwarm.Actors;
 using TaskSwarm.Allocation;
 using TaskSwarm.App;
 using TaskSwarm.App.Swarms;
+using TaskSwarm.Hosting.Answers;
 using TaskSwarm.Kernel.Allocation;
 
 namespace TaskSwarm;
@@ -17,6 +19,7 @@ public sealed class TaskSwarmApp
     private readonly List<IScenarioKind> _kinds = [];
     private readonly List<Strategy> _strategies = [];
 
+    private readonly Dictionary<string, Func<ChatConnection>> _chatClients = new(StringComparer.Ordinal);
     private readonly RunActors _actors = new();
     private ActorSystem? _system;
 
@@ -106,6 +109,17 @@ public sealed class TaskSwarmApp
         return this;
     }
 
+    /// <summary>Adds the client of a language model, for a live model of that name without a <c>url</c> in
+    /// <c>outcomes.models</c>. The program keeps owning it.</summary>
+    public TaskSwarmApp AddChatClient(string model, IChatClient client)
+    {
+        ArgumentException.ThrowIfNullOrEmpty(model);
+        ArgumentNullException.ThrowIfNull(client);
+        var connection = new ChatConnection(client);
+        _chatClients[model] = () => connection;
+        return this;
+    }
+
     /// <summary>Has the agents of <c>run</c> live in an actor system, at <c>/user/runs/RUN/region-K/SQUAD/AGENT</c>,
     /// and the command go on in the background, so that the program can take part in the run.</summary>
     public TaskSwarmApp UseActorSystem(ActorSystem system)
@@ -131,6 +145,7 @@ public sealed class TaskSwarmApp
         // The invariant culture formats numbers equally on every machine.
         CultureInfo.DefaultThreadCurrentCulture = CultureInfo.CurrentCulture = CultureInfo.InvariantCulture;
         var terminal = Terminal.OfProcess();
+        terminal.ChatClients = _chatClients;
         if (_system is null)
         {
             return Task.FromResult(CommandLine.Run(_args, terminal, Catalog));

@@ -299,6 +299,12 @@ public sealed class RunStore : IAsyncDisposable
     internal async Task<byte[]> AddSnapshotPartAsync(string runId, ReadOnlySequence<byte> part) =>
         (await PieceTable.WriteAsync(Database, runId, null, part, _closing.Token)).Pack(0);
 
+    /// <summary>The batches that <see cref="RunWriter.AddAnswersAsync"/> has stored for a run, not for its parents.
+    /// </summary>
+    /// <exception cref="StoreCorruptException">One is damaged.</exception>
+    internal IAsyncEnumerable<ReadOnlyMemory<byte>> ReadAnswersAsync(string runId, CancellationToken cancellation) =>
+        AnswerTable.ReadAsync(Reading("while answers were read", cancellation), runId, cancellation);
+
     internal Session Reading(string during, CancellationToken stop) => new(Database, during, null, stop);
 
     /// <summary>Starts the plugin while a run is prepared. A failure is left to the first commit.</summary>

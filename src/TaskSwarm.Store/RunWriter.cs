@@ -186,6 +186,16 @@ public sealed class RunWriter : IAsyncDisposable
         await _loop.Ended;
     }
 
+    /// <summary>Stores a batch of answers from outside the run, and returns when it is committed. Unlike the other
+    /// members, it may be called on any thread.</summary>
+    /// <exception cref="StoreException">The database failed for too long, or the run has another writer.</exception>
+    internal Task AddAnswersAsync(byte[] batch)
+    {
+        string name = AnswerTable.NewName();
+        return _database.RetryAsync(
+            Database.WhileWriting(RunId), s => AnswerTable.AddAsync(s, RunId, _run.Owner, name, batch), default);
+    }
+
     private async Task<PieceList> WritePiecesAsync(ReadOnlySequence<byte> value, CancellationToken cancellation)
     {
         try

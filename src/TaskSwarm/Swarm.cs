@@ -1,5 +1,6 @@
 using Akka.Actor;
 using TaskSwarm.Actors;
+using TaskSwarm.Kernel.Answers;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Monitors;
 using TaskSwarm.Kernel.World;
@@ -68,6 +69,10 @@ public sealed class Swarm
 
     /// <summary>Intervals in which some agents cannot reach others.</summary>
     public IList<LinkCut> Cuts { get; } = [];
+
+    /// <inheritdoc cref="Simulation.Responders"/>
+    public IDictionary<string, Func<string, CancellationToken, Task<string>>> Responders { get; } =
+        new SortedDictionary<string, Func<string, CancellationToken, Task<string>>>(StringComparer.Ordinal);
 
     /// <summary>Adds an agent.</summary>
     /// <param name="name">Its name, also that of its own group.</param>
@@ -257,6 +262,7 @@ public sealed class Swarm
         World = World,
         Faults = [.. Faults],
         OnError = OnError,
+        Responders = Responders.ToDictionary(StringComparer.Ordinal),
         Scene = () => new Scene
         {
             Groups = [.. _groups.OrderBy(g => g.Value[0]).Select(g => new AgentGroup(g.Key, g.Value))],
@@ -287,7 +293,8 @@ public sealed class Swarm
 
     private SwarmResult Run(Simulation simulation, CancellationToken cancellation)
     {
-        var run = new RunCore(simulation, regions: 1);
+        using var door = new AnswerDoor(FunctionResponder.AllOf(simulation), new AnswerShelf());
+        var run = new RunCore(simulation, regions: 1) { Door = door };
         SwarmChecks.Require(run);
         var options = new ActorHostOptions
         {
@@ -300,6 +307,11 @@ public sealed class Swarm
             Pace = Pace,
         };
         RunResult result = ActorHost.Run(run, options, cancellation);
+        if (run.Unanswered is string unanswered)
+        {
+            throw new InvalidOperationException($"The run has stopped at {result.SimulatedTime}: {unanswered}");
+        }
+
         SharedObjectWatch watch = result.Reader<SharedObjectWatch>()!;
         if (watch.Warning is string warning)
         {

@@ -70,6 +70,7 @@ public sealed class DependencyTests
     [InlineData("ScottPlot", "TaskSwarm.Reports")]
     [InlineData("OpenTelemetry", "TaskSwarm.Hosting TaskSwarm.Web")]
     [InlineData("MathNet.Numerics", "TaskSwarm.Experiments TaskSwarm.Scenarios")]
+    [InlineData("Microsoft.Extensions.AI", "TaskSwarm.Hosting")]
     [InlineData("YamlDotNet", "TaskSwarm.Scenarios")]
     [InlineData("CsvHelper", "TaskSwarm.Scenarios")]
     // The package TaskSwarm.App contains TaskSwarm.Web, so it must name the framework.

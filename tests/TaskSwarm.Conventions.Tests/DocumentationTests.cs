@@ -77,6 +77,7 @@ public sealed partial class DocumentationTests
         HashSet<string> words =
         [
             .. Folders.Where(f => f is not "docs").SelectMany(Source.Files).SelectMany(f => f.Lines)
+                .Concat(File.ReadLines(Path.Combine(Source.Root, "src", "python", "taskswarm", "__init__.py")))
                 .SelectMany(l => Word().Matches(l)).Select(m => m.Value),
         ];
         (from page in Pages

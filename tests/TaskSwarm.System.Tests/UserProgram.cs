@@ -55,6 +55,17 @@ internal static class UserProgram
         return process.End();
     }
 
+    /// <summary>The same path of a compiled program, which <c>dotnet</c> can then run without options.</summary>
+    public static string Standalone(string program)
+    {
+        foreach (string part in new[] { "deps", "runtimeconfig" })
+        {
+            File.Copy(Own(part), Path.ChangeExtension(program, $".{part}.json"), overwrite: true);
+        }
+
+        return program;
+    }
+
     private static IEnumerable<string> UsingsOf(string package) => XDocument
         .Load(Path.Combine(Repository.Root, "src", package, "buildTransitive", package + ".props"))
         .Descendants("Using").Select(item => item.Attribute("Include")!.Value);

@@ -1,3 +1,5 @@
+using TaskSwarm.Hosting.Answers;
+
 namespace TaskSwarm.App.Clusters;
 
 /// <summary>Executes a run on an existing cluster, or on temporary node processes of this machine. A store of null is
@@ -5,13 +7,20 @@ namespace TaskSwarm.App.Clusters;
 internal sealed class ClusterRun(Terminal terminal, ClusterRunSettings settings, string? store)
 {
     /// <summary>The order for a new run, or for resuming a stored one, given the run's last scenario.</summary>
-    public RunOrder Order(RunSpec spec, ScenarioSegment scenario) => new(
-        spec.Id, spec.File, scenario.Document, scenario.Companions, Address(), (int)spec.Keep, settings.Nodes,
-        settings.Workers ?? (settings.JoinsCluster ? 0 : Math.Max(1, Environment.ProcessorCount / settings.Nodes)),
-        settings.Regions ?? 0, spec.Version, spec.Reproduce, settings.Restarts, settings.Role)
+    public RunOrder Order(RunRequest request, ScenarioSegment scenario)
     {
-        JoinTimeout = settings.JoinTimeout,
-    };
+        RunSpec spec = request.Spec;
+        OutsideAccess outside = request.Outside ?? new OutsideAccess();
+        return new RunOrder(
+            spec.Id, spec.File, scenario.Document, scenario.Companions, Address(), (int)spec.Keep, settings.Nodes,
+            settings.Workers ?? (settings.JoinsCluster ? 0 : Math.Max(1, Environment.ProcessorCount / settings.Nodes)),
+            settings.Regions ?? 0, spec.Version, spec.Reproduce, settings.Restarts, settings.Role)
+        {
+            JoinTimeout = settings.JoinTimeout,
+            MaxTokens = outside.MaxTokens,
+            MaxUsd = outside.MaxUsd,
+        };
+    }
 
     /// <summary>Submits a run and waits for its end.</summary>
     /// <exception cref="ClusterException">The run could not be completed.</exception>

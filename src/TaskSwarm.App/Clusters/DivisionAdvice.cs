@@ -12,6 +12,11 @@ internal static class DivisionAdvice
     /// <returns>A warning with the remedy; null if nothing speaks against it.</returns>
     public static string? For(Simulation simulation, ClusterRunSettings cluster)
     {
+        if (simulation.AsksOutside)
+        {
+            return $"{simulation.Name} asks outside the run, so one node executes it, and the others stand by.";
+        }
+
         // How many nodes an existing cluster has is not known yet.
         int nodes = Math.Max(cluster.Nodes, cluster.JoinsCluster ? 2 : 1);
 

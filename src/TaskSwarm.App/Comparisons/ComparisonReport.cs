@@ -124,7 +124,7 @@ internal static class ComparisonSummary
         string there = result.Columns[divergence.Reference].Name;
         if (divergence.Task is null)
         {
-            return $"{here} assigns every task to the same agent as {there}";
+            return $"{here} first assigns every task to the same agent as {there}";
         }
 
         MetricComparison? lead = result.Metrics.FirstOrDefault(m => m.Best is not null);

@@ -1,5 +1,7 @@
 using TaskSwarm.Experiments.Stress;
 using TaskSwarm.Experiments.Sweeps;
+using TaskSwarm.Hosting.Answers;
+using TaskSwarm.Kernel.Answers;
 using TaskSwarm.Kernel.Random;
 
 namespace TaskSwarm.App.Comparisons;
@@ -48,7 +50,9 @@ internal sealed class ComparisonOptions
     public Option<string?> Out { get; } = Options.Text(
         "--out", "FILE", "Write the report to a file (default: standard output)");
 
-    public Option[] All => [_seeds, Duration, _metric, Results, Format, Out, .. OfNodes];
+    public OutsideOptions Outside { get; } = new();
+
+    public Option[] All => [_seeds, Duration, _metric, Results, Format, Out, .. OfNodes, .. Outside.All];
 
     public Option[] OfNodes => [Workers, _nodes, _cluster.SeedNodes, _cluster.Config, _joinTimeout, Detach];
 
@@ -119,6 +123,8 @@ internal sealed class ComparisonSession(
 
     private (JobClient Client, string Job)? _attached;
 
+    private bool _asksOutside;
+
     /// <inheritdoc cref="ComparisonResult.Note"/>
     private string? _note;
 
@@ -144,11 +150,14 @@ internal sealed class ComparisonSession(
         ReplacedSettings.Check(terminal, StressRuns is null ? columns : []);
         ComparisonPlan plan = Plan(catalog.Loader, file, columnWord, columns);
         int? workers = parsed.GetValue(options.Workers);
+        OutsideAccess access = options.Outside.Read(parsed, terminal, hasNodes: nodes is not null);
         if (nodes is null)
         {
-            var here = new ComparisonService(catalog.Loader, plan.File, plan.Text, plan.Companions);
-            return Make(plan, (made, stop) => here.Run(plan, workers ?? Environment.ProcessorCount, made, stop));
+            return MakeHere(plan, workers ?? Environment.ProcessorCount, access);
         }
+
+        UsageException.ThrowIf(
+            _asksOutside, $"{file} asks outside its runs, which share one limit; expected no --nodes or --seed-nodes");
 
         var job = new JobChange(
             new JobRow(RunStore.NewId(), parsed.CommandResult.Command.Name, plan.Scenario, Trials: plan.Runs), [],
@@ -157,6 +166,23 @@ internal sealed class ComparisonSession(
         return detaches
             ? client.Detach(job, parsed.GetValue(options.Format) == "json")
             : Make(plan, (made, stop) => client.Collect(job with { Results = [.. made.Results] }, made, stop));
+    }
+
+    private int MakeHere(ComparisonPlan plan, int workers, OutsideAccess access)
+    {
+        using var outside = new OutsideSession(access, new AnswerShelf());
+        var here = new ComparisonService(catalog.Loader, plan.File, plan.Text, plan.Companions)
+        {
+            DoorFor = outside.DoorFor,
+        };
+        int code = Make(plan, (made, stop) => here.Run(plan, workers, made, stop));
+        terminal.Error.WriteLines(outside.Troubles.Select(static trouble => $"Runs have stopped: {trouble}"));
+        if (code == ExitCode.Done)
+        {
+            outside.WarnOfUnusedRules();
+        }
+
+        return code;
     }
 
     /// <summary>Waits for a job of another command, and reports it as that would have.</summary>
@@ -308,8 +334,7 @@ internal sealed class ComparisonSession(
         IReadOnlyList<ulong>? seeds = StressRuns is null ? Seeds ?? options.Seeds(parsed) : null;
         string? seed = seeds?[0].ToString(CultureInfo.InvariantCulture) ?? columns[0].Overrides.Seed;
         var notes = new List<string>();
-        string text = loader.TextOf(file, notes, out IReadOnlyList<Problem> unreadable)
-            ?? throw new UsageException(unreadable);
+        string text = TextOf(loader, file, columns[0], notes);
         var companions = new Dictionary<string, string>();
         ScenarioResult Load(ComparisonColumn column) =>
             loader.LoadText(file, text, column.Overrides with { Seed = seed }, companions);
@@ -318,6 +343,7 @@ internal sealed class ComparisonSession(
         IReadOnlyList<Problem> ProblemsOf(ScenarioResult loaded)
         {
             notes.AddRange(loaded.Notes.Except(notes));
+            _asksOutside |= loaded.Simulation?.AsksOutside == true;
             foreach ((string name, string content) in loaded.Companions)
             {
                 companions.TryAdd(name, content);
@@ -356,6 +382,11 @@ internal sealed class ComparisonSession(
                 HasDivergences = StressRuns is null && Design is null or { Method: DesignMethod.Grid },
             };
     }
+
+    private string TextOf(ScenarioLoader loader, string file, ComparisonColumn column, List<string> notes) =>
+        OutcomeOptions.Import(catalog, file, column.Overrides.Set)?.Scenario
+        ?? loader.TextOf(file, notes, out IReadOnlyList<Problem> unreadable)
+        ?? throw new UsageException(unreadable);
 
     /// <summary>A problem of one column, and what it has in common with those of others: a wrong path is wrong with
     /// every value.</summary>

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using TaskSwarm.Experiments.Sweeps;
+using TaskSwarm.Kernel.Metrics;
 
 namespace TaskSwarm.App.Comparisons;
 
@@ -36,7 +37,56 @@ internal sealed record SweepPlot(string File, int Over)
             : "";
         return new RunPlot(
             $"{result.Plan.Scenario}, {Hosting.Readable.Of(result.Seeds.Count, "seed")}{curves}",
-            [.. metrics.Take(Math.Max(MaxPanels, result.Plan.Metrics.Count)).Select(m => Panel(result, axis, m))]);
+            [
+                .. Tradeoffs(result),
+                .. metrics.Take(Math.Max(MaxPanels, result.Plan.Metrics.Count)).Select(m => Panel(result, axis, m)),
+            ]);
+    }
+
+    /// <summary>One panel with each metric over the one that it is traded against, such as quality over price. The
+    /// first has a curve for each value of the other parameters; the rest are for reference.</summary>
+    private BandPanel[] Tradeoffs(ComparisonResult result)
+    {
+        SweepDesign design = result.Plan.Design!;
+        MetricGoal[] goals = [.. result.Plan.Goals.Where(goal => goal.TradedAgainst is not null)];
+        var bands = new List<Band>();
+        foreach (MetricGoal goal in goals)
+        {
+            bool isSplit = goal == goals[0] && design.Method == DesignMethod.Grid;
+            IEnumerable<IGrouping<string, int>> curves = Enumerable.Range(0, design.Points.Count)
+                .GroupBy(column => isSplit ? OthersOf(design, column) : "").Take(MaxCurves);
+            bands.AddRange(curves.Select(curve => new Band(
+                curve.Key.Length > 0 ? curve.Key : NameOfTraded(goal, goals[0]),
+                [.. curve.SelectMany(column => TradeOf(result, column, goal)).Distinct().OrderBy(point => point.X)])));
+        }
+
+        bands.RemoveAll(band => band.Points.Count == 0);
+        if (bands.Count == 0)
+        {
+            return [];
+        }
+
+        string gain = ComparisonSummary.NameOf(goals[0].Pattern);
+        string price = ComparisonSummary.NameOf(goals[0].TradedAgainst!);
+        return [new BandPanel($"{gain} over {price}", price, gain, bands)];
+    }
+
+    /// <summary>The words by which a metric differs from the first: <c>best</c>.</summary>
+    private static string NameOfTraded(MetricGoal goal, MetricGoal first) =>
+        goal == first ? "swept" : string.Join(' ', goal.Pattern.Split('.').Except(first.Pattern.Split('.')));
+
+    /// <summary>The means of a column's runs; nothing if they lack a metric.</summary>
+    private static BandPoint[] TradeOf(ComparisonResult result, int column, MetricGoal goal)
+    {
+        ComparedRun[] runs = [.. result.Runs[column].Where(run => run.Counts
+            && run.Metrics.ContainsKey(goal.Pattern) && run.Metrics.ContainsKey(goal.TradedAgainst!))];
+        if (runs.Length == 0)
+        {
+            return [];
+        }
+
+        double price = runs.Average(run => run.Metrics[goal.TradedAgainst!]);
+        return [PointOf(price, Estimate.Of([.. runs.Select(run => run.Metrics[goal.Pattern])]))];
     }
 
     /// <summary>Mu* and sigma of each parameter: what lies right matters; what lies high is not linear or depends on

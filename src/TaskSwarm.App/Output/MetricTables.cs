@@ -60,8 +60,13 @@ internal static class MetricTables
     /// <summary>Metrics of single agents, after an empty line.</summary>
     public static void WriteAgents(IAnsiConsole console, ILookup<string, AgentMetric> byAgent)
     {
-        string[] labels = [.. byAgent.SelectMany(a => a.Select(m => m.Format.Label)).Distinct()];
-        WriteTable(console, labels, [.. byAgent.Take(MaxAgents).Select(agent => new TableLine(
+        // Agents that have a place, as the models of a team do, are listed by it.
+        const string Place = "place";
+        string[] labels =
+            [.. byAgent.SelectMany(a => a.Select(m => m.Format.Label)).Distinct().OrderBy(label => label != Place)];
+        IEnumerable<IGrouping<string, AgentMetric>> agents =
+            byAgent.OrderBy(agent => agent.FirstOrDefault(m => m.Format.Label == Place)?.Value);
+        WriteTable(console, labels, [.. agents.Take(MaxAgents).Select(agent => new TableLine(
             agent.Key, "", [.. labels.Select(label => Cell(agent, label))]))]);
         WriteRest(console, byAgent.Count - MaxAgents);
 

@@ -1,6 +1,7 @@
 using System.Runtime.InteropServices;
 using System.Text;
 using Spectre.Console;
+using TaskSwarm.Hosting.Answers;
 
 namespace TaskSwarm.App.Output;
 
@@ -24,6 +25,10 @@ internal sealed class Terminal
 
     /// <summary>How the program that embeds this one takes part in runs; null: it does not.</summary>
     public OutsideActors? Outside { get; set; }
+
+    /// <summary>The clients of language models that the embedding program has added, by name.</summary>
+    public IReadOnlyDictionary<string, Func<ChatConnection>> ChatClients { get; set; } =
+        new Dictionary<string, Func<ChatConnection>>();
 
     /// <summary>Finds the words with which the user starts this program, for commands in hints.</summary>
     public Func<IReadOnlyList<string>> Program { get; init; } = static () => [CommandLine.Program];

@@ -40,6 +40,21 @@ internal static class NextSteps
         return other is null ? [] : [new("compare", [.. compare, "--strategies", $"{simulation.Strategy},{other}"])];
     }
 
+    /// <summary>The sweep over some values, <c>path=a,b,c</c>, with the other changes of a run; none for no values.
+    /// </summary>
+    public static NextStep[] Sweep(RunOptions options, string values)
+    {
+        if (values.Length == 0)
+        {
+            return [];
+        }
+
+        string path = values.Split('=')[0];
+        IEnumerable<string> others = options.Overrides.Set.Where(set => set.Split('=')[0] != path);
+        string[] changes = ShellCommand.Changes(options.Overrides with { Set = [.. others, values] });
+        return [new("sweep", ["sweep", ShippedScenarios.AsTyped(options.File), .. changes, "--plot", "sweep.png"])];
+    }
+
     /// <summary>The commands that go on from the plan of an interrupted run.</summary>
     public static string[] FromPlan(Terminal terminal, RunOptions options, string file)
     {

@@ -81,6 +81,7 @@ internal sealed class ContinuationOptions(Terminal terminal, ScenarioCatalog cat
 {
     private readonly HostOptions _host = new();
     private readonly ClusterRunOptions _nodes = new();
+    private readonly OutsideOptions _outside = new();
     private readonly Option<string?> _format = Options.Format("a summary");
     private readonly Option<bool> _all = Options.AllMetrics();
     private readonly Option<bool> _strict = RunOutput.StrictOption();
@@ -89,7 +90,8 @@ internal sealed class ContinuationOptions(Terminal terminal, ScenarioCatalog cat
 
     public Argument<string> Run { get; } = StoreOption.Run();
 
-    public IReadOnlyList<Option> All => [_format, _all, _strict, _view, _store, .. _host.All, .. _nodes.All];
+    public IReadOnlyList<Option> All =>
+        [_format, _all, _strict, _view, _store, .. _host.All, .. _nodes.All, .. _outside.All];
 
     /// <summary>Opens the stored run for a command, and returns its exit code.</summary>
     public int Use(ParseResult parsed, Func<Continuation, int> use)
@@ -120,12 +122,15 @@ internal sealed class ContinuationOptions(Terminal terminal, ScenarioCatalog cat
             Keep = run.Record.Keep,
             Reproduce = ShellCommand.Verify(id, store),
         };
-        var request = new RunRequest(spec, HostOptions.For(_host.Read(parsed), simulation));
+        var request = new RunRequest(spec, HostOptions.For(_host.Read(parsed), simulation))
+        {
+            Outside = _outside.Read(parsed, terminal, hasNodes: nodes is not null),
+        };
         RunOutput output = Output(from);
         RunReport OnNodes(ClusterRun cluster)
         {
             bool isForked = fork is not null || run.Description.Scenarios.Count > 1;
-            RunOrder order = cluster.Order(spec, scenario) with { Fork = fork, IsForked = isForked };
+            RunOrder order = cluster.Order(request, scenario) with { Fork = fork, IsForked = isForked };
             return cluster.Make(request, order, simulation);
         }
 

@@ -3,6 +3,7 @@ using Serilog.Events;
 using TaskSwarm.App.Learning;
 using TaskSwarm.App.Robustness;
 using TaskSwarm.App.Viewing;
+using TaskSwarm.Hosting.Answers;
 using TaskSwarm.Reports;
 using TaskSwarm.Scenarios.Import;
 
@@ -12,12 +13,14 @@ namespace TaskSwarm.App.Runs;
 internal sealed class RunCommand(Terminal terminal, ScenarioCatalog catalog)
 {
     private readonly Argument<string> _file =
-        Options.FileArgument("Scenario file, or a table of orders with --vehicles");
+        Options.FileArgument("Scenario file, a table of orders with --vehicles, or outcomes of models");
 
     private readonly TableOptions _tables = new();
 
     private readonly Option<string?> _matrix = Options.Text(
         "--matrix", "FILE", "Travel time matrix: OSRM or VROOM JSON, or CSV");
+
+    private readonly OutcomeOptions _outcomes = new();
 
     private readonly Option<string?> _seed = Options.Seed();
 
@@ -36,6 +39,7 @@ internal sealed class RunCommand(Terminal terminal, ScenarioCatalog catalog)
 
     private readonly OnTimeOptions _onTime = new(terminal);
     private readonly HostOptions _host = new();
+    private readonly OutsideOptions _outside = new();
 
     private readonly Option<string?> _format = Options.Format("a summary");
 
@@ -74,14 +78,14 @@ internal sealed class RunCommand(Terminal terminal, ScenarioCatalog catalog)
         "run", "Run a scenario", "run v-formation",
         "run city-couriers --seed 7 --plot couriers.png",
         "run orders.csv --vehicles vehicles.csv", "run day.yaml --from-plan last --drop-vehicle van-2",
-        "run scenario.yaml --set network.loss=1% --set 'faults[0].at=20s'",
+        "run outcomes.csv --budget 0.15", "run scenario.yaml --set network.loss=1% --set 'faults[0].at=20s'",
         "run scenario.yaml --format json --host sequential > result.json", "run scenario.yaml --nodes 3",
         "run scenario.yaml --store postgresql://me@db/runs --keep snapshots")
     {
-        _file, _tables.Vehicles, _tables.Choices, _tables.Streets, _matrix,
+        _file, _tables.Vehicles, _tables.Choices, _tables.Streets, _matrix, _outcomes.All,
         Fleet.All, _seed, _strategy, _effort, _duration, _set,
         _training.Policy, _view, _host.All, _format, _all, _strict, _plot, _plan, _store, _keep, _nodes.All, _restart,
-        _onTime.Share, _onTime.Fit, _detach, _otlp, _log.All,
+        _onTime.Share, _onTime.Fit, _outside.All, _detach, _otlp, _log.All,
     }.Does(parsed => Make(parsed, Read(parsed) with
     {
         Tables = (parsed.GetValue(_tables.Vehicles), _tables.Read(parsed), _tables.Words(parsed)),
@@ -110,6 +114,7 @@ internal sealed class RunCommand(Terminal terminal, ScenarioCatalog catalog)
             IsStrict = parsed.GetValue(_strict),
             PlanAdvice = file => NextSteps.FromPlan(terminal, options, file),
         };
+        options = options with { Outside = _outside.Read(parsed, terminal, hasNodes: options.Nodes is not null) };
         return new ScenarioRun(terminal, catalog, options, output, detaches).Make();
     }
 
@@ -124,7 +129,11 @@ internal sealed class RunCommand(Terminal terminal, ScenarioCatalog catalog)
             parsed.GetRequiredValue(_file),
             _training.WithPolicy(parsed, new ScenarioOverrides
             {
-                Set = [.. travel, .. _onTime.Fitted(parsed), .. parsed.GetValue(_set) ?? [], .. effort],
+                Set =
+                [
+                    .. travel, .. _outcomes.Set(parsed), .. _onTime.Fitted(parsed), .. parsed.GetValue(_set) ?? [],
+                    .. effort,
+                ],
                 Seed = parsed.GetValue(_seed),
                 Duration = parsed.GetValue(_duration),
                 Strategy = parsed.GetValue(_strategy),
@@ -151,6 +160,8 @@ internal sealed record RunOptions(string File, ScenarioOverrides Overrides, Host
 {
     /// <summary>For a table of orders: that of vehicles, how to read both, and the options that say so.</summary>
     public (string? Vehicles, TableChoices? Choices, string[] Words) Tables { get; init; } = (null, null, []);
+
+    public OutsideAccess Outside { get; init; } = new();
 
     public FleetChanges Fleet { get; init; } = new([]);
 
@@ -240,8 +251,7 @@ internal sealed class ScenarioRun(
 
     private int Make(Task<Logger> logging, Task<RunStore>? opening, HostSettings host)
     {
-        ImportResult read = ScenarioCommands.ReadText(
-            terminal, catalog, options.File, options.Tables.Vehicles, options.Tables.Choices);
+        ImportResult read = ReadFile();
         string text = read.Scenario!;
         ScenarioResult loaded = MissingData.Load(
             terminal,
@@ -278,19 +288,19 @@ internal sealed class ScenarioRun(
                     .Concat(options.Fleet.Run is null ? [] : ShellCommand.StoreWithoutPassword(options.Store))
                     .Select(word => " " + ShellCommand.Quote(word))),
         };
-        var request = new RunRequest(spec, HostOptions.For(host, simulation));
+        var request = new RunRequest(spec, HostOptions.For(host, simulation)) { Outside = options.Outside };
         var scenario = new ScenarioSegment(0, loaded.Document, loaded.Companions, []);
         ClusterRun? cluster = options.Nodes is null ? null : new(terminal, options.Nodes, options.Store);
         if (detaches)
         {
             using var client = new JobClient(terminal, options.Nodes!);
             terminal.Error.WriteIfAny(DivisionAdvice.For(simulation, options.Nodes!));
-            var job = new JobOrder(null, cluster!.Order(spec, scenario) with { Store = null });
+            var job = new JobOrder(null, cluster!.Order(request, scenario) with { Store = null });
             return client.Detach(new(new(spec.Id, "run", simulation.Name), [], job), output.IsJson, options.Store);
         }
 
         int Execute() => Report(cluster is not null
-            ? cluster.Make(request, cluster.Order(spec, scenario), simulation)
+            ? cluster.Make(request, cluster.Order(request, scenario), simulation)
             : output.Follow(
                 request, simulation,
                 followed => archive?.RunAsync(loaded, followed) ?? Task.FromResult(service.Run(simulation, followed)),
@@ -299,6 +309,10 @@ internal sealed class ScenarioRun(
             ? RunPage.During(terminal, catalog, archive!, options.Store, spec.Id, Execute)
             : Execute();
     }
+
+    private ImportResult ReadFile() =>
+        (options.Tables is (null, null, _) ? OutcomeOptions.Import(catalog, options.File, options.Overrides.Set) : null)
+        ?? ScenarioCommands.ReadText(terminal, catalog, options.File, options.Tables.Vehicles, options.Tables.Choices);
 
     private ScenarioResult WithSlack(ScenarioResult loaded)
     {
@@ -352,7 +366,7 @@ internal sealed class ScenarioRun(
             report, options.Log.File,
             options.Fleet.Run is string earlier
                 ? [new("changes", ["diff", earlier, report.Run, .. ShellCommand.StoreWithoutPassword(options.Store)])]
-                : IsComparable(report) ? NextSteps.Compare(catalog, options, report.Result.Simulation) : []);
+                : Comparisons(report));
         if (code == ExitCode.Interrupted)
         {
             terminal.Error.WriteLines(Unfinished(report));
@@ -375,6 +389,17 @@ internal sealed class ScenarioRun(
             yield return "  " + ShellCommand.AsStarted(terminal, ShellCommand.Of(
                 ["policy", report.Run, "--out", policy, .. ShellCommand.StoreWithoutPassword(options.Store)]));
         }
+    }
+
+    private NextStep[] Comparisons(RunReport report)
+    {
+        Simulation simulation = report.Result.Simulation;
+        if (simulation.Sweep is string values)
+        {
+            return NextSteps.Sweep(options, values);
+        }
+
+        return IsComparable(report) ? NextSteps.Compare(catalog, options, simulation) : [];
     }
 
     /// <summary>Whether <c>compare</c> can repeat the run: it takes scenario files only, and does not train.</summary>

@@ -63,12 +63,14 @@ internal sealed record RunReport(string Run, StoredEnding Ending)
         }
     }
 
-    /// <summary>The exit code, which depends on the outcome and on the store's failure.</summary>
+    /// <summary>The exit code, which depends on the outcome and on the store's failure. A run that has stopped for
+    /// want of an answer is lost without a store.</summary>
     public int ExitCode => (Outcome, Trouble) switch
     {
         ("failed", _) => App.ExitCode.Failed,
         (_, StoreException trouble) =>
             IsStored && trouble.LeavesRunResumable ? App.ExitCode.Interrupted : App.ExitCode.Failed,
+        ("interrupted", _) when !IsStored && Result.EndReason != Outcome => App.ExitCode.Failed,
         ("interrupted", _) => App.ExitCode.Interrupted,
         _ => App.ExitCode.Done,
     };

@@ -28,7 +28,9 @@ internal static class ScenarioCommands
             foreach (string file in parsed.GetRequiredValue(files))
             {
                 TableChoices? choices = tables.Read(parsed);
-                ImportResult read = Read(catalog, file, parsed.GetValue(tables.Vehicles), choices);
+                string? vehicles = parsed.GetValue(tables.Vehicles);
+                ImportResult read = (vehicles is null ? OutcomeOptions.Import(catalog, file, overrides.Set) : null)
+                    ?? Read(catalog, file, vehicles, choices);
                 terminal.Error.WriteLines(read.Notes);
                 ScenarioResult loaded = read.ScenarioAt(file) is { } text
                     ? MissingData.Load(terminal, () => changes.Load(catalog.Loader, file, text, overrides, choices))

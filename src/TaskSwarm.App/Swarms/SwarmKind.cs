@@ -101,6 +101,8 @@ internal sealed class SwarmKind(Swarm swarm, SimDuration until) : IScenarioKind<
             Kind = stated.Kind,
             Strategy = stated.Strategy,
             Seed = stated.Seed,
+            HasOutsideBids = stated.HasOutsideBids,
+            HasOutsideAwards = stated.HasOutsideAwards,
             Network = NetworkOf(hasLinks ? stated.Network : own.Network, scenario.Link, [own, stated]),
             Agents =
             [

@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using Akka.Actor;
+using TaskSwarm.Hosting.Answers;
 using TaskSwarm.Hosting.Runs;
 
 namespace TaskSwarm.Cluster.Messages;
@@ -47,6 +48,12 @@ public sealed record RunOrder(
     /// <summary>Whether the run started with another scenario, so that the document does not define its initial
     /// state.</summary>
     public bool IsForked { get; init; }
+
+    /// <inheritdoc cref="OutsideAccess.MaxTokens"/>
+    internal long MaxTokens { get; init; } = OutsideAccess.UsualMaxTokens;
+
+    /// <inheritdoc cref="OutsideAccess.MaxUsd"/>
+    internal double MaxUsd { get; init; } = OutsideAccess.UsualMaxUsd;
 
     /// <summary>The run as its coordinator executes it.</summary>
     internal RunSpec Spec => new(Version) { Id = RunId, File = File, Keep = (RunKeep)Keep, Reproduce = Reproduce };

@@ -1,4 +1,5 @@
 using Serilog;
+using TaskSwarm.Hosting.Answers;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Time;
 
@@ -116,7 +117,7 @@ internal sealed class RunDriver(
             WaitForNodes();
             try
             {
-                RunResult result = Carry(new RunCore(simulation, request.Host.Regions), _stop.Token);
+                RunResult result = new RunService(log).Run(simulation, request).Result;
                 return request.EndingOf(result, begun).ToBytes();
             }
             catch (ActorRuntimeException e) when (IsNodeLost(e))
@@ -203,12 +204,27 @@ internal sealed class RunDriver(
         }
     }
 
-    private RunRequest RequestFor(Simulation simulation) =>
-        new(order.Spec, SettingsFor(simulation) with { Carrier = (run, _, stop) => Carry(run, stop) })
+    /// <summary>A run that asks outside waits for answers, not for processors. So the coordinator executes it alone,
+    /// with one limit and one writer of answers, and another node resumes it if this one is lost.</summary>
+    private RunRequest RequestFor(Simulation simulation)
+    {
+        void Notice(string text) => log.Warning("{Notice}", text);
+        HostSettings divided = SettingsFor(simulation) with { Carrier = (run, _, stop) => Carry(run, stop) };
+        var request = new RunRequest(order.Spec, divided) { Notice = Notice, Cancellation = _stop.Token };
+        return !simulation.AsksOutside ? request : request with
         {
-            Notice = text => log.Warning("{Notice}", text),
-            Cancellation = _stop.Token,
+            Host = new HostSettings(HostKind.Actors, Workers: 1, Regions: 1),
+            Outside = new OutsideAccess { MaxTokens = order.MaxTokens, MaxUsd = order.MaxUsd, Notice = Notice },
+            Started = BeginAlone,
         };
+    }
+
+    private void BeginAlone(RunProgress progress)
+    {
+        _otherWriter = false;
+        _progress = progress;
+        _stage = new Stage(_stage.Divisions + 1, null);
+    }
 
     private RunResult Carry(RunCore run, CancellationToken stop)
     {

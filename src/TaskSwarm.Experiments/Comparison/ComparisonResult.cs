@@ -55,8 +55,10 @@ internal sealed record ComparisonResult(
         double[] least = [.. Enumerable.Range(0, runs[0].Length).Select(LeastShare)];
         return
         [
-            .. runs.Select(column => column.Select(
-                (run, seed) => run with { LeftMoreUndone = run.Counts && run.ShareDone < least[seed] }).ToArray()),
+            .. runs.Select(column => column.Select((run, seed) => run with
+            {
+                LeftMoreUndone = run.Counts && !run.IsTradeoff && run.ShareDone < least[seed],
+            }).ToArray()),
         ];
     }
 
@@ -160,6 +162,10 @@ internal sealed record ComparedRun(int Column, int Seed)
 
     /// <summary>The share of completed tasks; 1 without tasks.</summary>
     public double ShareDone => Metrics.GetValueOrDefault("tasks.success.rate", 1);
+
+    /// <summary>Whether it has a metric that is traded against another, so that doing less for less is the point.
+    /// </summary>
+    public bool IsTradeoff => Goals.Any(goal => goal.TradedAgainst is not null && Metrics.ContainsKey(goal.Pattern));
 
     /// <summary>Whether it completed fewer tasks than another run with the same seed. Its makespan, costs etc. are then
     /// not comparable; see <see cref="MetricGoal.GainsByUndoneTasks"/>.</summary>

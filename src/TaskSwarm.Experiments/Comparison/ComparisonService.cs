@@ -6,6 +6,7 @@ using TaskSwarm.Experiments.Robustness;
 using TaskSwarm.Experiments.Stress;
 using TaskSwarm.Experiments.Sweeps;
 using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Answers;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Tasks;
@@ -26,6 +27,9 @@ internal sealed class ComparisonService(
 
     /// <summary>The first trial of a search for troubles, of which the others are forks.</summary>
     private CalmPast? _calm;
+
+    /// <summary>The door that all runs share; null if they may ask nobody.</summary>
+    public Func<Simulation, AnswerDoor>? DoorFor { get; init; }
 
     /// <summary>Starts a thread that can make runs.</summary>
     public static Thread Start(ThreadStart work)
@@ -76,9 +80,10 @@ internal sealed class ComparisonService(
             AwardLog? awards = trial.HasAwards ? new AwardLog() : null;
             Simulation all = awards is null ? own : own with { CreateReaders = () => [.. own.CreateReaders(), awards] };
             _calm ??= trial.HasFacts ? new CalmPast(own) : null;
+            RunCore core = _calm?.Fork(all, trial.SameUntil) ?? new RunCore(all, regions: 1);
+            core.Door = DoorFor?.Invoke(all) ?? core.Door;
             RunResult result = new RunService(Logger.None).Carry(
-                _calm?.Fork(all, trial.SameUntil) ?? new RunCore(all, regions: 1),
-                new HostSettings(HostKind.Sequential, 1, 1), _ => { }, cancellation);
+                core, new HostSettings(HostKind.Sequential, 1, 1), _ => { }, cancellation);
             ComparedRun run = new ComparedRun(0, 0).Ended(result, awards is null ? null : () => awards.Awards(result));
             return new ResultsLine(
                 trial.Name, trial.Seed, run.Outcome, run.Reason, run.Digest,

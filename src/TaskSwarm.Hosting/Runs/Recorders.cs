@@ -70,7 +70,8 @@ internal sealed class StoreRecorder(
             return;
         }
 
-        if (keep != RunKeep.Events && Failure is null && commit.Events.Any(static e => e.Event is InputReceived))
+        if (keep != RunKeep.Events && Failure is null
+            && commit.Events.Any(static e => InputReceived.IsUnasked(e.Event)))
         {
             Failure = new StoreException(
                 "A message came from outside the run, which can be repeated only with its events: --keep events.");
@@ -95,9 +96,9 @@ internal sealed class StoreRecorder(
     public async Task FlushAsync()
     {
         await Ready;
-        if (!_packer.IsEmpty && Failure is null && Mismatch is null)
+        if (Failure is null && Mismatch is null)
         {
-            await Keep(_packer.Close(), null);
+            await Keep(_packer.IsEmpty ? null : _packer.Close(), null);
         }
     }
 
@@ -172,6 +173,13 @@ internal sealed class StoreRecorder(
     {
         try
         {
+            // The answers come first, since a window cannot be repeated without them.
+            await past.Answers.FlushAsync();
+            if (block is null && snapshot is null)
+            {
+                return;
+            }
+
             RunWriter writer = await creating;
             if (block is not null)
             {

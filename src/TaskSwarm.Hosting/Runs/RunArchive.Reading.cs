@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Answers;
+
 namespace TaskSwarm.Hosting.Runs;
 
 /// <content>Reads and verifies runs, whichever version has stored them.</content>
@@ -74,6 +76,7 @@ internal sealed partial class RunArchive
             : await StateBeforeAsync(run, run.Record.Id, from.Micros, skipCorrupt: false, cancellation);
         snapshot = snapshot?.SuitsAgents == true ? snapshot : null;
         RunPast past = await PastAsync(run, run.Record.Id, snapshot, long.MaxValue, cancellation);
+        using var door = AnswerDoor.Offline(await AnswersOfAsync(run, cancellation));
         await past.LeaveStack();
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         await using IAsyncEnumerator<EpochBlock> epochs = store
@@ -83,13 +86,20 @@ internal sealed partial class RunArchive
             run.Record.Keep == RunKeep.Summary ? null : new VerifyRecorder(epochs, run, past.From, stop.Cancel);
         await (recorder?.NextEpochAsync() ?? Task.CompletedTask);
         RunCore core = run.Timeline.Open(
-            past, host.FirstRegions, _ => recorder ?? new BackgroundRecorder(), stop.Token);
+            past, host.FirstRegions, _ => recorder ?? new BackgroundRecorder(), door, stop.Token);
         RunResult result = service.Carry(core, host, started, stop.Token);
         if (recorder?.Failure is Exception failure)
         {
             throw failure is StoreException
                 ? failure
                 : new RunArchiveException($"The stored run cannot be read: {failure.Message}", failure);
+        }
+
+        // The stored part of an interrupted run may end before a question without an answer.
+        if (door.Trouble is string trouble && recorder?.Mismatch is null
+            && (run.HasEnded || recorder?.NextStored is not null))
+        {
+            throw new RunArchiveException($"Run {run.Record.Id} cannot be verified beyond {core.Now}: {trouble}.");
         }
 
         Mismatch? mismatch =

@@ -1,3 +1,4 @@
+using TaskSwarm.Hosting.Answers;
 using TaskSwarm.Kernel.Elections;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Negotiation;
@@ -45,9 +46,11 @@ internal sealed partial class RunArchive(
                 ? null
                 : await LatestStateAsync(run, run.Record, long.MaxValue, request);
             RunPast known = await PastAsync(run, run.Record.Id, snapshot, long.MaxValue, request.Cancellation);
+            StoredAnswers answers =
+                await StoredAnswers.ReadAsync(store, run.Record, isContinued: true, request.Cancellation);
             return await MakeAsync(
                 Task.FromResult(writer), run.Timeline, run.Description,
-                known with { IsResumed = true, LastEpoch = writer.LastEpoch }, request);
+                known with { IsResumed = true, LastEpoch = writer.LastEpoch, Answers = answers }, request);
         }
         catch (RunDiffersException) when (run.Record.Version != request.Spec.Version)
         {
@@ -125,6 +128,7 @@ internal sealed partial class RunArchive(
         StoredState? snapshot = epoch == 0 ? null : await LatestStateAsync(parent, shared, at.Micros, request);
         snapshot = snapshot?.Epoch > epoch ? null : snapshot;
         RunPast past = await PastAsync(parent, shared.Id, snapshot, epoch, request.Cancellation);
+        past = past with { Answers = await AnswersOfAsync(parent, request.Cancellation) };
         Task<RunWriter> creating = CreateAsync(fork with { Parent = shared.Id, ForkEpoch = epoch }, request.Spec);
         try
         {
@@ -169,7 +173,14 @@ internal sealed partial class RunArchive(
 
     /// <summary>The inputs of a run that is repeated from its start.</summary>
     private async Task<RunPast> InputsAsync(PersistedRun run, CancellationToken cancellation) =>
-        new([], (await PastAsync(run, run.Record.Id, null, long.MaxValue, cancellation)).Inputs);
+        new([], (await PastAsync(run, run.Record.Id, null, long.MaxValue, cancellation)).Inputs)
+        {
+            Answers = await AnswersOfAsync(run, cancellation),
+        };
+
+    /// <summary>The answers of a run, for another one.</summary>
+    private Task<StoredAnswers> AnswersOfAsync(PersistedRun run, CancellationToken cancellation) =>
+        StoredAnswers.ReadAsync(store, run.Record, isContinued: false, cancellation);
 
     /// <summary>Whether windows of this version can follow those of a stored run.</summary>
     private bool MayAppend(PersistedRun run)
@@ -183,6 +194,7 @@ internal sealed partial class RunArchive(
         Simulation last = run.Timeline.Last;
         bool IsAbsent(Type type) => type == typeof(ContractNetInitiator.InsistTag)
             || type.IsAssignableTo(typeof(IUnrecordedMessage))
+            || (type.IsDefined(typeof(OfNewScenariosAttribute), inherit: false) && !run.Former.Describes(type))
             || (type == typeof(RoleTakenOver) && !last.Agents.Any(static agent => agent.IsLeader))
             || (type.Namespace == typeof(LeaderElected).Namespace && !last.MayMissLeaders)
             || (type.Namespace == typeof(PeerAgent).Namespace && last.PeerWorld is null);

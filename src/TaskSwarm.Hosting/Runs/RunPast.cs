@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using TaskSwarm.Hosting.Answers;
 
 namespace TaskSwarm.Hosting.Runs;
 
@@ -11,6 +12,9 @@ internal sealed record RunPast(List<KnownEpoch> Epochs, List<EventRecord> Inputs
     public static RunPast None => new([], []);
 
     public bool IsResumed { get; init; }
+
+    /// <summary>The answers that it has got from outside.</summary>
+    public StoredAnswers Answers { get; init; } = new();
 
     /// <summary>The snapshot from which the run is repeated; null for its start.</summary>
     public StoredState? Snapshot { get; init; }
@@ -30,7 +34,7 @@ internal sealed record RunPast(List<KnownEpoch> Epochs, List<EventRecord> Inputs
         !run.HasEvents || epoch.Payload.Span.IndexOf(Mark) < 0
             ? [] // Most runs have no inputs; reading all events takes much longer than looking for the type's number.
             : WindowCodec.Split(epoch).SelectMany(window => run.Read(window, withMessages: false).Events)
-                .Where(e => e.Event is InputReceived);
+                .Where(e => InputReceived.IsUnasked(e.Event));
 
     /// <summary>The number with which each event of a type begins.</summary>
     private static byte[] MarkOf(Type type)

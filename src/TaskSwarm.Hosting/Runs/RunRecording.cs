@@ -1,4 +1,5 @@
 using System.Reflection;
+using TaskSwarm.Hosting.Answers;
 
 namespace TaskSwarm.Hosting.Runs;
 
@@ -19,9 +20,11 @@ internal sealed class RunRecording(RunService service, StorageSettings settings,
             Version = request.Spec.Version,
             Notice = request.Notice,
         };
+        past.Answers.Writer = creating;
         RunResult result;
         try
         {
+            using var outside = new OutsideSession(request.Outside, past.Answers);
             RunCore run = timeline.Open(
                 past, request.Host.FirstRegions,
                 part =>
@@ -29,8 +32,12 @@ internal sealed class RunRecording(RunService service, StorageSettings settings,
                     recorder.Part = part;
                     return recorder;
                 },
-                stop.Token);
+                outside.DoorFor(timeline.Last), stop.Token);
             result = service.Carry(run, request.Host, request.Started, stop.Token);
+            if (past.Snapshot is null && result.Outcome == RunOutcome.Completed)
+            {
+                outside.WarnOfUnusedRules();
+            }
         }
         catch
         {

@@ -1,3 +1,5 @@
+using TaskSwarm.Hosting.Answers;
+
 namespace TaskSwarm.Hosting.Runs;
 
 /// <summary>What defines a run beside its scenario. It travels from the command to the store, and to the nodes.
@@ -24,6 +26,9 @@ internal sealed record RunRequest(RunSpec Spec, HostSettings Host)
 
     /// <summary>Receives a sentence for the user about how the run goes on.</summary>
     public Action<string> Notice { get; init; } = static _ => { };
+
+    /// <summary>Null if the run may ask nobody outside, and has only the answers that are stored.</summary>
+    public OutsideAccess? Outside { get; init; }
 
     /// <summary>Stops the run between two windows.</summary>
     public CancellationToken Cancellation { get; init; }

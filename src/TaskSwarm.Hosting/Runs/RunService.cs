@@ -3,23 +3,27 @@ using Serilog;
 using Serilog.Core;
 using Serilog.Events;
 using TaskSwarm.Actors;
+using TaskSwarm.Hosting.Answers;
 using TaskSwarm.Hosting.Telemetry;
+using TaskSwarm.Kernel.Answers;
 
 namespace TaskSwarm.Hosting.Runs;
 
 /// <summary>Executes simulations on a host, and logs their start and outcome.</summary>
 internal sealed class RunService(ILogger log)
 {
-    /// <summary>Executes a simulation from its start; see <see cref="Carry"/>.</summary>
-    public RunResult Run(
-        Simulation simulation, HostSettings settings, Action<RunProgress> started, CancellationToken cancellation) =>
-        Carry(new RunCore(simulation, settings.FirstRegions), settings, started, cancellation);
-
     /// <summary>Executes a run without storing it.</summary>
     public RecordedRun Run(Simulation simulation, RunRequest request)
     {
         long begun = Stopwatch.GetTimestamp();
-        RunResult result = Run(simulation, request.Host, request.Started, request.Cancellation);
+        using var outside = new OutsideSession(request.Outside, new AnswerShelf());
+        var run = new RunCore(simulation, request.Host.FirstRegions) { Door = outside.DoorFor(simulation) };
+        RunResult result = Carry(run, request.Host, request.Started, request.Cancellation);
+        if (result.Outcome == RunOutcome.Completed)
+        {
+            outside.WarnOfUnusedRules();
+        }
+
         return new RecordedRun(null, request.EndingOf(result, begun));
     }
 

@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel.Answers;
 using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.Hosting.Runs;
@@ -47,7 +48,8 @@ internal sealed class RunTimeline(IReadOnlyList<(SimTime From, Simulation Simula
     /// of each scenario is made from its index. Cancellation stops the run between two windows.</summary>
     /// <returns>The run, ready for a host.</returns>
     /// <exception cref="RunArchiveException">A fork's change is not compatible with the run.</exception>
-    public RunCore Open(RunPast past, int regions, Func<int, IRunRecorder> recorder, CancellationToken cancellation)
+    public RunCore Open(
+        RunPast past, int regions, Func<int, IRunRecorder> recorder, AnswerDoor door, CancellationToken cancellation)
     {
         RequireFiles();
         int part = past.Snapshot?.Part ?? 0;
@@ -55,6 +57,7 @@ internal sealed class RunTimeline(IReadOnlyList<(SimTime From, Simulation Simula
             ? Reading(snapshot, reader => RunCore.Restore(parts[part].Simulation, RegionsOf(part, regions), reader))
             : new RunCore(parts[0].Simulation, RegionsOf(0, regions));
         run.Recorder = recorder(part);
+        run.Door = door;
         run.RepeatInputs(past.Inputs);
         while (part < parts.Count - 1)
         {
@@ -67,13 +70,14 @@ internal sealed class RunTimeline(IReadOnlyList<(SimTime From, Simulation Simula
                 run.Recorder.HoldUntilReady();
             }
 
-            if (cancellation.IsCancellationRequested)
+            if (cancellation.IsCancellationRequested || run.Unanswered is not null)
             {
                 return run;
             }
 
             run = Branch(run, ++part, RegionsOf(part, regions), from);
             run.Recorder = recorder(part);
+            run.Door = door;
         }
 
         return run;

@@ -34,7 +34,7 @@ internal sealed record RunVerdict(RunState State, string Reason)
 
         if (result.Outcome == RunOutcome.Interrupted)
         {
-            return new RunVerdict(RunState.Interrupted, "interrupted");
+            return new RunVerdict(RunState.Interrupted, result.EndReason);
         }
 
         return Shortfall.IsFailure(result)

@@ -67,7 +67,7 @@ internal sealed record EndingData(
     IReadOnlyList<string> Agents, IReadOnlyList<SquadSize> Squads, IReadOnlyList<TaskRecord> Tasks,
     IReadOnlyList<RunFile>? Files, IReadOnlyList<string>? Troubles = null, bool HasFailed = false,
     AuditReport? Audit = null, string? Objective = null, SimDuration? FailureNoticedWithin = null,
-    bool HasAccrualDetector = false, bool HasSettings = false)
+    bool HasAccrualDetector = false, bool HasSettings = false, IReadOnlyList<string>? Advice = null)
 {
     /// <summary>Begins the data, where the first version has the kind of host, which is not negative.</summary>
     private const int Mark = -1;
@@ -83,7 +83,8 @@ internal sealed record EndingData(
             result.Reader<IFileSource>()?.Files(result.AgentNames),
             [.. result.Readers.OfType<ITroubleSource>().SelectMany(r => r.Troubles)],
             Shortfall.IsFailure(result), result.Audit, result.Simulation.Objective,
-            result.Simulation.FailureNoticedWithin, result.Simulation.HasAccrualDetector, HasSettings: true);
+            result.Simulation.FailureNoticedWithin, result.Simulation.HasAccrualDetector, HasSettings: true,
+            [.. result.Readers.OfType<IAdviceSource>().SelectMany(r => r.Advice)]);
     }
 
     /// <summary>The id of the layout of an ending; null for nothing, and for an ending by the first version.</summary>
@@ -128,7 +129,7 @@ internal sealed record EndingData(
 
         IRunReader[] readers =
         [
-            TaskLedger.Of(Tasks), new KnownTroubles(Violations, Troubles ?? [], HasFailed),
+            TaskLedger.Of(Tasks), new KnownTroubles(Violations, Troubles ?? [], HasFailed, Advice ?? []),
             .. Files is null ? [] : (IRunReader[])[new KeptFiles(Files)],
         ];
         var result = new RunResult
@@ -167,10 +168,10 @@ internal sealed record EndingData(
         };
     }
 
-    /// <summary>What a run's readers had found wrong with it.</summary>
+    /// <summary>What a run's readers had found wrong with it, and what they advised.</summary>
     private sealed record KnownTroubles(
-        IReadOnlyList<Violation> Violations, IReadOnlyList<string> Troubles, bool HasFailed)
-        : IRunMonitor, ITroubleSource
+        IReadOnlyList<Violation> Violations, IReadOnlyList<string> Troubles, bool HasFailed,
+        IReadOnlyList<string> Advice) : IRunMonitor, ITroubleSource, IAdviceSource
     {
         public void OnEvent(in EventRecord record)
         {

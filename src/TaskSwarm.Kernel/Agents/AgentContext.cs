@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using TaskSwarm.Kernel.Answers;
 using TaskSwarm.Kernel.Elections;
 
 namespace TaskSwarm.Kernel.Agents;
@@ -82,6 +83,20 @@ public sealed class AgentContext
         return Acting.Schedule(delay, tag);
     }
 
+    /// <summary>
+    /// Puts a question to somebody outside the run. The agent gets an <see cref="Answer"/> from
+    /// <see cref="AgentId.Outside"/> after a simulated time, however long the responder really takes. The answer is
+    /// stored with the run, and the same question is never asked again.
+    /// </summary>
+    /// <param name="question">The question.</param>
+    /// <param name="delay">Above zero. All questions that are asked within it can be under way together.</param>
+    public void Ask(Question question, SimDuration delay)
+    {
+        ArgumentNullException.ThrowIfNull(question);
+        Acting.Schedule(delay, new AnswerDue(question));
+        Acting.Run.Door.Begin(question);
+    }
+
     /// <summary>Cancels a pending timer of this agent. A timer that has fired must not be cancelled.</summary>
     public void Cancel(TimerId timer) => Acting.Reacting.Cancel(timer);
 
@@ -115,6 +130,15 @@ public sealed class AgentContext
 
     /// <summary>Takes back the messages that this reaction has sent to an agent so far, in their order.</summary>
     internal void Intercept(AgentId to, Queue<IMessage> taken) => Acting.Intercept(to, taken);
+
+    /// <inheritdoc cref="Simulation.HasOutsideBids"/>
+    internal bool HasOutsideBids => Reading.Run.Simulation.HasOutsideBids;
+
+    /// <inheritdoc cref="Simulation.HasOutsideAwards"/>
+    internal bool HasOutsideAwards => Reading.Run.Simulation.HasOutsideAwards;
+
+    /// <summary>The answer to a question, within the reaction.</summary>
+    internal string Consult(Question question) => Acting.Run.AwaitAnswer(question).Text;
 
     /// <summary>The agent of the reacting machine, for the electors beside it.</summary>
     internal Agent Machine => Reading.Reacting.Agent;

@@ -2,9 +2,13 @@ namespace TaskSwarm.Kernel.Agents;
 
 /// <summary>A message came from outside the run. It is an input, like the scenario: the run is repeated with it.
 /// </summary>
-/// <param name="Number">The input's number in the run, from 0.</param>
+/// <param name="Number">The input's number in the run, from 0; for an answer, that of its agent's question.</param>
 /// <param name="Message">The message, which the agent handles next.</param>
-public sealed record InputReceived(long Number, IMessage Message) : DomainEvent;
+public sealed record InputReceived(long Number, IMessage Message) : DomainEvent
+{
+    /// <summary>Whether an event is an input that came unasked. Answers come again by their questions.</summary>
+    internal static bool IsUnasked(DomainEvent what) => what is InputReceived { Message: not Answers.Answer };
+}
 
 /// <summary>
 /// A proxy for a participant outside the run, such as a sensor, a dashboard or a test. What agents send to it goes

@@ -34,6 +34,9 @@ public sealed class FormerLayout(StoredLayout stored, StoredLayout current)
             || (stored.FindLike(now) is TypeShape then ? then.Text == now.Text : !stored.Covers(now.Type.Assembly)));
     }
 
+    /// <summary>Whether the stored data could hold an event, a message or a part of one.</summary>
+    internal bool Describes(Type type) => stored.Find(FieldShape.NameOf(type)) is not null;
+
     /// <summary>Reads the fields of an object.</summary>
     /// <exception cref="InvalidOperationException">A field has another type into which its value cannot be converted
     /// exactly.</exception>

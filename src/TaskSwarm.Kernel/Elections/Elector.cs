@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Answers;
+
 namespace TaskSwarm.Kernel.Elections;
 
 /// <summary>
@@ -290,6 +292,12 @@ internal sealed class Elector : Agent
         var conversation = new ConversationId(Leader, call.Task.Id, Announcement: 0);
         double? cost = worker.Quote(
             context, new CallForProposals(conversation, Round: 1, call.Task, SimTime.Never) { Terms = call.Terms });
+        if (cost is double own)
+        {
+            BidDecision bid = OutsideRules.Reconsider(context, call.Task, BidDecision.Propose(own));
+            cost = bid.Refusal is null ? bid.Cost : null;
+        }
+
         context.SendAside([_interim], new InterimBid(Leader, call.Task.Id, cost * context.BidFactor));
     }
 

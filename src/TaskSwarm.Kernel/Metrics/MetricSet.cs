@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace TaskSwarm.Kernel.Metrics;
 
 /// <summary>The metrics of a run by name, such as <c>tasks.response.p95</c>, enumerated in ordinal order.</summary>
@@ -36,6 +38,11 @@ public sealed record MetricGoal(string Pattern, MetricDirection Direction, bool 
     /// <summary>Whether the metric improves if tasks are left undone, as a distance or a cost does. It is compared only
     /// between runs that did as much.</summary>
     public bool GainsByUndoneTasks { get; init; }
+
+    /// <summary>The metric that this one is traded against, such as a price; null for none. A sweep then also draws
+    /// this one over that.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? TradedAgainst { get; init; }
 }
 
 /// <summary>The desired direction of a metric.</summary>

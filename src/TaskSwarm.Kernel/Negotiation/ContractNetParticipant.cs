@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel.Answers;
 using TaskSwarm.Kernel.Elections;
 
 namespace TaskSwarm.Kernel.Negotiation;
@@ -139,7 +140,7 @@ public sealed class ContractNetParticipant(ContractNetOptions options, IParticip
 
     private void Answer(AgentContext context, AgentId initiator, CallForProposals call)
     {
-        BidDecision decision = _host.Evaluate(context, call);
+        BidDecision decision = OutsideRules.Reconsider(context, call.Task, _host.Evaluate(context, call));
         string? refusal = decision.Refusal;
         double cost = decision.Cost * context.BidFactor;
         if (refusal is null && cost >= call.Ceiling)

@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Answers;
+
 namespace TaskSwarm.Kernel.Peers;
 
 /// <summary>
@@ -134,13 +136,16 @@ internal sealed class PeerCalls(PeerWork work) : IPeerProtocol
         TaskId task = call.Conversation.Task;
         context.Emit(new RoundDecided(task, call.Round, call.Called, call.Bids.Count, call.Refusals));
         Bid[] bids = [.. call.Bids.Select(static bid => new Bid(bid.Key, bid.Value.Cost))];
-        AwardDecision decision = isWanted && bids.Length > 0 ? Board.Plan.Decide(task, bids) : AwardDecision.Nobody;
+        Bid[] eligible = isWanted ? OutsideRules.Narrow(context, Board.SpecOf(task), bids) : [];
+        AwardDecision decision = eligible.Length > 0 ? Board.Plan.Decide(task, eligible) : AwardDecision.Nobody;
         IReadOnlyList<AgentId> team = decision.Team ?? [];
         Bid[] others = [.. bids.Where(bid => bid.Bidder != decision.Winner?.Bidder)];
         if (decision.Winner is Bid winner)
         {
+            // A winner that was not chosen for its cost need not stay the cheapest.
+            Bid[] rivals = team.Count > 0 || context.HasOutsideAwards ? [] : others;
             var terms = new PeerAward(
-                call.At, LowestCost.Best(team.Count > 0 ? [] : others)?.Cost ?? double.PositiveInfinity, team,
+                call.At, LowestCost.Best(rivals)?.Cost ?? double.PositiveInfinity, team,
                 team.Append(winner.Bidder).Max(member => call.Bids[member].Start));
             var accept = new AcceptProposal(call.Conversation, call.Round, Board.SpecOf(task), call.Attempt + 1);
             Say(context, winner.Bidder, accept with { Terms = terms });

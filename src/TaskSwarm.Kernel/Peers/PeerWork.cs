@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Answers;
+
 namespace TaskSwarm.Kernel.Peers;
 
 /// <summary>
@@ -87,6 +89,7 @@ internal abstract class PeerWork
         }
 
         BidDecision bid = Board.IsReady(task.Id) ? Quote(context, task) : BidDecision.Refuse("awaits its inputs");
+        bid = OutsideRules.Reconsider(context, task, bid);
         return bid.Refusal is null ? BidDecision.Propose(bid.Cost * context.BidFactor, bid.Terms) : bid;
     }
 
@@ -187,7 +190,9 @@ internal abstract class PeerWork
     public Claim Reprice(AgentContext context, Claim claim)
     {
         const double Clearly = 0.05;
-        if (Requote(context, claim.Task) is not { Refusal: null } bid
+        BidDecision? own = Requote(context, claim.Task);
+        if (own is null
+            || OutsideRules.Reconsider(context, Board.SpecOf(claim.Task), own.Value) is not { Refusal: null } bid
             || (bid.Cost * context.BidFactor) - claim.Cost <= Clearly * Math.Abs(claim.Cost))
         {
             return claim;

@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel.Answers;
 using TaskSwarm.Kernel.Elections;
 
 namespace TaskSwarm.Kernel.Runs;
@@ -313,7 +314,7 @@ public sealed partial class AgentCell
         {
             if (envelope.TimerOf != 0)
             {
-                Agent.OnTimer(context, envelope.Payload);
+                HandleTimer(region, context, envelope);
             }
             else
             {
@@ -338,6 +339,21 @@ public sealed partial class AgentCell
 
         KeepJournal(region, envelope.Time);
         return null;
+    }
+
+    /// <summary>An answer is an input like any message from outside, so the digest covers it.</summary>
+    private void HandleTimer(RegionCore region, AgentContext context, in Envelope timer)
+    {
+        if (timer.Payload is not AnswerDue due)
+        {
+            Agent.OnTimer(context, timer.Payload);
+            return;
+        }
+
+        Response got = region.Run.AwaitAnswer(due.Question);
+        var answer = new Answer(due.Question, got.Text, got.IsRefusal, got.InputTokens, got.OutputTokens);
+        context.Emit(new InputReceived(timer.Sequence, answer));
+        Agent.OnMessage(context, AgentId.Outside, answer);
     }
 }
 

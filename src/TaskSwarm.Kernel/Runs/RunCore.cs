@@ -6,8 +6,8 @@ namespace TaskSwarm.Kernel.Runs;
 /// The run as the kernel drives it, whatever the host: it opens windows and, when every region has closed one, commits
 /// the regions' output in key order. Hosts only choose the threads on which regions run.
 /// </summary>
-/// <remarks>Five files: this one, the commit, snapshots, distribution over processes, and moves. Each reads or writes
-/// all of the run's state, so separate classes would have to share every field.</remarks>
+/// <remarks>Six files: this one, the commit, snapshots, distribution over processes, moves, and answers from outside.
+/// They read or write all of the run's state, so separate classes would have to share every field.</remarks>
 public sealed partial class RunCore
 {
     private readonly List<byte[]> _spacers = [];
@@ -228,7 +228,7 @@ public sealed partial class RunCore
         RemovePending(static e => e.Sender == AgentId.Outside);
         foreach (EventRecord record in events)
         {
-            if (record.Event is InputReceived input && record.Time >= Now)
+            if (record.Event is InputReceived input && InputReceived.IsUnasked(input) && record.Time >= Now)
             {
                 Push(new Envelope(record.Time, record.Agent, AgentId.Outside, input.Number, input.Message));
                 _inputs = Math.Max(_inputs, input.Number + 1);
@@ -340,6 +340,7 @@ public sealed partial class RunCore
     /// <param name="interrupted">Whether the user stopped it before its end.</param>
     public RunResult Finish(bool interrupted)
     {
+        interrupted |= Unanswered is not null;
         _window = interrupted && _isOpen ? _previous : _window;
         bool early = interrupted || _ended || NextEvent == SimTime.Never;
         SimTime end = early ? SimTime.Min(_window.End, Simulation.End) : Simulation.End;
@@ -364,7 +365,7 @@ public sealed partial class RunCore
         {
             Simulation = Simulation,
             Outcome = outcome,
-            EndReason = interrupted ? "interrupted" : _ended ? _endReason : "end of the simulated time" + LostLeader(),
+            EndReason = interrupted ? Unanswered ?? "interrupted" : WhyEnded(),
             Failure = _failure,
             Digest = Digest(),
             SimulatedTime = end,
@@ -376,6 +377,8 @@ public sealed partial class RunCore
             AgentNames = [.. _cells.Select(c => c.Name)],
         }.Audited();
     }
+
+    private string WhyEnded() => _ended ? _endReason : "end of the simulated time" + LostLeader();
 
     private void ReportTraffic(MetricSet metrics)
     {

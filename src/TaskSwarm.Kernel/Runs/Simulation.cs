@@ -1,4 +1,5 @@
 using System.Collections.ObjectModel;
+using TaskSwarm.Kernel.Answers;
 using TaskSwarm.Kernel.Audits;
 using TaskSwarm.Kernel.Elections;
 using TaskSwarm.Kernel.Monitors;
@@ -62,6 +63,23 @@ public sealed record Simulation
     /// <summary>How the run handles a bug in an agent.</summary>
     public ErrorPolicy OnError { get; init; } = ErrorPolicy.Escalate;
 
+    /// <summary>Who answers the questions of agents, by name; see <see cref="AgentContext.Ask"/>. A responder gets the
+    /// text of a question, on any thread and several at a time. If it throws, the run stops and can be resumed.
+    /// </summary>
+    public IReadOnlyDictionary<string, Func<string, CancellationToken, Task<string>>> Responders { get; init; } =
+        ReadOnlyDictionary<string, Func<string, CancellationToken, Task<string>>>.Empty;
+
+    /// <summary>The language models that agents ask.</summary>
+    internal IReadOnlyList<ChatEndpoint> ChatEndpoints { get; init; } = [];
+
+    /// <summary>Whether a program outside the run makes the bids; see <see cref="OutsideRules"/>.</summary>
+    internal bool HasOutsideBids { get; init; }
+
+    /// <summary>Whether it chooses the winners.</summary>
+    internal bool HasOutsideAwards { get; init; }
+
+    internal bool AsksOutside => HasOutsideBids || HasOutsideAwards || Responders.Count + ChatEndpoints.Count > 0;
+
     /// <summary>The roles of the leaders that are succeeded.</summary>
     internal IReadOnlyDictionary<AgentId, Role> Roles { get; init; } = ReadOnlyDictionary<AgentId, Role>.Empty;
 
@@ -90,6 +108,10 @@ public sealed record Simulation
 
     /// <summary>The heartbeat if it follows from the work; null if the scenario states it.</summary>
     internal SimDuration? DerivedHeartbeat { get; init; }
+
+    /// <summary>The values to suggest for a sweep, as <c>path=a,b,c</c>, in a scenario that has no other strategy to
+    /// compare with; empty for no suggestion, and null if it has such a strategy.</summary>
+    internal string? Sweep { get; init; }
 
     /// <summary>Static facts about tasks and agents; null if there are none.</summary>
     public IScenarioFacts? Facts { get; init; }

@@ -81,6 +81,9 @@ public abstract partial class ScenarioReading
     /// <summary>The allocation settings.</summary>
     public AllocationSettings Allocation { get; private set; }
 
+    /// <summary>Whether a program outside the run makes bids or awards, which nothing may then overrule.</summary>
+    internal bool HasOutsideRules => _allocation.Outside.Count > 0;
+
     /// <summary>False if no agent ever bids, so that the network may be slower than the timeout for bids.</summary>
     internal bool HasBids { get; set; } = true;
 
@@ -348,6 +351,7 @@ public abstract partial class ScenarioReading
             CheckTimeForBids();
         }
 
+        WarnOfOverruledFields();
         WarnOfUnusedSupervision(hasLeader: agents.Any(agent => agent.IsLeader));
         var plan = new FaultPlan(roster, End, _problems);
         foreach (FaultDeclaration fault in _common.Faults)
@@ -370,6 +374,8 @@ public abstract partial class ScenarioReading
             Faults = plan.Faults,
             Roles = new RolePlan(members, _common, roster, Allocation.ContractNet, TalkTime).Roles(),
             OnError = _common.OnError,
+            HasOutsideBids = _allocation.Outside.Contains(OutsideDecision.Bid),
+            HasOutsideAwards = _allocation.Outside.Contains(OutsideDecision.Award),
             Objective = ObjectiveText,
             FailureNoticedWithin = _failureNoticedWithin,
             HasAccrualDetector = Allocation.ContractNet.IsAccrual,
@@ -416,6 +422,14 @@ public abstract partial class ScenarioReading
         else if (Link.Hops > 1 && TalkTime * 2 > _allocation.ReplyWithin.Value)
         {
             Note($"bids over {Link.Hops} hops come after allocation.replyWithin; {TalkTime * 2} would let all arrive");
+        }
+    }
+
+    private void WarnOfOverruledFields()
+    {
+        if (HasOutsideRules && _allocation.Rule?.Value != Allocation.Options.Rule)
+        {
+            WarnIfGiven("with allocation.outside, awards are final", "allocation.rule", "reauction.*");
         }
     }
 

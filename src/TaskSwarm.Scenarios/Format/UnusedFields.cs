@@ -10,7 +10,7 @@ internal sealed class UnusedFields(MapNode scenario, List<string> notes)
         ["table", "maxRounds", "effort", "population", "generations", "arms", "window"];
 
     /// <summary>The fields that choose who allocates. A kind refuses a choice that it cannot follow.</summary>
-    private static readonly string[] Choices = ["allocation.strategy", "allocation.initiator"];
+    private static readonly string[] Choices = ["allocation.strategy", "allocation.initiator", "allocation.outside"];
 
     private readonly HashSet<string> _named = new(Choices, StringComparer.Ordinal);
 

@@ -38,10 +38,12 @@ internal static class TableFile
         return null;
     }
 
-    /// <summary>The same for the content of a file; see <see cref="TableLayout.Unnamed"/>.</summary>
+    /// <summary>The same for the content of a file; see <see cref="TableLayout.Unnamed"/>. A text whose rows
+    /// do not become a list of a scenario may have more of them.</summary>
     public static TextTable? Open(
         string path, byte[] bytes, IReadOnlyList<string> unnamed, List<Problem> problems,
-        ICollection<string>? notes = null, string? sheet = null, Func<TextTable, int>? fit = null)
+        ICollection<string>? notes = null, string? sheet = null, Func<TextTable, int>? fit = null,
+        bool hasRowLimit = true)
     {
         int FitOf(RawRow[] head) => TextTable.OpenAny(path, () => head, []) is { } table ? fit?.Invoke(table) ?? 1 : -1;
         try
@@ -72,7 +74,7 @@ internal static class TableFile
                     path, "a longer line", Invariant($"lines of at most {LongestLine >> 20} MB"));
             }
 
-            if (lines > MaxRowsRead)
+            if (hasRowLimit && lines > MaxRowsRead)
             {
                 CheckSize(path, CsvText.Rows(() => TextBytes.Reader(bytes), ",")
                     .Where(row => row.Cells.Any(cell => cell.Any(char.IsLetterOrDigit)))

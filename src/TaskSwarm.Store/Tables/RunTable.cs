@@ -107,7 +107,7 @@ internal static partial class RunTable
             : Packing.Unpack(content));
     }
 
-    private static byte[] BlobSum(byte[] content) => new Checksum("blob-1").Add(content).Finish();
+    public static byte[] BlobSum(byte[] content) => new Checksum("blob-1").Add(content).Finish();
 
     private static async Task<string> SelectAsync(Session session)
     {

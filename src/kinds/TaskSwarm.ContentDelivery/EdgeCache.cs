@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel.Answers;
 using TaskSwarm.Kernel.Protocols;
 
 namespace TaskSwarm.ContentDelivery;
@@ -268,9 +269,17 @@ internal sealed class EdgeCache(DeliveryPlan plan, int number) : Agent
     private void Bid(AgentContext context, CallForBids call)
     {
         _near.Note(call);
+        var best = CacheBid.Best(_store, call.Lots, ValueOf);
+        double saving = best?.Saving ?? 0;
+        if (best is { } own && context.HasOutsideBids)
+        {
+            string name = FormattableString.Invariant($"content-{own.Content + 1}");
+            saving = OutsideRules.ReconsiderAmount(context, name, own.Saving);
+        }
+
         // A dishonest cache reports a multiple of its saving.
-        context.Send(plan.Origin, CacheBid.Best(_store, call.Lots, ValueOf) is { } bid
-            ? new ContentBid(call.Auction, call.Round, bid.Content, bid.Saving * context.BidFactor)
+        context.Send(plan.Origin, best is { } bid && saving > 0
+            ? new ContentBid(call.Auction, call.Round, bid.Content, saving * context.BidFactor)
             : new BidRefused(call.Auction, call.Round));
     }
 

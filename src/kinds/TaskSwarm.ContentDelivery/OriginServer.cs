@@ -1,5 +1,8 @@
+using TaskSwarm.Kernel.Answers;
 using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Protocols;
+using TaskSwarm.Kernel.Tasks;
 
 namespace TaskSwarm.ContentDelivery;
 
@@ -206,7 +209,7 @@ internal sealed class OriginServer(DeliveryPlan plan) : Agent
 
     private void CloseRound(AgentContext context)
     {
-        if (Highest(_bids.Answers) is not { } best)
+        if (Highest(EligibleBids(context)) is not { } best)
         {
             EndAuction(context);
             return;
@@ -221,6 +224,20 @@ internal sealed class OriginServer(DeliveryPlan plan) : Agent
             context, (best.Content, best.Cache.Index), best.Cache, new AwardContent(best.Content),
             (plan.Options.Timeout + expected) * 4);
         Call(context, best.Content, best.Cache.Index);
+    }
+
+    /// <summary>A rule outside the run chooses among the bids of a round, which are for different contents.</summary>
+    private IEnumerable<KeyValuePair<AgentId, (int Content, double Saving)>> EligibleBids(AgentContext context)
+    {
+        if (!context.HasOutsideAwards)
+        {
+            return _bids.Answers;
+        }
+
+        var round = new TaskSpec(default, FormattableString.Invariant($"auction {_auction}, round {_round}"));
+        Bid[] bids = [.. _bids.Answers.Select(answer => new Bid(answer.Key, -answer.Value.Saving))];
+        Bid[] chosen = OutsideRules.Narrow(context, round, bids);
+        return _bids.Answers.Where(answer => chosen.Any(bid => bid.Bidder == answer.Key));
     }
 
     private void Remind(AgentContext context, (int Content, int Cache) award)

@@ -152,7 +152,7 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
             MaxRounds = settings.Strategy.Name == "iterated-contract-net" ? settings.Options.MaxRounds : 1,
             Reauction = isPlain ? options with { Rounds = 0 } : options,
             Terms = new PlanTerms { Balance = scenario.Sections.Balance * PlanTerms.Unit },
-            DayRounds = reauction.DayRounds,
+            DayRounds = scenario.HasOutsideRules ? 0 : reauction.DayRounds,
             TalkTime = scenario.TalkTime,
             RadioReach = scenario.ShortestReach,
             // All planning messages must be answered before the first vehicle leaves.

@@ -1,5 +1,6 @@
 using TaskSwarm.Kernel.Forks;
 using TaskSwarm.Serving;
+using TaskSwarm.Serving.Outcomes;
 
 [assembly: ServingForkLimits]
 
@@ -10,6 +11,18 @@ internal sealed class ServingForkLimitsAttribute : ForkLimitsAttribute
 {
     public override void Check(NewFork fork)
     {
+        (var running, var forked) = fork.Readings<ScenarioReading<ServingSections>>();
+        if (running.Sections.Outcomes is not null || forked.Sections.Outcomes is not null)
+        {
+            fork.RefuseIf(
+                LearningOf(running.Sections.Outcomes) != LearningOf(forked.Sections.Outcomes), "outcomes",
+                "the models have learnt from its table, prices and columns at the start");
+            fork.RefuseIf(
+                running.Sections.Outcomes?.Votes.Value != forked.Sections.Outcomes?.Votes.Value, "outcomes.votes",
+                "the votes that are under way would not be counted alike");
+            return;
+        }
+
         (ServingPlan before, ServingPlan after) = (PlanOf(fork.Before), PlanOf(fork.After));
         if (before.Requests.FirstOrDefault(request => IsMoved(request, after, fork)) is { } moved)
         {
@@ -30,6 +43,12 @@ internal sealed class ServingForkLimitsAttribute : ForkLimitsAttribute
         fork.RefuseIf(before.Scaling is null && after.Scaling is not null, "scaling", "it can only begin at the start");
         fork.KeepFirstPolicy<ServingSections>(s => s.Learning);
     }
+
+    /// <summary>The fields that decide what the models of a team learn from.</summary>
+    private static string LearningOf(OutcomesSection? section) => section is null ? "" : string.Join(
+        '|', string.Join(',', section.Table.Value), section.Columns.Text, section.Columns.Describe?.Count,
+        string.Join(',', section.Columns.Describe ?? []), section.Prices?.Value, section.RightFrom, section.Missing,
+        section.LearnFrom?.Value);
 
     private static bool IsMoved(Request old, ServingPlan after, NewFork fork) =>
         after.Requests.ElementAtOrDefault(old.Number) is { } now

@@ -1,13 +1,16 @@
 using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Scenarios.Import;
 using TaskSwarm.Serving.Fit;
+using TaskSwarm.Serving.Outcomes;
 using TaskSwarm.Serving.Routing;
 using TaskSwarm.Serving.Runs;
+using TaskSwarm.Serving.Teams;
 
 namespace TaskSwarm.Serving;
 
 /// <summary>
 /// The kind <c>serving</c>: language models of several sizes, prices and speeds on accelerators serve requests, and
-/// routers decide which of them takes which.
+/// routers decide which of them takes which. With <c>outcomes</c>, real models bid for tasks from their records.
 /// </summary>
 public sealed class ServingKind : IScenarioKind<ServingSections>
 {
@@ -24,15 +27,24 @@ public sealed class ServingKind : IScenarioKind<ServingSections>
     public IReadOnlyList<IFileCommand> Commands { get; } = [new FitCommand()];
 
     /// <inheritdoc/>
+    public IReadOnlyList<IScenarioImporter> Importers { get; } = [new OutcomeImporter()];
+
+    /// <inheritdoc/>
     public IReadOnlyList<KeyFigure> KeyFigures { get; } =
     [
         KeyFigure.Done("requests"), KeyFigure.Late("requests"), new("mean time to first token", "ttft.seconds.mean"),
-        new("USD of cost", "cost.usd"), KeyFigure.Faults,
+        new("USD of cost", "cost.usd"), new("right answers", "outcomes.correct.share"),
+        new("USD a task", "outcomes.cost.per.task.usd"), KeyFigure.Faults,
     ];
 
     /// <inheritdoc/>
     public IReadOnlyList<MetricGoal> MetricGoals { get; } =
     [
+        OverPrice("outcomes"),
+        new("outcomes.cost.per.task.usd", MetricDirection.Lower),
+        new("outcomes.calls.per.task", MetricDirection.Lower),
+        OverPrice("outcomes.best") with { Direction = MetricDirection.Unknown, IsShown = false },
+        OverPrice("outcomes.hindsight") with { Direction = MetricDirection.Unknown, IsShown = false },
         new("requests.within.level.share", MetricDirection.Higher),
         new("requests.right.share", MetricDirection.Higher),
         Lower("cost.per.thousand.usd"),
@@ -129,11 +141,19 @@ public sealed class ServingKind : IScenarioKind<ServingSections>
         ],
     };
 
+    private static MetricGoal OverPrice(string name) =>
+        new($"{name}.correct.share", MetricDirection.Higher) { TradedAgainst = $"{name}.cost.per.task.usd" };
+
     private static MetricGoal Lower(string name) => new(name, MetricDirection.Lower) { GainsByUndoneTasks = true };
 
     /// <inheritdoc/>
     Simulation? IScenarioKind<ServingSections>.Build(ScenarioReading<ServingSections> scenario)
     {
+        if (scenario.Sections.Outcomes is OutcomesSection outcomes)
+        {
+            return new TeamBuilder(scenario, outcomes).Build();
+        }
+
         // Requests take seconds, however rare they are.
         scenario.ForWork([], SimDuration.Zero, window: null);
         scenario.ObjectiveText = "price + lost worth + delay";

@@ -1,19 +1,39 @@
+using TaskSwarm.Serving.Outcomes;
+
 namespace TaskSwarm.Serving;
 
 internal sealed record ServingSections(
-    [Field("the language models", MinItems = 1, MaxItems = 1000)] IReadOnlyList<ModelSection> Models,
+    [Field("the language models", MaxItems = 1000, Default = "[]")] IReadOnlyList<ModelSection> Models,
     [Field("accelerators other than H100, A100 and L40S", MaxItems = 1000, Default = "[]")]
     IReadOnlyList<AcceleratorSection> Accelerators,
-    [Field("groups of identical instances", MinItems = 1, MaxItems = 1000)]
+    [Field("groups of identical instances", MaxItems = 1000, Default = "[]")]
     IReadOnlyList<InstanceSection> Instances,
-    [Field("streams of requests", MinItems = 1, MaxItems = 1000)] IReadOnlyList<StreamSection> Requests,
+    [Field("streams of requests", MaxItems = 1000, Default = "[]")] IReadOnlyList<StreamSection> Requests,
     [Field("routing of requests to instances, and what routers know", Default = "{}")] RoutingSection Routing,
     [Field("autoscaling: when standby instances load their model (default: never)")] ScalingSection? Scaling,
     [Field(
         "training of bids for the strategy learned; an episode is one pass over all requests, and every eighth draws "
         + "new ones",
         Default = "{}")]
-    LearningSection Learning);
+    LearningSection Learning,
+    [Field("a team of real models on recorded or live answers, instead of models, instances and requests")]
+    OutcomesSection? Outcomes) : ICheckedSection
+{
+    public void Check(SectionProblems problems)
+    {
+        (string Member, int Count)[] lists =
+            [(nameof(Models), Models.Count), (nameof(Instances), Instances.Count), (nameof(Requests), Requests.Count)];
+        foreach ((string member, int count) in lists)
+        {
+            problems.RefuseIf(
+                Outcomes is null && count == 0, member, "nothing", "a list of at least one item",
+                "only a scenario with outcomes needs none");
+            problems.RefuseIf(
+                Outcomes is not null && count > 0, member, "a list beside outcomes", "only one of them",
+                "the models of a team are in its table, or in outcomes.models");
+        }
+    }
+}
 
 [Section("a model")]
 internal sealed record ModelSection(

@@ -28,7 +28,8 @@ public class WidthTests
         Simulation simulation = Shipped.With([new LogisticsKind()]).Loader.LoadText(
             "fleet.yaml", new LogisticsKind().Template, ScenarioOverrides.None).Simulation!;
         var settings = new HostSettings(HostKind.Sequential, 1, 1);
-        RunResult result = new RunService(Serilog.Core.Logger.None).Run(simulation, settings, _ => { }, default);
+        RunResult result = new RunService(Serilog.Core.Logger.None)
+            .Carry(new RunCore(simulation, settings.FirstRegions), settings, _ => { }, default);
         var report = new RunReport("k7f2", new(result, settings, 1, "taskswarm run fleet.yaml"));
 
         foreach (int width in Widths)

@@ -88,5 +88,6 @@ public sealed class StrategyDigestTests
     }
 
     private static RunResult Run(Simulation simulation, HostSettings settings) =>
-        new RunService(Logger.None).Run(simulation, settings, _ => { }, CancellationToken.None);
+        new RunService(Logger.None)
+            .Carry(new RunCore(simulation, settings.FirstRegions), settings, _ => { }, CancellationToken.None);
 }

@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Answers;
+
 namespace TaskSwarm.Kernel.Negotiation;
 
 /// <summary>Calls for proposals, collects the answers, and decides each round: by <paramref name="rule"/>, or all
@@ -176,7 +178,8 @@ internal sealed class Rounds(
 
     private Outcome? DecideAlone(AgentContext context, OpenTask open)
     {
-        Bid[] bids = EndRound(context, open);
+        Bid[] valid = EndRound(context, open);
+        Bid[] bids = OutsideRules.Narrow(context, open.Task, valid);
         AwardDecision decision = host.Decide(context, open.Task, bids)
             ?? rule?.Decide(open.Round - open.Groups, bids, open.Ceiling) ?? AwardDecision.Nobody;
         if (decision.Winner is Bid winner)
@@ -186,7 +189,7 @@ internal sealed class Rounds(
 
         if (decision.Ceiling is not double ceiling)
         {
-            return CallMoreOrRetry(context, open, hasBids: bids.Length > 0);
+            return CallMoreOrRetry(context, open, hasBids: valid.Length > 0);
         }
 
         // Without a ceiling it is a new call, to which all may answer.
@@ -248,7 +251,13 @@ internal sealed class Rounds(
             yield break;
         }
 
-        BatchCall[] calls = [.. ready.Select(o => new BatchCall(o.Task, EndRound(context, o)))];
+        var calls = new BatchCall[ready.Length];
+        for (int t = 0; t < ready.Length; t++)
+        {
+            TaskSpec task = ready[t].Task;
+            calls[t] = new BatchCall(task, OutsideRules.Narrow(context, task, EndRound(context, ready[t])));
+        }
+
         IReadOnlyList<Bid?> winners = together.Decide(calls, context.Now, context.Stream(StreamPurposes.Batch));
         bool isAwarded = false;
         for (int t = 0; t < ready.Length; t++)

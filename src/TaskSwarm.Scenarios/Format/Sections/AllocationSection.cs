@@ -60,7 +60,11 @@ internal sealed record AllocationSection(
     [Field(
         "number of past answers that an adaptive strategy considers; 0: its default", Min = 0, Max = 1_000_000,
         Default = 0)]
-    int Window)
+    int Window,
+    [Field(
+        "what a program outside the run decides, such as a Python function: bid, award or both; awards are then final",
+        OrSingle = true, MaxItems = 2, Default = "[]")]
+    IReadOnlyList<OutsideDecision> Outside)
 {
     public bool HasPeers => Initiator.Value == InitiatorChoice.Peers;
 
@@ -84,7 +88,10 @@ internal sealed record AllocationSection(
         strategy,
         new StrategyOptions
         {
-            Rule = Rule?.Value,
+            // A re-auction would move tasks by the kind's own costs.
+            Rule = Outside.Count > 0 && strategy.Rules.Contains(StrategyOptions.PlainRule)
+                ? StrategyOptions.PlainRule
+                : Rule?.Value,
             Table = new SortedDictionary<string, string>(
                 Table.ToDictionary(entry => entry.Key, entry => entry.Value.Value, StringComparer.Ordinal),
                 StringComparer.Ordinal),
@@ -128,6 +135,15 @@ internal sealed record AllocationSection(
                     : $"{rule.Value} is a variant of another strategy"));
         }
     }
+}
+
+internal enum OutsideDecision
+{
+    /// <summary>What an agent bids for a task that it could do.</summary>
+    Bid,
+
+    /// <summary>Which of the bids for a task wins.</summary>
+    Award,
 }
 
 internal enum InitiatorChoice

@@ -88,6 +88,9 @@ internal sealed class LoadAuctioneer : IInitiatorHost
             {
                 Release = context.Now,
                 Locations = [_plan.PlaceOf(_field, load.Row, load.Column)],
+
+                // An award rule from outside chooses one winner, who has to be strong enough.
+                IsTeamwork = context.HasOutsideAwards && _plan.PlayersOf(_field).Min(LevelOf) < load.Level,
             });
         }
     }

@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Answers;
+
 namespace TaskSwarm.Traffic.Agents;
 
 /// <summary>The driver of a vehicle: departs, chooses the route and bids for green.</summary>
@@ -169,9 +171,10 @@ internal sealed class DriverAgent(TrafficPlan plan, int number) : Agent
         Road road = plan.Network.Roads[_route[entered.Leg]];
         VehicleType type = plan.Types[_trip.Type];
         double arrival = context.Now.Seconds + (road.Length / Math.Min(road.Limit, type.Speed));
+        double own = _paid < type.Budget || type.Budget is null ? type.Priority : Math.Min(1, type.Priority);
         context.Send(plan.Agents.SignalOf(road.To.Number), new GreenBid(
             number, entered.Lane, entered.Exit, (int)arrival,
-            _paid < type.Budget || type.Budget is null ? type.Priority : Math.Min(1, type.Priority),
+            context.HasOutsideBids ? OutsideRules.ReconsiderAmount(context, $"green at {road.To.Name}", own) : own,
             Pays: type.Budget is not null, _route[entered.Leg + 1],
             entered.Leg + 2 < _route.Length ? _route[entered.Leg + 2] : -1));
     }

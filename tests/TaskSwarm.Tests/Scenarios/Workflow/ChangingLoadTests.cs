@@ -35,8 +35,8 @@ public sealed class ChangingLoadTests
                 Strategy = strategy,
                 Seed = seed.ToString(CultureInfo.InvariantCulture),
             }).Simulation;
-        RunResult result = new RunService(Logger.None).Run(
-            simulation.ShouldNotBeNull(), new HostSettings(HostKind.Sequential, 1, 1), _ => { },
+        RunResult result = new RunService(Logger.None).Carry(
+            new RunCore(simulation.ShouldNotBeNull(), 1), new HostSettings(HostKind.Sequential, 1, 1), _ => { },
             CancellationToken.None);
         result.Failure.ShouldBeNull();
         result.Violations.ShouldBeEmpty();

@@ -3,6 +3,7 @@ refuse: [taskswarm, kind]
 unproven:
   origin: a fork has its places in metres already
   onError: needs an agent with a bug
+  allocation.outside: needs a program that answers, as the tests of the Python package are
   startedWith: only forks write it
   "squads[].onEscalation.state": &ignored has no effect, and the loader says so
   "squads[].onEscalation.checkpointEvery": *ignored

@@ -1,11 +1,22 @@
 describe: ["models[].name", "accelerators[].name"]
 measure: ["accelerators[].power", "accelerators[].idlePower", "instances[].pricePerHour"]
+unproven:
+  "outcomes.models[].live.url": &live needs a server, which LiveModelTests has
+  "outcomes.models[].live.model": *live
+  "outcomes.models[].live.keyFrom": *live
+  "outcomes.models[].live.inputPrice": *live
+  "outcomes.models[].live.outputPrice": *live
+  "outcomes.models[].live.readsCalls": *live
+  "outcomes.models[].live.time": *live
+  "outcomes.models[].live.timeout": *live
+  "outcomes.models[].live.maxTokens": *live
+  "outcomes.models[].live.temperature": *live
 situations:
   - &base
     taskswarm: 1
     kind: serving
     name: fleet
-    x-for: (?!learning)
+    x-for: (?!learning|outcomes)
     x-fork: 1s
     duration: 20s
     network: { latency: 1ms }
@@ -69,3 +80,31 @@ situations:
     instances: [{ name: one, model: large, accelerator: card }]
     requests: [{ name: book, arrivals: { every: 1s, count: 3, prompt: 8000, output: 200, spread: 0 } }]
     x-try: { "accelerators[].memory": 21 }
+  - &team
+    taskswarm: 1
+    kind: serving
+    name: team
+    x-for: outcomes.(?!prices|missing|votes|columns.answer)
+    x-fork: 3s
+    x-try: { outcomes.table: fewer.csv, outcomes.columns.task: name, outcomes.columns.model: owner,
+             outcomes.columns.models: [a, b], outcomes.columns.right: graded, outcomes.columns.price: list,
+             outcomes.columns.time: slow, outcomes.columns.describe: [], outcomes.rightFrom: 0.1,
+             outcomes.deadline: 2s, outcomes.waitPrice: 50, outcomes.budget: 0.012, "outcomes.models[].name": a,
+             "outcomes.models[].perMinute": 10, "outcomes.models[].concurrency": 9,
+             outcomes.checker.falseAccept: 90%, outcomes.checker.falseReject: 90% }
+    duration: 5min
+    outcomes: { table: outcomes.csv, learnFrom: 8, checked: true, every: 400ms, models: [{ name: b, concurrency: 1 }] }
+  - <<: *team
+    name: open
+    x-for: outcomes.(columns.model$|checker|every)
+    outcomes: { table: outcomes.csv, learnFrom: 8, checker: { falseAccept: 10% }, every: 1s }
+  - <<: *team
+    name: vote
+    x-for: outcomes.(votes|columns.answer)
+    x-try: { outcomes.votes: 1, outcomes.columns.answer: guess }
+    outcomes: { table: outcomes.csv, learnFrom: 8, votes: 3, every: 1s }
+  - <<: *team
+    name: gaps
+    x-for: outcomes.(prices|missing)
+    x-try: { outcomes.prices: cheap-b.csv, outcomes.missing: wrong }
+    outcomes: { table: gaps.csv, prices: cheap-a.csv, missing: skip, checked: true, every: 1s }

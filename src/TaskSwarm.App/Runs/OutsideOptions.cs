@@ -1,0 +1,40 @@
+using System.Text;
+using TaskSwarm.Hosting.Answers;
+
+namespace TaskSwarm.App.Runs;
+
+/// <summary>The options of commands that may ask outside a run. They decide where it stops, never its result.</summary>
+internal sealed class OutsideOptions
+{
+    private const double MostUsd = 1e6;
+
+    private readonly Option<int?> _maxTokens = Options.WholeNumber(
+        "--max-tokens", int.MaxValue, "Stop before live models have used more tokens (default: 1000000)");
+
+    private readonly Option<double?> _maxUsd = Options.NumberAboveZero(
+        "--max-usd", MostUsd, "Stop before live models have cost more US dollars (default: 1)");
+
+    private readonly Option<bool> _stdio = Options.Flag(
+        "--ask-stdio", "Ask for the bids and awards of allocation.outside on standard output and input");
+
+    public Option[] All => [_maxTokens, _maxUsd, _stdio];
+
+    /// <exception cref="UsageException">Nodes would have to reach this process's streams.</exception>
+    public OutsideAccess Read(ParseResult parsed, Terminal terminal, bool hasNodes)
+    {
+        bool asksStdio = parsed.GetValue(_stdio);
+        UsageException.ThrowIf(
+            asksStdio && hasNodes, "--ask-stdio: nodes cannot ask this process; expected no --nodes or --seed-nodes");
+        return new OutsideAccess
+        {
+            MaxTokens = parsed.GetValue(_maxTokens) ?? OutsideAccess.UsualMaxTokens,
+            MaxUsd = parsed.GetValue(_maxUsd) ?? OutsideAccess.UsualMaxUsd,
+            Rules = asksStdio ? OnStandardStreams() : null,
+            Clients = terminal.ChatClients,
+            Notice = terminal.Error.WriteLine,
+        };
+    }
+
+    private static PipeResponder OnStandardStreams() =>
+        new(Console.OpenStandardOutput(), new StreamReader(Console.OpenStandardInput(), Encoding.UTF8));
+}

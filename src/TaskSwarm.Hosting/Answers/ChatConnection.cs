@@ -1,0 +1,63 @@
+using System.ClientModel;
+using System.ClientModel.Primitives;
+using Microsoft.Extensions.AI;
+using OpenAI;
+using TaskSwarm.Kernel.Answers;
+
+namespace TaskSwarm.Hosting.Answers;
+
+/// <summary>The client of one language model. It alone holds the key, which it reads from the environment.</summary>
+internal sealed class ChatConnection : IDisposable
+{
+    /// <summary>No reply within a limit of tokens is longer, bytes.</summary>
+    private const int LongestReply = 16 << 20;
+
+    private readonly HttpClient? _http;
+    private readonly string? _key;
+
+    /// <summary>A client that the program has made, and owns.</summary>
+    public ChatConnection(IChatClient client) => Client = client;
+
+    /// <summary>A client for a server of the OpenAI protocol.</summary>
+    /// <exception cref="UnansweredException">The key is not in the environment.</exception>
+    public ChatConnection(ChatEndpoint endpoint)
+    {
+        _key = endpoint.KeyFrom is null ? null : Environment.GetEnvironmentVariable(endpoint.KeyFrom)?.Trim();
+        if (endpoint.KeyFrom is not null && string.IsNullOrEmpty(_key))
+        {
+            throw new UnansweredException($"{endpoint.Name} needs a key: set the variable {endpoint.KeyFrom}");
+        }
+
+        var handler = new SocketsHttpHandler
+        {
+            // A redirect would lead to an address that the user has not named.
+            AllowAutoRedirect = false,
+            UseProxy = !endpoint.Url!.IsLoopback,
+
+            // A request on a connection that the server has just closed would look like a lost reply, which is billed.
+            PooledConnectionLifetime = TimeSpan.Zero,
+        };
+        _http = new HttpClient(handler)
+        {
+            Timeout = Timeout.InfiniteTimeSpan,
+            MaxResponseContentBufferSize = LongestReply,
+        };
+        var options = new OpenAIClientOptions
+        {
+            Endpoint = endpoint.Url,
+            Transport = new HttpClientPipelineTransport(_http),
+            RetryPolicy = new ClientRetryPolicy(maxRetries: 0),
+            NetworkTimeout = Timeout.InfiniteTimeSpan,
+        };
+        Client = new OpenAIClient(new ApiKeyCredential(_key ?? "none"), options)
+            .GetChatClient(endpoint.Name).AsIChatClient();
+    }
+
+    public IChatClient Client { get; }
+
+    /// <summary>A text from the server, which may repeat the key, without it.</summary>
+    public string WithoutKey(string text) =>
+        _key is null ? text : text.Replace(_key, "[key]", StringComparison.Ordinal);
+
+    public void Dispose() => _http?.Dispose();
+}

@@ -1,0 +1,113 @@
+using TaskSwarm.Kernel.Answers;
+
+namespace TaskSwarm.Hosting.Answers;
+
+/// <summary>The responders of one run or comparison, whose doors share one shelf and one limit. Thread-safe.</summary>
+internal sealed class OutsideSession(OutsideAccess? access, AnswerShelf shelf) : IDisposable
+{
+    private readonly List<OpenDoor> _doors = [];
+    private readonly List<ChatResponder> _models = [];
+    private readonly SpendingLimit _limit = new(access?.MaxTokens ?? 0, access?.MaxUsd ?? 0, shelf.Bought);
+
+    /// <summary>Why runs have stopped for want of an answer.</summary>
+    public IEnumerable<string> Troubles => _doors.Select(static open => open.Door.Trouble).OfType<string>().Distinct();
+
+    /// <summary>The door for a simulation. Without an access it has only the answers on the shelf.</summary>
+    public AnswerDoor DoorFor(Simulation simulation)
+    {
+        lock (_doors)
+        {
+            string strategy = simulation.Strategy;
+            OpenDoor? open = _doors.Find(
+                known => known.Strategy == strategy && known.Endpoints.SequenceEqual(simulation.ChatEndpoints));
+            if (open is null)
+            {
+                AnswerDoor door = access is null ? AnswerDoor.Offline(shelf) : new(RespondersOf(simulation), shelf);
+                open = new OpenDoor(door, strategy, simulation.ChatEndpoints, [.. RulesOf(simulation)]);
+                _doors.Add(open);
+            }
+
+            return open.Door;
+        }
+    }
+
+    /// <summary>Warns of a function that a scenario asks for and that was never needed. Call it only after whole runs.
+    /// </summary>
+    public void WarnOfUnusedRules()
+    {
+        foreach (OpenDoor open in _doors)
+        {
+            foreach (string function in open.Rules.Where(function => !open.Door.HasNeeded(function)))
+            {
+                access?.Notice($"warning: the {function} function was never called: with the strategy {open.Strategy}, "
+                    + "the scenario has no call for proposals that it could decide");
+            }
+        }
+    }
+
+    public void Dispose()
+    {
+        foreach (IDisposable part in _doors.Select(static open => open.Door).Concat<IDisposable>(_models))
+        {
+            part.Dispose();
+        }
+
+        foreach (string warning in _models.Select(static model => model.Warning).OfType<string>())
+        {
+            access!.Notice(warning);
+        }
+
+        if (_limit.Summary is string summary)
+        {
+            access!.Notice(summary);
+        }
+    }
+
+    private static IEnumerable<string> RulesOf(Simulation simulation)
+    {
+        if (simulation.HasOutsideBids)
+        {
+            yield return OutsideRules.BidFunction;
+        }
+
+        if (simulation.HasOutsideAwards)
+        {
+            yield return OutsideRules.AwardRule;
+        }
+    }
+
+    private Dictionary<string, IResponder> RespondersOf(Simulation simulation)
+    {
+        Dictionary<string, IResponder> responders = FunctionResponder.AllOf(simulation);
+        foreach (ChatEndpoint endpoint in simulation.ChatEndpoints)
+        {
+            _models.Add(new ChatResponder(endpoint, new Lazy<ChatConnection>(() => Connect(endpoint)), _limit));
+            responders[endpoint.Name] = _models[^1];
+        }
+
+        if (access!.Rules is IResponder rules)
+        {
+            responders[OutsideRules.BidFunction] = rules;
+            responders[OutsideRules.AwardRule] = rules;
+        }
+
+        return responders;
+    }
+
+    private ChatConnection Connect(ChatEndpoint endpoint)
+    {
+        if (endpoint.Url is null)
+        {
+            return access!.Clients.GetValueOrDefault(endpoint.Name)?.Invoke() ?? throw new UnansweredException(
+                $"{endpoint.Name} has no url, and this program has added no client of that name");
+        }
+
+        var connection = new ChatConnection(endpoint);
+        string key = endpoint.KeyFrom is null ? "" : $", with the key in {endpoint.KeyFrom}";
+        access!.Notice($"Asking {endpoint.Name} at {endpoint.Url}{key}.");
+        return connection;
+    }
+
+    private sealed record OpenDoor(
+        AnswerDoor Door, string Strategy, IReadOnlyList<ChatEndpoint> Endpoints, IReadOnlyList<string> Rules);
+}

@@ -1,0 +1,58 @@
+using System.Globalization;
+using System.Text;
+using TaskSwarm.Kernel.Answers;
+
+namespace TaskSwarm.Hosting.Answers;
+
+/// <summary>
+/// Puts the questions of <see cref="OutsideRules"/> to the program at the other end of two streams, one at a time. A
+/// question is a line: <c>?</c>, the responder's name, a space and JSON. Its answer is a line with a number, with
+/// <c>null</c>, or with <c>!</c> and the reason why the run has to stop.
+/// </summary>
+/// <remarks>The other program has started this one. So neither a scenario nor a stored run can make any code run.
+/// </remarks>
+internal sealed class PipeResponder(Stream questions, TextReader answers) : IResponder
+{
+    private readonly Lock _gate = new();
+    private string? _failure;
+
+    public bool IsCheap => true;
+
+    public Task<Response> AnswerAsync(Question question, CancellationToken cancellation)
+    {
+        byte[] line = Encoding.UTF8.GetBytes($"?{question.To} {question.Text}\n");
+        lock (_gate)
+        {
+            string? answer = _failure is null ? Exchange(line) : null;
+            _failure ??= FailureIn(answer, question.To);
+            return _failure is null ? Task.FromResult(new Response(answer!)) : throw new UnansweredException(_failure);
+        }
+    }
+
+    private static string? FailureIn(string? answer, string function) => answer switch
+    {
+        null => "the program that answers has ended",
+        ['!', .. string reason] => $"the {function} function has failed: {reason}",
+        "null" => null,
+        _ when IsNumber(answer, isWhole: function == OutsideRules.AwardRule) => null,
+        _ => $"the {function} function has answered with something else than a number or null",
+    };
+
+    private static bool IsNumber(string text, bool isWhole) => isWhole
+        ? int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out _)
+        : double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out double x) && double.IsFinite(x);
+
+    private string? Exchange(byte[] line)
+    {
+        try
+        {
+            questions.Write(line);
+            questions.Flush();
+            return answers.ReadLine();
+        }
+        catch (IOException)
+        {
+            return null;
+        }
+    }
+}

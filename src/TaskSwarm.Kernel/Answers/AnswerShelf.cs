@@ -1,0 +1,26 @@
+namespace TaskSwarm.Kernel.Answers;
+
+/// <summary>The answers of a run, by the hashes of their questions. This one holds them in memory. Thread-safe.
+/// </summary>
+internal class AnswerShelf
+{
+    private readonly ConcurrentDictionary<UInt128, Response> _answers = [];
+
+    /// <summary>The answers that the run has paid for, before it was resumed.</summary>
+    public virtual IEnumerable<Response> Bought => [];
+
+    public virtual Response? Find(UInt128 question) => _answers.GetValueOrDefault(question);
+
+    /// <summary>Keeps a new answer. Once the task is complete, an answer that was not cheap is safe.</summary>
+    public virtual Task KeepAsync(UInt128 question, Response answer, bool isCheap)
+    {
+        if (!isCheap)
+        {
+            Remember(question, answer);
+        }
+
+        return Task.CompletedTask;
+    }
+
+    protected void Remember(UInt128 question, Response answer) => _answers[question] = answer;
+}

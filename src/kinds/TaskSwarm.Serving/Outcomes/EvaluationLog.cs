@@ -1,0 +1,126 @@
+using System.Globalization;
+using System.Text.Json;
+using TaskSwarm.Scenarios.Import;
+
+namespace TaskSwarm.Serving.Outcomes;
+
+/// <summary>A file that an evaluation tool has written, and what the readers of such files share.</summary>
+/// <param name="path">The file.</param>
+/// <param name="rows">Receives its outcomes.</param>
+/// <param name="notes">Receives what was assumed.</param>
+internal abstract class EvaluationLog(string path, OutcomeRows rows, ICollection<string> notes)
+{
+    private const int LongestDescription = 100;
+
+    /// <summary>What tools keep under such names gives an answer away.</summary>
+    private static readonly string[] Revealing =
+        ["answer", "target", "label", "solution", "expected", "gold", "correct", "reference", "truth", "score"];
+
+    protected string File => path;
+
+    protected OutcomeRows Rows => rows;
+
+    /// <summary>The number of answers at which the tool itself met an error; they count as wrong.</summary>
+    protected int Errors { get; set; }
+
+    /// <exception cref="InputException">The content is not what the tool writes.</exception>
+    public void Read(byte[] content)
+    {
+        try
+        {
+            var reader = new Utf8JsonReader(
+                content.AsSpan(content.AsSpan().StartsWith("\uFEFF"u8) ? "\uFEFF"u8.Length : 0),
+                new JsonReaderOptions { AllowMultipleValues = true, MaxDepth = 256 });
+            var values = new List<JsonElement>();
+            while (reader.Read())
+            {
+                values.Add(JsonElement.ParseValue(ref reader));
+            }
+
+            Read(values);
+        }
+        catch (JsonException e)
+        {
+            var place = new SourcePlace(path, (int)(e.LineNumber ?? 0) + 1, 1);
+            throw new InputException([new Problem(place, "file", "broken JSON", "a whole file")]);
+        }
+
+        if (Errors > 0)
+        {
+            Note(Invariant($"warning: {Errors} answers ended in an error, and count as wrong"));
+        }
+    }
+
+    /// <summary>Reads the values of a JSON file, or the lines of JSON Lines.</summary>
+    protected abstract void Read(List<JsonElement> values);
+
+    protected void Note(string sentence) => notes.Add($"{path}: {sentence}");
+
+    /// <summary>The value at a path of keys; undefined if there is none.</summary>
+    protected static JsonElement At(JsonElement value, params ReadOnlySpan<string> keys)
+    {
+        foreach (string key in keys)
+        {
+            if (value.ValueKind != JsonValueKind.Object || !value.TryGetProperty(key, out value))
+            {
+                return default;
+            }
+        }
+
+        return value;
+    }
+
+    protected static IEnumerable<JsonElement> ItemsOf(JsonElement list) =>
+        list.ValueKind == JsonValueKind.Array ? list.EnumerateArray() : [];
+
+    protected static IEnumerable<JsonProperty> FieldsOf(JsonElement map) =>
+        map.ValueKind == JsonValueKind.Object ? map.EnumerateObject() : [];
+
+    /// <summary>A value as text; null if it is missing or empty.</summary>
+    protected static string? TextOf(JsonElement value) => value.ToString() is { Length: > 0 } text ? text : null;
+
+    /// <summary>An amount; NaN if there is none.</summary>
+    protected static double AmountOf(JsonElement value) =>
+        value.ValueKind == JsonValueKind.Number && value.GetDouble() is >= 0 and < 1e9 ? value.GetDouble() : double.NaN;
+
+    /// <summary>A number, a boolean, or a word such as <c>C</c>; null for anything else.</summary>
+    protected static double? ScoreOf(JsonElement value) =>
+        double.TryParse(value.ToString(), NumberStyles.Float, CultureInfo.InvariantCulture, out double x)
+        && double.IsFinite(x)
+            ? x
+            : OutcomeCells.ScoreOfWord(value.ToString());
+
+    /// <summary>Takes the short values of a map as descriptions of a task.</summary>
+    protected void Describe(int task, JsonElement map)
+    {
+        foreach (JsonProperty field in FieldsOf(map))
+        {
+            bool isPlain = field.Value.ValueKind is not (JsonValueKind.Object or JsonValueKind.Array);
+            if (isPlain && !Revealing.Any(word => field.Name.Contains(word, StringComparison.OrdinalIgnoreCase)))
+            {
+                string text = field.Value.ToString();
+                rows.Describe(task, field.Name, text[..Math.Min(text.Length, LongestDescription)]);
+            }
+        }
+    }
+
+    /// <summary>The one of several scorers, metrics or filters that is read.</summary>
+    /// <exception cref="InputException">The chosen one is not there.</exception>
+    protected string Choose(string what, IEnumerable<string> offered, string? chosen)
+    {
+        string[] all = [.. offered.Distinct()];
+        if (all.Length == 0 || (chosen is not null && !all.Contains(chosen)))
+        {
+            throw all.Length == 0
+                ? new InputException(path, "no scores", "the samples of an evaluation that was scored")
+                : new InputException(path, $"no {what} \"{chosen}\"", $"one of {string.Join(", ", all)}");
+        }
+
+        if (chosen is null && all.Length > 1)
+        {
+            Note($"read the {what} {all[0]}; outcomes.columns.right can choose {string.Join(", ", all[1..])}");
+        }
+
+        return chosen ?? all[0];
+    }
+}

@@ -1,0 +1,77 @@
+using System.Text.Json;
+using TaskSwarm.Scenarios.Import;
+
+namespace TaskSwarm.Serving.Outcomes;
+
+/// <summary>A JSON log of Inspect: one model on one evaluation.</summary>
+internal sealed class InspectLog(string path, OutcomeRows rows, ICollection<string> notes, ColumnChoices choices)
+    : EvaluationLog(path, rows, notes)
+{
+    public static bool Matches(string head) =>
+        head.Contains("\"eval\"", StringComparison.Ordinal) && head.Contains("\"task_id\"", StringComparison.Ordinal);
+
+    protected override void Read(List<JsonElement> values)
+    {
+        JsonElement log = values.FirstOrDefault();
+        JsonElement[] samples = [.. ItemsOf(At(log, "samples")).OrderBy(sample => AmountOf(At(sample, "epoch")))];
+        if (samples.Length == 0 || TextOf(At(log, "eval", "model")) is not string model)
+        {
+            throw new InputException(File, "a log without samples", "a log of Inspect with the outcome of each sample");
+        }
+
+        string evaluation = At(log, "eval", "task").ToString().Split('/')[^1];
+        string scorer = Choose("scorer", samples.SelectMany(ScoresIn).Select(score => score.Name), choices.Right);
+        foreach (JsonElement sample in samples)
+        {
+            int task = Rows.Task($"{evaluation}/{At(sample, "id")}");
+            Rows.Describe(task, "evaluation", evaluation);
+            Describe(task, At(sample, "metadata"));
+            Rows.Add(model, task, OutcomeOf(sample, model, scorer));
+        }
+    }
+
+    /// <summary>A scorer whose value is a map has a score for each key.</summary>
+    private static IEnumerable<(string Name, JsonElement Value, string Answer)> ScoresIn(JsonElement sample)
+    {
+        foreach (JsonProperty scorer in FieldsOf(At(sample, "scores")))
+        {
+            JsonElement value = At(scorer.Value, "value");
+            string answer = At(scorer.Value, "answer").ToString();
+            if (value.ValueKind != JsonValueKind.Object)
+            {
+                yield return (scorer.Name, value, answer);
+            }
+
+            foreach (JsonProperty part in FieldsOf(value))
+            {
+                yield return ($"{scorer.Name}.{part.Name}", part.Value, answer);
+            }
+        }
+    }
+
+    private RecordedOutcome OutcomeOf(JsonElement sample, string model, string scorer)
+    {
+        (string? name, JsonElement value, string? answer) = ScoresIn(sample).FirstOrDefault(s => s.Name == scorer);
+        bool hasFailed = name is null && At(sample, "error").ValueKind == JsonValueKind.Object;
+        Errors += hasFailed ? 1 : 0;
+
+        // P is Inspect's partial credit.
+        double? score = value.ToString() == "P" ? 0.5 : ScoreOf(value);
+        if (name is not null && score is null && TextOf(value) is not (null or "NaN"))
+        {
+            throw new InputException(
+                File, $"the score {ImportText.Quoted(value.ToString())} of sample {At(sample, "id")}",
+                "C, I, P, N, true, false or a number", "outcomes.columns.right can choose another scorer");
+        }
+
+        // Other entries are those of graders.
+        JsonElement usage = At(sample, "model_usage", model);
+        usage = usage.ValueKind == JsonValueKind.Object ? usage : At(sample, "output", "usage");
+        double working = AmountOf(At(sample, "working_time"));
+        return new RecordedOutcome(
+            hasFailed ? 0 : score ?? double.NaN, AmountOf(At(usage, "total_cost")),
+            (float)(double.IsNaN(working) ? AmountOf(At(sample, "total_time")) : working),
+            (float)AmountOf(At(usage, "input_tokens")), (float)AmountOf(At(usage, "output_tokens")),
+            AnswerText.BallotOf(answer ?? ""));
+    }
+}

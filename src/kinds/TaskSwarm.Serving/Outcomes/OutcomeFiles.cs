@@ -1,0 +1,176 @@
+using TaskSwarm.Scenarios.Import;
+
+namespace TaskSwarm.Serving.Outcomes;
+
+/// <summary>Reads outcomes from tables, from the logs of evaluation tools, and from folders of such logs.</summary>
+internal sealed class OutcomeFiles(ColumnChoices choices, ICollection<string> notes)
+{
+    private const int MaxBytes = 1_000_000_000;
+    private const int MaxFiles = 10_000;
+
+    /// <summary>The start of a file that tells its format, bytes.</summary>
+    private const int Glance = 1 << 16;
+
+    private static readonly ColumnChoices NoChoices = new([], [], [], null, null, null, null, null);
+
+    private static readonly EnumerationOptions Below = new()
+    {
+        RecurseSubdirectories = true,
+        MaxRecursionDepth = 4,
+        AttributesToSkip = FileAttributes.Hidden | FileAttributes.ReparsePoint,
+    };
+
+    /// <summary>Whether a file or folder has outcomes beyond doubt.</summary>
+    public static bool Recognises(string path)
+    {
+        if (Directory.Exists(path))
+        {
+            return LogsIn(path).Any();
+        }
+
+        if (IsLog(path))
+        {
+            return true;
+        }
+
+        return TableImport.IsTable(path) && HeadOf(path) is { } head
+            && new OutcomeSheet(path, head, NoChoices).HasOutcomes;
+    }
+
+    /// <exception cref="InputException">A file cannot be read.</exception>
+    public OutcomeTable Read(IReadOnlyList<string> paths)
+    {
+        var rows = new OutcomeRows(paths[0], choices.Models);
+        if (paths is [string only] && !Directory.Exists(only) && !IsLog(only))
+        {
+            return ReadOnlyTable(only).ToTable(notes);
+        }
+
+        foreach (string file in paths.SelectMany(FilesOf))
+        {
+            if (IsLog(file))
+            {
+                ReadLog(file, rows);
+                continue;
+            }
+
+            var problems = new List<Problem>();
+            OutcomeSheet sheet = OpenSheet(file, problems);
+            sheet.ReadInto(rows, sheet.Keys()[0], notes);
+            ThrowIfAny(problems);
+        }
+
+        return rows.ToTable(notes);
+    }
+
+    private static IEnumerable<string> FilesOf(string path)
+    {
+        if (!Directory.Exists(path))
+        {
+            return [path];
+        }
+
+        string[] logs = [.. LogsIn(path).Order(StringComparer.Ordinal)];
+        return logs.Length > 0 ? logs : throw new InputException(
+            path, "a folder without results", "those of promptfoo, Inspect or lm-evaluation-harness as JSON");
+    }
+
+    private static IEnumerable<string> LogsIn(string folder) =>
+        Directory.EnumerateFiles(folder, "*", Below).Take(MaxFiles).Where(IsLog);
+
+    private static bool IsLog(string path)
+    {
+        string ending = Path.GetExtension(PackedFile.InnerName(path)).ToUpperInvariant();
+        if (ending is not (".JSON" or ".JSONL"))
+        {
+            return ending == ".EVAL";
+        }
+
+        string head = TextBytes.Decode(PackedFile.HeadOrNothing(path, Glance));
+        return InspectLog.Matches(head) || HarnessLog.Matches(head) || PromptfooLog.Matches(head);
+    }
+
+    /// <summary>The first rows of a table; null if it cannot be read, or is JSON but no list.</summary>
+    private static TextTable? HeadOf(string path)
+    {
+        if (TableFile.IsWorkbook(path))
+        {
+            return TableFile.Open(path, [], []);
+        }
+
+        byte[] head = PackedFile.HeadOrNothing(path, Glance);
+        if (Path.GetExtension(PackedFile.InnerName(path)).ToUpperInvariant() is ".JSON" or ".GEOJSON")
+        {
+            return TextBytes.Decode(head).TrimStart() is ['[', ..] ? TableFile.Open(path, [], []) : null;
+        }
+
+        int end = head.Length < Glance ? head.Length : Array.LastIndexOf(head, (byte)'\n') + 1;
+        return end == 0 ? null : TableFile.Open(path, head[..end], [], []);
+    }
+
+    private static void ThrowIfAny(List<Problem> problems)
+    {
+        if (problems.Count > 0)
+        {
+            throw new InputException([.. problems.Distinct()]);
+        }
+    }
+
+    private static byte[] ContentOf(string file) =>
+        InstanceFile.ReadContent(file, out Problem? error, MaxBytes)
+        ?? throw new InputException(
+            [error! with { Expected = error.Expected.Replace("an instance file", "outcomes") }]);
+
+    private void ReadLog(string file, OutcomeRows rows)
+    {
+        if (file.EndsWithIgnoringCase(".eval"))
+        {
+            throw new InputException(
+                file, "a binary log of Inspect", "a JSON log",
+                "convert it: inspect log convert --to json --output-dir FOLDER LOG");
+        }
+
+        string head = TextBytes.Decode(PackedFile.HeadOrNothing(file, Glance));
+        EvaluationLog log = head switch
+        {
+            _ when HarnessLog.Matches(head) => new HarnessLog(file, rows, notes, choices),
+            _ when InspectLog.Matches(head) => new InspectLog(file, rows, notes, choices),
+            _ => new PromptfooLog(file, rows, notes, choices),
+        };
+        log.Read(ContentOf(file));
+    }
+
+    private OutcomeSheet OpenSheet(string file, List<Problem> problems)
+    {
+        TextTable table = TableFile.Open(file, ContentOf(file), [], problems, notes, hasRowLimit: false)
+            ?? throw new InputException(problems);
+        var sheet = new OutcomeSheet(file, table, choices);
+        notes.Add($"{file}: {sheet.Understood()}");
+        return sheet;
+    }
+
+    /// <summary>Tries other columns for the task if the first give repeats, or give each row a task of its own.
+    /// </summary>
+    private OutcomeRows ReadOnlyTable(string file)
+    {
+        var problems = new List<Problem>();
+        OutcomeSheet sheet = OpenSheet(file, problems);
+        OutcomeRows? best = null;
+        foreach (int[] keys in sheet.Keys().DistinctBy(keys => string.Join(',', keys)))
+        {
+            var rows = new OutcomeRows(file, choices.Models);
+            sheet.ReadInto(rows, keys, notes);
+            ThrowIfAny(problems);
+            best = best is null || FlawsOf(rows) < FlawsOf(best) ? rows : best;
+            if (rows.Repeats == 0 && (rows.Models < 2 || rows.Tasks < rows.Pairs))
+            {
+                break;
+            }
+        }
+
+        return best!;
+    }
+
+    /// <summary>Outcomes that are left out, or else missing.</summary>
+    private static long FlawsOf(OutcomeRows rows) => rows.Repeats + ((long)rows.Models * rows.Tasks) - rows.Pairs;
+}

@@ -1,0 +1,276 @@
+using TaskSwarm.Scenarios.Import;
+
+namespace TaskSwarm.Serving.Outcomes;
+
+/// <summary>
+/// Makes the table that a scenario runs on: every model has an outcome on every task, each score is 1 or 0, and each
+/// outcome has a time. Either all outcomes have a price, or none has.
+/// </summary>
+internal sealed class OutcomeReader(ScenarioReading scenario, OutcomesSection section)
+{
+    private const double UsualRightFrom = 0.5;
+
+    /// <summary>The time of an answer that has none recorded, s.</summary>
+    private const float UsualSeconds = 1;
+
+    private const int MaxNamed = 3;
+
+    private string File => section.Table.Value[0];
+
+    /// <summary>The table; null if problems were reported.</summary>
+    public OutcomeTable? Read()
+    {
+        try
+        {
+            OutcomeTable table = Complete(Load());
+            Judge(table);
+            SetPrices(table);
+            SetTimes(table);
+            return table;
+        }
+        catch (InputException e)
+        {
+            foreach (Problem problem in e.Problems)
+            {
+                scenario.Problem(problem);
+            }
+        }
+        catch (InvalidDataException e)
+        {
+            scenario.Problem(section.Table.Problem(e.Message, "files that can be read"));
+        }
+
+        return null;
+    }
+
+    private static string Some(IReadOnlyList<string> names) => string.Join(", ", names.Take(MaxNamed))
+        + (names.Count > MaxNamed ? Invariant($" and {names.Count - MaxNamed} more") : "");
+
+    /// <summary>The mean of the values that are known; NaN if none is.</summary>
+    private static double MeanOf(ReadOnlySpan<RecordedOutcome> outcomes, Func<RecordedOutcome, double> value)
+    {
+        double sum = 0;
+        int count = 0;
+        foreach (RecordedOutcome outcome in outcomes)
+        {
+            if (!double.IsNaN(value(outcome)))
+            {
+                sum += value(outcome);
+                count++;
+            }
+        }
+
+        return sum / count;
+    }
+
+    /// <summary>A stored table comes first, as the files may have changed since.</summary>
+    private OutcomeTable Load()
+    {
+        string name = $"{string.Join(", ", section.Table.Value)} (outcomes {section.Columns.Text})";
+        OutcomeTable? read = null;
+        byte[] packed = scenario.ReadBytes(name, _ =>
+        {
+            var notes = new List<string>();
+            string[] paths = [.. section.Table.Value.Select(scenario.Resolve).Select(Tidy)];
+            read = new OutcomeFiles(section.Columns, notes).Read(paths);
+            foreach (string note in notes)
+            {
+                scenario.Note(note);
+            }
+
+            return read.Pack();
+        });
+        return read ?? OutcomeTable.Unpack(packed);
+    }
+
+    private static string Tidy(string path) => path.StartsWith("./", StringComparison.Ordinal) ? path[2..] : path;
+
+    private OutcomeTable Complete(OutcomeTable table)
+    {
+        int[] missing = [.. Enumerable.Range(0, table.Outcomes.Length).Where(i => table.Outcomes[i].IsMissing)];
+        if (missing.Length == 0)
+        {
+            return table;
+        }
+
+        int tasks = table.Tasks.Length;
+        int[] whole = [.. Enumerable.Range(0, tasks).Except(missing.Select(pair => pair % tasks))];
+        string pairs = Invariant($"{missing.Length} of {table.Outcomes.Length} pairs of a model and a task");
+        if (section.Missing == MissingPairs.Refuse)
+        {
+            string[] named =
+                [.. missing.Select(pair => $"{table.Models[pair / tasks]} on {table.Tasks[pair % tasks]}")];
+            throw new InputException(
+                File, $"no outcome for {pairs} ({Some(named)})", "every model on every task",
+                Invariant($"--set outcomes.missing=skip keeps the {whole.Length} tasks that all models have, and ")
+                + "--set outcomes.missing=wrong counts the others as wrong");
+        }
+
+        if (section.Missing == MissingPairs.Skip)
+        {
+            scenario.Note(Invariant($"{File}: left out {tasks - whole.Length} tasks that not all models have"));
+            return table.With(whole);
+        }
+
+        scenario.Note($"{File}: {pairs} have no outcome, and count as wrong");
+        return table;
+    }
+
+    private void Judge(OutcomeTable table)
+    {
+        double[] scores = [.. table.Outcomes.Where(o => !o.IsMissing).Select(o => o.Score).Distinct().Order()];
+        if (section.RightFrom is null && scores.Any(score => score is < 0 or > 1))
+        {
+            throw new InputException(
+                File, Invariant($"scores from {scores[0]} to {scores[^1]}"), "scores from 0 to 1",
+                "say from which score an answer is right: --set outcomes.rightFrom=SCORE");
+        }
+
+        double rightFrom = section.RightFrom ?? UsualRightFrom;
+        scenario.NoteIf(
+            section.RightFrom is null && scores.Any(score => score is > 0 and < 1),
+            Invariant($"{File}: a score of {rightFrom} or more counts as right; outcomes.rightFrom changes that"));
+        foreach (ref RecordedOutcome outcome in table.Outcomes.AsSpan())
+        {
+            outcome = outcome with { Score = outcome.Score >= rightFrom ? 1 : 0 };
+        }
+
+        if (table.Outcomes.Select(outcome => outcome.Score).Distinct().ToArray() is [double only])
+        {
+            scenario.Note($"{File}: warning: every answer counts as {(only == 1 ? "right" : "wrong")}; "
+                + "outcomes.columns.right and outcomes.rightFrom say how that is decided");
+        }
+    }
+
+    private void SetPrices(OutcomeTable table)
+    {
+        PriceList? list = ReadPrices();
+        var unpriced = new List<string>();
+        var free = new List<string>();
+        for (int model = 0; model < table.Models.Length; model++)
+        {
+            if (list?.Find(table.Models[model]) is ListedPrice price)
+            {
+                Apply(price, table.Models[model], table.OutcomesOf(model));
+            }
+
+            double mean = FillPrices(table.Models[model], table.OutcomesOf(model));
+            if (double.IsNaN(mean))
+            {
+                unpriced.Add(table.Models[model]);
+            }
+            else if (mean == 0 && list?.Find(table.Models[model]) is null)
+            {
+                free.Add(table.Models[model]);
+            }
+        }
+
+        scenario.NoteIf(free.Count > 0, $"{File}: warning: all answers of {Some(free)} are recorded as free");
+        if (unpriced.Count > 0)
+        {
+            DoWithoutPrices(table, unpriced, list);
+        }
+    }
+
+    private PriceList? ReadPrices()
+    {
+        if (section.Prices?.Value is not string file)
+        {
+            return null;
+        }
+
+        byte[] content = scenario.ReadBytes(
+            file, path => InstanceFile.ReadContent(path, out Problem? error) ?? throw new InputException(
+                [error! with { Expected = "a table of prices" }]));
+        return new PriceList(file, content);
+    }
+
+    /// <summary>Tools record a price of 0 for a model that they do not know, so the list replaces those too.</summary>
+    private void Apply(ListedPrice price, string model, Span<RecordedOutcome> outcomes)
+    {
+        bool hasOwn = MeanOf(outcomes, static outcome => outcome.Usd) > 0;
+        bool isByTotal = false;
+        foreach (ref RecordedOutcome outcome in outcomes)
+        {
+            if (!hasOwn || double.IsNaN(outcome.Usd))
+            {
+                isByTotal |= !double.IsNaN(outcome.InputTokens * price.PerInput) && float.IsNaN(outcome.OutputTokens);
+                outcome = outcome with { Usd = price.Of(outcome) };
+            }
+        }
+
+        scenario.NoteIf(hasOwn, $"{File}: {model} keeps its recorded prices, not those of {section.Prices?.Value}");
+        scenario.NoteIf(
+            isByTotal && price.PerInput != price.PerOutput,
+            $"{File}: warning: {model} has only totals of tokens, which cost the mean of its input and output price");
+    }
+
+    /// <summary>Gives answers without a price the model's mean.</summary>
+    /// <returns>That mean; NaN if no answer has a price.</returns>
+    private double FillPrices(string model, Span<RecordedOutcome> outcomes)
+    {
+        double mean = MeanOf(outcomes, static outcome => outcome.Usd);
+        int filled = 0;
+        foreach (ref RecordedOutcome outcome in outcomes)
+        {
+            if (double.IsNaN(outcome.Usd))
+            {
+                outcome = outcome with { Usd = mean };
+                filled++;
+            }
+        }
+
+        scenario.NoteIf(
+            filled > 0 && !double.IsNaN(mean),
+            Invariant($"{File}: {filled} answers of {model} have no price, and cost its mean of {mean:G3} USD"));
+        return mean;
+    }
+
+    private void DoWithoutPrices(OutcomeTable table, List<string> unpriced, PriceList? list)
+    {
+        string remedy = list switch
+        {
+            null => "give --prices FILE, a table with model and price, or with model, input and output in US dollars "
+                + "for a million tokens; or name a column of US dollars in outcomes.columns.price",
+            _ when list.Find(unpriced[0]) is not null =>
+                $"its outcomes have no tokens, so {section.Prices?.Value} needs a column price, for an answer",
+            _ => $"{section.Prices?.Value} has only {Some([.. list.Models])}",
+        };
+        if (section.Budget is not null || list is not null)
+        {
+            throw new InputException(File, $"no price for {Some(unpriced)}", "a price for each model", remedy);
+        }
+
+        scenario.NoteIf(
+            unpriced.Count < table.Models.Length,
+            $"{File}: warning: no prices are used, since {Some(unpriced)} have none; {remedy}");
+        foreach (ref RecordedOutcome outcome in table.Outcomes.AsSpan())
+        {
+            outcome = outcome with { Usd = double.NaN };
+        }
+    }
+
+    private void SetTimes(OutcomeTable table)
+    {
+        var untimed = new List<string>();
+        for (int model = 0; model < table.Models.Length; model++)
+        {
+            float mean = (float)MeanOf(table.OutcomesOf(model), static outcome => outcome.Seconds);
+            if (float.IsNaN(mean))
+            {
+                untimed.Add(table.Models[model]);
+                mean = UsualSeconds;
+            }
+
+            foreach (ref RecordedOutcome outcome in table.OutcomesOf(model))
+            {
+                outcome = float.IsNaN(outcome.Seconds) ? outcome with { Seconds = mean } : outcome;
+            }
+        }
+
+        bool matters = section.Deadline is not null || section.WaitPrice > 0 || untimed.Count < table.Models.Length;
+        scenario.NoteIf(
+            untimed.Count > 0 && matters,
+            $"{File}: warning: no times are recorded for {Some(untimed)}, so 1 s is taken");
+    }
+}

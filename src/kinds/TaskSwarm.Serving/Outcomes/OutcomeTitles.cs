@@ -1,0 +1,155 @@
+using TaskSwarm.Scenarios.Import;
+
+namespace TaskSwarm.Serving.Outcomes;
+
+/// <summary>What a column says about an answer.</summary>
+internal enum OutcomePart
+{
+    Score,
+    Price,
+    InputPrice,
+    OutputPrice,
+    Time,
+    InputTokens,
+    OutputTokens,
+    ReasoningTokens,
+    CachedTokens,
+    Tokens,
+    Answer,
+}
+
+/// <summary>The meaning of a title. Of several titles with one meaning, that with the lowest rank is read. The scale
+/// converts its numbers to US dollars or seconds.</summary>
+internal readonly record struct TitleMeaning(OutcomePart Part, int Rank, double Scale = 1);
+
+/// <summary>The titles that people and tools give to the columns of outcomes, folded, the surest first.</summary>
+internal static class OutcomeTitles
+{
+    public static readonly string[] Models =
+        Words("model model_name model_id llm system agent engine provider candidate");
+
+    public static readonly string[] Tasks = Words(
+        "task_id instance_id question_id problem_id sample_id doc_id test_id case_id example_id item_id prompt_id "
+        + "ticket_id query_id qid id task instance question problem item test case test_case sample example ticket "
+        + "idx index prompt query input text");
+
+    /// <summary>Ids often begin anew in each of these.</summary>
+    public static readonly string[] Groups =
+        Words("dataset benchmark suite eval eval_name split subset subject category");
+
+    public static readonly string[] Prompts = Words("prompt question input query problem text");
+
+    public static readonly string[] Expected = Words(
+        "expected expected_answer expected_output target gold gold_answer reference ground_truth correct_answer "
+        + "right_answer true_answer solution label");
+
+    /// <summary>Numbers from 0 to 1 that are about a task, not the scores of a model.</summary>
+    public static readonly string[] OfTasks = Words("difficulty hard easy weight level priority complexity");
+
+    private static readonly (OutcomePart Part, string[] Titles)[] Parts =
+    [
+        (OutcomePart.Score, Words(
+            "correct is_correct right is_right resolved solved passed pass success succeeded ok acc accuracy "
+            + "exact_match em score result outcome grade verdict reward status")),
+        (OutcomePart.Price, Words(
+            "usd cost_usd price_usd usd_cost cost_in_usd total_cost_usd cost price dollars cost_dollars total_cost "
+            + "instance_cost api_cost response_cost spend cost_per_call cost_per_request cost_per_task")),
+        (OutcomePart.InputPrice, Words("input_cost prompt_cost input_cost_usd prompt_cost_usd")),
+        (OutcomePart.OutputPrice, Words("output_cost completion_cost output_cost_usd completion_cost_usd")),
+        (OutcomePart.InputTokens, Words("input_tokens prompt_tokens tokens_in in_tokens tokens_input tokens_prompt")),
+        (OutcomePart.OutputTokens, Words(
+            "output_tokens completion_tokens tokens_out out_tokens tokens_output tokens_completion")),
+        (OutcomePart.ReasoningTokens, Words("reasoning_tokens thinking_tokens thoughts_tokens")),
+        (OutcomePart.CachedTokens, Words("cached_tokens cache_read_tokens cache_read_input_tokens")),
+        (OutcomePart.Tokens, Words("total_tokens tokens tokens_total tokens_used")),
+        (OutcomePart.Answer, Words(
+            "prediction predicted pred predicted_answer model_answer extracted_answer answer choice model_output "
+            + "model_response output response completion")),
+    ];
+
+    private static readonly string[] Cents = Words("cents cost_cents price_cents");
+
+    private static readonly string[] PricesOfThousand =
+    [
+        .. from price in Words("cost price usd")
+           from thousand in Words("1k 1_k 1000")
+           from answers in Words("requests calls tasks answers")
+           select $"{price}_per_{thousand}_{answers}",
+    ];
+
+    private static readonly string[] Times =
+        Words("latency duration elapsed runtime response_time wall_time total_time elapsed_time time");
+
+    private static readonly Dictionary<string, double> TimeUnits = new(StringComparer.Ordinal)
+    {
+        ["s"] = 1,
+        ["sec"] = 1,
+        ["secs"] = 1,
+        ["seconds"] = 1,
+        ["ms"] = 0.001,
+        ["msec"] = 0.001,
+        ["millis"] = 0.001,
+        ["milliseconds"] = 0.001,
+        ["min"] = 60,
+        ["minutes"] = 60,
+    };
+
+    public static string Fold(string title) => TableColumn.Fold(ColumnTitle.Spaced(title));
+
+    /// <summary>The seconds in a unit of time; null for another word.</summary>
+    public static double? SecondsIn(string unit) => TimeUnits.TryGetValue(unit, out double seconds) ? seconds : null;
+
+    /// <summary>The seconds in the unit that a title ends with; null if it has none.</summary>
+    public static double? UnitOf(string title) => SecondsIn(Fold(title).Split('_')[^1]);
+
+    public static TitleMeaning? MeaningOf(string title)
+    {
+        // JSON keeps tokens in an object of their own.
+        string folded = Fold(title).Split("usage_")[^1];
+        foreach ((OutcomePart part, string[] titles) in Parts)
+        {
+            if (Array.IndexOf(titles, folded) is int rank and >= 0)
+            {
+                return new TitleMeaning(part, rank);
+            }
+        }
+
+        if (Cents.Contains(folded))
+        {
+            return new TitleMeaning(OutcomePart.Price, int.MaxValue, 0.01);
+        }
+
+        if (PricesOfThousand.Contains(folded))
+        {
+            return new TitleMeaning(OutcomePart.Price, int.MaxValue, 0.001);
+        }
+
+        double? unit = UnitOf(title);
+        string[] words = folded.Split('_');
+        string measure = string.Join('_', words.SkipLast(unit is null ? 0 : 1).Where(word => word != "in"));
+        return Times.Contains(measure) || folded is "seconds" or "milliseconds"
+            ? new TitleMeaning(OutcomePart.Time, Array.IndexOf(Times, measure), unit ?? 1)
+            : null;
+    }
+
+    /// <summary>The model and the meaning in a title such as <c>gpt-4o cost</c> or <c>correct_gpt-4o</c>; null if it
+    /// has no such form.</summary>
+    public static (string Model, TitleMeaning Meaning)? Split(string title)
+    {
+        char[] marks = ['_', '|', ':', '.', ' ', '-', '/', '(', ')', '[', ']'];
+        int[] cuts = [.. Enumerable.Range(1, Math.Max(0, title.Length - 2)).Where(i => marks.Contains(title[i]))];
+        IEnumerable<(string Model, string Measure)> readings = cuts.Select(cut => (title[..cut], title[cut..]))
+            .Concat(Enumerable.Reverse(cuts).Select(cut => (title[cut..], title[..cut])));
+        foreach ((string model, string rest) in readings)
+        {
+            if (MeaningOf(rest) is TitleMeaning meaning && model.Trim('_', '|', ':', '.', ' ', '-') is [_, ..] name)
+            {
+                return (name, meaning);
+            }
+        }
+
+        return null;
+    }
+
+    private static string[] Words(string text) => text.Split(' ');
+}

@@ -1,0 +1,92 @@
+using System.Runtime.InteropServices;
+
+namespace TaskSwarm.Serving.Teams;
+
+/// <summary>
+/// What a task costs on average if a right answer is worth so many US dollars. That worth is the Lagrange multiplier
+/// of the budget: with one worth for all tasks, each dollar goes where it buys most. The curve follows from what the
+/// models would bid for the tasks that they have learnt from.
+/// </summary>
+[Immutable]
+internal sealed class SpendingCurve
+{
+    /// <summary>A worth at which no price matters.</summary>
+    public const double Priceless = 1e9;
+
+    /// <summary>With a check, each task of the sample takes a bid for each pair of models.</summary>
+    private const int CheckedSample = 100;
+
+    private const int UncheckedSample = 2000;
+
+    /// <summary>By rising worth. Each worth lies between two at which some award changes.</summary>
+    private readonly List<(double Worth, double Usd)> _points = [];
+
+    public SpendingCurve(TeamPlan plan)
+    {
+        TrackRecord[] records = [.. plan.Members.Select((_, model) => new TrackRecord(plan, model))];
+        int size = plan.Options.IsChecked ? CheckedSample : UncheckedSample;
+        int[] sample = plan.Learnt.Length > 0 ? [.. plan.Learnt.Take(size)] : [plan.Tasks[0]];
+        IGrouping<double, (double Worth, double Usd)>[] steps =
+        [
+            .. sample
+                .SelectMany(row => plan.Options.IsChecked ? Retries(plan, records, row) : Upgrades(plan, records, row))
+                .GroupBy(step => step.Worth).OrderBy(same => same.Key),
+        ];
+
+        // A majority always votes, and half of the others.
+        double calls = plan.Options.Votes.Value - ((plan.Options.Votes.Value - 1) / 4.0);
+        double usd = 0;
+        for (int i = 0; i < steps.Length; i++)
+        {
+            usd += calls * steps[i].Sum(step => step.Usd) / sample.Length;
+            _points.Add((i + 1 == steps.Length ? Priceless : (steps[i].Key + steps[i + 1].Key) / 2, usd));
+        }
+    }
+
+    /// <summary>What a task costs at least, in US dollars.</summary>
+    public double Least => _points[0].Usd;
+
+    /// <summary>The highest worth at which a task costs no more than some US dollars, and the next above it, each with
+    /// what a task costs then. At the ends of the curve, the two are the same.</summary>
+    public ((double Worth, double Usd) Below, (double Worth, double Usd) Above) Around(double usd)
+    {
+        int below = _points.FindLastIndex(point => point.Usd <= usd);
+        return (_points[Math.Max(0, below)], _points[Math.Min(_points.Count - 1, below + 1)]);
+    }
+
+    /// <summary>The tries of a task in the order of their bids: the worth from which each is made, and its price times
+    /// the chance that it is needed. The first is always made.</summary>
+    private static IEnumerable<(double Worth, double Usd)> Retries(TeamPlan plan, TrackRecord[] records, int row)
+    {
+        var failed = new List<int>();
+        double needed = 1;
+        double worth = 0;
+        while (failed.Count < records.Length)
+        {
+            (int model, Prospect best) = Enumerable.Range(0, records.Length).Except(failed)
+                .Select(model => (model, Expected: records[model].Expect(row, CollectionsMarshal.AsSpan(failed))))
+                .MinBy(bid => plan.BidOf(bid.Expected, Priceless));
+            worth = failed.Count == 0 ? 0 : Math.Max(worth, plan.BidOf(best, Priceless));
+            yield return (worth, needed * best.Usd);
+            needed *= 1 - best.Chance;
+            failed.Add(model);
+        }
+    }
+
+    /// <summary>The cheapest model, and then each that takes the task over as the worth rises, with what it costs more.
+    /// </summary>
+    private static IEnumerable<(double Worth, double Usd)> Upgrades(TeamPlan plan, TrackRecord[] records, int row)
+    {
+        Prospect[] all = [.. records.Select(record => record.Expect(row, []))];
+        Prospect holder = all.MinBy(expected => (plan.EffortOf(expected), -expected.Chance));
+        yield return (0, holder.Usd);
+        double WorthOf(Prospect better) =>
+            (plan.EffortOf(better) - plan.EffortOf(holder)) / (better.Chance - holder.Chance);
+        while (all.Any(other => other.Chance > holder.Chance))
+        {
+            Prospect next = all.Where(other => other.Chance > holder.Chance).MinBy(WorthOf);
+            yield return (WorthOf(next), next.Usd - holder.Usd);
+            holder = next;
+        }
+    }
+}

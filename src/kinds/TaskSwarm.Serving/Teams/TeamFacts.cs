@@ -1,0 +1,20 @@
+namespace TaskSwarm.Serving.Teams;
+
+/// <summary>The tasks of a team by name, for explanations.</summary>
+internal sealed class TeamFacts(TeamPlan plan) : IScenarioFacts
+{
+    public IReadOnlyList<AgentId> Workers => plan.Models;
+
+    public TaskId? Find(string taskName) =>
+        Array.FindIndex(plan.Tasks, row => plan.Table.Tasks[row] == taskName) is int task and >= 0
+            ? new TaskId(task)
+            : null;
+
+    public string? NameOf(TaskId task) => (uint)task.Number < (uint)plan.Tasks.Length ? plan.NameOf(task) : null;
+
+    public UnmetConstraint? WhyUnable(AgentId agent, TaskId task) => null;
+
+    public IEnumerable<TaskSpec> Unannounced(Predicate<TaskId> isAnnounced) => Enumerable.Range(0, plan.Tasks.Length)
+        .Select(number => new TaskId(number)).Where(task => !isAnnounced(task))
+        .Select(task => new TaskSpec(task, plan.NameOf(task)) { Release = SimTime.Zero + (plan.Every * task.Number) });
+}

@@ -1,0 +1,182 @@
+using TaskSwarm.Kernel.Metrics;
+
+namespace TaskSwarm.Serving.Teams;
+
+/// <summary>What a team has got right and what it has cost, beside the best single model and the bound of hindsight.
+/// Tasks that were learnt from count nowhere, and a task that is not done counts as wrong.</summary>
+internal sealed class TeamLog(TeamPlan plan) : IRunReader, ITroubleSource, IAdviceSource
+{
+    private readonly double[] _usd = new double[plan.Tasks.Length];
+    private readonly int[] _calls = new int[plan.Tasks.Length];
+    private readonly Part[] _parts = new Part[plan.Members.Count];
+
+    /// <summary>The answers to the tasks that are open.</summary>
+    private readonly SortedDictionary<int, List<Given>> _answers = [];
+
+    private readonly SortedDictionary<string, int> _refusals = new(StringComparer.Ordinal);
+    private int _done;
+    private int _closed;
+
+    public IReadOnlyList<string> Troubles
+    {
+        get
+        {
+            const double Rounding = 1 + 1e-9;
+            var troubles = new List<string>();
+            if (plan.Options.Budget?.Value is double budget && Team.Price > budget * Rounding)
+            {
+                string excess = ShareAndPrice.Dollars(Team.Price - budget);
+                troubles.Add(Invariant($"over the budget of {budget} USD by {excess}"));
+            }
+
+            troubles.AddRange(_refusals.Select(refusal => Invariant($"{refusal.Value} times {refusal.Key}")));
+            return troubles;
+        }
+    }
+
+    public IReadOnlyList<string> Advice
+    {
+        get
+        {
+            var lines = new List<string>
+            {
+                Invariant($"Right answers to the {plan.Tasks.Length} tasks that were not learnt from ")
+                    + "(95 % intervals):",
+                $"  team       {Team.Text(plan.HasPrices)}",
+            };
+            if (BestSingle() is var (model, alone))
+            {
+                string among = plan.Table.Models.Length < plan.Members.Count ? " recorded" : "";
+                lines.Add($"  best alone {alone.Text(plan.HasPrices)}");
+                lines.Add($"  hindsight  {Hindsight().Text(plan.HasPrices)}");
+                lines.Add($"The best{among} model alone is {plan.Members[model].Name}.");
+            }
+
+            if (_closed < plan.Tasks.Length)
+            {
+                lines.Insert(0, Invariant($"{plan.Tasks.Length - _closed} tasks are still open, and count as wrong."));
+            }
+
+            if (plan.Options.Checker is not null)
+            {
+                lines.Add(Invariant($"The checker has passed {_done - Team.Right} wrong answers."));
+            }
+
+            return [string.Join('\n', lines)];
+        }
+    }
+
+    private ShareAndPrice Team => new(_parts.Sum(part => part.Right), _usd);
+
+    public void OnEvent(in EventRecord record)
+    {
+        switch (record.Event)
+        {
+            case ModelPaid paid:
+                Pay(record.Agent.Index, paid);
+                break;
+            case AnswerGiven answer:
+                _answers.TryAdd(answer.Task.Number, []);
+                _answers[answer.Task.Number].Add(
+                    new Given(record.Agent.Index, answer.IsRight, answer.Ballot, answer.Result));
+                break;
+            case ModelRefused refused:
+                string cause = $"{refused.Cause} from {plan.Members[record.Agent.Index].Name}";
+                _refusals[cause] = _refusals.GetValueOrDefault(cause) + 1;
+                break;
+            case TaskCompleted completed:
+                Complete(completed);
+                break;
+            case TaskFailed or TaskExpired:
+                _answers.Remove(((TaskEvent)record.Event).Task.Number);
+                _closed++;
+                break;
+        }
+    }
+
+    public void Report(MetricSet metrics)
+    {
+        double tasks = plan.Tasks.Length;
+        foreach ((string name, double value) in Team.Figures(plan.HasPrices))
+        {
+            metrics.Set($"outcomes.{name}", value);
+        }
+
+        metrics.Set("outcomes.tasks", tasks);
+        metrics.Set("outcomes.learnt", plan.Learnt.Length);
+        metrics.Set("outcomes.calls.per.task", _calls.Sum() / tasks);
+        metrics.Set("outcomes.refusals", _refusals.Values.Sum());
+        if (BestSingle() is var (_, alone))
+        {
+            foreach ((string name, double value) in alone.Figures(plan.HasPrices))
+            {
+                metrics.Set($"outcomes.best.{name}", value);
+            }
+
+            foreach ((string name, double value) in Hindsight().Figures(plan.HasPrices))
+            {
+                metrics.Set($"outcomes.hindsight.{name}", value);
+            }
+        }
+
+        // Who is asked first comes first, and among those who is asked most.
+        IEnumerable<int> team = Enumerable.Range(0, _parts.Length).Where(m => _parts[m].Calls + _parts[m].Usd > 0)
+            .OrderBy(m => _parts[m].Turns / (_parts[m].Calls + 1e-9)).ThenByDescending(m => _parts[m].Calls);
+        foreach ((int place, int model) in team.Index())
+        {
+            string name = $"team.{plan.Members[model].Name}";
+            metrics.Set($"{name}.place", place + 1);
+            metrics.Set($"{name}.asked.share", Math.Min(1, _parts[model].Calls / tasks));
+            metrics.Set($"{name}.right.share", _parts[model].Right / tasks);
+            metrics.Set($"{name}.usd", plan.HasPrices ? _parts[model].Usd : double.NaN);
+        }
+    }
+
+    private void Pay(int model, ModelPaid paid)
+    {
+        _usd[paid.Task.Number] += paid.Usd;
+        _parts[model].Usd += paid.Usd;
+        if (!paid.IsForBid)
+        {
+            _parts[model].Calls++;
+            _parts[model].Turns += _calls[paid.Task.Number]++;
+        }
+    }
+
+    /// <summary>The result of a vote is credited to the model that gave that answer first.</summary>
+    private void Complete(TaskCompleted completed)
+    {
+        _answers.Remove(completed.Task.Number, out List<Given>? answers);
+        Given last = answers!.FindLast(answer => answer.Model == completed.By.Index && answer.Result is not null);
+        Given result = last.Result == "" ? last : answers.Find(answer => answer.Ballot == last.Result);
+        _parts[result.Model].Right += result.IsRight ? 1 : 0;
+        _done++;
+        _closed++;
+    }
+
+    /// <summary>The recorded model with most right answers, and the cheaper of equals; null if there is none.</summary>
+    private (int Model, ShareAndPrice Alone)? BestSingle()
+    {
+        ShareAndPrice Alone(int model) => Of([.. plan.Tasks.Select(row => plan.OutcomeOf(model, row))]);
+        return plan.Table.Models.Length == 0
+            ? null
+            : Enumerable.Range(0, plan.Table.Models.Length).Select(model => (model, Alone: Alone(model)))
+                .MinBy(single => (-single.Alone.Right, single.Alone.Price));
+    }
+
+    /// <summary>Each task goes to the cheapest model that is right, and to none if none is.</summary>
+    private ShareAndPrice Hindsight() => Of(
+    [
+        .. plan.Tasks.Select(row => Enumerable.Range(0, plan.Table.Models.Length)
+            .Select(model => plan.OutcomeOf(model, row)).Where(outcome => outcome.Chance == 1)
+            .DefaultIfEmpty().MinBy(outcome => outcome.Usd)),
+    ]);
+
+    private static ShareAndPrice Of(Prospect[] outcomes) =>
+        new(outcomes.Count(outcome => outcome.Chance == 1), [.. outcomes.Select(outcome => outcome.Usd)]);
+
+    private readonly record struct Given(int Model, bool IsRight, string Ballot, string? Result);
+
+    /// <summary>A model's part. Its turns add up how many models were asked before it.</summary>
+    private record struct Part(int Calls, long Turns, int Right, double Usd);
+}

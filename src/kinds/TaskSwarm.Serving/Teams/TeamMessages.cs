@@ -1,0 +1,50 @@
+namespace TaskSwarm.Serving.Teams;
+
+/// <summary>The terms of a call or an award.</summary>
+/// <param name="Failed">The models whose answers have failed the check, in order.</param>
+/// <param name="Ballots">In a vote, the answers so far.</param>
+/// <param name="Worth">The US dollars that a right answer is worth.</param>
+/// <param name="Allowance">The US dollars that an answer may be expected to cost.</param>
+[OfNewScenarios]
+internal sealed record TeamTerms(
+    ImmutableArray<int> Failed, ImmutableArray<string> Ballots, double Worth, double Allowance) : IMessage;
+
+/// <summary>All US dollars that a model has cost, with the expected price of the awards that it holds. Each bill has a
+/// higher number than the one before.</summary>
+internal sealed record Bill(long Number, double Usd) : IUnrecordedMessage;
+
+/// <summary>Why a model returns a task. In a vote it is <see cref="ReasonCode.Doubtful"/>, with its ballot.</summary>
+internal static class TeamReasons
+{
+    public const string FailedCheck = "its answer failed the check";
+
+    /// <summary>Begins the reason of a live model that has no answer; the cause follows.</summary>
+    public const string NoAnswer = "no usable answer: ";
+}
+
+/// <summary>A model has cost US dollars for a task: for an answer, or for reading the call.</summary>
+[OfNewScenarios]
+internal sealed record ModelPaid(TaskId Task, double Usd, bool IsForBid = false) : DomainEvent;
+
+/// <summary>A live model has given nothing usable for an answer or a bid.</summary>
+[OfNewScenarios]
+internal sealed record ModelRefused(TaskId Task, string Cause) : DomainEvent, IExplainedEvent
+{
+    public EventExplanation? Explain() => new(ExplanationKind.Failure, Task, $"has got {Cause} from its server");
+}
+
+/// <summary>A model has answered a task.</summary>
+/// <param name="Task">The task.</param>
+/// <param name="Since">When it began.</param>
+/// <param name="IsRight">The truth, which the model itself learns only from a check.</param>
+/// <param name="Ballot">In a vote, its answer; else empty.</param>
+/// <param name="Result">The ballot that it hands in as the result; null if it returns the task.</param>
+[OfNewScenarios]
+internal sealed record AnswerGiven(TaskId Task, SimTime Since, bool IsRight, string Ballot, string? Result)
+    : DomainEvent, IExplainedEvent
+{
+    public EventExplanation? Explain() =>
+        new(ExplanationKind.Work, Task, IsRight ? "has answered it rightly" : "has answered it wrongly");
+
+    public WorkInterval? Work() => new(Since, Task: Task) { Activity = "answer" };
+}

@@ -1,0 +1,329 @@
+using System.Globalization;
+using TaskSwarm.Kernel.Answers;
+using TaskSwarm.Serving.Outcomes;
+
+namespace TaskSwarm.Serving.Teams;
+
+/// <summary>
+/// A model of a team: bids from its record, and answers its awards within its rate limits. A recorded model gives the
+/// answer of the table, and a live one asks its server. A crash loses the answers that are under way, but not their
+/// price.
+/// </summary>
+internal sealed class TeamModel : Agent, IParticipantHost
+{
+    private readonly TeamPlan _plan;
+    private readonly int _model;
+    private readonly ContractNetParticipant _participant;
+    private readonly TrackRecord _record;
+    private readonly List<Job> _waiting = [];
+    private readonly List<Job> _running = [];
+
+    /// <summary>The calls that a live model is reading.</summary>
+    private readonly List<CallForProposals> _reading = [];
+
+    /// <summary>The chance that it has stated for the call that is being answered; NaN after a senseless reply.
+    /// </summary>
+    [Transient]
+    private double? _statedChance;
+
+    private SimTime _nextStart;
+    private bool _awaitsTurn;
+    private Bill _bill = new(0, 0);
+
+    public TeamModel(TeamPlan plan, int model)
+    {
+        _plan = plan;
+        _model = model;
+        _participant = new ContractNetParticipant(plan.ContractNet, this);
+        _record = new TrackRecord(plan, model);
+    }
+
+    public override bool KeepsJournal => true;
+
+    private TeamMember Self => _plan.Members[_model];
+
+    public override void OnStart(AgentContext context) => _participant.Register(context, _plan.Router);
+
+    public override void OnRestart(AgentContext context, bool restored)
+    {
+        Charge(context, -_waiting.Sum(job => job.ExpectedUsd));
+        _waiting.Clear();
+        _running.Clear();
+        _reading.Clear();
+        _awaitsTurn = false;
+        _participant.FailAll(context, ReasonCode.HolderCrashed);
+        _participant.OnRestart(context);
+    }
+
+    public override void OnMessage(AgentContext context, AgentId sender, IMessage message)
+    {
+        if (message is Answer answer)
+        {
+            Hear(context, answer);
+        }
+        else if (message is CallForProposals call && Self.Live is { ReadsCalls: true } live)
+        {
+            _reading.Add(call);
+            context.Ask(QuestionAbout(call), live.Time);
+        }
+        else
+        {
+            _participant.OnMessage(context, sender, message);
+        }
+
+        StartWaiting(context);
+    }
+
+    public override void OnTimer(AgentContext context, IMessage tag)
+    {
+        if (tag is AnswerReady ready)
+        {
+            FinishRecorded(context, _running.First(job => job.Task == ready.Task && job.Since == ready.Since));
+        }
+        else if (!_participant.OnTimer(context, tag))
+        {
+            _awaitsTurn = false;
+        }
+
+        StartWaiting(context);
+    }
+
+    BidDecision IParticipantHost.Evaluate(AgentContext context, CallForProposals call)
+    {
+        if (_statedChance is double.NaN)
+        {
+            return BidDecision.Refuse("a model states no usable chance");
+        }
+
+        var terms = (TeamTerms)call.Terms!;
+        Prospect own = _record.Expect(RowOf(call.Task.Id), terms.Failed.AsSpan());
+        SimTime start = context.Now + Wait(context, own.Seconds);
+        SimTime end = start + SimDuration.FromSeconds(own.Seconds / context.SpeedFactor);
+        Prospect expected = own with { Chance = _statedChance ?? own.Chance, Seconds = (end - context.Now).Seconds };
+        double cost = _plan.BidOf(expected, terms.Worth);
+        if (end > call.Task.Deadline)
+        {
+            return BidDecision.Refuse("an answer would come after the deadline");
+        }
+
+        if (terms.Failed.Length > 0 && cost > terms.Worth)
+        {
+            return BidDecision.Refuse("another try is not worth its price");
+        }
+
+        return expected.Usd > terms.Allowance
+            ? BidDecision.Refuse("the budget has too little left")
+            : BidDecision.Propose(cost, new BidTerms { Start = start, End = end });
+    }
+
+    bool IParticipantHost.OnAwarded(AgentContext context, HeldTask held)
+    {
+        var terms = (TeamTerms)held.Terms!;
+        double usd = _record.Expect(RowOf(held.Task.Id), terms.Failed.AsSpan()).Usd;
+        _waiting.Add(new Job { Task = held.Task.Id, Terms = terms, ExpectedUsd = usd });
+        Charge(context, usd);
+        return true;
+    }
+
+    /// <summary>An answer that is under way still takes its time and its price.</summary>
+    bool IParticipantHost.OnCancelled(AgentContext context, HeldTask held, Reason reason)
+    {
+        if (_waiting.Find(job => job.Task == held.Task.Id) is Job waiting)
+        {
+            _waiting.Remove(waiting);
+            Charge(context, -waiting.ExpectedUsd);
+        }
+
+        foreach (Job running in _running.Where(job => job.Task == held.Task.Id))
+        {
+            running.IsCancelled = true;
+        }
+
+        return true;
+    }
+
+    private int RowOf(TaskId task) => _plan.Tasks[task.Number];
+
+    private Question QuestionAbout(CallForProposals call) =>
+        _plan.QuestionOf(_model, RowOf(call.Task.Id), ((TeamTerms)call.Terms!).Failed.Length);
+
+    /// <summary>How long a further award would wait for its turn, if answers take some seconds.</summary>
+    private SimDuration Wait(AgentContext context, double seconds)
+    {
+        double byRate = Math.Max(0, (_nextStart - context.Now).Seconds) + (_waiting.Count * Self.Pace.Seconds);
+        int ahead = _waiting.Count + _running.Count + 1 - (Self.Concurrency ?? int.MaxValue);
+        double bySlots = ahead > 0 ? ahead * seconds / context.SpeedFactor / Self.Concurrency!.Value : 0;
+        return SimDuration.FromSeconds(Math.Max(byRate, bySlots));
+    }
+
+    private void Charge(AgentContext context, double usd)
+    {
+        if (usd != 0)
+        {
+            _bill = new Bill(_bill.Number + 1, _bill.Usd + usd);
+            context.Send(_plan.Router, _bill);
+        }
+    }
+
+    private void StartWaiting(AgentContext context)
+    {
+        while (_waiting.Count > 0 && _running.Count < (Self.Concurrency ?? int.MaxValue) && !_awaitsTurn)
+        {
+            if (_nextStart > context.Now)
+            {
+                _awaitsTurn = true;
+                context.Schedule(_nextStart - context.Now, new NextTurn());
+                return;
+            }
+
+            Job job = _waiting[0];
+            _waiting.RemoveAt(0);
+            Start(context, job);
+        }
+    }
+
+    private void Start(AgentContext context, Job job)
+    {
+        job.Since = context.Now;
+        _running.Add(job);
+        _nextStart = context.Now + Self.Pace;
+        _participant.Start(context, job.Task);
+        SimDuration TimeOf(double seconds) => SimDuration.CeilingSeconds(Math.Max(1e-6, seconds / context.SpeedFactor));
+        if (Self.Live is LiveSection live)
+        {
+            job.Question = _plan.QuestionOf(_model, RowOf(job.Task));
+            context.Ask(job.Question, TimeOf(live.Time.Seconds));
+            return;
+        }
+
+        Prospect outcome = _plan.OutcomeOf(_model, RowOf(job.Task));
+        context.Emit(new ModelPaid(job.Task, outcome.Usd));
+        context.Schedule(TimeOf(outcome.Seconds), new AnswerReady(job.Task, job.Since));
+    }
+
+    private void FinishRecorded(AgentContext context, Job job)
+    {
+        int row = RowOf(job.Task);
+        Prospect outcome = _plan.OutcomeOf(_model, row);
+        Release(context, job, outcome.Usd);
+        Hand(context, job, outcome, _plan.Table.OutcomesOf(_model)[row].Ballot);
+    }
+
+    private void Hear(AgentContext context, Answer answer)
+    {
+        double usd = _plan.PriceOf(_model, answer.InputTokens, answer.OutputTokens);
+        if (_running.Find(job => job.Question == answer.Question) is Job job)
+        {
+            FinishLive(context, job, answer, usd);
+            return;
+        }
+
+        // Answers come in the order of their questions, since each takes the same time.
+        CallForProposals call = _reading[0];
+        _reading.RemoveAt(0);
+        context.Emit(new ModelPaid(call.Task.Id, usd, IsForBid: true));
+        Charge(context, usd);
+        if (answer.IsRefusal)
+        {
+            context.Emit(new ModelRefused(call.Task.Id, answer.Text));
+        }
+
+        const double LeastChance = 0.001;
+        _statedChance = answer.IsRefusal
+            ? double.NaN
+            : Math.Max(LeastChance, double.Parse(answer.Text, CultureInfo.InvariantCulture));
+        _participant.OnMessage(context, call.Conversation.Initiator, call);
+        _statedChance = null;
+    }
+
+    private void FinishLive(AgentContext context, Job job, Answer answer, double usd)
+    {
+        context.Emit(new ModelPaid(job.Task, usd));
+        Release(context, job, usd);
+        if (!answer.IsRefusal)
+        {
+            bool isRight = AnswerText.AreSame(answer.Text, _plan.Table.Column(OutcomeTable.Expected)![RowOf(job.Task)]);
+            var came = new Prospect(isRight ? 1 : 0, usd, Self.Live!.Time.Seconds);
+            Hand(context, job, came, AnswerText.BallotOf(answer.Text));
+            return;
+        }
+
+        // Everybody can see that this is no right answer.
+        context.Emit(new ModelRefused(job.Task, answer.Text));
+        _record.Learn(RowOf(job.Task), job.Terms.Failed.AsSpan(), new Prospect(0, usd, Self.Live!.Time.Seconds));
+        if (!job.IsCancelled)
+        {
+            _participant.Fail(context, job.Task, TeamReasons.NoAnswer + answer.Text);
+        }
+    }
+
+    private void Release(AgentContext context, Job job, double usd)
+    {
+        _running.Remove(job);
+        Charge(context, usd - job.ExpectedUsd);
+    }
+
+    /// <summary>Learns from an answer, and reports it as the result or returns the task.</summary>
+    private void Hand(AgentContext context, Job job, Prospect came, int answer)
+    {
+        int row = RowOf(job.Task);
+        bool isRight = came.Chance == 1;
+        bool isChecked = _plan.Options.IsChecked;
+        bool passes = !isChecked || _plan.Passes(_model, row, isRight);
+        double verdict = isChecked ? Convert.ToDouble(passes) : double.NaN;
+        _record.Learn(row, job.Terms.Failed.AsSpan(), came with { Chance = verdict });
+
+        string ballot = BallotOf(answer);
+        string? result = passes ? Elected([.. job.Terms.Ballots, ballot]) : null;
+        context.Emit(new AnswerGiven(job.Task, job.Since, isRight, ballot, result));
+        if (job.IsCancelled)
+        {
+            return;
+        }
+
+        if (result is not null)
+        {
+            _participant.Complete(context, job.Task);
+            return;
+        }
+
+        Reason reason = passes ? new Reason(ReasonCode.Doubtful, ballot) : TeamReasons.FailedCheck;
+        _participant.Fail(context, job.Task, reason);
+    }
+
+    /// <summary>An answer that is not known agrees with no other.</summary>
+    private string BallotOf(int answer) => (_plan.Options.Votes.Value, answer) switch
+    {
+        (1, _) => "",
+        (_, 0) => $"nothing from {Self.Name}",
+        _ => Invariant($"answer {answer:x8}"),
+    };
+
+    /// <summary>The ballot with a majority, or after the last vote that with most, the earliest of equals; null if the
+    /// vote goes on.</summary>
+    private string? Elected(string[] ballots)
+    {
+        int votes = _plan.Options.Votes.Value;
+        KeyValuePair<string, int> leading = ballots.CountBy(ballot => ballot).MaxBy(tally => tally.Value);
+        return leading.Value > votes / 2 || ballots.Length >= votes ? leading.Key : null;
+    }
+
+    private sealed record AnswerReady(TaskId Task, SimTime Since) : IUnrecordedMessage;
+
+    private sealed record NextTurn : IUnrecordedMessage;
+
+    private sealed class Job
+    {
+        public required TaskId Task { get; init; }
+
+        public required TeamTerms Terms { get; init; }
+
+        public double ExpectedUsd { get; init; }
+
+        public SimTime Since { get; set; }
+
+        public Question? Question { get; set; }
+
+        public bool IsCancelled { get; set; }
+    }
+}

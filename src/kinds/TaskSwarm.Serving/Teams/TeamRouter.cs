@@ -1,0 +1,256 @@
+namespace TaskSwarm.Serving.Teams;
+
+/// <summary>
+/// Announces tasks to a team of models, and again after a failed check or an undecided vote. It knows no outcomes: it
+/// only says what a right answer is worth, so that the budget lasts, and takes the lowest bid.
+/// </summary>
+internal sealed class TeamRouter : Agent, IInitiatorHost
+{
+    /// <summary>Further tasks wait unannounced, since every heartbeat lists all awards of its model.</summary>
+    private const int MaxOpen = 500;
+
+    /// <summary>A further try is offered to so many models, those with the lowest bids so far. Calling all again would
+    /// take bids in the square of their number.</summary>
+    private const int Shortlist = 10;
+
+    private readonly TeamPlan _plan;
+    private readonly ContractNetInitiator _net;
+    private readonly Purse _purse;
+    private readonly SortedDictionary<int, Tries> _open = [];
+
+    /// <summary>The tasks that no model is left for; they are given up at the end of the reaction.</summary>
+    private readonly SortedSet<int> _exhausted = [];
+
+    private int _next;
+    private SimTime _nextArrival;
+    private bool _awaitsArrival;
+
+    public TeamRouter(TeamPlan plan, IAwardRule rule)
+    {
+        _plan = plan;
+        _net = new ContractNetInitiator(plan.ContractNet, rule, this);
+        _purse = new Purse(plan);
+    }
+
+    public override bool KeepsJournal => true;
+
+    public override void OnStart(AgentContext context)
+    {
+        foreach (AgentId model in _plan.Models)
+        {
+            _net.Watch(context, model);
+        }
+
+        Settle(context);
+    }
+
+    public override void OnRestart(AgentContext context, bool restored)
+    {
+        _awaitsArrival = false;
+        _net.OnRestart(context);
+        Settle(context);
+    }
+
+    public override void OnMessage(AgentContext context, AgentId sender, IMessage message)
+    {
+        if (message is Bill bill)
+        {
+            _purse.Take(sender, bill);
+            return;
+        }
+
+        if (message is ContractNetMessage answer
+            && _open.TryGetValue(answer.Conversation.Task.Number, out Tries? tries))
+        {
+            Note(tries, sender, answer);
+        }
+
+        _net.OnMessage(context, sender, message);
+        Settle(context);
+    }
+
+    public override void OnTimer(AgentContext context, IMessage tag)
+    {
+        if (!_net.OnTimer(context, tag))
+        {
+            _awaitsArrival = false;
+        }
+
+        Settle(context);
+    }
+
+    IReadOnlyList<AgentId> IInitiatorHost.ParticipantsFor(AgentContext context, TaskSpec task)
+    {
+        Tries tries = _open[task.Id.Number];
+        AgentId[] left =
+            [.. _plan.Models.Where(model => !tries.Excluded.Contains(model.Index) && !_net.IsFailed(model))];
+        bool isShortened = tries.Failed.Count > 0 && left.Length > Shortlist;
+        tries.Shortlisted = isShortened ? [.. left.OrderBy(model => tries.Bids[model.Index]).Take(Shortlist)] : [];
+        return isShortened ? tries.Shortlisted : left;
+    }
+
+    bool IInitiatorHost.CallsAtOnce(AgentContext context, TaskSpec task) => !_exhausted.Contains(task.Id.Number);
+
+    /// <summary>A vote that has begun is finished, whatever it costs.</summary>
+    IMessage? IInitiatorHost.TermsOf(AgentContext context, TaskSpec task, AgentId winner)
+    {
+        Tries tries = _open[task.Id.Number];
+        double allowance = tries.Ballots.Count > 0 ? double.MaxValue : _purse.AllowanceFor(tries.Failed.Count == 0);
+        return new TeamTerms([.. tries.Failed], [.. tries.Ballots], tries.Worth, allowance);
+    }
+
+    void IInitiatorHost.OnAwarded(AgentContext context, TaskSpec task, Bid winner)
+    {
+        Tries tries = _open[task.Id.Number];
+        if (!tries.HasBegun)
+        {
+            tries.HasBegun = true;
+            _purse.Begin(tries.ExpectedUsd);
+        }
+    }
+
+    /// <summary>A model that has crashed has not answered, so it may be called again.</summary>
+    TaskSpec IInitiatorHost.Revise(AgentContext context, TaskSpec task, AgentId lastHolder, Reason reason)
+    {
+        Tries tries = _open[task.Id.Number];
+        if (reason.Code == ReasonCode.Doubtful)
+        {
+            tries.Ballots.Add(reason.Detail!);
+        }
+        else if (reason.Text == TeamReasons.FailedCheck)
+        {
+            tries.Failed.Add(lastHolder.Index);
+        }
+        else if (reason.Text.StartsWith(TeamReasons.NoAnswer, StringComparison.Ordinal))
+        {
+            tries.Obstacle = reason.Text;
+        }
+        else
+        {
+            return task;
+        }
+
+        Exclude(task.Id, lastHolder);
+        return task;
+    }
+
+    void IInitiatorHost.OnClosed(AgentContext context, TaskSpec task, TaskState final)
+    {
+        _open.Remove(task.Id.Number, out Tries? tries);
+        if (tries!.HasBegun)
+        {
+            _purse.End(tries.ExpectedUsd);
+        }
+        else
+        {
+            _purse.Begin(0);
+        }
+    }
+
+    /// <summary>Further failures only make a task less worth its price, so a refusal is final. Where the lowest
+    /// bidders all refuse, the others would too.</summary>
+    private void Note(Tries tries, AgentId model, ContractNetMessage answer)
+    {
+        if (answer is Propose bid)
+        {
+            tries.Bids[model.Index] = bid.Cost;
+        }
+        else if (answer is Refuse refusal)
+        {
+            tries.Obstacle = refusal.Reason;
+            Exclude(refusal.Conversation.Task, model);
+            if (tries.Shortlisted.Length > 0 && tries.Shortlisted.All(one => tries.Excluded.Contains(one.Index)))
+            {
+                _exhausted.Add(refusal.Conversation.Task.Number);
+            }
+        }
+    }
+
+    private void Exclude(TaskId task, AgentId model)
+    {
+        SortedSet<int> excluded = _open[task.Number].Excluded;
+        excluded.Add(model.Index);
+        if (excluded.Count == _plan.Members.Count)
+        {
+            _exhausted.Add(task.Number);
+        }
+    }
+
+    private void Settle(AgentContext context)
+    {
+        while (_exhausted.Count > 0)
+        {
+            var task = new TaskId(_exhausted.Min);
+            _exhausted.Remove(task.Number);
+
+            // A late refusal may come from a model that holds the task by now.
+            if (_open.TryGetValue(task.Number, out Tries? tries) && _net.HolderOf(task) == AgentId.None)
+            {
+                _net.Abandon(context, task, tries.WhyGivenUp);
+            }
+        }
+
+        AnnounceArrivals(context);
+        if (_next == _plan.Tasks.Length && _open.Count == 0)
+        {
+            context.FinishRun("all tasks are answered or given up");
+        }
+    }
+
+    private void AnnounceArrivals(AgentContext context)
+    {
+        while (_next < _plan.Tasks.Length && _nextArrival <= context.Now && _open.Count < MaxOpen)
+        {
+            var task = new TaskId(_next++);
+            (double worth, double usd) = _purse.Plan();
+            _open[task.Number] = new Tries { Worth = worth, ExpectedUsd = usd, Bids = new double[_plan.Members.Count] };
+            _net.Announce(context, new TaskSpec(task, _plan.NameOf(task))
+            {
+                Release = _nextArrival,
+                Deadline = _nextArrival + _plan.Options.Deadline ?? SimTime.Never,
+            });
+            _nextArrival += _plan.Every;
+        }
+
+        if (_next < _plan.Tasks.Length && _nextArrival > context.Now && !_awaitsArrival)
+        {
+            _awaitsArrival = true;
+            context.Schedule(_nextArrival - context.Now, new NextArrival());
+        }
+    }
+
+    private sealed record NextArrival : IUnrecordedMessage;
+
+    /// <summary>What has been tried for an open task.</summary>
+    private sealed class Tries
+    {
+        public List<int> Failed { get; } = [];
+
+        public List<string> Ballots { get; } = [];
+
+        /// <summary>The models that have answered or refused.</summary>
+        public SortedSet<int> Excluded { get; } = [];
+
+        /// <summary>The last bid of each model; 0 for none, so that a model that was down is called.</summary>
+        public required double[] Bids { get; init; }
+
+        /// <summary>The models of the last call, if it did not go to all that are left.</summary>
+        public AgentId[] Shortlisted { get; set; } = [];
+
+        public double Worth { get; set; }
+
+        public double ExpectedUsd { get; set; }
+
+        public bool HasBegun { get; set; }
+
+        /// <summary>The last reason for which a model has given no answer; null if all have.</summary>
+        public string? Obstacle { get; set; }
+
+        public string WhyGivenUp => (Obstacle, Failed.Count) switch
+        {
+            (null, _) => "no model's answer passed the check",
+            (_, 0) => Obstacle,
+            _ => $"no answer passed the check, and {Obstacle}",
+        };
+    }
+}

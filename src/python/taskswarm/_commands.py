@@ -1,0 +1,158 @@
+"""The commands `run`, `resume`, `compare` and `sweep` as functions.
+
+Further keywords are the options of the command: `budget=0.15` is `--budget 0.15`, and `strict=True` is `--strict`.
+"""
+
+import json
+import tempfile
+import warnings
+from collections.abc import Iterable, Mapping
+from pathlib import Path
+from typing import Any
+
+from . import _arguments, _program
+from ._arguments import Location, Scenario
+from ._errors import RunStoppedError, TaskSwarmError, TaskSwarmWarning
+from ._results import Comparison, Run
+from ._rules import AwardRule, BidFunction, Rules
+
+# From `_warn` up to the user's code.
+_CALLER = 4
+
+
+def run(
+    scenario: Scenario | None,
+    *,
+    seed: int | None = None,
+    set: Mapping[str, object] | None = None,
+    bid: BidFunction | None = None,
+    award: AwardRule | None = None,
+    store: Location | None = None,
+    **options: object,
+) -> Run:
+    """Runs a scenario file, a shipped scenario, or a table of orders or of outcomes, and stores the run.
+
+    A program of your own that has its swarm built in takes None.
+    `set` overrides values of the scenario by their paths, as in `{"network.loss": "1%"}`.
+    Raises `RunStoppedError` if the run stops early, and `TaskSwarmError` if it is refused or fails.
+    """
+    rules = Rules(bid, award)
+    chosen = {"seed": seed, "set": _settings(set, rules), **options}
+    with _arguments.operands(scenario) as operands:
+        return _run(["run", *operands, *_arguments.options(chosen)], rules, store)
+
+
+def resume(
+    run: str,
+    *,
+    bid: BidFunction | None = None,
+    award: AwardRule | None = None,
+    store: Location | None = None,
+    **options: object,
+) -> Run:
+    """Continues a run that has stopped. The answers that functions have given so far stand."""
+    return _run(["resume", run, *_arguments.options(options)], Rules(bid, award), store)
+
+
+def compare(
+    scenario: Scenario,
+    strategies: Iterable[str] | str | None = None,
+    *,
+    seeds: Iterable[int] | str | None = None,
+    set: Mapping[str, object] | None = None,
+    bid: BidFunction | None = None,
+    award: AwardRule | None = None,
+    **options: object,
+) -> Comparison:
+    """Runs a scenario with each strategy and each seed; by default with the seeds 1 to 10."""
+    rules = Rules(bid, award)
+    names = strategies if strategies is None or isinstance(strategies, str) else ",".join(strategies)
+    fixed = _settings(set, rules) + _take_outcomes(options)
+    chosen = {"strategies": names, "seeds": _arguments.seeds(seeds), "set": fixed, **options}
+    return _compare("compare", scenario, chosen, rules)
+
+
+def sweep(
+    scenario: Scenario,
+    values: Mapping[str, Iterable[object]] | None = None,
+    *,
+    seeds: Iterable[int] | str | None = None,
+    set: Mapping[str, object] | None = None,
+    bid: BidFunction | None = None,
+    award: AwardRule | None = None,
+    **options: object,
+) -> Comparison:
+    """Runs a scenario with each combination of values, as in `{"network.loss": ["0%", "5%"]}`, and each seed."""
+    rules = Rules(bid, award)
+    varied = [
+        f"{path}={each if isinstance(each, str) else ','.join(map(_arguments.yaml, each))}"
+        for path, each in (values or {}).items()
+    ]
+    fixed = _settings(set, rules) + _take_outcomes(options)
+    chosen = {"seeds": _arguments.seeds(seeds), "set": varied + fixed, **options}
+    return _compare("sweep", scenario, chosen, rules)
+
+
+def _settings(values: Mapping[str, object] | None, rules: Rules) -> list[str]:
+    outside = [f"allocation.outside=[{','.join(rules.names)}]"] if rules.names else []
+    return _arguments.settings(values or {}) + outside
+
+
+def _take_outcomes(options: dict[str, object]) -> list[str]:
+    """Turns `budget` and `prices`, which only the command `run` has, into the settings that they stand for."""
+    budget = options.pop("budget", None)
+    prices = options.pop("prices", None)
+    taken = [] if budget is None else [f"outcomes.budget={budget}"]
+    return taken + ([] if prices is None else [f"outcomes.prices={json.dumps(str(Path(str(prices)).resolve()))}"])
+
+
+def _run(arguments: list[str], rules: Rules, store: Location | None) -> Run:
+    where = _arguments.options({"store": store})
+    ended = _program.call([*arguments, *where, *_asking(rules), "--format=json"], rules)
+    _warn(ended)
+    report: dict[str, Any] = json.loads(ended.output) if ended.output.startswith("{") else {}
+    stored = report.get("run") if store != "none" else None
+    if report.get("outcome") == "interrupted":
+        remedy = f"taskswarm.resume({stored!r}, ...) continues it" if stored else "it is not stored"
+        raise RunStoppedError(f"The run has stopped: {report['reason']}; {remedy}.", stored) from rules.failure
+    if ended.code != 0:
+        reason = report.get("reason", "") if report.get("outcome") == "failed" else ""
+        causes: list[str] = [ended.notes, report.get("shortfall", ""), reason]
+        raise TaskSwarmError("\n".join(filter(None, causes)) or f"The program has exited with {ended.code}.")
+    return Run(report, ended.notes, _absolute(store))
+
+
+def _compare(command: str, scenario: Scenario, options: dict[str, object], rules: Rules) -> Comparison:
+    """The second call only prints the runs that the first has saved."""
+    if rules.names and options.get("results"):
+        raise TypeError("results= cannot tell whether its runs were made with the same bid function and award rule")
+    with tempfile.TemporaryDirectory() as folder, _arguments.operands(scenario) as operands:
+        options["results"] = options.get("results") or Path(folder, "results.jsonl")
+        arguments = [command, *operands, *_arguments.options(options), *_asking(rules)]
+        summary = _program.call([*arguments, "--format=json"], rules)
+        _warn(summary)
+        if rules.failure is not None:
+            raise RunStoppedError(summary.notes) from rules.failure
+        if summary.code != 0:
+            raise TaskSwarmError(summary.notes or summary.output)
+        runs = _program.call([*arguments, "--format=csv"], rules)
+    if runs.code != 0:
+        raise TaskSwarmError(runs.notes)
+    return Comparison(json.loads(summary.output), runs.output, summary.notes)
+
+
+def _asking(rules: Rules) -> list[str]:
+    return ["--ask-stdio"] if rules.names else []
+
+
+def _absolute(store: Location | None) -> str | None:
+    """A result has to find its store after a change of the working directory."""
+    if store is None:
+        return None
+    return str(Path(store).resolve()) if store != "none" and "://" not in str(store) else str(store)
+
+
+def _warn(ended: _program.Ended) -> None:
+    for line in ended.notes.splitlines():
+        if "warning:" in line:
+            warnings.warn(line, TaskSwarmWarning, stacklevel=_CALLER)

@@ -1,0 +1,102 @@
+"""Finds the program, and runs its commands."""
+
+import contextlib
+import json
+import os
+import shutil
+import subprocess
+import tempfile
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from importlib import metadata
+from pathlib import Path
+from typing import IO
+from urllib.parse import urlparse
+from urllib.request import url2pathname
+
+from ._errors import ProgramNotFoundError
+from ._rules import Rules
+
+_VARIABLE = "TASKSWARM_PROGRAM"
+_BUILT = Path("src", "TaskSwarm.Cli", "bin", "Release", "net10.0", "TaskSwarm.Cli.dll")
+_HOW_TO_GET_IT = (
+    "Install the .NET 10 SDK (https://dotnet.microsoft.com/download), and in a clone of TaskSwarm run\n"
+    "    dotnet build -c Release src/TaskSwarm.Cli\n"
+    f"If this package was not installed from that clone, also set {_VARIABLE} to the clone's\n"
+    f"    {_BUILT}"
+)
+
+
+@dataclass(frozen=True)
+class Ended:
+    """The exit code of a command, its standard output without the questions, and its standard error."""
+
+    code: int
+    output: str
+    notes: str
+
+
+def find() -> list[str]:
+    """The start of a command line: the variable's program, else an installed tool, else the build in a clone."""
+    if named := os.environ.get(_VARIABLE):
+        if not Path(named).is_file():
+            raise ProgramNotFoundError(f"{_VARIABLE} is {named}, which is no file. {_HOW_TO_GET_IT}")
+        return _launcher(Path(named).resolve())
+    if tool := shutil.which("taskswarm") or shutil.which("taskswarm", path=Path.home() / ".dotnet" / "tools"):
+        return [tool]
+    for clone in _clones():
+        if (clone / _BUILT).is_file():
+            return _launcher(clone / _BUILT)
+    raise ProgramNotFoundError(f"The program taskswarm is not found. {_HOW_TO_GET_IT}")
+
+
+def call(arguments: Sequence[str], rules: Rules | None = None) -> Ended:
+    """Runs a command to its end, and answers its questions. Ctrl-C lets it store what it has first."""
+    pipe = subprocess.PIPE
+    with (
+        tempfile.TemporaryFile() as notes,
+        # In a process group of its own, the program is not interrupted twice, which would make it quit at once.
+        subprocess.Popen([*find(), *arguments], stdin=pipe, stdout=pipe, stderr=notes, process_group=0) as child,
+    ):
+        assert child.stdout is not None
+        assert child.stdin is not None
+        try:
+            output = _converse(child.stdout, child.stdin.fileno(), rules)
+        except BaseException:
+            child.terminate()
+            child.communicate()
+            raise
+        code = child.wait()
+        notes.seek(0)
+        return Ended(code, output.decode(), notes.read().decode(errors="replace").strip())
+
+
+def _converse(lines: IO[bytes], answers: int, rules: Rules | None) -> bytes:
+    output = []
+    for line in lines:
+        if rules is None or not line.startswith((b"?bid {", b"?award {")):
+            output.append(line)
+            continue
+        answer = rules.answer(line)
+        try:
+            os.write(answers, answer)
+        except BrokenPipeError:
+            continue  # The exit code will say why the program has ended.
+    return b"".join(output)
+
+
+def _launcher(program: Path) -> list[str]:
+    if program.suffix != ".dll":
+        return [str(program)]
+    if dotnet := shutil.which("dotnet"):
+        return [dotnet, str(program)]
+    raise ProgramNotFoundError(f"{program} needs dotnet, which is not on the PATH. {_HOW_TO_GET_IT}")
+
+
+def _clones() -> Iterator[Path]:
+    """The folders above this file, and above the folder from which pip has installed it (PEP 610)."""
+    yield from Path(__file__).resolve().parents
+    with contextlib.suppress(metadata.PackageNotFoundError):
+        origin = json.loads(metadata.distribution("taskswarm").read_text("direct_url.json") or "{}")
+        if "dir_info" in origin:
+            yield from Path(url2pathname(urlparse(origin["url"]).path)).parents

@@ -1,0 +1,127 @@
+"""Bid functions and award rules: what they are told, and how their answers reach the program.
+
+Times are simulated seconds since the start of the run, and places are metres.
+"""
+
+import json
+import math
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+from typing import Any, NamedTuple, SupportsFloat
+
+
+class Task(NamedTuple):
+    """A task as it is announced."""
+
+    name: str
+    release: float = 0
+    """The time from which it may begin."""
+    duration: float | None = None
+    """The time that it takes whoever does it. Most kinds do not announce one: see `Call.start` and `Call.end`."""
+    work: float | None = None
+    """Its size in the kind's own unit, if that is announced."""
+    due: float | None = None
+    """The time after which it is late."""
+    deadline: float | None = None
+    """The time after which it is given up."""
+    priority: int = 0
+    value: float = 1
+    skills: Sequence[str] = ()
+    locations: Sequence[Sequence[float]] = ()
+    """Its places in order, as x, y and z."""
+
+
+class Call(NamedTuple):
+    """A call for proposals as one agent has received it, and what that agent has worked out for it.
+
+    A field is None in a kind of scenario that does not have it.
+    """
+
+    agent: str
+    now: float
+    task: Task
+    cost: float
+    """What the agent would bid by itself. The lowest bid wins."""
+    start: float | None = None
+    """When it would begin the task."""
+    end: float | None = None
+    """When it would have finished it."""
+    backlog: float | None = None
+    """The seconds of work that it has already."""
+    metres: float | None = None
+    """The way that the task would take it."""
+    load: float | None = None
+    """How busy it is."""
+
+
+class Bid(NamedTuple):
+    """A bid that has reached the agent that awards."""
+
+    bidder: str
+    cost: float
+
+
+class Round(NamedTuple):
+    """The bids for a task that have reached an agent in time. There is at least one."""
+
+    agent: str
+    now: float
+    task: Task
+    bids: Sequence[Bid]
+
+
+BidFunction = Callable[[Call], float | None]
+"""Returns the agent's bid, of which the lowest wins, or None to decline."""
+
+AwardRule = Callable[[Round], Bid | None]
+"""Returns the winning bid, or None to award the task to nobody for now."""
+
+_NOTHING = b"null\n"
+
+
+@dataclass
+class Rules:
+    """The functions of one command. After an exception, they are not called again."""
+
+    bid: BidFunction | None = None
+    award: AwardRule | None = None
+    failure: BaseException | None = None
+
+    @property
+    def names(self) -> list[str]:
+        """The value of `allocation.outside`."""
+        return [name for name, function in (("bid", self.bid), ("award", self.award)) if function is not None]
+
+    def answer(self, question: bytes) -> bytes:
+        """The line that answers a line such as `?bid {...}`. One that begins with `!` stops the run."""
+        name, _, text = question.partition(b" ")
+        try:
+            fields = json.loads(text.decode())
+            fields["task"] = Task(**fields["task"])
+            return self._bid(Call(**fields)) if name == b"?bid" else self._award(fields)
+        except Exception as error:
+            self.failure = error
+            reason = " ".join(f"{type(error).__name__}: {error}".split())
+            return f"!{reason}\n".encode(errors="replace")
+
+    def _bid(self, call: Call) -> bytes:
+        if self.bid is None:
+            raise TypeError("the scenario needs a bid function: pass bid=")
+        cost = self.bid(call)
+        if cost is None:
+            return _NOTHING
+        is_number = type(cost) is float or (isinstance(cost, SupportsFloat) and not isinstance(cost, bool))
+        if not is_number or not math.isfinite(cost):
+            raise ValueError(f"{call.agent} bids {cost!r} for {call.task.name}; expected a finite number, or None")
+        return b"%r\n" % float(cost)
+
+    def _award(self, fields: dict[str, Any]) -> bytes:
+        if self.award is None:
+            raise TypeError("the scenario needs an award rule: pass award=")
+        bids = tuple(Bid(**bid) for bid in fields.pop("bids"))
+        winner = self.award(Round(bids=bids, **fields))
+        if winner is None:
+            return _NOTHING
+        if winner not in bids:
+            raise ValueError(f"{fields['task'].name} is awarded to {winner!r}; expected one of the bids, or None")
+        return b"%d\n" % bids.index(winner)
