@@ -5,7 +5,7 @@ namespace TaskSwarm.Tests.Scenarios.Knowledge;
 
 /// <summary>
 /// An agent acts only on what the scenario gives it, what it senses and what reaches it. Twin runs of random scenarios
-/// with a centre differ in one thing of which no message can tell, so the other agents must behave alike in both.
+/// differ in one thing of which no message can tell, so the other agents must behave alike in both.
 /// <see cref="PeerKnowledgeLaws"/> has the same law for peers.
 /// </summary>
 public sealed class KnowledgeLaws
@@ -130,6 +130,11 @@ public sealed class KnowledgeLaws
                 {
                     cases.Add(kind, succession, seed);
                 }
+            }
+
+            foreach (string kind in TwinScenario.KindsWithoutLeader)
+            {
+                cases.Add(kind, "none", seed);
             }
         }
 

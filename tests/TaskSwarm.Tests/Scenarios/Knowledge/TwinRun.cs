@@ -2,6 +2,7 @@ using System.Collections;
 using System.Reflection;
 using Shouldly;
 using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
@@ -20,7 +21,12 @@ internal sealed class TwinRun
     public TwinRun(Simulation simulation, string description)
     {
         _description = description;
-        Simulation noted = simulation with { CreateReaders = () => [.. simulation.CreateReaders(), _notes] };
+        bool hasLeader = simulation.Agents.Any(agent => agent.IsLeader);
+        Simulation noted = simulation with
+        {
+            Agents = hasLeader ? simulation.Agents : [.. simulation.Agents.Select(a => Listening(a, simulation))],
+            CreateReaders = () => [.. simulation.CreateReaders(), _notes],
+        };
         _result = SequentialHost.Run(new RunCore(noted, regions: 1) { Observer = _notes });
         _result.Outcome.ShouldBe(RunOutcome.Completed, $"{_result.Failure} in {description}");
         _result.Violations.ShouldBeEmpty(description);
@@ -41,13 +47,31 @@ internal sealed class TwinRun
         if (parting.Length > 0)
         {
             SimTime at = parting.Min(note => note.At);
-            bool isSensed = own.Concat(other).Any(note => note.At == at && IsSensation(note.What));
+            int first = parting.Where(note => note.At == at).Min(note => note.Agent);
+            bool isSensed = parting.Any(note => note.At == at && note.Agent == first && note.What is Sensed)
+                || own.Concat(other).Any(note => note.At == at && IsSensation(note.What));
             IEnumerable<string> told = parting.Select(
                 note => $"{note.At} {_result.AgentNames[note.Agent]}: {TextOf(note.What)}");
             isSensed.ShouldBeTrue($"{string.Join('\n', told)}\nin {_description}\nand {twin._description}");
         }
 
         return same;
+    }
+
+    /// <summary>Kinds without a leader have few messages of negotiations, so all that their agents get is compared.
+    /// </summary>
+    private AgentBlueprint Listening(AgentBlueprint blueprint, Simulation simulation)
+    {
+        void Note(AgentContext context, AgentId sender, IMessage message)
+        {
+            string text = $"{context.NameOf(sender)}: {TextOf(message)}";
+            object what = simulation.Agents[sender.Index].IsEnvironment ? new Sensed(text) : text;
+            _notes.Inputs.Add(new Note(context.Now, context.Self.Index, what));
+        }
+
+        return blueprint.IsEnvironment
+            ? blueprint
+            : blueprint with { Create = () => new ListeningAgent(blueprint.Create(), Note) };
     }
 
     /// <summary>Whether an event tells what an agent has met in the world, where the excepted ones act too.</summary>
@@ -81,10 +105,16 @@ internal sealed class TwinRun
     /// <summary>In an order that does not depend on the windows, which the excepted agents shift.</summary>
     private Note[] NotesOf(IReadOnlyCollection<string> except, SimTime end)
     {
-        bool[] counts = [.. _result.AgentNames.Select(name => !except.Contains(name))];
+        // Roads and fields are the world, in which the excepted agents act too.
+        bool isWorldApart = _notes.Inputs.Count > 0;
+        bool[] counts =
+        [
+            .. _result.AgentNames.Select((name, agent) =>
+                !except.Contains(name) && !(isWorldApart && _result.Simulation.Agents[agent].IsEnvironment)),
+        ];
         return
         [
-            .. _notes.Events.Concat(_notes.Messages)
+            .. _notes.Inputs.Concat(_notes.Events).Concat(_notes.Messages)
                 .Where(note => note.At < end && note.Agent >= 0 && counts[note.Agent])
                 .OrderBy(note => (note.At.Micros, note.Agent)),
         ];
@@ -92,9 +122,14 @@ internal sealed class TwinRun
 
     private readonly record struct Note(SimTime At, int Agent, object What);
 
+    /// <summary>What a road or a field has shown an agent.</summary>
+    private sealed record Sensed(string Text);
+
     /// <summary>An observer gets all that agents say; a reader only what counts where leaders are parted.</summary>
     private sealed class Notebook : IMessageReader, IRunObserver
     {
+        public List<Note> Inputs { get; } = [];
+
         public List<Note> Events { get; } = [];
 
         public List<Note> Messages { get; } = [];

@@ -6,7 +6,7 @@ using static System.FormattableString;
 
 namespace TaskSwarm.Tests.Scenarios.Knowledge;
 
-/// <summary>A random scenario with a centre, and random victims and instants for the faults of twin runs.</summary>
+/// <summary>A random scenario, and random victims and instants for the faults of twin runs.</summary>
 internal sealed class TwinScenario
 {
     private const string Models = "model-collaboration";
@@ -18,7 +18,7 @@ internal sealed class TwinScenario
     {
         var random = new Random(seed);
         RegretKind? regret = RegretKind.All.FirstOrDefault(known => known.Name == kind);
-        _text = regret?.Draw(seed).Text ?? Federation(seed, random);
+        _text = regret?.Draw(seed).Text ?? TextOf(kind, seed, random);
         _settings = [.. regret is null ? [] : StrategyOf(regret, random)];
         _settings.Add($"supervision.succession={succession}");
         if (kind == "logistics")
@@ -33,7 +33,7 @@ internal sealed class TwinScenario
         RunResult calm = SequentialHost.Run(Load([]));
 
         AgentBlueprint[] agents = [.. calm.Simulation.Agents.Where(agent => !agent.IsEnvironment)];
-        Leaders = [.. agents.Where(agent => agent.IsLeader).Select(agent => agent.Name)];
+        Leaders = [.. agents.Where(agent => agent.IsLeader || IsCentre(agent.Name)).Select(agent => agent.Name)];
         Agents = [.. agents.Select(agent => agent.Name)];
         string[] workers = [.. Agents.Except(Leaders)];
         random.Shuffle(workers);
@@ -53,8 +53,12 @@ internal sealed class TwinScenario
     public static IReadOnlyList<string> Kinds { get; } =
         ["assignment", "workflow", "manufacturing", "logistics", "serving", "formation-flight", Models];
 
+    /// <summary>The kinds in which nobody is succeeded.</summary>
+    public static IReadOnlyList<string> KindsWithoutLeader { get; } = ["traffic", "foraging", "content-delivery"];
+
     public string[] Agents { get; }
 
+    /// <summary>The leaders, or in a kind without one the agent that most others talk to.</summary>
     public string[] Leaders { get; }
 
     /// <summary>One worker, or any number of them.</summary>
@@ -113,6 +117,58 @@ internal sealed class TwinScenario
         return [$"allocation.strategy={strategies[random.Next(strategies.Length)]}"];
     }
 
+    private static bool IsCentre(string agent) => agent is "traffic-information" or "player-1" or "origin";
+
+    private static string TextOf(string kind, int seed, Random random)
+    {
+        string sections = kind switch
+        {
+            "traffic" => Traffic(seed, random),
+            "foraging" => Foraging(random),
+            "content-delivery" => Caches(seed, random),
+            _ => Federation(seed, random),
+        };
+        return Invariant($"taskswarm: 1\nkind: {kind}\nname: twins\nseed: {seed}\n{sections}");
+    }
+
+    /// <summary>Drivers who ask for travel times, and bid for green or book their roads.</summary>
+    private static string Traffic(int seed, Random random)
+    {
+        string[] strategies = ["auction", "max-pressure", "actuated"];
+        return Invariant($$"""
+            duration: 90s
+            network: { latency: 20ms, jitter: 10ms }
+            allocation: { strategy: {{strategies[seed % strategies.Length]}} }
+            grid: { columns: 2, rows: {{random.Next(1, 3)}}, spacing: 120m }
+            routes: {{(random.Next(2) == 0 ? "current" : "booked")}}
+            until: 60s
+            vehicles:
+              - { from: west-1, to: east-1, every: {{random.Next(5, 15)}}s }
+              - { from: north-2, to: south-1, every: {{random.Next(5, 15)}}s }
+            """);
+    }
+
+    private static string Foraging(Random random) => Invariant($$"""
+        duration: 1min
+        network: { latency: 5ms, jitter: 2ms }
+        size: {{random.Next(6, 10)}}
+        players: {{random.Next(2, 5)}}
+        foods: {{random.Next(1, 4)}}
+        coop: {{(random.Next(3) == 0 ? "true" : "false")}}
+        episodes: 3
+        """);
+
+    private static string Caches(int seed, Random random) => Invariant($$"""
+        duration: 40s
+        network: { latency: 5ms, jitter: 2ms, bandwidth: 200Mbit/s }
+        caches: [{ name: edge, count: {{random.Next(2, 6)}} }]
+        delivery:
+          contents: { count: 20, size: 100kB }
+          storage: 400kB
+          placement: {{(seed % 4 == 3 ? "lru" : "auction")}}
+          every: 10s
+        """);
+
     /// <summary>Three to five members with tiny models, some of which drop out, so that rounds meet their deadlines.
     /// </summary>
     private static string Federation(int seed, Random random)
@@ -123,10 +179,6 @@ internal sealed class TwinScenario
             "federated-averaging, share: 1, secure: {}", "fusion",
         ];
         return Invariant($$"""
-            taskswarm: 1
-            kind: model-collaboration
-            name: twins
-            seed: {{seed}}
             duration: 1h
             network: { latency: 20ms, jitter: 10ms }
             data: { source: mnist-2000 }
