@@ -1,3 +1,4 @@
+using System.Net.Sockets;
 using System.Text;
 using TaskSwarm.Hosting.Answers;
 
@@ -35,6 +36,19 @@ internal sealed class OutsideOptions
         };
     }
 
-    private static PipeResponder OnStandardStreams() =>
-        new(Console.OpenStandardOutput(), new StreamReader(Console.OpenStandardInput(), Encoding.UTF8));
+    private static PipeResponder OnStandardStreams() => new(
+        Console.OpenStandardOutput(), new StreamReader(Console.OpenStandardInput(), Encoding.UTF8), InputProbe());
+
+    /// <summary>On Unix, a socket can poll any descriptor. It is never closed, like the standard input itself.
+    /// </summary>
+    private static Func<bool> InputProbe()
+    {
+        if (OperatingSystem.IsWindows())
+        {
+            return static () => true;
+        }
+
+        var input = new Socket(new SafeSocketHandle(0, ownsHandle: false));
+        return () => input.Poll(0, SelectMode.SelectRead);
+    }
 }

@@ -37,11 +37,7 @@ internal sealed class ChatConnection : IDisposable
             // A request on a connection that the server has just closed would look like a lost reply, which is billed.
             PooledConnectionLifetime = TimeSpan.Zero,
         };
-        _http = new HttpClient(handler)
-        {
-            Timeout = Timeout.InfiniteTimeSpan,
-            MaxResponseContentBufferSize = LongestReply,
-        };
+        _http = new HttpClient(new UsualReplies(handler, LongestReply)) { Timeout = Timeout.InfiniteTimeSpan };
         var options = new OpenAIClientOptions
         {
             Endpoint = endpoint.Url,

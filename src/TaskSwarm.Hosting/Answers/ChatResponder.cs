@@ -217,8 +217,9 @@ internal sealed class ChatResponder(ChatEndpoint endpoint, Lazy<ChatConnection> 
         var unbilled = new Attempt($"HTTP {(int)status}", IsRefusal: true, PauseAfter(error), 0, 0);
         return status switch
         {
-            HttpStatusCode.TooManyRequests when Mentions(error, "insufficient_quota") =>
-                throw new UnansweredException($"{at} says that the account's quota is used up"),
+            HttpStatusCode.TooManyRequests or HttpStatusCode.BadRequest
+                when Mentions(error, "insufficient_quota", "credit balance", "per-day", "per day") =>
+                throw new UnansweredException($"the quota is used up for {at}: {ShortMessageOf(error)}"),
             0 or HttpStatusCode.OK => lost with { Text = "a reply that could not be read", RetryAfter = UsualPause },
             HttpStatusCode.RequestTimeout or HttpStatusCode.TooManyRequests or >= HttpStatusCode.InternalServerError =>
                 unbilled,

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Globalization;
 using System.Text;
 using TaskSwarm.Kernel.Answers;
@@ -11,8 +12,14 @@ namespace TaskSwarm.Hosting.Answers;
 /// </summary>
 /// <remarks>The other program has started this one. So neither a scenario nor a stored run can make any code run.
 /// </remarks>
-internal sealed class PipeResponder(Stream questions, TextReader answers) : IResponder
+/// <param name="questions">Takes the questions.</param>
+/// <param name="answers">Gives the answers.</param>
+/// <param name="hasAnswer">Whether an answer can be read without waiting; always true where that is not known.</param>
+internal sealed class PipeResponder(Stream questions, TextReader answers, Func<bool> hasAnswer) : IResponder
 {
+    /// <summary>So long it waits without sleeping, since waking up takes longer than most answers.</summary>
+    private static readonly TimeSpan Linger = TimeSpan.FromMicroseconds(200);
+
     private readonly Lock _gate = new();
     private string? _failure;
 
@@ -48,6 +55,12 @@ internal sealed class PipeResponder(Stream questions, TextReader answers) : IRes
         {
             questions.Write(line);
             questions.Flush();
+            long asked = Stopwatch.GetTimestamp();
+            while (!hasAnswer() && Stopwatch.GetElapsedTime(asked) < Linger)
+            {
+                Thread.Yield();
+            }
+
             return answers.ReadLine();
         }
         catch (IOException)

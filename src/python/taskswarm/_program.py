@@ -3,10 +3,13 @@
 import contextlib
 import json
 import os
+import select
 import shutil
 import subprocess
+import sys
 import tempfile
-from collections.abc import Iterator, Sequence
+import time
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from importlib import metadata
 from pathlib import Path
@@ -18,6 +21,7 @@ from ._errors import ProgramNotFoundError
 from ._rules import Rules
 
 _VARIABLE = "TASKSWARM_PROGRAM"
+_LINGER_SECONDS = 0.0002
 _BUILT = Path("src", "TaskSwarm.Cli", "bin", "Release", "net10.0", "TaskSwarm.Cli.dll")
 _HOW_TO_GET_IT = (
     "Install the .NET 10 SDK (https://dotnet.microsoft.com/download), and in a clone of TaskSwarm run\n"
@@ -73,6 +77,7 @@ def call(arguments: Sequence[str], rules: Rules | None = None) -> Ended:
 
 def _converse(lines: IO[bytes], answers: int, rules: Rules | None) -> bytes:
     output = []
+    linger = _lingering(lines)
     for line in lines:
         if rules is None or not line.startswith((b"?bid {", b"?award {")):
             output.append(line)
@@ -82,7 +87,23 @@ def _converse(lines: IO[bytes], answers: int, rules: Rules | None) -> bytes:
             os.write(answers, answer)
         except BrokenPipeError:
             continue  # The exit code will say why the program has ended.
+        linger()
     return b"".join(output)
+
+
+def _lingering(lines: IO[bytes]) -> Callable[[], None]:
+    """A short wait for the next question without sleeping, since waking up takes longer than a bid."""
+    if sys.platform == "win32":
+        return lambda: None
+    pipe = select.poll()
+    pipe.register(lines, select.POLLIN)
+
+    def linger() -> None:
+        until = time.perf_counter() + _LINGER_SECONDS
+        while not pipe.poll(0) and time.perf_counter() < until:
+            os.sched_yield()
+
+    return linger
 
 
 def _launcher(program: Path) -> list[str]:

@@ -77,6 +77,7 @@ AwardRule = Callable[[Round], Bid | None]
 """Returns the winning bid, or None to award the task to nobody for now."""
 
 _NOTHING = b"null\n"
+_decode = json.JSONDecoder().raw_decode
 
 
 @dataclass
@@ -96,7 +97,7 @@ class Rules:
         """The line that answers a line such as `?bid {...}`. One that begins with `!` stops the run."""
         name, _, text = question.partition(b" ")
         try:
-            fields = json.loads(text.decode())
+            fields, _ = _decode(text.decode())
             fields["task"] = Task(**fields["task"])
             return self._bid(Call(**fields)) if name == b"?bid" else self._award(fields)
         except Exception as error:

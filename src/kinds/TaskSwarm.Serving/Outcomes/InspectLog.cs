@@ -71,7 +71,16 @@ internal sealed class InspectLog(string path, OutcomeRows rows, ICollection<stri
         return new RecordedOutcome(
             hasFailed ? 0 : score ?? double.NaN, AmountOf(At(usage, "total_cost")),
             (float)(double.IsNaN(working) ? AmountOf(At(sample, "total_time")) : working),
-            (float)AmountOf(At(usage, "input_tokens")), (float)AmountOf(At(usage, "output_tokens")),
-            AnswerText.BallotOf(answer ?? ""));
+            (float)InputIn(usage), (float)AmountOf(At(usage, "output_tokens")), AnswerText.BallotOf(answer ?? ""));
+    }
+
+    /// <summary>Tokens of a cache are part of the input for some providers; the total tells.</summary>
+    private static double InputIn(JsonElement usage)
+    {
+        double input = AmountOf(At(usage, "input_tokens"));
+        double reads = AmountOf(At(usage, "input_tokens_cache_read"));
+        double writes = AmountOf(At(usage, "input_tokens_cache_write"));
+        bool areApart = AmountOf(At(usage, "total_tokens")) > input + AmountOf(At(usage, "output_tokens"));
+        return areApart ? OutcomeCells.InputWith(input, reads, writes) : input;
     }
 }

@@ -40,11 +40,27 @@ internal sealed class OutcomeCells
     public void Study(IEnumerable<TableRow> sample) => AddsReasoning = sample.Any(
         row => TokensIn(row, OutcomePart.ReasoningTokens) > TokensIn(row, OutcomePart.OutputTokens));
 
+    /// <summary>The tokens of input that cost as much as a request with a cache, at Anthropic's rates.</summary>
+    public static double InputWith(double input, double reads, double writes)
+    {
+        const double ReadRate = 0.1;
+        const double WriteRate = 1.25;
+        return input + (ReadRate * OrZero(reads)) + (WriteRate * OrZero(writes));
+    }
+
+    public static double OrZero(double amount) => double.IsNaN(amount) ? 0 : amount;
+
     public static bool IsEmpty(string cell) => cell.Length == 0 || Unknown.Contains(cell);
 
     /// <summary>1 or 0 for a word such as <c>pass</c> or <c>no</c>; null for any other text.</summary>
     public static double? ScoreOfWord(string word)
     {
+        // So promptfoo begins each cell of its table.
+        if (word is ['[', ..] && word.IndexOf(']', StringComparison.Ordinal) is int end and > 1)
+        {
+            word = word[1..end];
+        }
+
         if (Right.Contains(word))
         {
             return 1;
@@ -73,7 +89,9 @@ internal sealed class OutcomeCells
         string answer = ColumnOf(OutcomePart.Answer) is int column ? row.Cells[column] : "";
         double input = TokensIn(row, OutcomePart.InputTokens);
         double output = TokensIn(row, OutcomePart.OutputTokens);
-        double all = TokensIn(row, OutcomePart.Tokens);
+        double reads = TokensIn(row, OutcomePart.CacheReads);
+        double writes = TokensIn(row, OutcomePart.CacheWrites);
+        double all = TokensIn(row, OutcomePart.Tokens) - OrZero(reads) - OrZero(writes);
         double reasoning = TokensIn(row, OutcomePart.ReasoningTokens);
         output += AddsReasoning && reasoning > 0 ? reasoning : 0;
         if (double.IsNaN(input) && double.IsNaN(output))
@@ -92,8 +110,8 @@ internal sealed class OutcomeCells
             ? PriceIn(row, OutcomePart.InputPrice) + PriceIn(row, OutcomePart.OutputPrice)
             : PriceIn(row, OutcomePart.Price);
         return new RecordedOutcome(
-            ScoreOf(row, answer, expected), usd, (float)SecondsIn(row), (float)input, (float)output,
-            AnswerText.BallotOf(answer));
+            ScoreOf(row, answer, expected), usd, (float)SecondsIn(row), (float)InputWith(input, reads, writes),
+            (float)output, AnswerText.BallotOf(answer));
     }
 
     private static HashSet<string> Words(string text) => new(text.Split(' '), StringComparer.OrdinalIgnoreCase);

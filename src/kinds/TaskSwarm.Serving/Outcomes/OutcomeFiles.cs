@@ -105,7 +105,7 @@ internal sealed class OutcomeFiles(ColumnChoices choices, ICollection<string> no
         }
 
         int end = head.Length < Glance ? head.Length : Array.LastIndexOf(head, (byte)'\n') + 1;
-        return end == 0 ? null : TableFile.Open(path, head[..end], [], []);
+        return end == 0 ? null : TableFile.Open(path, PivotTable.Flatten(head[..end]), [], []);
     }
 
     private static void ThrowIfAny(List<Problem> problems)
@@ -142,7 +142,8 @@ internal sealed class OutcomeFiles(ColumnChoices choices, ICollection<string> no
 
     private OutcomeSheet OpenSheet(string file, List<Problem> problems)
     {
-        TextTable table = TableFile.Open(file, ContentOf(file), [], problems, notes, hasRowLimit: false)
+        byte[] content = PivotTable.Flatten(ContentOf(file));
+        TextTable table = TableFile.Open(file, content, [], problems, notes, hasRowLimit: false)
             ?? throw new InputException(problems);
         var sheet = new OutcomeSheet(file, table, choices);
         notes.Add($"{file}: {sheet.Understood()}");

@@ -60,7 +60,7 @@ internal sealed record ColumnChoices(
         "column or columns that name the model, in a table with a row for each model and task", OrSingle = true,
         Default = "[]")]
     IReadOnlyList<string> Model,
-    [Field("the models to take (default: all); in a table with a column for each, their titles", Default = "[]")]
+    [Field("the names of the models to take (default: all)", Default = "[]")]
     IReadOnlyList<string> Models,
     [Field("column, scorer or metric that says whether an answer is right")] string? Right,
     [Field("column with an answer's price in US dollars, or none")] string? Price,

@@ -64,9 +64,9 @@ internal sealed class OutcomeSheet
 
     /// <summary>Whether it has outcomes beyond doubt. Tables of orders can have columns of yes and no as well, but
     /// they have places.</summary>
-    public bool HasOutcomes => _model is not null
-        ? IsScored(_cells[""])
-        : _cells.Count > 1 && First(["lat", "latitude", "x", "address", "location", "place"]) is null;
+    public bool HasOutcomes => (_model is not null && IsScored(_cells[""]))
+        || ((_model == 0 || _cells.Count > 1)
+            && First(["lat", "latitude", "x", "address", "location", "place"]) is null);
 
     /// <summary>Adds its outcomes to those of earlier files.</summary>
     /// <exception cref="InputException">It lacks a column.</exception>
@@ -102,7 +102,9 @@ internal sealed class OutcomeSheet
     {
         if (_model is not null && !IsScored(_cells[""]))
         {
-            throw Lacks("whether an answer is right", "a column such as correct or score", "right");
+            throw Lacks(
+                "whether an answer is right",
+                "a column such as correct or score; a table without one has a column for each model", "right");
         }
 
         if (_choices.Task.Count > 0)
@@ -125,7 +127,7 @@ internal sealed class OutcomeSheet
     {
         if (_model is null)
         {
-            return _cells.Count == 0 ? "no column has outcomes" : $"the models are {string.Join(", ", _cells.Keys)}";
+            return UnderstoodOfModels();
         }
 
         (OutcomePart Part, string Word)[] parts =
@@ -142,6 +144,20 @@ internal sealed class OutcomeSheet
             let isBareTime = part.Part == OutcomePart.Time && OutcomeTitles.UnitOf(title) is null
             select $"{part.Word} from {title}{(isBareTime ? " (in seconds)" : "")}";
         return string.Join("; ", Doubts().Prepend(string.Join(", ", read)));
+    }
+
+    /// <summary>Names of models mostly have digits, so beside those, another title may be a flag of the tasks.
+    /// </summary>
+    private string UnderstoodOfModels()
+    {
+        string[] models = [.. _cells.Keys.Where(model => _choices.Models is [] || _choices.Models.Contains(model))];
+        string[] odd = [.. models.Where(model => !model.Any(char.IsAsciiDigit))];
+        string[] sums = [.. _table.Names.Where((_, column) => IsSummary(column))];
+        string text = models is [] ? "read as tasks, without outcomes" : $"the models are {string.Join(", ", models)}";
+        text += sums is [] ? "" : $"; left out {string.Join(", ", sums)}, as a summary of them";
+        return _choices.Models is [] && odd.Length > 0 && odd.Length < models.Length
+            ? $"{text}; warning: if {string.Join(" or ", odd)} is none, list the models in outcomes.columns.models"
+            : text;
     }
 
     /// <summary>What a long table could also mean.</summary>
@@ -167,6 +183,16 @@ internal sealed class OutcomeSheet
         {
             yield return $"{_table.Names[cached]} get no discount";
         }
+
+        if ((cells.ColumnOf(OutcomePart.CacheReads) ?? cells.ColumnOf(OutcomePart.CacheWrites)) is not null)
+        {
+            yield return "tokens of the cache add to the input, at 0.1 of its price if read and 1.25 if written";
+        }
+
+        if (cells.ColumnOf(OutcomePart.Price) is int price && _titles[price].Split('_').Any(w => w is "eur" or "gbp"))
+        {
+            yield return $"warning: {_table.Names[price]} is not converted, so USD stands for its currency";
+        }
     }
 
     private static int[] Single(int column) => [column];
@@ -179,14 +205,24 @@ internal sealed class OutcomeSheet
         || (cells.ColumnOf(OutcomePart.Answer) is not null && _expected is not null);
 
     /// <summary>Such a column could be the same for all models, and still tell what only a trial shows.</summary>
-    private bool IsAboutAnswers(int column) => OutcomeTitles.MeaningOf(_table.Names[column]) is { } meaning
-        && (_model is not null || meaning.Part is OutcomePart.Score or OutcomePart.Answer);
+    private bool IsAboutAnswers(int column) => IsSummary(column)
+        || (OutcomeTitles.MeaningOf(_table.Names[column]) is { } meaning
+            && (_model is not null || meaning.Part is OutcomePart.Score or OutcomePart.Answer));
+
+    /// <summary>A column such as <c>oracle</c> or <c>n_correct</c> beside those of the models.</summary>
+    private bool IsSummary(int column)
+    {
+        string title = _table.Names[column];
+        string name = OutcomeTitles.Split(title)?.Model ?? title;
+        return _model is null && !_choices.Models.Contains(name)
+            && OutcomeTitles.Summaries.Contains(OutcomeTitles.Fold(name));
+    }
 
     /// <summary>Spreadsheets often end with a row of sums or means.</summary>
     private bool IsSummary(TableRow row, string key)
     {
         static bool IsSum(string cell) => cell.ToUpperInvariant()
-            is "" or "TOTAL" or "SUM" or "MEAN" or "AVERAGE" or "AVG" or "ACCURACY" or "OVERALL";
+            is "" or "ALL" or "TOTAL" or "SUM" or "MEAN" or "AVERAGE" or "AVG" or "ACCURACY" or "OVERALL";
         return IsSum(key) || (_model is int model && IsSum(row.Cells[model]));
     }
 
@@ -246,8 +282,13 @@ internal sealed class OutcomeSheet
     private void FindModelColumns()
     {
         var bare = new List<int>();
-        foreach ((int column, string title) in _table.Names.Index().Where(named => !IsAboutTask(named.Index)))
+        foreach ((int column, string title) in _table.Names.Index())
         {
+            if (IsAboutTask(column) || IsSummary(column))
+            {
+                continue;
+            }
+
             if (!_choices.Models.Contains(title) && OutcomeTitles.Split(title) is var (model, meaning))
             {
                 CellsOf(model).Offer(column, meaning);

@@ -13,7 +13,13 @@ internal enum OutcomePart
     InputTokens,
     OutputTokens,
     ReasoningTokens,
+
+    /// <summary>Tokens from a cache that are part of the input, as OpenAI counts.</summary>
     CachedTokens,
+
+    /// <summary>Tokens from a cache beside the input, as Anthropic counts.</summary>
+    CacheReads,
+    CacheWrites,
     Tokens,
     Answer,
 }
@@ -46,6 +52,10 @@ internal static class OutcomeTitles
     /// <summary>Numbers from 0 to 1 that are about a task, not the scores of a model.</summary>
     public static readonly string[] OfTasks = Words("difficulty hard easy weight level priority complexity");
 
+    /// <summary>Rows and columns that sum up the others.</summary>
+    public static readonly string[] Summaries = Words(
+        "all any n num count total sum mean average avg accuracy overall oracle best max min majority pass_rate");
+
     private static readonly (OutcomePart Part, string[] Titles)[] Parts =
     [
         (OutcomePart.Score, Words(
@@ -60,7 +70,9 @@ internal static class OutcomeTitles
         (OutcomePart.OutputTokens, Words(
             "output_tokens completion_tokens tokens_out out_tokens tokens_output tokens_completion")),
         (OutcomePart.ReasoningTokens, Words("reasoning_tokens thinking_tokens thoughts_tokens")),
-        (OutcomePart.CachedTokens, Words("cached_tokens cache_read_tokens cache_read_input_tokens")),
+        (OutcomePart.CachedTokens, Words("cached_tokens")),
+        (OutcomePart.CacheReads, Words("cache_read_input_tokens cache_read_tokens")),
+        (OutcomePart.CacheWrites, Words("cache_creation_input_tokens cache_creation_tokens cache_write_tokens")),
         (OutcomePart.Tokens, Words("total_tokens tokens tokens_total tokens_used")),
         (OutcomePart.Answer, Words(
             "prediction predicted pred predicted_answer model_answer extracted_answer answer choice model_output "

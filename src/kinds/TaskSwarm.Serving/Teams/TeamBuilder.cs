@@ -192,7 +192,8 @@ internal sealed partial class TeamBuilder(ScenarioReading scenario, OutcomesSect
     private void Tell(TeamPlan plan)
     {
         string traits = plan.Traits.Titles.Count == 0 ? "" : $", described by {string.Join(", ", plan.Traits.Titles)}";
-        scenario.Note(Invariant($"{File}: {plan.Members.Count} models and {plan.Table.Tasks.Length} tasks{traits}; ")
+        string models = plan.Members.Count == 1 ? "1 model" : Invariant($"{plan.Members.Count} models");
+        scenario.Note(Invariant($"{File}: {models} and {plan.Table.Tasks.Length} tasks{traits}; ")
             + Invariant($"they learn from {plan.Learnt.Length}"));
         scenario.NoteIf(
             plan.Table.Models.Length > 0 && plan.Learnt.Length < FewLearnt,

@@ -200,10 +200,30 @@ public sealed class LiveModelTests : TeamTest
     }
 
     [Fact]
-    public void A_quota_that_is_used_up_stops_the_run()
+    public void Content_in_blocks_is_read_without_its_thoughts()
     {
         using var server = new ChatServer();
-        server.Reply = (_, context) => ChatServer.Fail(context, HttpStatusCode.TooManyRequests, "insufficient_quota");
+        server.Reply = (request, context) => context.Response.WriteAsync($$"""
+            { "id": "1", "model": "m", "created": 1, "choices": [{ "index": 0, "finish_reason": "stop", "message": {
+              "role": "assistant", "content": [{ "type": "thinking", "thinking": [{ "text": "{" }] },
+                { "type": "text", "text": "{ \"answer\": {{request.Task[^1]}} }" }] } }] }
+            """);
+
+        Metric(Run(Scenario(server)), "outcomes.correct.share").ShouldBe(1);
+    }
+
+    [Theory]
+    [InlineData(429, """{ "error": { "message": "No.", "code": "insufficient_quota" } }""")]
+    [InlineData(400, """{ "error": { "message": "Your credit balance is too low." } }""")]
+    [InlineData(200, """{ "error": { "message": "Over the limit of requests per day.", "code": 429 } }""")]
+    public void A_quota_that_is_used_up_stops_the_run(int status, string body)
+    {
+        using var server = new ChatServer();
+        server.Reply = (_, context) =>
+        {
+            context.Response.StatusCode = status;
+            return context.Response.WriteAsync(body);
+        };
 
         ((string)Json(ExitCode.Interrupted, "run", Scenario(server), "--store", Store)["reason"]!)
             .ShouldContain("quota is used up");

@@ -24,6 +24,8 @@ public sealed class OutcomeFileTests : TeamTest
     [InlineData("id,model,passed,cost_per_1k_requests", "#,small,False,2\n#,large,True,50")]
     [InlineData("id,model,ok,input_cost,output_cost", "#,small,0,0.001,0.001\n#,large,1,0.02,0.03")]
     [InlineData("id,model,ok,spend,elapsed", "#,small,0,0.002,0 days 00:00:03.362000\n#,large,1,0.05,0:01:02")]
+    [InlineData("id,small_correct,large_correct,small_cost,large_cost,n_correct", "#,0,1,0.002,0.05,2")]
+    [InlineData(",correct,correct,cost,cost\nmodel,small,large,small,large\ntask,,,,", "#,0,1,0.002,0.05")]
     public void A_table_is_read_in_its_usual_forms(string titles, string rows) =>
         ShouldBeTheRecord(Write("results.csv", Ten(titles, rows)));
 
@@ -42,6 +44,11 @@ public sealed class OutcomeFileTests : TeamTest
         { "small": { "max_tokens": 4096, "input_cost_per_token": 1e-6, "output_cost_per_token": 2e-6 },
           "large": { "max_tokens": 4096, "input_cost_per_token": 2e-5, "output_cost_per_token": 6e-5 } }
         """)]
+    [InlineData("id,small,large,All,oracle", "#,0,1,0.5,1", "model,price\nsmall,0.002\nlarge,0.05")]
+    [InlineData("text,small,large", "#,[FAIL] (0.00) a,[PASS] (1.00) b", "model,price\nsmall,0.002\nlarge,0.05")]
+    [InlineData(
+        "id,model,ok,input_tokens,cache_read_input_tokens,cache_creation_input_tokens,output_tokens",
+        "#,small,0,300,2000,400,500\n#,large,1,1000,0,0,500", TokenPrices)]
     public void Prices_come_from_a_second_table(string titles, string rows, string prices) =>
         ShouldBeTheRecord(Write("results.csv", Ten(titles, rows)), "--prices", Write("prices.csv", prices));
 
@@ -126,6 +133,14 @@ public sealed class OutcomeFileTests : TeamTest
         string table = Table("id,winner,a,b", 40, id => $"t{id},{(id % 2 == 0 ? "a" : "b")},{1 - (id % 2)},{id % 2}");
 
         Metric(Run(Write("results.csv", table)), "outcomes.correct.share").ShouldBeLessThan(0.6);
+    }
+
+    [Fact]
+    public void A_flag_of_the_tasks_that_is_taken_for_a_model_gets_a_warning()
+    {
+        Run(Write("results.csv", Ten("id,small-1,large-2,multi_turn", "#,0,1,1")));
+
+        _error.ToString().ShouldContain("warning: if multi_turn is none, list the models");
     }
 
     private static string Ten(string titles, string rows) =>

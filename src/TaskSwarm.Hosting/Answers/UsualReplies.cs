@@ -1,0 +1,59 @@
+using System.Net;
+using System.Text;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+
+namespace TaskSwarm.Hosting.Answers;
+
+/// <summary>Gives two common dialects the form of the OpenAI protocol: an error that comes with the status 200, and a
+/// message whose content is a list of blocks.</summary>
+internal sealed class UsualReplies(HttpMessageHandler inner, int longestReply) : DelegatingHandler(inner)
+{
+    protected override async Task<HttpResponseMessage> SendAsync(
+        HttpRequestMessage request, CancellationToken cancellationToken)
+    {
+        HttpResponseMessage response = await base.SendAsync(request, cancellationToken);
+        await response.Content.LoadIntoBufferAsync(longestReply, cancellationToken);
+        if (response.IsSuccessStatusCode
+            && ObjectIn(await response.Content.ReadAsByteArrayAsync(cancellationToken)) is JsonObject reply)
+        {
+            Mend(response, reply);
+        }
+
+        return response;
+    }
+
+    private static JsonObject? ObjectIn(byte[] content)
+    {
+        try
+        {
+            return JsonNode.Parse(content) as JsonObject;
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
+    }
+
+    private static void Mend(HttpResponseMessage response, JsonObject reply)
+    {
+        if (reply["choices"] is not JsonArray choices)
+        {
+            if (reply["error"] is JsonObject error)
+            {
+                response.StatusCode = error["code"] is JsonValue code && code.TryGetValue(out int status)
+                    && status is >= 400 and < 600
+                        ? (HttpStatusCode)status
+                        : HttpStatusCode.BadGateway;
+            }
+
+            return;
+        }
+
+        if (choices.FirstOrDefault()?["message"] is JsonObject message && message["content"] is JsonArray blocks)
+        {
+            message["content"] = string.Concat(blocks.OfType<JsonObject>().Select(block => block["text"]?.ToString()));
+            response.Content = new StringContent(reply.ToJsonString(), Encoding.UTF8, "application/json");
+        }
+    }
+}
