@@ -11,7 +11,8 @@ internal sealed class ServingForkLimitsAttribute : ForkLimitsAttribute
 {
     public override void Check(NewFork fork)
     {
-        (var running, var forked) = fork.Readings<ScenarioReading<ServingSections>>();
+        (ScenarioReading<ServingSections> running, ScenarioReading<ServingSections> forked) =
+            fork.Readings<ScenarioReading<ServingSections>>();
         if (running.Sections.Outcomes is not null || forked.Sections.Outcomes is not null)
         {
             fork.RefuseIf(

@@ -38,6 +38,8 @@ def options(values: Mapping[str, object]) -> list[str]:
     arguments = []
     for name, value in values.items():
         option = "--" + name.replace("_", "-")
+        if isinstance(value, pd.DataFrame):
+            raise TypeError(f"{name}= needs the path of a file: write the table with to_csv")
         if value is True:
             arguments.append(option)
         elif isinstance(value, list | tuple):

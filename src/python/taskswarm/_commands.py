@@ -4,6 +4,7 @@ Further keywords are the options of the command: `budget=0.15` is `--budget 0.15
 """
 
 import json
+import os
 import tempfile
 import warnings
 from collections.abc import Iterable, Mapping
@@ -102,6 +103,8 @@ def _take_outcomes(options: dict[str, object]) -> list[str]:
     """Turns `budget` and `prices`, which only the command `run` has, into the settings that they stand for."""
     budget = options.pop("budget", None)
     prices = options.pop("prices", None)
+    if not isinstance(prices, str | os.PathLike | None):
+        raise TypeError("prices= needs the path of a file")
     taken = [] if budget is None else [f"outcomes.budget={budget}"]
     return taken + ([] if prices is None else [f"outcomes.prices={json.dumps(str(Path(str(prices)).resolve()))}"])
 

@@ -16,21 +16,23 @@ internal sealed class OutcomeCells
 
     private static readonly HashSet<string> Unknown = Words("nan na n/a null none #n/a - ?");
 
-    private readonly Dictionary<OutcomePart, (int Column, TitleMeaning Meaning)> _parts = [];
+    private readonly Dictionary<OutcomePart, PartColumn> _parts = [];
 
     public IEnumerable<int> Columns => _parts.Values.Select(part => part.Column);
 
     /// <summary>Whether tokens of reasoning are apart from those of the output, which usually include them.</summary>
     public bool AddsReasoning { get; private set; }
 
-    public int? ColumnOf(OutcomePart part) => _parts.TryGetValue(part, out var found) ? found.Column : null;
+    public int? ColumnOf(OutcomePart part) => _parts.TryGetValue(part, out PartColumn found)
+        ? found.Column
+        : null;
 
     /// <summary>Takes a column, unless one with a surer title has the same meaning.</summary>
     public void Offer(int column, TitleMeaning meaning)
     {
-        if (!_parts.TryGetValue(meaning.Part, out var known) || meaning.Rank < known.Meaning.Rank)
+        if (!_parts.TryGetValue(meaning.Part, out PartColumn known) || meaning.Rank < known.Meaning.Rank)
         {
-            _parts[meaning.Part] = (column, meaning);
+            _parts[meaning.Part] = new PartColumn(column, meaning);
         }
     }
 
@@ -172,14 +174,16 @@ internal sealed class OutcomeCells
     }
 
     private double PriceIn(TableRow row, OutcomePart part) =>
-        _parts.TryGetValue(part, out var price) ? DollarsIn(row, price.Column) * price.Meaning.Scale : double.NaN;
+        _parts.TryGetValue(part, out PartColumn price)
+            ? DollarsIn(row, price.Column) * price.Meaning.Scale
+            : double.NaN;
 
     private double TokensIn(TableRow row, OutcomePart part) =>
         ColumnOf(part) is int column && !IsEmpty(row.Cells[column]) ? row.Whole(column, (int)Largest) : double.NaN;
 
     private double SecondsIn(TableRow row)
     {
-        if (!_parts.TryGetValue(OutcomePart.Time, out var time))
+        if (!_parts.TryGetValue(OutcomePart.Time, out PartColumn time))
         {
             return double.NaN;
         }
@@ -199,4 +203,6 @@ internal sealed class OutcomeCells
         const string Expected = "a time such as 1.5 or 800ms; if it is none, set outcomes.columns.time=none";
         return AmountIn(row, time.Column, unit is null ? cell : cell[..end], Expected) * (unit ?? time.Meaning.Scale);
     }
+
+    private readonly record struct PartColumn(int Column, TitleMeaning Meaning);
 }

@@ -72,7 +72,8 @@ internal sealed class OutcomeFiles(ColumnChoices choices, ICollection<string> no
 
         string[] logs = [.. LogsIn(path).Order(StringComparer.Ordinal)];
         return logs.Length > 0 ? logs : throw new InputException(
-            path, "a folder without results", "those of promptfoo, Inspect or lm-evaluation-harness as JSON");
+            path, "a folder without results", "those of promptfoo, Inspect or lm-evaluation-harness as JSON",
+            "a scenario can list several tables in outcomes.table");
     }
 
     private static IEnumerable<string> LogsIn(string folder) =>
@@ -117,9 +118,10 @@ internal sealed class OutcomeFiles(ColumnChoices choices, ICollection<string> no
     }
 
     private static byte[] ContentOf(string file) =>
-        InstanceFile.ReadContent(file, out Problem? error, MaxBytes)
-        ?? throw new InputException(
-            [error! with { Expected = error.Expected.Replace("an instance file", "outcomes") }]);
+        InstanceFile.ReadContent(file, out Problem? error, MaxBytes) ?? throw new InputException(
+        [
+            error! with { Expected = error.Expected.Replace("an instance file", "outcomes", StringComparison.Ordinal) },
+        ]);
 
     private void ReadLog(string file, OutcomeRows rows)
     {

@@ -96,6 +96,12 @@ internal sealed class OutcomeReader(ScenarioReading scenario, OutcomesSection se
         int tasks = table.Tasks.Length;
         int[] whole = [.. Enumerable.Range(0, tasks).Except(missing.Select(pair => pair % tasks))];
         string pairs = Invariant($"{missing.Length} of {table.Outcomes.Length} pairs of a model and a task");
+        if (table.Models.GroupBy(name => name, StringComparer.OrdinalIgnoreCase).FirstOrDefault(g => g.Count() > 1)
+            is { } alike)
+        {
+            scenario.Note($"{File}: warning: {string.Join(" and ", alike)} count as different models");
+        }
+
         if (section.Missing == MissingPairs.Refuse)
         {
             string[] named =

@@ -164,14 +164,16 @@ internal sealed class OutcomeSheet
     private IEnumerable<string> Doubts()
     {
         OutcomeCells cells = _cells[""];
-        string[] rivals =
-        [
-            .. _table.Names.Where((title, column) => column != cells.ColumnOf(OutcomePart.Score)
-                && OutcomeTitles.MeaningOf(title)?.Part == OutcomePart.Score),
-        ];
-        if (rivals.Length > 0 && _choices.Right is null)
+        (OutcomePart Part, string Field, string? Chosen)[] choices =
+            [(OutcomePart.Score, "right", _choices.Right), (OutcomePart.Price, "price", _choices.Price)];
+        foreach ((OutcomePart part, string field, string? chosen) in choices)
         {
-            yield return $"outcomes.columns.right can choose {string.Join(" or ", rivals)} instead";
+            IEnumerable<string> rivals = _table.Names.Where(
+                (title, column) => column != cells.ColumnOf(part) && OutcomeTitles.MeaningOf(title)?.Part == part);
+            if (chosen is null && rivals.Any())
+            {
+                yield return $"outcomes.columns.{field} can choose {string.Join(" or ", rivals)} instead";
+            }
         }
 
         if (cells.ColumnOf(OutcomePart.ReasoningTokens) is int reasoning)

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.Serving.Outcomes;
@@ -29,7 +30,7 @@ internal enum OutcomePart
 internal readonly record struct TitleMeaning(OutcomePart Part, int Rank, double Scale = 1);
 
 /// <summary>The titles that people and tools give to the columns of outcomes, folded, the surest first.</summary>
-internal static class OutcomeTitles
+internal static partial class OutcomeTitles
 {
     public static readonly string[] Models =
         Words("model model_name model_id llm system agent engine provider candidate");
@@ -81,14 +82,6 @@ internal static class OutcomeTitles
 
     private static readonly string[] Cents = Words("cents cost_cents price_cents");
 
-    private static readonly string[] PricesOfThousand =
-    [
-        .. from price in Words("cost price usd")
-           from thousand in Words("1k 1_k 1000")
-           from answers in Words("requests calls tasks answers")
-           select $"{price}_per_{thousand}_{answers}",
-    ];
-
     private static readonly string[] Times =
         Words("latency duration elapsed runtime response_time wall_time total_time elapsed_time time");
 
@@ -131,7 +124,7 @@ internal static class OutcomeTitles
             return new TitleMeaning(OutcomePart.Price, int.MaxValue, 0.01);
         }
 
-        if (PricesOfThousand.Contains(folded))
+        if (PriceOfThousand().IsMatch(folded))
         {
             return new TitleMeaning(OutcomePart.Price, int.MaxValue, 0.001);
         }
@@ -162,6 +155,10 @@ internal static class OutcomeTitles
 
         return null;
     }
+
+    /// <summary>Such as <c>Cost per 1k requests (USD)</c>.</summary>
+    [GeneratedRegex(@"\A(cost|price|usd)(_usd)?_(per_)?(1_?k|1_?000|thousand)(_(?!tok)[a-z]+)*\z")]
+    private static partial Regex PriceOfThousand();
 
     private static string[] Words(string text) => text.Split(' ');
 }

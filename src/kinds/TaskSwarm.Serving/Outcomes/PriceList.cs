@@ -73,14 +73,13 @@ internal sealed class PriceList
         static bool EndsIn(string whole, string end) => whole.EndsWith(end, StringComparison.OrdinalIgnoreCase)
             && (whole.Length == end.Length || whole[^(end.Length + 1)] is '/' or ':');
         string provider = model.Split(" prompt ")[0];
-        var same = _prices.FindAll(row => row.Model.Equals(model, StringComparison.OrdinalIgnoreCase));
-        var alike = _prices.FindAll(row => EndsIn(provider, row.Model) || EndsIn(row.Model, provider));
-        if (same.Count > 0)
+        ListedPrice[] Where(Func<string, bool> fits) => [.. _prices.Where(row => fits(row.Model)).Select(r => r.Price)];
+        if (Where(name => name.Equals(model, StringComparison.OrdinalIgnoreCase)) is [ListedPrice same, ..])
         {
-            return same[0].Price;
+            return same;
         }
 
-        return alike.Count == 1 ? alike[0].Price : null;
+        return Where(name => EndsIn(provider, name) || EndsIn(name, provider)) is [ListedPrice alike] ? alike : null;
     }
 
     /// <summary>Reads LiteLLM's list, a JSON object with an entry for each model.</summary>
@@ -94,7 +93,7 @@ internal sealed class PriceList
                 : double.NaN;
         try
         {
-            JsonElement list = JsonElement.Parse(content);
+            var list = JsonElement.Parse(content);
             IEnumerable<JsonProperty> entries = list.ValueKind == JsonValueKind.Object ? list.EnumerateObject() : [];
             _prices.AddRange(
                 from entry in entries

@@ -84,10 +84,11 @@ internal sealed class PromptfooLog(string path, OutcomeRows rows, ICollection<st
         double output = AmountOf(At(usage, "completion"));
         bool isSplit = input + output > 0;
 
-        // The latency of a cached answer is that of the cache.
+        // The latency of a cached answer is that of the cache, and its cost may be.
         bool isCached = At(response, "cached").ValueKind == JsonValueKind.True;
+        double usd = AmountOf(At(result, "cost"));
         return new RecordedOutcome(
-            ScoreOf(verdict) ?? 0, AmountOf(At(result, "cost")),
+            ScoreOf(verdict) ?? 0, isCached && usd == 0 ? double.NaN : usd,
             isCached ? float.NaN : (float)(AmountOf(At(result, "latencyMs")) / 1000),
             (float)(isSplit ? input : AmountOf(At(usage, "total"))), isSplit ? (float)output : float.NaN,
             AnswerText.BallotOf(At(response, "output").ToString()));

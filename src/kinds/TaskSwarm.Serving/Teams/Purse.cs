@@ -57,7 +57,7 @@ internal sealed class Purse(TeamPlan plan)
         double each = ((budget * (plan.Tasks.Length - Spare)) - committed) / Math.Max(1, Waiting);
         double trust = (TrustInCurve * budget) + double.Epsilon;
         double usd = each * (_planned + trust) / (committed + trust);
-        (var below, var above) = plan.Curve!.Around(usd);
+        ((double Worth, double Usd) below, (double Worth, double Usd) above) = plan.Curve!.Around(usd);
         if (above.Usd <= below.Usd)
         {
             return below;
@@ -98,5 +98,6 @@ internal sealed class Purse(TeamPlan plan)
         return Math.Max(0, isFirstTry ? left : left - (plan.Curve!.Least * Waiting) - (budget * Spare));
     }
 
-    private double RetriesIn(double usd) => plan.Options.IsChecked ? Math.Max(0, usd - (plan.Curve?.Least ?? 0)) : 0;
+    private double RetriesIn(double usd) =>
+        plan.Options.IsChecked || plan.Options.Votes.Value > 1 ? Math.Max(0, usd - (plan.Curve?.Least ?? 0)) : 0;
 }

@@ -13,6 +13,9 @@ internal sealed class SpendingCurve
     /// <summary>A worth at which no price matters.</summary>
     public const double Priceless = 1e9;
 
+    /// <summary>A worth at which only the price matters, and no task is voted on.</summary>
+    public const double Worthless = 1e-9;
+
     /// <summary>With a check, each task of the sample takes a bid for each pair of models.</summary>
     private const int CheckedSample = 100;
 
@@ -26,6 +29,12 @@ internal sealed class SpendingCurve
         TrackRecord[] records = [.. plan.Members.Select((_, model) => new TrackRecord(plan, model))];
         int size = plan.Options.IsChecked ? CheckedSample : UncheckedSample;
         int[] sample = plan.Learnt.Length > 0 ? [.. plan.Learnt.Take(size)] : [plan.Tasks[0]];
+        if (plan.Options.Votes.Value > 1)
+        {
+            AddVotes(plan, [.. sample.Take(CheckedSample).Select(row => ExpectedOf(records, row))]);
+            return;
+        }
+
         IGrouping<double, (double Worth, double Usd)>[] steps =
         [
             .. sample
@@ -33,12 +42,10 @@ internal sealed class SpendingCurve
                 .GroupBy(step => step.Worth).OrderBy(same => same.Key),
         ];
 
-        // A majority always votes, and half of the others.
-        double calls = plan.Options.Votes.Value - ((plan.Options.Votes.Value - 1) / 4.0);
         double usd = 0;
         for (int i = 0; i < steps.Length; i++)
         {
-            usd += calls * steps[i].Sum(step => step.Usd) / sample.Length;
+            usd += steps[i].Sum(step => step.Usd) / sample.Length;
             _points.Add((i + 1 == steps.Length ? Priceless : (steps[i].Key + steps[i + 1].Key) / 2, usd));
         }
     }
@@ -52,6 +59,29 @@ internal sealed class SpendingCurve
     {
         int below = _points.FindLastIndex(point => point.Usd <= usd);
         return (_points[Math.Max(0, below)], _points[Math.Min(_points.Count - 1, below + 1)]);
+    }
+
+    private static Prospect[] ExpectedOf(TrackRecord[] records, int row) =>
+        [.. records.Select(record => record.Expect(row, []))];
+
+    /// <summary>The cheapest model alone, and then votes at rising worths. A majority always votes, and each of the
+    /// others in half of the tasks.</summary>
+    private void AddVotes(TeamPlan plan, Prospect[][] tasks)
+    {
+        const double Step = 1.5;
+        int votes = plan.Options.Votes.Value;
+        double PriceOfVote(Prospect[] models, double worth) => models.OrderBy(model => plan.BidOf(model, worth))
+            .Take(votes).Select((model, turn) => turn <= votes / 2 ? model.Usd : model.Usd / 2).Sum();
+
+        _points.Add((Worthless, tasks.Average(models => models.Min(model => model.Usd))));
+        for (double worth = Worthless * Step; worth < Priceless; worth *= Step)
+        {
+            double usd = tasks.Average(models => PriceOfVote(models, worth));
+            if (usd > _points[^1].Usd || _points.Count == 1)
+            {
+                _points.Add((worth, usd));
+            }
+        }
     }
 
     /// <summary>The tries of a task in the order of their bids: the worth from which each is made, and its price times
@@ -77,7 +107,7 @@ internal sealed class SpendingCurve
     /// </summary>
     private static IEnumerable<(double Worth, double Usd)> Upgrades(TeamPlan plan, TrackRecord[] records, int row)
     {
-        Prospect[] all = [.. records.Select(record => record.Expect(row, []))];
+        Prospect[] all = ExpectedOf(records, row);
         Prospect holder = all.MinBy(expected => (plan.EffortOf(expected), -expected.Chance));
         yield return (0, holder.Usd);
         double WorthOf(Prospect better) =>

@@ -28,7 +28,8 @@ internal sealed partial class TeamBuilder(ScenarioReading scenario, OutcomesSect
         }
 
         if (new OutcomeReader(scenario, section).Read() is not OutcomeTable table
-            || MembersOf(table) is not TeamMember[] members || CountLearnt(table) is not int learnt
+            || MembersOf(table) is not TeamMember[] members
+            || CountLearnt(table, members) is not int learnt
             || !HasColumns(table, members) || !CanVote(table, members.Length))
         {
             return null;
@@ -95,11 +96,12 @@ internal sealed partial class TeamBuilder(ScenarioReading scenario, OutcomesSect
         return members.Count == 0 ? null : [.. members];
     }
 
-    private int? CountLearnt(OutcomeTable table)
+    private int? CountLearnt(OutcomeTable table, TeamMember[] members)
     {
         int tasks = table.Tasks.Length;
         int least = table.Models.Length > 0 ? 1 : 0;
-        int usual = least * Math.Clamp(tasks / UsualShareLearnt, 1, UsualMaxLearnt);
+        bool hasChoice = members.Length > 1 && members.Any(member => member.Live is not { ReadsCalls: true });
+        int usual = least > 0 || hasChoice ? Math.Clamp(tasks / UsualShareLearnt, least, UsualMaxLearnt) : 0;
         int learnt = section.LearnFrom?.Value ?? usual;
         if (tasks <= least)
         {
@@ -169,8 +171,8 @@ internal sealed partial class TeamBuilder(ScenarioReading scenario, OutcomesSect
     private TeamPlan WithTimes(TeamPlan plan)
     {
         SimDuration[] times = [.. plan.Members.Select((_, m) => SimDuration.FromSeconds(plan.PriorOf(m).Seconds))];
-        SimDuration every = section.Every
-            ?? SimDuration.CeilingSeconds(Math.Max(0.001, times.Average(time => time.Seconds) / UsualUnderWay));
+        double seconds = times.Average(time => time.Seconds);
+        SimDuration every = section.Every ?? SimDuration.CeilingSeconds(Math.Max(0.001, seconds / UsualUnderWay));
         ContractNetOptions net =
             scenario.ForWork(times, every * plan.Tasks.Length, section.Deadline, plan.Members.Count).ContractNet;
         SimDuration reading = plan.Members.Max(m => m.Live is { ReadsCalls: true } live ? live.Time : SimDuration.Zero);
@@ -179,6 +181,7 @@ internal sealed partial class TeamBuilder(ScenarioReading scenario, OutcomesSect
         int tries = net.KeepsPossibleTasks ? plan.Members.Count : 0;
         return plan with
         {
+            UsualTime = SimDuration.FromSeconds(seconds),
             Every = every,
             ContractNet = net with
             {

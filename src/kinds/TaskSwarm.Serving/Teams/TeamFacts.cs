@@ -16,5 +16,5 @@ internal sealed class TeamFacts(TeamPlan plan) : IScenarioFacts
 
     public IEnumerable<TaskSpec> Unannounced(Predicate<TaskId> isAnnounced) => Enumerable.Range(0, plan.Tasks.Length)
         .Select(number => new TaskId(number)).Where(task => !isAnnounced(task))
-        .Select(task => new TaskSpec(task, plan.NameOf(task)) { Release = SimTime.Zero + (plan.Every * task.Number) });
+        .Select(task => new TaskSpec(task, plan.NameOf(task)) { Release = plan.Start + (plan.Every * task.Number) });
 }

@@ -46,10 +46,13 @@ internal sealed class TeamLog(TeamPlan plan) : IRunReader, ITroubleSource, IAdvi
             };
             if (BestSingle() is var (model, alone))
             {
-                string among = plan.Table.Models.Length < plan.Members.Count ? " recorded" : "";
                 lines.Add($"  best alone {alone.Text(plan.HasPrices)}");
                 lines.Add($"  hindsight  {Hindsight().Text(plan.HasPrices)}");
-                lines.Add($"The best{among} model alone is {plan.Members[model].Name}.");
+                lines.Add($"The best model alone is {plan.Members[model].Name}.");
+                if (plan.Table.Models.Length < plan.Members.Count || plan.Options.Deadline is not null)
+                {
+                    lines.Add("Best alone and hindsight leave out live models and deadlines.");
+                }
             }
 
             if (_closed < plan.Tasks.Length)

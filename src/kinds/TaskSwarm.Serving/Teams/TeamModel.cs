@@ -21,6 +21,9 @@ internal sealed class TeamModel : Agent, IParticipantHost
     /// <summary>The calls that a live model is reading.</summary>
     private readonly List<CallForProposals> _reading = [];
 
+    /// <summary>The tasks of the table that a live model is answering only to learn from them.</summary>
+    private readonly List<int> _studying = [];
+
     /// <summary>The chance that it has stated for the call that is being answered; NaN after a senseless reply.
     /// </summary>
     [Transient]
@@ -42,7 +45,15 @@ internal sealed class TeamModel : Agent, IParticipantHost
 
     private TeamMember Self => _plan.Members[_model];
 
-    public override void OnStart(AgentContext context) => _participant.Register(context, _plan.Router);
+    public override void OnStart(AgentContext context)
+    {
+        _participant.Register(context, _plan.Router);
+        if (Self.Live is { ReadsCalls: false } live)
+        {
+            _studying.AddRange(_plan.Learnt);
+            _studying.ForEach(row => context.Ask(_plan.QuestionOf(_model, row), live.Time));
+        }
+    }
 
     public override void OnRestart(AgentContext context, bool restored)
     {
@@ -50,6 +61,7 @@ internal sealed class TeamModel : Agent, IParticipantHost
         _waiting.Clear();
         _running.Clear();
         _reading.Clear();
+        _studying.Clear();
         _awaitsTurn = false;
         _participant.FailAll(context, ReasonCode.HolderCrashed);
         _participant.OnRestart(context);
@@ -100,17 +112,19 @@ internal sealed class TeamModel : Agent, IParticipantHost
         SimTime start = context.Now + Wait(context, own.Seconds);
         SimTime end = start + SimDuration.FromSeconds(own.Seconds / context.SpeedFactor);
         Prospect expected = own with { Chance = _statedChance ?? own.Chance, Seconds = (end - context.Now).Seconds };
-        double cost = _plan.BidOf(expected, terms.Worth);
         if (end > call.Task.Deadline)
         {
             return BidDecision.Refuse("an answer would come after the deadline");
         }
 
-        if (terms.Failed.Length > 0 && cost > terms.Worth)
+        if (terms.Failed.Length > 0 && _plan.BidOf(expected, terms.Worth) > terms.Worth)
         {
             return BidDecision.Refuse("another try is not worth its price");
         }
 
+        // To begin with a cheap model pays only if there is time for another.
+        bool isLastTry = call.ReplyBy - _plan.ContractNet.ReplyWithin + (_plan.UsualTime * 2) > call.Task.Deadline;
+        double cost = isLastTry ? _plan.LossOf(expected, terms.Worth) : _plan.BidOf(expected, terms.Worth);
         return expected.Usd > terms.Allowance
             ? BidDecision.Refuse("the budget has too little left")
             : BidDecision.Propose(cost, new BidTerms { Start = start, End = end });
@@ -212,6 +226,13 @@ internal sealed class TeamModel : Agent, IParticipantHost
     private void Hear(AgentContext context, Answer answer)
     {
         double usd = _plan.PriceOf(_model, answer.InputTokens, answer.OutputTokens);
+        if (_studying.Count > 0)
+        {
+            _record.Learn(_studying[0], [], OutcomeOf(_studying[0], answer, usd));
+            _studying.RemoveAt(0);
+            return;
+        }
+
         if (_running.Find(job => job.Question == answer.Question) is Job job)
         {
             FinishLive(context, job, answer, usd);
@@ -240,21 +261,27 @@ internal sealed class TeamModel : Agent, IParticipantHost
     {
         context.Emit(new ModelPaid(job.Task, usd));
         Release(context, job, usd);
+        Prospect came = OutcomeOf(RowOf(job.Task), answer, usd);
         if (!answer.IsRefusal)
         {
-            bool isRight = AnswerText.AreSame(answer.Text, _plan.Table.Column(OutcomeTable.Expected)![RowOf(job.Task)]);
-            var came = new Prospect(isRight ? 1 : 0, usd, Self.Live!.Time.Seconds);
             Hand(context, job, came, AnswerText.BallotOf(answer.Text));
             return;
         }
 
         // Everybody can see that this is no right answer.
         context.Emit(new ModelRefused(job.Task, answer.Text));
-        _record.Learn(RowOf(job.Task), job.Terms.Failed.AsSpan(), new Prospect(0, usd, Self.Live!.Time.Seconds));
+        _record.Learn(RowOf(job.Task), job.Terms.Failed.AsSpan(), came);
         if (!job.IsCancelled)
         {
             _participant.Fail(context, job.Task, TeamReasons.NoAnswer + answer.Text);
         }
+    }
+
+    private Prospect OutcomeOf(int row, Answer answer, double usd)
+    {
+        string expected = _plan.Table.Column(OutcomeTable.Expected)![row];
+        bool isRight = !answer.IsRefusal && AnswerText.AreSame(answer.Text, expected);
+        return new Prospect(isRight ? 1 : 0, usd, Self.Live!.Time.Seconds);
     }
 
     private void Release(AgentContext context, Job job, double usd)
@@ -274,7 +301,7 @@ internal sealed class TeamModel : Agent, IParticipantHost
         _record.Learn(row, job.Terms.Failed.AsSpan(), came with { Chance = verdict });
 
         string ballot = BallotOf(answer);
-        string? result = passes ? Elected([.. job.Terms.Ballots, ballot]) : null;
+        string? result = passes ? Elected([.. job.Terms.Ballots, ballot], job.Terms.Worth) : null;
         context.Emit(new AnswerGiven(job.Task, job.Since, isRight, ballot, result));
         if (job.IsCancelled)
         {
@@ -301,9 +328,9 @@ internal sealed class TeamModel : Agent, IParticipantHost
 
     /// <summary>The ballot with a majority, or after the last vote that with most, the earliest of equals; null if the
     /// vote goes on.</summary>
-    private string? Elected(string[] ballots)
+    private string? Elected(string[] ballots, double worth)
     {
-        int votes = _plan.Options.Votes.Value;
+        int votes = worth > SpendingCurve.Worthless ? _plan.Options.Votes.Value : 1;
         KeyValuePair<string, int> leading = ballots.CountBy(ballot => ballot).MaxBy(tally => tally.Value);
         return leading.Value > votes / 2 || ballots.Length >= votes ? leading.Key : null;
     }

@@ -51,6 +51,13 @@ internal sealed record TeamPlan(
 
     public ContractNetOptions ContractNet { get; init; } = new();
 
+    /// <summary>The mean time of an answer.</summary>
+    public SimDuration UsualTime { get; init; }
+
+    /// <summary>When the first task arrives: after live models have answered the tasks that they learn from.</summary>
+    public SimTime Start => SimTime.Zero + Members.Max(
+        member => member.Live is { ReadsCalls: false } live && Learnt.Length > 0 ? live.Time : SimDuration.Zero);
+
     /// <summary>The time between the arrivals of tasks.</summary>
     public SimDuration Every { get; init; }
 
@@ -93,7 +100,10 @@ internal sealed record TeamPlan(
     /// <param name="expected">The answer's prospect, with the time in a queue.</param>
     /// <param name="worth">The US dollars that a right answer is worth.</param>
     public double BidOf(Prospect expected, double worth) =>
-        Options.IsChecked ? EffortOf(expected) / expected.Chance : 1 - expected.Chance + (EffortOf(expected) / worth);
+        Options.IsChecked ? EffortOf(expected) / expected.Chance : LossOf(expected, worth);
+
+    /// <summary>What it loses to take an answer as the only one, in right answers.</summary>
+    public double LossOf(Prospect expected, double worth) => 1 - expected.Chance + (EffortOf(expected) / worth);
 
     /// <summary>Price and waiting in US dollars. Without prices each call counts 1, and a free one a little, so that
     /// the better of two such models wins.</summary>

@@ -30,6 +30,7 @@ internal sealed class TeamRouter : Agent, IInitiatorHost
         _plan = plan;
         _net = new ContractNetInitiator(plan.ContractNet, rule, this);
         _purse = new Purse(plan);
+        _nextArrival = plan.Start;
     }
 
     public override bool KeepsJournal => true;

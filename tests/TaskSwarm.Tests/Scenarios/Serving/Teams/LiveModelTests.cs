@@ -39,6 +39,20 @@ public sealed class LiveModelTests : TeamTest
         Metric(run, "outcomes.cost.per.task.usd").ShouldBe(2 * 0.0012, tolerance: 1e-12);
     }
 
+    [Fact]
+    public void A_live_model_answers_the_tasks_that_are_learnt_from_and_so_beats_a_worse_record()
+    {
+        using var server = new ChatServer();
+        string file = Scenario(server);
+        Write("tasks.csv", Table("id,prompt,expected,old", 50, id => $"{id},say {id},{id},{(id % 4 == 0 ? 0 : id)}"));
+
+        JsonNode run = Run(file);
+
+        server.Requests.Count.ShouldBe(50);
+        Metric(run, "outcomes.tasks").ShouldBe(40);
+        Metric(run, "team.live.right.share").ShouldBe(1);
+    }
+
     /// <summary>The server answers nobody until all have asked.</summary>
     [Fact]
     public void Questions_that_wait_at_the_same_simulated_time_are_under_way_together()

@@ -26,6 +26,7 @@ public sealed class OutcomeFileTests : TeamTest
     [InlineData("id,model,ok,spend,elapsed", "#,small,0,0.002,0 days 00:00:03.362000\n#,large,1,0.05,0:01:02")]
     [InlineData("id,small_correct,large_correct,small_cost,large_cost,n_correct", "#,0,1,0.002,0.05,2")]
     [InlineData(",correct,correct,cost,cost\nmodel,small,large,small,large\ntask,,,,", "#,0,1,0.002,0.05")]
+    [InlineData("id,model,passed,Cost per 1k requests (USD)", "#,small,False,2\n#,large,True,50")]
     public void A_table_is_read_in_its_usual_forms(string titles, string rows) =>
         ShouldBeTheRecord(Write("results.csv", Ten(titles, rows)));
 

@@ -99,6 +99,30 @@ public sealed class TeamRunTests : TeamTest
         Metric(run, "outcomes.calls.per.task").ShouldBeInRange(2.5, 2.8);
     }
 
+    /// <summary>A vote takes at least 0.11 USD, and one answer 0.01.</summary>
+    [Fact]
+    public void A_budget_that_is_too_small_for_all_votes_gives_some_tasks_to_one_model()
+    {
+        string table = Table("id,expected,a,a cost,b,b cost,c,c cost", 200, task =>
+            $"{task},B,{(task % 3 == 0 ? "A" : "B")},0.01,{(task % 3 == 1 ? "D" : "B")},0.1,B,0.1");
+
+        JsonNode run = Run(Write("quiz.csv", table), ["--budget", "0.06", .. Set("outcomes.votes=3")]);
+
+        ((int)run["tasks"]!["done"]!).ShouldBe(160);
+        Metric(run, "outcomes.cost.per.task.usd").ShouldBeInRange(0.05, 0.06);
+    }
+
+    /// <summary>After the cheap model's second, the dear one's four would be too late.</summary>
+    [Fact]
+    public void With_time_for_one_try_the_likeliest_model_is_asked_first()
+    {
+        string file = Write("ladder.csv", Ladder(isDescribed: false));
+
+        JsonNode run = Run(file, Set("outcomes.checked=true", "outcomes.deadline=4.5s"));
+
+        Metric(run, "outcomes.correct.share").ShouldBe(1);
+    }
+
     /// <summary>160 answers begin 10 s apart, and the last takes 1 s.</summary>
     [Theory]
     [InlineData("{ name: only, perMinute: 6 }", 1591)]
