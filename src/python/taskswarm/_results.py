@@ -81,7 +81,9 @@ class Run:
         if self._store == "none":
             return None
         frame = f'sandbox="allow-scripts allow-downloads" width="100%" height="{_PAGE_HEIGHT}" style="border: 0"'
-        return f'<p>{html.escape(repr(self)[1:-1])}</p><iframe {frame} srcdoc="{html.escape(self.page())}"></iframe>'
+        shown = f'<p>{html.escape(repr(self)[1:-1])}</p><iframe {frame} srcdoc="{html.escape(self.page())}"></iframe>'
+        # The page's script runs only if it arrives unchanged, in whatever encoding the notebook is shown.
+        return shown.encode("ascii", "xmlcharrefreplace").decode()
 
     @cached_property
     def _tables(self) -> dict[str, pd.DataFrame]:

@@ -97,7 +97,7 @@ session.listen((changes) => {
 
 element('copy').before(saveMenu(session, world, say));
 // The path of a file on this machine is no link for anybody else.
-element('copy').hidden = location.protocol === 'file:';
+element('copy').hidden = ['file:', 'about:'].includes(location.protocol);
 printAsReport(session, world);
 element('theme').addEventListener('click', toggleTheme);
 element('help').addEventListener('click', () => keys.show());

@@ -82,7 +82,7 @@ export class Address {
       this.runs = wanted.join();
       const isSameTime = runs[0]?.header.run.id === wanted[0];
       this.written = encode([['run', wanted[0]], ['with', wanted[1]], ['t', isSameTime ? formatInstant(time) : null]]);
-      history.pushState(null, '', `#${this.written}`);
+      this.remember('pushState');
     }
 
     clearTimeout(this.timer);
@@ -107,10 +107,17 @@ export class Address {
         [selection?.kind ?? '', selection && runs[selection.run]?.header[`${selection.kind}s`][selection.index]],
         ['panel', this.panel()],
       ]);
-      history.replaceState(null, '', `#${this.written}`);
+      this.remember('replaceState');
     }
 
     return location.href;
+  }
+
+  /** A page that is embedded in a notebook has no address of its own. */
+  private remember(change: 'pushState' | 'replaceState'): void {
+    if (location.protocol !== 'about:') {
+      history[change](null, '', `#${this.written}`);
+    }
   }
 
   private read(): URLSearchParams {
