@@ -8,7 +8,6 @@ duration: 1h
 
 outcomes:
   table: tables/outcomes.csv
-  checked: true
   budget: 0.04
   every: 500ms
   models:

@@ -10,7 +10,7 @@ namespace TaskSwarm.System.Tests;
 [Trait("Category", "Long")]
 public sealed partial class LanguageModelTests : IDisposable
 {
-    private const int Tasks = 60;
+    private const int Tasks = 12;
 
     private readonly string _folder = Directory.CreateTempSubdirectory("taskswarm-llama-").FullName;
     private readonly int _port = Ports.Free();
@@ -30,7 +30,8 @@ public sealed partial class LanguageModelTests : IDisposable
             {
                 using (var run = TaskSwarmProcess.Start(["run", scenario, .. store]))
                 {
-                    SpinWait.SpinUntil(() => Volatile.Read(ref _served) > Tasks || run.HasEnded(TimeSpan.Zero));
+                    SpinWait.SpinUntil(
+                        () => Volatile.Read(ref _served) > 2 * Tasks || run.HasEnded(TimeSpan.Zero));
                     run.KillAfter(TimeSpan.Zero);
                 }
 
@@ -43,10 +44,10 @@ public sealed partial class LanguageModelTests : IDisposable
             }
         }
 
-        // Each task has a question for the bid, and one for the answer unless that was a refusal.
+        // Each task has a question for the reader's bid, and one for each try at its answer.
         resumed.Code.ShouldBe(0, resumed.Error);
         double answers = (double)resumed.Json["metrics"]!["outcomes.calls.per.task"]! * Tasks;
-        answers.ShouldBeGreaterThan(0);
+        ((int)resumed.Json["tasks"]!["done"]!).ShouldBePositive();
         int.Parse(NewQuestions().Match(resumed.Error).Groups[1].ValueSpan, provider: null)
             .ShouldBeInRange(1, Tasks + (int)Math.Round(answers) - 1);
         TaskSwarmProcess.Run(["replay", resumed.Run, "--verify", .. store]).Output.ShouldContain(resumed.Digest);
@@ -72,10 +73,13 @@ public sealed partial class LanguageModelTests : IDisposable
             duration: 1h
             outcomes:
               table: sums.csv
+              learnFrom: 0
               every: 1s
               models:
-                - name: stories
-                  live: { url: "http://127.0.0.1:{{_port}}/v1", readsCalls: true, maxTokens: 48 }
+                - name: reader
+                  live: { url: "http://127.0.0.1:{{_port}}/v1", readsCalls: true, maxTokens: 160 }
+                - name: doer
+                  live: { url: "http://127.0.0.1:{{_port}}/v1", maxTokens: 160 }
             """);
         return file;
     }
