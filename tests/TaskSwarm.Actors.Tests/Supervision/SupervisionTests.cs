@@ -183,6 +183,10 @@ public sealed class SupervisionTests : TestKit
             ActorHost.Run(new RunCore(SomeSwarm.Of(seed), 3), new ActorHostOptions
             {
                 Workers = 2,
+
+                // A log gives the run its own system. In the shared one, the collector would stay, and keep alive the
+                // run of another test that has sent its last letter.
+                Log = static _ => { },
                 OnSystem = system => system.EventStream.Subscribe(
                     system.ActorOf(ActorProps.Of(() => new Collector(letters))), typeof(AllDeadLetters)),
             });
