@@ -57,7 +57,7 @@ internal abstract class EvaluationLog(string path, OutcomeRows rows, ICollection
     protected void Note(string sentence) => notes.Add($"{path}: {sentence}");
 
     /// <summary>The value at a path of keys; undefined if there is none.</summary>
-    protected static JsonElement At(JsonElement value, params ReadOnlySpan<string> keys)
+    public static JsonElement At(JsonElement value, params ReadOnlySpan<string> keys)
     {
         foreach (string key in keys)
         {
@@ -73,14 +73,14 @@ internal abstract class EvaluationLog(string path, OutcomeRows rows, ICollection
     protected static IEnumerable<JsonElement> ItemsOf(JsonElement list) =>
         list.ValueKind == JsonValueKind.Array ? list.EnumerateArray() : [];
 
-    protected static IEnumerable<JsonProperty> FieldsOf(JsonElement map) =>
+    public static IEnumerable<JsonProperty> FieldsOf(JsonElement map) =>
         map.ValueKind == JsonValueKind.Object ? map.EnumerateObject() : [];
 
     /// <summary>A value as text; null if it is missing or empty.</summary>
     protected static string? TextOf(JsonElement value) => value.ToString() is { Length: > 0 } text ? text : null;
 
     /// <summary>An amount; NaN if there is none.</summary>
-    protected static double AmountOf(JsonElement value) =>
+    public static double AmountOf(JsonElement value) =>
         value.ValueKind == JsonValueKind.Number && value.GetDouble() is >= 0 and < 1e9 ? value.GetDouble() : double.NaN;
 
     /// <summary>A number, a boolean, or a word such as <c>C</c>; null for anything else.</summary>

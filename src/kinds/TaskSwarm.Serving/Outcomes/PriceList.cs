@@ -54,9 +54,12 @@ internal sealed class PriceList
         {
             double PerToken(int column) => OutcomeCells.DollarsIn(row, column) / TokensIn(titles[column]);
             double each = isByTokens ? PerToken(single) : double.NaN;
-            _prices.Add((row.Cells[model], new ListedPrice(
-                single < 0 || isByTokens ? double.NaN : OutcomeCells.DollarsIn(row, single) / AnswersIn(titles[single]),
-                input < 0 ? each : PerToken(input), output < 0 ? each : PerToken(output))));
+            double perAnswer = single < 0 || isByTokens
+                ? double.NaN
+                : OutcomeCells.DollarsIn(row, single) / AnswersIn(titles[single]);
+            double perInput = input < 0 ? each : PerToken(input);
+            double perOutput = output < 0 ? each : PerToken(output);
+            _prices.Add((row.Cells[model], new ListedPrice(perAnswer, perInput, perOutput)));
         }
 
         if (problems.Count > 0)
@@ -86,19 +89,12 @@ internal sealed class PriceList
     /// <returns>Whether the content is such a list.</returns>
     private bool ReadByName(byte[] content)
     {
-        static double PriceIn(JsonElement entry, string field) =>
-            entry.ValueKind == JsonValueKind.Object && entry.TryGetProperty(field, out JsonElement price)
-            && price.ValueKind == JsonValueKind.Number
-                ? price.GetDouble()
-                : double.NaN;
         try
         {
-            var list = JsonElement.Parse(content);
-            IEnumerable<JsonProperty> entries = list.ValueKind == JsonValueKind.Object ? list.EnumerateObject() : [];
             _prices.AddRange(
-                from entry in entries
-                let input = PriceIn(entry.Value, "input_cost_per_token")
-                let output = PriceIn(entry.Value, "output_cost_per_token")
+                from entry in EvaluationLog.FieldsOf(JsonElement.Parse(content))
+                let input = EvaluationLog.AmountOf(EvaluationLog.At(entry.Value, "input_cost_per_token"))
+                let output = EvaluationLog.AmountOf(EvaluationLog.At(entry.Value, "output_cost_per_token"))
                 where input >= 0 && output >= 0
                 select (entry.Name, new ListedPrice(double.NaN, input, output)));
             return _prices.Count > 0;

@@ -82,15 +82,22 @@ internal sealed class PromptfooLog(string path, OutcomeRows rows, ICollection<st
         JsonElement usage = At(response, "tokenUsage");
         double input = AmountOf(At(usage, "prompt"));
         double output = AmountOf(At(usage, "completion"));
-        bool isSplit = input + output > 0;
+        if (input + output is not > 0)
+        {
+            input = AmountOf(At(usage, "total"));
+            output = double.NaN;
+        }
 
-        // The latency of a cached answer is that of the cache, and its cost may be.
-        bool isCached = At(response, "cached").ValueKind == JsonValueKind.True;
         double usd = AmountOf(At(result, "cost"));
-        return new RecordedOutcome(
-            ScoreOf(verdict) ?? 0, isCached && usd == 0 ? double.NaN : usd,
-            isCached ? float.NaN : (float)(AmountOf(At(result, "latencyMs")) / 1000),
-            (float)(isSplit ? input : AmountOf(At(usage, "total"))), isSplit ? (float)output : float.NaN,
-            AnswerText.BallotOf(At(response, "output").ToString()));
+        double seconds = AmountOf(At(result, "latencyMs")) / 1000;
+        if (At(response, "cached").ValueKind == JsonValueKind.True)
+        {
+            // The latency of a cached answer is that of the cache, and its cost may be.
+            seconds = double.NaN;
+            usd = usd == 0 ? double.NaN : usd;
+        }
+
+        int ballot = AnswerText.BallotOf(At(response, "output").ToString());
+        return new RecordedOutcome(ScoreOf(verdict) ?? 0, usd, (float)seconds, (float)input, (float)output, ballot);
     }
 }

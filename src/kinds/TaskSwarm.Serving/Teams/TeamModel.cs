@@ -50,8 +50,11 @@ internal sealed class TeamModel : Agent, IParticipantHost
         _participant.Register(context, _plan.Router);
         if (Self.Live is { ReadsCalls: false } live)
         {
-            _studying.AddRange(_plan.Learnt);
-            _studying.ForEach(row => context.Ask(_plan.QuestionOf(_model, row), live.Time));
+            foreach (int row in _plan.Learnt)
+            {
+                _studying.Add(row);
+                context.Ask(_plan.QuestionOf(_model, row), live.Time);
+            }
         }
     }
 
