@@ -5,7 +5,8 @@ namespace TaskSwarm.App.Scenarios;
 /// <summary>The options for a file of outcomes. They are short for fields of the section <c>outcomes</c>.</summary>
 internal sealed class OutcomeOptions
 {
-    private const string Section = "outcomes";
+    /// <summary>The name of the section, and of its importer.</summary>
+    public const string Section = "outcomes";
 
     private readonly Option<string?> _budget = Options.Text(
         "--budget", "USD", "For outcomes of models: US dollars that a task may cost on average");
@@ -40,7 +41,7 @@ internal sealed class OutcomeOptions
 
         bool isTable = Directory.Exists(file) || (TableImport.IsTable(file) && !file.EndsWithIgnoringCase(".json"));
         bool isSaid = isTable && overrides.Any(set => set.StartsWith(Section + ".", StringComparison.Ordinal));
-        if (!isSaid && !outcomes.Recognises(file))
+        if (!isSaid && (!outcomes.Recognises(file) || HasOtherReading(catalog, file)))
         {
             return null;
         }
@@ -48,4 +49,11 @@ internal sealed class OutcomeOptions
         ImportResult imported = outcomes.ImportFile(file);
         return imported with { Scenario = imported.ScenarioAt(file) };
     }
+
+    /// <summary>Any two columns of zeros and ones could be models, so every other reading comes first. Only a
+    /// workbook can hold both orders and vehicles.</summary>
+    private static bool HasOtherReading(ScenarioCatalog catalog, string file) =>
+        catalog.Importers.Any(importer => importer.Name != Section && importer.Recognises(file))
+        || (TableFile.IsWorkbook(file)
+            && catalog.Importers.FirstOrDefault(i => i.ReadsTables)?.ImportFile(file).Scenario is not null);
 }

@@ -29,7 +29,8 @@ internal static class ScenarioCommands
             {
                 TableChoices? choices = tables.Read(parsed);
                 string? vehicles = parsed.GetValue(tables.Vehicles);
-                ImportResult read = (vehicles is null ? OutcomeOptions.Import(catalog, file, overrides.Set) : null)
+                bool isOrders = vehicles is not null || choices is not null;
+                ImportResult read = (isOrders ? null : OutcomeOptions.Import(catalog, file, overrides.Set))
                     ?? Read(catalog, file, vehicles, choices);
                 terminal.Error.WriteLines(read.Notes);
                 ScenarioResult loaded = read.ScenarioAt(file) is { } text
@@ -138,9 +139,10 @@ internal static class ScenarioCommands
 
     private static bool IsVehicles(string argument) => argument.StartsWith("--vehicles", StringComparison.Ordinal);
 
-    /// <summary>The importer that recognises a file, or else that of tables if it is one.</summary>
+    /// <summary>The importer that recognises a file, or else that of tables if it is one. Outcomes come last; see
+    /// <see cref="OutcomeOptions.Import"/>.</summary>
     private static IScenarioImporter? ImporterOf(ScenarioCatalog catalog, string file, bool isTable, bool hasOther) =>
-        catalog.Importers.FirstOrDefault(i => !hasOther && i.Recognises(file))
+        catalog.Importers.FirstOrDefault(i => !hasOther && i.Name != OutcomeOptions.Section && i.Recognises(file))
         ?? catalog.Importers.FirstOrDefault(i => isTable && i.ReadsTables);
 
     /// <summary>The text of a scenario, or the scenario made of a table or of a file that an importer knows. Reports

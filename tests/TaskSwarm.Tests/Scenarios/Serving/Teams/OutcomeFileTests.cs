@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Shouldly;
+using TaskSwarm.App;
 using Xunit;
 
 namespace TaskSwarm.Tests.Scenarios.Serving.Teams;
@@ -142,6 +143,15 @@ public sealed class OutcomeFileTests : TeamTest
         Run(Write("results.csv", Ten("id,small-1,large-2,multi_turn", "#,0,1,1")));
 
         _error.ToString().ShouldContain("warning: if multi_turn is none, list the models");
+    }
+
+    [Fact]
+    public void The_trajectory_of_a_dark_drone_is_a_flight_although_its_columns_could_be_scores()
+    {
+        string file = Write(
+            "drone.csv", "Time [msec],x [m],y [m],z [m],Red,Green,Blue\n0,0,0,0,0,0,0\n2000,0,0,1,0,0,0\n");
+
+        ((string?)Json(ExitCode.Done, "run", file, "--store", "none")["kind"]).ShouldBe("formation-flight");
     }
 
     private static string Ten(string titles, string rows) =>
