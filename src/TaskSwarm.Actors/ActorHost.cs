@@ -1,4 +1,5 @@
 using Akka.Actor;
+using TaskSwarm.Kernel.Runs;
 
 namespace TaskSwarm.Actors;
 

@@ -3,6 +3,7 @@ using Akka.Actor;
 using Akka.Actor.Internal;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Runs;
 
 namespace TaskSwarm.Actors;
 

@@ -4,6 +4,7 @@ using Akka.Dispatch;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Runs;
 using Envelope = Akka.Actor.Envelope;
 
 namespace TaskSwarm.Actors;

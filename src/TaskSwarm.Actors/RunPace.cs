@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Actors;

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Runtime.ExceptionServices;
+using TaskSwarm.Kernel.Runs;
 
 namespace TaskSwarm.Actors;
 

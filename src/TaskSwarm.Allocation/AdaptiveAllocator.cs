@@ -1,4 +1,6 @@
+using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Random;
 
 namespace TaskSwarm.Allocation;
 
@@ -54,8 +56,17 @@ internal sealed class AdaptiveAllocator : ILearningAllocator
     public Assignment Allocate(AllocationProblem problem, RandomStream random)
     {
         int context = LoadContext.Of(problem);
-        int best = Enumerable.Range(0, _arms.Length).OrderByDescending(arm => IndexOf(context, arm))
-            .First(arm => _arms[arm]!.Objection(problem) is null);
+        int best = -1;
+        double highest = double.NegativeInfinity;
+        for (int arm = 0; arm < _arms.Length; arm++)
+        {
+            double index = IndexOf(context, arm);
+            if (index > highest && _arms[arm]!.Objection(problem) is null)
+            {
+                (best, highest) = (arm, index);
+            }
+        }
+
         Choice = _names[best] + Joint + LoadContext.Names[context];
         _open[(context * _names.Length) + best]++;
         return _arms[best]!.Allocate(problem, random);
@@ -88,15 +99,22 @@ internal sealed class AdaptiveAllocator : ILearningAllocator
     private double IndexOf(int context, int arm)
     {
         List<(int Arm, double Cost)> seen = _seen[context];
-        double[] costs = [.. seen.Where(s => s.Arm == arm).Select(s => s.Cost)];
-        int looks = costs.Length + _open[(context * _names.Length) + arm];
+        (double sum, int count) = (0, 0);
+        (double least, double most) = (double.PositiveInfinity, double.NegativeInfinity);
+        foreach ((int of, double cost) in seen)
+        {
+            (least, most) = (Math.Min(least, cost), Math.Max(most, cost));
+            (sum, count) = of == arm ? (sum + cost, count + 1) : (sum, count);
+        }
+
+        int looks = count + _open[(context * _names.Length) + arm];
         if (looks == 0)
         {
             return double.MaxValue;
         }
 
-        (double least, double most) = costs is [] ? (0, 0) : (seen.Min(s => s.Cost), seen.Max(s => s.Cost));
-        double reward = costs is [] ? 0.5 : 1 - ((costs.Average() - least) / (most > least ? most - least : 1));
+        double range = most > least ? most - least : 1;
+        double reward = count == 0 ? 0.5 : 1 - (((sum / count) - least) / range);
         return reward + Math.Sqrt(Exploration * StableMath.Log(Math.Max(2, seen.Count)) / looks);
     }
 }

@@ -1,5 +1,9 @@
 using System.Globalization;
 using System.Numerics;
+using TaskSwarm.Allocation.Scheduling;
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Allocation;
 

@@ -1,3 +1,8 @@
+using TaskSwarm.Allocation.Scheduling;
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Allocation;
 
 /// <summary>Base class of user-defined central strategies, which schedule all tasks on all agents.</summary>

@@ -4,6 +4,8 @@ using TaskSwarm.Allocation.ContractNet;
 using TaskSwarm.Allocation.LinearProgramming;
 using TaskSwarm.Allocation.Metaheuristics;
 using TaskSwarm.Allocation.Routing;
+using TaskSwarm.Allocation.Scheduling;
+using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Negotiation;
 
 namespace TaskSwarm.Allocation;

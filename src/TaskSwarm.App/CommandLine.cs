@@ -1,12 +1,25 @@
+using System.CommandLine;
 using System.CommandLine.Help;
 using System.CommandLine.Invocation;
 using System.CommandLine.Parsing;
 using System.Diagnostics.CodeAnalysis;
+using System.Reflection;
+using TaskSwarm.App.Clusters;
 using TaskSwarm.App.Comparisons;
 using TaskSwarm.App.Interface;
 using TaskSwarm.App.Learning;
+using TaskSwarm.App.Output;
 using TaskSwarm.App.Robustness;
+using TaskSwarm.App.Runs;
+using TaskSwarm.App.Scenarios;
 using TaskSwarm.App.Viewing;
+using TaskSwarm.Cluster;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Hosting.Telemetry;
+using TaskSwarm.Scenarios;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Store;
+using TaskSwarm.Web;
 
 namespace TaskSwarm.App;
 
@@ -112,7 +125,11 @@ internal static class CommandLine
         Terminal terminal, IReadOnlyList<string> args, int code, IReadOnlyList<string> messages, string? advice = null)
     {
         terminal.Error.WriteLines(advice is null ? messages : [.. messages, advice]);
-        terminal.Out.WriteIfAny(WantsJson(args) ? RunJson.Refused(messages, code) : null);
+        if (WantsJson(args))
+        {
+            terminal.Out.WriteLine(RunJson.Refused(messages, code));
+        }
+
         return code;
     }
 
@@ -204,7 +221,10 @@ internal sealed class HelpWithExamples(HelpAction help) : SynchronousCommandLine
     {
         foreach (Option option in parseResult.CommandResult.Command.Options)
         {
-            option.Aliases.Where(IsOldName).ToList().ForEach(old => option.Aliases.Remove(old));
+            foreach (string old in option.Aliases.Where(IsOldName).ToArray())
+            {
+                option.Aliases.Remove(old);
+            }
         }
 
         // The library shows the executable's name, which is not the command that users type.

@@ -1,6 +1,10 @@
+using System.CommandLine;
 using System.CommandLine.Completions;
 using System.CommandLine.Parsing;
+using System.Globalization;
 using Serilog.Events;
+using TaskSwarm.Hosting.Telemetry;
+using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.App;
 
@@ -102,7 +106,13 @@ internal static class Options
     public static IEnumerable<string[]> Given(ParseResult parsed, IEnumerable<Option> options) => options.SelectMany(
         option => parsed.GetResult(option)?.Tokens.Select(token => new[] { option.Name, token.Value }) ?? []);
 
-    public static void Add(this Command command, IEnumerable<Option> options) => options.ToList().ForEach(command.Add);
+    public static void Add(this Command command, IEnumerable<Option> options)
+    {
+        foreach (Option option in options)
+        {
+            command.Add(option);
+        }
+    }
 
     private static T Read<T>(ArgumentResult result, string name, Func<string, T> read, string expected)
     {

@@ -2,7 +2,9 @@ using System.Collections.Concurrent;
 using Akka.Actor;
 using Akka.Configuration;
 using Akka.Serialization;
+using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Events;
+using TaskSwarm.Store;
 using TaskSwarm.Store.Databases;
 using TaskSwarm.Store.Tables;
 

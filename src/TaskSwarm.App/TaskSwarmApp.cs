@@ -1,11 +1,16 @@
+using System.Globalization;
 using Akka.Actor;
 using Microsoft.Extensions.AI;
 using TaskSwarm.Actors;
 using TaskSwarm.Allocation;
 using TaskSwarm.App;
+using TaskSwarm.App.Output;
 using TaskSwarm.App.Swarms;
 using TaskSwarm.Hosting.Answers;
+using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Scenarios;
 
 namespace TaskSwarm;
 

@@ -1,6 +1,10 @@
 using System.Collections.Concurrent;
+using System.Diagnostics;
 using Akka.Actor;
 using Akka.Cluster;
+using TaskSwarm.Cluster.Jobs;
+using TaskSwarm.Cluster.Members;
+using TaskSwarm.Cluster.Messages;
 
 namespace TaskSwarm.Cluster;
 

@@ -2,6 +2,7 @@ using Akka.Cluster.Sharding;
 using Akka.Cluster.Tools.Singleton;
 using Akka.Configuration;
 using Akka.DistributedData;
+using TaskSwarm.Cluster.Messages;
 using TaskSwarm.Cluster.Tls;
 using Values = System.Collections.Generic.Dictionary<string, object>;
 

@@ -1,3 +1,7 @@
+using System.Globalization;
+using System.Net;
+using System.Net.Sockets;
+
 namespace TaskSwarm.Cluster;
 
 /// <summary>A member of a cluster.</summary>

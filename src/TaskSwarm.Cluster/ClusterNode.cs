@@ -3,7 +3,13 @@ using Akka.Cluster.Sharding;
 using Akka.Cluster.Tools.Singleton;
 using Akka.Pattern;
 using Serilog;
+using TaskSwarm.Cluster.Jobs;
+using TaskSwarm.Cluster.Members;
+using TaskSwarm.Cluster.Messages;
+using TaskSwarm.Cluster.Runs;
 using TaskSwarm.Cluster.Tls;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.Cluster;
 

@@ -1,3 +1,6 @@
+using System.Diagnostics;
+using TaskSwarm.Cluster.Members;
+
 namespace TaskSwarm.Cluster;
 
 /// <summary>Settings of a process that joins or starts a cluster.</summary>

@@ -1,3 +1,8 @@
+using System.Diagnostics;
+using System.Globalization;
+using System.Net;
+using System.Net.Sockets;
+
 namespace TaskSwarm.Cluster;
 
 /// <summary>Waits for the host names without which a process cannot join a cluster. Kubernetes publishes the name of a
@@ -10,8 +15,11 @@ internal sealed class NameWait(Func<string, IPAddress[]> resolve, TimeSpan pause
     public static NameWait Usual { get; } = new(Dns.GetHostAddresses, TimeSpan.FromSeconds(1));
 
     /// <summary>Returns when the host is an address of this machine and a seed node's name resolves, or after the
-    /// timeout. Seeds may be empty; a timeout of zero does not wait. <paramref name="tell"/> receives what is waited
-    /// for, whenever that changes.</summary>
+    /// timeout.</summary>
+    /// <param name="host">The name or address to listen on.</param>
+    /// <param name="seeds">The names or addresses of the seed nodes; may be empty.</param>
+    /// <param name="timeout">How long to wait; zero for not at all.</param>
+    /// <param name="tell">Receives what is waited for, whenever that changes.</param>
     public void Wait(string host, IReadOnlyList<string> seeds, TimeSpan timeout, Action<string> tell)
     {
         long begun = Stopwatch.GetTimestamp();

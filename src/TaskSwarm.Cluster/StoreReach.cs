@@ -1,4 +1,8 @@
+using System.Net;
 using System.Net.NetworkInformation;
+using System.Net.Sockets;
+using TaskSwarm.Cluster.Messages;
+using TaskSwarm.Store;
 
 namespace TaskSwarm.Cluster;
 

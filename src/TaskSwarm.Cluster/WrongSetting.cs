@@ -1,3 +1,4 @@
+using System.Globalization;
 using Akka.Configuration;
 using Akka.Configuration.Hocon;
 
@@ -18,8 +19,10 @@ internal static class WrongSetting
         ("a size, such as 400000b or 2MiB", static value => value.GetByteSize()),
     ];
 
-    /// <summary>Line, key and value of the wrong setting, and what was expected; null if none stands out. The text is
-    /// the user's valid HOCON, the complaint the message of Akka's exception.</summary>
+    /// <summary>Line, key and value of the wrong setting, and what was expected; null if none stands out.</summary>
+    /// <param name="text">The user's settings, valid HOCON.</param>
+    /// <param name="defaults">The settings that apply without them.</param>
+    /// <param name="complaint">The message of Akka's exception.</param>
     public static string? Describe(string text, Config defaults, string complaint)
     {
         bool Names(string word) => word.Length > 0 && Array.Exists(

@@ -1,3 +1,8 @@
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+using static System.FormattableString;
+
 namespace TaskSwarm.Crews;
 
 /// <summary>

@@ -1,3 +1,7 @@
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Codec;
+using static System.FormattableString;
+
 namespace TaskSwarm.Crews;
 
 /// <summary>
@@ -55,8 +59,12 @@ internal sealed class CrewAbilities
 
     private double MeanDuration(int task)
     {
-        (double sum, int agents) = TypesFor(task).Aggregate((Sum: 0.0, Agents: 0), (all, type) =>
-            (all.Sum + (_whole.Duration[type[0], task] / 1e6 * type.Length), all.Agents + type.Length));
+        (double sum, int agents) = (0, 0);
+        foreach (int[] type in TypesFor(task))
+        {
+            (sum, agents) = (sum + (_whole.Duration[type[0], task] / 1e6 * type.Length), agents + type.Length);
+        }
+
         return agents == 0 ? 0 : sum / agents;
     }
 

@@ -1,8 +1,21 @@
 using System.Numerics;
+using TaskSwarm.Crews.Agents;
 using TaskSwarm.Crews.Forks;
 using TaskSwarm.Crews.Peers;
+using TaskSwarm.Crews.Runs;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Elections;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Peers;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Scenarios.Format;
+using static System.FormattableString;
 
 namespace TaskSwarm.Crews;
 
@@ -240,13 +253,21 @@ internal sealed class CrewFacts(CrewPlan plan) : IScenarioFacts, IPausingWork
         AllocationAgent agent = whole.Agents[place];
         AllocationTask task = whole.Tasks[index];
         ulong missing = task.Skills & ~agent.Skills;
-        (Obstacle obstacle, string why) = missing != 0 && (!task.IsCoalition || missing == task.Skills)
-            ? (Obstacle.Skill, $"lacks the {NamesOf(plan, missing, task.IsCoalition)}")
-            : !double.IsFinite(whole.Duration[place, index]) ? (Obstacle.Skill, "is not among those that can do it")
-            : (Obstacle.Room, agent.Slots < task.Slots
-                ? Invariant($"has room for {agent.Slots} at once where it takes {task.Slots}")
-                : Invariant($"has a budget of {agent.Budget} where it takes {whole.Need[place, index]}"));
-        return new UnmetConstraint(obstacle, why);
+        if (missing != 0 && (!task.IsCoalition || missing == task.Skills))
+        {
+            return new UnmetConstraint(Obstacle.Skill, $"lacks the {NamesOf(plan, missing, task.IsCoalition)}");
+        }
+
+        if (!double.IsFinite(whole.Duration[place, index]))
+        {
+            return new UnmetConstraint(Obstacle.Skill, "is not among those that can do it");
+        }
+
+        return agent.Slots < task.Slots
+            ? new UnmetConstraint(
+                Obstacle.Room, Invariant($"has room for {agent.Slots} at once where it takes {task.Slots}"))
+            : new UnmetConstraint(Obstacle.Room,
+                Invariant($"has a budget of {agent.Budget} where it takes {whole.Need[place, index]}"));
     }
 
     private static string NamesOf(CrewPlan plan, ulong bits, bool any) =>

@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Crews;
 

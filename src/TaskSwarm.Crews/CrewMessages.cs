@@ -1,3 +1,7 @@
+using TaskSwarm.Crews.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Crews;
 
 /// <summary>
@@ -9,8 +13,12 @@ internal readonly record struct QueuePosition(SimTime Start, SimTime End, int Ra
         (Start.Micros, End.Micros, Rank).CompareTo((other.Start.Micros, other.End.Micros, other.Rank));
 }
 
-/// <summary>An input that a task fetches before it starts. Its agent produces or stores it; see <see cref="Store"/> and
-/// <see cref="Unknown"/>.</summary>
+/// <summary>An input that a task fetches before it starts.</summary>
+/// <param name="Task">The task that produces it.</param>
+/// <param name="Bytes">Its size.</param>
+/// <param name="Agent">Index of the agent that produces or stores it; see <see cref="Store"/> and
+/// <see cref="Unknown"/>.</param>
+/// <param name="Expected">When it is expected to be available.</param>
 internal readonly record struct InputSource(int Task, double Bytes, int Agent, SimTime Expected)
 {
     /// <summary>The input is to be fetched from the <see cref="OutputStore"/>.</summary>

@@ -1,3 +1,8 @@
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Time;
+using static System.FormattableString;
+
 namespace TaskSwarm.Crews;
 
 /// <summary>

@@ -1,4 +1,9 @@
 using System.Runtime.CompilerServices;
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Scenarios.Format;
 
 [assembly: TypeForwardedTo(typeof(TaskSwarm.Crews.StragglerModel))]
 

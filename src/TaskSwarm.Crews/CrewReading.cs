@@ -1,3 +1,6 @@
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Scenarios.Format;
+
 namespace TaskSwarm.Crews;
 
 /// <summary>Helpers for kinds that build a <see cref="CrewPlan"/> from a scenario.</summary>
@@ -6,7 +9,11 @@ public static class CrewReading
     /// <summary>Reports a problem with a section unless a condition is met, and returns the condition.</summary>
     public static bool Require(this ScenarioReading scenario, bool isMet, string section, string found, string expected)
     {
-        scenario.RefuseIf(!isMet, section, found, expected);
+        if (!isMet)
+        {
+            scenario.Problem(section, found, expected);
+        }
+
         return isMet;
     }
 

@@ -1,3 +1,8 @@
+using TaskSwarm.Crews.Protocols;
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Crews;
 
 /// <summary>The open tasks at an instant as a problem for a central strategy, with the crew's numbers of the problem's

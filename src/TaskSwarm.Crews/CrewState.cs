@@ -1,3 +1,8 @@
+using TaskSwarm.Crews.Agents;
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Crews;
 
 /// <summary>The state of a task, as known to the dispatcher.</summary>
@@ -140,7 +145,11 @@ internal sealed class CrewState
     /// <summary>Records that a task of the plan is known, and its number of parts.</summary>
     public void Split(int whole, int parts)
     {
-        _parts.AddRange(Enumerable.Repeat(0, Math.Max(0, whole + 1 - _parts.Count)));
+        while (_parts.Count <= whole)
+        {
+            _parts.Add(0);
+        }
+
         _parts[whole] = parts;
     }
 

@@ -1,3 +1,9 @@
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using static System.FormattableString;
+
 namespace TaskSwarm.Crews;
 
 /// <summary>

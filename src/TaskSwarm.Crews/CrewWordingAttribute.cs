@@ -1,4 +1,8 @@
 using TaskSwarm.Crews;
+using TaskSwarm.Crews.Agents;
+using TaskSwarm.Crews.Runs;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Time;
 
 [assembly: CrewWording]
 

@@ -1,3 +1,7 @@
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.Crews;
 
 /// <summary>Where an agent is, or the way that it is on. On a straight line it can turn at any point. A set-up (travel

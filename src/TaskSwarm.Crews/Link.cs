@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Crews;
 
 /// <summary>One direction of an agent's link that transfers share, first come first served.</summary>

@@ -1,3 +1,7 @@
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Scenarios.Format;
+using static System.FormattableString;
+
 namespace TaskSwarm.Crews;
 
 /// <summary>

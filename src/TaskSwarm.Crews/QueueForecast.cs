@@ -1,3 +1,8 @@
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Time;
+using static System.FormattableString;
+
 namespace TaskSwarm.Crews;
 
 /// <summary>A task that waits in a queue.</summary>
@@ -7,9 +12,13 @@ namespace TaskSwarm.Crews;
 /// <param name="IsFixed">Whether others count on its start, so that no award may delay it.</param>
 internal readonly record struct QueuedTask(int Task, int Parts, SimTime Ready, bool IsFixed);
 
-/// <summary>A place for a task in a queue, behind <paramref name="Index"/> waiting tasks. Its cost is what it adds to
-/// the objective, with the delay of the tasks behind it; infinite if it, or one of them, would miss its window.
-/// <paramref name="Metres"/> is the way to it; null without travel.</summary>
+/// <summary>A place for a task in a queue.</summary>
+/// <param name="Index">How many waiting tasks come before it.</param>
+/// <param name="Start">When it starts.</param>
+/// <param name="End">When it ends.</param>
+/// <param name="Cost">What it adds to the objective, with the delay of the tasks behind it; infinite if it, or one of
+/// them, would miss its window.</param>
+/// <param name="Metres">The way to it; null without travel.</param>
 internal readonly record struct QueuePlace(int Index, SimTime Start, SimTime End, double Cost, double? Metres);
 
 /// <summary>

@@ -1,3 +1,8 @@
+using TaskSwarm.Crews.Runs;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Crews;
 
 /// <summary>
@@ -39,10 +44,15 @@ internal sealed class TaskSplitter(CrewState crew)
         }
 
         IReadOnlyList<int> parts = crew.PartsOf(whole);
-        (SimTime Start, SimTime End)[] times =
-            [.. parts.Select(part => (SimTime.Min(crew[part].Start, crew[part].End), crew[part].End))];
-        (SimTime first, SimTime last) = (times.Min(part => part.Start), times.Max(part => part.End));
-        long work = times.Sum(part => (part.End - part.Start).Micros);
+        SimTime first = SimTime.Never, last = SimTime.Zero;
+        long work = 0;
+        foreach (int part in parts)
+        {
+            TaskProgress progress = crew[part];
+            var start = SimTime.Min(progress.Start, progress.End);
+            (first, last) = (SimTime.Min(first, start), SimTime.Max(last, progress.End));
+            work += (progress.End - start).Micros;
+        }
 
         int able = Places(whole, a => crew.Plan.Whole.Agents[a].Slots);
         double span = (double)(last - first).Micros * able * crew.Tasks[task].Slots;
@@ -52,10 +62,13 @@ internal sealed class TaskSplitter(CrewState crew)
             : 0;
         context.Emit(new SplitJudged(new TaskId(crew.Tasks.NumberOf(whole)), parts.Count, idle, overhead));
         double grain = _grains.GetValueOrDefault(divisible.Family, 1);
-        if (overhead > TooMuchOverhead || idle > TooIdle)
+        if (overhead > TooMuchOverhead)
         {
-            double next = overhead > TooMuchOverhead ? grain / Step : grain * Step;
-            _grains[divisible.Family] = Math.Clamp(next, 1.0 / 64, 64);
+            _grains[divisible.Family] = Math.Max(1.0 / 64, grain / Step);
+        }
+        else if (idle > TooIdle)
+        {
+            _grains[divisible.Family] = Math.Min(64, grain * Step);
         }
     }
 
@@ -69,10 +82,24 @@ internal sealed class TaskSplitter(CrewState crew)
     /// Slots times microseconds in use between two instants, on agents that can do parts of a task. All their work
     /// counts: an agent that is busy with another task is not idle.
     /// </summary>
-    private double BusyMicros(int whole, SimTime since, SimTime until) => (
-        from task in Enumerable.Range(0, crew.Tasks.Count)
-        where crew[task].Phase is TaskPhase.Done or TaskPhase.Running
-        let end = crew[task].Phase == TaskPhase.Done ? SimTime.Min(crew[task].End, until) : until
-        let micros = (end.Micros - SimTime.Max(crew[task].Start, since).Micros) * crew.Tasks[task].Slots
-        select (double)(Math.Max(0, micros) * crew[task].Team.Count(a => crew.Plan.Whole.CanDo(a, whole)))).Sum();
+    private double BusyMicros(int whole, SimTime from, SimTime until)
+    {
+        double busy = 0;
+        for (int task = 0; task < crew.Tasks.Count; task++)
+        {
+            TaskProgress progress = crew[task];
+            if (progress.Phase is not TaskPhase.Done and not TaskPhase.Running)
+            {
+                continue;
+            }
+
+            SimTime end = progress.Phase == TaskPhase.Done ? progress.End : until;
+            long micros = (SimTime.Min(end, until).Micros - SimTime.Max(progress.Start, from).Micros)
+                * crew.Tasks[task].Slots;
+            int able = progress.Team.Count(a => crew.Plan.Whole.CanDo(a, whole));
+            busy += Math.Max(0, micros) * able;
+        }
+
+        return busy;
+    }
 }

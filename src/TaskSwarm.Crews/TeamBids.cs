@@ -1,4 +1,6 @@
 using System.Numerics;
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Negotiation;
 
 namespace TaskSwarm.Crews;
 
@@ -105,8 +107,15 @@ internal sealed class TeamBids(AllocationProblem problem, int task)
         ulong missing = needed;
         while (missing != 0)
         {
-            int best = Enumerable.Range(0, last + 1).Where(b => (SkillsOf(b) & missing) != 0)
-                .MinBy(b => (1 + _bids[b].Cost) / BitOperations.PopCount(SkillsOf(b) & missing));
+            int best = -1;
+            double least = double.PositiveInfinity;
+            for (int b = 0; b <= last; b++)
+            {
+                int brings = BitOperations.PopCount(SkillsOf(b) & missing);
+                double each = brings == 0 ? double.PositiveInfinity : (1 + _bids[b].Cost) / brings;
+                (best, least) = each < least ? (b, each) : (best, least);
+            }
+
             chosen.Add(best);
             missing &= ~SkillsOf(best);
         }

@@ -1,3 +1,5 @@
+using System.Numerics;
+
 namespace TaskSwarm.Kernel;
 
 internal static class Sequences

@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using TaskSwarm.Kernel;
 
 namespace TaskSwarm.Learning;
 

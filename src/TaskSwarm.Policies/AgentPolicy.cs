@@ -1,3 +1,11 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Learning.Models;
+using TaskSwarm.Learning.Reinforcement;
+
 namespace TaskSwarm.Policies;
 
 /// <summary>

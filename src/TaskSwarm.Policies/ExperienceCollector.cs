@@ -1,3 +1,7 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Learning.Reinforcement;
+
 namespace TaskSwarm.Policies;
 
 /// <summary>

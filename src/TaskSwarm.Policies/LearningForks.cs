@@ -1,4 +1,5 @@
 using TaskSwarm.Kernel.Forks;
+using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.Policies;
 

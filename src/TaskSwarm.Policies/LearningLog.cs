@@ -1,6 +1,7 @@
-using TaskSwarm.Kernel;
+using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Learning.Models;
 using TaskSwarm.Learning.Onnx;
 
 namespace TaskSwarm.Policies;
@@ -82,10 +83,20 @@ public sealed class LearningLog(LearningPlan plan, string scenario) : IRunReader
     /// <param name="to">End, 0 to 1.</param>
     public double MeanReturn(double from, double to)
     {
-        long[] ended = _improvements.Select(i => (long)i.Episodes).PrefixSums();
-        Improvement[] within =
-            [.. _improvements.Where((_, i) => ended[i + 1] > from * Episodes && ended[i] < to * Episodes)];
-        return within.Sum(i => i.Return) / within.Sum(i => (long)i.Episodes);
+        double sum = 0;
+        long count = 0;
+        long ended = 0;
+        foreach (Improvement improvement in _improvements)
+        {
+            ended += improvement.Episodes;
+            if (ended > from * Episodes && ended - improvement.Episodes < to * Episodes)
+            {
+                sum += improvement.Return;
+                count += improvement.Episodes;
+            }
+        }
+
+        return sum / count;
     }
 
     /// <summary>The learning curve: the mean return of episodes in each hundredth of the training, without those in

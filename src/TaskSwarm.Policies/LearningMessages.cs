@@ -1,7 +1,15 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Learning.Reinforcement;
+
 namespace TaskSwarm.Policies;
 
-/// <summary>An agent reports its latest decisions to the learner, with the episodes that ended since its last report
-/// and the sum of their rewards. <paramref name="IsLast"/> is set after its last episode.</summary>
+/// <summary>An agent reports its latest decisions to the learner.</summary>
+/// <param name="Trajectory">The decisions.</param>
+/// <param name="Episodes">Episodes that ended since its last report.</param>
+/// <param name="Return">Sum of all rewards of these episodes.</param>
+/// <param name="IsLast">Whether the agent has finished its last episode.</param>
 internal sealed record ExperienceReported(Trajectory Trajectory, int Episodes, double Return, bool IsLast)
     : IDataMessage
 {

@@ -1,5 +1,11 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Learning.Models;
 using TaskSwarm.Learning.Onnx;
+using TaskSwarm.Learning.Reinforcement;
+using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.Policies;
 
@@ -200,13 +206,15 @@ public sealed record LearningPlan
             byte[] bytes = scenario.ReadBytes(file, OnnxFile.Read);
             IClassifier model = (IClassifier?)OnnxFile.ReadPerceptron(bytes) ?? OnnxModel.Load(bytes);
             found = $"\"{file}\", a model of {model.Inputs} numbers and {model.Classes} actions";
-            bool fits = model.Inputs == inputs && model.Classes == actions;
-            if (fits && (model is TrainedPerceptron || !section.Train))
+            if (model.Inputs == inputs && model.Classes == actions)
             {
-                return model;
-            }
+                if (model is TrainedPerceptron || !section.Train)
+                {
+                    return model;
+                }
 
-            found = fits ? $"\"{file}\", which another program has written" : found;
+                found = $"\"{file}\", which another program has written";
+            }
         }
         catch (InvalidDataException error)
         {

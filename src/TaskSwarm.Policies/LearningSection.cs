@@ -1,3 +1,6 @@
+using TaskSwarm.Learning.Reinforcement;
+using TaskSwarm.Scenarios.Format;
+
 namespace TaskSwarm.Policies;
 
 /// <summary>

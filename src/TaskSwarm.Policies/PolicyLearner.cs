@@ -1,4 +1,10 @@
-using TaskSwarm.Kernel;
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Learning.Models;
+using TaskSwarm.Learning.Reinforcement;
 
 namespace TaskSwarm.Policies;
 
@@ -44,9 +50,11 @@ internal sealed class PolicyLearner(LearningPlan plan) : Agent
         double entropy = _policy.Improve(_batch, plan.ProgressAt(totals.Before), context.Stream("updates"));
         ImmutableArray<float> parameters = [.. _policy.Parameters];
         long fingerprint = ModelFingerprint.Of(parameters.AsSpan());
-        Guard.ThrowIf(
-            !Perceptron.AreFinite(parameters.AsSpan()) || !double.IsFinite(loss),
-            "Training diverged; try a lower learning.rate.");
+        if (!Perceptron.AreFinite(parameters.AsSpan()) || !double.IsFinite(loss))
+        {
+            throw new InvalidOperationException("Training diverged; try a lower learning.rate.");
+        }
+
         context.Emit(new PolicyImproved(totals.Ended, totals.Return, loss, entropy, fingerprint));
         if (totals.AreLast || LearningPlan.IsSaved(totals.Before, totals.Before + totals.Ended, plan.AllEpisodes))
         {

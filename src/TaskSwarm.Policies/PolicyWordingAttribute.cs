@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel.Events;
 using TaskSwarm.Policies;
 
 [assembly: PolicyWording]

@@ -1,4 +1,7 @@
+using TaskSwarm.Hosting;
 using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Reports;
 

@@ -1,3 +1,8 @@
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Reports.Explain;
+
 namespace TaskSwarm.Reports;
 
 /// <summary>

@@ -1,4 +1,7 @@
+using System.Globalization;
 using System.Text.Json.Serialization;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Reports;
 

@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Runs;
 
 namespace TaskSwarm.Routing;

@@ -1,4 +1,6 @@
 using System.Runtime.InteropServices;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Routing;
 
 namespace TaskSwarm.Routing;
 

@@ -1,4 +1,6 @@
 using System.Runtime.CompilerServices;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Routing;
 using Halt = TaskSwarm.Routing.SearchRoute.Halt;
 
 namespace TaskSwarm.Routing;

@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.Runs;
 
 namespace TaskSwarm.Routing;

@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Routing;

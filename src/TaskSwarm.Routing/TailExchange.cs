@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Routing;
 using Halt = TaskSwarm.Routing.SearchRoute.Halt;
 
 namespace TaskSwarm.Routing;

@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Routing;

@@ -1,6 +1,9 @@
 using System.Reflection;
+using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.Scenarios;
 

@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Allocation;
+
 namespace TaskSwarm.Scenarios;
 
 /// <summary>Determines the strategies that a kind of scenario supports.</summary>
@@ -51,6 +53,7 @@ public static class BatchStrategies
     public static readonly IReadOnlyList<string> Arms = ["lp", "longest-path", "spt", "edd"];
 
     /// <summary>Why a strategy can decide neither calls nor batches of calls, for users; null if it can.</summary>
+    /// <param name="strategy">The strategy.</param>
     public static string? Objection(Strategy strategy) => strategy.Name switch
     {
         "heft" => "heft orders the tasks of a graph by when they end; bids for single tasks have neither order nor end",

@@ -1,3 +1,7 @@
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import;
+
 namespace TaskSwarm.Scenarios;
 
 /// <summary>The supported kinds of scenarios and strategies.</summary>

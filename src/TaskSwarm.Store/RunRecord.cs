@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using TaskSwarm.Store.Tables;
 
 namespace TaskSwarm.Store;
 

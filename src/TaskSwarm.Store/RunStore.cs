@@ -1,6 +1,10 @@
+using System.Buffers;
 using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
 using Akka.Actor;
+using TaskSwarm.Store.Databases;
+using TaskSwarm.Store.Tables;
+using TaskSwarm.Store.Writing;
 
 namespace TaskSwarm.Store;
 

@@ -1,4 +1,8 @@
+using System.Buffers;
 using System.Text;
+using TaskSwarm.Store.Databases;
+using TaskSwarm.Store.Tables;
+using TaskSwarm.Store.Writing;
 
 namespace TaskSwarm.Store;
 

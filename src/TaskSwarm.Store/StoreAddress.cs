@@ -69,15 +69,28 @@ public sealed class StoreAddress
     /// or a file for <see cref="FromFile"/>: <c>@FILE</c>, or a path that ends in <c>.conf</c>.
     /// </param>
     /// <exception cref="StoreException">The text has none of these formats.</exception>
-    public static StoreAddress Parse(string text) => text.Trim() switch
+    public static StoreAddress Parse(string text)
     {
-        "" => throw new StoreException($"The store's address is empty: {Forms}."),
-        ['@', .. var file] => FromFile(file),
-        var file when file.EndsWith(".conf", StringComparison.OrdinalIgnoreCase)
-            && !file.Contains(':', StringComparison.Ordinal)
-            && (File.Exists(file) || PostgresText.Split(file) is null) => FromFile(file),
-        var plain => ParsePlain(plain),
-    };
+        string trimmed = text.Trim();
+        if (trimmed.Length == 0)
+        {
+            throw new StoreException($"The store's address is empty: {Forms}.");
+        }
+
+        if (trimmed[0] == '@')
+        {
+            return FromFile(trimmed[1..]);
+        }
+
+        if (trimmed.EndsWith(".conf", StringComparison.OrdinalIgnoreCase)
+            && !trimmed.Contains(':', StringComparison.Ordinal)
+            && (File.Exists(trimmed) || PostgresText.Split(trimmed) is null))
+        {
+            return FromFile(trimmed);
+        }
+
+        return ParsePlain(trimmed);
+    }
 
     /// <summary>
     /// Reads an address from a file of <c>key = value</c> lines, one of them <c>store = ADDRESS</c>.

@@ -1,6 +1,7 @@
 using System.Buffers.Binary;
 using System.IO.Compression;
 using Google.Protobuf;
+using static System.FormattableString;
 
 namespace TaskSwarm.Streets;
 

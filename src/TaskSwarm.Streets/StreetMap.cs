@@ -1,5 +1,6 @@
 using System.IO.Compression;
 using Google.Protobuf;
+using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Streets;
 

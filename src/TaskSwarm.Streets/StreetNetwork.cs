@@ -1,3 +1,6 @@
+using TaskSwarm.Kernel;
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.Streets;
 
 /// <summary>The streets that a profile may use, as edges between junctions. Arc 2e runs along edge e, and arc 2e + 1

@@ -1,5 +1,7 @@
 using System.Collections.Concurrent;
 using System.Runtime.InteropServices;
+using TaskSwarm.Kernel.World;
+using static System.FormattableString;
 
 namespace TaskSwarm.Streets;
 

@@ -1,3 +1,6 @@
+using System.Text.Json;
+using TaskSwarm.Hosting;
+using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Reports.Differences;
 using TaskSwarm.Reports.Explain;

@@ -1,5 +1,10 @@
+using System.Collections.Concurrent;
+using Microsoft.AspNetCore.Http;
+using TaskSwarm.Hosting;
+using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Store;
 
 namespace TaskSwarm.Web;
 

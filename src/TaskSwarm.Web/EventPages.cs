@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
+using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Store;
 
 namespace TaskSwarm.Web;
 

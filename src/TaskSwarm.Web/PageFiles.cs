@@ -1,3 +1,5 @@
+using TaskSwarm.Hosting.Runs;
+
 namespace TaskSwarm.Web;
 
 /// <summary>The files of the page, which are part of this assembly.</summary>

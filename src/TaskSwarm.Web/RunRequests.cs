@@ -1,4 +1,9 @@
+using System.Globalization;
+using System.Text.Json;
+using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Primitives;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Store;
 using TaskSwarm.Web.Start;
 
 namespace TaskSwarm.Web;

@@ -1,3 +1,9 @@
+using System.Collections.Concurrent;
+using System.Globalization;
+using System.Text.Json;
+using Microsoft.AspNetCore.Http;
+using TaskSwarm.Hosting;
+using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Reports;
@@ -5,6 +11,7 @@ using TaskSwarm.Reports.Differences;
 using TaskSwarm.Reports.Explain;
 using TaskSwarm.Reports.Playback;
 using TaskSwarm.Scenarios;
+using TaskSwarm.Store;
 
 namespace TaskSwarm.Web;
 

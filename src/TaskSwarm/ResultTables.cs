@@ -1,7 +1,10 @@
 using System.Collections;
 using System.Globalization;
 using System.Reflection;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm;
 

@@ -1,4 +1,9 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm;
 

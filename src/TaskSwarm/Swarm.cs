@@ -1,8 +1,13 @@
 using Akka.Actor;
 using TaskSwarm.Actors;
+using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Answers;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Monitors;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm;

@@ -1,6 +1,11 @@
 using System.Text.RegularExpressions;
+using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Audits;
+using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Monitors;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm;
 

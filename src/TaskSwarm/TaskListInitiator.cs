@@ -1,3 +1,7 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Tasks;
+
 namespace TaskSwarm;
 
 /// <summary>Announces a list of tasks, and ends the run when all are closed.</summary>

@@ -1,4 +1,5 @@
-using TaskSwarm.Kernel;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Tasks;
 
 namespace TaskSwarm.Allocation.Auctions;
@@ -29,10 +30,18 @@ internal sealed class CombinatorialAuction : IAuctionRule
     // The saving against the highest bids for the same tasks, plus a small reward per task, so that others can win too.
     private static double[] Savings(IReadOnlyList<BundleBid> bids)
     {
-        static double ShareOf(BundleBid bid) => bid.Cost / bid.Tasks.Count;
-        var dearest = bids.SelectMany(bid => bid.Tasks, (bid, task) => (Task: task, Share: ShareOf(bid)))
-            .AggregateBy(b => b.Task, double.NegativeInfinity, (max, b) => Math.Max(max, b.Share)).ToDictionary();
-        (double least, double most) = bids.Count == 0 ? (0, 0) : (bids.Min(ShareOf), bids.Max(ShareOf));
+        var dearest = new SortedDictionary<TaskId, double>();
+        (double least, double most) = (double.PositiveInfinity, double.NegativeInfinity);
+        foreach (BundleBid bid in bids)
+        {
+            double share = bid.Cost / bid.Tasks.Count;
+            (least, most) = (Math.Min(least, share), Math.Max(most, share));
+            foreach (TaskId task in bid.Tasks)
+            {
+                dearest[task] = Math.Max(dearest.GetValueOrDefault(task, share), share);
+            }
+        }
+
         double little = most > least ? (most - least) / 1000 : 1;
         return [.. bids.Select(b => b.Tasks.Sum(t => dearest[t]) - b.Cost + (little * b.Tasks.Count))];
     }
@@ -66,8 +75,11 @@ internal sealed class WinnerDetermination
             .. Enumerable.Range(0, bids.Count).GroupBy(b => bids[b].Bidder).OrderBy(g => g.Key)
                 .Select(g => g.OrderByDescending(b => value[b]).ToArray()),
         ];
-        _atMost = Enumerable.Reverse(_ofBidder).Select(own => Math.Max(0, value[own[0]])).PrefixSums();
-        Array.Reverse(_atMost);
+        _atMost = new double[_ofBidder.Length + 1];
+        for (int a = _ofBidder.Length - 1; a >= 0; a--)
+        {
+            _atMost[a] = _atMost[a + 1] + Math.Max(0, value[_ofBidder[a][0]]);
+        }
     }
 
     /// <summary>Returns the indices of the winning bids.</summary>

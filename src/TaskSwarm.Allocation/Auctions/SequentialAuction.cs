@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Allocation;
+
 namespace TaskSwarm.Allocation.Auctions;
 
 /// <summary>

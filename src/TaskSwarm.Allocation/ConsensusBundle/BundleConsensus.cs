@@ -1,4 +1,8 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Allocation.ConsensusBundle;
 
@@ -32,7 +36,9 @@ internal sealed class BundleConsensus : IBundleConsensus
     private readonly TimeStamps _heard = new();
     private readonly TimeStamps _theirs = new();
 
-    /// <summary>An agent without beliefs. Its id and the maximum bundle size L are 0 or more.</summary>
+    /// <summary>Creates an agent without beliefs.</summary>
+    /// <param name="self">The agent; its id is 0 or more.</param>
+    /// <param name="maxTasks">L: the maximum bundle size, 0 or more.</param>
     public BundleConsensus(AgentId self, int maxTasks)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(self.Index, nameof(self));
@@ -221,11 +227,15 @@ internal sealed class BundleConsensus : IBundleConsensus
             TaskId[] before = [.. _path.Where(t => _bundle.IndexOf(t) < b)];
             double ceiling = CeilingAt(b);
             double chosen = score(before, _bundle[b]).Gain;
-            if (Array.Exists(cheaper, task => score(before, task).Gain is var gain
-                && (gain > chosen || (gain == chosen && task < _bundle[b])) && Outbids(gain, ceiling, BeliefOf(task))))
+            foreach (TaskId task in cheaper)
             {
-                GiveUpFrom(b);
-                return true;
+                double gain = score(before, task).Gain;
+                bool better = gain > chosen || (gain == chosen && task < _bundle[b]);
+                if (better && Outbids(gain, ceiling, BeliefOf(task)))
+                {
+                    GiveUpFrom(b);
+                    return true;
+                }
             }
         }
 

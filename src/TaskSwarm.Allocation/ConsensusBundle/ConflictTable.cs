@@ -1,3 +1,6 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Time;
 using static TaskSwarm.Allocation.ConsensusBundle.ConflictAction;
 
 namespace TaskSwarm.Allocation.ConsensusBundle;
@@ -11,8 +14,13 @@ namespace TaskSwarm.Allocation.ConsensusBundle;
 /// </summary>
 internal static class ConflictTable
 {
-    /// <summary>Returns the action of the receiver. Stamps <c>si</c> and belief <c>mine</c> are those of receiver
-    /// <c>i</c>; the others those of sender <c>k</c>.</summary>
+    /// <summary>Returns the action of the receiver.</summary>
+    /// <param name="i">The receiver.</param>
+    /// <param name="k">The sender.</param>
+    /// <param name="theirs">The sender's belief about the task.</param>
+    /// <param name="mine">The receiver's belief about the task.</param>
+    /// <param name="sk">The sender's stamps.</param>
+    /// <param name="si">The receiver's stamps.</param>
     public static ConflictAction Decide(
         AgentId i, AgentId k, ConsensusBelief theirs, ConsensusBelief mine, TimeStamps sk, TimeStamps si)
     {

@@ -1,5 +1,8 @@
-using TaskSwarm.Kernel;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Allocation.ConsensusBundle;
 
@@ -76,8 +79,12 @@ internal sealed class ConsensusBundleAllocator(Func<int, ConsensusGraph>? makeGr
         int changedIn = 0;
         for (int round = 1; round <= changedIn + Math.Max(1, graph.Diameter); round++)
         {
-            Guard.ThrowIf(
-                round > (2 * bound) + 100, $"CBBA has not converged in {round} rounds, where {bound} should do.");
+            if (round > (2 * bound) + 100)
+            {
+                throw new InvalidOperationException(
+                    $"CBBA has not converged in {round} rounds, where {bound} should do.");
+            }
+
             bool changed = false;
             for (int a = 0; a < sides.Length; a++)
             {

@@ -1,13 +1,19 @@
+using TaskSwarm.Allocation.GeneralizedAssignment;
+using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Random;
 
 namespace TaskSwarm.Allocation.ContractNet;
 
-/// <summary>The central form of the contract nets. First each task is announced once and awarded to the lowest bid: in
-/// the order of <see cref="TaskOrder"/> if times matter, by regret if only cost does. Then re-auction: tasks are
-/// released and announced again, singly, in swaps and in ejection chains; the result is kept if the objective does not
-/// rise. Not optimal; never worse than the first awards. The iterated form continues while rounds improve the
-/// objective. With <paramref name="goesOn"/>, such rounds are not counted, up to three times the number of
-/// rounds.</summary>
+/// <summary>
+/// The central form of the contract nets. First each task is announced once and awarded to the lowest bid: in the order
+/// of <see cref="TaskOrder"/> if times matter, by regret if only cost does. Then re-auction: tasks are released and
+/// announced again, singly, in swaps and in ejection chains; the result is kept if the objective does not rise. Not
+/// optimal; never worse than the first awards. The iterated form continues while rounds improve the objective.
+/// </summary>
+/// <param name="name">Its name in scenario files.</param>
+/// <param name="options">Number of re-auction rounds, and effort.</param>
+/// <param name="goesOn">Whether improving rounds are not counted, up to three times the number of rounds.</param>
 internal sealed class ContractNetAllocator(string name, StrategyOptions options, bool goesOn) : IAllocator
 {
     /// <summary>With re-auction or without.</summary>

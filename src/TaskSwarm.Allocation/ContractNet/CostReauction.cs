@@ -1,3 +1,8 @@
+using TaskSwarm.Allocation.GeneralizedAssignment;
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Runs;
+
 namespace TaskSwarm.Allocation.ContractNet;
 
 /// <summary>

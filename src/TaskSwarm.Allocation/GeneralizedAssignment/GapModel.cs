@@ -1,3 +1,7 @@
+using TaskSwarm.Allocation.Scheduling;
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Random;
+
 namespace TaskSwarm.Allocation.GeneralizedAssignment;
 
 /// <summary>
@@ -72,9 +76,12 @@ internal sealed class GapModel
     public Assignment Answer(GapSolution solution, long effort, RandomStream random)
     {
         var builder = new ScheduleBuilder(Problem) { LeavesLosses = true };
-        foreach ((int task, int agent) in solution.Agent.Index().Where(pair => pair.Item != Nobody))
+        for (int t = 0; t < Tasks; t++)
         {
-            builder.TryPlace(task, agent);
+            if (solution.Agent[t] != Nobody)
+            {
+                builder.TryPlace(t, solution.Agent[t]);
+            }
         }
 
         return builder.Finish().OrStatic(Problem, random).BoundedBy(Bound) with { Effort = effort };

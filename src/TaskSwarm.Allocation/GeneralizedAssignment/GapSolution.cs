@@ -1,3 +1,6 @@
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Runs;
+
 namespace TaskSwarm.Allocation.GeneralizedAssignment;
 
 /// <summary>An assignment of a <see cref="GapModel"/> within all budgets, and its local search.</summary>

@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Runs;
+
 namespace TaskSwarm.Allocation.GeneralizedAssignment;
 
 /// <summary>
@@ -69,7 +71,12 @@ internal sealed class LagrangianRelaxation(GapModel model)
     private void Step(double scale, double gap)
     {
         double[] over = [.. model.Budget.Select((budget, a) => double.IsFinite(budget) ? _use[a] - budget : 0)];
-        double norm = over.Where((excess, a) => excess > 0 || model.Price[a] > 0).Sum(excess => excess * excess);
+        double norm = 0;
+        for (int a = 0; a < model.Agents; a++)
+        {
+            norm += over[a] > 0 || model.Price[a] > 0 ? over[a] * over[a] : 0;
+        }
+
         for (int a = 0; a < model.Agents && norm > 0; a++)
         {
             model.Price[a] = Math.Max(0, model.Price[a] + (scale * Math.Min(gap, 1e6) / norm * over[a]));

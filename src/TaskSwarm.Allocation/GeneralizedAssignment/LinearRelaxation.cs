@@ -1,6 +1,7 @@
 using System.Globalization;
 using Google.OrTools.LinearSolver;
 using TaskSwarm.Allocation.LinearProgramming;
+using TaskSwarm.Kernel.Runs;
 
 namespace TaskSwarm.Allocation.GeneralizedAssignment;
 
@@ -48,19 +49,19 @@ internal sealed class LinearRelaxation
     private (double Dearest, double Incomplete, double Spread) Extremes()
     {
         (double dearest, double cheapest, double spread, double dropped) = (0, 0, 0, double.PositiveInfinity);
-        foreach (double[] prices in Prices.Where(prices => prices.Length > 0))
+        for (int t = 0; t < _model.Tasks; t++)
         {
-            (double least, double most) = (prices.Min(), prices.Max());
-            (dearest, spread) = (dearest + most, spread + most - least);
-            cheapest += Math.Min(least, Unplaced);
-            dropped = Math.Min(dropped, Unplaced - Math.Min(least, Unplaced));
+            if (AgentsFor(t).Select(a => PriceOf(a, t)).ToArray() is [_, ..] prices)
+            {
+                (double least, double most) = (prices.Min(), prices.Max());
+                (dearest, spread) = (dearest + most, spread + most - least);
+                cheapest += Math.Min(least, Unplaced);
+                dropped = Math.Min(dropped, Unplaced - Math.Min(least, Unplaced));
+            }
         }
 
         return (dearest, cheapest + dropped, spread);
     }
-
-    private IEnumerable<double[]> Prices =>
-        Enumerable.Range(0, _model.Tasks).Select(t => AgentsFor(t).Select(a => PriceOf(a, t)).ToArray());
 
     /// <summary>Solves with a penalty for unassigned tasks; infinite forbids them.</summary>
     private bool IsSolved(double leftOver)
@@ -109,7 +110,12 @@ internal sealed class LinearRelaxation
     private double Lowered(double sum, double constant, double leftOver)
     {
         double bound = sum + constant - (1e-7 * (1 + Math.Abs(sum) + Math.Abs(constant)));
-        double[] prices = [.. Prices.SelectMany(own => own), Unplaced, double.IsFinite(leftOver) ? leftOver : 0];
+        double[] prices =
+        [
+            .. Enumerable.Range(0, _model.Tasks).SelectMany(t => AgentsFor(t).Select(a => PriceOf(a, t))),
+            Unplaced,
+            double.IsFinite(leftOver) ? leftOver : 0,
+        ];
         return IntegerScaling.Factor(prices) is double factor && Math.Abs(bound) * factor < 1e12
             ? Math.Ceiling((bound * factor) - 1e-4) / factor
             : bound;

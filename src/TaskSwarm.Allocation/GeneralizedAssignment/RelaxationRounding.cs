@@ -1,3 +1,6 @@
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Runs;
+
 namespace TaskSwarm.Allocation.GeneralizedAssignment;
 
 /// <summary>Rounds a <see cref="LinearRelaxation"/>, then improves the result by shifts and swaps.</summary>
@@ -21,10 +24,12 @@ internal sealed class RelaxationRounding(GapModel model, LinearRelaxation relaxa
     {
         int[] agents = [.. Enumerable.Range(0, model.Nobody)];
         int[] likeliest = [.. Tasks.Select(t => agents.MaxBy(a => relaxation.Share(a, t)))];
-        foreach (int t in Tasks.OrderByDescending(t => relaxation.Share(likeliest[t], t))
-            .Where(t => relaxation.Share(likeliest[t], t) > 0.5 && Fits(likeliest[t], t)))
+        foreach (int t in Tasks.OrderByDescending(t => relaxation.Share(likeliest[t], t)))
         {
-            _solution.Move(t, likeliest[t]);
+            if (relaxation.Share(likeliest[t], t) > 0.5 && Fits(likeliest[t], t))
+            {
+                _solution.Move(t, likeliest[t]);
+            }
         }
 
         FillUp();

@@ -1,3 +1,8 @@
+using TaskSwarm.Allocation.GeneralizedAssignment;
+using TaskSwarm.Allocation.Scheduling;
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Random;
+
 namespace TaskSwarm.Allocation.LinearProgramming;
 
 /// <summary>
@@ -56,6 +61,7 @@ internal static class LevelMatching
     private static List<int> Match(AllocationProblem problem, ScheduleBuilder builder, int[] round)
     {
         double[,] price = new double[round.Length, Math.Max(1, problem.Agents.Count)];
+        var settled = new List<int>();
         for (int i = 0; i < round.Length; i++)
         {
             price[i, 0] = double.PositiveInfinity;
@@ -66,14 +72,24 @@ internal static class LevelMatching
                     ? double.PositiveInfinity
                     : Price(problem, round[i], a, start);
             }
+
+            if (!Enumerable.Range(0, price.GetLength(1)).Any(a => double.IsFinite(price[i, a])))
+            {
+                settled.Add(round[i]);
+            }
         }
 
         // At least one feasible task is placed: one infeasible pair costs more than all feasible ones together.
         int[] chosen = LinearAssignment.Solve(price);
-        bool IsHopeless(int i) => !Enumerable.Range(0, price.GetLength(1)).Any(a => double.IsFinite(price[i, a]));
-        bool TryPlace(int task, int i) =>
-            double.IsFinite(price[i, chosen[i]]) && builder.TryPlace(task, chosen[i], mayInsert: true);
-        return [.. round.Where((_, i) => IsHopeless(i)), .. round.Where(TryPlace)];
+        for (int i = 0; i < round.Length; i++)
+        {
+            if (double.IsFinite(price[i, chosen[i]]) && builder.TryPlace(round[i], chosen[i], mayInsert: true))
+            {
+                settled.Add(round[i]);
+            }
+        }
+
+        return settled;
     }
 
     private static double Price(AllocationProblem problem, int task, int agent, long start)

@@ -1,5 +1,9 @@
 using Google.OrTools.Sat;
 using TaskSwarm.Allocation.Metaheuristics;
+using TaskSwarm.Allocation.Scheduling;
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Runs;
 
 namespace TaskSwarm.Allocation.LinearProgramming;
 

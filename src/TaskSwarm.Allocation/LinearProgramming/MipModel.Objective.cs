@@ -1,4 +1,6 @@
 using Google.OrTools.Sat;
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Allocation.LinearProgramming;
 
@@ -13,8 +15,12 @@ internal sealed partial class MipModel
         double least = 0;
         for (int t = 0; t < _problem.Tasks.Count; t++)
         {
-            double cost = _problem.Agents.Select((_, a) => o.Cost > 0 ? _problem.Cost[a, t] * o.Cost : 0)
-                .Append(0).Min();
+            double cost = 0;
+            for (int a = 0; o.Cost > 0 && a < _problem.Agents.Count; a++)
+            {
+                cost = Math.Min(cost, _problem.Cost[a, t] * o.Cost);
+            }
+
             least += _problem.Tasks[t].IsCoalition ? cost * _problem.Agents.Count : cost;
             least -= o.Worth * Math.Max(0, _problem.Tasks[t].Value);
         }
@@ -111,9 +117,13 @@ internal sealed partial class MipModel
 
     private IEnumerable<IntVar> Arrivals()
     {
-        foreach ((int agent, int last, BoolVar arc) in
-            _ways.Where(way => _problem.Travel is not null || _problem.Agents[way.Agent].Home is not null))
+        foreach ((int agent, int last, BoolVar arc) in _ways)
         {
+            if (_problem.Travel is null && _problem.Agents[agent].Home is null)
+            {
+                continue;
+            }
+
             long way = TravelTime(agent, last, -1);
             IntVar home = _model.NewIntVar(0, _horizon, $"home_{agent}_{last}");
             _model.Add(last < 0 ? home == FreeAt(agent) + way : home == _finish![last] + way).OnlyEnforceIf(arc);

@@ -1,4 +1,6 @@
 using Google.OrTools.Sat;
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Allocation.LinearProgramming;
 
@@ -98,10 +100,13 @@ internal sealed partial class MipModel
     private void AddWindow(int t)
     {
         AllocationTask task = _problem.Tasks[t];
-        long ReadyOf(int group) => Relative(ReadyAt(t, _groups[group][0]));
-        foreach ((int g, BoolVar does) in CrewOf(t).Where(c => ReadyOf(c.Group) > 0))
+        foreach ((int g, BoolVar does) in CrewOf(t))
         {
-            _model.Add(_begin![t] >= ReadyOf(g)).OnlyEnforceIf(does);
+            long ready = Relative(ReadyAt(t, _groups[g][0]));
+            if (ready > 0)
+            {
+                _model.Add(_begin![t] >= ready).OnlyEnforceIf(does);
+            }
         }
 
         if (task.LatestStart != SimTime.Never)
@@ -168,7 +173,10 @@ internal sealed partial class MipModel
             Constraint Carried() => _model.Add(_begin![t] >= _finish![input.Task] + carry);
             if (makes is not null)
             {
-                Carried().OnlyEnforceIf([.. new[] { makes, uses?.Not(), _placed[t] }.OfType<ILiteral>()]);
+                List<ILiteral> sends = [makes];
+                sends.AddRange(uses is null ? [] : [uses.Not()]);
+                sends.AddRange(_placed[t] is BoolVar p ? [p] : Array.Empty<ILiteral>());
+                Carried().OnlyEnforceIf([.. sends]);
             }
 
             if (uses is not null)
@@ -183,11 +191,14 @@ internal sealed partial class MipModel
         AllocationAgent agent = _problem.Agents[_groups[g][0]];
         List<(IntervalVar Interval, int Slots)> used =
             [.. TasksOf(g).Select(t => (Interval(g, t, _does[g, t]!), _problem.Tasks[t].Slots))];
-        used.AddRange(
-            from member in _groups[g]
-            from free in _problem.Agents[member].FreeFrom.Select(f => Relative(f.Micros))
-            where free > 0
-            select (_model.NewFixedSizeIntervalVar(0, free, $"busy_{member}"), 1));
+        foreach (int member in _groups[g])
+        {
+            foreach (long free in _problem.Agents[member].FreeFrom.Select(f => Relative(f.Micros)).Where(f => f > 0))
+            {
+                used.Add((_model.NewFixedSizeIntervalVar(0, free, $"busy_{member}"), 1));
+            }
+        }
+
         if (_groups[g].Count == 1 && agent.Slots == 1)
         {
             _model.AddNoOverlap(used.Select(u => u.Interval));
@@ -254,14 +265,18 @@ internal sealed partial class MipModel
         long sum = 0;
         for (int to = -1; to < _problem.Tasks.Count; to++)
         {
-            long[] travels =
-            [
-                .. from agent in Enumerable.Range(0, _problem.Agents.Count)
-                   from last in Enumerable.Range(-1, _problem.Tasks.Count + 1)
-                   select last == to && to >= 0 ? 0 : _problem.TravelMicros(agent, last, to),
-            ];
-            amounts.AddRange(travels);
-            sum += travels.Append(0).Max();
+            long longest = 0;
+            for (int a = 0; a < _problem.Agents.Count; a++)
+            {
+                for (int from = -1; from < _problem.Tasks.Count; from++)
+                {
+                    long travel = from == to && to >= 0 ? 0 : _problem.TravelMicros(a, from, to);
+                    amounts.Add(travel);
+                    longest = Math.Max(longest, travel);
+                }
+            }
+
+            sum += longest;
         }
 
         return sum;

@@ -1,4 +1,7 @@
 using Google.OrTools.Sat;
+using TaskSwarm.Allocation.Scheduling;
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Allocation.LinearProgramming;
 
@@ -68,17 +71,30 @@ internal sealed partial class MipModel
             return tooLarge;
         }
 
+        if (!NeedsTimes(problem))
+        {
+            return null;
+        }
+
         (long agents, long stops) = (problem.Agents.Count, problem.Tasks.Count + 1);
+        if (problem.HasTravel && agents * stops * stops > MaxArcs)
+        {
+            return $"mip reaches {MaxArcs} ways between tasks; the problem has {agents * stops * stops}";
+        }
+
+        if (problem.HasTravel && problem.Agents.Any(a => a.Slots > 1))
+        {
+            return "mip cannot model travel of agents that do several tasks at once";
+        }
+
+        if (problem.HasTransfers() && problem.Tasks.Any(t => t.IsCoalition))
+        {
+            return "mip cannot model transfers from or to coalitions";
+        }
+
         AllocationTask? fading = problem.Objective.Worth <= 0 ? null : problem.Tasks.FirstOrDefault(t => t.Decay > 0
             && t.LatestStart > SimTime.Max(t.Release, problem.Now));
-        return !NeedsTimes(problem) ? null
-            : problem.HasTravel && agents * stops * stops > MaxArcs
-                ? $"mip reaches {MaxArcs} ways between tasks; the problem has {agents * stops * stops}"
-            : problem.HasTravel && problem.Agents.Any(a => a.Slots > 1)
-                ? "mip cannot model travel of agents that do several tasks at once"
-            : problem.HasTransfers() && problem.Tasks.Any(t => t.IsCoalition)
-                ? "mip cannot model transfers from or to coalitions"
-            : fading is null ? null
+        return fading is null ? null
             : $"mip cannot model worth that fades while a task waits, as that of {fading.Name} does";
     }
 
@@ -130,6 +146,8 @@ internal sealed partial class MipModel
 
     /// <summary>The classes of identical agents, each ascending, ordered by their first members. Swapping two agents of
     /// a class does not change the objective.</summary>
+    /// <param name="problem">The problem.</param>
+    /// <param name="mayDifferInFreeFrom">Whether agents that become free at different times count as identical.</param>
     private static List<List<int>> ClassesOfAlike(AllocationProblem problem, bool mayDifferInFreeFrom)
     {
         var classes = new List<List<int>>();
@@ -167,10 +185,16 @@ internal sealed partial class MipModel
     private void AddCrew(int task, bool mustPlace)
     {
         TaskPlacement planned = _start.Placements[task];
-        foreach ((int g, List<int> group) in _groups.Index().Where(group => _problem.CanDo(group.Item[0], task)))
+        var crew = new List<BoolVar>();
+        for (int g = 0; g < _groups.Count; g++)
         {
-            BoolVar does = _does[g, task] = _model.NewBoolVar($"does_{g}_{task}");
-            _model.AddHint(does, planned.IsPlaced && planned.Agents.Any(group.Contains));
+            if (_problem.CanDo(_groups[g][0], task))
+            {
+                BoolVar does = _model.NewBoolVar($"does_{g}_{task}");
+                _does[g, task] = does;
+                crew.Add(does);
+                _model.AddHint(does, planned.IsPlaced && planned.Agents.Any(_groups[g].Contains));
+            }
         }
 
         if (!mustPlace)
@@ -273,12 +297,15 @@ internal sealed partial class MipModel
             return;
         }
 
-        foreach ((int earlier, int later) in ClassesOfAlike(_problem, false).SelectMany(c => c.Zip(c.Skip(1))))
+        foreach (List<int> alike in ClassesOfAlike(_problem, false))
         {
-            foreach (int task in TasksOf(later))
+            for (int i = 1; i < alike.Count; i++)
             {
-                _model.AddBoolOr([_does[later, task]!.Not(), .. Enumerable.Range(0, task)
-                    .Select(u => _does[earlier, u]).OfType<BoolVar>()]);
+                foreach (int task in TasksOf(alike[i]))
+                {
+                    _model.AddBoolOr([_does[alike[i], task]!.Not(), .. Enumerable.Range(0, task)
+                        .Select(u => _does[alike[i - 1], u]).OfType<BoolVar>()]);
+                }
             }
         }
     }

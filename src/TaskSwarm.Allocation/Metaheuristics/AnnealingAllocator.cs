@@ -1,3 +1,8 @@
+using TaskSwarm.Allocation.GeneralizedAssignment;
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Runs;
+
 namespace TaskSwarm.Allocation.Metaheuristics;
 
 /// <summary>
@@ -73,9 +78,16 @@ internal sealed class AnnealingAllocator(StrategyOptions options) : SearchAlloca
     // The typical cost difference between two agents for the same task.
     private static double Spread(GapModel model)
     {
-        IEnumerable<double> apart = Enumerable.Range(0, model.Cost.Length)
-            .Where(pair => pair % model.Agents is > 0 and int agent && agent < model.Nobody)
-            .Select(pair => Math.Abs(model.Cost[pair] - model.Cost[pair - 1])).Where(d => d < GapModel.Forbidden / 2);
-        return 0.3 * apart.Sum() / Math.Max(1, apart.Count());
+        (double sum, int pairs) = (0, 0);
+        for (int t = 0; t < model.Tasks; t++)
+        {
+            for (int a = 1; a < model.Nobody; a++)
+            {
+                double apart = Math.Abs(model.Cost[(t * model.Agents) + a] - model.Cost[(t * model.Agents) + a - 1]);
+                (sum, pairs) = apart < GapModel.Forbidden / 2 ? (sum + apart, pairs + 1) : (sum, pairs);
+            }
+        }
+
+        return pairs == 0 ? 0 : 0.3 * sum / pairs;
     }
 }

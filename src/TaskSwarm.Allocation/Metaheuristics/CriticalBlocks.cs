@@ -1,3 +1,6 @@
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Random;
+
 namespace TaskSwarm.Allocation.Metaheuristics;
 
 /// <summary>

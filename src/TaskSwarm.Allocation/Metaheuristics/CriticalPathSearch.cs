@@ -1,3 +1,7 @@
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Runs;
+
 namespace TaskSwarm.Allocation.Metaheuristics;
 
 /// <summary>
@@ -184,8 +188,11 @@ internal sealed class CriticalPathSearch
         return best;
     }
 
-    /// <summary>An insertion of a task behind another on an agent, or first. The length is the longest path through it
-    /// afterwards, in microseconds; -1 stands for no task.</summary>
+    /// <summary>An insertion of a task behind another on an agent, or first.</summary>
+    /// <param name="Task">The task; -1 for no move.</param>
+    /// <param name="Agent">Its agent after the move.</param>
+    /// <param name="After">The task before it; -1 for none.</param>
+    /// <param name="Length">The longest path through it afterwards, in microseconds.</param>
     private readonly record struct Move(int Task, int Agent, int After, long Length)
     {
         public static readonly Move None = new(-1, -1, -1, long.MaxValue);

@@ -1,3 +1,6 @@
+using TaskSwarm.Allocation.Scheduling;
+using TaskSwarm.Kernel.Allocation;
+
 namespace TaskSwarm.Allocation.Metaheuristics;
 
 /// <summary>

@@ -1,3 +1,7 @@
+using TaskSwarm.Allocation.GeneralizedAssignment;
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Random;
+
 namespace TaskSwarm.Allocation.Metaheuristics;
 
 /// <summary>
@@ -100,8 +104,17 @@ internal sealed class ScheduleEvolution(AllocationProblem problem, RandomStream 
         return _search.Answer();
     }
 
-    private ActivityList Fittest(List<ActivityList> people) =>
-        Enumerable.Range(0, 3).Select(_ => people[random.NextInt(people.Count)]).MinBy(p => p.Value)!;
+    private ActivityList Fittest(List<ActivityList> people)
+    {
+        ActivityList best = people[random.NextInt(people.Count)];
+        for (int i = 0; i < 2; i++)
+        {
+            ActivityList other = people[random.NextInt(people.Count)];
+            best = other.Value < best.Value ? other : best;
+        }
+
+        return best;
+    }
 
     private ActivityList Mutated(ActivityList plan) => _search.Varied(plan.Order, plan.Agents, 1 + random.NextInt(4));
 
@@ -129,7 +142,12 @@ internal sealed class ScheduleEvolution(AllocationProblem problem, RandomStream 
             }
         }
 
-        int[] agents = [.. mother.Agents.Select((own, t) => random.NextUInt64() >> 63 == 0 ? own : father.Agents[t])];
+        int[] agents = [.. mother.Agents];
+        for (int t = 0; t < count; t++)
+        {
+            agents[t] = random.NextUInt64() >> 63 == 0 ? agents[t] : father.Agents[t];
+        }
+
         return _search.Varied(order, agents, random.NextInt(4));
     }
 }

@@ -1,3 +1,6 @@
+using TaskSwarm.Allocation.Scheduling;
+using TaskSwarm.Kernel.Allocation;
+
 namespace TaskSwarm.Allocation.Metaheuristics;
 
 /// <summary>
@@ -103,15 +106,12 @@ internal sealed class MachineDecoder : IDecoder
         foreach (int task in order)
         {
             long ready = ReadyAt(task);
-            long start = agents[task] >= 0 && ready < long.MaxValue ? EarliestStart(task, agents[task], ready) : -1;
-            if (start >= 0)
+            if (ready == long.MaxValue || (agents[task] >= 0 && TryPlaceOn(task, agents[task], ready)))
             {
-                Place(task, agents[task], start);
+                continue;
             }
-            else if (ready < long.MaxValue)
-            {
-                PlaceBest(task, ready);
-            }
+
+            PlaceBest(task, ready);
         }
 
         return Objective();
@@ -150,6 +150,18 @@ internal sealed class MachineDecoder : IDecoder
         }
 
         return ready;
+    }
+
+    private bool TryPlaceOn(int task, int agent, long ready)
+    {
+        long start = EarliestStart(task, agent, ready);
+        if (start < 0)
+        {
+            return false;
+        }
+
+        Place(task, agent, start);
+        return true;
     }
 
     private void PlaceBest(int task, long ready)

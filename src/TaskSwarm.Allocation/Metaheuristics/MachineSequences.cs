@@ -1,3 +1,7 @@
+using TaskSwarm.Allocation.Scheduling;
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Random;
+
 namespace TaskSwarm.Allocation.Metaheuristics;
 
 /// <summary>
@@ -100,9 +104,12 @@ internal sealed class MachineSequences(AllocationProblem problem, MachineDecoder
         }
     }
 
-    /// <summary>Moves a task behind another of its agent (-1 for none), and updates only what depends on it; a move
-    /// that closes a cycle is undone. <paramref name="past"/> is the last task that it moves past. Returns the number
-    /// of tasks updated.</summary>
+    /// <summary>Moves a task behind another of its agent, and updates only what depends on it; a move that closes a
+    /// cycle is undone.</summary>
+    /// <param name="task">The task.</param>
+    /// <param name="after">The task before it afterwards; -1 for none.</param>
+    /// <param name="past">The last task that it moves past.</param>
+    /// <returns>The number of tasks updated.</returns>
     public int Reorder(int task, int after, int past)
     {
         (int behind, int from, int to) = (

@@ -1,3 +1,8 @@
+using TaskSwarm.Allocation.GeneralizedAssignment;
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Runs;
+
 namespace TaskSwarm.Allocation.Metaheuristics;
 
 /// <summary>
@@ -237,23 +242,38 @@ internal sealed class Qubo
     }
 
     /// <summary>The agent of each task: the cheapest if several bits are set, -1 if none is.</summary>
-    public int[] Read(TrotterSlice slice) =>
-    [
-        .. Enumerable.Range(0, Tasks).Select(t => Enumerable.Range(0, Agents).Where(a => slice.Bits[(t * Agents) + a])
-            .OrderBy(a => _linear[(t * Agents) + a]).FirstOrDefault(-1)),
-    ];
+    public int[] Read(TrotterSlice slice)
+    {
+        int[] agents = new int[Tasks];
+        for (int t = 0; t < Tasks; t++)
+        {
+            agents[t] = -1;
+            for (int a = 0; a < Agents; a++)
+            {
+                bool better = slice.Bits[(t * Agents) + a]
+                    && (agents[t] < 0 || _linear[(t * Agents) + a] < _linear[(t * Agents) + agents[t]]);
+                agents[t] = better ? a : agents[t];
+            }
+        }
+
+        return agents;
+    }
 
     private void FindTogether(AllocationProblem problem, double meanWork)
     {
         double slowest = problem.Agents.Select(a => a.BytesPerSecond).DefaultIfEmpty(1).Min();
-        double WeightOf(TaskInput input) =>
-            meanWork > 0 && double.IsFinite(slowest) ? Math.Min(1, input.Bytes / slowest * 1e6 / meanWork) : 0;
         for (int t = 0; t < Tasks; t++)
         {
-            foreach (TaskInput input in problem.Tasks[t].Inputs.Where(input => WeightOf(input) > 0))
+            foreach (TaskInput input in problem.Tasks[t].Inputs)
             {
-                _together[t].Add((input.Task, WeightOf(input)));
-                _together[input.Task].Add((t, WeightOf(input)));
+                double weight = meanWork > 0 && double.IsFinite(slowest)
+                    ? Math.Min(1, input.Bytes / slowest * 1e6 / meanWork)
+                    : 0;
+                if (weight > 0)
+                {
+                    _together[t].Add((input.Task, weight));
+                    _together[input.Task].Add((t, weight));
+                }
             }
         }
     }
@@ -261,8 +281,16 @@ internal sealed class Qubo
     // The mean over all feasible pairs, so that all terms have the same scale.
     private static double Scale(AllocationProblem problem, Func<int, int, double> value)
     {
-        double[] values = [.. problem.Tasks.SelectMany((_, t) => problem.AgentsFor(t).Select(a => value(a, t)))];
-        return values.Sum() is > 0 and double sum ? sum / values.Length : 1;
+        (double sum, int pairs) = (0, 0);
+        for (int t = 0; t < problem.Tasks.Count; t++)
+        {
+            for (int a = 0; a < problem.Agents.Count; a++)
+            {
+                (sum, pairs) = problem.CanDo(a, t) ? (sum + value(a, t), pairs + 1) : (sum, pairs);
+            }
+        }
+
+        return sum > 0 ? sum / pairs : 1;
     }
 }
 

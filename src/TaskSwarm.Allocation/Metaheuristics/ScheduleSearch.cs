@@ -1,3 +1,8 @@
+using TaskSwarm.Allocation.Scheduling;
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Runs;
+
 namespace TaskSwarm.Allocation.Metaheuristics;
 
 /// <summary>An individual of the schedule search: an activity list with modes (Hartmann 1998).</summary>
@@ -91,8 +96,13 @@ internal sealed class ScheduleSearch
     /// <summary>A longest-path-first list with random noise on the path lengths.</summary>
     public ActivityList Noisy()
     {
+        double[] rank = _graph.UpwardRanks();
         double share = 0.1 + (0.4 * _random.NextDouble());
-        double[] rank = [.. _graph.UpwardRanks().Select(r => -r * (1 + (share * ((2 * _random.NextDouble()) - 1))))];
+        for (int t = 0; t < rank.Length; t++)
+        {
+            rank[t] = -rank[t] * (1 + (share * ((2 * _random.NextDouble()) - 1)));
+        }
+
         return Measure(_graph.Order(t => rank[t]), _none);
     }
 
@@ -249,8 +259,12 @@ internal sealed class ScheduleSearch
     /// <summary>The longest time that an agent with one slot needs for the tasks that no other can do.</summary>
     private long LongestSequence(long[] shortest, long[] end)
     {
-        long[] tail = _graph.Backwards(new long[end.Length], (tails, task) =>
-            _graph.SuccessorsOf(task).Select(s => tails[s.Task] + shortest[s.Task]).DefaultIfEmpty(0).Max());
+        long[] tail = new long[end.Length];
+        foreach (int task in Enumerable.Reverse(_graph.Order()))
+        {
+            tail[task] = _graph.SuccessorsOf(task).Select(s => tail[s.Task] + shortest[s.Task]).DefaultIfEmpty(0).Max();
+        }
+
         int[] only = [.. end.Select((_, t) => _problem.AgentsFor(t).Take(2).ToArray() is [int one] ? one : -1)];
         return Enumerable.Range(0, end.Length).Where(t => only[t] >= 0 && _problem.Agents[only[t]].Slots == 1)
             .GroupBy(t => only[t])

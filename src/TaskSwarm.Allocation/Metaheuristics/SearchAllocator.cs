@@ -1,3 +1,7 @@
+using TaskSwarm.Allocation.GeneralizedAssignment;
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Random;
+
 namespace TaskSwarm.Allocation.Metaheuristics;
 
 /// <summary>A metaheuristic with one search for generalised assignment, and one for all other problems.</summary>

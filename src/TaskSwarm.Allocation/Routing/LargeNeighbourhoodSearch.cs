@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Routing;
 using static System.FormattableString;

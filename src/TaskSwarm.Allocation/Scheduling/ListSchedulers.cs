@@ -1,4 +1,6 @@
 using System.Numerics;
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Random;
 
 namespace TaskSwarm.Allocation.Scheduling;
 
@@ -20,9 +22,16 @@ internal sealed class StaticAllocator(StrategyOptions options) : IAllocator
             ? $"the table of static names no agent for '{missing.Name}'"
             : null;
 
-    public Assignment Allocate(AllocationProblem problem, RandomStream random) => ScheduleBuilder.InOrder(
-        problem, new PrecedenceGraph(problem).Order(),
-        (builder, task) => builder.TryPlaceFirst(task, Preference(problem, task)));
+    public Assignment Allocate(AllocationProblem problem, RandomStream random)
+    {
+        var builder = new ScheduleBuilder(problem);
+        foreach (int task in new PrecedenceGraph(problem).Order())
+        {
+            builder.TryPlaceFirst(task, Preference(problem, task));
+        }
+
+        return builder.Finish();
+    }
 
     private IEnumerable<int> Preference(AllocationProblem problem, int task)
     {
@@ -55,12 +64,23 @@ internal sealed class PriorityAllocator : IAllocator
     {
         var graph = new PrecedenceGraph(problem);
         double[] path = graph.UpwardRanks();
-        int[] priorities = graph.Backwards(
-            [.. problem.Tasks.Select(task => task.Priority)],
-            (int[] known, int task) => graph.SuccessorsOf(task).Select(s => known[s.Task]).Append(known[task]).Max());
-        return ScheduleBuilder.InOrder(
-            problem, graph.Order(t => (-priorities[t], -path[t], problem.Tasks[t].Release.Micros)),
-            (builder, task) => builder.TryPlaceWhereLeast(task, (_, start) => start));
+        int[] priorities = [.. problem.Tasks.Select(task => task.Priority)];
+        foreach (int task in Enumerable.Reverse(graph.Order()))
+        {
+            // A task is as urgent as the most urgent one that waits for it.
+            foreach ((int successor, _) in graph.SuccessorsOf(task))
+            {
+                priorities[task] = Math.Max(priorities[task], priorities[successor]);
+            }
+        }
+
+        var builder = new ScheduleBuilder(problem);
+        foreach (int task in graph.Order(t => (-priorities[t], -path[t], problem.Tasks[t].Release.Micros)))
+        {
+            builder.TryPlaceWhereLeast(task, (_, start) => start);
+        }
+
+        return builder.Finish();
     }
 }
 
@@ -256,7 +276,15 @@ internal sealed class Heft : IAllocator
         ? null
         : "heft places tasks by when they end, and nothing in this problem's objective depends on time";
 
-    public Assignment Allocate(AllocationProblem problem, RandomStream random) => ScheduleBuilder.InOrder(
-        problem, new PrecedenceGraph(problem).RankOrder(), (builder, task) => builder.TryPlaceWhereLeast(
-            task, (agent, start) => start + (long)problem.Duration[agent, task], mayInsert: true));
+    public Assignment Allocate(AllocationProblem problem, RandomStream random)
+    {
+        var builder = new ScheduleBuilder(problem);
+        foreach (int task in new PrecedenceGraph(problem).RankOrder())
+        {
+            builder.TryPlaceWhereLeast(
+                task, (agent, start) => start + (long)problem.Duration[agent, task], mayInsert: true);
+        }
+
+        return builder.Finish();
+    }
 }

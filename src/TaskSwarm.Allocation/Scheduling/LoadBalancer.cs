@@ -1,3 +1,6 @@
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Random;
+
 namespace TaskSwarm.Allocation.Scheduling;
 
 /// <summary>
@@ -20,6 +23,7 @@ internal sealed class LoadBalancer(StrategyOptions options) : IAllocator
     {
         int[] order = new PrecedenceGraph(problem).Order();
         var queues = new AgentQueues(problem);
+        var builder = new ScheduleBuilder(problem);
         foreach (int task in order.Where(t => problem.Tasks[t].Holder >= 0 && !problem.Tasks[t].IsCoalition))
         {
             queues.TryAdd(task, problem.Tasks[task].Holder);
@@ -38,9 +42,19 @@ internal sealed class LoadBalancer(StrategyOptions options) : IAllocator
             queues.Steal(order);
         }
 
-        IEnumerable<int> Preference(int task) =>
-            problem.Tasks[task].IsCoalition ? queues.ByLoad() : queues.OwnerOf(task) < 0 ? [] : [queues.OwnerOf(task)];
-        return ScheduleBuilder.InOrder(problem, order, (builder, t) => builder.TryPlaceFirst(t, Preference(t)));
+        foreach (int task in order)
+        {
+            if (problem.Tasks[task].IsCoalition)
+            {
+                builder.TryPlaceFirst(task, queues.ByLoad());
+            }
+            else if (queues.OwnerOf(task) >= 0)
+            {
+                builder.TryPlace(task, queues.OwnerOf(task));
+            }
+        }
+
+        return builder.Finish();
     }
 }
 
@@ -101,9 +115,12 @@ internal sealed class AgentQueues(AllocationProblem problem)
     {
         ILookup<int, int> held = order.ToLookup(t => _owner[t]);
         List<int>[] queues = [.. Enumerable.Range(0, _load.Length).Select(a => held[a].ToList())];
-        foreach (int thief in Enumerable.Range(0, queues.Length).Where(a => _count[a] == 0 && _load[a] == 0))
+        for (int thief = 0; thief < queues.Length; thief++)
         {
-            StealOne(thief, queues);
+            if (_count[thief] == 0 && _load[thief] == 0)
+            {
+                StealOne(thief, queues);
+            }
         }
     }
 

@@ -1,3 +1,6 @@
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Random;
+
 namespace TaskSwarm.Allocation.Scheduling;
 
 /// <summary>The precedence graph of a problem: successors, topological orders and path lengths.</summary>
@@ -75,7 +78,15 @@ internal sealed class PrecedenceGraph
         }
 
         int to = first + random.NextInt(last - first + 1);
-        Array.Copy(order, to < from ? to : from + 1, order, to < from ? to + 1 : from, Math.Abs(to - from));
+        if (to < from)
+        {
+            Array.Copy(order, to, order, to + 1, from - to);
+        }
+        else
+        {
+            Array.Copy(order, from + 1, order, from, to - from);
+        }
+
         order[to] = task;
     }
 
@@ -86,26 +97,27 @@ internal sealed class PrecedenceGraph
     /// <param name="microsPerByte">Transfer time per byte; null for the mean over all pairs of agents.</param>
     public double[] UpwardRanks(double? microsPerByte = null)
     {
+        double[] rank = MeanDurations();
         double perByte = microsPerByte ?? MeanMicrosPerByte();
-        return Backwards(MeanDurations(), (rank, task) =>
-            rank[task] + _successors[task].Select(s => (s.Bytes * perByte) + rank[s.Task]).DefaultIfEmpty(0).Max());
+        foreach (int task in Enumerable.Reverse(Order()))
+        {
+            rank[task] += _successors[task].Select(s => (s.Bytes * perByte) + rank[s.Task]).DefaultIfEmpty(0).Max();
+        }
+
+        return rank;
     }
 
     /// <summary>Due date or deadline of each task, or of a task that depends on it if that is earlier, in
     /// microseconds.</summary>
-    public long[] DueDates() => Backwards(
-        [.. _problem.Tasks.Select(t => Math.Min(t.Due.Micros, t.Deadline.Micros))],
-        (due, task) => _successors[task].Select(s => due[s.Task]).Append(due[task]).Min());
-
-    /// <summary>Replaces the value of each task, after those of its successors.</summary>
-    public T[] Backwards<T>(T[] values, Func<T[], int, T> valueOf)
+    public long[] DueDates()
     {
+        long[] due = [.. _problem.Tasks.Select(t => Math.Min(t.Due.Micros, t.Deadline.Micros))];
         foreach (int task in Enumerable.Reverse(Order()))
         {
-            values[task] = valueOf(values, task);
+            due[task] = _successors[task].Select(s => due[s.Task]).Append(due[task]).Min();
         }
 
-        return values;
+        return due;
     }
 
     /// <summary>The latest start of each task that keeps it and all its successors in time, with mean durations and
@@ -113,9 +125,13 @@ internal sealed class PrecedenceGraph
     public double[] LatestStarts()
     {
         double[] mean = MeanDurations();
-        return Backwards(
-            [.. _problem.Tasks.Select(t => (double)Math.Min(t.Due.Micros, t.Deadline.Micros))],
-            (latest, task) => _successors[task].Select(s => latest[s.Task]).Append(latest[task]).Min() - mean[task]);
+        double[] latest = [.. _problem.Tasks.Select(t => (double)Math.Min(t.Due.Micros, t.Deadline.Micros))];
+        foreach (int task in Enumerable.Reverse(Order()))
+        {
+            latest[task] = _successors[task].Select(s => latest[s.Task]).Append(latest[task]).Min() - mean[task];
+        }
+
+        return latest;
     }
 
     /// <summary>When a task is released and its inputs are done, in microseconds.</summary>
@@ -135,7 +151,12 @@ internal sealed class PrecedenceGraph
     private double MeanMicrosPerByte()
     {
         double[] rates = [.. _problem.Agents.Select(a => a.BytesPerSecond).Order()];
-        double sum = rates.Select((rate, i) => double.IsFinite(rate) ? (rates.Length - 1 - i) * 1e6 / rate : 0).Sum();
+        double sum = 0;
+        for (int i = 0; i < rates.Length; i++)
+        {
+            sum += double.IsFinite(rates[i]) ? (rates.Length - 1 - i) * 1e6 / rates[i] : 0;
+        }
+
         return rates.Length < 2 ? 0 : sum / (rates.Length * (rates.Length - 1) / 2.0);
     }
 }

@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Allocation;
+
 namespace TaskSwarm.Allocation.Scheduling;
 
 /// <summary>Builds a schedule task by task on a <see cref="Timetable"/>, counts the placements tried, and finally
@@ -48,8 +50,11 @@ internal sealed class ScheduleBuilder(AllocationProblem problem)
         least => !LeavesLosses || least.Bid <= problem.Objective.Unplaced);
 
     /// <summary>Places a task on the agent with the lowest key; ties by agent index. Coalitions are formed from the
-    /// agents that finish first. Its predecessors must be placed. The key follows from an agent and its earliest start;
-    /// inserting uses idle gaps.</summary>
+    /// agents that finish first.</summary>
+    /// <param name="task">A task whose predecessors have been placed.</param>
+    /// <param name="key">The key, from an agent and its earliest start.</param>
+    /// <param name="mayInsert">Whether idle gaps may be used.</param>
+    /// <param name="accepts">Whether the lowest key is acceptable; null accepts any.</param>
     public bool TryPlaceWhereLeast<TKey>(
         int task, Func<int, long, TKey> key, bool mayInsert = false, Predicate<TKey>? accepts = null)
     {
@@ -121,14 +126,6 @@ internal sealed class ScheduleBuilder(AllocationProblem problem)
         }
 
         return missing == 0 && Timetable.TryPlace(task, members);
-    }
-
-    /// <summary>List scheduling: tries to place each task once, in an order.</summary>
-    public static Assignment InOrder(AllocationProblem problem, int[] order, Action<ScheduleBuilder, int> place)
-    {
-        var builder = new ScheduleBuilder(problem);
-        Array.ForEach(order, task => place(builder, task));
-        return builder.Finish();
     }
 
     private long EndOf(int task, int agent, long start) => start + (long)problem.Duration[agent, task];

@@ -1,3 +1,10 @@
+using System.CommandLine;
+using System.Globalization;
+using TaskSwarm.App.Output;
+using TaskSwarm.App.Runs;
+using TaskSwarm.Cluster;
+using TaskSwarm.Hosting;
+
 namespace TaskSwarm.App.Clusters;
 
 /// <summary><c>cluster status</c>: the members of a cluster and its current run.</summary>
@@ -24,10 +31,13 @@ internal sealed class ClusterCommand(Terminal terminal)
                 + $"{progress.Events} events, {progress.TasksDone} of {progress.Tasks} tasks done, "
                 + $"divided {progress.Divisions} times");
         NodeStatus[] carriers = [.. status.Nodes.Where(n => status.RunId is not null && n.RunId == status.RunId)];
-        IEnumerable<string> lines = carriers.Length > 0
-            ? carriers.Select(NodeStatusText.Part).Prepend(NodeStatusText.Throughput(carriers))
-            : progress.Nodes;
-        terminal.Out.WriteIfAny(progress.WaitsFor is string missing ? $"  waits for {missing}" : null);
+        IEnumerable<string> lines =
+        [
+            .. progress.WaitsFor is string missing ? [$"waits for {missing}"] : Array.Empty<string>(),
+            .. carriers.Length > 0
+                ? carriers.Select(NodeStatusText.Part).Prepend(NodeStatusText.Throughput(carriers))
+                : progress.Nodes,
+        ];
         terminal.Out.WriteLines(lines.Select(line => "  " + line));
         return ExitCode.Done;
     }

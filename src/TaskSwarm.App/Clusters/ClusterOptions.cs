@@ -1,3 +1,10 @@
+using System.CommandLine;
+using TaskSwarm.App.Runs;
+using TaskSwarm.Cluster;
+using TaskSwarm.Cluster.Messages;
+using TaskSwarm.Hosting;
+using TaskSwarm.Hosting.Runs;
+
 namespace TaskSwarm.App.Clusters;
 
 /// <summary>The options that select a cluster and how to join it.</summary>

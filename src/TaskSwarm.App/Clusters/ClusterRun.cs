@@ -1,4 +1,13 @@
+using System.Diagnostics;
+using TaskSwarm.App.Output;
+using TaskSwarm.App.Runs;
+using TaskSwarm.Cluster;
+using TaskSwarm.Cluster.Messages;
+using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Answers;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Hosting.Telemetry;
+using TaskSwarm.Kernel.Runs;
 
 namespace TaskSwarm.App.Clusters;
 
@@ -128,7 +137,10 @@ internal sealed class ClusterRun(Terminal terminal, ClusterRunSettings settings,
             if (far.WaitsFor != _waitsFor && (settings.JoinsCluster || _divisions > 0))
             {
                 _waitsFor = far.WaitsFor;
-                terminal.Error.WriteIfAny(_waitsFor is null ? null : $"{run} is waiting for {_waitsFor}.");
+                if (_waitsFor is not null)
+                {
+                    terminal.Error.WriteLine($"{run} is waiting for {_waitsFor}.");
+                }
             }
 
             if (far.Divisions > _divisions && far.Nodes.Count > 0)

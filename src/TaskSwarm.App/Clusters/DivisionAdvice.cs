@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Runs;
+
 namespace TaskSwarm.App.Clusters;
 
 /// <summary>Tells from a scenario that dividing its run among nodes will not pay.</summary>

@@ -1,4 +1,11 @@
+using System.CommandLine;
 using System.CommandLine.Parsing;
+using TaskSwarm.App.Output;
+using TaskSwarm.App.Runs;
+using TaskSwarm.Cluster;
+using TaskSwarm.Cluster.Jobs;
+using TaskSwarm.Cluster.Messages;
+using TaskSwarm.Experiments.Comparison;
 
 namespace TaskSwarm.App.Clusters;
 

@@ -1,4 +1,14 @@
+using System.CommandLine;
+using System.Text.Json;
 using TaskSwarm.App.Comparisons;
+using TaskSwarm.App.Output;
+using TaskSwarm.App.Runs;
+using TaskSwarm.Cluster.Jobs;
+using TaskSwarm.Cluster.Messages;
+using TaskSwarm.Experiments.Comparison;
+using TaskSwarm.Scenarios;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Store;
 
 namespace TaskSwarm.App.Clusters;
 

@@ -1,3 +1,8 @@
+using System.Diagnostics;
+using System.Reflection;
+using TaskSwarm.App.Output;
+using TaskSwarm.Cluster;
+
 namespace TaskSwarm.App.Clusters;
 
 /// <summary>

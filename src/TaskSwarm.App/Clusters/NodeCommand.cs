@@ -1,6 +1,16 @@
+using System.CommandLine;
 using System.Runtime.InteropServices;
 using Serilog.Core;
+using TaskSwarm.App.Output;
+using TaskSwarm.App.Runs;
+using TaskSwarm.Cluster;
+using TaskSwarm.Cluster.Jobs;
 using TaskSwarm.Cluster.Members;
+using TaskSwarm.Cluster.Messages;
+using TaskSwarm.Hosting.Telemetry;
+using TaskSwarm.Scenarios;
+using TaskSwarm.Store;
+using TaskSwarm.Web;
 
 namespace TaskSwarm.App.Clusters;
 

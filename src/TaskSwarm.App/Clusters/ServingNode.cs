@@ -1,6 +1,10 @@
+using TaskSwarm.Cluster;
+
 namespace TaskSwarm.App.Clusters;
 
 /// <summary>The node of this process. A node joins only once, so it is replaced to move to another cluster.</summary>
+/// <param name="settings">The settings of the first node.</param>
+/// <param name="start">Starts a node.</param>
 internal sealed class ServingNode(ClusterSettings settings, Func<ClusterSettings, ClusterNode> start) : IAsyncDisposable
 {
     private volatile ClusterNode _node = start(settings);

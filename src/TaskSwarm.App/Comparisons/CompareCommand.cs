@@ -1,3 +1,11 @@
+using System.CommandLine;
+using TaskSwarm.App.Clusters;
+using TaskSwarm.App.Output;
+using TaskSwarm.App.Runs;
+using TaskSwarm.Experiments.Comparison;
+using TaskSwarm.Scenarios;
+using TaskSwarm.Scenarios.Format;
+
 namespace TaskSwarm.App.Comparisons;
 
 /// <summary><c>compare</c>: runs a scenario under several strategies with the same seeds.</summary>

@@ -1,4 +1,8 @@
+using TaskSwarm.App.Runs;
+using TaskSwarm.Experiments.Comparison;
+using TaskSwarm.Hosting;
 using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Time;
 using static TaskSwarm.App.Comparisons.ComparisonReport;
 
 namespace TaskSwarm.App.Comparisons;

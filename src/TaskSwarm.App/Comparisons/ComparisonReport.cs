@@ -1,5 +1,11 @@
+using System.Globalization;
+using TaskSwarm.App.Output;
+using TaskSwarm.Experiments.Comparison;
 using TaskSwarm.Experiments.Sweeps;
+using TaskSwarm.Hosting;
 using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Reports.Export;
 
 namespace TaskSwarm.App.Comparisons;
 

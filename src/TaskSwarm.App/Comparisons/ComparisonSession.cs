@@ -1,8 +1,25 @@
+using System.CommandLine;
+using System.Globalization;
+using System.Reflection;
+using TaskSwarm.App.Clusters;
+using TaskSwarm.App.Output;
+using TaskSwarm.App.Runs;
+using TaskSwarm.App.Scenarios;
+using TaskSwarm.Cluster;
+using TaskSwarm.Cluster.Jobs;
+using TaskSwarm.Cluster.Messages;
+using TaskSwarm.Experiments.Comparison;
 using TaskSwarm.Experiments.Stress;
 using TaskSwarm.Experiments.Sweeps;
+using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Answers;
+using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Answers;
 using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Scenarios;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Store;
 
 namespace TaskSwarm.App.Comparisons;
 
@@ -428,17 +445,35 @@ internal sealed class ComparisonSession(
     private int Report(ComparisonResult result)
     {
         string? file = parsed.GetValue(options.Out);
-        string text = parsed.GetValue(options.Format) switch
+        var page = new StringWriter(CultureInfo.InvariantCulture);
+        Terminal screen = file is null
+            ? terminal
+            : new Terminal { Out = page, Error = terminal.Error, Width = terminal.Width };
+        switch (parsed.GetValue(options.Format))
         {
-            "json" => ComparisonJson.Of(result) + Environment.NewLine,
-            "csv" => ComparisonReport.Csv(result),
-            "markdown" => ComparisonReport.Markdown(result),
-            _ => terminal.Render(page => ComparisonText.Write(page, result), file is null && terminal.OutInColour),
-        };
-        int code = file is null ? ExitCode.Done : OutputFile.Create(terminal, file, text, mayReplace: true);
+            case "json":
+                screen.Out.WriteLine(ComparisonJson.Of(result));
+                break;
+            case "csv":
+                screen.Out.Write(ComparisonReport.Csv(result));
+                break;
+            case "markdown":
+                screen.Out.Write(ComparisonReport.Markdown(result));
+                break;
+            default:
+                screen.DrawOut(console => ComparisonText.Write(console, result));
+                break;
+        }
 
-        // The disk may be full since, and the runs may have taken days.
-        terminal.Out.Write(file is null || code != ExitCode.Done ? text : "");
+        int code = file is null
+            ? ExitCode.Done
+            : OutputFile.Create(terminal, file, page.ToString(), mayReplace: true);
+        if (code != ExitCode.Done)
+        {
+            // The disk may be full since, and the runs may have taken days.
+            terminal.Out.Write(page);
+        }
+
         return code;
     }
 }

@@ -1,4 +1,8 @@
+using System.Globalization;
 using Spectre.Console;
+using TaskSwarm.App.Output;
+using TaskSwarm.Experiments.Comparison;
+using TaskSwarm.Hosting;
 
 namespace TaskSwarm.App.Comparisons;
 
@@ -98,10 +102,14 @@ internal static class ComparisonText
 
         string[] numbers = [.. names.Select((_, i) => string.Create(CultureInfo.InvariantCulture, $"({i + 1})"))];
         console.WriteLine();
-        console.Write(new Grid()
-            .AddColumn(new GridColumn().NoWrap().PadLeft(0).PadRight(Gap))
-            .AddColumn(new GridColumn().PadLeft(0).PadRight(0))
-            .AddRows(numbers.Zip(names, (number, name) => new[] { new Text(number), new Text(name) })));
+        Grid grid = new Grid().AddColumn(new GridColumn().NoWrap().PadLeft(0).PadRight(Gap))
+            .AddColumn(new GridColumn().PadLeft(0).PadRight(0));
+        foreach ((string number, string name) in numbers.Zip(names))
+        {
+            grid.AddRow(new Text(number), new Text(name));
+        }
+
+        console.Write(grid);
         return numbers;
     }
 
@@ -116,25 +124,37 @@ internal static class ComparisonText
         console.WriteLine();
         console.MarkupLine($"[bold]{Markup.Escape(title)}[/]");
         Grid grid = new Grid().AddColumn(new GridColumn().PadLeft(2).PadRight(0));
-        console.Write(grid.AddRows(all.Select(line => new[] { new Text(line) })));
+        foreach (string line in all)
+        {
+            grid.AddRow(new Text(line));
+        }
+
+        console.Write(grid);
     }
 
     /// <summary>Splits the metrics into tables that fit the width.</summary>
-    private static List<List<MetricComparison>> Pages(
+    private static IEnumerable<IReadOnlyList<MetricComparison>> Pages(
         IReadOnlyList<MetricComparison> metrics, ComparisonResult result, int room)
     {
-        List<List<MetricComparison>> pages = [];
+        var page = new List<MetricComparison>();
+        int used = 0;
         foreach (MetricComparison metric in metrics)
         {
-            if (pages is [] || pages[^1].Sum(m => WidthOf(result, m) + Gap) + WidthOf(result, metric) > room)
+            int wide = WidthOf(result, metric) + Gap;
+            if (page.Count > 0 && used + wide > room + Gap)
             {
-                pages.Add([]);
+                yield return page;
+                (page, used) = ([], 0);
             }
 
-            pages[^1].Add(metric);
+            page.Add(metric);
+            used += wide;
         }
 
-        return pages;
+        if (page.Count > 0)
+        {
+            yield return page;
+        }
     }
 
     private static int WidthOf(ComparisonResult result, MetricComparison metric)

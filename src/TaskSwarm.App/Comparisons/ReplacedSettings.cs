@@ -1,3 +1,6 @@
+using TaskSwarm.App.Output;
+using TaskSwarm.Experiments.Comparison;
+
 namespace TaskSwarm.App.Comparisons;
 
 /// <summary>

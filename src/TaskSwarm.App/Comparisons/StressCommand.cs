@@ -1,3 +1,9 @@
+using System.CommandLine;
+using TaskSwarm.App.Output;
+using TaskSwarm.Experiments.Comparison;
+using TaskSwarm.Scenarios;
+using TaskSwarm.Scenarios.Format;
+
 namespace TaskSwarm.App.Comparisons;
 
 /// <summary><c>stress</c>: finds the troubles that cost a scenario most.</summary>

@@ -1,4 +1,11 @@
+using System.Text.Json;
+using TaskSwarm.App.Runs;
+using TaskSwarm.App.Scenarios;
+using TaskSwarm.Experiments.Comparison;
 using TaskSwarm.Experiments.Stress;
+using TaskSwarm.Hosting;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Reports.Pictures;
 
 namespace TaskSwarm.App.Comparisons;
 

@@ -1,4 +1,9 @@
+using System.CommandLine;
+using TaskSwarm.App.Output;
+using TaskSwarm.Experiments.Comparison;
 using TaskSwarm.Experiments.Sweeps;
+using TaskSwarm.Scenarios;
+using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.App.Comparisons;
 

@@ -1,6 +1,11 @@
+using System.Globalization;
 using System.Text.RegularExpressions;
+using TaskSwarm.Experiments.Comparison;
 using TaskSwarm.Experiments.Sweeps;
+using TaskSwarm.Hosting;
 using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Reports.Pictures;
 
 namespace TaskSwarm.App.Comparisons;
 

@@ -1,3 +1,5 @@
+using System.Text.Json.Nodes;
+
 namespace TaskSwarm.App.Interface;
 
 /// <summary>The fields of scenario files as lines, such as <c>field logistics.network.loss</c>, with the words that
@@ -9,7 +11,10 @@ internal static class FieldLines
         from line in Of(kind!, "field " + kind!["title"])
         select line;
 
-    /// <summary>The lines of a field. The variant tells sections apart of which each needs other fields.</summary>
+    /// <summary>The lines of a field.</summary>
+    /// <param name="schema">Its schema.</param>
+    /// <param name="path">Its path.</param>
+    /// <param name="variant">Tells sections apart of which each needs other fields.</param>
     private static IEnumerable<string> Of(JsonNode schema, string path, string variant = "")
     {
         JsonNode[] forms = [.. List(schema["anyOf"])];

@@ -1,7 +1,15 @@
 using System.Collections.Concurrent;
+using System.CommandLine;
 using System.CommandLine.Completions;
 using System.Diagnostics.Metrics;
+using System.Reflection;
 using System.Runtime.CompilerServices;
+using TaskSwarm.App.Output;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Hosting.Telemetry;
+using TaskSwarm.Reports.Export;
+using TaskSwarm.Scenarios;
+using TaskSwarm.Web;
 
 namespace TaskSwarm.App.Interface;
 

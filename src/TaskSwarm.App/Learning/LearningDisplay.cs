@@ -1,3 +1,6 @@
+using TaskSwarm.App.Output;
+using TaskSwarm.Hosting;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Policies;
 
 namespace TaskSwarm.App.Learning;
@@ -41,9 +44,13 @@ internal sealed class LearningDisplay(Simulation simulation)
     internal static string Draw(IEnumerable<double> numbers)
     {
         double[] all = [.. numbers];
-        int bars = Math.Min(all.Length, Columns);
-        double[] shown = [.. Enumerable.Range(0, bars)
-            .Select(i => all[(i * all.Length / bars)..((i + 1) * all.Length / bars)].Average())];
+        double[] shown = all.Length <= Columns
+            ? all
+            :
+            [
+                .. Enumerable.Range(0, Columns).Select(column => all[
+                    (column * all.Length / Columns)..((column + 1) * all.Length / Columns)].Average()),
+            ];
         double low = shown.Min();
         double range = Math.Max(shown.Max() - low, 1e-9);
         return string.Concat(shown.Select(

@@ -1,4 +1,11 @@
+using System.CommandLine;
+using TaskSwarm.App.Output;
+using TaskSwarm.App.Runs;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Policies;
+using TaskSwarm.Scenarios;
+using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.App.Learning;
 

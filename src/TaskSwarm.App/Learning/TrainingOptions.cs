@@ -1,4 +1,8 @@
+using System.CommandLine;
+using System.Globalization;
+using TaskSwarm.App.Runs;
 using TaskSwarm.Policies;
+using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.App.Learning;
 

@@ -1,3 +1,5 @@
+using System.Reflection;
+
 namespace TaskSwarm.App.Output;
 
 /// <summary>Finds the words that start this program again, so that commands in hints can be pasted.</summary>

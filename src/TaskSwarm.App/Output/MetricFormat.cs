@@ -1,3 +1,5 @@
+using TaskSwarm.Hosting;
+
 namespace TaskSwarm.App.Output;
 
 /// <summary>Derives a metric's format from its name: the first word is the group, and the words between that and the
@@ -62,15 +64,21 @@ internal sealed record MetricRow(MetricFormat Format, IReadOnlyList<double> Figu
     public static IReadOnlyList<MetricRow> Of(
         IReadOnlyDictionary<string, double> metrics, IReadOnlyCollection<string> without)
     {
-        IEnumerable<MetricRow> rows =
-            from name in metrics.Keys.Except(without)
-            let part = Array.Find(Parts, p => name.EndsWith(p, StringComparison.Ordinal))
-            let stem = part is null ? name : name[..^part.Length]
-            let isWhole = part is not null && Parts.All(p => metrics.ContainsKey(stem + p))
-            where !isWhole || part == Parts[0]
-            select isWhole
-                ? new MetricRow(MetricFormat.Of(stem), [.. Parts.Select(p => metrics[stem + p])])
-                : new MetricRow(MetricFormat.Of(name), [metrics[name]]);
+        var rows = new List<MetricRow>();
+        foreach ((string name, double value) in metrics.Where(m => !without.Contains(m.Key)))
+        {
+            string? part = Array.Find(Parts, p => name.EndsWith(p, StringComparison.Ordinal));
+            string stem = part is null ? name : name[..^part.Length];
+            bool whole = part is not null && Parts.All(p => metrics.ContainsKey(stem + p));
+            if (!whole)
+            {
+                rows.Add(new MetricRow(MetricFormat.Of(name), [value]));
+            }
+            else if (part == Parts[0])
+            {
+                rows.Add(new MetricRow(MetricFormat.Of(stem), [.. Parts.Select(p => metrics[stem + p])]));
+            }
+        }
 
         return [.. rows.OrderBy(r => Array.IndexOf(LastGroups, r.Format.Group))
             .ThenBy(r => r.Format.Group, StringComparer.Ordinal)

@@ -1,4 +1,5 @@
 using Spectre.Console;
+using TaskSwarm.Hosting;
 
 namespace TaskSwarm.App.Output;
 
@@ -109,8 +110,10 @@ internal static class MetricTables
 
         Table table = new Table().Border(TableBorder.None);
         table.AddColumn(new TableColumn("").Width(nameWidth));
-        table.AddColumns([.. headers.Zip(widths, (header, width) =>
-            new TableColumn($"[grey]{Markup.Escape(header)}[/]").RightAligned().Width(width).NoWrap())]);
+        foreach ((string header, int width) in headers.Zip(widths))
+        {
+            table.AddColumn(new TableColumn($"[grey]{Markup.Escape(header)}[/]").RightAligned().Width(width).NoWrap());
+        }
 
         console.Write(table.AddRows(lines.Select(line => line.Cells.Select(Markup.Escape)
             .Prepend($"  {Markup.Escape(line.Name)} [grey]{Markup.Escape(line.Label)}[/]"))));

@@ -1,3 +1,7 @@
+using TaskSwarm.Hosting;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Reports.Pictures;
+
 namespace TaskSwarm.App.Output;
 
 /// <summary>Writes output files atomically, after an early check that they are writable.</summary>

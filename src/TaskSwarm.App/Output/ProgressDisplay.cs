@@ -1,4 +1,9 @@
+using System.Diagnostics;
 using System.Runtime.InteropServices;
+using TaskSwarm.Experiments.Comparison;
+using TaskSwarm.Hosting;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.App.Output;
 
@@ -21,8 +26,12 @@ internal sealed class ProgressDisplay : IDisposable
         _timer = terminal.Error.IsWatched ? new Timer(_ => Show(), null, Every, Every) : null;
     }
 
-    /// <summary>Executes a run with a progress display, and stops it on Ctrl-C. The line is made from the real time and
-    /// the width of the screen; null gives the usual one.</summary>
+    /// <summary>Executes a run with a progress display, and stops it on Ctrl-C.</summary>
+    /// <param name="terminal">The terminal.</param>
+    /// <param name="simulation">The simulation.</param>
+    /// <param name="make">Executes the run, given a token that stops it and a callback for its start.</param>
+    /// <param name="line">Returns the line, given the real time and the width of the screen; null for the usual one.
+    /// </param>
     public static T During<T>(
         Terminal terminal, Simulation simulation, Func<CancellationToken, Action<RunProgress>, T> make,
         Func<TimeSpan, int, string>? line = null)

@@ -2,6 +2,7 @@ using System.Runtime.InteropServices;
 using System.Text;
 using Spectre.Console;
 using TaskSwarm.Hosting.Answers;
+using TaskSwarm.Hosting.Runs;
 
 namespace TaskSwarm.App.Output;
 
@@ -128,6 +129,8 @@ internal sealed class Terminal
 /// Writes messages, and on an interactive terminal keeps one status line below them. The status line is cleared before
 /// each message, so that output from several threads does not mix with it.
 /// </summary>
+/// <param name="inner">The output.</param>
+/// <param name="watched">Whether the terminal is interactive; if not, no status is shown.</param>
 internal sealed class StatusWriter(TextWriter inner, bool watched) : TextWriter(inner.FormatProvider)
 {
     private readonly Lock _gate = new();

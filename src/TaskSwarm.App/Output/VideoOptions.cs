@@ -1,3 +1,6 @@
+using System.CommandLine;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Reports.Pictures;
 using TaskSwarm.Reports.Playback;
 
 namespace TaskSwarm.App.Output;

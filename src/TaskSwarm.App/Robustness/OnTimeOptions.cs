@@ -1,5 +1,13 @@
+using System.CommandLine;
 using System.Text;
+using TaskSwarm.App.Output;
 using TaskSwarm.Experiments.Robustness;
+using TaskSwarm.Hosting;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Reports.Export;
+using TaskSwarm.Reports.Export.Routes;
+using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.App.Robustness;

@@ -1,4 +1,11 @@
+using TaskSwarm.App.Output;
+using TaskSwarm.App.Runs;
 using TaskSwarm.Experiments.Robustness;
+using TaskSwarm.Hosting;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Reports.Export.Routes;
 using static System.FormattableString;
 using static TaskSwarm.Reports.Export.Routes.RouteTable;
 

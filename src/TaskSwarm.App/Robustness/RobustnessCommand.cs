@@ -1,5 +1,16 @@
+using System.CommandLine;
+using System.Globalization;
+using System.Text.Json.Nodes;
+using TaskSwarm.App.Clusters;
 using TaskSwarm.App.Comparisons;
+using TaskSwarm.App.Output;
+using TaskSwarm.App.Runs;
+using TaskSwarm.App.Scenarios;
 using TaskSwarm.Experiments.Robustness;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Reports.Export.Routes;
+using TaskSwarm.Scenarios;
+using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.App.Robustness;

@@ -1,5 +1,16 @@
+using TaskSwarm.App.Clusters;
+using TaskSwarm.App.Output;
+using TaskSwarm.Cluster.Jobs;
+using TaskSwarm.Cluster.Messages;
+using TaskSwarm.Experiments.Comparison;
 using TaskSwarm.Experiments.Robustness;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Reports.Export.Routes;
+using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
+using TaskSwarm.Store;
 
 namespace TaskSwarm.App.Robustness;
 

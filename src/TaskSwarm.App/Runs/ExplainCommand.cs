@@ -1,5 +1,12 @@
+using System.CommandLine;
+using System.Text.Json;
+using TaskSwarm.App.Output;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Reports.Differences;
 using TaskSwarm.Reports.Explain;
+using TaskSwarm.Reports.Export.Routes;
+using TaskSwarm.Scenarios;
 
 namespace TaskSwarm.App.Runs;
 

@@ -1,5 +1,13 @@
+using System.CommandLine;
+using System.Globalization;
+using TaskSwarm.App.Output;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
+using TaskSwarm.Reports.Export;
+using TaskSwarm.Reports.Export.Routes;
 using TaskSwarm.Reports.Export.Trajectories;
+using TaskSwarm.Scenarios;
 
 namespace TaskSwarm.App.Runs;
 

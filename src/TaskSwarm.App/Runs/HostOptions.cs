@@ -1,3 +1,7 @@
+using System.CommandLine;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Runs;
+
 namespace TaskSwarm.App.Runs;
 
 /// <summary>The host options: they change the speed of a run, never its result.</summary>

@@ -1,4 +1,8 @@
+using TaskSwarm.App.Output;
+using TaskSwarm.Hosting;
 using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Reports.Export;
 
 namespace TaskSwarm.App.Runs;
 

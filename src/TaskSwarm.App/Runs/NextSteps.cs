@@ -1,3 +1,9 @@
+using TaskSwarm.App.Output;
+using TaskSwarm.App.Scenarios;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Scenarios;
+
 namespace TaskSwarm.App.Runs;
 
 /// <summary>A command that a summary suggests: what it is good for, in a word or two, and its arguments.</summary>

@@ -1,5 +1,7 @@
+using System.CommandLine;
 using System.Net.Sockets;
 using System.Text;
+using TaskSwarm.App.Output;
 using TaskSwarm.Hosting.Answers;
 
 namespace TaskSwarm.App.Runs;

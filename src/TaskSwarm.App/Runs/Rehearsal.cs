@@ -1,6 +1,13 @@
 using Serilog.Core;
+using TaskSwarm.App.Output;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Hosting.Telemetry;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Store;
 
 namespace TaskSwarm.App.Runs;
 
@@ -12,6 +19,8 @@ internal static class Rehearsal
 {
     /// <summary>Begins in the background, unless there is one processor only, or telemetry would count the
     /// run.</summary>
+    /// <param name="host">The host settings of the real run.</param>
+    /// <param name="isStored">Whether the real run is stored.</param>
     public static void Begin(HostSettings host, bool isStored)
     {
         if (Environment.ProcessorCount > 1 && !RunTelemetry.IsWanted)

@@ -1,6 +1,16 @@
+using System.CommandLine;
+using System.Diagnostics;
+using System.Globalization;
 using System.Text;
+using TaskSwarm.App.Output;
+using TaskSwarm.Hosting;
+using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
 using TaskSwarm.Reports;
+using TaskSwarm.Scenarios;
 
 namespace TaskSwarm.App.Runs;
 
@@ -67,9 +77,14 @@ internal sealed class ReplayCommand(Terminal terminal, ScenarioCatalog catalog)
     }
 
     /// <summary>Reports which data of a run were not stored, and how to obtain them.</summary>
-    public static void WriteGap(Terminal terminal, PersistedRun run) => terminal.Error.WriteLines(run.Ending is { } end
-        ? [run.Gap!, "To repeat the run with all events:", "  " + ShellCommand.AsStarted(terminal, end.Reproduce)]
-        : [run.Gap!]);
+    public static void WriteGap(Terminal terminal, PersistedRun run) => terminal.Error.WriteLines(
+        run.Ending is StoredEnding ending
+            ?
+            [
+                run.Gap!, "To repeat the run with all events:",
+                "  " + ShellCommand.AsStarted(terminal, ending.Reproduce),
+            ]
+            : [run.Gap!]);
 
     /// <summary>Writes one line per event, buffered: a console needs one system call per write.</summary>
     private void ShowEvents(

@@ -1,4 +1,15 @@
+using System.CommandLine;
+using TaskSwarm.App.Clusters;
+using TaskSwarm.App.Output;
+using TaskSwarm.App.Scenarios;
 using TaskSwarm.App.Viewing;
+using TaskSwarm.Cluster.Messages;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Scenarios;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Store;
 
 namespace TaskSwarm.App.Runs;
 
@@ -108,6 +119,11 @@ internal sealed class ContinuationOptions(Terminal terminal, ScenarioCatalog cat
     };
 
     /// <summary>Continues the run or a fork of it, here or on nodes, and returns the exit code.</summary>
+    /// <param name="from">The stored run.</param>
+    /// <param name="simulation">The simulation with which it continues.</param>
+    /// <param name="scenario">The scenario of that simulation.</param>
+    /// <param name="fork">The fork; null to resume the run itself.</param>
+    /// <param name="make">Executes the run in this process.</param>
     public int Execute(
         Continuation from, Simulation simulation, ScenarioSegment scenario, ForkOrder? fork,
         Func<RunRequest, Task<RecordedRun>> make)

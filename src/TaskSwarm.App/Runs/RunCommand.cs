@@ -1,11 +1,25 @@
+using System.CommandLine;
+using System.Globalization;
 using Serilog.Core;
 using Serilog.Events;
+using TaskSwarm.App.Clusters;
 using TaskSwarm.App.Learning;
+using TaskSwarm.App.Output;
 using TaskSwarm.App.Robustness;
+using TaskSwarm.App.Scenarios;
 using TaskSwarm.App.Viewing;
+using TaskSwarm.Cluster.Jobs;
+using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Answers;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Hosting.Telemetry;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Reports;
+using TaskSwarm.Reports.Pictures;
+using TaskSwarm.Scenarios;
+using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
+using TaskSwarm.Store;
 
 namespace TaskSwarm.App.Runs;
 

@@ -1,5 +1,12 @@
 using System.Text.Encodings.Web;
+using System.Text.Json;
+using TaskSwarm.Cluster;
+using TaskSwarm.Hosting;
+using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Audits;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Store;
 
 namespace TaskSwarm.App.Runs;
 
@@ -111,8 +118,15 @@ internal static class RunJson
         message = $"{finding.Subject} {finding.Text}",
     };
 
-    private static Dictionary<string, int> Tasks(TaskLedger ledger) => FinalStates
-        .Select(state => (state.Word(), ledger.CountOf(state)))
-        .Prepend(("total", ledger.Count))
-        .Append(("open", ledger.Tasks.Count(t => !t.IsFinal))).ToDictionary();
+    private static Dictionary<string, int> Tasks(TaskLedger ledger)
+    {
+        var tasks = new Dictionary<string, int> { ["total"] = ledger.Count };
+        foreach (TaskState state in FinalStates)
+        {
+            tasks[state.ToString().ToLowerInvariant()] = ledger.CountOf(state);
+        }
+
+        tasks["open"] = ledger.Tasks.Count(t => !t.IsFinal);
+        return tasks;
+    }
 }

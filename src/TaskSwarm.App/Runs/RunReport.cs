@@ -1,6 +1,17 @@
+using System.CommandLine;
+using System.Globalization;
+using System.Reflection;
 using Spectre.Console;
+using TaskSwarm.App.Clusters;
+using TaskSwarm.App.Output;
+using TaskSwarm.Cluster;
+using TaskSwarm.Hosting;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Reports;
+using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
+using TaskSwarm.Store;
 
 namespace TaskSwarm.App.Runs;
 
@@ -92,8 +103,11 @@ internal sealed record RunReport(string Run, StoredEnding Ending)
     }
 }
 
-/// <summary>Shows runs while they go on, and reports them as a summary or as JSON. A store of null is the user's
-/// default one.</summary>
+/// <summary>Shows runs while they go on, and reports them as a summary or as JSON.</summary>
+/// <param name="terminal">The terminal.</param>
+/// <param name="json">Whether to print one JSON object instead of a summary.</param>
+/// <param name="all">Whether a summary has all metrics.</param>
+/// <param name="store">The store option; null for the user's default store.</param>
 internal sealed class RunOutput(Terminal terminal, bool json, bool all, string? store)
 {
     public bool IsJson => json;
@@ -109,6 +123,10 @@ internal sealed class RunOutput(Terminal terminal, bool json, bool all, string? 
         static _ => ["Run the scenario from it: --as-is drives it, --move-price 0 improves it."];
 
     /// <summary>Executes a run in this process, with a progress display that stops it on Ctrl-C.</summary>
+    /// <param name="request">The run.</param>
+    /// <param name="simulation">Its last simulation.</param>
+    /// <param name="make">Executes it.</param>
+    /// <param name="line">The line of the display; null for the usual one.</param>
     public RunReport Follow(
         RunRequest request, Simulation simulation, Func<RunRequest, Task<RecordedRun>> make,
         Func<TimeSpan, int, string>? line = null)
@@ -149,9 +167,11 @@ internal sealed class RunOutput(Terminal terminal, bool json, bool all, string? 
         return ExitCode.Interrupted;
     }
 
-    /// <summary>Reports a run, and how to reproduce its failure or to resume it; returns the exit code.
-    /// <paramref name="logFile"/> has the details of a failure, if there is a log; <paramref name="further"/> is
-    /// suggested beside the steps that every stored run allows.</summary>
+    /// <summary>Reports a run, and how to reproduce its failure or to resume it.</summary>
+    /// <param name="report">The run.</param>
+    /// <param name="logFile">The log with the details of a failure; null if there is none.</param>
+    /// <param name="further">What to suggest beside the steps that every stored run allows.</param>
+    /// <returns>The exit code.</returns>
     public int Show(RunReport report, string? logFile = null, params IReadOnlyList<NextStep> further)
     {
         if (json)
@@ -180,7 +200,11 @@ internal sealed class RunOutput(Terminal terminal, bool json, bool all, string? 
                 ["To reproduce:", "  " + ShellCommand.AsStarted(terminal, report.Ending.Reproduce)]);
         }
 
-        terminal.Error.WriteIfAny(report.Trouble?.Message);
+        if (report.Trouble is StoreException trouble)
+        {
+            terminal.Error.WriteLine(trouble.Message);
+        }
+
         if (report.IsStored && report.ExitCode == ExitCode.Interrupted)
         {
             terminal.Error.WriteLines(ShellCommand.ResumeHint(terminal, report.Run, store, Nodes));
@@ -200,8 +224,10 @@ internal sealed class RunOutput(Terminal terminal, bool json, bool all, string? 
     public static Option<bool> StrictOption() =>
         Options.Flag("--strict", "Exit with 1 if the audit finds something, or anything is undone or late");
 
-    /// <summary>Reports why a run failed, with everything needed to reproduce the failure. Without a log, the details
-    /// go to a separate file.</summary>
+    /// <summary>Reports why a run failed, with everything needed to reproduce the failure.</summary>
+    /// <param name="console">The console.</param>
+    /// <param name="failure">The failure.</param>
+    /// <param name="logFile">The log with the details; null to write them to a separate file.</param>
     public static void WriteFailure(IAnsiConsole console, RunFailure failure, string? logFile)
     {
         Grid grid = Terminal.NamedValues();

@@ -1,5 +1,11 @@
 using Spectre.Console;
+using TaskSwarm.App.Output;
+using TaskSwarm.Cluster;
+using TaskSwarm.Hosting;
+using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Reports.Explain;
 using Fact = (string Name, string Value);
 
@@ -70,7 +76,10 @@ internal static class RunSummary
         MetricTables.WriteFigures(console, rows);
         MetricTables.WriteAgents(console, byAgent);
         MetricTables.WriteDistributions(console, rows);
-        Hints(result, isSlow: true).ToList().ForEach(console.MarkupLine);
+        foreach (string hint in Hints(result, isSlow: true))
+        {
+            console.MarkupLine(hint);
+        }
     }
 
     /// <summary>How the run ended. If something is undone, that comes first: few readers look further.</summary>
@@ -150,7 +159,12 @@ internal static class RunSummary
     {
         Grid grid = Terminal.NamedValues();
         grid.Columns[0].Width = NameWidth;
-        console.Write(grid.AddRows(facts.Select(f => new[] { new Markup($"[grey]{f.Name}[/]"), new Markup(f.Value) })));
+        foreach ((string name, string value) in facts)
+        {
+            grid.AddRow(new Markup($"[grey]{name}[/]"), new Markup(value));
+        }
+
+        console.Write(grid);
     }
 
     private static Fact[] AllFacts(RunReport report)
@@ -234,10 +248,17 @@ internal static class RunSummary
     /// <summary>Whom calls for proposals went to, if not to all who could do the task.</summary>
     private static Fact[] Asked(RunResult result)
     {
+        if (result.Metrics.Find("negotiation.directory.first") is null)
+        {
+            return [];
+        }
+
         double each = (double)Whole(result.Metrics, "negotiation.called") / Whole(result.Metrics, "negotiation.rounds");
-        string whom = $"{Readable.Digits(each)} agents per call, chosen by a directory "
-            + "[grey](all: --set allocation.directory=none)[/]";
-        return result.Metrics.Find("negotiation.directory.first") is null ? [] : [("asked", whom)];
+        return
+        [
+            ("asked", $"{Readable.Digits(each)} agents per call, chosen by a directory "
+                + "[grey](all: --set allocation.directory=none)[/]"),
+        ];
     }
 
     private static Fact Time(RunReport report, bool withSpeed)
@@ -291,12 +312,19 @@ internal static class RunSummary
 
     private static string Tasks(TaskLedger ledger)
     {
-        string text = $"{Readable.Count(ledger.Done)} of {Readable.Count(ledger.Count)} done" + string.Concat(
-            from state in Enum.GetValues<TaskState>()
-            let count = ledger.CountOf(state)
-            where state != TaskState.Done && count > 0
-            select $", {Readable.Count(count)} {Word(state)}");
-        return ledger.Count == 0 ? None : ledger.Done == ledger.Count ? $"[green]{text}[/]" : $"[yellow]{text}[/]";
+        if (ledger.Count == 0)
+        {
+            return None;
+        }
+
+        string text = $"{Readable.Count(ledger.Done)} of {Readable.Count(ledger.Count)} done";
+        foreach (TaskState state in Enum.GetValues<TaskState>().Where(s => s != TaskState.Done))
+        {
+            int count = ledger.CountOf(state);
+            text += count == 0 ? "" : $", {Readable.Count(count)} {Word(state)}";
+        }
+
+        return ledger.Done == ledger.Count ? $"[green]{text}[/]" : $"[yellow]{text}[/]";
     }
 
     private static string Word(TaskState state) => state switch
@@ -348,12 +376,19 @@ internal static class RunSummary
 
     private static void WriteViolations(IAnsiConsole console, RunResult result)
     {
-        if (result.Violations is { Count: > 0 } found)
+        if (result.Violations.Count == 0)
         {
-            console.WriteLine();
-            console.MarkupLine($"[bold red]{Readable.Of(found.Count, "violation")} found[/]");
-            WriteLines(console, "red", found.Select(v => v.ToText(result.AgentNames)), found.Count, "more");
+            return;
         }
+
+        console.WriteLine();
+        console.MarkupLine($"[bold red]{Readable.Of(result.Violations.Count, "violation")} found[/]");
+        foreach (string violation in result.Violations.Take(MaxListed).Select(v => v.ToText(result.AgentNames)))
+        {
+            console.MarkupLine($"  [red]{Markup.Escape(violation)}[/]");
+        }
+
+        MetricTables.WriteRest(console, result.Violations.Count - MaxListed);
     }
 
     /// <summary>What limited the result, or the speed of a slow run; one paragraph of markup each.</summary>

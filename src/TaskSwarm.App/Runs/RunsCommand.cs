@@ -1,4 +1,13 @@
+using System.CommandLine;
+using System.Globalization;
+using System.Text.Json.Nodes;
 using Spectre.Console;
+using TaskSwarm.App.Output;
+using TaskSwarm.Hosting;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Scenarios;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Store;
 
 namespace TaskSwarm.App.Runs;
 

@@ -1,4 +1,8 @@
+using TaskSwarm.App.Clusters;
+using TaskSwarm.App.Output;
+using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
+using TaskSwarm.Store;
 
 namespace TaskSwarm.App.Runs;
 

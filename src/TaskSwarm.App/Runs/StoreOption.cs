@@ -1,4 +1,10 @@
+using System.CommandLine;
 using Serilog.Core;
+using TaskSwarm.App.Output;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Hosting.Telemetry;
+using TaskSwarm.Scenarios;
+using TaskSwarm.Store;
 
 namespace TaskSwarm.App.Runs;
 

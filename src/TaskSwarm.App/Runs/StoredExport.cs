@@ -1,4 +1,10 @@
 using System.IO.Compression;
+using TaskSwarm.App.Output;
+using TaskSwarm.Hosting;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Reports.Export;
+using TaskSwarm.Reports.Export.Routes;
 using TaskSwarm.Reports.Export.Trajectories;
 
 namespace TaskSwarm.App.Runs;
@@ -98,8 +104,13 @@ internal sealed class StoredExport(
         }
     }
 
-    private void WarnIfUnfinished(string what) => terminal.Error.WriteIfAny(
-        run.HasEnded ? null : $"Run {run.Record.Id} has not finished; exporting its {what} so far.");
+    private void WarnIfUnfinished(string what)
+    {
+        if (!run.HasEnded)
+        {
+            terminal.Error.WriteLine($"Run {run.Record.Id} has not finished; exporting its {what} so far.");
+        }
+    }
 
     private void Refuse(string? objection) => UsageException.ThrowIf(objection is not null, $"{path}: {objection}");
 }

@@ -1,4 +1,10 @@
+using System.CommandLine;
+using System.Globalization;
 using System.Text.RegularExpressions;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.App.Runs;
 

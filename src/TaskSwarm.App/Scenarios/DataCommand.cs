@@ -1,5 +1,8 @@
+using System.CommandLine;
+using TaskSwarm.App.Output;
 using TaskSwarm.Learning.Data;
 using TaskSwarm.Scenarios.Data;
+using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.App.Scenarios;
 

@@ -2,6 +2,8 @@ using System.ComponentModel;
 using System.Formats.Tar;
 using System.IO.Compression;
 using System.Text.RegularExpressions;
+using TaskSwarm.App.Output;
+using TaskSwarm.App.Runs;
 using TaskSwarm.Learning.Data;
 using TaskSwarm.Reports;
 using TaskSwarm.Scenarios.Data;

@@ -1,5 +1,14 @@
+using System.CommandLine;
+using System.Globalization;
+using System.Text.Json.Nodes;
+using TaskSwarm.App.Output;
+using TaskSwarm.App.Runs;
+using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Reports.Export.Routes;
+using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
+using TaskSwarm.Store;
 
 namespace TaskSwarm.App.Scenarios;
 

@@ -1,5 +1,11 @@
+using System.CommandLine;
+using System.Globalization;
 using System.Text;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using TaskSwarm.App.Output;
 using TaskSwarm.Kernel.World;
+using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
 using TaskSwarm.Streets;
 

@@ -1,9 +1,13 @@
+using System.CommandLine;
+using System.Globalization;
 using System.Security.Cryptography;
+using TaskSwarm.App.Output;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Learning.Data;
 using TaskSwarm.Learning.Models;
 using TaskSwarm.Learning.Onnx;
 using TaskSwarm.ModelCollaboration;
+using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.App.Scenarios;

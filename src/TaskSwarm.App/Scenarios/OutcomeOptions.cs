@@ -1,3 +1,5 @@
+using System.CommandLine;
+using TaskSwarm.Scenarios;
 using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.App.Scenarios;

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.App.Scenarios;

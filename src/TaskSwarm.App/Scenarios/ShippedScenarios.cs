@@ -1,4 +1,6 @@
+using System.CommandLine;
 using System.CommandLine.Parsing;
+using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.App.Scenarios;
 

@@ -1,3 +1,4 @@
+using System.CommandLine;
 using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.App.Scenarios;

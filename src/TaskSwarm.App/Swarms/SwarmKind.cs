@@ -1,9 +1,15 @@
+using System.Globalization;
+using System.Reflection;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
+using TaskSwarm.Scenarios;
+using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.App.Swarms;
 

@@ -1,3 +1,10 @@
+using System.CommandLine;
+using TaskSwarm.App.Output;
+using TaskSwarm.App.Runs;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Scenarios;
+using TaskSwarm.Web;
+
 namespace TaskSwarm.App.Viewing;
 
 /// <summary><c>report</c>: writes runs with the page that plays them into one file.</summary>

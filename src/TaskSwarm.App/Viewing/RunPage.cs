@@ -1,4 +1,12 @@
 using System.ComponentModel;
+using System.Diagnostics;
+using TaskSwarm.App.Output;
+using TaskSwarm.App.Runs;
+using TaskSwarm.App.Scenarios;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Scenarios;
+using TaskSwarm.Store;
+using TaskSwarm.Web;
 using TaskSwarm.Web.Start;
 
 namespace TaskSwarm.App.Viewing;

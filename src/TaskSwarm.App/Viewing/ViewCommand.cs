@@ -1,3 +1,11 @@
+using System.CommandLine;
+using TaskSwarm.App.Output;
+using TaskSwarm.App.Runs;
+using TaskSwarm.App.Scenarios;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Scenarios;
+using TaskSwarm.Store;
+
 namespace TaskSwarm.App.Viewing;
 
 /// <summary><c>view</c>: opens the start page, or the page on which a stored run is watched, also while it goes on.

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using TaskSwarm.Cluster.Messages;
 using TaskSwarm.Experiments.Comparison;
 
 namespace TaskSwarm.Cluster.Jobs;

@@ -1,8 +1,13 @@
+using System.Diagnostics;
 using Akka.Actor;
 using Akka.Persistence;
 using Serilog;
+using TaskSwarm.Cluster.Members;
+using TaskSwarm.Cluster.Messages;
 using TaskSwarm.Experiments.Comparison;
 using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Store;
 
 namespace TaskSwarm.Cluster.Jobs;
 

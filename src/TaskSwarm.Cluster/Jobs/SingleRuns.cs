@@ -1,6 +1,9 @@
 using System.Collections.Concurrent;
+using System.Diagnostics;
 using Serilog;
+using TaskSwarm.Cluster.Messages;
 using TaskSwarm.Experiments.Comparison;
+using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.Cluster.Jobs;
 

@@ -1,4 +1,7 @@
+using System.Diagnostics;
+using System.Globalization;
 using Akka.Actor;
+using TaskSwarm.Cluster.Messages;
 
 namespace TaskSwarm.Cluster.Members;
 

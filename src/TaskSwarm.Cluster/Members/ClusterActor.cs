@@ -1,4 +1,5 @@
 using Akka.Actor;
+using TaskSwarm.Cluster.Messages;
 
 namespace TaskSwarm.Cluster.Members;
 

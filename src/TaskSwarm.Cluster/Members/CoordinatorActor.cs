@@ -1,5 +1,7 @@
 using Akka.Actor;
 using Akka.Cluster;
+using TaskSwarm.Cluster.Messages;
+using TaskSwarm.Cluster.Runs;
 
 namespace TaskSwarm.Cluster.Members;
 
@@ -101,15 +103,26 @@ internal sealed class CoordinatorActor(
         AnswerFor(order.RunId);
     }
 
-    private void AnswerFor(string run) => Answer(_run switch
+    private void AnswerFor(string run)
     {
-        _ when _ended.TryGetValue(run, out Ended? ended) => ended.How,
-        null => new RunUnknown(run),
-        _ when _run == run => _driver!.Status,
-
-        // One run at a time; waiting clients ask again.
-        _ => new RunStatus(run, ClusterProgress.None with { WaitsFor = $"run {_run}" }),
-    });
+        if (_ended.TryGetValue(run, out Ended? ended))
+        {
+            Answer(ended.How);
+        }
+        else if (_run == run)
+        {
+            Answer(_driver!.Status);
+        }
+        else if (_run is null)
+        {
+            Answer(new RunUnknown(run));
+        }
+        else
+        {
+            // One run at a time; waiting clients ask again.
+            Answer(new RunStatus(run, ClusterProgress.None with { WaitsFor = $"run {_run}" }));
+        }
+    }
 
     private void OnEnded(Ended ended)
     {

@@ -9,8 +9,10 @@ internal sealed class CoordinatorChanges
     /// <summary>The divisions that former coordinators have reported.</summary>
     public int DivisionsBefore { get; private set; }
 
-    /// <summary>The progress of the whole run, after the report of a coordinator at <c>HOST:PORT</c>. The incarnation
-    /// tells it from a former one at the same address.</summary>
+    /// <summary>The progress of the whole run.</summary>
+    /// <param name="progress">A coordinator's report.</param>
+    /// <param name="node">The coordinator's node: <c>HOST:PORT</c>.</param>
+    /// <param name="incarnation">Tells it from a former coordinator at the same address.</param>
     public ClusterProgress Add(ClusterProgress progress, string node, long incarnation)
     {
         string coordinator = FormattableString.Invariant($"{node}#{incarnation}");

@@ -1,5 +1,8 @@
 using Akka.Actor;
 using Akka.Cluster;
+using TaskSwarm.Cluster.Jobs;
+using TaskSwarm.Cluster.Messages;
+using TaskSwarm.Cluster.Runs;
 
 namespace TaskSwarm.Cluster.Members;
 

@@ -1,6 +1,10 @@
+using System.Diagnostics;
 using System.Diagnostics.Metrics;
 using Akka.Actor;
+using TaskSwarm.Cluster.Messages;
+using TaskSwarm.Cluster.Runs;
 using TaskSwarm.Hosting.Telemetry;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Cluster.Members;

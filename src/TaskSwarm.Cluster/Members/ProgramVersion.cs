@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Reflection;
 using Akka.Cluster;
 using TaskSwarm.Kernel.Random;

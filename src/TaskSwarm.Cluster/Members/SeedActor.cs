@@ -1,5 +1,7 @@
+using System.Diagnostics;
 using Akka.Actor;
 using Akka.Cluster;
+using TaskSwarm.Cluster.Messages;
 
 namespace TaskSwarm.Cluster.Members;
 

@@ -1,3 +1,6 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
+
 namespace TaskSwarm.Cluster.Messages;
 
 /// <summary>The messages between members. No other type is deserialized.</summary>

@@ -1,6 +1,9 @@
 using System.Buffers.Binary;
 using Akka.Actor;
 using Akka.Serialization;
+using TaskSwarm.Cluster.Members;
+using TaskSwarm.Cluster.Runs;
+using TaskSwarm.Kernel.Codec;
 
 namespace TaskSwarm.Cluster.Messages;
 

@@ -1,7 +1,11 @@
 using System.Security.Cryptography;
 using Akka.Actor;
+using TaskSwarm.Actors;
 using TaskSwarm.Hosting.Answers;
 using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Store;
 
 namespace TaskSwarm.Cluster.Messages;
 

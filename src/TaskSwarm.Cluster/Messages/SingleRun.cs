@@ -1,5 +1,7 @@
+using TaskSwarm.Cluster.Members;
 using TaskSwarm.Experiments.Comparison;
 using TaskSwarm.Experiments.Robustness;
+using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.Cluster.Messages;
 

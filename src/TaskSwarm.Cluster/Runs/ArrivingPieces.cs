@@ -1,3 +1,8 @@
+using System.Buffers;
+using System.Diagnostics;
+using TaskSwarm.Cluster.Messages;
+using TaskSwarm.Kernel.Codec;
+
 namespace TaskSwarm.Cluster.Runs;
 
 /// <summary>Collects the pieces of one node's reports, in order. Not thread-safe.</summary>

@@ -1,3 +1,5 @@
+using TaskSwarm.Cluster.Messages;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Cluster.Runs;

@@ -1,4 +1,9 @@
 using Akka.Actor;
+using TaskSwarm.Actors;
+using TaskSwarm.Cluster.Members;
+using TaskSwarm.Cluster.Messages;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Runs;
 
 namespace TaskSwarm.Cluster.Runs;
 

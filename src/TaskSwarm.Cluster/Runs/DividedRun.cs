@@ -1,3 +1,10 @@
+using System.Buffers;
+using TaskSwarm.Actors;
+using TaskSwarm.Cluster.Members;
+using TaskSwarm.Cluster.Messages;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Runs;
+
 namespace TaskSwarm.Cluster.Runs;
 
 /// <summary>

@@ -1,3 +1,6 @@
+using TaskSwarm.Cluster.Messages;
+using TaskSwarm.Kernel.Runs;
+
 namespace TaskSwarm.Cluster.Runs;
 
 /// <summary>Decides on the coordinator's node which agents move, so that all nodes use the same processor time for each

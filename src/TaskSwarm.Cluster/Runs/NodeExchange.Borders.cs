@@ -1,3 +1,6 @@
+using TaskSwarm.Actors;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Cluster.Runs;

@@ -1,3 +1,7 @@
+using System.Buffers;
+using TaskSwarm.Cluster.Messages;
+using TaskSwarm.Store;
+
 namespace TaskSwarm.Cluster.Runs;
 
 /// <summary>Writes a node's parts of snapshots, so that the coordinator neither receives nor holds them.</summary>

@@ -1,6 +1,9 @@
 using System.Collections.Immutable;
+using System.Globalization;
 using Akka.Actor;
 using Akka.Cluster.Sharding;
+using TaskSwarm.Cluster.Members;
+using TaskSwarm.Cluster.Messages;
 
 namespace TaskSwarm.Cluster.Runs;
 
@@ -45,8 +48,10 @@ internal sealed class RegionPlacement
     public static IReadOnlyList<string> NodesByRegion(IReadOnlyList<NodeRegions> division) =>
         [.. division.SelectMany(static n => n.Regions.Select(_ => n.Node))];
 
-    /// <summary>Assigns contiguous blocks of the regions (at least 1) evenly to nodes. The coordinator's node,
-    /// <paramref name="me"/>, is the first; if it is not among the nodes, it gets no region.</summary>
+    /// <summary>Assigns contiguous blocks of regions evenly to nodes; the coordinator's node is the first.</summary>
+    /// <param name="nodes">The nodes that can carry regions.</param>
+    /// <param name="me">The coordinator's node; if it is not among the nodes, it gets no region.</param>
+    /// <param name="regions">Number of regions, at least 1.</param>
     public static IReadOnlyList<NodeRegions> Divide(IReadOnlyList<string> nodes, string me, int regions)
     {
         bool carries = nodes.Count == 0 || nodes.Contains(me);

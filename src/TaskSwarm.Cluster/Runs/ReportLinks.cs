@@ -1,6 +1,10 @@
 using System.Buffers.Binary;
+using System.Net;
+using System.Net.Sockets;
 using System.Security.Authentication;
 using Akka.Actor;
+using TaskSwarm.Cluster.Members;
+using TaskSwarm.Cluster.Messages;
 using TaskSwarm.Cluster.Tls;
 
 namespace TaskSwarm.Cluster.Runs;

@@ -1,7 +1,15 @@
+using System.Diagnostics;
+using System.Globalization;
 using Serilog;
+using TaskSwarm.Actors;
+using TaskSwarm.Cluster.Members;
+using TaskSwarm.Cluster.Messages;
 using TaskSwarm.Hosting.Answers;
 using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Store;
 
 namespace TaskSwarm.Cluster.Runs;
 

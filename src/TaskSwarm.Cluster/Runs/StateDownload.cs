@@ -1,3 +1,6 @@
+using System.Buffers;
+using TaskSwarm.Cluster.Messages;
+
 namespace TaskSwarm.Cluster.Runs;
 
 /// <summary>Fetches the state of a node's regions from the coordinator's node. It asks for one piece at a time, so that

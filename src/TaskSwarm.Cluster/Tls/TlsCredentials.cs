@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Net.Security;
 using System.Security.Authentication;
 using System.Security.Cryptography;
@@ -42,7 +43,10 @@ internal sealed class TlsCredentials
         ? new TlsCredentials(transport.GetConfig("ssl"))
         : null;
 
-    /// <summary>Encrypts a connection that this process opened. It is closed with the result, or on failure.</summary>
+    /// <summary>Encrypts a connection that this process opened.</summary>
+    /// <param name="connection">The connection; closed with the result, or on failure.</param>
+    /// <param name="host">The name or address of the peer.</param>
+    /// <param name="stop">Cancels the handshake.</param>
     /// <exception cref="AuthenticationException">One side rejected the other's certificate; the message names the
     /// certificate and the reason.</exception>
     public async Task<SslStream> ConnectAsync(Stream connection, string host, CancellationToken stop)

@@ -1,3 +1,9 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Crews.Agents;
 
 /// <summary>What the plan says about one worker and its jobs.</summary>

@@ -1,3 +1,9 @@
+using TaskSwarm.Crews.Protocols;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Crews.Agents;
 
 /// <summary>The dispatcher's view of all queues: keeps each task behind its inputs, and forecasts times.</summary>

@@ -1,3 +1,8 @@
+using TaskSwarm.Crews.Runs;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.Crews.Agents;
 
 /// <summary>Where a worker is, and its travel from task to task, of which it tells the dispatcher. For a machine,

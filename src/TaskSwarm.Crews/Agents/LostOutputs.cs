@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Time;
 using static TaskSwarm.Crews.CrewAgents;
 
 namespace TaskSwarm.Crews.Agents;

@@ -1,3 +1,9 @@
+using TaskSwarm.Crews.Runs;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Crews.Agents;
 
 /// <summary>Notices running tasks that take longer than expected, and takes them back for idle workers.</summary>

@@ -1,3 +1,6 @@
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Crews.Agents;
 
 /// <summary>The tasks of the plan that the dispatcher has not announced yet, and when it learns of them.</summary>

@@ -1,3 +1,7 @@
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Crews.Agents;
 
 /// <summary>A worker's queued and running jobs in the planned order, and the budget that its work has used.</summary>

@@ -1,4 +1,13 @@
+using TaskSwarm.Crews.Protocols;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Elections;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
 using static TaskSwarm.Crews.CrewAgents;
 
 namespace TaskSwarm.Crews.Agents;
@@ -135,8 +144,12 @@ internal sealed class WorkerAgent : Agent, IParticipantHost, IInterimWorker
             case EndTag end when _queue.FindRunning(end.Task, end.Version) is { Committed: true } job:
                 _queue.Remove(job);
                 break;
-            case var _ when !_participant.OnTimer(context, tag):
-                _protocol?.OnTimer(context, tag);
+            default:
+                if (!_participant.OnTimer(context, tag))
+                {
+                    _protocol?.OnTimer(context, tag);
+                }
+
                 break;
         }
 
@@ -374,8 +387,12 @@ internal sealed class WorkerAgent : Agent, IParticipantHost, IInterimWorker
             case Disband disband:
                 _teamwork.OnDisband(context, PlaceOf(sender), disband);
                 break;
-            case var _ when !_participant.OnMessage(context, sender, message):
-                _protocol?.OnMessage(context, sender, message);
+            default:
+                if (!_participant.OnMessage(context, sender, message))
+                {
+                    _protocol?.OnMessage(context, sender, message);
+                }
+
                 break;
         }
     }

@@ -1,3 +1,11 @@
+using TaskSwarm.Crews.Agents;
+using TaskSwarm.Crews.Runs;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Crews.Forks;
 
 internal sealed class CrewForks(CrewPlan plan) : IForkRules
@@ -138,9 +146,12 @@ internal sealed class CrewRevision(CrewTasks before, CrewTasks after, ForkPoint 
     private bool CheckAgent(int agent)
     {
         (AllocationAgent old, AllocationAgent now) = (Old.Whole.Agents[agent], New.Whole.Agents[agent]);
-        Guard.ThrowIf(
-            old.Place != now.Place,
-            $"it moves the place where {old.Name} has started; add one there with {New.Lists!.Agents}[]=value");
+        if (old.Place != now.Place)
+        {
+            throw new InvalidOperationException(
+                $"it moves the place where {old.Name} has started; add one there with {New.Lists!.Agents}[]=value");
+        }
+
         WorkerAgent worker = _workers[agent];
         ForkPoint.RefuseIf(
             !worker.IsWithin(now, fork.Now) && worker.IsWithin(old, fork.Now),

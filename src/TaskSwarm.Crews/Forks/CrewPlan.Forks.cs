@@ -1,3 +1,7 @@
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Scenarios.Format;
+
 namespace TaskSwarm.Crews;
 
 /// <content>What forks need to tell a change of the past from one of the future.</content>

@@ -1,3 +1,7 @@
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Scenarios.Format;
+
 namespace TaskSwarm.Crews;
 
 /// <summary>

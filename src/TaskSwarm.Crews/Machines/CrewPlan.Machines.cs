@@ -1,3 +1,6 @@
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Scenarios.Format;
+
 namespace TaskSwarm.Crews;
 
 /// <content>The rules of machines, all off by default. <see cref="Upkeep"/> applies them, <see cref="CrewTasks"/> the

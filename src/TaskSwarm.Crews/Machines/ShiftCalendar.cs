@@ -1,3 +1,7 @@
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Scenarios.Format;
+using static System.FormattableString;
+
 namespace TaskSwarm.Crews;
 
 /// <summary>
@@ -86,18 +90,26 @@ public sealed record ShiftCalendar(
     public void Check(SectionProblems problems)
     {
         ArgumentNullException.ThrowIfNull(problems);
-        foreach (Shift shift in Open.Where((shift, i) => shift.From + shift.For > Every
-            || shift.From < (i == 0 ? SimDuration.Zero : Open[i - 1].From + Open[i - 1].For)).Take(1))
+        SimDuration last = SimDuration.Zero;
+        foreach (Shift shift in Open)
         {
-            problems.Add(
-                nameof(Open), Invariant($"a shift from {shift.From} for {shift.For}"),
-                Invariant($"shifts one after another within {Every}"));
+            if (shift.From < last || shift.From + shift.For > Every)
+            {
+                problems.Add(
+                    nameof(Open), Invariant($"a shift from {shift.From} for {shift.For}"),
+                    Invariant($"shifts one after another within {Every}"));
+                return;
+            }
+
+            last = shift.From + shift.For;
         }
     }
 }
 
-/// <summary>A span of time in which an agent does not work. It starts nothing that it could not end before. The agent
-/// is an index in the plan.</summary>
+/// <summary>A span of time in which an agent does not work. It starts nothing that it could not end before.</summary>
+/// <param name="Agent">The agent's index in the plan.</param>
+/// <param name="From">The beginning.</param>
+/// <param name="Until">The end.</param>
 public sealed record PlannedAbsence(int Agent, SimTime From, SimTime Until);
 
 /// <summary>An entry of <c>shifts.open</c>.</summary>

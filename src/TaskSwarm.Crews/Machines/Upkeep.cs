@@ -1,3 +1,10 @@
+using TaskSwarm.Crews.Agents;
+using TaskSwarm.Crews.Runs;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
 using static TaskSwarm.Crews.CrewAgents;
 
 namespace TaskSwarm.Crews;

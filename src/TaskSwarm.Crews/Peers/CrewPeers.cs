@@ -1,4 +1,9 @@
+using TaskSwarm.Crews.Protocols;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Peers;
+using TaskSwarm.Kernel.Tasks;
 using static TaskSwarm.Crews.CrewAgents;
 
 namespace TaskSwarm.Crews.Peers;

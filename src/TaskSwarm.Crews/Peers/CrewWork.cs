@@ -1,4 +1,12 @@
+using TaskSwarm.Crews.Agents;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Peers;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
 using static TaskSwarm.Crews.CrewAgents;
 
 namespace TaskSwarm.Crews.Peers;

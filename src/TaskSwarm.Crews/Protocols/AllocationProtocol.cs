@@ -1,3 +1,11 @@
+using TaskSwarm.Crews.Agents;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Crews.Protocols;
 
 /// <summary>The dispatcher's side of an allocation protocol; each family of strategies has one.</summary>

@@ -1,11 +1,22 @@
+using TaskSwarm.Crews.Agents;
+using TaskSwarm.Crews.Runs;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Protocols;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
 using static TaskSwarm.Crews.CrewAgents;
 
 namespace TaskSwarm.Crews.Protocols;
 
-/// <summary>Offers tasks, ascending, to an agent whose current bids are unknown. None starts before
-/// <paramref name="From"/>. <paramref name="Won"/> has the agent's awards since its last call, which may still be in
-/// transit.</summary>
+/// <summary>Offers tasks to an agent whose current bids are unknown.</summary>
+/// <param name="Round">The number of the round; bids carry it.</param>
+/// <param name="From">The earliest start of any task.</param>
+/// <param name="ReplyBy">The deadline for bids.</param>
+/// <param name="Tasks">The tasks on offer, ascending.</param>
+/// <param name="Won">Tasks awarded to the agent since its last call; the awards may still be in transit.</param>
 internal sealed record AuctionCall(
     int Round, SimTime From, SimTime ReplyBy, IReadOnlyList<OfferedTask> Tasks, IReadOnlyList<OfferedTask> Won)
     : IAuctionMessage, IStrategyPart

@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Allocation;
+
 namespace TaskSwarm.Crews.Protocols;
 
 /// <summary>

@@ -1,3 +1,12 @@
+using TaskSwarm.Crews.Runs;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Crews.Protocols;
 
 /// <summary>
@@ -45,13 +54,22 @@ internal sealed class CentralPlanner : AllocationInitiator
     private List<Decision> Think(AgentContext context)
     {
         CrewSnapshot snapshot = SnapshotAt(context.Now);
-        if (snapshot.Tasks.Count == 0 || snapshot.Agents.Count == 0)
+        if (snapshot.Tasks.Count == 0)
+        {
+            return [];
+        }
+
+        if (snapshot.Agents.Count == 0)
         {
             return [.. PutOff(snapshot.Tasks, ReasonCode.NobodyUp)];
         }
 
-        string? why = _allocator.Objection(snapshot.Problem);
-        Guard.ThrowIf(why is not null, $"The strategy '{Plan.Strategy.Name}' does not support this scenario: {why}");
+        if (_allocator.Objection(snapshot.Problem) is string objection)
+        {
+            throw new InvalidOperationException(
+                $"The strategy '{Plan.Strategy.Name}' does not support this scenario: {objection}");
+        }
+
         RandomStream random = context.Stream(StreamPurposes.Allocation);
         Assignment answer = Plan.Strategy.NeedsNeutralOrder(snapshot.Problem)
             ? new NeutralOrder(snapshot.Problem).Allocate(_allocator, random)

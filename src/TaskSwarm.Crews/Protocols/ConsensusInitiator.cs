@@ -1,4 +1,11 @@
+using TaskSwarm.Crews.Runs;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Protocols;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
 using static TaskSwarm.Crews.CrewAgents;
 
 namespace TaskSwarm.Crews.Protocols;
@@ -36,8 +43,11 @@ internal sealed record ConsensusCall(
     public SimTime StartOf(int round) => Begins + (RoundLength * (round - 1));
 }
 
-/// <summary>An agent's update to its neighbours in a round. The last change is the last round in which any beliefs
-/// changed, as far as the sender knows; tasks are indices into those on offer.</summary>
+/// <summary>An agent's update to its neighbours in a round.</summary>
+/// <param name="Epoch">The number of the consensus.</param>
+/// <param name="Round">The number of the round.</param>
+/// <param name="LastChange">The last round in which any agent's beliefs changed, as far as the sender knows.</param>
+/// <param name="News">Bids, winners and time stamps; tasks are indices into the tasks on offer.</param>
 internal sealed record ConsensusUpdate(int Epoch, int Round, int LastChange, ConsensusNews News)
     : INegotiationMessage, IStrategyPart
 {
@@ -153,11 +163,16 @@ internal sealed class ConsensusInitiator(CrewState crew, ContractNetInitiator co
     private int[] Wave(CrewSnapshot snapshot, SimTime now)
     {
         var wave = new SortedSet<int>();
-        foreach (int task in TaskOrder.Of(snapshot.Problem)
-            .TakeWhile(t => !snapshot.Problem.Tasks[t].Inputs.Any(i => wave.Contains(i.Task))))
+        foreach (int task in TaskOrder.Of(snapshot.Problem))
         {
+            IReadOnlyList<TaskInput> inputs = snapshot.Problem.Tasks[task].Inputs;
+            if (inputs.Any(i => wave.Contains(i.Task)))
+            {
+                break;
+            }
+
             // Successors of a postponed task wait with it.
-            if (snapshot.Problem.Tasks[task].Inputs.Count == 0 && !IsPutOff(snapshot.Tasks[task]))
+            if (inputs.Count == 0 && !IsPutOff(snapshot.Tasks[task]))
             {
                 wave.Add(task);
             }
@@ -179,10 +194,20 @@ internal sealed class ConsensusInitiator(CrewState crew, ContractNetInitiator co
     {
         ConsensusCall call = _call!;
         IReadOnlyCollection<ConsensusClaim> claims = [.. _claims.Answers.Values];
-        (int Agent, ClaimedTask Claim)[] claimed = [.. _claims.Answers.Where(a => Crew.IsUp(PlaceOf(a.Key)))
-            .SelectMany(a => a.Value.Tasks, (a, task) => (PlaceOf(a.Key), task))];
-        var winners = claimed.GroupBy(c => c.Claim.Task).ToDictionary(g => g.Key, g => g.MaxBy(c => c.Claim.Bid));
-        int conflicts = claimed.Length - winners.Count;
+        var winners = new SortedDictionary<int, (int Agent, ClaimedTask Claim)>();
+        int conflicts = 0;
+        foreach ((AgentId agent, ConsensusClaim claim) in _claims.Answers.Where(a => Crew.IsUp(PlaceOf(a.Key))))
+        {
+            foreach (ClaimedTask claimed in claim.Tasks)
+            {
+                bool taken = winners.TryGetValue(claimed.Task, out (int Agent, ClaimedTask Claim) other);
+                conflicts += taken ? 1 : 0;
+                if (!taken || claimed.Bid > other.Claim.Bid)
+                {
+                    winners[claimed.Task] = (PlaceOf(agent), claimed);
+                }
+            }
+        }
 
         int missing = call.Members.Count - claims.Count;
         long bundles = claims.Sum(c => (long)c.Limit);

@@ -1,3 +1,10 @@
+using TaskSwarm.Crews.Agents;
+using TaskSwarm.Crews.Runs;
+using TaskSwarm.Kernel;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Tasks;
 using static TaskSwarm.Crews.CrewAgents;
 
 namespace TaskSwarm.Crews.Protocols;

@@ -1,3 +1,6 @@
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Crews.Protocols;
 
 /// <summary>

@@ -1,3 +1,6 @@
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Random;
+
 namespace TaskSwarm.Crews.Protocols;
 
 /// <summary>

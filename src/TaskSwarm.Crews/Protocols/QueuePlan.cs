@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Allocation;
+
 namespace TaskSwarm.Crews.Protocols;
 
 /// <summary>The queues of a re-auction: its tasks in one order, inputs first, and who does each. Tasks and agents are

@@ -1,3 +1,7 @@
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Runs;
+
 namespace TaskSwarm.Crews.Protocols;
 
 /// <summary>

@@ -1,3 +1,6 @@
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Random;
+
 namespace TaskSwarm.Crews.Protocols;
 
 /// <summary>The moves of a <see cref="QueueSearch"/> that change the members of coalitions. Every team that they form

@@ -1,3 +1,6 @@
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Crews.Runs;
 
 /// <summary>
@@ -42,28 +45,49 @@ internal sealed class CalendarOptimum(CrewPlan plan)
         List<State> layer = [none];
         for (int done = 0; done < tasks; done++)
         {
-            var next = new OrderedDictionary<string, List<State>>(StringComparer.Ordinal);
-            foreach (State longer in layer.SelectMany(Continued).OfType<State>())
+            var next = new Dictionary<string, List<State>>(StringComparer.Ordinal);
+            var all = new List<List<State>>();
+            foreach (State state in layer)
             {
-                Keep(next.GetOrAdd(KeyOf(longer), static _ => []), longer);
-                if (_effort > MaxEffort)
+                foreach (State longer in Continued(state))
                 {
-                    return null;
+                    string key = KeyOf(longer);
+                    if (!next.TryGetValue(key, out List<State>? alike))
+                    {
+                        next.Add(key, alike = []);
+                        all.Add(alike);
+                    }
+
+                    Keep(alike, longer);
+                    if (_effort > MaxEffort)
+                    {
+                        return null;
+                    }
                 }
             }
 
-            layer = [.. next.Values.SelectMany(alike => alike)];
+            layer = [.. all.SelectMany(alike => alike)];
         }
 
         return layer.Select(ToAssignment).MinBy(a => a.Objective);
     }
 
-    private IEnumerable<State?> Continued(State state) =>
-        from task in Enumerable.Range(0, _whole.Tasks.Count)
-        where (state.Done >> task & 1) == 0 && _whole.Tasks[task].Inputs.All(i => (state.Done >> i.Task & 1) == 1)
-        from agent in Enumerable.Range(0, _whole.Agents.Count)
-        where _whole.CanDo(agent, task)
-        select With(state, task, agent);
+    private IEnumerable<State> Continued(State state)
+    {
+        for (int task = 0; task < _whole.Tasks.Count; task++)
+        {
+            if ((state.Done >> task & 1) == 0 && _whole.Tasks[task].Inputs.All(i => (state.Done >> i.Task & 1) == 1))
+            {
+                for (int agent = 0; agent < _whole.Agents.Count; agent++)
+                {
+                    if (_whole.CanDo(agent, task) && With(state, task, agent) is { } longer)
+                    {
+                        yield return longer;
+                    }
+                }
+            }
+        }
+    }
 
     /// <summary>A state after one more task; null if its time window is missed.</summary>
     private State? With(State state, int task, int agent)

@@ -1,3 +1,14 @@
+using TaskSwarm.Crews.Protocols;
+using TaskSwarm.Kernel;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Monitors;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+using static System.FormattableString;
+
 namespace TaskSwarm.Crews.Runs;
 
 /// <summary>
@@ -89,9 +100,12 @@ public sealed class ConsensusMonitor(CrewPlan plan) : IRunMonitor, IMessageReade
         var owner = new SortedDictionary<int, AgentId>();
         foreach ((AgentId agent, (SimTime at, BundleClaimed claim)) in consensus.Claims)
         {
-            foreach (int task in claim.Items.Where(task => !owner.TryAdd(task, agent)))
+            foreach (int task in claim.Items)
             {
-                Add(at, agent, claim.Epoch, Invariant($"claims task {task}, which {owner[task]} claims too"));
+                if (!owner.TryAdd(task, agent))
+                {
+                    Add(at, agent, claim.Epoch, Invariant($"claims task {task}, which {owner[task]} claims too"));
+                }
             }
         }
     }
@@ -102,10 +116,13 @@ public sealed class ConsensusMonitor(CrewPlan plan) : IRunMonitor, IMessageReade
         int tasks = consensus.Call!.Tasks.Count;
         long least = Math.Min(tasks, consensus.Claims.Values.Sum(c => (long)c.Claim.Limit));
         long bound = least * CommunicationGraph.DiameterOf(plan, consensus.Call.Members);
-        foreach ((AgentId agent, (SimTime at, BundleClaimed claim)) in
-            consensus.Claims.Where(c => c.Value.Claim.Rounds > bound))
+        foreach ((AgentId agent, (SimTime at, BundleClaimed claim)) in consensus.Claims)
         {
-            Add(at, agent, claim.Epoch, Invariant($"agrees after {claim.Rounds} rounds, where N_min * D is {bound}"));
+            if (claim.Rounds > bound)
+            {
+                Add(at, agent, claim.Epoch,
+                    Invariant($"agrees after {claim.Rounds} rounds, where N_min * D is {bound}"));
+            }
         }
     }
 

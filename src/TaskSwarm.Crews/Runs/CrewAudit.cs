@@ -1,4 +1,11 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Audits;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Crews.Runs;
 
@@ -119,12 +126,20 @@ internal sealed class CrewAudit(CrewTasks tasks) : RunAudit
     private IEnumerable<AuditFinding> Accounts(TaskLedger ledger)
     {
         HashSet<TaskId> worked = [.. _work.Select(work => work.Task)];
-        HashSet<int> listed = [.. ledger.Tasks.Select(task => tasks.WholeOf(task.Id.Number))];
-        return ledger.Tasks.Where(task => task.State == TaskState.Done && !worked.Contains(task.Id))
-            .Select(task => new AuditFinding(
-                AuditFinding.Tasks, task.Name, "counts as done without the work for it", task.EndedAt))
-            .Concat(Plan.Whole.Tasks.Where((_, index) => !listed.Contains(index))
-                .Select(task => new AuditFinding(AuditFinding.Tasks, task.Name, "is missing from the run")));
+        bool[] isListed = new bool[Plan.Whole.Tasks.Count];
+        foreach (TaskRecord task in ledger.Tasks)
+        {
+            isListed[tasks.WholeOf(task.Id.Number)] = true;
+            if (task.State == TaskState.Done && !worked.Contains(task.Id))
+            {
+                yield return new(AuditFinding.Tasks, task.Name, "counts as done without the work for it", task.EndedAt);
+            }
+        }
+
+        foreach (AllocationTask task in Plan.Whole.Tasks.Where((_, index) => !isListed[index]))
+        {
+            yield return new(AuditFinding.Tasks, task.Name, "is missing from the run");
+        }
     }
 
     private IEnumerable<AuditFinding> Calendar(IReadOnlyList<Fault> faults)

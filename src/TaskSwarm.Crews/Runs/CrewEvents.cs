@@ -1,3 +1,9 @@
+using TaskSwarm.Crews.Protocols;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using static System.FormattableString;
+
 namespace TaskSwarm.Crews.Runs;
 
 /// <summary>Work on a task began; the time is the event's.</summary>
@@ -31,6 +37,9 @@ public sealed record CheckFailed(TaskId Task, bool IsScrap) : DomainEvent, INota
 }
 
 /// <summary>An agent is maintained or inspected next: it has worked for long, or its condition is bad.</summary>
+/// <param name="From">The beginning of the maintenance.</param>
+/// <param name="Until">Its end.</param>
+/// <param name="IsMaintained">Whether it is maintained, not only inspected.</param>
 public sealed record AgentWorn(SimTime From, SimTime Until, bool IsMaintained) : DomainEvent, INotableEvent
 {
     EventNote? INotableEvent.Note => new(IsMaintained ? "is to be maintained" : "is to be inspected");

@@ -1,4 +1,12 @@
+using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Audits;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Crews.Runs;
 
@@ -167,11 +175,18 @@ public sealed class CrewLog(CrewPlan plan, string name) : IRunReader, IPlotSourc
 
         metrics.Set("crew.stragglers.taken.back", _takenBack);
         metrics.Set("crew.parts", _splits.Parts);
-        metrics.Set("crew.parts.idle.share", _splits.Idle / _splits.Count);
-        metrics.Set("crew.parts.overhead.share", _splits.Overhead / _splits.Count);
+        if (_splits.Count > 0)
+        {
+            metrics.Set("crew.parts.idle.share", _splits.Idle / _splits.Count);
+            metrics.Set("crew.parts.overhead.share", _splits.Overhead / _splits.Count);
+        }
 
         // The dispatcher counts only what is reported to it before the run ends.
-        metrics.Set("tasks.redundant", redundant.Length > 0 ? redundant.Length : double.NaN);
+        if (redundant.Length > 0)
+        {
+            metrics.Set("tasks.redundant", redundant.Length);
+        }
+
         Utilisation(metrics, [.. _done, .. redundant.Where(d => d.End <= last)], (last - Plan.Opening).Micros);
         Fairness(metrics);
     }
@@ -251,12 +266,17 @@ public sealed class CrewLog(CrewPlan plan, string name) : IRunReader, IPlotSourc
     /// <summary>The end of all work, including the return of agents that must end at home.</summary>
     private SimTime Last()
     {
-        IEnumerable<SimTime> atHome =
-            from own in ByAgent(Plan.Whole.HasTravel ? _done : [])
-            where Plan.Whole.Agents[own.Key].Home is not null || Plan.Whole.Travel is not null
-            let last = own.MaxBy(d => d.End)!
-            select last.End + new SimDuration(Plan.Whole.TravelMicros(own.Key, last.Task, -1));
-        return _done.Select(d => d.End).Concat(atHome).Append(Plan.Opening).Max();
+        SimTime last = _done.Select(d => d.End).Append(Plan.Opening).Max();
+        foreach (IGrouping<int, CrewExecution> own in ByAgent(Plan.Whole.HasTravel ? _done : []))
+        {
+            if (Plan.Whole.Agents[own.Key].Home is not null || Plan.Whole.Travel is not null)
+            {
+                CrewExecution end = own.MaxBy(d => d.End)!;
+                last = SimTime.Max(last, end.End + new SimDuration(Plan.Whole.TravelMicros(own.Key, end.Task, -1)));
+            }
+        }
+
+        return last;
     }
 
     /// <summary>Jain's index with all members of teams. The ledger's, which this replaces, knows their leaders.
@@ -270,11 +290,17 @@ public sealed class CrewLog(CrewPlan plan, string name) : IRunReader, IPlotSourc
 
     private void Utilisation(MetricSet metrics, CrewExecution[] executions, long span)
     {
-        ILookup<int, CrewExecution> doneBy = ByAgent(executions);
-        double ShareOf(int agent, CrewExecution done) => Periods.WithoutPauses(done.Task, done.Start, done.End).Sum(
-            work => (double)(work.Until - work.From).Micros * Plan.Whole.Tasks[done.Task].Slots
-                / Periods.At(work.From).Whole.Agents[agent].Slots) / Math.Max(1, span);
-        double[] shares = [.. Plan.Whole.Agents.Select((_, agent) => doneBy[agent].Sum(done => ShareOf(agent, done)))];
+        double[] shares = new double[Plan.Whole.Agents.Count];
+        foreach (CrewExecution done in executions)
+        {
+            foreach (int agent in done.Agents)
+            {
+                shares[agent] += Periods.WithoutPauses(done.Task, done.Start, done.End).Sum(
+                    work => (double)(work.Until - work.From).Micros * Plan.Whole.Tasks[done.Task].Slots
+                        / Periods.At(work.From).Whole.Agents[agent].Slots) / Math.Max(1, span);
+            }
+        }
+
         metrics.Set("crew.utilisation.mean", shares.Average());
         metrics.Set("crew.utilisation.min", shares.Min());
         metrics.Set("crew.utilisation.max", shares.Max());

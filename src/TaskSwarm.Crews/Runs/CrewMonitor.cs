@@ -1,4 +1,11 @@
-using System.Runtime.CompilerServices;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Monitors;
+using TaskSwarm.Kernel.Time;
+using static System.FormattableString;
 
 namespace TaskSwarm.Crews.Runs;
 
@@ -91,37 +98,54 @@ public sealed class CrewMonitor(CrewLog log, IReadOnlyList<Fault> faults) : IRun
     private void CheckInput(CrewExecution execution, int input, double bytes, CrewExecution[] makers)
     {
         string maker = Whole.Tasks[input].Name;
-        bool isMade = makers.Length > 0;
-        SimTime end = isMade ? makers.Min(static m => m.End) : SimTime.Never;
-        AddIf(!isMade, Precedence, execution, $"started although {maker} never finished");
-        AddIf(isMade && execution.Start < end, Precedence, execution, $"started before {maker} finished at {end}");
-        foreach (int agent in execution.Start < end ? [] : execution.Agents)
+        if (makers.Length == 0)
+        {
+            Add(Precedence, execution, $"started although {maker} never finished");
+            return;
+        }
+
+        SimTime end = makers.Min(static m => m.End);
+        if (execution.Start < end)
+        {
+            Add(Precedence, execution, $"started before {maker} finished at {end}");
+            return;
+        }
+
+        foreach (int agent in execution.Agents)
         {
             // Assumes that the input comes from the store, which has the fastest link.
-            SimTime here = makers.Where(m => m.Agents.Contains(agent)).Select(own => own.End)
-                .Append(end + new SimDuration(Whole.TransferMicros(-1, agent, bytes))).Min();
-            AddIf(
-                execution.Start < here && end >= _since, Precedence, execution,
-                $"started before the output of {maker} could arrive at {here}", agent);
+            SimTime here = end + new SimDuration(Whole.TransferMicros(-1, agent, bytes));
+            foreach (CrewExecution own in makers.Where(m => m.Agents.Contains(agent)))
+            {
+                here = SimTime.Min(here, own.End);
+            }
+
+            if (execution.Start < here && end >= _since)
+            {
+                Add(Precedence, execution, $"started before the output of {maker} could arrive at {here}", agent);
+            }
         }
     }
 
     private void CheckTeam(CrewExecution execution)
     {
         AllocationTask task = Whole.Tasks[execution.Task];
-        foreach (int agent in execution.Agents)
+        foreach (int agent in execution.Agents.Where(a => !IsAble(a, execution.Task)))
         {
-            AddIf(!IsAble(agent, execution.Task), Capacity, execution, "done by an agent that cannot do it", agent);
+            Add(Capacity, execution, "done by an agent that cannot do it", agent);
         }
 
         ulong skills = execution.Agents.Aggregate(0UL, (all, a) => all | Whole.Agents[a].Skills);
-        AddIf(
-            task.IsCoalition && (skills & task.Skills) != task.Skills, Capacity, execution,
-            "done without a required skill");
-        AddIf(
-            execution.Agents.Count > 1
-                && (!task.IsCoalition || execution.Agents.Distinct().Count() < execution.Agents.Count),
-            Capacity, execution, "done by too many agents");
+        if (task.IsCoalition && (skills & task.Skills) != task.Skills)
+        {
+            Add(Capacity, execution, "done without a required skill");
+        }
+
+        if (execution.Agents.Count > 1
+            && (!task.IsCoalition || execution.Agents.Distinct().Count() < execution.Agents.Count))
+        {
+            Add(Capacity, execution, "done by too many agents");
+        }
     }
 
     /// <summary>Ignores budgets, since a part uses less than the whole task.</summary>
@@ -139,9 +163,10 @@ public sealed class CrewMonitor(CrewLog log, IReadOnlyList<Fault> faults) : IRun
         {
             double whole = Whole.Duration[agent, execution.Task] / PartsOf(execution);
             double least = (whole + (divisible?.Overhead.Micros ?? 0)) / _fastest.GetValueOrDefault(agent, 1);
-            AddIf(
-                (execution.End - execution.Start).Micros < Math.Floor(least), Window, execution,
-                $"done in {execution.End - execution.Start}, faster than possible", agent);
+            if ((execution.End - execution.Start).Micros < Math.Floor(least))
+            {
+                Add(Window, execution, $"done in {execution.End - execution.Start}, faster than possible", agent);
+            }
         }
     }
 
@@ -149,17 +174,26 @@ public sealed class CrewMonitor(CrewLog log, IReadOnlyList<Fault> faults) : IRun
     {
         AllocationTask task = Whole.Tasks[execution.Task];
         var earliest = SimTime.Max(task.Release, log.Plan.Opening);
-        AddIf(execution.Start < earliest, Window, execution, $"started before its release at {earliest}");
-        AddIf(
-            log.Plan.Shifts is { } shifts && execution.Agents.Count == 1
-                && shifts.FirstFrom(execution.Start, log.Plan.Opening) > execution.Start,
-            Window, execution, "started between two shifts");
-        AddIf(
-            execution.Start > task.LatestStart, Window, execution,
-            $"started after its latest start at {task.LatestStart}");
-        AddIf(
-            execution.End > task.Deadline, Window, execution, $"finished after its deadline at {task.Deadline}",
-            at: execution.End);
+        if (execution.Start < earliest)
+        {
+            Add(Window, execution, $"started before its release at {earliest}");
+        }
+
+        if (log.Plan.Shifts is { } shifts && execution.Agents.Count == 1
+            && shifts.FirstFrom(execution.Start, log.Plan.Opening) > execution.Start)
+        {
+            Add(Window, execution, "started between two shifts");
+        }
+
+        if (execution.Start > task.LatestStart)
+        {
+            Add(Window, execution, $"started after its latest start at {task.LatestStart}");
+        }
+
+        if (execution.End > task.Deadline)
+        {
+            Add(Window, execution, $"finished after its deadline at {task.Deadline}", at: execution.End);
+        }
     }
 
     /// <summary>Slot use only rises when a task starts, so checking those instants is sufficient.</summary>
@@ -168,15 +202,22 @@ public sealed class CrewMonitor(CrewLog log, IReadOnlyList<Fault> faults) : IRun
         int slots = Whole.Agents[agent].Slots;
         var running = new List<CrewExecution>();
         int used = 0;
-        foreach (CrewExecution execution in own.Where(work => work.End != work.Start))
+        foreach (CrewExecution execution in own)
         {
             AllocationTask task = Whole.Tasks[execution.Task];
             used -= running.Where(r => r.End <= execution.Start).Sum(r => Whole.Tasks[r.Task].Slots);
             running.RemoveAll(r => r.End <= execution.Start);
+            if (execution.End == execution.Start)
+            {
+                continue;
+            }
 
             running.Add(execution);
             used += task.Slots;
-            AddIf(used > slots, Capacity, execution, $"uses {used} of {slots} slots", agent);
+            if (used > slots)
+            {
+                Add(Capacity, execution, $"uses {used} of {slots} slots", agent);
+            }
         }
     }
 
@@ -184,13 +225,20 @@ public sealed class CrewMonitor(CrewLog log, IReadOnlyList<Fault> faults) : IRun
     {
         double speed = _fastest.GetValueOrDefault(agent, 1);
         (int Task, SimTime Until) last = (-1, log.Plan.Opening);
-        foreach (CrewExecution execution in own.Where(w => Whole.Tasks[w.Task].Place != null || Whole.Travel != null))
+        foreach (CrewExecution execution in own)
         {
+            if (Whole.Tasks[execution.Task].Place is null && Whole.Travel is null)
+            {
+                continue;
+            }
+
             long way = (long)(Whole.TravelMicros(agent, last.Task, execution.Task) / speed);
             SimTime there = last.Until + new SimDuration(way);
-            AddIf(
-                way > 0 && execution.Start < there && last.Until >= _since, Travel, execution,
-                $"started before the agent could arrive at {there}", agent);
+            if (way > 0 && execution.Start < there && last.Until >= _since)
+            {
+                Add(Travel, execution, $"started before the agent could arrive at {there}", agent);
+            }
+
             last = (execution.Task, way > 0 ? execution.End : SimTime.Max(last.Until, execution.End));
         }
     }
@@ -204,24 +252,28 @@ public sealed class CrewMonitor(CrewLog log, IReadOnlyList<Fault> faults) : IRun
         {
             used += Whole.Need[agent, execution.Task] / PartsOf(execution);
             count++;
-            AddIf(used > a.Limit, Capacity, execution, $"uses {used} of a budget of {a.Budget}", agent);
-            AddIf(count > a.MaxTasks, Capacity, execution, $"does {count} tasks; the limit is {a.MaxTasks}", agent);
+            if (used > a.Limit)
+            {
+                Add(Capacity, execution, Invariant($"uses {used} of a budget of {a.Budget}"), agent);
+            }
+
+            if (count > a.MaxTasks)
+            {
+                Add(Capacity, execution, Invariant($"does {count} tasks; the limit is {a.MaxTasks}"), agent);
+            }
         }
     }
 
     private int PartsOf(CrewExecution execution) => log.Parts.GetValueOrDefault(execution.Task, 1);
 
     /// <summary>Reports a violation; by default of the leader, at the start.</summary>
-    private void AddIf(
-        bool isBroken, string law, CrewExecution execution,
-        [InterpolatedStringHandlerArgument(nameof(isBroken))] ConditionalText message, int? agent = null,
-        SimTime? at = null)
+    private void Add(string law, CrewExecution execution, string message, int? agent = null, SimTime? at = null)
     {
         // Before a fork, agents may have been faster, tasks shorter, and windows different.
-        if (isBroken && (at ??= execution.Start) >= _since)
+        if ((at ??= execution.Start) >= _since)
         {
             AgentId id = Whole.Agents[agent ?? execution.Agents[0]].Id;
-            _violations.Add(new Violation(law, at.Value, id, Whole.Tasks[execution.Task].Name, message.ToString()));
+            _violations.Add(new Violation(law, at.Value, id, Whole.Tasks[execution.Task].Name, message));
         }
     }
 }

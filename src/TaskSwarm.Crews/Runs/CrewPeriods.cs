@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Crews.Runs;
 
 /// <summary>The plans under which a run and its forks took place, so that the past keeps its prices and shifts. The

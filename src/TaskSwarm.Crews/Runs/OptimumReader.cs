@@ -1,3 +1,14 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Monitors;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Time;
+using static System.FormattableString;
+
 namespace TaskSwarm.Crews.Runs;
 
 /// <summary>
@@ -82,11 +93,22 @@ public sealed class OptimumReader : IRunMonitor
 
         // The penalty for unplaced tasks would dominate the ratio, and a ratio to an optimum of zero means nothing.
         int missed = optimum.Placed - done.Select(d => d.Task).Distinct().Count();
-        (string name, double value) = missed > 0 ? ("optimum.tasks.missed", missed)
-            : size > tolerance ? ("optimum.ratio", 1 + ((achieved - optimum.Objective) / size))
-            : Math.Abs(achieved) <= tolerance ? ("optimum.ratio", 1)
-            : ("optimum.excess", achieved - optimum.Objective);
-        metrics.Set(name, value);
+        if (missed > 0)
+        {
+            metrics.Set("optimum.tasks.missed", missed);
+        }
+        else if (size > tolerance)
+        {
+            metrics.Set("optimum.ratio", 1 + ((achieved - optimum.Objective) / size));
+        }
+        else if (Math.Abs(achieved) <= tolerance)
+        {
+            metrics.Set("optimum.ratio", 1);
+        }
+        else
+        {
+            metrics.Set("optimum.excess", achieved - optimum.Objective);
+        }
     }
 
     /// <summary>Whether the plan can be solved. Full buffers, shared links and maintenance by condition may delay
@@ -170,19 +192,32 @@ internal static class ExecutedObjective
     /// <summary>When all tasks are done and all agents are home.</summary>
     public static SimTime LastOf(AllocationProblem problem, IReadOnlyList<CrewExecution> done)
     {
-        IEnumerable<SimTime> atHome =
-            from a in Enumerable.Range(0, problem.HasTravel ? problem.Agents.Count : 0)
-            where problem.Agents[a].Home is not null || problem.Travel is not null
-            let own = done.Where(d => d.Agents.Contains(a)).OrderBy(d => d.End).ThenBy(d => d.Start).LastOrDefault()
-            select (own?.End ?? problem.Now) + new SimDuration(problem.TravelMicros(a, own?.Task ?? -1, -1));
-        return done.Select(d => d.End).Concat(atHome).Append(problem.Now).Max();
+        SimTime last = done.Aggregate(problem.Now, (at, d) => SimTime.Max(at, d.End));
+        for (int a = 0; problem.HasTravel && a < problem.Agents.Count; a++)
+        {
+            if (problem.Agents[a].Home is not null || problem.Travel is not null)
+            {
+                CrewExecution? own = done.Where(d => d.Agents.Contains(a)).OrderBy(d => d.End).ThenBy(d => d.Start)
+                    .LastOrDefault();
+                SimTime free = own?.End ?? problem.Now;
+                last = SimTime.Max(last, free + new SimDuration(problem.TravelMicros(a, own?.Task ?? -1, -1)));
+            }
+        }
+
+        return last;
     }
 
     private static double Imbalance(AllocationProblem problem, IReadOnlyList<CrewExecution> done)
     {
-        ILookup<int, CrewExecution> doneBy = CrewLog.ByAgent(done);
-        double[] load = [.. Enumerable.Range(0, Math.Max(1, problem.Agents.Count))
-            .Select(agent => doneBy[agent].Sum(d => (double)problem.Tasks[d.Task].LoadOf(d.End - d.Start).Micros))];
+        double[] load = new double[Math.Max(1, problem.Agents.Count)];
+        foreach (CrewExecution execution in done)
+        {
+            foreach (int agent in execution.Agents)
+            {
+                load[agent] += problem.Tasks[execution.Task].LoadOf(execution.End - execution.Start).Micros;
+            }
+        }
+
         return load.Max() - load.Average();
     }
 }

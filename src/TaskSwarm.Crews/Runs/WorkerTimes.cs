@@ -1,3 +1,7 @@
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Crews.Runs;
 
 /// <summary>How agents of a crew spend their time, for explanations of delays.</summary>
@@ -15,10 +19,23 @@ internal static class WorkerTimes
     };
 
     /// <summary>When an agent does not work between two instants: between shifts, and in planned absences.</summary>
-    public static IEnumerable<TimeSpent> Absences(CrewPlan plan, int place, SimTime from, SimTime until) =>
-        plan.Absences.Where(a => a.Agent == place).Select(a => new TimeSpent(TimeUse.Repair, a.From, a.Until))
-            .Concat(plan.Shifts is not { } shifts ? [] : Ends(shifts, plan.Opening, from, until)
-                .Select(end => new TimeSpent(TimeUse.Shift, end, shifts.FirstFrom(end, plan.Opening))));
+    public static IEnumerable<TimeSpent> Absences(CrewPlan plan, int place, SimTime from, SimTime until)
+    {
+        foreach (PlannedAbsence absence in plan.Absences.Where(a => a.Agent == place))
+        {
+            yield return new TimeSpent(TimeUse.Repair, absence.From, absence.Until);
+        }
+
+        if (plan.Shifts is not ShiftCalendar shifts)
+        {
+            yield break;
+        }
+
+        foreach (SimTime end in Ends(shifts, plan.Opening, from, until))
+        {
+            yield return new TimeSpent(TimeUse.Shift, end, shifts.FirstFrom(end, plan.Opening));
+        }
+    }
 
     /// <summary>The ends of all shifts that can matter between two instants, and the opening.</summary>
     private static IEnumerable<SimTime> Ends(ShiftCalendar shifts, SimTime opening, SimTime from, SimTime until)

@@ -2,11 +2,15 @@ using TaskSwarm.Experiments.Sweeps;
 using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Runs;
 
 namespace TaskSwarm.Experiments.Comparison;
 
-/// <summary>A finished comparison, with its runs by column and seed, and the requested or else the default metrics.
-/// Divergences are from the best column in the first metric that has a best.</summary>
+/// <summary>A finished comparison.</summary>
+/// <param name="Plan">What was compared.</param>
+/// <param name="Runs">Every run, by column and seed.</param>
+/// <param name="Metrics">The requested metrics, or the default selection.</param>
+/// <param name="Divergences">Where each column diverges from the best one in the first metric that has a best.</param>
 internal sealed record ComparisonResult(
     ComparisonPlan Plan, IReadOnlyList<IReadOnlyList<ComparedRun>> Runs, IReadOnlyList<MetricComparison> Metrics,
     IReadOnlyList<Divergence> Divergences)
@@ -75,8 +79,12 @@ internal sealed record ComparisonResult(
         [.. runs.SelectMany(r => r.Metrics.Keys).Distinct().Order(StringComparer.Ordinal)];
 }
 
-/// <summary>One metric's mean in all columns, and every other column's difference from the best. If the direction is
-/// unknown or all means are equal, the best is null and there are no differences.</summary>
+/// <summary>One metric in all columns.</summary>
+/// <param name="Metric">Its name.</param>
+/// <param name="Direction">Whether higher or lower values are better.</param>
+/// <param name="Estimates">Its mean in each column.</param>
+/// <param name="Best">The column with the best mean; null if the direction is unknown or all means are equal.</param>
+/// <param name="Differences">Every other column compared with the best; empty without a best.</param>
 internal sealed record MetricComparison(
     string Metric, MetricDirection Direction, IReadOnlyList<Estimate> Estimates, int? Best,
     IReadOnlyList<PairedDifference> Differences)

@@ -9,7 +9,9 @@ using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Answers;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Store;
 

@@ -1,6 +1,8 @@
 using TaskSwarm.Hosting;
 using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Experiments.Comparison;
 

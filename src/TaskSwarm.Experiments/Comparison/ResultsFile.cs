@@ -9,6 +9,7 @@ using TaskSwarm.Experiments.Robustness;
 using TaskSwarm.Experiments.Stress;
 using TaskSwarm.Hosting;
 using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Experiments.Comparison;
 
@@ -353,10 +354,19 @@ internal sealed record ResultsHeader(
     /// <summary>Numbers as a list of ranges, such as <c>1..10,20</c>.</summary>
     private static string Ranges(IReadOnlyList<ulong> numbers)
     {
-        int[] starts = [.. Enumerable.Range(0, numbers.Count).Where(i => i == 0 || numbers[i] != numbers[i - 1] + 1)];
-        return string.Join(',', starts.Zip([.. starts.Skip(1), numbers.Count], (first, next) => next == first + 1
-            ? numbers[first].ToString(CultureInfo.InvariantCulture)
-            : string.Create(CultureInfo.InvariantCulture, $"{numbers[first]}..{numbers[next - 1]}")));
+        var ranges = new List<string>();
+        for (int first = 0, next; first < numbers.Count; first = next)
+        {
+            for (next = first + 1; next < numbers.Count && numbers[next] == numbers[next - 1] + 1; next++)
+            {
+            }
+
+            ranges.Add(next == first + 1
+                ? numbers[first].ToString(CultureInfo.InvariantCulture)
+                : string.Create(CultureInfo.InvariantCulture, $"{numbers[first]}..{numbers[next - 1]}"));
+        }
+
+        return string.Join(',', ranges);
     }
 }
 

@@ -40,9 +40,12 @@ internal sealed record PairedDifference(int Column, int Pairs, double Mean, doub
     public static IReadOnlyList<PairedDifference> Against(int best, IReadOnlyList<IReadOnlyList<double?>> values)
     {
         int[] others = [.. Enumerable.Range(0, values.Count).Where(c => c != best)];
-        double[][] differences = Array.ConvertAll(others, c => values[c].Zip(values[best])
-            .Where(pair => pair is (not null, not null))
-            .Select(pair => Exactly(pair.First!.Value, pair.Second!.Value)).ToArray());
+        double[][] differences =
+        [
+            .. others.Select(c => Enumerable.Range(0, values[c].Count)
+                .Where(s => values[c][s] is not null && values[best][s] is not null)
+                .Select(s => Exactly(values[c][s]!.Value, values[best][s]!.Value)).ToArray()),
+        ];
         double[] student = Holm([.. differences.Select(Student)]);
         double[] wilcoxon = Holm([.. differences.Select(SignedRank.TwoSided)]);
         return

@@ -1,5 +1,6 @@
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 
 namespace TaskSwarm.Experiments.Robustness;

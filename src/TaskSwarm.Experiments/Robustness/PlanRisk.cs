@@ -1,4 +1,6 @@
 using TaskSwarm.Experiments.Comparison;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Experiments.Robustness;
 

@@ -1,3 +1,6 @@
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Experiments.Stress;
 
 /// <summary>The calm run, held at the instants at which troubles begin, so that trials are forks of it. Thread-safe.

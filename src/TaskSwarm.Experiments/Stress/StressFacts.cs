@@ -1,5 +1,7 @@
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Experiments.Stress;

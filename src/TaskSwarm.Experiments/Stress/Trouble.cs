@@ -1,6 +1,7 @@
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using TaskSwarm.Hosting;
+using TaskSwarm.Kernel.Time;
 using static System.FormattableString;
 
 namespace TaskSwarm.Experiments.Stress;

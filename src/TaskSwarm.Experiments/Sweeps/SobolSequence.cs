@@ -41,16 +41,22 @@ internal static class SobolSequence
 
     private static uint[] DirectionsOf(int dimension)
     {
+        uint[] directions = new uint[Bits];
         if (dimension == 0)
         {
-            return [.. Enumerable.Range(0, Bits).Select(i => 1u << (Bits - 1 - i))];
+            return [.. directions.Select((_, i) => 1u << (Bits - 1 - i))];
         }
 
         (uint polynomial, uint[] initial) = Numbers[dimension - 1];
         int degree = initial.Length;
-        uint[] directions = [.. initial.Select((number, i) => number << (Bits - 1 - i)), .. new uint[Bits - degree]];
-        for (int i = degree; i < Bits; i++)
+        for (int i = 0; i < Bits; i++)
         {
+            if (i < degree)
+            {
+                directions[i] = initial[i] << (Bits - 1 - i);
+                continue;
+            }
+
             directions[i] = directions[i - degree] ^ (directions[i - degree] >> degree);
             for (int k = 1; k < degree; k++)
             {

@@ -1,4 +1,5 @@
 using TaskSwarm.Kernel.Answers;
+using TaskSwarm.Kernel.Runs;
 
 namespace TaskSwarm.Hosting.Answers;
 

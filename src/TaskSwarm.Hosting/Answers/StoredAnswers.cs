@@ -1,4 +1,5 @@
 using TaskSwarm.Kernel.Answers;
+using TaskSwarm.Store;
 
 namespace TaskSwarm.Hosting.Answers;
 

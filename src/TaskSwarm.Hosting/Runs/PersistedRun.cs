@@ -1,5 +1,8 @@
 using System.Text.Json;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Store;
 
 namespace TaskSwarm.Hosting.Runs;
 

@@ -1,6 +1,12 @@
 using System.Buffers;
+using System.Diagnostics;
 using System.Reflection;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
+using TaskSwarm.Store;
 
 namespace TaskSwarm.Hosting.Runs;
 

@@ -1,4 +1,8 @@
 using TaskSwarm.Kernel.Answers;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Store;
 
 namespace TaskSwarm.Hosting.Runs;
 

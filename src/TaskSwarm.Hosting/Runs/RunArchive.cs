@@ -1,9 +1,14 @@
 using TaskSwarm.Hosting.Answers;
+using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Elections;
+using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Peers;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
 using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Store;
 
 namespace TaskSwarm.Hosting.Runs;
 

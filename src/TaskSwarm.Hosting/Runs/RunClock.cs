@@ -1,4 +1,6 @@
 using System.Globalization;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Hosting.Runs;
 

@@ -1,6 +1,9 @@
 using System.Text.Json;
+using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Audits;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Hosting.Runs;
 

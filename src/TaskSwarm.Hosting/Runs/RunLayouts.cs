@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.IO.Compression;
 using System.Reflection;
 using System.Text;
+using TaskSwarm.Kernel.Codec;
 
 namespace TaskSwarm.Hosting.Runs;
 

@@ -1,5 +1,10 @@
 using System.Runtime.CompilerServices;
 using TaskSwarm.Hosting.Answers;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Store;
 
 namespace TaskSwarm.Hosting.Runs;
 

@@ -1,5 +1,9 @@
+using System.Diagnostics;
 using System.Reflection;
 using TaskSwarm.Hosting.Answers;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Store;
 
 namespace TaskSwarm.Hosting.Runs;
 

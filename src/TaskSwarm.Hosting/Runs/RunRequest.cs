@@ -1,4 +1,8 @@
+using System.Diagnostics;
 using TaskSwarm.Hosting.Answers;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Store;
 
 namespace TaskSwarm.Hosting.Runs;
 

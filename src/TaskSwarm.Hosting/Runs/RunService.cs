@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Akka.Actor;
 using Serilog;
 using Serilog.Core;
@@ -6,6 +7,7 @@ using TaskSwarm.Actors;
 using TaskSwarm.Hosting.Answers;
 using TaskSwarm.Hosting.Telemetry;
 using TaskSwarm.Kernel.Answers;
+using TaskSwarm.Kernel.Runs;
 
 namespace TaskSwarm.Hosting.Runs;
 

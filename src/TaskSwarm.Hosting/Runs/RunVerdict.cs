@@ -1,3 +1,6 @@
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Store;
+
 namespace TaskSwarm.Hosting.Runs;
 
 /// <summary>How a run went. Summaries, the store, comparisons, jobs and traces all take their word from here.</summary>

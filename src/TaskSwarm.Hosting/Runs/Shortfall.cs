@@ -1,4 +1,5 @@
 using TaskSwarm.Kernel.Audits;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 
 namespace TaskSwarm.Hosting.Runs;

@@ -1,3 +1,5 @@
+using System.Diagnostics;
+
 namespace TaskSwarm.Hosting.Runs;
 
 /// <summary>Decides by real time when the next snapshot is due.</summary>

@@ -1,3 +1,9 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Hosting.Runs;
 
 /// <summary>The part of a stored run that was repeated and compared, and the first difference, if any.</summary>

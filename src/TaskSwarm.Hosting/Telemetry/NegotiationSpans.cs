@@ -1,5 +1,9 @@
+using System.Diagnostics;
+using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Hosting.Telemetry;
 

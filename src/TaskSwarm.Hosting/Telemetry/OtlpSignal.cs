@@ -4,11 +4,15 @@ using OpenTelemetry.Exporter;
 
 namespace TaskSwarm.Hosting.Telemetry;
 
-/// <summary>Traces or metrics, with the variables that say where and how they are sent. As OpenTelemetry specifies for
-/// OTLP exporters, a variable of one signal takes precedence over the common one, and its endpoint is used as it is.
-/// The variable <paramref name="Endpoint"/> has its URL, and <paramref name="Exporter"/> turns it off.</summary>
+/// <summary>
+/// Traces or metrics, with the variables that say where and how they are sent. As OpenTelemetry specifies for OTLP
+/// exporters, a variable of one signal takes precedence over the common one, and its endpoint is used as it is.
+/// </summary>
 /// <remarks>The SDK's exporters for a single signal read only the common variables. So each gets a configuration in
 /// which the signal's own stand in their place.</remarks>
+/// <param name="Name">The signal, for messages.</param>
+/// <param name="Endpoint">The variable for its URL.</param>
+/// <param name="Exporter">The variable that turns it off.</param>
 internal sealed record OtlpSignal(string Name, string Endpoint, string Exporter)
 {
     public const string CommonEndpoint = "OTEL_EXPORTER_OTLP_ENDPOINT";

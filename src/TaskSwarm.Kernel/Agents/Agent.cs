@@ -1,3 +1,8 @@
+using System.Globalization;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.Kernel.Agents;
 
 /// <summary>

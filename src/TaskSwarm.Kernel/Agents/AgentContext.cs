@@ -1,6 +1,12 @@
 using System.Diagnostics.CodeAnalysis;
 using TaskSwarm.Kernel.Answers;
 using TaskSwarm.Kernel.Elections;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Kernel.Agents;
 

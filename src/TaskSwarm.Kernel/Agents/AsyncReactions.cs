@@ -1,3 +1,8 @@
+using System.Collections.Concurrent;
+using System.Reflection;
+using System.Runtime.CompilerServices;
+using TaskSwarm.Kernel.Codec;
+
 namespace TaskSwarm.Kernel.Agents;
 
 /// <summary>Refuses reactions that are <c>async</c>: what follows an <c>await</c> would run by the wall clock, on any

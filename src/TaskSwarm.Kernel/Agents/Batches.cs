@@ -1,3 +1,7 @@
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Protocols;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Kernel.Agents;
 
 /// <summary>What agents do for each of several items, in their order.</summary>

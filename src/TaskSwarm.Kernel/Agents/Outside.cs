@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Events;
+
 namespace TaskSwarm.Kernel.Agents;
 
 /// <summary>A message came from outside the run. It is an input, like the scenario: the run is repeated with it.

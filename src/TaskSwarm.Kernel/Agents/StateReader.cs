@@ -1,5 +1,10 @@
+using System.Buffers;
 using System.Buffers.Binary;
+using System.Collections.Immutable;
+using System.Runtime.InteropServices;
 using System.Text;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Agents;
 

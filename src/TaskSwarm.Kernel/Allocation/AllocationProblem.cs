@@ -1,3 +1,8 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.Kernel.Allocation;
 
 /// <summary>

@@ -1,3 +1,6 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Tasks;
+
 namespace TaskSwarm.Kernel.Allocation;
 
 /// <summary>
@@ -80,6 +83,9 @@ public sealed class BundleBidder(
     }
 
     /// <summary>The best bids, best first.</summary>
+    /// <param name="bidder">The agent's number in the run.</param>
+    /// <param name="maxBundle">Maximum number of tasks in a bid.</param>
+    /// <param name="count">Maximum number of bids.</param>
     public IReadOnlyList<BundleBid> Best(AgentId bidder, int maxBundle, int count)
     {
         if (maxBundle == 1)

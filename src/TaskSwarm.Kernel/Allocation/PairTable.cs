@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Codec;
+
 namespace TaskSwarm.Kernel.Allocation;
 
 /// <summary>
@@ -56,8 +58,12 @@ public sealed class PairTable
             return new PairTable([], 0, 0, value);
         }
 
-        int[] rows = [.. types.SelectMany((type, row) => type.Select(agent => (Agent: agent, Start: row * tasks)))
-            .OrderBy(row => row.Agent).Select(row => row.Start)];
+        int[] rows = new int[agents];
+        foreach ((int row, IGrouping<int, int> type) in types.Index())
+        {
+            type.ToList().ForEach(agent => rows[agent] = row * tasks);
+        }
+
         int[] examples = [.. types.Select(type => type.First())];
         double[] values = Of(types.Length, tasks, (type, task) => value(examples[type], task))._values;
         return new PairTable([], 0, 0, (agent, task) => values[rows[agent] + task]);

@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Tasks;
+
 namespace TaskSwarm.Kernel.Allocation;
 
 /// <summary>
@@ -180,8 +182,12 @@ public sealed class PathScoreBasis
         return new PathScoreBasis(problem, urgency, least, isModerate ? unplaced : most + 1, scale);
     }
 
-    /// <summary>Combines parameters computed by another agent with this agent's own problem. That has the tasks, and at
-    /// least this agent.</summary>
+    /// <summary>Combines parameters computed by another agent with this agent's own problem.</summary>
+    /// <param name="problem">The tasks, and at least this agent.</param>
+    /// <param name="urgency">See <see cref="Urgency"/>.</param>
+    /// <param name="leastCost">See <see cref="LeastCost"/>.</param>
+    /// <param name="costCeiling">See <see cref="CostCeiling"/>.</param>
+    /// <param name="scale">See <see cref="Scale"/>.</param>
     public static PathScoreBasis Told(
         AllocationProblem problem, IReadOnlyList<int> urgency, double leastCost, double costCeiling, double scale) =>
         new PathScoreBasis(problem, urgency, leastCost, costCeiling, scale);

@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Routing;
 
 namespace TaskSwarm.Kernel.Allocation;

@@ -1,3 +1,6 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Kernel.Allocation;
 
 /// <summary>

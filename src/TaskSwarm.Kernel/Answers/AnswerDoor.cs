@@ -1,3 +1,6 @@
+using System.Collections.Concurrent;
+using System.Collections.Immutable;
+
 namespace TaskSwarm.Kernel.Answers;
 
 /// <summary>

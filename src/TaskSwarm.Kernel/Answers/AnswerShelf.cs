@@ -1,3 +1,6 @@
+using System.Collections.Concurrent;
+using System.Collections.Immutable;
+
 namespace TaskSwarm.Kernel.Answers;
 
 /// <summary>The answers of a run, by the hashes of their questions. This one holds them in memory. Thread-safe.

@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Runs;
+
 namespace TaskSwarm.Kernel.Answers;
 
 /// <summary>Somebody outside the run who answers questions. Thread-safe.</summary>

@@ -1,4 +1,8 @@
+using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Monitors;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
 using static System.FormattableString;
 
 namespace TaskSwarm.Kernel.Audits;
@@ -63,13 +67,20 @@ internal sealed record AuditReport(
             .Select(task => new TaskCause(task.Id, $"{task.Reason}; that was before the fork, so fork earlier"))
         : [];
 
-    private static IEnumerable<AuditFinding> OfTasks(RunResult result) =>
-        from task in result.Ledger.Tasks
-        where task.State == TaskState.Done && (task.EndedAt < task.Release || task.EndedAt > result.SimulatedTime)
-        let wrong = task.EndedAt < task.Release
-            ? $"is done {(task.Release - task.EndedAt).InWords()} before its release"
-            : "counts as done, but its work ends after the run"
-        select new AuditFinding(AuditFinding.Tasks, task.Name, wrong, task.EndedAt);
+    private static IEnumerable<AuditFinding> OfTasks(RunResult result)
+    {
+        foreach (TaskRecord task in result.Ledger.Tasks)
+        {
+            string? wrong = task.State != TaskState.Done ? null
+                : task.EndedAt < task.Release ? $"is done {(task.Release - task.EndedAt).InWords()} before its release"
+                : task.EndedAt > result.SimulatedTime ? "counts as done, but its work ends after the run"
+                : null;
+            if (wrong is not null)
+            {
+                yield return new AuditFinding(AuditFinding.Tasks, task.Name, wrong, task.EndedAt);
+            }
+        }
+    }
 
     private static IEnumerable<AuditFinding> OfShares(RunResult result) => result.Metrics.Values
         .Where(static metric => metric.Value is < -1e-6 or > 1 + 1e-6

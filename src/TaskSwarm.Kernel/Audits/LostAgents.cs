@@ -1,3 +1,7 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Runs;
 using static System.FormattableString;
 
 namespace TaskSwarm.Kernel.Audits;

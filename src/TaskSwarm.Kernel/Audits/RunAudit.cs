@@ -1,3 +1,7 @@
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
 using static System.FormattableString;
 
 namespace TaskSwarm.Kernel.Audits;

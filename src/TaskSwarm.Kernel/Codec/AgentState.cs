@@ -1,3 +1,7 @@
+using System.Collections.Concurrent;
+using System.Reflection;
+using TaskSwarm.Kernel.Agents;
+
 namespace TaskSwarm.Kernel.Codec;
 
 /// <summary>

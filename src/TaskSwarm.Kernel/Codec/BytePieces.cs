@@ -1,3 +1,5 @@
+using System.Buffers;
+
 namespace TaskSwarm.Kernel.Codec;
 
 /// <summary>Bytes spread over several arrays, since one holds at most 2 GB.</summary>

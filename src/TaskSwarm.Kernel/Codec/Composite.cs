@@ -1,3 +1,7 @@
+using System.Collections.Immutable;
+using System.Runtime.InteropServices;
+using TaskSwarm.Kernel.Agents;
+
 namespace TaskSwarm.Kernel.Codec;
 
 internal sealed record Codec<T>(Action<StateWriter, T> Write, Func<StateReader, T> Read);

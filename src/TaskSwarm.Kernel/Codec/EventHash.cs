@@ -1,4 +1,11 @@
+using System.Collections.Concurrent;
 using System.Linq.Expressions;
+using System.Reflection;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Kernel.Codec;
 

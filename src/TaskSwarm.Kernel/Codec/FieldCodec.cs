@@ -1,4 +1,6 @@
 using System.Linq.Expressions;
+using System.Reflection;
+using TaskSwarm.Kernel.Agents;
 
 namespace TaskSwarm.Kernel.Codec;
 

@@ -1,4 +1,10 @@
+using System.Buffers;
+using System.Collections.Immutable;
 using System.Linq.Expressions;
+using System.Reflection;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Codec;
 

@@ -1,3 +1,10 @@
+using System.Buffers;
+using System.Collections.Concurrent;
+using System.Collections.Immutable;
+using System.Globalization;
+using System.Reflection;
+using TaskSwarm.Kernel.Agents;
+
 namespace TaskSwarm.Kernel.Codec;
 
 /// <summary>
@@ -117,11 +124,20 @@ public sealed class FormerLayout(StoredLayout stored, StoredLayout current)
     private static FieldInfo? Renamed(Type type, string name) =>
         FieldTypes.FieldsOf(type).FirstOrDefault(f => RecordBinder.HasName(f, name));
 
-    private static Dictionary<string, TypeShape> NamesIn(StoredLayout layout) => layout.Types
-        .Where(static t => t.Type is not null && t.Kind != TypeKind.State)
-        .SelectMany(static t => t.Type!.GetCustomAttributes<FormerNameAttribute>().Select(static a => a.Name)
-            .Prepend(t.Name).Select(name => KeyValuePair.Create(name, t)))
-        .DistinctBy(static named => named.Key).ToDictionary(StringComparer.Ordinal);
+    private static Dictionary<string, TypeShape> NamesIn(StoredLayout layout)
+    {
+        var names = new Dictionary<string, TypeShape>(StringComparer.Ordinal);
+        foreach (TypeShape type in layout.Types.Where(static t => t.Type is not null && t.Kind != TypeKind.State))
+        {
+            foreach (string name in type.Type!.GetCustomAttributes<FormerNameAttribute>().Select(static a => a.Name)
+                .Prepend(type.Name))
+            {
+                names.TryAdd(name, type);
+            }
+        }
+
+        return names;
+    }
 
     /// <summary>Whether this program lays out the type, and each type in it, in the same way.</summary>
     private bool IsCurrentType(TypeShape type)

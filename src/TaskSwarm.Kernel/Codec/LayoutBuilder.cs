@@ -1,3 +1,8 @@
+using System.Reflection;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Runs;
+
 namespace TaskSwarm.Kernel.Codec;
 
 /// <summary>Describes how this program lays out types: the counterpart of the codecs, from the same rules.</summary>

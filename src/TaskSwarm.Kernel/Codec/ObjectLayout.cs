@@ -1,5 +1,11 @@
+using System.Collections.Concurrent;
+using System.Collections.Immutable;
 using System.Linq.Expressions;
+using System.Reflection;
 using System.Reflection.Emit;
+using System.Runtime.CompilerServices;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Allocation;
 
 namespace TaskSwarm.Kernel.Codec;
 
@@ -110,10 +116,18 @@ internal static class ObjectLayout
 
     private static bool IsParameter(FieldInfo field) => field.Name.EndsWith(">P", StringComparison.Ordinal);
 
-    private static bool IsReadOnly(FieldInfo field) => IsParameter(field) && IsAssigned(field)
-        ? throw Unkept(field, "a constructor's parameter is configuration, and this one is assigned to later: make "
-            + "it a field")
-        : IsParameter(field) || field.IsInitOnly;
+    private static bool IsReadOnly(FieldInfo field)
+    {
+        if (!IsParameter(field))
+        {
+            return field.IsInitOnly;
+        }
+
+        return !IsAssigned(field)
+            ? true
+            : throw Unkept(field, "a constructor's parameter is configuration, and this one is assigned to later: make "
+                + "it a field");
+    }
 
     /// <summary>Whether a method assigns to a parameter of the primary constructor, which C# allows.</summary>
     private static bool IsAssigned(FieldInfo field)

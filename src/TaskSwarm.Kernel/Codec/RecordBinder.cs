@@ -1,3 +1,8 @@
+using System.Collections.Immutable;
+using System.Reflection;
+using System.Runtime.CompilerServices;
+using TaskSwarm.Kernel.Agents;
+
 namespace TaskSwarm.Kernel.Codec;
 
 /// <summary>Converts a stored value into a type; false unless that is exact.</summary>

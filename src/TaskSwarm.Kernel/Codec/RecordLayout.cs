@@ -1,3 +1,6 @@
+using System.Collections.Immutable;
+using System.Reflection;
+
 namespace TaskSwarm.Kernel.Codec;
 
 /// <summary>

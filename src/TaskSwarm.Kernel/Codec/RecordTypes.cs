@@ -1,3 +1,11 @@
+using System.Collections.Concurrent;
+using System.Collections.Immutable;
+using System.Globalization;
+using System.Reflection;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Random;
+
 namespace TaskSwarm.Kernel.Codec;
 
 /// <summary>
@@ -76,27 +84,45 @@ public static class RecordTypes
         return reader.Former?.CodecOf(number) ?? Numbers.GetValueOrDefault(number) ?? Find(number);
     }
 
-    private static Codec Find(uint number) => CodecOf(ConcreteTypes(AppDomain.CurrentDomain.GetAssemblies())
-        .FirstOrDefault(t => (t.IsClass || typeof(IMessage).IsAssignableFrom(t)) && NumberOf(t) == number)
-        ?? throw new InvalidOperationException(
-            $"No message, event or object of this program has the type number {number}."));
+    private static Codec Find(uint number)
+    {
+        Type? type = ConcreteTypes(AppDomain.CurrentDomain.GetAssemblies())
+            .FirstOrDefault(t => (t.IsClass || typeof(IMessage).IsAssignableFrom(t)) && NumberOf(t) == number);
+        return type is not null
+            ? CodecOf(type)
+            : throw new InvalidOperationException(string.Create(
+                CultureInfo.InvariantCulture,
+                $"No message, event or object of this program has the type number {number}."));
+    }
 
     /// <summary>The types of <see cref="WithReferences"/> that can have instances.</summary>
     internal static IEnumerable<Type> ConcreteTypes(IEnumerable<Assembly> assemblies) => WithReferences(assemblies)
         .SelectMany(static a => a.GetTypes()).Where(static t => !t.IsAbstract && !t.ContainsGenericParameters);
 
     /// <summary>All assemblies that use the kernel, among the given ones and their references, by name.</summary>
-    internal static Assembly[] WithReferences(IEnumerable<Assembly> assemblies) =>
-    [
-        .. Sequences.Reachable(assemblies.Where(static a => !a.IsDynamic && UsesKernel(a)), UsedBy)
-            .DistinctBy(static a => a.GetName().Name).OrderBy(static a => a.GetName().Name, StringComparer.Ordinal),
-    ];
+    internal static Assembly[] WithReferences(IEnumerable<Assembly> assemblies)
+    {
+        var found = new SortedDictionary<string, Assembly>(StringComparer.Ordinal);
+        var open = new Queue<Assembly>(assemblies.Where(static a => !a.IsDynamic && UsesKernel(a)));
+        while (open.TryDequeue(out Assembly? assembly))
+        {
+            if (found.TryAdd(assembly.GetName().Name!, assembly) && assembly != Kernel)
+            {
+                foreach (AssemblyName name in assembly.GetCustomAttributes<TypesMovedToAttribute>()
+                    .Select(static moved => new AssemblyName(moved.Assembly))
+                    .Concat(assembly.GetReferencedAssemblies()))
+                {
+                    if (!name.Name!.StartsWith("System", StringComparison.Ordinal)
+                        && Assembly.Load(name) is Assembly used && UsesKernel(used))
+                    {
+                        open.Enqueue(used);
+                    }
+                }
+            }
+        }
 
-    private static IEnumerable<Assembly> UsedBy(Assembly assembly) => assembly == Kernel ? [] : assembly
-        .GetCustomAttributes<TypesMovedToAttribute>().Select(static moved => new AssemblyName(moved.Assembly))
-        .Concat(assembly.GetReferencedAssemblies())
-        .Where(static name => !name.Name!.StartsWith("System", StringComparison.Ordinal))
-        .Select(Assembly.Load).Where(UsesKernel);
+        return [.. found.Values];
+    }
 
     internal abstract class Codec(Type type, uint number)
     {

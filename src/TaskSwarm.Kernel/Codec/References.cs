@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Agents;
+
 namespace TaskSwarm.Kernel.Codec;
 
 /// <summary>The objects read from one state, by their numbers in <see cref="StateWriter.Objects"/>.</summary>
@@ -38,7 +40,13 @@ internal sealed class ReadObjects
         return true;
     }
 
-    public void Finish() => _restorable.ForEach(static restorable => restorable.OnRestored());
+    public void Finish()
+    {
+        foreach (IRestorable restorable in _restorable)
+        {
+            restorable.OnRestored();
+        }
+    }
 }
 
 /// <summary>Writes and reads references: null, an object that occurred before, or a new object.</summary>
@@ -58,8 +66,11 @@ internal static class References
         return mark == New;
     }
 
-    /// <summary>Reads a reference. True if the fields of a new object follow, whose number is for
-    /// <see cref="ReadObjects.Set"/>; else the value is null or an object that occurred before.</summary>
+    /// <summary>Reads a reference.</summary>
+    /// <param name="reader">The state.</param>
+    /// <param name="value">Null, or the object that occurred before.</param>
+    /// <param name="number">The number of the object whose fields follow, for <see cref="ReadObjects.Set"/>.</param>
+    /// <returns>Whether the fields of a new object follow.</returns>
     public static bool Read(StateReader reader, out object? value, out int number)
     {
         int mark = reader.ReadInt32();

@@ -1,3 +1,5 @@
+using System.Reflection;
+
 namespace TaskSwarm.Kernel.Codec;
 
 /// <summary>The name by which layouts know a part of an agent, and the fields that hold it. Unlike

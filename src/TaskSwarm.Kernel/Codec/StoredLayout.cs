@@ -1,3 +1,8 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using System.Reflection;
+using TaskSwarm.Kernel.Random;
+
 namespace TaskSwarm.Kernel.Codec;
 
 /// <summary>

@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Events;
+
 namespace TaskSwarm.Kernel.Codec;
 
 /// <summary>The category of a type in a layout; it determines how values are written.</summary>
@@ -42,18 +44,25 @@ internal sealed class TypeShape(TypeKind kind, string name, IReadOnlyList<FieldL
         ' ', [kind.ToString().ToLowerInvariant(), name, .. fields.Select(static f => $"{f.Name}:{f.Shape}")]);
 
     /// <exception cref="FormatException">The line describes no type.</exception>
-    public static TypeShape Parse(string line) =>
-        line.Split(' ') is [var word, var type, .. var rest] && Enum.TryParse(word, ignoreCase: true, out TypeKind kind)
-            ? new TypeShape(kind, type, [.. rest.Select(FieldLayout.Parse)])
+    public static TypeShape Parse(string line)
+    {
+        string[] words = line.Split(' ');
+        return words.Length >= 2 && Enum.TryParse(words[0], ignoreCase: true, out TypeKind kind)
+            ? new TypeShape(kind, words[1], [.. words.Skip(2).Select(FieldLayout.Parse)])
             : throw new FormatException($"\"{line}\" is not a valid type description.");
+    }
 }
 
 /// <summary>A field of a stored type. For a member of an enumeration, the shape is its value.</summary>
 internal sealed record FieldLayout(string Name, FieldShape Shape)
 {
-    public static FieldLayout Parse(string text) => text.Split(':', 2) is [{ Length: > 0 } name, var shape]
-        ? new FieldLayout(name, FieldShape.Parse(shape))
-        : throw new FormatException($"\"{text}\" is not a valid field description.");
+    public static FieldLayout Parse(string text)
+    {
+        int colon = text.IndexOf(':', StringComparison.Ordinal);
+        return colon > 0
+            ? new FieldLayout(text[..colon], FieldShape.Parse(text[(colon + 1)..]))
+            : throw new FormatException($"\"{text}\" is not a valid field description.");
+    }
 }
 
 /// <summary>

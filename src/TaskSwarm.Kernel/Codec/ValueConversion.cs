@@ -1,4 +1,10 @@
+using System.Buffers;
 using System.Collections;
+using System.Collections.Immutable;
+using System.Globalization;
+using System.Reflection;
+using System.Runtime.CompilerServices;
+using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Codec;
 
@@ -61,25 +67,43 @@ internal static class ValueConversion
     private static bool IsNumber(Type type) => type.IsPrimitive && type != typeof(bool) && type != typeof(char);
 
     /// <summary>The same number in another type; null if that cannot hold it.</summary>
-    private static object? Number(object value, Type target) =>
-        Changed(value, target) is { } converted && value.Equals(Changed(converted, value.GetType())) ? converted : null;
+    private static object? Number(object value, Type target)
+    {
+        try
+        {
+            object converted = Convert.ChangeType(value, target, CultureInfo.InvariantCulture);
+            return Convert.ChangeType(converted, value.GetType(), CultureInfo.InvariantCulture).Equals(value)
+                ? converted
+                : null;
+        }
+        catch (OverflowException)
+        {
+            return null;
+        }
+    }
 
     private static string? Text(object value) =>
-        value.GetType().IsPrimitive
+        IsNumber(value.GetType()) || value is bool or char
             ? Convert.ToString(value, CultureInfo.InvariantCulture)
             : Unwrapped(value) as string;
 
     /// <summary>The member of an enumeration, or the number, that has exactly this text.</summary>
-    private static object? Parsed(string text, Type target) =>
-        target.IsEnum ? (Enum.TryParse(target, text, out object? member) ? member : null)
-        : !target.IsPrimitive ? Wrapped(text, target)
-        : Changed(text, target) is { } parsed && Text(parsed) == text ? parsed : null;
-
-    private static object? Changed(object value, Type target)
+    private static object? Parsed(string text, Type target)
     {
+        if (target.IsEnum)
+        {
+            return Enum.TryParse(target, text, out object? member) ? member : null;
+        }
+
+        if (!IsNumber(target) && target != typeof(bool) && target != typeof(char))
+        {
+            return Wrapped(text, target);
+        }
+
         try
         {
-            return Convert.ChangeType(value, target, CultureInfo.InvariantCulture);
+            object parsed = Convert.ChangeType(text, target, CultureInfo.InvariantCulture);
+            return Text(parsed) == text ? parsed : null;
         }
         catch (Exception e) when (e is FormatException or OverflowException)
         {

@@ -1,3 +1,7 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Kernel.Elections;
 
 /// <summary>What the scenario tells all agents about the election of one leader's successors.</summary>

@@ -1,3 +1,6 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+
 namespace TaskSwarm.Kernel.Elections;
 
 /// <summary>The agent that emits this is elected by those that it reaches.</summary>

@@ -1,3 +1,8 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Tasks;
+
 namespace TaskSwarm.Kernel.Elections;
 
 /// <summary>A message or timer about the role of one leader. The kernel hands it to the receiver's

@@ -1,4 +1,8 @@
+using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Answers;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Elections;
 

@@ -1,3 +1,6 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Negotiation;
+
 namespace TaskSwarm.Kernel.Elections;
 
 /// <summary>

@@ -1,3 +1,8 @@
+using System.Collections.Immutable;
+using System.Reflection;
+using System.Runtime.CompilerServices;
+using TaskSwarm.Kernel.Codec;
+
 namespace TaskSwarm.Kernel.Events;
 
 /// <summary>

@@ -1,3 +1,7 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Kernel.Faults;
 
 /// <summary>A failure injected by the scenario. Other agents detect it only by its effects.</summary>

@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Kernel.Faults;
 
 /// <summary>How a squad's supervisor handles a crashed agent, in simulated time.</summary>

@@ -1,3 +1,6 @@
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Kernel.Forks;
 
 /// <summary>Declares, on the assembly of a kind, the changes that its agents cannot follow once they have started. The

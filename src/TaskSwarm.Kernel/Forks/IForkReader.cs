@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Runs;
+
 namespace TaskSwarm.Kernel.Forks;
 
 /// <summary>A reader that keeps a fork from changing what it has read.</summary>

@@ -1,3 +1,5 @@
+using System.Buffers;
+
 namespace TaskSwarm.Kernel.Metrics;
 
 /// <summary>Quoting of CSV fields (RFC 4180).</summary>

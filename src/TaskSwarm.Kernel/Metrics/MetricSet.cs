@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Metrics;
 

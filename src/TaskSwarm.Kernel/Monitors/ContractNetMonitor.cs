@@ -1,4 +1,10 @@
+using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Elections;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
 
 namespace TaskSwarm.Kernel.Monitors;
 

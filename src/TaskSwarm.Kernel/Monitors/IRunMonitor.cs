@@ -1,4 +1,7 @@
 using System.Collections;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Monitors;
 

@@ -1,3 +1,6 @@
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Kernel.Monitors;
 
 /// <summary>

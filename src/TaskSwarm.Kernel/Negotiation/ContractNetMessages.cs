@@ -1,3 +1,9 @@
+using System.Globalization;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Kernel.Negotiation;
 
 /// <summary>

@@ -1,5 +1,10 @@
+using System.Buffers;
+using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Answers;
 using TaskSwarm.Kernel.Elections;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Negotiation;
 

@@ -1,3 +1,9 @@
+using System.Buffers;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Tasks;
+
 namespace TaskSwarm.Kernel.Negotiation;
 
 /// <summary>

@@ -1,3 +1,7 @@
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Kernel.Negotiation;
 
 /// <summary>A message about several tasks, as in auctions and consensus, whose content can be listed by task.</summary>

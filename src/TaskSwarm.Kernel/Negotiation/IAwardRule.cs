@@ -1,3 +1,6 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Allocation;
+
 namespace TaskSwarm.Kernel.Negotiation;
 
 /// <summary>Winner determination for a round of a contract net. Pure: the same bids give the same decision.</summary>

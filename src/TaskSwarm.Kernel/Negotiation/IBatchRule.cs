@@ -1,3 +1,10 @@
+using System.Globalization;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Kernel.Negotiation;
 
 /// <summary>
@@ -82,9 +89,16 @@ public sealed class AllocatorBatchRule(IAllocator allocator) : IBatchRule
     /// expensive tasks; a call without a winner counts with its highest bid.</summary>
     private static double Excess(IReadOnlyList<BatchCall> calls, Bid?[] winners)
     {
-        (Bid? Winner, BatchCall Call)[] contested = [.. winners.Zip(calls).Where(pair => pair.Second.Bids.Count > 0)];
-        double paid = contested.Sum(task => task.Winner?.Cost ?? task.Call.Bids.Max(b => b.Cost));
-        double least = contested.Sum(task => task.Call.Bids.Min(b => b.Cost));
+        double paid = 0, least = 0;
+        for (int t = 0; t < calls.Count; t++)
+        {
+            if (calls[t].Bids.Count > 0)
+            {
+                paid += winners[t]?.Cost ?? calls[t].Bids.Max(b => b.Cost);
+                least += calls[t].Bids.Min(b => b.Cost);
+            }
+        }
+
         double excess = (paid - least) / Math.Max(1e-9, Math.Abs(least));
         return excess <= MaxExcess ? excess : MaxExcess;
     }

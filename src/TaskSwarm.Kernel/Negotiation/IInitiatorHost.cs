@@ -1,3 +1,9 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Kernel.Negotiation;
 
 /// <summary>Callbacks of a contract net to the initiating agent.</summary>

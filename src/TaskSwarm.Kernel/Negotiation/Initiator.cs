@@ -1,3 +1,8 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Tasks;
+
 namespace TaskSwarm.Kernel.Negotiation;
 
 /// <summary>
@@ -161,7 +166,10 @@ public abstract class Initiator : Agent, IInitiatorHost
         ContractNet.OnRestart(context);
         TaskSpec[] unreleased = [.. _unreleased.Values];
         _unreleased.Clear();
-        Array.ForEach(unreleased, task => Announce(context, task));
+        foreach (TaskSpec task in unreleased)
+        {
+            Announce(context, task);
+        }
     }
 
     IReadOnlyList<AgentId> IInitiatorHost.ParticipantsFor(AgentContext context, TaskSpec task) =>

@@ -1,3 +1,6 @@
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Negotiation;
+
 [assembly: NegotiationWording]
 
 namespace TaskSwarm.Kernel.Negotiation;

@@ -1,3 +1,4 @@
+using System.Numerics;
 using TaskSwarm.Kernel.Numerics;
 
 namespace TaskSwarm;

@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace TaskSwarm.Kernel.Numerics;
 
 /// <summary>A number of about 104 bits: the nearest double, and the rest (Dekker 1971).</summary>

@@ -1,6 +1,13 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Kernel.Peers;
 
 /// <summary>A call that a peer is to make.</summary>
+/// <param name="Task">The task.</param>
+/// <param name="Called">Whom it calls.</param>
+/// <param name="Ceiling">Only lower bids count.</param>
 internal sealed record CallTurn(TaskId Task, IReadOnlyList<AgentId> Called, double Ceiling = double.PositiveInfinity);
 
 /// <summary>

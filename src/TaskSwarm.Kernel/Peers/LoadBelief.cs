@@ -1,3 +1,8 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.Kernel.Peers;
 
 /// <summary>That a load was in a silent vehicle at a place, or that somebody has found a place without it.</summary>

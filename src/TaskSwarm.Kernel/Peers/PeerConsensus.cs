@@ -1,3 +1,11 @@
+using System.Buffers;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Kernel.Peers;
 
 /// <summary>A peer's beliefs in CBBA, with the statuses that tell far peers of the tasks as quickly.</summary>
@@ -26,11 +34,13 @@ internal sealed class PeerConsensus(PeerWork work) : IPeerProtocol
     public void OnHeartbeat(AgentContext context)
     {
         _changesSeen = -1;
-        foreach (AgentId winner in _bundle.Beliefs.Select(static belief => belief.Winner).Distinct()
-            .Where(winner => winner != AgentId.None && !work.Contacts.IsLive(winner)))
+        foreach (AgentId winner in _bundle.Beliefs.Select(static belief => belief.Winner).Distinct())
         {
-            _bundle.Forget(winner, context.Now);
-            Stir(context.Now);
+            if (winner != AgentId.None && !work.Contacts.IsLive(winner))
+            {
+                _bundle.Forget(winner, context.Now);
+                Stir(context.Now);
+            }
         }
 
         // One round finds out whether anything has changed, here or for the neighbours.

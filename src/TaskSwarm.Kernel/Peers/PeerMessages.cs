@@ -1,7 +1,18 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.Kernel.Peers;
 
-/// <summary>A peer's statement that it holds a task. Its attempt is one more than that of any claim that the peer had
-/// heard of.</summary>
+/// <summary>A peer's statement that it holds a task.</summary>
+/// <param name="Task">The task.</param>
+/// <param name="Attempt">One more than that of any claim that the peer had heard of.</param>
+/// <param name="Cost">Its bid.</param>
+/// <param name="End">When it expected to be done.</param>
+/// <param name="IsStarted">Whether it has begun.</param>
 internal readonly record struct Claim(TaskId Task, int Attempt, double Cost, SimTime End, bool IsStarted = false);
 
 /// <summary>That a task is done, under which claim, and when the work ends; by <see cref="AgentId.None"/> if it has
@@ -9,7 +20,10 @@ internal readonly record struct Claim(TaskId Task, int Attempt, double Cost, Sim
 internal readonly record struct Completion(TaskId Task, int Attempt, AgentId By, SimTime At);
 
 /// <summary>All that a peer says of itself. Only that peer changes it, so the latest copy is right, whoever passes it
-/// on. The beat is the time of its last heartbeat.</summary>
+/// on.</summary>
+/// <param name="Agent">The peer.</param>
+/// <param name="Beat">The time of its last heartbeat.</param>
+/// <param name="UpSince">When it last started.</param>
 internal sealed record PeerStatus(AgentId Agent, SimTime Beat, SimTime UpSince)
 {
     /// <summary>Counts the changes of the lists.</summary>

@@ -1,4 +1,10 @@
+using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Answers;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Kernel.Peers;
 

@@ -1,3 +1,10 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.Kernel.Peers;
 
 /// <summary>No peer is at work on a task, for lack of knowledge. Only an observer can tell.</summary>

@@ -1,3 +1,7 @@
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.Kernel.Peers;
 
 /// <summary>From the world to a peer: tasks that it is given or senses, and tasks that the scenario has cancelled.

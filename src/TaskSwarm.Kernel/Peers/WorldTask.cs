@@ -1,3 +1,6 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
 using static System.FormattableString;
 
 namespace TaskSwarm.Kernel.Peers;

@@ -1,3 +1,8 @@
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.Kernel.Runs;
 
 /// <summary>A run reader of a kind whose agents drive from stop to stop. Route sheets are made with it.</summary>

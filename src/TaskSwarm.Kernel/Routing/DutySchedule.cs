@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace TaskSwarm.Kernel.Routing;
 
 /// <summary>
@@ -127,6 +129,7 @@ internal sealed class DutySchedule
     }
 
     /// <summary>Finds the latest start of service at each stop with which the last tour ends in time.</summary>
+    /// <param name="end">Latest end of the last tour.</param>
     public void FindLatest(long end)
     {
         long next = end;

@@ -1,3 +1,6 @@
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.Kernel.Routing;
 
 /// <summary>

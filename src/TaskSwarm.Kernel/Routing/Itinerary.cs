@@ -1,3 +1,5 @@
+using System.Runtime.InteropServices;
+
 namespace TaskSwarm.Kernel.Routing;
 
 /// <summary>A route as it is driven on roads: its stops, the chargers between them, and the times of both.</summary>

@@ -1,3 +1,8 @@
+using System.Collections.Immutable;
+using System.Runtime.CompilerServices;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.Kernel.Routing;
 
 /// <content>Insertion of requests. The search is the innermost loop of all routing, so it reads the schedule's arrays

@@ -1,3 +1,7 @@
+using System.Runtime.InteropServices;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.Kernel.Routing;
 
 /// <summary>

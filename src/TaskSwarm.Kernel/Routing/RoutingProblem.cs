@@ -1,3 +1,10 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.Kernel.Routing;
 
 /// <summary>

@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.Kernel.Routing;
 
 /// <summary>The tours in a list of stops, which stops of kind <see cref="StopKind.Reload"/> separate.</summary>

@@ -1,4 +1,6 @@
+using System.Runtime.CompilerServices;
 using System.Runtime.Intrinsics;
+using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Kernel.Routing;
 

@@ -1,4 +1,7 @@
+using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Elections;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Runs;
 

@@ -1,3 +1,8 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Kernel.Runs;
 
 /// <content>How the role of a leader moves to another machine, and how the supervisor chooses that machine where it is

@@ -1,5 +1,13 @@
+using System.Runtime.CompilerServices;
+using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Answers;
+using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Elections;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Kernel.Runs;
 

@@ -1,10 +1,15 @@
 using System.Buffers.Binary;
 using System.Security.Cryptography;
 using System.Text;
+using TaskSwarm.Kernel.Agents;
 
 namespace TaskSwarm.Kernel.Runs;
 
 /// <summary>What the digest of a run contains of one agent.</summary>
+/// <param name="Name">The agent's name.</param>
+/// <param name="Hash">The hash of all events that it handled or emitted.</param>
+/// <param name="Emitted">Number of events that it emitted.</param>
+/// <param name="Status">Its state at the end.</param>
 internal readonly record struct AgentDigest(string Name, ulong Hash, long Emitted, AgentStatus Status)
 {
     /// <summary>The digest of a run: SHA-256 over its agents in the order of their numbers, so that it does not depend

@@ -1,3 +1,8 @@
+using System.Buffers;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Events;
+
 namespace TaskSwarm.Kernel.Runs;
 
 /// <summary>A snapshot of which each node has written the parts of its regions.</summary>

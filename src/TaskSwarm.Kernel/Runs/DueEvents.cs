@@ -1,3 +1,7 @@
+using System.Numerics;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+
 namespace TaskSwarm.Kernel.Runs;
 
 /// <summary>

@@ -1,4 +1,7 @@
+using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Peers;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Runs;
 

@@ -1,3 +1,8 @@
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.Kernel.Runs;
 
 /// <summary>
@@ -40,8 +45,10 @@ public interface IMessageReader : IRunReader
 /// them. Runs on several nodes do not call it, since no process has the states of all agents.</summary>
 internal interface IAgentInspector : IRunReader
 {
-    /// <summary>Called before each window, and at the end of a run that was not interrupted. Agents stay as they are
-    /// until <paramref name="next"/>.</summary>
+    /// <summary>Called before each window, and at the end of a run that was not interrupted.</summary>
+    /// <param name="run">The run.</param>
+    /// <param name="next">The agents stay as they are until this instant.</param>
+    /// <param name="isEnd">Whether the run is over.</param>
     /// <returns>A failure that ends the run; null for none.</returns>
     RunFailure? Inspect(RunCore run, SimTime next, bool isEnd);
 }

@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Events;
+
 namespace TaskSwarm.Kernel.Runs;
 
 /// <summary>

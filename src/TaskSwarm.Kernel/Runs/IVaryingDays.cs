@@ -1,4 +1,6 @@
 using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Runs;
 

@@ -1,3 +1,8 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Kernel.Runs;
 
 /// <summary>A command from the kernel to a cell; never visible to agents.</summary>
@@ -78,8 +83,11 @@ internal readonly record struct PlannedCommand(AgentId Agent, SimTime At, Kernel
     };
 }
 
-/// <summary>Replaces the faults of a run in progress by those of a changed scenario. <paramref name="now"/> is the
-/// first instant that can still be changed, at or after <paramref name="from"/>.</summary>
+/// <summary>Replaces the faults of a run in progress by those of a changed scenario.</summary>
+/// <param name="old">The previous faults.</param>
+/// <param name="changed">The new faults.</param>
+/// <param name="from">When the new faults take effect.</param>
+/// <param name="now">The first instant that can still be changed, at or after <paramref name="from"/>.</param>
 internal sealed class FaultRevision(
     IReadOnlyList<Fault> old, IReadOnlyList<Fault> changed, SimTime from, SimTime now)
 {
@@ -109,7 +117,11 @@ internal sealed class FaultRevision(
         }
 
         int next = old.Count;
-        added.ForEach(fault => Begin(run, fault, next++));
+        foreach (Fault fault in added)
+        {
+            Begin(run, fault, next++);
+        }
+
         ReviseRates(run, started);
     }
 
@@ -120,8 +132,11 @@ internal sealed class FaultRevision(
         return number;
     }
 
-    private bool IsOngoing(Fault fault) =>
-        PlannedCommand.Of(fault, 0) is [var begin, var end] && begin.At < now && end.At >= now;
+    private bool IsOngoing(Fault fault)
+    {
+        IReadOnlyList<PlannedCommand> commands = PlannedCommand.Of(fault, 0);
+        return commands.Count == 2 && commands[0].At < now && commands[1].At >= now;
+    }
 
     private static bool IsSuccessor(Fault fault, Fault of) =>
         fault.GetType() == of.GetType()
@@ -157,7 +172,12 @@ internal sealed class FaultRevision(
     private void Begin(RunCore run, Fault fault, int number)
     {
         IReadOnlyList<PlannedCommand> commands = PlannedCommand.Of(fault, number);
-        foreach (PlannedCommand planned in commands is [.., var last] && last.At >= from ? commands : [])
+        if (commands.Count == 0 || commands[^1].At < from)
+        {
+            return;
+        }
+
+        foreach (PlannedCommand planned in commands)
         {
             run.Plan(planned with { At = SimTime.Max(planned.At, now) });
         }

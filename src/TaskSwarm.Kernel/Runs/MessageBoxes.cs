@@ -1,3 +1,6 @@
+using System.Runtime.CompilerServices;
+using TaskSwarm.Kernel.Events;
+
 namespace TaskSwarm.Kernel.Runs;
 
 /// <summary>

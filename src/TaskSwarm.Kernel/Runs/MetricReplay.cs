@@ -1,3 +1,10 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.Kernel.Runs;
 
 /// <summary>
@@ -68,7 +75,11 @@ public sealed class MetricReplay(Simulation simulation)
     public MetricSet Report()
     {
         var metrics = new MetricSet { At = _now };
-        Array.ForEach(_readers, reader => reader.Report(metrics));
+        foreach (IRunReader reader in _readers)
+        {
+            reader.Report(metrics);
+        }
+
         return metrics;
     }
 }

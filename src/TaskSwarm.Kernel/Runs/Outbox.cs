@@ -1,3 +1,10 @@
+using System.Runtime.InteropServices;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.Kernel.Runs;
 
 /// <summary>

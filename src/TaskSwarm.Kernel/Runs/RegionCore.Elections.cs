@@ -1,4 +1,7 @@
+using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Elections;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Kernel.Runs;
 

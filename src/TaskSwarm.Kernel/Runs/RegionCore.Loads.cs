@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.Kernel.Runs;
 
 /// <content>What the reacting agent does with loads; see <see cref="LoadTable"/>.</content>

@@ -1,3 +1,10 @@
+using System.Runtime.CompilerServices;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.Kernel.Runs;
 
 /// <content>The way of a committed message through the network, to the queue of its receiver.</content>

@@ -1,3 +1,9 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.Kernel.Runs;
 
 /// <summary>

@@ -1,3 +1,12 @@
+using System.Runtime.InteropServices;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.Kernel.Runs;
 
 /// <content>The commit at the end of a window: the only place where the agents' output changes the run.</content>
@@ -232,9 +241,12 @@ public sealed partial class RunCore
             ? new KernelCommand.SquadStop(name)
             : new KernelCommand.SquadRestart(name, at + policy.DelayAfter(restarts.Count));
         restarts.Add(at);
-        foreach (AgentCell cell in _cells.Where(c => c.Status != AgentStatus.Stopped && IsWithin(c.Squad, squad)))
+        foreach (AgentCell cell in _cells)
         {
-            Push(new Envelope(at, cell.Id, AgentId.Supervisor, _supervisorSequence++, command));
+            if (cell.Status != AgentStatus.Stopped && IsWithin(cell.Squad, squad))
+            {
+                Push(new Envelope(at, cell.Id, AgentId.Supervisor, _supervisorSequence++, command));
+            }
         }
     }
 

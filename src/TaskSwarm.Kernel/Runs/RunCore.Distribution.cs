@@ -1,3 +1,9 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Kernel.Runs;
 
 /// <content>Runs whose regions are distributed over several processes.</content>
@@ -48,7 +54,11 @@ public sealed partial class RunCore
     /// <exception cref="InvalidOperationException">The run is distributed, or cannot be captured.</exception>
     public void CaptureShare(IReadOnlyList<int> regions, StateWriter writer)
     {
-        Guard.ThrowIf(!IsWhole || !CanCapture, "Only a whole run that can be captured can be divided.");
+        if (!IsWhole || !CanCapture)
+        {
+            throw new InvalidOperationException("Only a whole run that can be captured can be divided.");
+        }
+
         bool[] isShared = [.. _regions.Select(region => regions.Contains(region.Number))];
         CaptureCounters(writer);
         FieldCodec<int[]>.Write(writer, _regionOf);
@@ -105,7 +115,11 @@ public sealed partial class RunCore
         }
 
         RestoreBodies(state, _cells);
-        Array.ForEach(_regions, region => region.ExpectRemotely(state.ReadTime()));
+        foreach (RegionCore region in _regions)
+        {
+            region.ExpectRemotely(state.ReadTime());
+        }
+
         RestorePending(state);
         Progress.Advance(_window.End, _events, _window.Number);
     }

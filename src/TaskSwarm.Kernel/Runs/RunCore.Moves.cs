@@ -1,3 +1,7 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+
 namespace TaskSwarm.Kernel.Runs;
 
 /// <content>Agents that move to other regions between two windows.</content>

@@ -1,3 +1,10 @@
+using System.Globalization;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.Kernel.Runs;
 
 /// <content>Snapshots of a run between two windows.</content>
@@ -16,7 +23,11 @@ public sealed partial class RunCore
     /// <exception cref="InvalidOperationException"><see cref="CanCapture"/> is false.</exception>
     public void Capture(StateWriter writer)
     {
-        Guard.ThrowIf(!CanCapture, "A run that has ended or has spawned agents cannot be captured.");
+        if (!CanCapture)
+        {
+            throw new InvalidOperationException("A run that has ended or has spawned agents cannot be captured.");
+        }
+
         CaptureWith(_readers, writer);
     }
 
@@ -43,8 +54,13 @@ public sealed partial class RunCore
         _cells.Count, _window, _environmentSequence, _supervisorSequence, WindowChain, _events, _traffic,
         [.. _squadRestarts.Select(static restarts => restarts ?? [])], Loads.Places));
 
-    private void CaptureBodies(StateWriter writer) =>
-        _cells.ForEach(cell => FieldCodec<Body?>.Write(writer, World.HasBody(cell.Id) ? World.BodyOf(cell.Id) : null));
+    private void CaptureBodies(StateWriter writer)
+    {
+        foreach (AgentCell cell in _cells)
+        {
+            FieldCodec<Body?>.Write(writer, World.HasBody(cell.Id) ? World.BodyOf(cell.Id) : null);
+        }
+    }
 
     /// <summary>Continues a run from a snapshot.</summary>
     /// <param name="simulation">The simulation of the captured run.</param>
@@ -147,10 +163,14 @@ public sealed partial class RunCore
     {
         (int agents, _window, _environmentSequence, _supervisorSequence, WindowChain, _events, _traffic,
             IReadOnlyList<List<SimTime>> restarts, IReadOnlyList<LoadPlace>? loads) = state.Read<RunState>();
-        Guard.ThrowIf(
-            (agents != _cells.Count && !state.AddsAgents) || restarts.Count != _squadRestarts.Length,
-            $"the state has {agents} agents in {restarts.Count} squads, the scenario has {_cells.Count} in "
-            + $"{_squadRestarts.Length}");
+        if ((agents != _cells.Count && !state.AddsAgents) || restarts.Count != _squadRestarts.Length)
+        {
+            throw new InvalidOperationException(string.Create(
+                CultureInfo.InvariantCulture,
+                $"the state has {agents} agents in {restarts.Count} squads, the scenario has {_cells.Count} in "
+                + $"{_squadRestarts.Length}"));
+        }
+
         _squadRestarts = [.. restarts];
         Loads.Restore(loads ?? []);
         return agents;
@@ -178,7 +198,11 @@ public sealed partial class RunCore
 
     private void RestorePending(StateReader state)
     {
-        Array.ForEach(_regions, region => region.StartAt(_window.End));
+        foreach (RegionCore region in _regions)
+        {
+            region.StartAt(_window.End);
+        }
+
         foreach (Envelope envelope in state.Read<IReadOnlyList<Envelope>>())
         {
             Push(envelope);
@@ -189,7 +213,13 @@ public sealed partial class RunCore
     internal static IReadOnlyList<Type> CapturedTypes { get; } =
         [typeof(RunState), typeof(Body), typeof(Envelope), typeof((string, ulong))];
 
-    internal void RemovePending(Predicate<Envelope> match) => Array.ForEach(_regions, r => r.RemovePending(match));
+    internal void RemovePending(Predicate<Envelope> match)
+    {
+        foreach (RegionCore region in _regions)
+        {
+            region.RemovePending(match);
+        }
+    }
 
     internal IEnumerable<Envelope> Pending => _regions.SelectMany(r => r.Pending);
 

@@ -1,4 +1,14 @@
+using System.Collections.Immutable;
+using System.Runtime.InteropServices;
+using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Audits;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Kernel.Runs;
 
@@ -216,7 +226,11 @@ public sealed partial class RunCore
     /// <exception cref="InvalidOperationException">Other processes execute a part of the run.</exception>
     public void Deliver(AgentId to, IMessage message, SimTime at)
     {
-        Guard.ThrowIf(!IsWhole, "A run on several nodes takes no messages from outside.");
+        if (!IsWhole)
+        {
+            throw new InvalidOperationException("A run on several nodes takes no messages from outside.");
+        }
+
         Push(new Envelope(SimTime.Max(at, Now), to, AgentId.Outside, _inputs++, message));
     }
 
@@ -354,7 +368,11 @@ public sealed partial class RunCore
         }
 
         var metrics = new MetricSet { At = end };
-        Array.ForEach(_readers, reader => reader.Report(metrics));
+        foreach (IRunReader reader in _readers)
+        {
+            reader.Report(metrics);
+        }
+
         ReportTraffic(metrics);
         metrics.Set("kernel.lookahead.seconds", Simulation.Network.Lookahead.Seconds);
         metrics.Set("kernel.events.per.window", _window.Number == 0 ? 0 : (double)_events / _window.Number);
@@ -452,9 +470,12 @@ public sealed partial class RunCore
     private void PlanStart()
     {
         _cells.ForEach(cell => Tell(cell.Id, SimTime.Zero, KernelCommand.Start.Instance));
-        foreach (PlannedCommand planned in Simulation.Faults.SelectMany(PlannedCommand.Of))
+        for (int i = 0; i < Simulation.Faults.Count; i++)
         {
-            Plan(planned);
+            foreach (PlannedCommand planned in PlannedCommand.Of(Simulation.Faults[i], i))
+            {
+                Plan(planned);
+            }
         }
     }
 

@@ -1,5 +1,10 @@
+using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Audits;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Monitors;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Runs;
 
@@ -84,9 +89,11 @@ public sealed record RunResult
         IReadOnlyList<string> spawned = reader.Read<IReadOnlyList<string>>();
         IRunReader[] readers = RunCore.ReadersOf(simulation);
         int count = reader.ReadInt32();
-        Guard.ThrowIf(
-            count != readers.Length && reader.Former is null,
-            $"the result has {count} readers, the scenario has {readers.Length}");
+        if (count != readers.Length && reader.Former is null)
+        {
+            throw new InvalidOperationException($"the result has {count} readers, the scenario has {readers.Length}");
+        }
+
         RunCore.RestoreReaders(reader, readers);
         result = result with
         {

@@ -1,8 +1,17 @@
+using System.Collections.Immutable;
 using System.Collections.ObjectModel;
+using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Answers;
 using TaskSwarm.Kernel.Audits;
 using TaskSwarm.Kernel.Elections;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Monitors;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Kernel.Runs;
 

@@ -1,7 +1,13 @@
+using System.Buffers;
 using System.Security.Cryptography;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Elections;
 using TaskSwarm.Kernel.Forks;
+using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Peers;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Runs;
 
@@ -68,7 +74,11 @@ internal sealed class StateTransfer(RunCore parent, RunCore branch)
             new FaultRevision(Before.Faults, After.Faults, at, now).Apply(branch, parent.Cells.Count);
         }
 
-        Array.ForEach(branch.Readers, reader => reader.OnScenarioChanged(now));
+        foreach (IRunReader reader in branch.Readers)
+        {
+            reader.OnScenarioChanged(now);
+        }
+
         TellOutdated(now);
         ReviseElectors(now);
         return branch;
@@ -123,21 +133,35 @@ internal sealed class StateTransfer(RunCore parent, RunCore branch)
         string remedy = After.Forks?.Lists.Agents is not string list ? "a fork keeps the same agents"
             : AddsAgents && After.PeerWorld is not null ? "peers know each other from the start, so none can be added"
             : $"a fork adds agents with {list}[]=value and removes them with retired[]=name";
-        Guard.ThrowIf(
-            AddsAgents ? After is not { Forks: not null, PeerWorld: null } : branch.Cells.Count < parent.Cells.Count,
-            $"it has {branch.Cells.Count} agents instead of {parent.Cells.Count}; {remedy}");
-        AgentCell? replaced = parent.Cells.Zip(branch.Cells).FirstOrDefault(
-            static c => c.First.Name != c.Second.Name || c.First.Agent.GetType() != c.Second.Agent.GetType()).First;
-        Guard.ThrowIf(replaced is not null, $"it replaces the agent {replaced?.Name}; {remedy}");
+        if (branch.Cells.Count < parent.Cells.Count
+            || (AddsAgents && After is not { Forks: not null, PeerWorld: null }))
+        {
+            throw new InvalidOperationException(
+                $"it has {branch.Cells.Count} agents instead of {parent.Cells.Count}; {remedy}");
+        }
+
+        for (int i = 0; i < parent.Cells.Count; i++)
+        {
+            if (branch.Cells[i].Name != parent.Cells[i].Name
+                || branch.Cells[i].Agent.GetType() != parent.Cells[i].Agent.GetType())
+            {
+                throw new InvalidOperationException($"it replaces the agent {parent.Cells[i].Name}; {remedy}");
+            }
+        }
     }
 
     /// <summary>Agents know tasks by their numbers, so these must not change once a task was announced.</summary>
     private void RequireSameTasks()
     {
-        foreach (TaskRecord task in After.Facts is null ? [] : ((TaskLedger)parent.Readers[0]).Tasks)
+        if (Before.Facts is null || After.Facts is null)
         {
-            string? name = After.Facts!.NameOf(task.Id);
-            if (name != task.Name && Before.Facts?.NameOf(task.Id) == task.Name)
+            return;
+        }
+
+        foreach (TaskRecord task in ((TaskLedger)parent.Readers[0]).Tasks)
+        {
+            string? name = After.Facts.NameOf(task.Id);
+            if (name != task.Name && Before.Facts.NameOf(task.Id) == task.Name)
             {
                 throw new InvalidOperationException(
                     $"it replaces {task.Name}, which is already announced, with {name ?? "nothing"}; a fork can "
@@ -153,9 +177,12 @@ internal sealed class StateTransfer(RunCore parent, RunCore branch)
         (IRunReader Old, IRunReader New)[] readers = [.. CommonReaders(parent.Readers, branch.Readers)];
         IRunReader[] changed = [.. readers.Select(static r => r.New)];
         (byte[] before, bool isRead) = Copy([.. readers.Select(static r => r.Old)], changed);
-        Guard.ThrowIf(
-            !isRead || !(isRevised || HashOf(StateOf(branch, changed)).AsSpan().SequenceEqual(before)),
-            "it changes the structure of the agents' state, not only their future behaviour");
+        if (!isRead || !(isRevised || HashOf(StateOf(branch, changed)).AsSpan().SequenceEqual(before)))
+        {
+            throw new InvalidOperationException(
+                "it changes the structure of the agents' state, not only their future behaviour");
+        }
+
         for (int i = 0; IsOtherStrategy && !isRevised && i < parent.Cells.Count; i++)
         {
             branch.Cells[i].TranslateCheckpoint(parent.Cells[i]);
@@ -214,9 +241,14 @@ internal sealed class StateTransfer(RunCore parent, RunCore branch)
     /// <summary>Plans the update of agents that do not know of the change, as the first event of the branch.</summary>
     private void TellOutdated(SimTime now)
     {
-        List<AgentCell> outdated = [.. branch.Cells.Where(static c => c.Agent.IsOutdated)];
-        outdated.ForEach(cell => branch.Tell(cell.Id, now, KernelCommand.Update.Instance));
-        if (outdated.Count == 0 && AddedTask() is string added)
+        bool isAnyTold = false;
+        foreach (AgentCell cell in branch.Cells.Where(static c => c.Agent.IsOutdated))
+        {
+            isAnyTold = true;
+            branch.Tell(cell.Id, now, KernelCommand.Update.Instance);
+        }
+
+        if (!isAnyTold && AddedTask() is string added)
         {
             throw new InvalidOperationException(
                 $"it adds {added}, but scenarios of the kind {Before.Kind} get all their tasks at the start");
@@ -224,6 +256,19 @@ internal sealed class StateTransfer(RunCore parent, RunCore branch)
     }
 
     /// <summary>The name of the first task that only the changed scenario has; null if there is none.</summary>
-    private string? AddedTask() => Before.Facts is not { } old ? null : After.Facts?.NameOf(
-        Enumerable.InfiniteSequence(0, 1).Select(static n => new TaskId(n)).First(task => old.NameOf(task) is null));
+    private string? AddedTask()
+    {
+        if (Before.Facts is null || After.Facts is null)
+        {
+            return null;
+        }
+
+        var next = new TaskId(0);
+        while (Before.Facts.NameOf(next) is not null)
+        {
+            next = new TaskId(next.Number + 1);
+        }
+
+        return After.Facts.NameOf(next);
+    }
 }

@@ -1,3 +1,6 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.Kernel.Runs;
 
 /// <summary>Assigns agents to regions, which are strips of the world: any block of regions is then a strip too, with

@@ -1,3 +1,9 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.Kernel.Runs;
 
 /// <summary>
@@ -23,7 +29,10 @@ internal sealed class Succession(Simulation simulation, WorldView world)
     public bool HasCandidates(AgentId leader) => Machines(leader).Any(agent => !world.HasLeft(agent));
 
     /// <summary>The first in the order of succession that reaches most agents, else the first that is up; null if none
-    /// is up. The leader's own machine comes first, if it is up.</summary>
+    /// is up.</summary>
+    /// <param name="leader">Whose role it is.</param>
+    /// <param name="isOwnUp">Whether the leader's own machine is up; it comes first.</param>
+    /// <param name="now">The instant of the decision.</param>
     public AgentId? Choose(AgentId leader, bool isOwnUp, SimTime now) => WithMajority(leader, isOwnUp, now)
         ?? InOrder(leader, isOwnUp).Select(static agent => (AgentId?)agent).FirstOrDefault();
 

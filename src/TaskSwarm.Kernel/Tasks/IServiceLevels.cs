@@ -1,3 +1,6 @@
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Kernel.Tasks;
 
 /// <summary>The facts of a kind whose tasks can miss a limit although they end before they are due.</summary>

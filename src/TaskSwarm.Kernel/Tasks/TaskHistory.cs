@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Events;
+
 namespace TaskSwarm.Kernel.Tasks;
 
 /// <summary>Gives reports the events of a stored run as its readers got them; see <see cref="TaskLedger.Reconcile"/>.

@@ -1,3 +1,9 @@
+using System.Globalization;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.Kernel.Tasks;
 
 /// <summary>A task's number in the run.</summary>
@@ -91,20 +97,32 @@ public readonly record struct Demand(double Compute, double Storage, double Netw
 public abstract record TaskEvent(TaskId Task) : DomainEvent;
 
 /// <summary>A task was announced for the first time, or a fork has changed its times.</summary>
+/// <param name="Task">The task.</param>
+/// <param name="TaskName">Its name.</param>
+/// <param name="Release">Release time.</param>
+/// <param name="Due">Due date.</param>
 public sealed record TaskAnnounced(TaskId Task, string TaskName, SimTime Release, SimTime Due) : TaskEvent(Task);
 
-/// <summary>A task was awarded, or transferred to another agent by re-auction before it was started. Attempts number
-/// the awards.</summary>
+/// <summary>A task was awarded, or transferred to another agent by re-auction before it was started.</summary>
+/// <param name="Task">The task.</param>
+/// <param name="Attempt">The number of the award.</param>
+/// <param name="Winner">The winning agent.</param>
+/// <param name="Cost">The winning bid.</param>
 public sealed record TaskAwarded(TaskId Task, int Attempt, AgentId Winner, double Cost) : TaskEvent(Task);
 
-/// <summary>The holder started a task. Attempts number the awards.</summary>
+/// <summary>The holder started a task.</summary>
+/// <param name="Task">The task.</param>
+/// <param name="Attempt">The number of the award.</param>
 public sealed record TaskStarted(TaskId Task, int Attempt) : TaskEvent(Task);
 
 /// <summary>A task is announced again, with the reason why its last attempt failed.</summary>
 public sealed record TaskReannounced(TaskId Task, Reason Reason) : TaskEvent(Task);
 
-/// <summary>A task is done, and its initiator has received the result. Attempts number the awards; it was completed
-/// when the work ended.</summary>
+/// <summary>A task is done, and its initiator has received the result.</summary>
+/// <param name="Task">The task.</param>
+/// <param name="Attempt">The number of the award.</param>
+/// <param name="By">The agent that did it.</param>
+/// <param name="CompletedAt">When the work ended.</param>
 public sealed record TaskCompleted(TaskId Task, int Attempt, AgentId By, SimTime CompletedAt) : TaskEvent(Task);
 
 /// <summary>No agent can do a task, or all attempts failed.</summary>

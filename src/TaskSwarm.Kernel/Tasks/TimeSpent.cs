@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Kernel.Tasks;
 
 /// <summary>How the time until a task is done is spent. If several apply at once, the first counts.</summary>

@@ -1,3 +1,7 @@
+using System.Globalization;
+using System.Numerics;
+using System.Runtime.CompilerServices;
+
 namespace TaskSwarm.Kernel.Time;
 
 /// <summary>An instant of simulated time: whole microseconds since the start of the run.</summary>

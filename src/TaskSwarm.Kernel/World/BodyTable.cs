@@ -1,3 +1,8 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Kernel.World;
 
 /// <summary>The published bodies by agent number.</summary>

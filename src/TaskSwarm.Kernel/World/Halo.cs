@@ -1,3 +1,6 @@
+using System.Runtime.CompilerServices;
+using TaskSwarm.Kernel.Agents;
+
 namespace TaskSwarm.Kernel.World;
 
 /// <summary>The area in which a node of a cluster knows the bodies of other nodes' agents. It grows with what its

@@ -1,3 +1,7 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Kernel.World;
 
 /// <summary>
@@ -163,7 +167,13 @@ public sealed class NetworkModel
         return false;
     }
 
-    /// <summary>A message to be transmitted. Its size is that on the wire, its time that of sending.</summary>
+    /// <summary>A message to be transmitted.</summary>
+    /// <param name="Sender">The sender.</param>
+    /// <param name="SenderGroup">The sender's group.</param>
+    /// <param name="Receiver">The receiver.</param>
+    /// <param name="ReceiverGroup">The receiver's group.</param>
+    /// <param name="SizeBytes">Bytes on the wire.</param>
+    /// <param name="At">Send time.</param>
     public readonly record struct Crossing(
         AgentId Sender, int SenderGroup, AgentId Receiver, int ReceiverGroup, int SizeBytes, SimTime At)
     {
@@ -215,8 +225,15 @@ public sealed record LinkCut(
     SimTime From, SimTime Until, IReadOnlySet<AgentId> SideA, IReadOnlySet<AgentId>? SideB = null)
 {
     /// <summary>Whether the cut blocks a message sent at an instant.</summary>
-    public bool Stops(AgentId sender, AgentId receiver, SimTime at) => From <= at && at < Until
-        && ((SideA.Contains(sender) && OnSideB(receiver)) || (OnSideB(sender) && SideA.Contains(receiver)));
+    public bool Stops(AgentId sender, AgentId receiver, SimTime at)
+    {
+        if (at < From || at >= Until)
+        {
+            return false;
+        }
+
+        return (SideA.Contains(sender) && OnSideB(receiver)) || (OnSideB(sender) && SideA.Contains(receiver));
+    }
 
     private bool OnSideB(AgentId agent) => SideB is null ? !SideA.Contains(agent) : SideB.Contains(agent);
 }

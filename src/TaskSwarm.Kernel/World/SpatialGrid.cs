@@ -1,4 +1,9 @@
+using System.Buffers;
+using System.Numerics;
+using System.Runtime.InteropServices;
 using System.Runtime.Intrinsics;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Runs;
 
 namespace TaskSwarm.Kernel.World;
 

@@ -1,3 +1,8 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Kernel.World;
 
 /// <summary>Decides what becomes of long transfers of data, of whose packets no messages are made. Lost packets are

@@ -1,3 +1,6 @@
+using System.Globalization;
+using System.Runtime.CompilerServices;
+
 namespace TaskSwarm.Kernel.World;
 
 /// <summary>A point, displacement or velocity in three dimensions (metres, or metres per second).</summary>

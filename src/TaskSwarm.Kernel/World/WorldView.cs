@@ -1,3 +1,6 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Kernel.World;
 
 /// <summary>

@@ -34,9 +34,11 @@ public sealed class WeightedAverage : IAggregationRule
     public float[] Aggregate(IReadOnlyList<ModelUpdate> updates)
     {
         UpdateList.Check(updates);
-        Reject.ArgumentIf(
-            updates.Any(u => u.Examples < 0) || updates.All(u => u.Examples == 0),
-            "Numbers of examples are not negative and not all zero.", nameof(updates));
+        if (updates.Any(u => u.Examples < 0) || updates.All(u => u.Examples == 0))
+        {
+            throw new ArgumentException("Numbers of examples are not negative and not all zero.", nameof(updates));
+        }
+
         return UpdateList.Mean([.. updates.Select(u => u.Parameters)], [.. updates.Select(u => u.Examples)]);
     }
 }
@@ -54,9 +56,12 @@ internal static class UpdateList
         int length = updates[0].Parameters.Length;
         for (int i = 1; i < updates.Count; i++)
         {
-            Reject.ArgumentIf(
-                updates[i].Parameters.Length != length,
-                $"Update {i} has {updates[i].Parameters.Length} parameters and update 0 {length}.", nameof(updates));
+            if (updates[i].Parameters.Length != length)
+            {
+                throw new ArgumentException(
+                    $"Update {i} has {updates[i].Parameters.Length} parameters and update 0 {length}.",
+                    nameof(updates));
+            }
         }
 
         return length;

@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Random;
+
 namespace TaskSwarm.Learning.Aggregation;
 
 /// <summary>The secrets that a client of secure aggregation draws for one round.</summary>
@@ -25,8 +27,16 @@ internal static class KeyAgreement
     internal const ulong Generator = 37;
 
     /// <summary>Draws a secret key, from 1 to 2^61 - 2.</summary>
-    public static ulong DrawSecret(RandomStream random) =>
-        PrimeField.Draw(random) is > 0 and ulong drawn ? drawn : DrawSecret(random);
+    public static ulong DrawSecret(RandomStream random)
+    {
+        ulong drawn;
+        do
+        {
+            drawn = PrimeField.Draw(random);
+        }
+        while (drawn == 0);
+        return drawn;
+    }
 
     /// <summary>The public key of a secret one from 1 to 2^61 - 2.</summary>
     /// <exception cref="ArgumentOutOfRangeException">The key is outside this range.</exception>

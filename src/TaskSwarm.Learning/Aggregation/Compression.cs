@@ -1,4 +1,7 @@
 using System.Collections.Immutable;
+using System.Numerics.Tensors;
+using System.Runtime.InteropServices;
+using TaskSwarm.Kernel.Random;
 
 namespace TaskSwarm.Learning.Aggregation;
 
@@ -30,7 +33,11 @@ public sealed class Quantisation
     public QuantisedVector Compress(ReadOnlySpan<float> vector, RandomStream random)
     {
         float scale = vector.IsEmpty ? 0 : Math.Abs(TensorPrimitives.MaxMagnitude(vector));
-        Reject.ArgumentIf(!float.IsFinite(scale), "Only finite numbers can be quantised.", nameof(vector));
+        if (!float.IsFinite(scale))
+        {
+            throw new ArgumentException("Only finite numbers can be quantised.", nameof(vector));
+        }
+
         int levels = Levels;
         ulong[] words = new ulong[QuantisedVector.WordsOf(_bits, vector.Length)];
         long at = 0;
@@ -72,9 +79,11 @@ public sealed record QuantisedVector(int Bits, int Length, float Scale, Immutabl
     /// <exception cref="ArgumentException">The number of words does not match that of coordinates.</exception>
     public float[] Decompress()
     {
-        Reject.ArgumentIf(
-            Words.Length != WordsOf(Bits, Length),
-            $"{Length} coordinates of {Bits} bits do not fill {Words.Length} words.");
+        if (Words.Length != WordsOf(Bits, Length))
+        {
+            throw new ArgumentException($"{Length} coordinates of {Bits} bits do not fill {Words.Length} words.");
+        }
+
         int levels = Quantisation.LevelsOf(Bits);
         ulong mask = (1UL << Bits) - 1;
         float[] values = new float[Length];
@@ -134,9 +143,12 @@ public sealed class TopSparsification
     /// <exception cref="ArgumentException">The lengths differ.</exception>
     public SparseVector Compress(ReadOnlySpan<float> vector, Span<float> memory)
     {
-        Reject.ArgumentIf(
-            vector.Length != memory.Length, $"The memory is one for {memory.Length} coordinates, not {vector.Length}.",
-            nameof(memory));
+        if (vector.Length != memory.Length)
+        {
+            throw new ArgumentException(
+                $"The memory is one for {memory.Length} coordinates, not {vector.Length}.", nameof(memory));
+        }
+
         TensorPrimitives.Add(memory, vector, memory);
         int sent = Sent(vector.Length);
         int[] places = new int[sent];
@@ -188,13 +200,20 @@ public sealed record SparseVector(int Length, ImmutableArray<int> Places, Immuta
     /// </exception>
     public float[] Decompress()
     {
-        Reject.ArgumentIf(
-            Places.Length != Values.Length, $"{Places.Length} places are not for {Values.Length} values.");
+        if (Places.Length != Values.Length)
+        {
+            throw new ArgumentException($"{Places.Length} places are not for {Values.Length} values.");
+        }
+
         float[] vector = new float[Length];
         int last = -1;
         for (int i = 0; i < Places.Length; i++)
         {
-            Reject.ArgumentIf(Places[i] <= last || Places[i] >= Length, $"Places rise and are below {Length}.");
+            if (Places[i] <= last || Places[i] >= Length)
+            {
+                throw new ArgumentException($"Places rise and are below {Length}.");
+            }
+
             last = Places[i];
             vector[last] = Values[i];
         }

@@ -1,3 +1,5 @@
+using System.Numerics.Tensors;
+
 namespace TaskSwarm.Learning.Aggregation;
 
 /// <summary>
@@ -71,7 +73,11 @@ public sealed class FixedPoint
     public float[] DecodeAverage(ReadOnlySpan<ulong> sum)
     {
         double examples = sum.IsEmpty ? 0 : Decode(sum[^1]);
-        Reject.ArgumentIf(examples <= 0, "A sum without examples has no average.", nameof(sum));
+        if (examples <= 0)
+        {
+            throw new ArgumentException("A sum without examples has no average.", nameof(sum));
+        }
+
         float[] average = new float[sum.Length - 1];
         for (int i = 0; i < average.Length; i++)
         {

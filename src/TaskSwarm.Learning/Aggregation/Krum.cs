@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using System.Runtime.Intrinsics;
 
 namespace TaskSwarm.Learning.Aggregation;
@@ -34,10 +35,13 @@ public sealed class Krum : IAggregationRule
     public IReadOnlyList<int> Choose(IReadOnlyList<ModelUpdate> updates)
     {
         UpdateList.Check(updates);
-        Reject.ArgumentIf(
-            updates.Count < Fewest,
-            $"{updates.Count} models are too few to keep {_kept} where {_liars} may be false: it takes {Fewest}.",
-            nameof(updates));
+        if (updates.Count < Fewest)
+        {
+            throw new ArgumentException(
+                $"{updates.Count} models are too few to keep {_kept} where {_liars} may be false: it takes {Fewest}.",
+                nameof(updates));
+        }
+
         int count = updates.Count;
         double[] distances = PairDistances.Squared(updates);
 
@@ -74,13 +78,23 @@ internal static class PairDistances
                 ReadOnlySpan<float> one = updates[i].Parameters.AsSpan(from, width);
                 for (int j = 0; j < i; j++)
                 {
-                    double sum = distances[(i * count) + j] + Squared(one, updates[j].Parameters.AsSpan(from, width));
-                    distances[(i * count) + j] = distances[(j * count) + i] = sum;
+                    distances[(i * count) + j] += Squared(one, updates[j].Parameters.AsSpan(from, width));
                 }
             }
         }
 
-        return Array.ConvertAll(distances, distance => double.IsNaN(distance) ? double.PositiveInfinity : distance);
+        for (int i = 0; i < count; i++)
+        {
+            for (int j = 0; j < i; j++)
+            {
+                double distance = distances[(i * count) + j];
+                distance = double.IsNaN(distance) ? double.PositiveInfinity : distance;
+                distances[(i * count) + j] = distance;
+                distances[(j * count) + i] = distance;
+            }
+        }
+
+        return distances;
     }
 
     /// <summary>Eight partial sums on every processor, so that the order of additions is fixed.</summary>

@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Random;
+
 namespace TaskSwarm.Learning.Aggregation;
 
 /// <summary>
@@ -27,10 +29,16 @@ public sealed class SecureAggregation
     public SecureAggregation(IReadOnlyList<AdvertisedKey> clients, int threshold)
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(threshold);
-        Reject.ArgumentIf(
-            clients.Where((key, i) => key.Client <= (i > 0 ? clients[i - 1].Client : -1)).Any(),
-            "Ids are not negative and rise.", nameof(clients));
-        Guard.ThrowIf(clients.Count < threshold, $"{clients.Count} clients are fewer than {threshold}.");
+        if (clients.Where((key, i) => key.Client <= (i > 0 ? clients[i - 1].Client : -1)).Any())
+        {
+            throw new ArgumentException("Ids are not negative and rise.", nameof(clients));
+        }
+
+        if (clients.Count < threshold)
+        {
+            throw new InvalidOperationException($"{clients.Count} clients are fewer than {threshold}.");
+        }
+
         _clients = [.. clients];
         Threshold = threshold;
         Clients = [.. clients.Select(c => c.Client)];
@@ -62,9 +70,13 @@ public sealed class SecureAggregation
     {
         CheckOwn(client, secrets);
         MaskStream.Apply(secrets.Self, vector, isAdded: true);
-        foreach (AdvertisedKey other in _clients.Where(other => other.Client != client))
+        foreach (AdvertisedKey other in _clients)
         {
-            MaskStream.Apply(KeyAgreement.PairSeed(secrets.Key, other.Key), vector, isAdded: client < other.Client);
+            if (other.Client != client)
+            {
+                MaskSeed pair = KeyAgreement.PairSeed(secrets.Key, other.Key);
+                MaskStream.Apply(pair, vector, isAdded: client < other.Client);
+            }
         }
     }
 
@@ -102,23 +114,31 @@ public sealed class SecureAggregation
 
     private void CheckOwn(int client, ClientSecrets secrets)
     {
-        Reject.ArgumentIf(
-            !_clients.Contains(secrets.Advertise(client)), $"Client {client} does not take part with that key.",
-            nameof(client));
+        if (!_clients.Contains(secrets.Advertise(client)))
+        {
+            throw new ArgumentException($"Client {client} does not take part with that key.", nameof(client));
+        }
     }
 
     private void CheckAnswers(IReadOnlyList<int> survivors, IReadOnlyList<RevealedShares> answers)
     {
-        Reject.ArgumentIf(
-            survivors.Except(Clients).Any() || survivors.Distinct().Count() != survivors.Count,
-            "A survivor does not take part or is named twice.", nameof(survivors));
+        if (survivors.Except(Clients).Any() || survivors.Distinct().Count() != survivors.Count)
+        {
+            throw new ArgumentException("A survivor does not take part or is named twice.", nameof(survivors));
+        }
+
         int[] by = [.. answers.Select(a => a.By)];
-        Reject.ArgumentIf(
-            by.Except(survivors).Any() || by.Distinct().Count() != by.Length,
-            "An answer is none of a survivor's, or its second.", nameof(answers));
+        if (by.Except(survivors).Any() || by.Distinct().Count() != by.Length)
+        {
+            throw new ArgumentException("An answer is none of a survivor's, or its second.", nameof(answers));
+        }
+
         int[] both = [.. answers.SelectMany(a => a.Keys).Select(s => s.Owner)
             .Intersect(answers.SelectMany(a => a.Selves).Select(s => s.Owner))];
-        Guard.ThrowIf(both.Length > 0, $"Both secrets of client {both.FirstOrDefault()} were revealed.");
+        if (both.Length > 0)
+        {
+            throw new InvalidOperationException($"Both secrets of client {both[0]} were revealed.");
+        }
     }
 
     private MaskSeed Restore(int owner, IEnumerable<HeldShare> revealed)
@@ -159,7 +179,11 @@ public sealed class ShareKeeper(int client, int threshold)
     /// <exception cref="ArgumentException">They were dealt to another client.</exception>
     public void Receive(DealtShares shares)
     {
-        Reject.ArgumentIf(shares.To != client, $"Client {client} gets shares for client {shares.To}.", nameof(shares));
+        if (shares.To != client)
+        {
+            throw new ArgumentException($"Client {client} gets shares for client {shares.To}.", nameof(shares));
+        }
+
         _kept.TryAdd(shares.From, shares);
     }
 
@@ -171,15 +195,24 @@ public sealed class ShareKeeper(int client, int threshold)
     /// revealed then.</exception>
     public RevealedShares Reveal(IReadOnlyList<int> masking, IReadOnlyList<int> survivors)
     {
-        Guard.ThrowIf(
-            survivors.Count < threshold || survivors.Except(masking).Any(),
-            $"{survivors.Count} survivors of {masking.Count} clients do not make {threshold}.");
+        if (survivors.Count < threshold || survivors.Except(masking).Any())
+        {
+            throw new InvalidOperationException(
+                $"{survivors.Count} survivors of {masking.Count} clients do not make {threshold}.");
+        }
+
         int[] dropped = [.. masking.Except(survivors)];
-        int missing = masking.FirstOrDefault(id => !_kept.ContainsKey(id), -1);
-        Guard.ThrowIf(missing >= 0, $"Client {client} keeps no share of client {missing}.");
-        Guard.ThrowIf(
-            dropped.Any(_selvesRevealed.Contains) || survivors.Any(_keysRevealed.Contains),
-            $"Client {client} reveals of nobody both the share of the key and that of the own mask.");
+        if (masking.FirstOrDefault(id => !_kept.ContainsKey(id), -1) is int missing and >= 0)
+        {
+            throw new InvalidOperationException($"Client {client} keeps no share of client {missing}.");
+        }
+
+        if (dropped.Any(_selvesRevealed.Contains) || survivors.Any(_keysRevealed.Contains))
+        {
+            throw new InvalidOperationException(
+                $"Client {client} reveals of nobody both the share of the key and that of the own mask.");
+        }
+
         _keysRevealed.UnionWith(dropped);
         _selvesRevealed.UnionWith(survivors);
         return new RevealedShares(

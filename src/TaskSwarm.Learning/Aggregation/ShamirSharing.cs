@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Random;
+
 namespace TaskSwarm.Learning.Aggregation;
 
 /// <summary>Secret sharing with a threshold: enough shares restore the secret, fewer reveal nothing (Shamir 1979, How
@@ -7,9 +9,12 @@ internal static class ShamirSharing
     private const int LimbBits = 60;
     private const ulong Limb = (1UL << LimbBits) - 1;
 
-    /// <summary>Splits a seed into a share for each evaluation point, in their order. It takes
-    /// <paramref name="threshold"/> shares to restore it, from 1 to all. Draws 3 (threshold - 1)
-    /// coefficients.</summary>
+    /// <summary>Splits a seed.</summary>
+    /// <param name="secret">The seed.</param>
+    /// <param name="points">Evaluation points, one for each share; positive and distinct.</param>
+    /// <param name="threshold">Number of shares needed to restore it, from 1 to the number of points.</param>
+    /// <param name="random">Draws 3 (threshold - 1) coefficients.</param>
+    /// <returns>The shares in the order of the points.</returns>
     /// <exception cref="ArgumentException">A point is not positive or is duplicated.</exception>
     public static IReadOnlyList<SeedShare> Split(
         MaskSeed secret, IReadOnlyList<int> points, int threshold, RandomStream random)
@@ -36,25 +41,39 @@ internal static class ShamirSharing
     public static MaskSeed Join(IReadOnlyList<SeedShare> shares, int threshold)
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(threshold);
-        Reject.ArgumentIf(
-            shares.Count < threshold, $"{shares.Count} shares restore nothing: it takes {threshold}.", nameof(shares));
+        if (shares.Count < threshold)
+        {
+            throw new ArgumentException(
+                $"{shares.Count} shares restore nothing: it takes {threshold}.", nameof(shares));
+        }
+
         SeedShare[] used = [.. shares.Take(threshold)];
         int[] points = Array.ConvertAll(used, s => s.Point);
         CheckPoints(points);
-        ulong[] weights = Array.ConvertAll(points, point => WeightAtZero(points, point));
-        ulong AtZero(Func<SeedShare, ulong> limb) =>
-            weights.Zip(used.Select(limb), PrimeField.Multiply).Aggregate(0UL, PrimeField.Add);
-        (ulong low, ulong middle, ulong high) = (AtZero(s => s.Low), AtZero(s => s.Middle), AtZero(s => s.High));
-        Guard.ThrowIf(low > Limb || middle > Limb || high > byte.MaxValue, "The shares are not of one seed.");
+        (ulong low, ulong middle, ulong high) = (0, 0, 0);
+        for (int i = 0; i < used.Length; i++)
+        {
+            ulong weight = WeightAtZero(points, i);
+            low = PrimeField.Add(low, PrimeField.Multiply(weight, used[i].Low));
+            middle = PrimeField.Add(middle, PrimeField.Multiply(weight, used[i].Middle));
+            high = PrimeField.Add(high, PrimeField.Multiply(weight, used[i].High));
+        }
+
+        if (low > Limb || middle > Limb || high > byte.MaxValue)
+        {
+            throw new InvalidOperationException("The shares are not of one seed.");
+        }
+
         return new MaskSeed(
             low | (middle << LimbBits), (middle >> (64 - LimbBits)) | (high << ((2 * LimbBits) - 64)));
     }
 
     private static void CheckPoints(IReadOnlyList<int> points)
     {
-        Reject.ArgumentIf(
-            points.Any(p => p <= 0) || points.Distinct().Count() != points.Count,
-            "Points are above zero and each comes once.", nameof(points));
+        if (points.Any(p => p <= 0) || points.Distinct().Count() != points.Count)
+        {
+            throw new ArgumentException("Points are above zero and each comes once.", nameof(points));
+        }
     }
 
     private static ulong[] Polynomial(ulong secret, int threshold, RandomStream random) =>
@@ -73,9 +92,19 @@ internal static class ShamirSharing
 
     private static ulong WeightAtZero(int[] points, int own)
     {
-        ulong[] others = [.. points.Where(point => point != own).Select(point => (ulong)point)];
-        ulong below = others.Aggregate(1UL, (all, p) => PrimeField.Multiply(all, PrimeField.Subtract(p, (ulong)own)));
-        return others.Aggregate(PrimeField.Inverse(below), PrimeField.Multiply);
+        ulong above = 1;
+        ulong below = 1;
+        for (int i = 0; i < points.Length; i++)
+        {
+            if (i != own)
+            {
+                above = PrimeField.Multiply(above, (ulong)points[i]);
+                below = PrimeField.Multiply(
+                    below, PrimeField.Subtract((ulong)points[i], (ulong)points[own]));
+            }
+        }
+
+        return PrimeField.Multiply(above, PrimeField.Inverse(below));
     }
 }
 
@@ -119,6 +148,14 @@ internal static class PrimeField
     public static ulong Inverse(ulong x) => Power(x, Order - 2);
 
     /// <summary>Draws a uniform number by rejection: 61 bits, drawn again if they are the prime itself.</summary>
-    public static ulong Draw(RandomStream random) =>
-        random.NextUInt64() >> 3 is < Order and ulong drawn ? drawn : Draw(random);
+    public static ulong Draw(RandomStream random)
+    {
+        ulong drawn;
+        do
+        {
+            drawn = random.NextUInt64() >> 3;
+        }
+        while (drawn == Order);
+        return drawn;
+    }
 }

@@ -1,4 +1,6 @@
 using System.Numerics;
+using System.Runtime.InteropServices;
+using TaskSwarm.Learning.Models;
 
 namespace TaskSwarm.Learning.Aggregation;
 
@@ -130,12 +132,27 @@ internal sealed class CoordinateSort(int updateCount)
         int top = (int)BitOperations.RoundUpToPowerOf2((uint)count) / 2;
         for (int p = top; p > 0; p /= 2)
         {
-            void AddPass(int distance, int remainder) => exchanges.AddRange(
-                Enumerable.Range(0, count - distance).Where(i => (i & p) == remainder).Select(i => (i, i + distance)));
-            AddPass(p, 0);
-            for (int q = top; q > p; q /= 2)
+            int q = top;
+            int remainder = 0;
+            int distance = p;
+            while (true)
             {
-                AddPass(q - p, p);
+                for (int i = 0; i + distance < count; i++)
+                {
+                    if ((i & p) == remainder)
+                    {
+                        exchanges.Add((i, i + distance));
+                    }
+                }
+
+                if (q == p)
+                {
+                    break;
+                }
+
+                distance = q - p;
+                q /= 2;
+                remainder = p;
             }
         }
 

@@ -1,6 +1,7 @@
 using System.Buffers.Binary;
 using System.IO.Compression;
 using System.Security.Cryptography;
+using TaskSwarm.Kernel;
 
 namespace TaskSwarm.Learning.Data;
 
@@ -119,18 +120,24 @@ internal static class IdxFile
     {
         int[] sizes = Sizes(images, 3, "images");
         int[] count = Sizes(labels, 1, "labels");
-        Reject.DataIf(
-            sizes[0] != count[0] || sizes[0] == 0,
-            $"there are {sizes[0]} images and {count[0]} labels; there must be one label for each image");
+        if (sizes[0] != count[0] || sizes[0] == 0)
+        {
+            throw new InvalidDataException(
+                $"there are {sizes[0]} images and {count[0]} labels; there must be one label for each image");
+        }
+
         return new LabelledImages(images[16..].ToArray(), labels[8..].ToArray(), sizes[1..]);
     }
 
     private static int[] Sizes(ReadOnlySpan<byte> file, int dimensions, string what)
     {
         int head = 4 + (4 * dimensions);
-        Reject.DataIf(
-            file.Length < head || file[0] != 0 || file[1] != 0 || file[2] != ByteElements || file[3] != dimensions,
-            $"it is not an IDX file of {what}: it must begin with 00 00 08 {dimensions:00} and {dimensions} sizes");
+        if (file.Length < head || file[0] != 0 || file[1] != 0 || file[2] != ByteElements || file[3] != dimensions)
+        {
+            throw new InvalidDataException(
+                $"it is not an IDX file of {what}: it must begin with 00 00 08 {dimensions:00} and {dimensions} sizes");
+        }
+
         int[] sizes = new int[dimensions];
         long elements = 1;
         for (int i = 0; i < dimensions; i++)

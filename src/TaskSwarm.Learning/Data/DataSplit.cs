@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Random;
+
 namespace TaskSwarm.Learning.Data;
 
 /// <summary>Partitions of labelled images among clients (McMahan et al. 2017, section 3).</summary>
@@ -102,7 +104,15 @@ public static class DataSplit
 
     private static List<int[]> Cut(int[] order, int parts)
     {
-        int StartOf(int part) => (part * (order.Length / parts)) + Math.Min(part, order.Length % parts);
-        return [.. Enumerable.Range(0, parts).Select(part => order[StartOf(part)..StartOf(part + 1)])];
+        var cut = new List<int[]>(parts);
+        int at = 0;
+        for (int part = 0; part < parts; part++)
+        {
+            int size = (order.Length / parts) + (part < order.Length % parts ? 1 : 0);
+            cut.Add(order[at..(at + size)]);
+            at += size;
+        }
+
+        return cut;
     }
 }

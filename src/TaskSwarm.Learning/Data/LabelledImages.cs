@@ -32,9 +32,12 @@ public sealed class LabelledImages
     private LabelledImages(byte[]? pixels, float[] numbers, byte[] labels, IReadOnlyList<int>? sizes)
     {
         int length = pixels?.Length ?? numbers.Length;
-        Reject.ArgumentIf(
-            labels.Length == 0 || length == 0 || length % labels.Length != 0,
-            $"{length} pixels are not the same number for each of {labels.Length} images.", nameof(pixels));
+        if (labels.Length == 0 || length == 0 || length % labels.Length != 0)
+        {
+            throw new ArgumentException(
+                $"{length} pixels are not the same number for each of {labels.Length} images.", nameof(pixels));
+        }
+
         _pixels = pixels;
         _numbers = numbers;
         _labels = labels;

@@ -1,6 +1,7 @@
 using System.Buffers.Binary;
 using System.Globalization;
 using System.IO.Compression;
+using System.Numerics.Tensors;
 using System.Text;
 using System.Text.RegularExpressions;
 
@@ -38,10 +39,13 @@ public static partial class NumpyArchive
         NumpyArray[] arrays = [.. Unpack(bytes).Select((array, i) => NumpyArray.Read(Names[i], array))];
         LabelledImages training = Join(arrays[0], arrays[1], "train");
         LabelledImages testing = Join(arrays[2], arrays[3], "test");
-        Reject.DataIf(
-            !training.Sizes.SequenceEqual(testing.Sizes),
-            $"its examples differ in shape, {Text(training.Sizes)} in x_train and {Text(testing.Sizes)} in "
-            + "x_test");
+        if (!training.Sizes.SequenceEqual(testing.Sizes))
+        {
+            throw new InvalidDataException(
+                $"its examples differ in shape, {Text(training.Sizes)} in x_train and {Text(testing.Sizes)} in "
+                + "x_test");
+        }
+
         return testing.Classes <= training.Classes
             ? new DataSet(training, testing)
             : throw new InvalidDataException(
@@ -84,16 +88,22 @@ public static partial class NumpyArchive
 
     private static LabelledImages Join(NumpyArray examples, NumpyArray labels, string part)
     {
-        Reject.DataIf(
-            examples.Sizes.Length < 2 || examples.Sizes[0] != labels.Count || labels.Count == 0,
-            $"x_{part} is of the shape {Text(examples.Sizes)} and y_{part} of {Text(labels.Sizes)}; the first must "
-            + "hold an example for each label");
-        byte[] classes = [.. Enumerable.Range(0, labels.Count).Select(labels.At).Select(label =>
-            label is >= 0 and <= 255 && label == (int)label
+        if (examples.Sizes.Length < 2 || examples.Sizes[0] != labels.Count || labels.Count == 0)
+        {
+            throw new InvalidDataException(
+                $"x_{part} is of the shape {Text(examples.Sizes)} and y_{part} of {Text(labels.Sizes)}; the first must "
+                + "hold an example for each label");
+        }
+
+        byte[] classes = new byte[labels.Count];
+        for (int i = 0; i < classes.Length; i++)
+        {
+            float label = labels.At(i);
+            classes[i] = label is >= 0 and <= 255 && label == (int)label
                 ? (byte)label
                 : throw new InvalidDataException(string.Create(
-                    CultureInfo.InvariantCulture,
-                    $"y_{part} has the label {label}; labels are classes from 0 to 255")))];
+                    CultureInfo.InvariantCulture, $"y_{part} has the label {label}; labels are classes from 0 to 255"));
+        }
 
         int[] sizes = examples.Sizes[1..];
         return examples.Kind == "u1"
@@ -103,8 +113,11 @@ public static partial class NumpyArchive
 
     private static string Text(IEnumerable<int> sizes) => $"({string.Join(", ", sizes)})";
 
-    /// <summary>An array with its elements as bytes, the last dimension first. <paramref name="Kind"/> is their type
-    /// and size, such as <c>f4</c>.</summary>
+    /// <summary>An array with its elements as bytes.</summary>
+    /// <param name="Name">Its name in the archive.</param>
+    /// <param name="Kind">Type and size of an element, such as <c>f4</c>.</param>
+    /// <param name="Sizes">The dimensions.</param>
+    /// <param name="Bytes">The elements, the last dimension first.</param>
     private sealed partial record NumpyArray(string Name, string Kind, int[] Sizes, ReadOnlyMemory<byte> Bytes)
     {
         private static readonly string[] Kinds = ["b1", "u1", "i1", "i2", "u2", "i4", "i8", "f2", "f4", "f8"];
@@ -124,10 +137,13 @@ public static partial class NumpyArchive
             Match found = Header().Match(
                 Encoding.Latin1.GetString(file, head, (int)Math.Min(length, file.Length - head)));
             string kind = found.Groups["kind"].Value;
-            Reject.DataIf(
-                !found.Success || !Kinds.Contains(kind) || found.Groups["order"].Value != "False",
-                $"{name} is not a row-major numeric array: {found.Value}; before saving, convert it with "
-                + "numpy.ascontiguousarray(..., dtype='float32')");
+            if (!found.Success || !Kinds.Contains(kind) || found.Groups["order"].Value != "False")
+            {
+                throw new InvalidDataException(
+                    $"{name} is not a row-major numeric array: {found.Value}; before saving, convert it with "
+                    + "numpy.ascontiguousarray(..., dtype='float32')");
+            }
+
             int[] sizes =
             [
                 .. found.Groups["shape"].Value.Split(',', StringSplitOptions.TrimEntries

@@ -1,3 +1,5 @@
+using TaskSwarm.Learning.Models;
+
 namespace TaskSwarm.Learning.Fusion;
 
 /// <summary>
@@ -34,12 +36,22 @@ public sealed class ConfusionTable
             counts[(labels[image] * classes) + said]++;
         }
 
-        IEnumerable<float> rates =
-            from row in counts.Chunk(classes)
-            let sum = row.Aggregate(smoothing * classes, (total, count) => total + count)
-            from count in row
-            select (float)((count + smoothing) / sum);
-        return new ConfusionTable([.. rates], classes);
+        float[] rates = new float[counts.Length];
+        for (int right = 0; right < classes; right++)
+        {
+            double sum = smoothing * classes;
+            for (int said = 0; said < classes; said++)
+            {
+                sum += counts[(right * classes) + said];
+            }
+
+            for (int said = 0; said < classes; said++)
+            {
+                rates[(right * classes) + said] = (float)((counts[(right * classes) + said] + smoothing) / sum);
+            }
+        }
+
+        return new ConfusionTable(rates, classes);
     }
 
     /// <summary>The likelihood of a model's output under each true class: the mean of the table's columns, weighted by

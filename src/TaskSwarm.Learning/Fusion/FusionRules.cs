@@ -1,3 +1,5 @@
+using TaskSwarm.Learning.Models;
+
 namespace TaskSwarm.Learning.Fusion;
 
 /// <summary>Combines the outputs of an ensemble's members.</summary>
@@ -125,19 +127,31 @@ public sealed class Stacking : IFusionRule
     {
         int images = MemberOutputs.Check(members, classes);
         MemberOutputs.CheckCount(_shape.Inputs / _shape.Classes, members.Count);
-        Reject.ArgumentIf(
-            classes != _shape.Classes, $"The rule is one for {_shape.Classes} classes, not {classes}.",
-            nameof(classes));
+        if (classes != _shape.Classes)
+        {
+            throw new ArgumentException(
+                $"The rule is one for {_shape.Classes} classes, not {classes}.", nameof(classes));
+        }
+
         return new Perceptron(_shape, images)
             .Predict(_parameters, SideBySide(members, images, classes), images).ToArray();
     }
 
     /// <summary>The outputs of all members side by side, image by image.</summary>
-    private static float[] SideBySide(IReadOnlyList<float[]> members, int images, int classes) =>
-    [
-        .. Enumerable.Range(0, images).SelectMany(
-            image => members.SelectMany(member => new ArraySegment<float>(member, image * classes, classes))),
-    ];
+    private static float[] SideBySide(IReadOnlyList<float[]> members, int images, int classes)
+    {
+        float[] inputs = new float[images * members.Count * classes];
+        for (int image = 0; image < images; image++)
+        {
+            for (int member = 0; member < members.Count; member++)
+            {
+                members[member].AsSpan(image * classes, classes)
+                    .CopyTo(inputs.AsSpan(((image * members.Count) + member) * classes));
+            }
+        }
+
+        return inputs;
+    }
 }
 
 /// <summary>Checks of members' outputs, and their sum.</summary>
@@ -149,14 +163,20 @@ internal static class MemberOutputs
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(classes);
         ArgumentOutOfRangeException.ThrowIfZero(members.Count, nameof(members));
         int length = members[0].Length;
-        Reject.ArgumentIf(
-            length == 0 || length % classes != 0, $"{length} probabilities are not {classes} for each of some images.",
-            nameof(members));
+        if (length == 0 || length % classes != 0)
+        {
+            throw new ArgumentException(
+                $"{length} probabilities are not {classes} for each of some images.", nameof(members));
+        }
+
         for (int member = 1; member < members.Count; member++)
         {
-            Reject.ArgumentIf(
-                members[member].Length != length,
-                $"Member {member} says {members[member].Length} probabilities and member 0 {length}.", nameof(members));
+            if (members[member].Length != length)
+            {
+                throw new ArgumentException(
+                    $"Member {member} says {members[member].Length} probabilities and member 0 {length}.",
+                    nameof(members));
+            }
         }
 
         return length / classes;
@@ -166,17 +186,23 @@ internal static class MemberOutputs
     public static int Check(IReadOnlyList<float[]> members, ReadOnlySpan<byte> labels, int classes)
     {
         int images = Check(members, classes);
-        Reject.ArgumentIf(
-            labels.Length != images || labels.ContainsAnyExceptInRange((byte)0, (byte)Math.Min(255, classes - 1)),
-            $"{labels.Length} labels are not one of {classes} classes for each of {images} images.", nameof(labels));
+        if (labels.Length != images || labels.ContainsAnyExceptInRange((byte)0, (byte)Math.Min(255, classes - 1)))
+        {
+            throw new ArgumentException(
+                $"{labels.Length} labels are not one of {classes} classes for each of {images} images.",
+                nameof(labels));
+        }
+
         return images;
     }
 
     /// <summary>Checks that the number of members is that for which a rule was fitted.</summary>
     public static void CheckCount(int expected, int members)
     {
-        Reject.ArgumentIf(
-            expected != members, $"The rule is one for {expected} members, not {members}.", nameof(members));
+        if (expected != members)
+        {
+            throw new ArgumentException($"The rule is one for {expected} members, not {members}.", nameof(members));
+        }
     }
 
     /// <summary>Weighted sum of the members in their order, in double precision.</summary>

@@ -1,4 +1,5 @@
 using System.Numerics;
+using System.Numerics.Tensors;
 
 namespace TaskSwarm.Learning.Fusion;
 
@@ -55,8 +56,9 @@ public sealed class LeastSquaresFusion : IFusionRule
 /// <param name="Moments">c = A'b.</param>
 internal sealed record NormalEquations(double[] Gram, double[] Moments)
 {
-    /// <summary>Computes the equations in double precision, with sums in the order of the examples. A column has one
-    /// member's outputs for all examples.</summary>
+    /// <summary>Computes the equations in double precision, with sums in the order of the examples.</summary>
+    /// <param name="columns">The outputs of each member for all examples; at least one member.</param>
+    /// <param name="target">The true values.</param>
     /// <exception cref="ArgumentException">There is no member, or one differs in length from the target.</exception>
     public static NormalEquations Of(IReadOnlyList<double[]> columns, double[] target)
     {
@@ -66,9 +68,12 @@ internal sealed record NormalEquations(double[] Gram, double[] Moments)
         double[] moments = new double[members];
         for (int i = 0; i < members; i++)
         {
-            Reject.ArgumentIf(
-                columns[i].Length != target.Length, $"Member {i} says {columns[i].Length} numbers of {target.Length}.",
-                nameof(columns));
+            if (columns[i].Length != target.Length)
+            {
+                throw new ArgumentException(
+                    $"Member {i} says {columns[i].Length} numbers of {target.Length}.", nameof(columns));
+            }
+
             moments[i] = Dot(columns[i], target);
             for (int j = 0; j <= i; j++)
             {
@@ -157,9 +162,11 @@ internal static class SimplexLeastSquares
     private static double CheckedScale(ReadOnlySpan<double> gram, ReadOnlySpan<double> moments)
     {
         ArgumentOutOfRangeException.ThrowIfZero(moments.Length, nameof(moments));
-        Reject.ArgumentIf(
-            gram.Length != (long)moments.Length * moments.Length,
-            $"{gram.Length} elements are no matrix for {moments.Length} members.", nameof(gram));
+        if (gram.Length != (long)moments.Length * moments.Length)
+        {
+            throw new ArgumentException(
+                $"{gram.Length} elements are no matrix for {moments.Length} members.", nameof(gram));
+        }
 
         // Both propagate NaN.
         double scale = Math.Max(

@@ -79,8 +79,16 @@ internal sealed class SimplexActiveSet(double[] gram, double[] moments, double s
     private bool Enter()
     {
         _level = _passive.Sum(i => _shares[i] * _gradient[i]);
-        int best = Enumerable.Range(0, _members + 1).Except(_passive)
-            .Where(i => _gradient[i] < _level - (2 * _tolerance)).OrderBy(i => _gradient[i]).FirstOrDefault(-1);
+        double lowest = _level - (2 * _tolerance);
+        int best = -1;
+        for (int i = 0; i <= _members; i++)
+        {
+            if (_gradient[i] < lowest && !_passive.Contains(i))
+            {
+                lowest = _gradient[i];
+                best = i;
+            }
+        }
 
         if (best >= 0)
         {
@@ -207,8 +215,17 @@ internal sealed class SimplexActiveSet(double[] gram, double[] moments, double s
 
         SolveUpwards(dependent);
         _solution[dependent] = 1;
-        double fall = Enumerable.Range(0, dependent + 1).Sum(row => _solution[row] * Fall(_passive[row + 1]));
-        SetDirection(dependent + 1, fall <= _tolerance ? -1 : 1);
+        SetDirection(dependent + 1, 1);
+        double fall = 0;
+        for (int row = 0; row <= dependent; row++)
+        {
+            fall += _solution[row] * Fall(_passive[row + 1]);
+        }
+
+        if (fall <= _tolerance)
+        {
+            SetDirection(dependent + 1, -1);
+        }
     }
 
     private void SolveUpwards(int rows)

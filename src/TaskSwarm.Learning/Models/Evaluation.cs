@@ -1,3 +1,5 @@
+using TaskSwarm.Learning.Data;
+
 namespace TaskSwarm.Learning.Models;
 
 /// <summary>Accuracy and loss of a model on images.</summary>
@@ -25,9 +27,13 @@ public sealed record Evaluation(int Right, int Count, double Loss)
     /// <exception cref="ArgumentException">There is no image, or the number of outputs does not match.</exception>
     public static Evaluation Of(ReadOnlySpan<float> outputs, ReadOnlySpan<byte> labels, int classes)
     {
-        Reject.ArgumentIf(
-            labels.IsEmpty || outputs.Length != labels.Length * classes,
-            $"{outputs.Length} probabilities are not {classes} for each of {labels.Length} images.", nameof(outputs));
+        if (labels.IsEmpty || outputs.Length != labels.Length * classes)
+        {
+            throw new ArgumentException(
+                $"{outputs.Length} probabilities are not {classes} for each of {labels.Length} images.",
+                nameof(outputs));
+        }
+
         int right = 0;
         double loss = 0;
         for (int image = 0; image < labels.Length; image++)

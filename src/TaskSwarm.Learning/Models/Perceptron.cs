@@ -1,4 +1,6 @@
+using System.Numerics.Tensors;
 using System.Runtime.Intrinsics;
+using TaskSwarm.Kernel.Random;
 
 namespace TaskSwarm.Learning.Models;
 

@@ -1,4 +1,5 @@
 using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Random;
 
 namespace TaskSwarm.Learning.Models;
 
@@ -28,9 +29,11 @@ public sealed class PerceptronShape
     /// <exception cref="ArgumentException">There are fewer than two sizes, or one is not above zero.</exception>
     public PerceptronShape(params ReadOnlySpan<int> sizes)
     {
-        Reject.ArgumentIf(
-            sizes.Length < 2 || sizes.ContainsAnyExceptInRange(1, int.MaxValue),
-            "A perceptron has inputs and classes, at least one of each.", nameof(sizes));
+        if (sizes.Length < 2 || sizes.ContainsAnyExceptInRange(1, int.MaxValue))
+        {
+            throw new ArgumentException("A perceptron has inputs and classes, at least one of each.", nameof(sizes));
+        }
+
         _sizes = sizes.ToArray();
         _starts = new int[Layers + 1];
         for (int layer = 0; layer < Layers; layer++)

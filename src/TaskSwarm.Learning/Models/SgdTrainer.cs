@@ -1,4 +1,7 @@
+using System.Numerics.Tensors;
+using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Learning.Data;
 
 namespace TaskSwarm.Learning.Models;
 

@@ -35,10 +35,13 @@ public sealed class TrainedPerceptron : IClassifier
     /// <exception cref="ArgumentException">The number of parameters does not match the shape.</exception>
     public TrainedPerceptron(PerceptronShape shape, float[] parameters)
     {
-        Reject.ArgumentIf(
-            parameters.Length != shape.ParameterCount,
-            $"Found {parameters.Length} parameters; a perceptron {shape} has {shape.ParameterCount}.",
-            nameof(parameters));
+        if (parameters.Length != shape.ParameterCount)
+        {
+            throw new ArgumentException(
+                $"Found {parameters.Length} parameters; a perceptron {shape} has {shape.ParameterCount}.",
+                nameof(parameters));
+        }
+
         Shape = shape;
         _parameters = parameters;
     }
@@ -83,10 +86,11 @@ internal static class PixelCount
     public static void Require(IClassifier classifier, ReadOnlySpan<float> pixels, int rows)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(rows);
-        Reject.ArgumentIf(
-            pixels.Length != (long)rows * classifier.Inputs,
-            $"Found {pixels.Length} pixels; {rows} images of {classifier.Inputs} have "
-            + $"{(long)rows * classifier.Inputs}.",
-            nameof(pixels));
+        if (pixels.Length != (long)rows * classifier.Inputs)
+        {
+            throw new ArgumentException(
+                $"Found {pixels.Length} pixels; {rows} images of {classifier.Inputs} have "
+                + $"{(long)rows * classifier.Inputs}.", nameof(pixels));
+        }
     }
 }

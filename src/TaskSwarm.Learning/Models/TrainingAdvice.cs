@@ -1,3 +1,4 @@
+using TaskSwarm.Learning.Data;
 using static System.FormattableString;
 
 namespace TaskSwarm.Learning.Models;

@@ -1,4 +1,5 @@
 using System.Globalization;
+using TaskSwarm.Kernel;
 
 namespace TaskSwarm.Learning.Onnx;
 
@@ -21,19 +22,30 @@ internal static class ExternalWeights
         }
 
         var files = new Dictionary<string, byte[]>(StringComparer.Ordinal);
-        ProtoWriter whole = Rewritten(new ProtoValue(model), part => part.Field == 7, graph => Rewritten(
-            graph, part => part.Field == 5 && AreElsewhere(part), tensor => Tensor(tensor, files, read)));
+        var whole = new ProtoWriter();
+        foreach (ProtoValue part in new ProtoValue(model).Fields)
+        {
+            whole = part.Field == 7 ? whole.Add(7, Graph(part, files, read)) : whole.AddRaw(part.Raw);
+        }
+
         return files.Count == 0 ? model : whole.Written.ToArray();
     }
 
     /// <summary>Whether a <c>TensorProto</c> keeps its numbers in another file.</summary>
     public static bool AreElsewhere(ProtoValue tensor) => tensor[14].Integer == Elsewhere;
 
-    /// <summary>A copy of a message in which the chosen fields are replaced.</summary>
-    private static ProtoWriter Rewritten(
-        ProtoValue message, Func<ProtoValue, bool> isChosen, Func<ProtoValue, ProtoWriter> replace) =>
-        message.Fields.Aggregate(new ProtoWriter(), (whole, part) =>
-            isChosen(part) ? whole.Add(part.Field, replace(part)) : whole.AddRaw(part.Raw));
+    private static ProtoWriter Graph(ProtoValue graph, Dictionary<string, byte[]> files, Func<string, byte[]> read)
+    {
+        var whole = new ProtoWriter();
+        foreach (ProtoValue part in graph.Fields)
+        {
+            whole = part.Field == 5 && AreElsewhere(part)
+                ? whole.Add(5, Tensor(part, files, read))
+                : whole.AddRaw(part.Raw);
+        }
+
+        return whole;
+    }
 
     private static ProtoWriter Tensor(ProtoValue tensor, Dictionary<string, byte[]> files, Func<string, byte[]> read)
     {

@@ -1,3 +1,6 @@
+using TaskSwarm.Learning.Data;
+using TaskSwarm.Learning.Models;
+
 namespace TaskSwarm.Learning.Onnx;
 
 /// <summary>

@@ -51,9 +51,11 @@ internal sealed class OnnxCall : IDisposable
         _window = settings.Window ?? 0;
         Numbers = _window == 0 ? _input.Adapter.From.Numbers : example?.Aggregate(1, (a, b) => a * b) ?? _window;
         Windows = _window == 0 ? 1 : Numbers / _window;
-        Reject.DataIf(
-            Windows == 0 || _overlap > Numbers,
-            $"its window has {_window} numbers and an overlap of {_overlap}, but an example only {Numbers}");
+        if (Windows == 0 || _overlap > Numbers)
+        {
+            throw new InvalidDataException(
+                $"its window has {_window} numbers and an overlap of {_overlap}, but an example only {Numbers}");
+        }
     }
 
     /// <summary>Numbers of an example.</summary>
@@ -103,14 +105,20 @@ internal sealed class OnnxCall : IDisposable
         (long[] sizes, float[] numbers) = Try(rows, _input.Batch == 0) ?? Try(_onlyBatch = rows = 1, false)!.Value;
         bool isRight = sizes.Length > 0 && sizes[0] == rows && numbers.Length > 0
             && (output == OnnxOutput.Features || sizes.Skip(1).Count(size => size > 1) <= 1);
-        Reject.DataIf(
-            !isRight,
-            $"it gives float[{string.Join(", ", sizes)}] for {rows} images and must give [{rows}, classes]"
-            + (sizes.Length > 0 && sizes[0] == rows
-                ? "; with output: features members learn what such numbers mean"
-                : ""));
-        Reject.DataIf(
-            numbers.Any(number => !float.IsFinite(number)), "it gives numbers that are not finite for a blank image");
+        if (!isRight)
+        {
+            throw new InvalidDataException(
+                $"it gives float[{string.Join(", ", sizes)}] for {rows} images and must give [{rows}, classes]"
+                + (sizes.Length > 0 && sizes[0] == rows
+                    ? "; with output: features members learn what such numbers mean"
+                    : ""));
+        }
+
+        if (numbers.Any(number => !float.IsFinite(number)))
+        {
+            throw new InvalidDataException("it gives numbers that are not finite for a blank image");
+        }
+
         int each = numbers.Length / rows;
         double sum = numbers.Take(each).Sum(number => (double)number);
         return output != OnnxOutput.Probabilities || numbers.Min() > -Tolerance
@@ -200,8 +208,11 @@ internal sealed class OnnxCall : IDisposable
     private (long[] Sizes, float[] Numbers) Run(float[] examples, int rows, Dictionary<string, float[]> state)
     {
         long[] sizes = [rows, .. _input.Sizes.Select(size => (long)size)];
-        var symbols = _input.Tensor.Symbols.Zip(sizes).Where(named => named.First.Length > 0)
-            .DistinctBy(named => named.First).ToDictionary(StringComparer.Ordinal);
+        var symbols = new Dictionary<string, long>(StringComparer.Ordinal);
+        foreach ((string symbol, long size) in _input.Tensor.Symbols.Zip(sizes).Where(named => named.First.Length > 0))
+        {
+            symbols.TryAdd(symbol, size);
+        }
 
         List<OrtValue> values = [OnnxTensorInfo.Make(_input.Tensor.Type, examples, sizes)];
         try
@@ -234,8 +245,15 @@ internal sealed class OnnxCall : IDisposable
     }
 
     private static float[] ValueOf(
-        OnnxSideInput other, long[] sizes, float[] examples, Dictionary<string, float[]> state) =>
-        other.From is { } from && state.TryGetValue(from, out float[]? left) ? left
-        : other.Value is not { } value ? [.. examples.Select(number => number == 0 ? 0f : 1f)]
-        : [.. Enumerable.Repeat((float)value, (int)sizes.Aggregate(1L, (product, size) => product * size))];
+        OnnxSideInput other, long[] sizes, float[] examples, Dictionary<string, float[]> state)
+    {
+        if (other.From is { } from && state.TryGetValue(from, out float[]? left))
+        {
+            return left;
+        }
+
+        return other.Value is not { } value
+            ? [.. examples.Select(number => number == 0 ? 0f : 1f)]
+            : [.. Enumerable.Repeat((float)value, (int)sizes.Aggregate(1L, (product, size) => product * size))];
+    }
 }

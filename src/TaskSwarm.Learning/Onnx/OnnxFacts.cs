@@ -15,8 +15,12 @@ public sealed record OnnxFacts(string Producer, long OperatorVersion, long Param
     {
         var model = new ProtoValue(bytes.ToArray());
         var contents = new OnnxContents();
-        string[] results = model.Repeated(7).Select(graph => contents.AddGraph(graph, depth: 0)).ToList()
-            .LastOrDefault([]);
+        string[] results = [];
+        foreach (ProtoValue graph in model.Repeated(7))
+        {
+            results = contents.AddGraph(graph, depth: 0);
+        }
+
         foreach (ProtoValue node in model.Repeated(25).SelectMany(function => function.Repeated(7)))
         {
             contents.AddNode(node, depth: 1, isNamed: false);
@@ -71,7 +75,11 @@ internal sealed class OnnxContents
     /// <summary>Reads a <c>GraphProto</c>, and returns the names of its outputs.</summary>
     public string[] AddGraph(ProtoValue graph, int depth)
     {
-        Reject.DataIf(depth > Deepest, $"its graphs are nested more than {Deepest} deep");
+        if (depth > Deepest)
+        {
+            throw new InvalidDataException($"its graphs are nested more than {Deepest} deep");
+        }
+
         foreach (ProtoValue node in graph.Repeated(1))
         {
             AddNode(node, depth);
@@ -81,8 +89,9 @@ internal sealed class OnnxContents
         return [.. graph.Repeated(12).Select(output => output[1].Text)];
     }
 
-    /// <summary>Reads a <c>NodeProto</c>. <paramref name="isNamed"/> says that its names are those of the graph; a
-    /// function has its own.</summary>
+    /// <param name="node">A <c>NodeProto</c>.</param>
+    /// <param name="depth">Depth of its graph.</param>
+    /// <param name="isNamed">Whether its names are those of the graph; a function has its own.</param>
     public void AddNode(ProtoValue node, int depth, bool isNamed = true)
     {
         string[] inputs = [.. node.Repeated(1).Select(input => input.Text)];
@@ -110,10 +119,12 @@ internal sealed class OnnxContents
 
     private static long CountWeights(ProtoValue tensor)
     {
-        Reject.DataIf(
-            ExternalWeights.AreElsewhere(tensor),
-            "it keeps weights in a second file and must hold them itself (with PyTorch: "
-            + "torch.onnx.export(..., external_data=False))");
+        if (ExternalWeights.AreElsewhere(tensor))
+        {
+            throw new InvalidDataException(
+                "it keeps weights in a second file and must hold them itself (with PyTorch: "
+                + "torch.onnx.export(..., external_data=False))");
+        }
 
         // 64-bit integers are sizes and positions, not trained weights.
         return tensor[2].Integer is IsWholeNumber or IsText or IsTruth ? 0 : Product(tensor.Integers(1));
@@ -122,18 +133,26 @@ internal sealed class OnnxContents
     private static long Product(IEnumerable<long> sizes)
     {
         const long max = 1L << 40;
-        return sizes.Aggregate(1L, (product, size) => size >= 0 && (Int128)product * size <= max
-            ? product * size
-            : throw new InvalidDataException($"its weights have an invalid dimension, {size}"));
+        long product = 1;
+        foreach (long size in sizes)
+        {
+            product = size >= 0 && (Int128)product * size <= max
+                ? product * size
+                : throw new InvalidDataException($"its weights have an invalid dimension, {size}");
+        }
+
+        return product;
     }
 
     private static void RefuseRandom(string name, string[] inputs)
     {
         bool draws = name is "Bernoulli" or "Multinomial" or "RandomNormal" or "RandomNormalLike" or "RandomUniform"
             or "RandomUniformLike" || (name == "Dropout" && inputs.Length > 2 && inputs[2].Length > 0);
-        Reject.DataIf(
-            draws,
-            $"its operator {name} draws random numbers, and a model must answer the same each time (exported for "
-            + "evaluation, not for training)");
+        if (draws)
+        {
+            throw new InvalidDataException(
+                $"its operator {name} draws random numbers, and a model must answer the same each time (exported for "
+                + "evaluation, not for training)");
+        }
     }
 }

@@ -1,4 +1,7 @@
 using System.Buffers.Binary;
+using System.Numerics.Tensors;
+using TaskSwarm.Learning.Data;
+using TaskSwarm.Learning.Models;
 
 namespace TaskSwarm.Learning.Onnx;
 
@@ -155,8 +158,13 @@ internal sealed record OnnxNode(
     public ProtoWriter Write()
     {
         const int kindIsInt = 2;
-        return Inputs.Aggregate(new ProtoWriter(), (node, input) => node.Add(1, input))
-            .Add(2, Output).Add(3, Output).Add(4, Operator)
+        var node = new ProtoWriter();
+        foreach (string input in Inputs)
+        {
+            node.Add(1, input);
+        }
+
+        return node.Add(2, Output).Add(3, Output).Add(4, Operator)
             .Add(5, Attributes.Select(a => new ProtoWriter().Add(1, a.Name).Add(3, a.Value).Add(20, kindIsInt)));
     }
 }
@@ -167,7 +175,12 @@ internal sealed record OnnxTensor(string Name, IReadOnlyList<int> Sizes, ReadOnl
     /// <summary>Serialises the weights as <c>TensorProto</c>, with raw little-endian values on every machine.</summary>
     public ProtoWriter Write()
     {
-        ProtoWriter tensor = Sizes.Aggregate(new ProtoWriter(), (written, size) => written.Add(1, size));
+        var tensor = new ProtoWriter();
+        foreach (int size in Sizes)
+        {
+            tensor.Add(1, size);
+        }
+
         byte[] bytes = new byte[Values.Length * sizeof(float)];
         for (int i = 0; i < Values.Length; i++)
         {

@@ -16,21 +16,28 @@ internal sealed record OnnxInput(OnnxTensorInfo Tensor, IReadOnlyList<int> Sizes
     /// <summary>Numbers of one example, or of one window of it.</summary>
     public int Numbers { get; } = Sizes.Aggregate(1, (product, size) => checked(product * size));
 
-    /// <summary>Determines how examples enter a model. <paramref name="example"/> has their dimensions: a list of
-    /// numbers, or height, width and colours; null for those of the model.</summary>
+    /// <summary>Determines how examples enter a model.</summary>
+    /// <param name="tensor">The input.</param>
+    /// <param name="example">The dimensions of an example: a list of numbers, or height, width and colours; null: those
+    /// of the model.</param>
+    /// <param name="settings">What the file does not say.</param>
     /// <exception cref="InvalidDataException">The examples do not fit.</exception>
     public static OnnxInput Of(OnnxTensorInfo tensor, IReadOnlyList<int>? example, OnnxSettings settings)
     {
         int[] sizes = tensor.Sizes is [_, .. { Length: > 0 } rest] ? rest : throw new InvalidDataException(
             $"its input is {tensor} and must have a first dimension for the batch, and others for an example");
-        Reject.DataIf(
-            sizes.Aggregate(1L, (product, size) => Math.Min(MaxNumbers + 1L, product * Math.Max(1, size)))
-                > MaxNumbers,
-            $"its input is {tensor}, of more than {MaxNumbers} numbers an example");
+        if (sizes.Aggregate(1L, (product, size) => Math.Min(MaxNumbers + 1L, product * Math.Max(1, size)))
+            > MaxNumbers)
+        {
+            throw new InvalidDataException($"its input is {tensor}, of more than {MaxNumbers} numbers an example");
+        }
+
         bool? coloursFirst = settings.Window is null && example?.Count != 1 ? ColoursOf(sizes) : null;
-        Reject.DataIf(
-            coloursFirst is null && settings.Size is not null,
-            $"its input is {tensor}, and only images with colours have a size");
+        if (coloursFirst is null && settings.Size is not null)
+        {
+            throw new InvalidDataException($"its input is {tensor}, and only images with colours have a size");
+        }
+
         OnnxInput input = settings.Window is { } window
             ? OfWindows(tensor, sizes, window + settings.Overlap, settings)
             : coloursFirst is { } first ? OfImages(tensor, sizes, first, example, settings)
@@ -68,13 +75,18 @@ internal sealed record OnnxInput(OnnxTensorInfo Tensor, IReadOnlyList<int> Sizes
         var to = new ImageSize(
             height > 0 ? height : settings.Size?.Height ?? from.Height,
             width > 0 ? width : settings.Size?.Width ?? from.Width, colours > 0 ? colours : from.Colours);
-        Reject.DataIf(
-            from.Height <= 0 || from.Width <= 0,
-            $"its input is {tensor}, images of any size: give one, such as size: [64, 64]");
-        (int Height, int Width) wanted = settings.Size ?? (to.Height, to.Width);
-        Reject.DataIf(
-            wanted != (to.Height, to.Width),
-            $"its input is {tensor}, of a fixed size, and size asks for [{wanted.Height}, {wanted.Width}]");
+        if (from.Height <= 0 || from.Width <= 0)
+        {
+            throw new InvalidDataException(
+                $"its input is {tensor}, images of any size: give one, such as size: [64, 64]");
+        }
+
+        if (settings.Size is { } wanted && wanted != (to.Height, to.Width))
+        {
+            throw new InvalidDataException(
+                $"its input is {tensor}, of a fixed size, and size asks for [{wanted.Height}, {wanted.Width}]");
+        }
+
         return new OnnxInput(
             tensor, coloursFirst ? [to.Colours, to.Height, to.Width] : [to.Height, to.Width, to.Colours],
             new ImageAdapter(from, to, coloursFirst, settings));
@@ -139,14 +151,25 @@ internal sealed record OnnxSideInput(OnnxTensorInfo Tensor, double? Value, strin
         foreach (OnnxTensorInfo input in session.InputNames.Where(name => name != main.Name)
             .Select(name => OnnxTensorInfo.Of(name, session.InputMetadata[name])))
         {
-            OnnxSideInput side = given.Remove(NameInScenario(input.Name), out double value)
-                ? new OnnxSideInput(input, value, null)
-                : ValueByConvention(input, main) ?? new OnnxSideInput(
-                    input, 0, outputs.Find(input.IsStateOf)?.Name ?? throw new InvalidDataException(
-                        $"its input {input} has no value beside the examples, which are its input {main}: give it one, "
-                        + $"such as inputs: {{ {NameInScenario(input.Name)}: 1 }}"));
-            outputs.RemoveAll(output => output.Name == side.From);
-            found.Add(side);
+            if (given.Remove(NameInScenario(input.Name), out double value))
+            {
+                found.Add(new OnnxSideInput(input, value, null));
+            }
+            else if (ValueByConvention(input, main) is { } known)
+            {
+                found.Add(known);
+            }
+            else if (outputs.Find(input.IsStateOf) is { } next)
+            {
+                outputs.Remove(next);
+                found.Add(new OnnxSideInput(input, 0, next.Name));
+            }
+            else
+            {
+                throw new InvalidDataException(
+                    $"its input {input} has no value beside the examples, which are its input {main}: give it one, "
+                    + $"such as inputs: {{ {NameInScenario(input.Name)}: 1 }}");
+            }
         }
 
         return given.Count == 0 ? found : throw new InvalidDataException(

@@ -1,5 +1,7 @@
+using System.Numerics.Tensors;
 using System.Security.Cryptography;
 using Microsoft.ML.OnnxRuntime;
+using TaskSwarm.Learning.Models;
 
 namespace TaskSwarm.Learning.Onnx;
 
@@ -130,10 +132,20 @@ public sealed class OnnxModel : IClassifier, IDisposable
         float[] numbers = Describe(pixels, rows);
         for (int row = 0; row < rows; row++)
         {
-            var one = new ArraySegment<float>(numbers, row * Outputs, Outputs);
-            double mean = one.Sum(number => (double)number / Outputs);
-            double squares = one.Sum(number => (number - mean) * (number - mean));
-            foreach (ref float number in one.AsSpan())
+            Span<float> one = numbers.AsSpan(row * Outputs, Outputs);
+            double mean = 0;
+            double squares = 0;
+            foreach (float number in one)
+            {
+                mean += (double)number / Outputs;
+            }
+
+            foreach (float number in one)
+            {
+                squares += (number - mean) * (number - mean);
+            }
+
+            foreach (ref float number in one)
             {
                 number = squares > 0 ? (float)((number - mean) * FeatureLength / Math.Sqrt(squares)) : 0;
             }

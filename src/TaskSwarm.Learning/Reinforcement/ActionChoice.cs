@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Random;
+
 namespace TaskSwarm.Learning.Reinforcement;
 
 /// <summary>
@@ -74,12 +76,16 @@ public static class ActionChoice
     {
         double left = random.NextDouble();
         int last = 0;
-        for (int action = 0; action < probabilities.Length && left >= 0; action++)
+        for (int action = 0; action < probabilities.Length; action++)
         {
             if (probabilities[action] > 0)
             {
                 last = action;
                 left -= probabilities[action];
+                if (left < 0)
+                {
+                    break;
+                }
             }
         }
 

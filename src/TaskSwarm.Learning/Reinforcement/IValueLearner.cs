@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Random;
+
 namespace TaskSwarm.Learning.Reinforcement;
 
 /// <summary>An agent's own estimate of the value of its actions (Q-learning), updated while it acts.</summary>

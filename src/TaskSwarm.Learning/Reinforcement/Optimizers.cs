@@ -1,3 +1,4 @@
+using System.Numerics.Tensors;
 using TaskSwarm.Learning.Fusion;
 
 namespace TaskSwarm.Learning.Reinforcement;

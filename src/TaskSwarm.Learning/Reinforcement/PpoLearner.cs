@@ -1,4 +1,7 @@
+using System.Numerics.Tensors;
 using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Learning.Models;
 
 namespace TaskSwarm.Learning.Reinforcement;
 
@@ -86,8 +89,12 @@ public sealed class PpoPolicy
         for (int epoch = 0; epoch < _settings.Epochs; epoch++)
         {
             random.Shuffle(order.AsSpan());
-            entropy = order.Chunk(_settings.Batch)
-                .Sum(members => Descend(batch, members, entropyWeight, _settings.RateAt(progress)));
+            entropy = 0;
+            for (int at = 0; at < order.Length; at += _settings.Batch)
+            {
+                ReadOnlySpan<int> members = order.AsSpan(at, Math.Min(_settings.Batch, order.Length - at));
+                entropy += Descend(batch, members, entropyWeight, _settings.RateAt(progress));
+            }
         }
 
         return entropy / order.Length;
@@ -180,8 +187,9 @@ public sealed class PpoCritic
         for (int epoch = 0; epoch < _settings.Epochs; epoch++)
         {
             random.Shuffle(order.AsSpan());
-            foreach (int[] members in order.Chunk(_settings.Batch))
+            for (int at = 0; at < order.Length; at += _settings.Batch)
             {
+                ReadOnlySpan<int> members = order.AsSpan(at, Math.Min(_settings.Batch, order.Length - at));
                 ReadOnlySpan<float> inputs = batch.Gather(members);
                 Span<float> values = _network.Compute(inputs, members.Length);
                 for (int row = 0; row < members.Length; row++)

@@ -1,3 +1,7 @@
+using System.Runtime.InteropServices;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Learning.Models;
+
 namespace TaskSwarm.Learning.Reinforcement;
 
 /// <summary>

@@ -1,8 +1,13 @@
+using TaskSwarm.Kernel.Random;
+
 namespace TaskSwarm.Learning.Reinforcement;
 
-/// <summary>The latest decisions of an agent, from which it learns in random order (Lin 1992). Each observation is
-/// stored once: the next step's is that after the action. The capacity is in steps; an observation has
-/// <paramref name="inputs"/> numbers.</summary>
+/// <summary>
+/// The latest decisions of an agent, from which it learns in random order (Lin 1992). Each observation is stored once:
+/// the next step's is that after the action.
+/// </summary>
+/// <param name="capacity">Number of steps; older ones are overwritten.</param>
+/// <param name="inputs">Numbers of an observation.</param>
 internal sealed class ReplayMemory(int capacity, int inputs)
 {
     private readonly float[] _observations = new float[capacity * inputs];

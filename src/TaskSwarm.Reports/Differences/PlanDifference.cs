@@ -1,4 +1,9 @@
+using System.Globalization;
 using System.Text.Json.Nodes;
+using TaskSwarm.Hosting;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
 using TaskSwarm.Reports.Export.Routes;
 
 namespace TaskSwarm.Reports.Differences;

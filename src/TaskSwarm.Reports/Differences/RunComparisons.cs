@@ -1,3 +1,11 @@
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Reports.Explain;
+
 namespace TaskSwarm.Reports.Differences;
 
 /// <summary>Finds the first event that differs between two runs.</summary>

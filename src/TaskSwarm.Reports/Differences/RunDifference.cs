@@ -1,3 +1,9 @@
+using System.Globalization;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Reports.Explain;
+
 namespace TaskSwarm.Reports.Differences;
 
 /// <summary>How two runs differ: the first such event, trajectories by agent number, and metrics by name.</summary>
@@ -69,12 +75,16 @@ internal sealed record RunDifference(
         ? [.. ForkLines(), $"the runs are identical"]
         : [.. ForkLines(), .. EventLines(), .. Trajectories.Select(t => t.Describe()), .. Metrics.Select(MetricLine)];
 
-    private IEnumerable<Sentence> ForkLines() =>
-        from run in Forks
-        let fork = run.Fork!
-        let changes = string.Join(", ", fork.Changes
-            .Select(c => $"{c.Path}={c.Before ?? "unset"} -> {c.After ?? "unset"}").DefaultIfEmpty("no change"))
-        select (Sentence)$"{run.Name} was forked from {fork.Parent} at {fork.At} with {changes}";
+    private IEnumerable<Sentence> ForkLines()
+    {
+        foreach (RunFacts run in Forks)
+        {
+            RunFork fork = run.Fork!;
+            string changes = fork.Changes.Count == 0 ? "no change" : string.Join(", ", fork.Changes.Select(
+                c => $"{c.Path}={c.Before ?? "unset"} -> {c.After ?? "unset"}"));
+            yield return $"{run.Name} was forked from {fork.Parent} at {fork.At} with {changes}";
+        }
+    }
 
     private IEnumerable<Sentence> EventLines()
     {

@@ -1,3 +1,9 @@
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
 using static TaskSwarm.Reports.Explain.ExplanationText;
 
 namespace TaskSwarm.Reports.Explain;
@@ -142,10 +148,19 @@ internal sealed class AwardDiagnosis(RunFacts facts, Outages outages)
     /// holder failed.</summary>
     public SimTime LostFrom(AwardRecord award)
     {
+        if (award.StartedAt <= award.OverAt && award.StartedAt < SimTime.Never)
+        {
+            return award.StartedAt;
+        }
+
+        if (award.Message.IsLost)
+        {
+            return award.At;
+        }
+
         var over = SimTime.Min(award.OverAt, facts.SimulatedTime);
-        return award.StartedAt <= award.OverAt && award.StartedAt < SimTime.Never ? award.StartedAt
-            : award.Message.IsLost ? award.At
-            : outages.Within(award.Winner, award.At, over) is Outage outage ? SimTime.Max(award.At, outage.From)
+        return outages.Within(award.Winner, award.At, over) is Outage outage
+            ? SimTime.Max(award.At, outage.From)
             : over;
     }
 
@@ -154,29 +169,49 @@ internal sealed class AwardDiagnosis(RunFacts facts, Outages outages)
     {
         string name = facts.NameOf(award.Winner);
         var until = SimTime.Min(award.OverAt, facts.SimulatedTime);
-        return award switch
+        if (award.Message.IsLost && award.StartedAt == SimTime.Never)
         {
-            { Message.IsLost: true } when award.StartedAt == SimTime.Never => outages.FateOf(
+            return outages.FateOf(
                 facts, $"the {Term.Award} to {name} at {award.At}", award.Initiator, award.Winner,
-                award.Message.SentAt),
+                award.Message.SentAt);
+        }
 
-            // A holder that crashed and restarted may have lost its tasks.
-            _ when outages.Within(award.Winner, award.At, until) is Outage outage =>
-                new(Cause.Crash, $"{new Term($"its holder {name}", name)} crashed at {outage.From}{outage.Aside}"),
-            { Report.IsLost: true } => outages.FateOf(
-                facts, $"the report of {name} that it was done", award.Winner, award.Initiator, award.Report.SentAt),
-            { GivenUp: Reason given } => new(CallDiagnosis.CauseOf(given), $"{name} gave it up: {given}"),
+        // A holder that crashed and restarted may have lost its tasks.
+        if (outages.Within(award.Winner, award.At, until) is Outage outage)
+        {
+            var holder = new Term($"its holder {name}", name);
+            return new Diagnosis(Cause.Crash, $"{holder} crashed at {outage.From}{outage.Aside}");
+        }
 
-            // A holder that was up but was considered failed: its messages were lost.
-            { Reason.Code: ReasonCode.HolderUnheard } => new(
-                Cause.MessageLost,
-                $"the {Term.Heartbeats} of {name}, which was up, did not arrive and it {Term.TakenForLost}"),
-            { Reason.Code: ReasonCode.AwardNotConfirmed } =>
-                new(Cause.MessageLost, $"{name} never confirmed the {Term.Award} of {award.At}"),
-            { Reason: Reason reason } => new(CallDiagnosis.CauseOf(reason), $"it was taken from {name}: {reason}"),
-            _ when award.StartedAt == SimTime.Never =>
-                new(Cause.Queue, $"{name}, which held it from {award.At} on, had not begun it"),
-            _ => new(Cause.Work, $"{name} was still at it, having begun at {award.StartedAt}"),
-        };
+        if (award.Report.IsLost)
+        {
+            return outages.FateOf(
+                facts, $"the report of {name} that it was done", award.Winner, award.Initiator, award.Report.SentAt);
+        }
+
+        if (award.GivenUp is Reason given)
+        {
+            return new Diagnosis(CallDiagnosis.CauseOf(given), $"{name} gave it up: {given}");
+        }
+
+        if (award.Reason is Reason reason)
+        {
+            return Unheard(award, name, reason);
+        }
+
+        return award.StartedAt == SimTime.Never
+            ? new Diagnosis(Cause.Queue, $"{name}, which held it from {award.At} on, had not begun it")
+            : new Diagnosis(Cause.Work, $"{name} was still at it, having begun at {award.StartedAt}");
     }
+
+    /// <summary>For a holder that was up but was considered failed: its messages were lost.</summary>
+    private static Diagnosis Unheard(AwardRecord award, string name, Reason reason) => reason.Code switch
+    {
+        ReasonCode.HolderUnheard => new Diagnosis(
+            Cause.MessageLost,
+            $"the {Term.Heartbeats} of {name}, which was up, did not arrive and it {Term.TakenForLost}"),
+        ReasonCode.AwardNotConfirmed => new Diagnosis(
+            Cause.MessageLost, $"{name} never confirmed the {Term.Award} of {award.At}"),
+        _ => new Diagnosis(CallDiagnosis.CauseOf(reason), $"it was taken from {name}: {reason}"),
+    };
 }

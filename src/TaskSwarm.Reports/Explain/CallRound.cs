@@ -1,3 +1,10 @@
+using TaskSwarm.Kernel;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Reports.Explain;
 
 /// <summary>One round of calls for a task. In a contract net the type of market is empty, and the round belongs to an
@@ -84,8 +91,11 @@ internal sealed record Exchange(CallRound Round, AgentId Agent)
     }
 }
 
-/// <summary>An agent's reply to a call: a bid on <paramref name="Together"/> tasks, or a refusal, whose cost is NaN.
-/// The reason for a refusal is null for a bid.</summary>
+/// <summary>An agent's reply to a call.</summary>
+/// <param name="Cost">The bid; NaN for a refusal.</param>
+/// <param name="Together">Number of tasks in the bid.</param>
+/// <param name="Terms">The components of the bid.</param>
+/// <param name="Refusal">The reason for a refusal; null for a bid.</param>
 internal sealed record Reply(double Cost, int Together, BidTerms? Terms, string? Refusal = null)
 {
     /// <summary>The constraint that prevents a bid, if known.</summary>

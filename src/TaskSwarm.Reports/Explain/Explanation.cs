@@ -1,3 +1,8 @@
+using System.Text;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Reports.Explain;
 
 /// <summary>The history of one task or agent in simulated time, and a conclusion that names the cause.</summary>
@@ -8,10 +13,15 @@ internal sealed record Explanation(string Subject, IReadOnlyList<HistoryEntry> L
     public string ToText(RunClock? clock = null)
     {
         string TimeOf(HistoryEntry line) => clock?.TextOf(line.At) ?? line.At.ToString();
+        StringBuilder text = new StringBuilder(Subject).Append('\n');
         int width = Lines.Select(l => TimeOf(l).Length).DefaultIfEmpty(0).Max();
-        string Padded(string time) => clock is null ? time.PadLeft(width) : time.PadRight(width);
-        string lines = string.Concat(Lines.Select(l => $"  {Padded(TimeOf(l))}  {l.Sentence.ToText(clock)}\n"));
-        return $"{Subject}\n{lines}{Conclusion.Sentence.ToText(clock)}\n";
+        foreach (HistoryEntry line in Lines)
+        {
+            string time = clock is null ? TimeOf(line).PadLeft(width) : TimeOf(line).PadRight(width);
+            text.Append("  ").Append(time).Append("  ").Append(line.Sentence.ToText(clock)).Append('\n');
+        }
+
+        return text.Append(Conclusion.Sentence.ToText(clock)).Append('\n').ToString();
     }
 }
 

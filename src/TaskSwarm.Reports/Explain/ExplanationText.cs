@@ -1,3 +1,9 @@
+using System.Globalization;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Reports.Explain;
 
 /// <summary>Wording shared by all explanations.</summary>
@@ -57,16 +63,7 @@ internal static class ExplanationText
     /// <summary>The components of a bid, in brackets; null if the bidder did not report them.</summary>
     public static Sentence? Terms(Reply answer)
     {
-        BidTerms? terms = answer.Terms;
-        Sentence?[] all =
-        [
-            terms?.Metres is double metres ? Distance(metres) : null,
-            terms?.Load is double load ? (Sentence)$"load {100 * load:0.#} %" : null,
-            If(terms?.Backlog is { Micros: > 0 }, $"{terms?.Backlog} of other work first"),
-            If(terms is { Start: not null, End: not null }, $"from {terms?.Start} to {terms?.End}"),
-            If(answer.Together > 1, $"for {answer.Together} tasks together"),
-        ];
-        Sentence[] parts = [.. all.OfType<Sentence>()];
+        Sentence[] parts = [.. PartsOf(answer)];
         return parts.Length == 0 ? null : (Sentence)$" ({parts.Aggregate((list, part) => $"{list}, {part}")})";
     }
 
@@ -74,6 +71,31 @@ internal static class ExplanationText
     public static Quote Refusal(Reply answer) =>
         new(answer.UnmetConstraint is { } unmet ? $"{answer.Refusal}: {unmet.Detail}" : answer.Refusal ?? "");
 
-    private static Sentence Distance(double metres) =>
-        metres < 1000 ? (Sentence)$"distance {metres:0.##} m" : $"distance {metres / 1000:0.##} km";
+    private static IEnumerable<Sentence> PartsOf(Reply answer)
+    {
+        if (answer.Terms?.Metres is double metres)
+        {
+            yield return metres < 1000 ? (Sentence)$"distance {metres:0.##} m" : $"distance {metres / 1000:0.##} km";
+        }
+
+        if (answer.Terms?.Load is double load)
+        {
+            yield return $"load {100 * load:0.#} %";
+        }
+
+        if (answer.Terms?.Backlog is { Micros: > 0 } backlog)
+        {
+            yield return $"{backlog} of other work first";
+        }
+
+        if (answer.Terms is { Start: { } start, End: { } end })
+        {
+            yield return $"from {start} to {end}";
+        }
+
+        if (answer.Together > 1)
+        {
+            yield return $"for {answer.Together} tasks together";
+        }
+    }
 }

@@ -1,4 +1,12 @@
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel;
+using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Elections;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Reports.Explain;
 
@@ -89,19 +97,27 @@ internal sealed class Outages
     /// <summary>Why a message was never received, as a clause that continues <c>was</c>.</summary>
     public Diagnosis FateOf(RunFacts facts, AgentId from, AgentId to, SimTime sentAt)
     {
+        if (facts.Simulation.Faults.OfType<Fault.Silence>().Any(
+            s => s.Agent == from && s.At <= sentAt && sentAt < s.Until))
+        {
+            return new Diagnosis(Cause.MessageLost, $"lost, since {facts.NameOf(from)} was silent");
+        }
+
+        if (facts.Simulation.Network.Cuts.Any(c => c.Stops(from, to, sentAt)))
+        {
+            return new Diagnosis(Cause.MessageLost, $"lost, since the link was cut");
+        }
+
         LinkSpec link = facts.Simulation.Network.Link(GroupOf(facts, from), GroupOf(facts, to));
         SimTime arrival = sentAt + link.Latency + link.Jitter;
-        bool isCut = facts.Simulation.Network.Cuts.Any(c => c.Stops(from, to, sentAt));
-        bool isSilent = facts.Simulation.Faults.OfType<Fault.Silence>()
-            .Any(s => s.Agent == from && s.At <= sentAt && sentAt < s.Until);
-        return Within(to, sentAt, arrival) switch
+        if (Within(to, sentAt, arrival) is Outage outage)
         {
-            _ when isSilent => new(Cause.MessageLost, $"lost, since {facts.NameOf(from)} was silent"),
-            _ when isCut => new(Cause.MessageLost, $"lost, since the link was cut"),
-            Outage outage => new(Cause.Crash, $"lost on {facts.NameOf(to)}, which was down{outage.Aside}"),
-            _ when arrival >= facts.SimulatedTime => new(Cause.RunEnded, $"on its way when the run ended"),
-            _ => new(Cause.MessageLost, $"lost on the way"),
-        };
+            return new Diagnosis(Cause.Crash, $"lost on {facts.NameOf(to)}, which was down{outage.Aside}");
+        }
+
+        return arrival >= facts.SimulatedTime
+            ? new Diagnosis(Cause.RunEnded, $"on its way when the run ended")
+            : new Diagnosis(Cause.MessageLost, $"lost on the way");
     }
 
     private static int GroupOf(RunFacts facts, AgentId agent) =>

@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Tasks;
+
 namespace TaskSwarm.Reports.Explain;
 
 /// <summary>Reasons in words for people. <see cref="Reason.Text"/> is part of digests and exports and cannot change.

@@ -1,3 +1,6 @@
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Reports.Explain;
 
 /// <summary>
@@ -32,19 +35,24 @@ internal sealed record QueueWait(
             }
 
             open += length;
-            TaskId? other = Array.Find(others, o => o.From <= part.From && o.Until > part.From).Task;
-            if (other is not null)
+            if (Array.Find(others, o => o.From <= part.From && o.Until > part.From).Task is TaskId other)
             {
-                ahead.Add(other.Value);
+                ahead.Add(other);
                 busy += length;
+                if (times.DueOf(other) <= task.Due)
+                {
+                    continue;
+                }
             }
 
             // Its own input may have been on its way.
-            if (part.Use != TimeUse.Transfer && (other is null || times.DueOf(other.Value) > task.Due))
+            if (part.Use == TimeUse.Transfer)
             {
-                chance = chance == SimTime.Never && length >= needed ? part.From + new SimDuration(needed) : chance;
-                needed -= length;
+                continue;
             }
+
+            chance = chance == SimTime.Never && length >= needed ? part.From + new SimDuration(needed) : chance;
+            needed -= length;
         }
 
         return ahead.Count == 0

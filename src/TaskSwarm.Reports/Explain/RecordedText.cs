@@ -1,4 +1,9 @@
+using System.Globalization;
 using System.Text.RegularExpressions;
+using TaskSwarm.Hosting;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Reports.Explain;
 

@@ -1,4 +1,9 @@
+using TaskSwarm.Kernel;
+using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Elections;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
 
 namespace TaskSwarm.Reports.Explain;
 

@@ -1,3 +1,10 @@
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Reports.Explain;
 
 /// <summary>How the agents of a run spent their time, and when tasks were done. The account reads each event

@@ -1,3 +1,9 @@
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
 using static TaskSwarm.Reports.Explain.ExplanationText;
 
 namespace TaskSwarm.Reports.Explain;
@@ -66,19 +72,29 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
                 + $"lengthen the shift, or set pause: false. ")
             : $"";
 
-    private Diagnosis NotDone(TaskLife task) => task switch
+    private Diagnosis NotDone(TaskLife task)
     {
-        { End: TaskCancelled cancelled } => new(Cause.Cancelled, $"it was no longer wanted: {cancelled.Reason}"),
-        { End: TaskFailed { Reason: { Code: ReasonCode.InputNotDone, Detail: string input } } } =>
-            new(Cause.Input, $"{input}, whose output it needs, was not done"),
-        { LastAward: AwardRecord award } => AfterAward(task, award),
-        _ => _calls.Of(task, task.Rounds, (task.End as TaskFailed)?.Reason ?? LastReason(task)) switch
+        Reason? reason = (task.End as TaskFailed)?.Reason;
+        if (task.End is TaskCancelled cancelled)
         {
-            (Cause.NobodyCalled or Cause.Other, var clause) when task.End is TaskExpired =>
-                new(Cause.TooLate, $"its deadline passed before anybody had it: {clause}"),
-            var diagnosis => diagnosis,
-        },
-    };
+            return new Diagnosis(Cause.Cancelled, $"it was no longer wanted: {cancelled.Reason}");
+        }
+
+        if (reason is { Code: ReasonCode.InputNotDone, Detail: string input })
+        {
+            return new Diagnosis(Cause.Input, $"{input}, whose output it needs, was not done");
+        }
+
+        if (task.LastAward is AwardRecord award)
+        {
+            return AfterAward(task, award);
+        }
+
+        Diagnosis diagnosis = _calls.Of(task, task.Rounds, reason ?? LastReason(task));
+        return diagnosis.Cause is Cause.NobodyCalled or Cause.Other && task.End is TaskExpired
+            ? new Diagnosis(Cause.TooLate, $"its deadline passed before anybody had it: {diagnosis.Clause}")
+            : diagnosis;
+    }
 
     private Diagnosis AfterAward(TaskLife task, AwardRecord award)
     {
@@ -103,15 +119,26 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
     private TimeDivision Divide(TaskLife task, SimTime? until = null) => new(task, times, facts, _awards, until);
 
     /// <summary>The main delay of a completed task: the longest part of its time beyond the plan.</summary>
-    private Diagnosis Delayed(TaskLife task, TimeDivision time) => task.LastAward switch
+    private Diagnosis Delayed(TaskLife task, TimeDivision time)
     {
-        null => new(Cause.Other, $"nothing is known of who held it"),
+        if (task.LastAward is not AwardRecord last)
+        {
+            return new Diagnosis(Cause.Other, $"nothing is known of who held it");
+        }
 
         // A better bid was lost: that bidder might have been on time.
-        var last when LostBetterBid(task, last) is Diagnosis lost => lost,
-        var last when task.Missed is { } missed => BelowLevel(task, last, missed),
-        var last => Blame(task, last, time, MainUse(task, last, time)),
-    };
+        if (LostBetterBid(task, last) is Diagnosis lost)
+        {
+            return lost;
+        }
+
+        if (task.Missed is { } missed)
+        {
+            return BelowLevel(task, last, missed);
+        }
+
+        return Blame(task, last, time, MainUse(task, last, time));
+    }
 
     /// <summary>Why a service level was missed: by the longest part of the time that its limit covers.</summary>
     private Diagnosis BelowLevel(TaskLife task, AwardRecord last, MissedLevel missed)

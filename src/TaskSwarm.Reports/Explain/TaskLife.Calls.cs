@@ -1,3 +1,9 @@
+using TaskSwarm.Kernel;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Tasks;
+
 namespace TaskSwarm.Reports.Explain;
 
 internal sealed partial class TaskLife

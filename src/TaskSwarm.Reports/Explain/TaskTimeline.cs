@@ -1,3 +1,9 @@
+using TaskSwarm.Hosting;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
 using static TaskSwarm.Reports.Explain.ExplanationText;
 
 namespace TaskSwarm.Reports.Explain;
@@ -17,15 +23,27 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
             $"announced{Times(task.AnnouncedAt, task.Release, task.Due)}"
             + $"{If(deadline < SimTime.Never, $", worthless after {deadline}")}");
 
-        task.Notes.FindAll(n => n.Kind is EntryKind.Plan or EntryKind.Release).ForEach(Note);
+        foreach (HistoryEntry note in task.Notes.Where(n => n.Kind is EntryKind.Plan or EntryKind.Release))
+        {
+            Note(note);
+        }
+
         foreach (CallRound round in task.Rounds)
         {
             AddCalls(round);
             AddAnswers(round);
         }
 
-        task.Awards.ForEach(AddAward);
-        task.Notes.FindAll(n => n.Kind is not (EntryKind.Plan or EntryKind.Release)).ForEach(Note);
+        foreach (AwardRecord award in task.Awards)
+        {
+            AddAward(award);
+        }
+
+        foreach (HistoryEntry note in task.Notes.Where(n => n.Kind is not (EntryKind.Plan or EntryKind.Release)))
+        {
+            Note(note);
+        }
+
         foreach ((SimTime at, Reason reason) in task.Reannouncements)
         {
             string? holder = NameOf(task.LostBy(at, reason));
@@ -137,26 +155,44 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
 
     private static string Margin(AwardRecord award, CallRound? round)
     {
-        IReadOnlyList<Exchange> bids = round?.Bids ?? [];
-        int rank = bids.TakeWhile(b => b.Agent != award.Winner).Count() + 1;
-        string best = $": the best of {Readable.Of(bids.Count, "bid")}";
-        return rank switch
+        if (round is null)
         {
-            _ when rank > bids.Count => round is null && award.IsDirect ? ", without a call" : "",
-            1 when bids.Count == 1 => ": the only bid",
-            1 when Math.Abs(bids[1].Answer!.Cost - bids[0].Answer!.Cost) is > 0 and double ahead =>
-                $"{best}, ahead by {Number(ahead)}",
-            1 => $"{best}, level with the next, which has a higher number",
-            _ => $": bid number {rank} of {bids.Count}; whoever bid better got something else or could not be taken",
-        };
+            return award.IsDirect ? ", without a call" : "";
+        }
+
+        IReadOnlyList<Exchange> bids = round.Bids;
+        int rank = bids.TakeWhile(b => b.Agent != award.Winner).Count() + 1;
+        if (rank > bids.Count)
+        {
+            return "";
+        }
+
+        string place = rank == 1
+            ? bids.Count == 1 ? ": the only bid" : $": the best of {Readable.Of(bids.Count, "bid")}"
+            : $": bid number {rank} of {bids.Count}; whoever bid better got something else or could not be taken";
+        if (rank > 1 || bids.Count == 1)
+        {
+            return place;
+        }
+
+        double ahead = Math.Abs(bids[1].Answer!.Cost - bids[0].Answer!.Cost);
+        return place + (ahead > 0
+            ? $", ahead by {Number(ahead)}"
+            : ", level with the next, which has a higher number");
     }
 
     private void AddDefeats(AwardRecord award, CallRound? round)
     {
         IReadOnlyList<Exchange> bids = round?.Bids ?? [];
         double won = round?.With(award.Winner).Answer?.Cost ?? award.Cost;
-        foreach ((int rank, Exchange bid) in bids.Take(MaxBids).Index().Where(b => b.Item.Agent != award.Winner))
+        for (int rank = 0; rank < Math.Min(bids.Count, MaxBids); rank++)
         {
+            Exchange bid = bids[rank];
+            if (bid.Agent == award.Winner)
+            {
+                continue;
+            }
+
             Sentence text = bid.Rejection == RejectionReason.Joined
                 ? (Sentence)$"{facts.NameOf(bid.Agent)} joins the team"
                 : $"{facts.NameOf(bid.Agent)} loses: its {Number(bid.Answer!.Cost)} is number {rank + 1} of "

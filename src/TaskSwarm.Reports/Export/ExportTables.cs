@@ -1,3 +1,11 @@
+using TaskSwarm.Hosting;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Reports.Export;
 
 /// <summary>The exported tables: the only place that defines their columns.</summary>
@@ -109,8 +117,12 @@ internal abstract record TableSchema(string Name, string Description)
     public List<ExportColumn> Columns { get; } = [];
 }
 
-/// <summary>A column of an exported table. Its name is lower-case words with underscores, and ends with the unit, such
-/// as <c>s</c>; counts, ids and text have an empty unit. Its type is double, int, long or string.</summary>
+/// <summary>A column of an exported table.</summary>
+/// <param name="Name">Lower-case words with underscores; ends with the unit if there is one.</param>
+/// <param name="Type">double, int, long or string.</param>
+/// <param name="IsOptional">Whether the value may be missing.</param>
+/// <param name="Unit">The unit, such as <c>s</c>; empty for counts, ids and text.</param>
+/// <param name="Description">What it contains, for display.</param>
 internal sealed record ExportColumn(string Name, Type Type, bool IsOptional, string Unit, string Description);
 
 /// <summary>A table with the functions that compute its columns from a row's source.</summary>

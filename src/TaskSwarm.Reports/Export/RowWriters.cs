@@ -1,4 +1,6 @@
+using System.Globalization;
 using System.Text;
+using System.Text.Json;
 using Parquet;
 using Parquet.Schema;
 using TaskSwarm.Kernel.Metrics;

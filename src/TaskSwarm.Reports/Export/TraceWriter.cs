@@ -1,3 +1,10 @@
+using System.Globalization;
+using System.Text.Json;
+using TaskSwarm.Hosting;
+using TaskSwarm.Kernel;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Reports.Export;
 
 /// <summary>A row of a trace: a thread of a process in the format's terms.</summary>

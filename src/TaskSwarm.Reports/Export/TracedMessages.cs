@@ -1,3 +1,12 @@
+using System.Text.Json;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Reports.Explain;
+using TaskSwarm.Reports.Playback;
+
 namespace TaskSwarm.Reports.Export;
 
 /// <summary>

@@ -1,5 +1,7 @@
 using ScottPlot;
 using SkiaSharp;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Reports.Playback;
 using static TaskSwarm.Reports.Pictures.PanelDrawing;
 
 namespace TaskSwarm.Reports.Pictures;

@@ -1,4 +1,7 @@
 using ScottPlot;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Reports.Playback;
 using static TaskSwarm.Reports.Pictures.PanelDrawing;
 
 namespace TaskSwarm.Reports.Pictures;

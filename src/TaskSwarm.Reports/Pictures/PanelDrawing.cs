@@ -1,4 +1,6 @@
 using ScottPlot;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Reports.Playback;
 
 namespace TaskSwarm.Reports.Pictures;
 

@@ -1,6 +1,11 @@
 using ScottPlot;
 using SkiaSharp;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
 using TaskSwarm.Reports.Export;
+using TaskSwarm.Reports.Playback;
 using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.Reports.Pictures;

@@ -1,5 +1,7 @@
 using ScottPlot;
 using SkiaSharp;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Reports.Pictures;
 

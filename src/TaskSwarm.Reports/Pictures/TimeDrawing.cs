@@ -1,4 +1,5 @@
 using ScottPlot;
+using TaskSwarm.Kernel.Runs;
 using static TaskSwarm.Reports.Pictures.PanelDrawing;
 
 namespace TaskSwarm.Reports.Pictures;

@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel.Runs;
 using static TaskSwarm.Reports.Hues;
 
 namespace TaskSwarm.Reports.Playback;

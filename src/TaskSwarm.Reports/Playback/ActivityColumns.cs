@@ -1,3 +1,10 @@
+using System.Text.Json;
+using TaskSwarm.Hosting;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Reports.Playback;
 
 /// <summary>

@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Reports.Playback;
 
 /// <summary>Merges bars that are too short to be told apart.</summary>

@@ -1,4 +1,9 @@
+using TaskSwarm.Hosting;
+using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Reports.Explain;
 
 namespace TaskSwarm.Reports.Playback;
 

@@ -1,3 +1,11 @@
+using TaskSwarm.Hosting;
+using TaskSwarm.Kernel;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.Reports.Playback;
 
 /// <summary>A selection of the messages of a run: awards, losses, and others.</summary>

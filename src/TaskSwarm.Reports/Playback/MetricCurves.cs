@@ -1,3 +1,9 @@
+using TaskSwarm.Hosting;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Reports.Playback;
 
 /// <summary>The metrics of a run at some instants.</summary>

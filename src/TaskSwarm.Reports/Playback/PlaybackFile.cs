@@ -1,7 +1,10 @@
 using System.Buffers;
 using System.IO.Compression;
 using System.Runtime.InteropServices;
+using System.Text.Json;
 using System.Text.Json.Serialization;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Reports.Playback;
 

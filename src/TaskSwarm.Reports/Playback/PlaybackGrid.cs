@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.Reports.Playback;
 
 /// <summary>Converts positions into whole numbers between the corners of a box.</summary>

@@ -1,3 +1,9 @@
+using TaskSwarm.Hosting;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.Reports.Playback;
 
 /// <summary>

@@ -1,3 +1,12 @@
+using TaskSwarm.Hosting;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Reports.Explain;
+
 namespace TaskSwarm.Reports.Playback;
 
 /// <summary>Writes what a builder has collected, as far as a receiver can show it.</summary>

@@ -1,4 +1,7 @@
 using System.Diagnostics;
+using TaskSwarm.Hosting;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel;
 using TaskSwarm.Store;
 
 namespace TaskSwarm.Reports.Playback;

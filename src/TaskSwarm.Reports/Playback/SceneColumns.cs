@@ -1,3 +1,7 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.Reports.Playback;
 
 /// <summary>Writes what makes a world look like its subject: roles of agents, roads, and the background.</summary>

@@ -1,3 +1,6 @@
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.Reports.Playback;
 
 /// <summary>

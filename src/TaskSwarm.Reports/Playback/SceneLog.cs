@@ -1,3 +1,9 @@
+using TaskSwarm.Kernel;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Reports.Playback;
 
 /// <summary>What changes in a scene: lights and activities of agents, speeds on roads, and signals.</summary>

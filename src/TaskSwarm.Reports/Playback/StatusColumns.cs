@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Time;
 using Change = (uint At, int Busy, int Down, int Held, int Gone);
 using Row = (uint At, TaskSwarm.Reports.Playback.PlaybackStatus Status, ushort Held);
 

@@ -1,3 +1,6 @@
+using TaskSwarm.Kernel;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Reports.Playback;
 
 /// <summary>A whole number over time for each of several owners, such as the colour of each agent's light; 0 at first.

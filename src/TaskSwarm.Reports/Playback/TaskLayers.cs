@@ -1,4 +1,6 @@
 using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
 
 namespace TaskSwarm.Reports.Playback;
 

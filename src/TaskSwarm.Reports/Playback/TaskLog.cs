@@ -1,3 +1,10 @@
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Reports.Explain;
+
 namespace TaskSwarm.Reports.Playback;
 
 /// <summary>The places of all tasks.</summary>

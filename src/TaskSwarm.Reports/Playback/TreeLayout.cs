@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.Reports.Playback;
 
 /// <summary>Places the agents of a tree of links in rings around its root, each in the middle of those behind
@@ -27,9 +29,12 @@ internal static class TreeLayout
         var places = new Dictionary<int, Vec3>(agents);
         foreach ((int agent, int parent, int depth) in Enumerable.Reverse(order))
         {
-            double turn = turns.TryGetValue(agent, out (double Sum, int Count) behind)
-                ? behind.Sum / behind.Count
-                : (double)--leaf / leaves;
+            if (!turns.TryGetValue(agent, out (double Sum, int Count) behind))
+            {
+                behind = ((double)--leaf / leaves, 1);
+            }
+
+            double turn = behind.Sum / behind.Count;
             (double sum, int count) = turns.GetValueOrDefault(parent);
             turns[parent] = (sum + turn, count + 1);
             (double sine, double cosine) = Math.SinCos(2 * Math.PI * turn);

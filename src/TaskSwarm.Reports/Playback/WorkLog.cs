@@ -1,3 +1,9 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Reports.Explain;
+
 namespace TaskSwarm.Reports.Playback;
 
 /// <summary>A bar of the Gantt chart. Its task is -1 for none, its kind an index of

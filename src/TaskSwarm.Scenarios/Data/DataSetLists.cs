@@ -1,3 +1,6 @@
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import;
+
 namespace TaskSwarm.Scenarios.Data;
 
 /// <summary>Reads lists of a scenario from a data set: <c>jobs: { dataSet: ft06 }</c> becomes the list <c>jobs</c> that

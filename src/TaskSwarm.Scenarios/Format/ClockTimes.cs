@@ -1,3 +1,7 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Scenarios.Format;
 
 /// <summary>

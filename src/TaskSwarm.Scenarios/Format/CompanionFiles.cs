@@ -1,4 +1,5 @@
 using TaskSwarm.Scenarios.Data;
+using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.Scenarios.Format;
 

@@ -1,4 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
+using System.Text.Json.Nodes;
+using static System.FormattableString;
 
 namespace TaskSwarm.Scenarios.Format;
 

@@ -1,3 +1,6 @@
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.Scenarios.Format;
 
 /// <summary>The heartbeat of a scenario that states none. A failure is noticed within four heartbeats.</summary>

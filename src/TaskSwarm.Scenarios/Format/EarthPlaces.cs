@@ -1,3 +1,7 @@
+using System.Globalization;
+using TaskSwarm.Kernel.World;
+using static System.FormattableString;
+
 namespace TaskSwarm.Scenarios.Format;
 
 /// <summary>

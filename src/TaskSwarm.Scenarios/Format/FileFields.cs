@@ -1,3 +1,8 @@
+using System.Text.Json.Nodes;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Scenarios.Import;
+using static System.FormattableString;
+
 namespace TaskSwarm.Scenarios.Format;
 
 /// <summary>A field of a kind in which the name of a file may stand for the value, such as

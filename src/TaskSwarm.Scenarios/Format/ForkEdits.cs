@@ -1,3 +1,5 @@
+using System.Globalization;
+using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Runs;
 
 namespace TaskSwarm.Scenarios.Format;

@@ -1,3 +1,7 @@
+using System.Text.Json.Nodes;
+using TaskSwarm.Kernel.Time;
+using static System.FormattableString;
+
 namespace TaskSwarm.Scenarios.Format;
 
 /// <summary>Refuses faults and incidents that a fork adds or changes but that end before the fork: a fork does not

@@ -1,4 +1,6 @@
+using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
 using TaskSwarm.Scenarios.Graphs;
 
 namespace TaskSwarm.Scenarios.Format;
@@ -39,7 +41,10 @@ public static class Peers
     public static void RequireRoundTrip(this ScenarioReading scenario, Located<SimDuration> timeout, string hint)
     {
         SimDuration roundTrip = scenario.TalkTime * 2;
-        scenario.RefuseIf(timeout.Value <= roundTrip, timeout.Problem(
-            timeout.Value.ToString(), $"more than a round trip of up to {roundTrip}", hint));
+        if (timeout.Value <= roundTrip)
+        {
+            scenario.Problem(timeout.Problem(
+                timeout.Value.ToString(), $"more than a round trip of up to {roundTrip}", hint));
+        }
     }
 }

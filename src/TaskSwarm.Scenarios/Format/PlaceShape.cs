@@ -1,3 +1,6 @@
+using System.Text.Json.Nodes;
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.Scenarios.Format;
 
 /// <summary>A place, displacement or speed, as a list of its components; <see cref="EarthPlaces"/> has replaced places

@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.Scenarios.Format;
 
 /// <summary>
@@ -16,8 +18,12 @@ internal sealed class PlacesInMetres
     private readonly List<Suspect> _suspects = [];
     private readonly List<Suspect> _local = [];
 
-    /// <summary>Notes a place that was read. It is in metres. Places of fields that do not reach around the Earth, such
-    /// as those of flights in a laboratory, are never refused.</summary>
+    /// <summary>Notes a place that was read.</summary>
+    /// <param name="written">Its numbers.</param>
+    /// <param name="path">Its field.</param>
+    /// <param name="at">Its value in metres.</param>
+    /// <param name="isOnEarth">Whether the field reaches around the Earth. Others, such as those of flights in a
+    /// laboratory, are never refused.</param>
     public void Add(ListNode written, NodePath path, Vec3 at, bool isOnEarth)
     {
         if (isOnEarth)

@@ -1,3 +1,5 @@
+using static System.FormattableString;
+
 namespace TaskSwarm.Scenarios.Format;
 
 /// <summary>An error in an input, with the information that is needed to correct it.</summary>
@@ -164,10 +166,18 @@ public static class Suggestion
         int[,] rows = new int[a.Length + 1, b.Length + 1];
         for (int i = 0; i <= a.Length; i++)
         {
-            for (int j = 0; j <= b.Length; j++)
+            rows[i, 0] = i;
+        }
+        for (int j = 0; j <= b.Length; j++)
+        {
+            rows[0, j] = j;
+        }
+        for (int i = 1; i <= a.Length; i++)
+        {
+            for (int j = 1; j <= b.Length; j++)
             {
-                rows[i, j] = i == 0 || j == 0 ? i + j : Math.Min(
-                    rows[i - 1, j - 1] + (a[i - 1] == b[j - 1] ? 0 : 1), Math.Min(rows[i - 1, j], rows[i, j - 1]) + 1);
+                int replace = rows[i - 1, j - 1] + (a[i - 1] == b[j - 1] ? 0 : 1);
+                rows[i, j] = Math.Min(replace, Math.Min(rows[i - 1, j], rows[i, j - 1]) + 1);
                 if (i > 1 && j > 1 && a[i - 1] == b[j - 2] && a[i - 2] == b[j - 1])
                 {
                     rows[i, j] = Math.Min(rows[i, j], rows[i - 2, j - 2] + 1);

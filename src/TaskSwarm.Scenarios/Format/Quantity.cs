@@ -1,4 +1,10 @@
+using System.Globalization;
 using System.Numerics;
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Scenarios.Import;
+using static System.FormattableString;
 
 namespace TaskSwarm.Scenarios.Format;
 

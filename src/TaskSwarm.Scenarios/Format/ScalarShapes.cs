@@ -1,3 +1,7 @@
+using System.Globalization;
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+
 namespace TaskSwarm.Scenarios.Format;
 
 internal static class ScalarShapes
@@ -7,8 +11,11 @@ internal static class ScalarShapes
     // Beyond 2^53 a floating-point text may represent several integers.
     private const double ExactUpTo = 9007199254740992;
 
-    /// <summary>A single word or number. For an invalid scalar, <paramref name="parse"/> gives null, and
-    /// <paramref name="hint"/> advice if there is any.</summary>
+    /// <summary>A single word or number.</summary>
+    /// <param name="expected">See <see cref="Shape.Expected"/>.</param>
+    /// <param name="schema">Creates its JSON Schema.</param>
+    /// <param name="parse">The value of a scalar; null if it is invalid.</param>
+    /// <param name="hint">Advice for an invalid scalar, if there is any.</param>
     public static Shape<T> Of<T>(
         string expected, Func<JsonObject> schema, Func<ScalarNode, object?> parse,
         Func<ScalarNode, string?>? hint = null)

@@ -1,9 +1,15 @@
 using System.Reflection;
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Forks;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
 using TaskSwarm.Scenarios.Data;
 using TaskSwarm.Scenarios.Format.Sections;
+using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.Scenarios.Format;
 

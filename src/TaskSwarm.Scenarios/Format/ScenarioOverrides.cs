@@ -1,4 +1,8 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+using static System.FormattableString;
 
 namespace TaskSwarm.Scenarios.Format;
 
@@ -76,8 +80,9 @@ internal static partial class OverrideApplier
     }
 
     /// <summary>Removes faults after the end of the run if a duration from the command line has shortened it. If the
-    /// duration is from the file, such a fault is an error. The tree must have all overrides applied. Each removed
-    /// fault gets a note.</summary>
+    /// duration is from the file, such a fault is an error.</summary>
+    /// <param name="root">The tree with all overrides applied.</param>
+    /// <param name="notes">One sentence for each removed fault.</param>
     public static SourceNode DropFaultsAfterEnd(SourceNode root, out IReadOnlyList<string> notes)
     {
         notes = [];
@@ -185,10 +190,13 @@ internal static partial class OverrideApplier
         {
             return Refuse(node, path, value, Invariant($"a list with an item [{index}]; the first is [0]"), problems);
         }
-
-        return Replace(list.Items[index], steps[1..], path.Item(index), value, problems) is { } inner
-            ? new ListNode(list.Place, [.. list.Items.Select((item, i) => i == index ? inner : item)])
-            : null;
+        if (Replace(list.Items[index], steps[1..], path.Item(index), value, problems) is not { } inner)
+        {
+            return null;
+        }
+        SourceNode[] items = list.Items.ToArray();
+        items[index] = inner;
+        return new ListNode(list.Place, items);
     }
 
     private static ListNode? Refuse(

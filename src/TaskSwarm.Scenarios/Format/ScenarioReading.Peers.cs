@@ -1,6 +1,10 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Peers;
 using TaskSwarm.Kernel.Runs;
+using static System.FormattableString;
 
 namespace TaskSwarm.Scenarios.Format;
 
@@ -22,8 +26,10 @@ public abstract partial class ScenarioReading
     internal void RefusePeers(string reason) =>
         _problems.Add(_allocation.Initiator.Or(Place).Problem("\"peers\"", "centre", reason));
 
-    /// <summary>The settings of peers; null if they cannot follow the scenario, which is reported. The leader, which
-    /// would be the centre, comes before or after all peers.</summary>
+    /// <summary>The settings of peers; null if they cannot follow the scenario, which is reported.</summary>
+    /// <param name="leader">The agent that would be the centre, before or after all peers.</param>
+    /// <param name="names">The names of the peers.</param>
+    /// <param name="options">The kind's timeouts.</param>
     internal PeerSettings? PeersOf(AgentId leader, IReadOnlyList<string> names, ContractNetOptions options)
     {
         (Strategy strategy, StrategyCatalog strategies) = (Allocation.Strategy, Strategies);
@@ -60,7 +66,9 @@ public abstract partial class ScenarioReading
     }
 
     /// <summary>Like <see cref="Assemble"/>. The file may still name the leader, so that one file serves with and
-    /// without it, but no fault strikes the world that takes its place. The world has the leader's name.</summary>
+    /// without it, but no fault strikes the world that takes its place.</summary>
+    /// <param name="agents">The agents, the world under the leader's name.</param>
+    /// <param name="world">Its number.</param>
     internal Simulation AssemblePeers(IReadOnlyList<AgentBlueprint> agents, AgentId world)
     {
         Simulation simulation = Combine(agents);

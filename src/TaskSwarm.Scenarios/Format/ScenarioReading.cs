@@ -1,9 +1,15 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Elections;
+using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Monitors;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Peers;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
 using TaskSwarm.Scenarios.Format.Sections;
+using static System.FormattableString;
 
 namespace TaskSwarm.Scenarios.Format;
 
@@ -485,6 +491,9 @@ public abstract partial class ScenarioReading
 }
 
 /// <summary>The section <c>allocation</c>: strategy, and failure detection.</summary>
+/// <param name="Strategy">The strategy.</param>
+/// <param name="Options">The options of the strategy.</param>
+/// <param name="ContractNet">Timeouts and limits of conversations, leases and heartbeats.</param>
 public sealed record AllocationSettings(
     Strategy Strategy, StrategyOptions Options, ContractNetOptions ContractNet)
 {

@@ -1,6 +1,10 @@
 using System.Buffers;
 using System.Security.Cryptography;
+using System.Text;
 using System.Text.Encodings.Web;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Scenarios.Format.Sections;
 
 namespace TaskSwarm.Scenarios.Format;

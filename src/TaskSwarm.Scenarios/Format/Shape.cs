@@ -1,7 +1,12 @@
 using System.Collections.Concurrent;
 using System.Diagnostics.CodeAnalysis;
+using System.Globalization;
 using System.Reflection;
+using System.Text.Json;
+using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Scenarios.Format;
 
@@ -159,8 +164,10 @@ internal static class TypeShapes
         : type.GetCustomAttribute<VariantsAttribute>() is { } variants ? VariantShape.Of<T>(variants)
         : Shape.Fields<T>());
 
-    /// <summary>The shape of a field, or of a type within it. The field's limits on length do not apply to an item of a
-    /// list.</summary>
+    /// <summary>The shape of a field, or of a type within it.</summary>
+    /// <param name="type">Its type.</param>
+    /// <param name="field">The declaration of the field.</param>
+    /// <param name="isItem">Whether it is a list item, to which the field's limits on length do not apply.</param>
     public static Shape Of(Type type, FieldAttribute field, bool isItem = false) =>
         field.ShapeOf(type)
         ?? (Nullable.GetUnderlyingType(type) is { } value ? Of(value, field)

@@ -1,4 +1,9 @@
 using System.Buffers;
+using System.Globalization;
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using TaskSwarm.Kernel.Time;
+using static System.FormattableString;
 
 namespace TaskSwarm.Scenarios.Format;
 
@@ -28,16 +33,29 @@ internal abstract class SourceNode(SourcePlace place, long weight, int height)
 
     /// <summary>The same tree with some values replaced. Parts without a change are not copied.</summary>
     /// <param name="change">Returns the replacement of a value, or null to descend into it.</param>
-    public SourceNode Rewrite(Func<SourceNode, SourceNode?> change) => change(this) ?? this switch
+    public SourceNode Rewrite(Func<SourceNode, SourceNode?> change)
     {
-        ListNode list when Changed(list.Items, change) is { } items => new ListNode(Place, items),
-        MapNode map when Changed(map.Entries.Select(entry => entry.Value), change) is { } values =>
-            new MapNode(Place, [.. map.Entries.Zip(values, (entry, value) => entry with { Value = value })]),
-        _ => this,
-    };
+        if (change(this) is { } changed)
+        {
+            return changed;
+        }
 
-    private static SourceNode[]? Changed(IEnumerable<SourceNode> nodes, Func<SourceNode, SourceNode?> change) =>
-        nodes.Select(node => node.Rewrite(change)).ToArray() is var after && !after.SequenceEqual(nodes) ? after : null;
+        switch (this)
+        {
+            case ListNode list:
+                SourceNode[] items = [.. list.Items.Select(item => item.Rewrite(change))];
+                return items.SequenceEqual(list.Items, ReferenceEqualityComparer.Instance)
+                    ? list
+                    : new ListNode(Place, items);
+            case MapNode map:
+                SourceNode[] values = [.. map.Entries.Select(entry => entry.Value.Rewrite(change))];
+                return values.SequenceEqual(map.Entries.Select(e => e.Value), ReferenceEqualityComparer.Instance)
+                    ? map
+                    : new MapNode(Place, [.. map.Entries.Zip(values, (entry, value) => entry with { Value = value })]);
+            default:
+                return this;
+        }
+    }
 }
 
 /// <summary>A string, number, boolean or null.</summary>

@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.World;
+using static System.FormattableString;
 using Site = TaskSwarm.Scenarios.Format.Located<TaskSwarm.Kernel.World.GeoPoint>;
 
 namespace TaskSwarm.Scenarios.Format;

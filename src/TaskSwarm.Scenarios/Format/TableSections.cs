@@ -1,3 +1,7 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using TaskSwarm.Scenarios.Import;
+
 namespace TaskSwarm.Scenarios.Format;
 
 /// <summary>
@@ -11,8 +15,13 @@ internal static class TableSections
     private const string SheetKey = "sheet";
     private const string NotesKey = "\0notes";
 
-    /// <summary>The same scenario with the rows of its tables. Where its kind knows no layouts, the columns are the
-    /// fields; the schema says which are lists. The notes receive what was understood.</summary>
+    /// <summary>The same scenario with the rows of its tables.</summary>
+    /// <param name="root">The scenario.</param>
+    /// <param name="layouts">The tables that its kind knows. Where it knows none, the columns are the fields.</param>
+    /// <param name="schema">The schema of its kind, which says what fields are lists.</param>
+    /// <param name="folder">The folder of the scenario.</param>
+    /// <param name="problems">Receives errors in the tables.</param>
+    /// <param name="notes">Receives what was understood.</param>
     public static MapNode Read(
         MapNode root, IReadOnlyList<TableLayout> layouts, Lazy<JsonNode?> schema, string folder, Problems problems,
         List<string> notes) =>

@@ -1,3 +1,5 @@
+using static System.FormattableString;
+
 namespace TaskSwarm.Scenarios.Format;
 
 /// <summary>Warns of fields that a scenario gives and that have no effect in it, once for each field.</summary>

@@ -1,3 +1,5 @@
+using System.Text.RegularExpressions;
+using TaskSwarm.Scenarios.Import;
 using YamlDotNet.Core;
 
 namespace TaskSwarm.Scenarios.Format;
@@ -40,6 +42,10 @@ internal static partial class YamlMistakes
 
     /// <summary>The problem of a key without a value in braces that is no key: <c>{ latency:20ms }</c>, or the 5 of
     /// <c>{ detour: 1,5 }</c>; null for any other key.</summary>
+    /// <param name="key">The key.</param>
+    /// <param name="value">Its value.</param>
+    /// <param name="before">The value before it.</param>
+    /// <param name="path">The map.</param>
     public static Problem? InKey(ScalarNode key, SourceNode value, SourceNode? before, NodePath path)
     {
         if (key.IsQuoted || value is not ScalarNode { Kind: ScalarKind.Null, Text: "" }

@@ -1,6 +1,7 @@
 using System.Buffers;
 using YamlDotNet.Core;
 using YamlDotNet.Core.Events;
+using static System.FormattableString;
 
 namespace TaskSwarm.Scenarios.Format;
 
@@ -21,9 +22,11 @@ internal sealed class YamlReader(SourceText source, Problems problems, Func<stri
     private int _nodes;
     private int _aliases;
 
-    /// <summary>Reads a text with a single document; null if it is invalid, with problems reported.
-    /// <paramref name="maxItems"/> gives the limit of a list at the top of a scenario, by its kind and the list's key;
-    /// null for none. Reading stops in a list that is far too long.</summary>
+    /// <summary>Reads a text with a single document; null if it is invalid, with problems reported.</summary>
+    /// <param name="source">The text.</param>
+    /// <param name="problems">Receives problems.</param>
+    /// <param name="maxItems">The limit of a list at the top of a scenario, by its kind and the list's key; null for
+    /// none. Reading stops in a list that is far too long.</param>
     public static SourceNode? Read(SourceText source, Problems problems, Func<string, string, int?>? maxItems = null)
     {
         try

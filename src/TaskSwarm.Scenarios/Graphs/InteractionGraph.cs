@@ -1,5 +1,6 @@
 using System.Numerics;
 using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.Scenarios.Graphs;
 
@@ -126,11 +127,8 @@ internal static class GraphShapes
 
     /// <summary>A grid of rows and columns, numbered row by row; its eigenvalues are sums of those of two paths.
     /// </summary>
-    public static InteractionGraph Grid(int rows, int columns) => new(rows * columns,
-    [
-        .. Chain(rows * columns).Where(edge => edge.B % columns != 0),
-        .. Enumerable.Range(0, (rows - 1) * columns).Select(v => (v, v + columns)),
-    ])
+    public static InteractionGraph Grid(int rows, int columns) => new(rows * columns, Enumerable
+        .Range(0, rows * columns).SelectMany(v => GridEdges(v, rows, columns)))
     {
         KnownSpectrum = Waves(rows, 1).SelectMany(_ => Waves(columns, 1), (down, across) => down + across),
     };
@@ -150,6 +148,19 @@ internal static class GraphShapes
 
     private static IEnumerable<(int A, int B)> Chain(int count) =>
         Enumerable.Range(0, count - 1).Select(v => (v, v + 1));
+
+    private static IEnumerable<(int A, int B)> GridEdges(int vertex, int rows, int columns)
+    {
+        if (vertex % columns < columns - 1)
+        {
+            yield return (vertex, vertex + 1);
+        }
+
+        if (vertex / columns < rows - 1)
+        {
+            yield return (vertex, vertex + columns);
+        }
+    }
 }
 
 /// <summary>The field <c>control.graph</c>: a named graph, or pairs of slots.</summary>

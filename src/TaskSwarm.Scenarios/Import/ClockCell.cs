@@ -1,3 +1,9 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Scenarios.Format;
+using static System.FormattableString;
+
 namespace TaskSwarm.Scenarios.Import;
 
 /// <summary>Converts times in table cells to the notation of scenarios; null for other text.</summary>

@@ -1,8 +1,17 @@
+using System.Globalization;
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using TaskSwarm.Scenarios.Format;
+using static System.FormattableString;
+
 namespace TaskSwarm.Scenarios.Import;
 
 /// <summary>Reads the cells of one column. What a cell leaves open is decided by the user, the title or the other
-/// cells, in this order; failing that, it is a question. <paramref name="how"/> is what the user has said: a unit, one
-/// of <see cref="Forms"/>, or <c>word=meaning</c>.</summary>
+/// cells, in this order; failing that, it is a question.</summary>
+/// <param name="table">Its table.</param>
+/// <param name="place">Its place there.</param>
+/// <param name="column">Its meaning.</param>
+/// <param name="how">What the user has said: a unit, one of <see cref="Forms"/>, or <c>word=meaning</c>.</param>
 internal sealed partial class ColumnReader(TableReading table, int place, TableColumn column, string[] how)
 {
     private const double MaxNumber = 1e12;

@@ -1,3 +1,6 @@
+using System.Text.RegularExpressions;
+using TaskSwarm.Scenarios.Format;
+
 namespace TaskSwarm.Scenarios.Import;
 
 /// <summary>How closely a title matches a known name, best first.</summary>

@@ -1,8 +1,15 @@
+using System.Text;
+using System.Text.RegularExpressions;
+using TaskSwarm.Scenarios.Format;
+
 namespace TaskSwarm.Scenarios.Import;
 
 /// <summary>A format that users give where another is expected. It is told by the start of a file, since the endings of
-/// downloads and exports are often wrong. The name is a noun phrase, the pattern a regular expression for the first
-/// bytes.</summary>
+/// downloads and exports are often wrong.</summary>
+/// <param name="Name">What such a file is, as a noun phrase.</param>
+/// <param name="Pattern">A regular expression for its first bytes.</param>
+/// <param name="Remedy">What to do with it.</param>
+/// <param name="Importer">The importer that reads it.</param>
 internal sealed partial record FileFormat(
     string Name, string Pattern, string? Remedy = null, string? Importer = null)
 {

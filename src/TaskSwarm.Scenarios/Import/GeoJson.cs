@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.Scenarios.Import;
 
 /// <summary>The geometries that KML and GeoJSON share.</summary>

@@ -1,3 +1,7 @@
+using System.Globalization;
+using System.Text.Json;
+using TaskSwarm.Scenarios.Format;
+
 namespace TaskSwarm.Scenarios.Import;
 
 /// <summary>Converts a file of another format to a self-contained scenario.</summary>

@@ -1,3 +1,6 @@
+using TaskSwarm.Scenarios.Format;
+using static System.FormattableString;
+
 namespace TaskSwarm.Scenarios.Import;
 
 /// <summary>A file of another program cannot be used, because of at least one problem.</summary>

@@ -1,3 +1,8 @@
+using System.Globalization;
+using System.Text;
+using TaskSwarm.Scenarios.Format;
+using static System.FormattableString;
+
 namespace TaskSwarm.Scenarios.Import;
 
 /// <summary>One of the instances of a file.</summary>

@@ -1,3 +1,6 @@
+using TaskSwarm.Scenarios.Format;
+using static System.FormattableString;
+
 namespace TaskSwarm.Scenarios.Import;
 
 /// <summary>Reads users' files whole, compressed (<see cref="PackedFile"/>) or not, in any usual encoding

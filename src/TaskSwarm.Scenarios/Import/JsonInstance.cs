@@ -1,4 +1,9 @@
 using System.Runtime.InteropServices;
+using System.Text;
+using System.Text.Json;
+using System.Text.RegularExpressions;
+using TaskSwarm.Scenarios.Format;
+using static System.FormattableString;
 
 namespace TaskSwarm.Scenarios.Import;
 

@@ -1,3 +1,9 @@
+using System.Globalization;
+using System.Text;
+using System.Text.Json;
+using TaskSwarm.Scenarios.Format;
+using static System.FormattableString;
+
 namespace TaskSwarm.Scenarios.Import;
 
 /// <summary>A value of a JSON file, which may be missing. A value that is not as demanded is reported to the file, with

@@ -1,3 +1,8 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using TaskSwarm.Scenarios.Format;
+
 namespace TaskSwarm.Scenarios.Import;
 
 /// <summary>Finds the rows of a table that are no items: units, totals, footers and repeated headers.</summary>

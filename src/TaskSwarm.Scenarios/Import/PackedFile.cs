@@ -1,5 +1,7 @@
 using System.Buffers.Binary;
 using System.IO.Compression;
+using TaskSwarm.Scenarios.Format;
+using static System.FormattableString;
 
 namespace TaskSwarm.Scenarios.Import;
 
@@ -72,8 +74,10 @@ public static class PackedFile
         }
     }
 
-    /// <summary>The uncompressed content of a file; null if it has more than a number of bytes. Unzipped, a <c>.zip</c>
-    /// stands for its only file.</summary>
+    /// <summary>The uncompressed content of a file; null if it has more than a number of bytes.</summary>
+    /// <param name="path">The file.</param>
+    /// <param name="max">The most bytes.</param>
+    /// <param name="unzips">Whether a <c>.zip</c> stands for its only file, not for itself.</param>
     /// <inheritdoc cref="Read" path="/exception"/>
     internal static byte[]? ReadAll(string path, int max, bool unzips)
     {

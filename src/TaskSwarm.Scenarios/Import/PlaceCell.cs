@@ -1,3 +1,6 @@
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+
 namespace TaskSwarm.Scenarios.Import;
 
 /// <summary>Reads degrees in table cells; null for other text.</summary>

@@ -1,3 +1,5 @@
+using TaskSwarm.Scenarios.Format;
+
 namespace TaskSwarm.Scenarios.Import;
 
 /// <summary>What a user says about the tables of one import, or about one table of a scenario.</summary>

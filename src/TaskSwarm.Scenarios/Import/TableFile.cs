@@ -1,3 +1,6 @@
+using TaskSwarm.Scenarios.Format;
+using static System.FormattableString;
+
 namespace TaskSwarm.Scenarios.Import;
 
 /// <summary>Reads tables of every common form: text with separators, Excel workbooks, JSON, JSON Lines and GeoJSON.

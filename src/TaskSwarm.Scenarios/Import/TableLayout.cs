@@ -1,3 +1,9 @@
+using System.Globalization;
+using System.Text;
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using TaskSwarm.Scenarios.Format;
+
 namespace TaskSwarm.Scenarios.Import;
 
 /// <summary>How a table becomes a list of a scenario: the columns that are known, and what a row of them means.

@@ -1,3 +1,8 @@
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using TaskSwarm.Scenarios.Format;
+using static System.FormattableString;
+
 namespace TaskSwarm.Scenarios.Import;
 
 /// <summary>Reads one table by a layout: gives its columns their meanings, and says what it has understood.</summary>
@@ -12,7 +17,9 @@ internal sealed partial class TableReading
     private List<ColumnReader> _readers = [];
     private bool _lacksColumns;
 
-    /// <summary>Choices are null where the user has no way to say anything.</summary>
+    /// <param name="table">The table.</param>
+    /// <param name="layout">The columns that are known.</param>
+    /// <param name="choices">What the user has said; null where there is no way to say anything.</param>
     public TableReading(TextTable table, TableLayout layout, TableChoices? choices)
     {
         (Table, Layout, _choices, Rows) = (table, layout, choices, [.. table.Rows]);

@@ -1,5 +1,8 @@
 using System.Buffers;
+using System.Text;
 using System.Text.Unicode;
+using TaskSwarm.Scenarios.Format;
+using static System.FormattableString;
 
 namespace TaskSwarm.Scenarios.Import;
 
@@ -21,6 +24,9 @@ public static class TextBytes
     public static string Decode(ReadOnlySpan<byte> bytes) => EncodingOf(bytes).GetString(bytes[MarkLength(bytes)..]);
 
     /// <summary>The text of a file without its byte order mark, with a note if its encoding is a guess.</summary>
+    /// <param name="bytes">The content.</param>
+    /// <param name="file">The file, for the note.</param>
+    /// <param name="notes">Receives the note; null to drop it.</param>
     public static string Decode(ReadOnlySpan<byte> bytes, string file, ICollection<string>? notes)
     {
         if (notes is not null && Guess(bytes) is { } guess)

@@ -1,3 +1,8 @@
+using System.Globalization;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Scenarios.Format;
+using static System.FormattableString;
+
 namespace TaskSwarm.Scenarios.Import;
 
 /// <summary>

@@ -1,3 +1,5 @@
+using System.Text.Json.Nodes;
+
 namespace TaskSwarm.Scenarios.Import;
 
 internal static class UsualColumns

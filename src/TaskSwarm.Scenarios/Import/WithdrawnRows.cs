@@ -1,3 +1,5 @@
+using System.Text.RegularExpressions;
+
 namespace TaskSwarm.Scenarios.Import;
 
 /// <summary>Recognises the marks by which an office says that an order or a vehicle is not to be planned.</summary>

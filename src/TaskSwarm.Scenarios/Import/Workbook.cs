@@ -1,5 +1,7 @@
 using System.IO.Compression;
+using System.Text;
 using System.Xml;
+using static System.FormattableString;
 
 namespace TaskSwarm.Scenarios.Import;
 

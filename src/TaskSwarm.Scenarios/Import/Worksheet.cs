@@ -1,4 +1,6 @@
+using System.Globalization;
 using System.Xml;
+using static System.FormattableString;
 
 namespace TaskSwarm.Scenarios.Import;
 

@@ -1,3 +1,6 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+
 namespace TaskSwarm.Scenarios.Import;
 
 /// <summary>The number and date formats of a table, inferred from its cells.</summary>
@@ -17,9 +20,18 @@ internal sealed partial record WritingHabits(bool? HasDecimalComma, bool? HasDay
     public static WritingHabits Of(IEnumerable<string> cells)
     {
         var habits = new WritingHabits(null, null);
-        foreach (string cell in cells.TakeWhile(_ => habits.HasDecimalComma is null || habits.HasDayFirst is null)
-            .Where(cell => cell is [(>= '0' and <= '9') or '-', ..]))
+        foreach (string cell in cells)
         {
+            if (habits is { HasDecimalComma: not null, HasDayFirst: not null })
+            {
+                break;
+            }
+
+            if (cell is not [(>= '0' and <= '9') or '-', ..])
+            {
+                continue;
+            }
+
             habits = new WritingHabits(
                 habits.HasDecimalComma ?? DecimalCommaIn(cell), habits.HasDayFirst ?? DayFirstIn(cell));
         }

@@ -21,9 +21,14 @@ internal static partial class SettingsFile
         }
 
         (string Address, int Line) found = ("", 0);
-        foreach ((int i, string line) in lines.Select(line => line.Trim()).Index()
-            .Where(line => line.Item.Length > 0 && !CommentLine().IsMatch(line.Item)))
+        for (int i = 0; i < lines.Length; i++)
         {
+            string line = lines[i].Trim();
+            if (line.Length == 0 || CommentLine().IsMatch(line))
+            {
+                continue;
+            }
+
             Match setting = Setting().Match(line);
             string key = setting.Groups["key"].Value.ToLowerInvariant();
             if (key != "store")

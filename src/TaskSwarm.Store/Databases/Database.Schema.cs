@@ -1,3 +1,5 @@
+using System.Data.Common;
+
 namespace TaskSwarm.Store.Databases;
 
 /// <content>Recognises the schema, and migrates older versions.</content>

@@ -1,3 +1,4 @@
+using System.Data.Common;
 using System.Net.Sockets;
 
 namespace TaskSwarm.Store.Databases;
@@ -153,12 +154,18 @@ internal abstract partial class Database(StoreAddress address, StoreOptions opti
     }
 
     /// <summary>The exception for an error that is not retried.</summary>
-    public StoreException Translate(Exception e, string during) => e as StoreException ?? Explain(e) switch
+    public StoreException Translate(Exception exception, string during)
     {
-        (DatabaseErrorKind.Corrupt, var words) =>
-            (StoreException)new StoreCorruptException($"The store {Address} is damaged ({during}): {words}.", e),
-        var (_, words) => new StoreUnavailableException($"The store {Address} failed ({during}): {words}.", e),
-    };
+        if (exception is StoreException known)
+        {
+            return known;
+        }
+
+        DatabaseError error = Explain(exception);
+        return error.Kind == DatabaseErrorKind.Corrupt
+            ? new StoreCorruptException($"The store {Address} is damaged ({during}): {error.Words}.", exception)
+            : new StoreUnavailableException($"The store {Address} failed ({during}): {error.Words}.", exception);
+    }
 
     /// <summary>The exception for a run whose row was deleted while a writer owns it.</summary>
     public RunNotFoundException Lost(string run) =>

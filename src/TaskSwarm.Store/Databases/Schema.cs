@@ -1,4 +1,5 @@
 using System.Text;
+using TaskSwarm.Store.Tables;
 
 namespace TaskSwarm.Store.Databases;
 

@@ -1,8 +1,14 @@
+using System.Data.Common;
+using System.Globalization;
+
 namespace TaskSwarm.Store.Databases;
 
-/// <summary>The statements of one request, which is part of something such as "while runs were listed". The connection
-/// is null for a reader, whose statements each take one from the driver's pool, and throw the store's
-/// exceptions.</summary>
+/// <summary>The statements of one request.</summary>
+/// <param name="Database">The database.</param>
+/// <param name="During">What the request is part of, such as "while runs were listed".</param>
+/// <param name="Connection">Null for a reader, whose statements each take one from the driver's pool, and throw the
+/// store's exceptions.</param>
+/// <param name="Cancellation">Cancels the request.</param>
 internal sealed record Session(
     Database Database, string During, DbConnection? Connection, CancellationToken Cancellation)
 {
@@ -28,8 +34,9 @@ internal sealed record Session(
         }
     }
 
-    /// <summary>The damage is worded as the end of a sentence; its place is like " at epoch 3", or empty if
-    /// unknown.</summary>
+    /// <param name="run">The damaged run.</param>
+    /// <param name="what">The damage, worded as the end of a sentence.</param>
+    /// <param name="place">Where in the run, such as " at epoch 3"; empty if unknown.</param>
     public StoreCorruptException Damaged(string run, string what, string place = "") =>
         new($"Run {run} in {Database.Address} is damaged{place}: {what.TrimEnd('.')}.");
 }

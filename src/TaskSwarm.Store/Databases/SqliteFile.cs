@@ -62,16 +62,25 @@ internal static class SqliteFiles
             return SqliteFile.Absent;
         }
 
-        return head.Length switch
+        if (BeganToWrite(path))
         {
             // The header may change when the unfinished transaction is rolled back.
-            _ when BeganToWrite(path) => SqliteFile.Unmarked,
-            0 => SqliteFile.Absent,
-            _ when head.Length < HeadSize || !head.AsSpan().StartsWith("SQLite format 3\0"u8) => SqliteFile.Foreign,
-            _ => BinaryPrimitives.ReadInt32BigEndian(head.AsSpan(ApplicationIdOffset)) == SqliteSchema.ApplicationId
-                ? SqliteFile.Ours
-                : SqliteFile.Unmarked,
-        };
+            return SqliteFile.Unmarked;
+        }
+
+        if (head.Length == 0)
+        {
+            return SqliteFile.Absent;
+        }
+
+        if (head.Length < HeadSize || !head.AsSpan().StartsWith("SQLite format 3\0"u8))
+        {
+            return SqliteFile.Foreign;
+        }
+
+        return BinaryPrimitives.ReadInt32BigEndian(head.AsSpan(ApplicationIdOffset)) == SqliteSchema.ApplicationId
+            ? SqliteFile.Ours
+            : SqliteFile.Unmarked;
     }
 
     /// <summary>Whether the file itself is writable; its folder may still be read-only and prevent the log.</summary>

@@ -1,4 +1,6 @@
 using System.Runtime.CompilerServices;
+using TaskSwarm.Store.Databases;
+using TaskSwarm.Store.Writing;
 
 namespace TaskSwarm.Store.Tables;
 

@@ -1,4 +1,6 @@
+using System.Buffers;
 using Akka.Persistence.Query;
+using TaskSwarm.Store.Databases;
 
 namespace TaskSwarm.Store.Tables;
 

@@ -1,3 +1,5 @@
+using TaskSwarm.Store.Databases;
+
 namespace TaskSwarm.Store.Tables;
 
 /// <summary>Descriptions of how the bytes of runs are laid out. Runs share them, and none is changed or

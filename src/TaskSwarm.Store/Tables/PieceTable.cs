@@ -1,5 +1,8 @@
+using System.Buffers;
 using System.Buffers.Binary;
 using System.Security.Cryptography;
+using TaskSwarm.Store.Databases;
+using TaskSwarm.Store.Writing;
 
 namespace TaskSwarm.Store.Tables;
 
@@ -104,8 +107,11 @@ internal static class PieceTable
         public Segment(byte[] bytes, Segment? previous)
         {
             Memory = bytes;
-            RunningIndex = previous?.RunningIndex + previous?.Memory.Length ?? 0;
-            previous?.Next = this;
+            if (previous is not null)
+            {
+                RunningIndex = previous.RunningIndex + previous.Memory.Length;
+                previous.Next = this;
+            }
         }
     }
 }
@@ -116,9 +122,11 @@ internal sealed record PieceKey(byte[] Id, int Number)
     public bool IsNamedBy(byte[] row) => row.AsSpan().IndexOf(Id) >= 0;
 }
 
-/// <summary>What a row holds instead of a value that is stored in pieces. The checksum is of the pieces as stored, in
-/// order. The id is random, so that a value which is written again does not touch the stored one.</summary>
+/// <summary>What a row holds instead of a value that is stored in pieces.</summary>
 /// <remarks>Layout: <see cref="Mark"/>, the count (4, little endian), the checksum (16), the id (16).</remarks>
+/// <param name="Count">Number of pieces.</param>
+/// <param name="Sum">Checksum of the pieces as stored, in order.</param>
+/// <param name="Id">Random, so that a value which is written again does not touch the stored one.</param>
 internal sealed record PieceList(int Count, byte[] Sum, byte[] Id)
 {
     public const string Purpose = "pieces-1";

@@ -1,3 +1,7 @@
+using System.Data.Common;
+using TaskSwarm.Store.Databases;
+using TaskSwarm.Store.Writing;
+
 namespace TaskSwarm.Store.Tables;
 
 /// <content>Updates of a run's row, each in one commit.</content>

@@ -1,3 +1,8 @@
+using System.Buffers;
+using System.Data.Common;
+using TaskSwarm.Store.Databases;
+using TaskSwarm.Store.Writing;
+
 namespace TaskSwarm.Store.Tables;
 
 /// <summary>Reads the table of runs, and verifies the checksums of every row.</summary>

@@ -1,5 +1,6 @@
 using Akka.Actor;
 using Akka.Persistence;
+using TaskSwarm.Store.Databases;
 
 namespace TaskSwarm.Store.Tables;
 

@@ -1,9 +1,11 @@
+using System.Buffers;
 using System.Buffers.Binary;
 using System.IO.Hashing;
 using System.Text;
 using Akka.Actor;
 using Akka.Serialization;
 using K4os.Compression.LZ4;
+using TaskSwarm.Store.Databases;
 
 namespace TaskSwarm.Store.Tables;
 
@@ -80,8 +82,11 @@ internal abstract class StoredRecord(RecordFormat format, byte[] bytes)
             .Add(record[..SumOffset]).Add(record[(SumOffset + Checksum.Size)..]).Finish();
 }
 
-/// <summary>The format of a kind of record: its first four bytes, Akka's serializer manifest, its name in messages, and
-/// how many numbers it has.</summary>
+/// <summary>The format of a kind of record.</summary>
+/// <param name="Mark">Magic number: the first four bytes.</param>
+/// <param name="Manifest">Akka's serializer manifest.</param>
+/// <param name="Name">Name for messages.</param>
+/// <param name="Numbers">How many numbers the record has.</param>
 internal sealed record RecordFormat(string Mark, string Manifest, string Name, int Numbers)
 {
     /// <summary>Size of everything before the digest, in bytes.</summary>

@@ -1,4 +1,6 @@
 using System.Threading.Channels;
+using TaskSwarm.Store.Databases;
+using TaskSwarm.Store.Tables;
 
 namespace TaskSwarm.Store.Writing;
 

@@ -1,5 +1,7 @@
 using System.Collections.Concurrent;
+using System.Globalization;
 using System.Security.Cryptography;
+using TaskSwarm.Store.Tables;
 
 namespace TaskSwarm.Store.Writing;
 

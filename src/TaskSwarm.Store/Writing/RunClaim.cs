@@ -1,3 +1,6 @@
+using TaskSwarm.Store.Databases;
+using TaskSwarm.Store.Tables;
+
 namespace TaskSwarm.Store.Writing;
 
 /// <summary>Makes a new writer the owner of a run. A failed attempt can be repeated: it may have been committed, which

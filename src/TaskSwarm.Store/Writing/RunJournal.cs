@@ -1,5 +1,7 @@
 using Akka.Actor;
 using Akka.Persistence;
+using TaskSwarm.Store.Databases;
+using TaskSwarm.Store.Tables;
 
 namespace TaskSwarm.Store.Writing;
 

@@ -1,3 +1,6 @@
+using System.Collections.Concurrent;
+using TaskSwarm.Hosting;
+using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
@@ -5,8 +8,10 @@ using TaskSwarm.Reports;
 
 namespace TaskSwarm.Web.Start;
 
-/// <summary>How a run ended: what it did not achieve, in a few words (empty if it did everything), how many tasks are
-/// not done, and its key figures (none before its end).</summary>
+/// <summary>How a run ended.</summary>
+/// <param name="Shortfall">What it did not achieve, in a few words; empty if it did everything.</param>
+/// <param name="Undone">The number of tasks that are not done.</param>
+/// <param name="Figures">Its key figures; none before its end.</param>
 internal sealed record FinalOutcome(string Shortfall, int Undone, IReadOnlyList<FinalFigure> Figures);
 
 /// <summary>A key figure at the end of a run; the fields are those of a playback's figures.</summary>

@@ -1,3 +1,6 @@
+using System.Collections.Concurrent;
+using System.Globalization;
+using Microsoft.AspNetCore.Http;
 using TaskSwarm.Scenarios;
 using TaskSwarm.Scenarios.Data;
 using TaskSwarm.Scenarios.Format;

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 
@@ -46,20 +47,25 @@ internal static partial class ScenarioSliders
         ];
     }
 
-    private static IEnumerable<Slider> Counts(JsonObject scenario) =>
-        from section in scenario
-        where !NoCounts.Contains(section.Key)
-        from one in GroupsOf(section.Key, section.Value)
-        let own = one.Count is JsonValue value && value.TryGetValue(out int count) ? count : 0
-        where own > 0
-        select Count(PathOf(one.Count!), one.Label, own);
-
-    private static IEnumerable<(JsonNode? Count, string Label)> GroupsOf(string key, JsonNode? node) => node switch
+    private static IEnumerable<Slider> Counts(JsonObject scenario)
     {
-        JsonArray list => list.OfType<JsonObject>().Select(one => (one["count"], $"{key}: {one["name"]}")),
-        JsonObject group => [(group["count"], key)],
-        _ => [(node, key)],
-    };
+        foreach ((string key, JsonNode? section) in scenario.Where(field => !NoCounts.Contains(field.Key)))
+        {
+            IEnumerable<(JsonNode? Count, string Label)> groups = section switch
+            {
+                JsonArray list => list.OfType<JsonObject>().Select(one => (one["count"], $"{key}: {one["name"]}")),
+                JsonObject group => [(group["count"], key)],
+                _ => [(section, key)],
+            };
+            foreach ((JsonNode? count, string label) in groups)
+            {
+                if (count is JsonValue value && value.TryGetValue(out int own) && own > 0)
+                {
+                    yield return Count(PathOf(count), label, own);
+                }
+            }
+        }
+    }
 
     private static Slider Count(string path, string label, int own)
     {

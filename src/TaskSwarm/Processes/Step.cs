@@ -1,3 +1,7 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Processes;
 
 /// <summary>Something that a <see cref="ProcessAgent"/> waits for. Its methods make steps, and its life yields them.

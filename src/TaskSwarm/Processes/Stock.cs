@@ -1,3 +1,6 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+
 namespace TaskSwarm.Processes;
 
 /// <summary>Places that processes hold one at a time, such as pickers or chargers.</summary>
@@ -104,8 +107,10 @@ public sealed class Stock : Agent
     }
 }
 
-/// <summary>Asks a stock to change its level: positive to put, negative to take; a store is given the item. Tickets
-/// number the sender's requests, from 1.</summary>
+/// <summary>Asks a stock to change its level.</summary>
+/// <param name="Ticket">Numbers the sender's requests, from 1.</param>
+/// <param name="Change">Positive to put, negative to take.</param>
+/// <param name="Item">What is put into a store.</param>
 internal sealed record StockRequest(long Ticket, double Change, IMessage? Item = null) : IMessage
 {
     /// <summary>The ticket of a request for which nobody waits.</summary>

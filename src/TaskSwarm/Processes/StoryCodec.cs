@@ -1,5 +1,7 @@
 using System.Reflection;
 using System.Runtime.CompilerServices;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
 
 namespace TaskSwarm.Processes;
 

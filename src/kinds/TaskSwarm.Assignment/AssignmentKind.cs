@@ -1,6 +1,12 @@
+using TaskSwarm.Assignments.Import;
+using TaskSwarm.Crews;
+using TaskSwarm.Crews.Runs;
+using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Scenarios;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.Assignments;
 

@@ -1,4 +1,8 @@
 using System.Globalization;
+using System.Text;
+using TaskSwarm.Crews;
+using TaskSwarm.Crews.Runs;
+using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Metrics;
@@ -30,7 +34,11 @@ internal sealed class AssignmentLog(CrewLog log, PairTable written, bool isProfi
         double sum = log.Done.Concat(isProfit ? [] : log.Redundant()).OrderBy(d => d.Task)
             .Sum(d => d.Agents.Sum(a => written[a, d.Task]));
         metrics.Set("crew.cost", isProfit ? -sum : sum);
-        metrics.Set("assignment.profit", isProfit ? sum : double.NaN);
+        if (isProfit)
+        {
+            metrics.Set("assignment.profit", sum);
+        }
+
         AllocationObjective weights = _plan.Whole.Objective;
         double? reached = weights.Cost > 0 ? sum : weights.Worth > 0 ? metrics.Find("crew.worth") ?? double.NaN : null;
         log.ReportGap(metrics, best, reached, isHigherBetter: weights.Worth > 0 || isProfit);
@@ -45,21 +53,32 @@ internal sealed class AssignmentLog(CrewLog log, PairTable written, bool isProfi
     /// <summary>Generalised assignment: the agent of each task, null for none.</summary>
     private string Table()
     {
-        ILookup<int, string> agents = log.Done.ToLookup(done => done.Task, done => Invariant($"{done.Agents[0]}"));
-        IEnumerable<string> entries = _plan.Whole.Tasks.Select((_, task) => agents[task].LastOrDefault("null"));
+        int?[] agents = new int?[_plan.Whole.Tasks.Count];
+        foreach (CrewExecution done in log.Done)
+        {
+            agents[done.Task] = done.Agents[0];
+        }
+
+        IEnumerable<string> entries = agents.Select(a => a?.ToString(CultureInfo.InvariantCulture) ?? "null");
         return $"{{\"instance\": \"{log.Name}\", \"assignment\": [{string.Join(", ", entries)}]}}\n";
     }
 
     /// <summary>Coalitions: the task sequence of each agent, numbered from 1, with seconds from the opening.</summary>
     private string Schedules()
     {
+        var text = new StringBuilder("{\"robot_schedules\": {");
         ILookup<int, CrewExecution> doneBy = CrewLog.ByAgent(log.Done);
-        string Entry(CrewExecution d) => string.Create(
-            CultureInfo.InvariantCulture,
-            $"{{\"task\": {d.Task + 1}, \"start_time\": {(d.Start - _plan.Opening).Seconds}, "
-                + $"\"end_time\": {(d.End - _plan.Opening).Seconds}}}");
-        IEnumerable<string> robots = _plan.Whole.Agents.Select((_, a) =>
-            $"\n  \"{a}\": [{string.Join(", ", doneBy[a].OrderBy(d => d.Start).ThenBy(d => d.Task).Select(Entry))}]");
-        return $"{{\"robot_schedules\": {{{string.Join(',', robots)}\n}}}}\n";
+        for (int a = 0; a < _plan.Whole.Agents.Count; a++)
+        {
+            text.Append(a == 0 ? "\n" : ",\n").Append(CultureInfo.InvariantCulture, $"  \"{a}\": [");
+            IOrderedEnumerable<CrewExecution> own = doneBy[a].OrderBy(d => d.Start).ThenBy(d => d.Task);
+            text.AppendJoin(", ", own.Select(d => string.Create(
+                CultureInfo.InvariantCulture,
+                $"{{\"task\": {d.Task + 1}, \"start_time\": {(d.Start - _plan.Opening).Seconds}, "
+                + $"\"end_time\": {(d.End - _plan.Opening).Seconds}}}")));
+            text.Append(']');
+        }
+
+        return text.Append("\n}}\n").ToString();
     }
 }

@@ -1,7 +1,11 @@
+using TaskSwarm.Crews;
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
+using TaskSwarm.Scenarios.Format;
+using static System.FormattableString;
 
 namespace TaskSwarm.Assignments;
 
@@ -160,11 +164,14 @@ internal sealed class AssignmentPlans(ScenarioReading<AssignmentSections> scenar
             CheckLength(cost);
         }
 
-        foreach (Located<string> name in task.Only?.Where(only => !names.Contains(only.Value)) ?? [])
+        foreach (Located<string> name in task.Only ?? [])
         {
-            scenario.Problem(name.Problem(
-                $"no agent \"{name.Value}\"", "the name of an agent",
-                Suggestion.DidYouMean(name.Value, _agents.Select(a => a.Name.Value))));
+            if (!names.Contains(name.Value))
+            {
+                scenario.Problem(name.Problem(
+                    $"no agent \"{name.Value}\"", "the name of an agent",
+                    Suggestion.DidYouMean(name.Value, _agents.Select(a => a.Name.Value))));
+            }
         }
     }
 

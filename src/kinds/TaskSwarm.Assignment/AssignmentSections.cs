@@ -1,5 +1,6 @@
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
+using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.Assignments;
 

@@ -1,3 +1,6 @@
+using TaskSwarm.Crews;
+using TaskSwarm.Crews.Runs;
+using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Runs;

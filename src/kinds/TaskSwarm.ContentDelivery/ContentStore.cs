@@ -1,3 +1,5 @@
+using System.Collections.Immutable;
+
 namespace TaskSwarm.ContentDelivery;
 
 /// <summary>The contents stored in a cache, and the target contents once all awards are carried out.</summary>
@@ -66,24 +68,38 @@ internal sealed class ContentStore(ImmutableArray<int> sizes, long storage)
     }
 }
 
-/// <summary>A cache's bid for a content, net of the contents to be evicted. The saving is the waiting time of clients
-/// saved per second, s; victims go in order.</summary>
+/// <summary>A cache's bid for a content, net of the contents to be evicted.</summary>
 /// <remarks>
 /// Sequential single-item auctions whose bids depend on the bidder's earlier awards (Lagoudakis et al., RSS 2005;
 /// Koenig et al., AAAI 2006): after each award all caches bid again, so bids fall as storage fills. With contents of
 /// equal size and no eviction this is the greedy algorithm for a submodular function over a partition matroid, which
 /// guarantees half of the optimum (Fisher, Nemhauser and Wolsey 1978); otherwise there is no guarantee.
 /// </remarks>
+/// <param name="Content">The content.</param>
+/// <param name="Saving">Waiting time of clients saved per second, net of the increase for evicted contents, s.</param>
+/// <param name="Victims">The contents to evict, in order.</param>
 internal sealed record CacheBid(int Content, double Saving, IReadOnlyList<int> Victims)
 {
-    /// <summary>The best positive bid over the lots; null if there is none. Ties go to the lower content number. The
-    /// store has the cache's target contents. A content's value is the waiting time that it saves per second,
-    /// s.</summary>
+    /// <summary>
+    /// The best positive bid over the lots; null if there is none. Ties go to the lower content number.
+    /// </summary>
+    /// <param name="store">The target contents of the cache.</param>
+    /// <param name="lots">The contents on offer.</param>
+    /// <param name="valueOf">Value of storing a content: waiting time saved per second, s.</param>
     public static CacheBid? Best(ContentStore store, IEnumerable<int> lots, Func<int, double> valueOf)
     {
         (int Content, double Value)[] wanted = [.. InOrderOfLoss(store, valueOf)];
-        return lots.Order().Where(lot => !store.Wants(lot) && store.SizeOf(lot) <= store.Storage)
-            .Select(lot => Of(lot, store, wanted, valueOf(lot))).Where(bid => bid.Saving > 0).MaxBy(bid => bid.Saving);
+        CacheBid? best = null;
+        foreach (int lot in lots.Order())
+        {
+            if (!store.Wants(lot) && store.SizeOf(lot) <= store.Storage)
+            {
+                CacheBid bid = Of(lot, store, wanted, valueOf(lot));
+                best = bid.Saving > (best?.Saving ?? 0) ? bid : best;
+            }
+        }
+
+        return best;
     }
 
     /// <summary>The contents to evict for a content that is no larger than the storage.</summary>
@@ -100,8 +116,13 @@ internal sealed record CacheBid(int Content, double Saving, IReadOnlyList<int> V
     {
         long free = store.Unclaimed;
         var victims = new List<int>();
-        foreach ((int victim, double loss) in wanted.TakeWhile(_ => free < store.SizeOf(content)))
+        foreach ((int victim, double loss) in wanted)
         {
+            if (free >= store.SizeOf(content))
+            {
+                break;
+            }
+
             victims.Add(victim);
             free += store.SizeOf(victim);
             value -= loss;

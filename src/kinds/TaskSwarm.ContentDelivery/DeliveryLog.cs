@@ -1,8 +1,13 @@
+using System.Collections.Immutable;
 using TaskSwarm.Kernel;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Monitors;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.ModelCollaboration.ContentDelivery;
 using TaskSwarm.Scenarios;
 
 namespace TaskSwarm.ContentDelivery;
@@ -96,11 +101,18 @@ internal sealed class DeliveryLog(DeliveryPlan plan) : IRunReader, IPlotSource
             ]);
     }
 
-    private IEnumerable<Moment> Drifts() =>
-        plan.Options.Drift is { Value.Every: var every } && plan.End.Micros / every.Micros <= MaxDrifts
-            ? Enumerable.Range(1, MaxDrifts).Select(count => SimTime.Zero + (every * count))
-                .TakeWhile(at => at < plan.End).Select(at => new Moment(at.Seconds, "drift"))
-            : [];
+    private IEnumerable<Moment> Drifts()
+    {
+        if (plan.Options.Drift is not { Value: var drift } || plan.End.Micros / drift.Every.Micros > MaxDrifts)
+        {
+            yield break;
+        }
+
+        for (SimTime at = SimTime.Zero + drift.Every; at < plan.End; at += drift.Every)
+        {
+            yield return new Moment(at.Seconds, "drift");
+        }
+    }
 
     private DeliveryInterval At(SimTime time)
     {

@@ -1,4 +1,8 @@
+using System.Collections.Immutable;
 using TaskSwarm.ContentDelivery;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Time;
 
 // Stored runs hold events and messages by their full names, so these keep the namespace of their first kind.
 namespace TaskSwarm.ModelCollaboration.ContentDelivery;
@@ -17,8 +21,9 @@ internal sealed record ContentSent(int Content, int Bytes) : IDataMessage
 /// <summary>Negative answer: the neighbour does not hold the requested content.</summary>
 internal sealed record ContentMissing(int Content) : IMessage;
 
-/// <summary>The contents of a cache, ascending, sent on every change with a higher version; older versions are
-/// ignored.</summary>
+/// <summary>The directory of a cache, sent on every change.</summary>
+/// <param name="Version">Increases with every change; older versions are ignored.</param>
+/// <param name="Contents">The stored contents, in ascending order.</param>
 internal sealed record HoldingsChanged(long Version, ImmutableArray<int> Contents) : IMessage
 {
     public int SizeBytes => DeliveryPlan.HeaderBytes + (sizeof(int) * Contents.Length);
@@ -31,8 +36,12 @@ internal sealed record CacheReport(
     public int SizeBytes => Holdings.SizeBytes + ((sizeof(int) + sizeof(float)) * Asked.Length);
 }
 
-/// <summary>The origin's call for bids, with the result of the last round. Auctions and rounds count from 1; in the
-/// first round, the content won and its winner are -1.</summary>
+/// <summary>The origin's call for bids, with the result of the last round.</summary>
+/// <param name="Auction">Auction number, from 1.</param>
+/// <param name="Round">Round number, from 1.</param>
+/// <param name="Lots">The contents on offer.</param>
+/// <param name="Won">The content awarded in the round before; -1 in the first.</param>
+/// <param name="Winner">The cache that won it; -1 in the first round.</param>
 internal sealed record CallForBids(int Auction, int Round, ImmutableArray<int> Lots, int Won, int Winner) : IMessage
 {
     public int SizeBytes => DeliveryPlan.HeaderBytes + (sizeof(int) * Lots.Length);
@@ -81,18 +90,29 @@ internal sealed record FetchTimedOut(int Content, AgentId From) : DomainEvent;
 /// <summary>A content was sent to a cache.</summary>
 internal sealed record ContentServed(int Content, int Bytes, AgentId To) : DomainEvent;
 
+/// <summary>A cache stored a content.</summary>
 internal sealed record ContentStored(int Content) : DomainEvent;
 
+/// <summary>A cache evicted a content.</summary>
 internal sealed record ContentEvicted(int Content) : DomainEvent;
 
+/// <summary>An auction began.</summary>
 internal sealed record AuctionBegan(int Auction, int Lots) : DomainEvent;
 
-/// <summary>A round of an auction awarded a content to the highest bid. Rounds count from 1; the saving is the waiting
-/// time of clients saved per second, s.</summary>
+/// <summary>A round of an auction awarded a content to the highest bid.</summary>
+/// <param name="Auction">Which auction.</param>
+/// <param name="Round">Which round, from 1.</param>
+/// <param name="Bids">Number of bids.</param>
+/// <param name="Content">The content.</param>
+/// <param name="Cache">The winner.</param>
+/// <param name="Saving">The bid: waiting time of clients saved per second, s.</param>
 internal sealed record ContentAwarded(
     int Auction, int Round, int Bids, int Content, AgentId Cache, double Saving) : DomainEvent;
 
-/// <summary>The origin received no confirmation of an award in time. Unless given up, it is repeated.</summary>
+/// <summary>The origin received no confirmation of an award in time.</summary>
+/// <param name="Content">The content.</param>
+/// <param name="Cache">The cache.</param>
+/// <param name="IsGivenUp">Whether the award is given up; else it is repeated.</param>
 internal sealed record AwardMissed(int Content, AgentId Cache, bool IsGivenUp) : DomainEvent;
 
 /// <summary>An auction ended: no positive bid was left, or the round limit was reached.</summary>

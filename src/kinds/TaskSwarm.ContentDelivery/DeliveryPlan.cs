@@ -1,6 +1,10 @@
+using System.Collections.Immutable;
 using TaskSwarm.Kernel;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Scenarios.Graphs;
 
@@ -39,7 +43,10 @@ internal sealed class DeliveryPlan(
     /// <summary>Silence after which a cache counts as failed.</summary>
     public SimDuration FailureTimeout { get; } = (options.Heartbeat * 3) + talkTime;
 
-    /// <summary>Time to fetch a content over idle links, seconds. The source may be the origin.</summary>
+    /// <summary>Time to fetch a content over idle links, seconds.</summary>
+    /// <param name="from">The source: a cache, or the origin by its number.</param>
+    /// <param name="to">The requesting agent.</param>
+    /// <param name="content">The content.</param>
     public double Seconds(int from, int to, int content)
     {
         LinkSpec asking = _network.Link(_groups[to], _groups[from]);

@@ -1,4 +1,6 @@
 using System.Text.Json.Serialization;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Time;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Graphs;
 

@@ -1,4 +1,6 @@
 using TaskSwarm.ContentDelivery;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.ModelCollaboration.ContentDelivery;
 
 [assembly: DeliveryWording]
 

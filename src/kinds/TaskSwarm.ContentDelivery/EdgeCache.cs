@@ -1,5 +1,11 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Answers;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Protocols;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.ModelCollaboration.ContentDelivery;
 
 namespace TaskSwarm.ContentDelivery;
 
@@ -42,7 +48,11 @@ internal sealed class EdgeCache(DeliveryPlan plan, int number) : Agent
             _store.Want(content);
         }
 
-        context.EmitAll(old.Held.Where(c => !_store.Holds(c)).Select(c => new ContentEvicted(c)));
+        foreach (int content in old.Held.Where(c => !_store.Holds(c)))
+        {
+            context.Emit(new ContentEvicted(content));
+        }
+
         _near = HasNewNeighbours ? new NeighbourCaches(plan, number, context.Now) : _near;
         _version++;
         Report(context);
@@ -113,8 +123,12 @@ internal sealed class EdgeCache(DeliveryPlan plan, int number) : Agent
                 Report(context);
                 context.Schedule(plan.Options.Heartbeat, new HeartbeatTimer());
                 break;
-            case var _ when _requested.IsOverdue(tag, out int content):
-                TryAgain(context, content, _fetches[content]);
+            default:
+                if (_requested.IsOverdue(tag, out int content))
+                {
+                    TryAgain(context, content, _fetches[content]);
+                }
+
                 break;
         }
     }
@@ -256,7 +270,11 @@ internal sealed class EdgeCache(DeliveryPlan plan, int number) : Agent
 
     private void Keep(AgentContext context, int content)
     {
-        context.EmitAll(_store.Store(content).Select(victim => new ContentEvicted(victim)));
+        foreach (int victim in _store.Store(content))
+        {
+            context.Emit(new ContentEvicted(victim));
+        }
+
         context.Emit(new ContentStored(content));
         _version = Math.Max(_version + 1, context.Now.Micros);
         Tell(context, new HoldingsChanged(_version, _store.Held));

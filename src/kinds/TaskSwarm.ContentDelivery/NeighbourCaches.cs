@@ -1,4 +1,8 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Protocols;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.ModelCollaboration.ContentDelivery;
 
 namespace TaskSwarm.ContentDelivery;
 
@@ -21,7 +25,10 @@ internal sealed class NeighbourCaches
         (_plan, _self) = (plan, self);
         _known = plan.Graph.Neighbours(self).ToDictionary(n => n, _ => new CacheSummary());
         _watch = new PeerWatch(plan.FailureTimeout);
-        _watch.WatchAll(plan.Graph.Neighbours(self).Select(neighbour => new AgentId(neighbour)), now);
+        foreach (int neighbour in plan.Graph.Neighbours(self))
+        {
+            _watch.Watch(new AgentId(neighbour), now);
+        }
     }
 
     /// <summary>Records a message from a neighbour or the origin.</summary>

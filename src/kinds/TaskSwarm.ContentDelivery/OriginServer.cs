@@ -1,8 +1,14 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Answers;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Protocols;
 using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.ModelCollaboration.ContentDelivery;
 
 namespace TaskSwarm.ContentDelivery;
 
@@ -32,7 +38,11 @@ internal sealed class OriginServer(DeliveryPlan plan) : Agent
 
     public override void OnStart(AgentContext context)
     {
-        _watch.WatchAll(plan.Caches, context.Now);
+        foreach (AgentId cache in plan.Caches)
+        {
+            _watch.Watch(cache, context.Now);
+        }
+
         context.Schedule(plan.Options.Heartbeat, new FailureCheckTimer());
         if (plan.Options.Placement == PlacementPolicy.Auction)
         {
@@ -93,11 +103,16 @@ internal sealed class OriginServer(DeliveryPlan plan) : Agent
                 context.Schedule(plan.Options.Every, new AuctionTimer());
                 BeginAuction(context);
                 break;
-            case var _ when _bids.OnTimer(tag):
-                CloseRound(context);
-                break;
-            case var _ when _pending.IsOverdue(tag, out (int Content, int Cache) award):
-                Remind(context, award);
+            default:
+                if (_bids.OnTimer(tag))
+                {
+                    CloseRound(context);
+                }
+                else if (_pending.IsOverdue(tag, out (int Content, int Cache) award))
+                {
+                    Remind(context, award);
+                }
+
                 break;
         }
     }
@@ -174,11 +189,23 @@ internal sealed class OriginServer(DeliveryPlan plan) : Agent
 
     /// <summary>Contents by total waiting time, from the caches' reports: request rate at caches without the content,
     /// times the fetch time from the nearest copy.</summary>
-    private IEnumerable<int> MaxWaitedFor() => Present
-        .SelectMany(cache => _caches[cache.Index].Asks.Where(ask => !_caches[cache.Index].Holds(ask.Key))
-            .Select(ask => (Content: ask.Key, Wait: ask.Value * NearestSeconds(cache.Index, ask.Key))))
-        .AggregateBy(miss => miss.Content, 0.0, (sum, miss) => sum + miss.Wait)
-        .OrderByDescending(w => w.Value).ThenBy(w => w.Key).Take(plan.Options.Lots).Select(w => w.Key).Order();
+    private IEnumerable<int> MaxWaitedFor()
+    {
+        var waits = new SortedDictionary<int, double>();
+        foreach (int cache in Present.Select(static cache => cache.Index))
+        {
+            foreach ((int content, double rate) in _caches[cache].Asks)
+            {
+                if (!_caches[cache].Holds(content))
+                {
+                    waits[content] = waits.GetValueOrDefault(content) + (rate * NearestSeconds(cache, content));
+                }
+            }
+        }
+
+        return waits.OrderByDescending(w => w.Value).ThenBy(w => w.Key).Take(plan.Options.Lots)
+            .Select(w => w.Key).Order();
+    }
 
     private IEnumerable<AgentId> Present => plan.Caches.Where(cache => !_watch.IsSuspected(cache));
 
@@ -257,7 +284,11 @@ internal sealed class OriginServer(DeliveryPlan plan) : Agent
     private void EndAuction(AgentContext context)
     {
         context.Emit(new AuctionEnded(_auction, _awards));
-        context.EmitAll(_replaced.Select(cache => new FailureRecovered(new AgentId(cache))));
+        foreach (int cache in _replaced)
+        {
+            context.Emit(new FailureRecovered(new AgentId(cache)));
+        }
+
         _replaced.Clear();
         if (_failed.Count > 0)
         {

@@ -1,5 +1,6 @@
 using TaskSwarm.Foraging;
 using TaskSwarm.Kernel.Forks;
+using TaskSwarm.Policies;
 
 [assembly: ForagingForkLimits]
 

@@ -1,7 +1,16 @@
+using System.Collections.Immutable;
+using TaskSwarm.Foraging.Field;
 using TaskSwarm.Foraging.Players;
 using TaskSwarm.Foraging.Runs;
+using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Policies;
+using TaskSwarm.Scenarios;
+using TaskSwarm.Scenarios.Format;
+using static System.FormattableString;
 
 namespace TaskSwarm.Foraging;
 

@@ -1,4 +1,11 @@
+using TaskSwarm.Foraging.Field;
+using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Policies;
+using TaskSwarm.Scenarios.Format;
+using static System.FormattableString;
 
 namespace TaskSwarm.Foraging;
 

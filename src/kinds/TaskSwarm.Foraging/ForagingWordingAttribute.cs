@@ -1,4 +1,6 @@
 using TaskSwarm.Foraging;
+using TaskSwarm.Foraging.Field;
+using TaskSwarm.Kernel.Events;
 
 [assembly: ForagingWording]
 

@@ -1,3 +1,10 @@
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Metrics;
+using TaskSwarm.FormationFlight.Physics;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Scenarios.Format;
+using static System.FormattableString;
+
 namespace TaskSwarm.FormationFlight;
 
 /// <summary>Makes one fleet of the entries of <c>drones</c>.</summary>
@@ -9,10 +16,13 @@ internal static class FleetPlanner
     public static IReadOnlyList<DroneType> Types(ScenarioReading<FormationFlightSections> scenario)
     {
         IReadOnlyList<DronesSection> types = scenario.Sections.Drones.Types();
-        scenario.RefuseIf(
-            types.Count > 1 && types.Any(type => type.Paths is not null || type.Dynamics != types[0].Dynamics), Field,
-            "several types with paths, or with different dynamics",
-            "one type for a show, and the same dynamics for all types");
+        if (types.Count > 1 && types.Any(type => type.Paths is not null || type.Dynamics != types[0].Dynamics))
+        {
+            scenario.Problem(
+                Field, "several types with paths, or with different dynamics",
+                "one type for a show, and the same dynamics for all types");
+        }
+
         return
         [
             .. types.Select((type, i) => new DroneType(
@@ -57,10 +67,14 @@ internal static class FleetPlanner
         }
 
         Vec3[] all = [.. starts.Select(start => places[start].Dequeue())];
-        double least = places.Count > 1 ? ProximityPairs.SmallestDistance(all) : double.PositiveInfinity;
-        scenario.RefuseIf(
-            least < 2 * scenario.Sections.Control.Collision, Field, Invariant($"drones that start {least:0.#} m apart"),
-            "the same start for all types, or starts that do not overlap");
+        if (places.Count > 1 && ProximityPairs.SmallestDistance(all) is var least
+            && least < 2 * scenario.Sections.Control.Collision)
+        {
+            scenario.Problem(
+                Field, Invariant($"drones that start {least:0.#} m apart"),
+                "the same start for all types, or starts that do not overlap");
+        }
+
         return all;
     }
 }

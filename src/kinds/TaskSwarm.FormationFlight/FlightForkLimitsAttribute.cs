@@ -1,5 +1,6 @@
 using TaskSwarm.FormationFlight;
 using TaskSwarm.Kernel.Forks;
+using TaskSwarm.Scenarios.Format;
 
 [assembly: FlightForkLimits]
 

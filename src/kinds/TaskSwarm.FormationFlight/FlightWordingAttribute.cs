@@ -1,5 +1,7 @@
 using System.Globalization;
 using TaskSwarm.FormationFlight;
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.Kernel.Events;
 
 [assembly: FlightWording]
 

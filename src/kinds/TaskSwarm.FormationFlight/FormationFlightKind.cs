@@ -1,10 +1,21 @@
+using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Audits;
+using TaskSwarm.FormationFlight.Ground;
 using TaskSwarm.FormationFlight.Import;
+using TaskSwarm.FormationFlight.Metrics;
+using TaskSwarm.FormationFlight.Missions;
 using TaskSwarm.FormationFlight.Peers;
+using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Monitors;
+using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Peers;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.World;
 using TaskSwarm.Scenarios;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.FormationFlight;
 

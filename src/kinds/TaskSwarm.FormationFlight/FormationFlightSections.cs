@@ -1,3 +1,13 @@
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.FormationFlight.Missions;
+using TaskSwarm.FormationFlight.Physics;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Graphs;
+
 namespace TaskSwarm.FormationFlight;
 
 internal sealed record FormationFlightSections(
@@ -70,11 +80,20 @@ internal sealed record DronesSection(
     public void Check(SectionProblems problems)
     {
         int? count = Count ?? Start.Pads?.Count;
-        problems.RefuseIf(count is null && Paths is null, nameof(Count), "nothing", "a whole number from 1 to 100000");
-        problems.RefuseIf(
-            Count > Start.Pads?.Count, nameof(Count), $"{Count} drones",
-            $"at most {Start.Pads?.Count}, one for each pad");
-        problems.RefuseIf(Slots > count, nameof(Slots), $"{Slots} slots", $"at most {count}, one for each drone");
+        if (count is null && Paths is null)
+        {
+            problems.Add(nameof(Count), "nothing", "a whole number from 1 to 100000");
+        }
+
+        if (Count > Start.Pads?.Count)
+        {
+            problems.Add(nameof(Count), $"{Count} drones", $"at most {Start.Pads!.Count}, one for each pad");
+        }
+
+        if (Slots > count)
+        {
+            problems.Add(nameof(Slots), $"{Slots} slots", $"at most {count}, one for each drone");
+        }
     }
 }
 
@@ -228,12 +247,16 @@ internal sealed record ControlSection(
 {
     public void Check(SectionProblems problems)
     {
-        problems.RefuseIf(
-            Sample.Micros % Tick.Value.Micros != 0, nameof(Sample), Sample.ToString(),
-            $"a multiple of the control period {Tick.Value}");
-        problems.RefuseIf(
-            Separation > 0 && Separation <= Collision, nameof(Separation), $"{Separation} m",
-            $"more than the collision distance {Collision} m");
+        if (Sample.Micros % Tick.Value.Micros != 0)
+        {
+            problems.Add(nameof(Sample), Sample.ToString(), $"a multiple of the control period {Tick.Value}");
+        }
+
+        if (Separation > 0 && Separation <= Collision)
+        {
+            problems.Add(
+                nameof(Separation), $"{Separation} m", $"more than the collision distance {Collision} m");
+        }
     }
 }
 

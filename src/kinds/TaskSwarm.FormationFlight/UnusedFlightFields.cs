@@ -1,3 +1,7 @@
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Scenarios.Format;
+
 namespace TaskSwarm.FormationFlight;
 
 /// <summary>Warns of the fields that a flight gives and does not use.</summary>

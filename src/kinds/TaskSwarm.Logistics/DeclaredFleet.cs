@@ -1,3 +1,9 @@
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Logistics.Agents;
+using TaskSwarm.Logistics.Routing;
+using TaskSwarm.Logistics.Travel;
+using TaskSwarm.Scenarios.Format;
 using Amounts = System.Collections.Generic.IReadOnlyList<System.Collections.Generic.KeyValuePair<string, double>>;
 
 namespace TaskSwarm.Logistics;

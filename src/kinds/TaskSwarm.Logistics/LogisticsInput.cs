@@ -1,3 +1,7 @@
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Logistics.Import;
+using TaskSwarm.Logistics.Routing;
+using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Format.Sections;
 
 namespace TaskSwarm.Logistics;
@@ -58,7 +62,11 @@ internal sealed record LogisticsInput(IReadOnlyList<VehicleSpec> Fleet, IReadOnl
             return null;
         }
 
-        result.Notes.ToList().ForEach(note => scenario.Note($"{path}: {note}"));
+        foreach (string note in result.Notes)
+        {
+            scenario.Note($"{path}: {note}");
+        }
+
         double fixedCost = scenario.Sections.InstanceFixedCost;
         return new(InstanceConversion.Fleet(instance, day, fixedCost), InstanceConversion.Requests(instance, day));
     }
@@ -66,24 +74,30 @@ internal sealed record LogisticsInput(IReadOnlyList<VehicleSpec> Fleet, IReadOnl
     private static TrafficModel TrafficOf(
         ScenarioReading<LogisticsSections> scenario, long day, IReadOnlyList<VehicleSpec> fleet)
     {
+        var jams = new List<TrafficJam>();
         var byName = new Lazy<int[]>(
             () => [.. Enumerable.Range(0, fleet.Count).OrderBy(v => fleet[v].Name, StringComparer.Ordinal)]);
-        int[] Named(Located<string> name)
+        foreach (JamDeclaration declared in scenario.Sections.Traffic)
         {
-            int[] matching = Matching(name.Value, fleet, byName.Value);
-            if (matching.Length == 0)
+            HashSet<int>? slowed = null;
+            foreach (Located<string> name in declared.Vehicles ?? [])
             {
-                scenario.Problem(name.Problem(
-                    $"\"{name.Value}\", which no vehicle is called",
-                    "the name of a vehicle, or a pattern of names",
-                    Suggestion.DidYouMean(name.Value, fleet.Select(v => v.Name))));
+                int[] matching = Matching(name.Value, fleet, byName.Value);
+                if (matching.Length == 0)
+                {
+                    scenario.Problem(name.Problem(
+                        $"\"{name.Value}\", which no vehicle is called",
+                        "the name of a vehicle, or a pattern of names",
+                        Suggestion.DidYouMean(name.Value, fleet.Select(v => v.Name))));
+                }
+
+                (slowed ??= []).UnionWith(matching);
             }
 
-            return matching;
+            jams.Add(declared.ToJam(day, slowed));
         }
 
-        return new TrafficModel([.. scenario.Sections.Traffic.Select(
-            jam => jam.ToJam(day, jam.Vehicles is [_, ..] names ? names.SelectMany(Named).ToHashSet() : null))]);
+        return new TrafficModel(jams);
     }
 
     /// <summary>The vehicles that match a pattern: only those are tried whose names begin as it does.</summary>

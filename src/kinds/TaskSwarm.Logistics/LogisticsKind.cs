@@ -1,9 +1,27 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Peers;
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Logistics.Agents;
 using TaskSwarm.Logistics.Audits;
+using TaskSwarm.Logistics.Days;
 using TaskSwarm.Logistics.Districts;
+using TaskSwarm.Logistics.Forks;
+using TaskSwarm.Logistics.Import;
 using TaskSwarm.Logistics.Peers;
+using TaskSwarm.Logistics.Plans;
+using TaskSwarm.Logistics.Reauction;
+using TaskSwarm.Logistics.Runs;
+using TaskSwarm.Routing;
 using TaskSwarm.Scenarios;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.Logistics;
 

@@ -1,3 +1,14 @@
+using System.Text.Json.Nodes;
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Logistics.Days;
+using TaskSwarm.Logistics.Plans;
+using TaskSwarm.Logistics.Reauction;
+using TaskSwarm.Logistics.Routing;
+using TaskSwarm.Logistics.Runs;
+using TaskSwarm.Logistics.Travel;
+using TaskSwarm.Scenarios.Format;
 using Amounts = System.Collections.Generic.IReadOnlyList<System.Collections.Generic.KeyValuePair<string, double>>;
 
 namespace TaskSwarm.Logistics;
@@ -98,12 +109,16 @@ internal sealed record RequestDeclaration(
 
     public void Check(SectionProblems problems)
     {
-        problems.RefuseIf(
-            Pickup is null && Delivery is null, nameof(Delivery), "neither a pickup nor a delivery",
-            "a delivery, a pickup or both");
-        problems.RefuseIf(
-            TakeBack is not null && (Delivery is null || Load is null), nameof(TakeBack), "no load that is delivered",
-            "a pickup and a load, if nothing is brought");
+        if (Pickup is null && Delivery is null)
+        {
+            problems.Add(nameof(Delivery), "neither a pickup nor a delivery", "a delivery, a pickup or both");
+        }
+
+        if (TakeBack is not null && (Delivery is null || Load is null))
+        {
+            problems.Add(nameof(TakeBack), "no load that is delivered", "a pickup and a load, if nothing is brought");
+        }
+
         if (Pickup is not null && Delivery is not null && Depot is { } depot)
         {
             problems.Add(nameof(Depot), $"\"{depot.Value}\" beside a pickup", "one place where it lies");
@@ -147,9 +162,11 @@ internal sealed record SiteDeclaration(
     public void Check(SectionProblems problems)
     {
         Window?.Check(problems, nameof(Window));
-        problems.RefuseIf(
-            Window is not null && Windows is not null, nameof(Windows), "several windows beside window",
-            "either window or windows");
+        if (Window is not null && Windows is not null)
+        {
+            problems.Add(nameof(Windows), "several windows beside window", "either window or windows");
+        }
+
         for (int w = 0; w < (Windows?.Count ?? 0); w++)
         {
             Windows![w].Check(problems, nameof(Windows));
@@ -187,8 +204,11 @@ internal sealed record JamDeclaration(
     public void Check(SectionProblems problems) => During.Check(problems, nameof(During));
 
     /// <summary>Converts the jam to simulated time.</summary>
-    public TrafficJam ToJam(long day, IReadOnlySet<int>? vehicles) =>
-        new(During.On(day).Ready, During.On(day).Due, Factor, Area?.Centre, Area?.Radius ?? 0, vehicles);
+    public TrafficJam ToJam(long day, IReadOnlySet<int>? vehicles)
+    {
+        TimeWindow during = During.On(day);
+        return new TrafficJam(during.Ready, during.Due, Factor, Area?.Centre, Area?.Radius ?? 0, vehicles);
+    }
 }
 
 [Section("an area")]

@@ -1,4 +1,6 @@
+using TaskSwarm.Kernel.Events;
 using TaskSwarm.Logistics;
+using TaskSwarm.Logistics.Runs;
 
 [assembly: LogisticsWording]
 

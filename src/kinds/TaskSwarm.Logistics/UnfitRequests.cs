@@ -1,3 +1,7 @@
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Scenarios.Format;
+using static System.FormattableString;
+
 namespace TaskSwarm.Logistics;
 
 /// <summary>Warns before a run of requests that no vehicle can serve as written, which is mostly a slip in a table.

@@ -1,3 +1,5 @@
+using TaskSwarm.Scenarios.Format;
+
 namespace TaskSwarm.Logistics;
 
 /// <summary>Warns of the fields that a fleet's scenario gives and does not use.</summary>

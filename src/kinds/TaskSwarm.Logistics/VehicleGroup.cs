@@ -1,3 +1,9 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Scenarios.Format;
+using static System.FormattableString;
 using Amounts = System.Collections.Generic.IReadOnlyList<System.Collections.Generic.KeyValuePair<string, double>>;
 
 namespace TaskSwarm.Logistics;
@@ -70,12 +76,15 @@ internal sealed record VehicleGroup(
     public void Check(SectionProblems problems)
     {
         Shift?.Check(problems, nameof(Shift));
-        problems.RefuseIf(
-            MaxTasks is not null && MaxStops is not null, nameof(MaxTasks), "a second limit beside maxStops",
-            "one of both");
-        problems.RefuseIf(
-            ChargeTime is not null && Range is null, nameof(Range), "a chargeTime without a range",
-            "how far a full battery lasts");
+        if (MaxTasks is not null && MaxStops is not null)
+        {
+            problems.Add(nameof(MaxTasks), "a second limit beside maxStops", "one of both");
+        }
+
+        if (ChargeTime is not null && Range is null)
+        {
+            problems.Add(nameof(Range), "a chargeTime without a range", "how far a full battery lasts");
+        }
     }
 
     public int ShiftsOn(WorkingDays days) => Shift is null ? 1 : days.Count;
@@ -146,10 +155,13 @@ internal sealed record BreakAfterDeclaration(
     public BreakRule ToRule() =>
         new(Work?.Micros ?? DutyRules.Unlimited, Driving?.Micros ?? DutyRules.Unlimited, Takes.Micros);
 
-    public void Check(SectionProblems problems) =>
-        problems.RefuseIf(
-            (Work ?? Driving) is null, nameof(Work), "a break that is never due",
-            "work, driving or both, such as work: 6h");
+    public void Check(SectionProblems problems)
+    {
+        if ((Work ?? Driving) is null)
+        {
+            problems.Add(nameof(Work), "a break that is never due", "work, driving or both, such as work: 6h");
+        }
+    }
 }
 
 /// <summary>Where a vehicle starts or ends: a depot by its name, or any place.</summary>

@@ -1,3 +1,8 @@
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import;
+
 namespace TaskSwarm.Logistics;
 
 /// <summary>Puts times of the day on the days of a run, at the same time of the clock on each.</summary>

@@ -1,5 +1,12 @@
+using TaskSwarm.Crews;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.Manufacturing;
 
@@ -139,10 +146,16 @@ internal sealed class MachinePark(ScenarioReading<ManufacturingSections> scenari
     /// <summary>How each machine degrades; the first entry that names it counts.</summary>
     private ConditionModel?[] Conditions()
     {
-        ILookup<int, ConditionModel> named = Declared.Condition
-            .SelectMany(condition => Find(condition.On), (condition, machine) => (condition, machine))
-            .ToLookup(pair => pair.machine, pair => pair.condition);
-        return Declared.Condition.Count == 0 ? [] : [.. Names.Select((_, machine) => named[machine].FirstOrDefault())];
+        var conditions = new ConditionModel?[Declared.Condition.Count == 0 ? 0 : Names.Length];
+        foreach (ConditionModel condition in Declared.Condition)
+        {
+            foreach (int machine in Find(condition.On))
+            {
+                conditions[machine] ??= condition;
+            }
+        }
+
+        return conditions;
     }
 }
 

@@ -1,3 +1,9 @@
+using TaskSwarm.Crews;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Scenarios.Format;
+using static System.FormattableString;
+
 namespace TaskSwarm.Manufacturing;
 
 internal sealed record ManufacturingSections(
@@ -84,8 +90,13 @@ internal sealed record ProductDeclaration(
     [Field("due time, from the order; later completion is tardy", Max = "3650d")] SimDuration? Due,
     [Inline] Routing Routing) : ICheckedSection
 {
-    public void Check(SectionProblems problems) =>
-        problems.RefuseIf(Every is null && At.Count == 0, nameof(Every), "a product without orders", "every or at");
+    public void Check(SectionProblems problems)
+    {
+        if (Every is null && At.Count == 0)
+        {
+            problems.Add(nameof(Every), "a product without orders", "every or at");
+        }
+    }
 }
 
 [Section("an operation")]

@@ -1,3 +1,9 @@
+using TaskSwarm.Crews;
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Scenarios.Format;
+using static System.FormattableString;
+
 namespace TaskSwarm.Manufacturing;
 
 /// <summary>How long each operation takes on each machine, in memory that grows with the names that operations use.
@@ -67,9 +73,15 @@ internal sealed class SetupTimes
         int machines = park.Names.Length;
         string[] names = setups.Count == 0 ? [] : [.. families.Distinct()];
         (_micros, _families, _familyOf) = (new long[machines][], names.Length, CrewReading.TypesOf(families));
-        ILookup<int, int> own = Enumerable.Range(0, setups.Count)
-            .SelectMany(s => setups[s].On is { } on ? park.Find(on) : Enumerable.Range(0, machines), (s, m) => (s, m))
-            .ToLookup(pair => pair.m, pair => pair.s);
+        List<int>[] own = [.. Enumerable.Range(0, machines).Select(_ => new List<int>())];
+        for (int s = 0; s < setups.Count; s++)
+        {
+            foreach (int machine in setups[s].On is { } on ? park.Find(on) : Enumerable.Range(0, machines))
+            {
+                own[machine].Add(s);
+            }
+        }
+
         ILookup<string, int> alike = Enumerable.Range(0, machines).ToLookup(m => string.Join(',', own[m]));
         if (alike.Count * (names.Length + 1L) * names.Length > MaxEntries)
         {

@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.ModelCollaboration;
 
 /// <summary>Lengthens a <see cref="DefaultDeadline"/> when members are slower than known, as TCP does its timeout: to

@@ -5,6 +5,7 @@ using TaskSwarm.ModelCollaboration.DataSharing;
 using TaskSwarm.ModelCollaboration.Fusion;
 using TaskSwarm.ModelCollaboration.Gossip;
 using TaskSwarm.ModelCollaboration.ShardTraining;
+using TaskSwarm.Scenarios.Format;
 
 [assembly: CollaborationForkLimits]
 

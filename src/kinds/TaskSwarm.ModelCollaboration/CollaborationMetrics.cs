@@ -1,3 +1,7 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Runs;
+
 namespace TaskSwarm.ModelCollaboration;
 
 /// <summary>Accuracy of the shared model of round-based training, over simulated time.</summary>

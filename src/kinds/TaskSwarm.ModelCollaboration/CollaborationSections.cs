@@ -1,3 +1,8 @@
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Learning.Data;
+using TaskSwarm.Learning.Models;
+using TaskSwarm.ModelCollaboration.Audits;
 using TaskSwarm.ModelCollaboration.Consensus;
 using TaskSwarm.ModelCollaboration.DataSharing;
 using TaskSwarm.ModelCollaboration.Federated;
@@ -5,6 +10,8 @@ using TaskSwarm.ModelCollaboration.Fusion;
 using TaskSwarm.ModelCollaboration.Gossip;
 using TaskSwarm.ModelCollaboration.Serving;
 using TaskSwarm.ModelCollaboration.ShardTraining;
+using TaskSwarm.Scenarios.Format;
+using static System.FormattableString;
 
 namespace TaskSwarm.ModelCollaboration;
 

@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel.Events;
 using TaskSwarm.ModelCollaboration;
 using TaskSwarm.ModelCollaboration.Consensus;
 using TaskSwarm.ModelCollaboration.DataSharing;

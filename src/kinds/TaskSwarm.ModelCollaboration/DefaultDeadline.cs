@@ -1,3 +1,6 @@
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.ModelCollaboration;
 
 /// <summary>How long a round waits if the scenario does not say: long enough for every answer at the members' known

@@ -1,9 +1,15 @@
+using System.Collections.Immutable;
+using TaskSwarm.Learning.Data;
+using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
+using static System.FormattableString;
 
 namespace TaskSwarm.ModelCollaboration;
 
-/// <summary>Reads a table with a row for each example and a column for its class. Notes say what was
-/// understood.</summary>
+/// <summary>Reads a table with a row for each example and a column for its class.</summary>
+/// <param name="file">The file's name.</param>
+/// <param name="problems">Receives its errors.</param>
+/// <param name="note">Receives what was understood.</param>
 internal sealed class LabelledTable(string file, List<Problem> problems, Action<string> note)
 {
     private const int MaxClasses = 256;

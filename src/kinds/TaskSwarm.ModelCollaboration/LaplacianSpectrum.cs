@@ -1,4 +1,7 @@
 using System.Numerics.Tensors;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Learning.Fusion;
+using TaskSwarm.Scenarios.Graphs;
 
 namespace TaskSwarm.ModelCollaboration;
 

@@ -1,7 +1,13 @@
+using System.Collections.Immutable;
 using System.Numerics.Tensors;
 using System.Text.Json;
 using TaskSwarm.Crews;
+using TaskSwarm.Kernel;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Learning.Data;
 using TaskSwarm.Learning.Onnx;
+using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.ModelCollaboration;
 
@@ -62,9 +68,11 @@ internal sealed record MemberGroup(
 
     public void Check(SectionProblems problems)
     {
-        problems.RefuseIf(
-            Stragglers is { TakeBackAfter: > 0 }, nameof(Stragglers), "takeBackAfter", "none here",
-            "the deadline of a round says how long it waits");
+        if (Stragglers is { TakeBackAfter: > 0 })
+        {
+            problems.Add(
+                nameof(Stragglers), "takeBackAfter", "none here", "the deadline of a round says how long it waits");
+        }
 
         if (Onnx is { Value.Output: not OnnxOutput.Features })
         {
@@ -78,11 +86,22 @@ internal sealed record MemberGroup(
     private void RefuseLearning(SectionProblems problems)
     {
         const string Hint = "the file holds a pretrained model";
-        problems.RefuseIf(Hidden is not null, nameof(Hidden), "hidden beside onnx", "one of them", Hint);
-        problems.RefuseIf(Classes is not null, nameof(Classes), "classes beside onnx", "one of them", Hint);
-        problems.RefuseIf(
-            Poison is { LabelShift: > 0 }, nameof(Poison), "labels beside onnx", "noise as the poison",
-            "a pretrained model does not train on labels");
+        if (Hidden is not null)
+        {
+            problems.Add(nameof(Hidden), "hidden beside onnx", "one of them", Hint);
+        }
+
+        if (Classes is not null)
+        {
+            problems.Add(nameof(Classes), "classes beside onnx", "one of them", Hint);
+        }
+
+        if (Poison is { LabelShift: > 0 })
+        {
+            problems.Add(
+                nameof(Poison), "labels beside onnx", "noise as the poison",
+                "a pretrained model does not train on labels");
+        }
     }
 }
 

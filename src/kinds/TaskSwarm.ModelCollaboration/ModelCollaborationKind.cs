@@ -1,9 +1,14 @@
 using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.ModelCollaboration.Audits;
 using TaskSwarm.ModelCollaboration.Consensus;
 using TaskSwarm.ModelCollaboration.Gossip;
 using TaskSwarm.ModelCollaboration.Serving;
 using TaskSwarm.ModelCollaboration.ShardTraining;
+using TaskSwarm.Scenarios;
+using TaskSwarm.Scenarios.Format;
 
 // Files of this kind with the protocol content-delivery are read by the kind of that name.
 [assembly: TypesMovedTo("TaskSwarm.ContentDelivery")]

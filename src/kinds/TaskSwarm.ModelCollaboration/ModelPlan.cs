@@ -1,5 +1,14 @@
+using System.Collections.Immutable;
+using System.Runtime.InteropServices;
+using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Learning.Data;
+using TaskSwarm.Learning.Fusion;
+using TaskSwarm.Learning.Models;
 using TaskSwarm.Learning.Onnx;
+using TaskSwarm.Scenarios.Graphs;
 
 namespace TaskSwarm.ModelCollaboration;
 

@@ -1,3 +1,8 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Learning.Data;
+using TaskSwarm.Learning.Models;
+using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.ModelCollaboration;
@@ -81,11 +86,15 @@ internal sealed class ModelPlanBuilder(ScenarioReading<CollaborationSections> sc
     private bool CanShare(LabelledImages images)
     {
         long parts = (long)_sections.Members.Sum(g => g.Count) * (_data.ShardsEach ?? 1);
-        bool isShort = parts > images.Count && _data.Split != SplitForm.Whole;
-        scenario.RefuseIf(
-            isShort, nameof(_sections.Data), $"{images.Count} images to learn from",
+        if (parts <= images.Count || _data.Split == SplitForm.Whole)
+        {
+            return true;
+        }
+
+        scenario.Problem(
+            nameof(_sections.Data), $"{images.Count} images to learn from",
             $"at least {parts}, one for each member and shard");
-        return !isShort;
+        return false;
     }
 
     private IReadOnlyList<int[]>? Split(LabelledImages images, MemberGroup[] traits)
@@ -118,11 +127,15 @@ internal sealed class ModelPlanBuilder(ScenarioReading<CollaborationSections> sc
         IReadOnlyList<int[]> split = _data.Split == SplitForm.Whole
             ? DataSplit.OfClasses(images, known)
             : DataSplit.ByKnownClasses(images, known, random);
-        bool isShort = split.Any(part => part.Length == 0);
-        scenario.RefuseIf(
-            isShort, nameof(_sections.Members), "more members than images of the classes that they name",
-            "at least one image for each");
-        return isShort ? null : split;
+        if (split.Any(part => part.Length == 0))
+        {
+            scenario.Problem(
+                nameof(_sections.Members), "more members than images of the classes that they name",
+                "at least one image for each");
+            return null;
+        }
+
+        return split;
     }
 
     private int[] Limited(int[] part, int? max, int member) => max is int count && count < part.Length

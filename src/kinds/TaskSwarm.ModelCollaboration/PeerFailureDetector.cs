@@ -1,10 +1,19 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Protocols;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.ModelCollaboration;
 
-/// <summary>Reports failures of neighbours, without a server. Every message carries the time of its sender's last
-/// start. <see cref="CheckSilence"/> counts a neighbour as failed after the timeout; zero if silence means
-/// nothing.</summary>
+/// <summary>
+/// Reports failures of neighbours, without a server. Every message carries the time of its sender's last start.
+/// </summary>
 /// <remarks>Several neighbours detect a failure; only the one with the lowest number reports it, so that it counts
 /// once. Recovery is immediate.</remarks>
+/// <param name="plan">The members and their graph.</param>
+/// <param name="number">The member.</param>
+/// <param name="timeout">Silence after which <see cref="CheckSilence"/> counts a neighbour as failed; zero if
+/// silence means nothing.</param>
 internal sealed class PeerFailureDetector(PeerPlan plan, int number, SimDuration timeout = default)
 {
     private readonly PeerWatch _watch = new(timeout);
@@ -15,7 +24,10 @@ internal sealed class PeerFailureDetector(PeerPlan plan, int number, SimDuration
     public void Begin(SimTime now)
     {
         Incarnation = now;
-        _watch.WatchAll(timeout == default ? [] : plan.Graph.Neighbours(number).Select(n => plan.Members[n]), now);
+        foreach (int neighbour in timeout == default ? [] : plan.Graph.Neighbours(number))
+        {
+            _watch.Watch(plan.Members[neighbour], now);
+        }
     }
 
     public void Hear(AgentContext context, AgentId neighbour, SimTime incarnation)

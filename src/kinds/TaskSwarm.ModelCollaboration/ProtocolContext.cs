@@ -1,3 +1,9 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Learning.Models;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Graphs;
+
 namespace TaskSwarm.ModelCollaboration;
 
 /// <summary>The common inputs for building a protocol.</summary>

@@ -1,9 +1,21 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Protocols;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.ModelCollaboration;
 
-/// <summary>Sends requests to the members of a server and gathers their answers until all have answered or the deadline
-/// passes. A member counts as failed when three heartbeats are missing, each delayed by at most
-/// <paramref name="talkTime"/>, and the failure as recovered when the round continues without it. Members are
-/// identified by their index in the list, which is ascending.</summary>
+/// <summary>
+/// Sends requests to the members of a server and gathers their answers until all have answered or the deadline passes;
+/// detects failures by missed heartbeats. A failure counts as recovered when the round continues without the member.
+/// Members are identified by their index in the list.
+/// </summary>
+/// <param name="members">The members, in ascending order.</param>
+/// <param name="heartbeat">Heartbeat interval; a member counts as failed when three are missing.</param>
+/// <param name="talkTime">Maximum delay of a heartbeat.</param>
 internal sealed class ScatterGather(IEnumerable<AgentId> members, SimDuration heartbeat, SimDuration talkTime)
 {
     private readonly PeerWatch _watch = new((heartbeat * 3) + talkTime);
@@ -35,7 +47,11 @@ internal sealed class ScatterGather(IEnumerable<AgentId> members, SimDuration he
             _watch.Forget(former);
         }
 
-        _watch.WatchAll(next.Except(Members), now);
+        foreach (AgentId added in next.Except(Members))
+        {
+            _watch.Watch(added, now);
+        }
+
         Members = [.. next];
     }
 
@@ -45,7 +61,11 @@ internal sealed class ScatterGather(IEnumerable<AgentId> members, SimDuration he
         _request.Abort();
         _lostRequests.Clear();
         _watch.Clear();
-        _watch.WatchAll(Members, context.Now);
+        foreach (AgentId member in Members)
+        {
+            _watch.Watch(member, context.Now);
+        }
+
         context.Schedule(heartbeat, new FailureCheckTimer());
     }
 
@@ -129,7 +149,11 @@ internal sealed class ScatterGather(IEnumerable<AgentId> members, SimDuration he
     /// <summary>Reports recovery of the failed members whose requests were lost.</summary>
     public void Recover(AgentContext context)
     {
-        context.EmitAll(_lostRequests.Select(member => new FailureRecovered(member)));
+        foreach (AgentId member in _lostRequests)
+        {
+            context.Emit(new FailureRecovered(member));
+        }
+
         _lostRequests.Clear();
     }
 

@@ -1,3 +1,7 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using static System.FormattableString;
+
 namespace TaskSwarm.ModelCollaboration;
 
 internal sealed record ModelDrawn(long Fingerprint) : DomainEvent;
@@ -5,24 +9,35 @@ internal sealed record ModelDrawn(long Fingerprint) : DomainEvent;
 /// <summary>A round began: its members received requests.</summary>
 internal sealed record RoundBegan(int Round, int Members, double Rate) : DomainEvent;
 
-/// <summary>A member has trained a model. The loss is the mean cross-entropy over its last epoch, nats; -1 if it is not
-/// finite.</summary>
+/// <summary>A member has trained a model.</summary>
+/// <param name="Round">The round.</param>
+/// <param name="Examples">Number of training images.</param>
+/// <param name="Loss">Mean cross-entropy over its last epoch, nats; -1 if it is not finite.</param>
+/// <param name="Fingerprint">Fingerprint of the reported model.</param>
 internal sealed record ModelTrained(int Round, int Examples, double Loss, long Fingerprint) : DomainEvent;
 
+/// <summary>A member dropped out of a task.</summary>
 internal sealed record MemberDroppedOut(int Round) : DomainEvent, INotableEvent
 {
     EventNote? INotableEvent.Note => new("drops out", IsFault: true);
 }
 
-/// <summary>The server rejected a model update. It was late, or else contained a non-finite number.</summary>
+/// <summary>The server rejected a model update.</summary>
+/// <param name="Round">The round of the update.</param>
+/// <param name="Member">The sender.</param>
+/// <param name="IsLate">Whether it was late; else it contained a non-finite number.</param>
 internal sealed record UpdateRefused(int Round, AgentId Member, bool IsLate) : DomainEvent, INotableEvent
 {
     EventNote? INotableEvent.Note =>
         new(IsLate ? "refuses a late update" : "refuses a broken update", IsFault: true, Member);
 }
 
-/// <summary>The models of a round were aggregated, and the result was evaluated on the test images. Only updates in
-/// time count. The loss is the mean cross-entropy, nats; -1 if it is not finite.</summary>
+/// <summary>The models of a round were aggregated, and the result was evaluated on the test images.</summary>
+/// <param name="Round">Its number.</param>
+/// <param name="Updates">Number of models received in time.</param>
+/// <param name="Accuracy">Share of test images classified correctly.</param>
+/// <param name="Loss">Mean cross-entropy on them, nats; -1 if it is not finite.</param>
+/// <param name="Fingerprint">Fingerprint of the model.</param>
 internal sealed record RoundJudged(int Round, int Updates, double Accuracy, double Loss, long Fingerprint)
     : DomainEvent, INotableEvent
 {

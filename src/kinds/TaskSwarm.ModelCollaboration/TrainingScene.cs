@@ -1,3 +1,9 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.ModelCollaboration;
 
 /// <summary>

@@ -1,3 +1,12 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Serving.Agents;
+using TaskSwarm.Serving.Requests;
+
 namespace TaskSwarm.Serving;
 
 /// <summary>The requests by name, for explanations.</summary>

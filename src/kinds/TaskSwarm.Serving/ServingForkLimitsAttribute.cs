@@ -1,6 +1,9 @@
 using TaskSwarm.Kernel.Forks;
+using TaskSwarm.Policies;
+using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Serving;
 using TaskSwarm.Serving.Outcomes;
+using TaskSwarm.Serving.Requests;
 
 [assembly: ServingForkLimits]
 

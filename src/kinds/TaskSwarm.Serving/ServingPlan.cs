@@ -1,4 +1,16 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Policies;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Serving.Engine;
+using TaskSwarm.Serving.Fleet;
+using TaskSwarm.Serving.Requests;
 using TaskSwarm.Serving.Routing;
+using static System.FormattableString;
 
 namespace TaskSwarm.Serving;
 

@@ -1,3 +1,16 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Policies;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Serving.Agents;
+using TaskSwarm.Serving.Engine;
+using TaskSwarm.Serving.Fleet;
+using TaskSwarm.Serving.Requests;
+using static System.FormattableString;
+
 namespace TaskSwarm.Serving;
 
 internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenario)
@@ -121,7 +134,11 @@ internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenar
     {
         var known = new HashSet<string>(StringComparer.Ordinal);
         string? twice = names.FirstOrDefault(name => !known.Add(name));
-        scenario.RefuseIf(twice is not null, section, $"two called \"{twice}\"", "unique names");
+        if (twice is not null)
+        {
+            scenario.Problem(section, $"two called \"{twice}\"", "unique names");
+        }
+
         return twice is not null;
     }
 
@@ -183,19 +200,27 @@ internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenar
                 return null;
             }
 
-            SimTime last = drawn.Select(request => request.Arrival).Append(SimTime.Zero).Max();
-            int first = all.Count;
-            all.AddRange(drawn.Select((r, i) => r with { Number = first + i, Arrival = r.Arrival + begin }));
+            SimTime last = SimTime.Zero;
+            foreach (Request request in drawn)
+            {
+                last = SimTime.Max(last, request.Arrival);
+                all.Add(request with { Number = all.Count, Arrival = request.Arrival + begin });
+            }
+
             begin += ((last - SimTime.Zero) * 2) + 1.Seconds();
             ends.Add(SimTime.Zero + begin);
         }
         while (ends.Count < episodes && all.Count > 0 && all.Count <= max);
 
-        bool isWrong = all.Count == 0 || all.Count > max;
-        scenario.RefuseIf(
-            isWrong, nameof(_sections.Requests), all.Count == 0 ? "no request" : "more requests",
-            Invariant($"1 to {max} in all{(episodes > 0 ? " episodes" : "")}"));
-        return isWrong ? null : [.. all];
+        if (all.Count == 0 || all.Count > max)
+        {
+            scenario.Problem(
+                nameof(_sections.Requests), all.Count == 0 ? "no request" : "more requests",
+                Invariant($"1 to {max} in all{(episodes > 0 ? " episodes" : "")}"));
+            return null;
+        }
+
+        return [.. all];
     }
 
     /// <summary>Draws the requests of all streams, or reads them from their traces; null if problems were reported.
@@ -250,8 +275,11 @@ internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenar
             segments += (long)lengths.Current * (lengths.Current + 1) / 2;
         }
 
-        scenario.NoteIf(
-            segments > ManySegments, "warning: the prompts of so long conversations may take much time and memory");
+        if (segments > ManySegments)
+        {
+            scenario.Note("warning: the prompts of so long conversations may take much time and memory");
+        }
+
         return requests > RequestReader.MaxDrawn;
     }
 

@@ -1,4 +1,11 @@
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Policies;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Serving.Engine;
+using TaskSwarm.Serving.Fleet;
 using TaskSwarm.Serving.Outcomes;
+using TaskSwarm.Serving.Requests;
+using static System.FormattableString;
 
 namespace TaskSwarm.Serving;
 
@@ -49,9 +56,14 @@ internal sealed record ModelSection(
     /// <summary>The entry of <see cref="Quality"/> for tasks that have none.</summary>
     public const string AnyTask = "any";
 
-    public void Check(SectionProblems problems) => problems.RefuseIf(
-        (Architecture is null) == (Shape is null), nameof(Architecture), Shape is null ? "no shape" : "two shapes",
-        "either architecture or shape");
+    public void Check(SectionProblems problems)
+    {
+        if ((Architecture is null) == (Shape is null))
+        {
+            problems.Add(
+                nameof(Architecture), Shape is null ? "no shape" : "two shapes", "either architecture or shape");
+        }
+    }
 
     /// <summary>Share of right answers to a task; 1 if nothing is said about it.</summary>
     public double QualityOf(string? task)
@@ -125,6 +137,11 @@ internal sealed record ScalingSection(
     [Field("interval between checks", Above = "0s", Max = "1d", Default = "10s")] SimDuration Every)
     : ICheckedSection
 {
-    public void Check(SectionProblems problems) => problems.RefuseIf(
-        Below >= Above, nameof(Below), Invariant($"{Below}"), Invariant($"less than above, which is {Above}"));
+    public void Check(SectionProblems problems)
+    {
+        if (Below >= Above)
+        {
+            problems.Add(nameof(Below), Invariant($"{Below}"), Invariant($"less than above, which is {Above}"));
+        }
+    }
 }

@@ -1,4 +1,6 @@
+using TaskSwarm.Kernel.Events;
 using TaskSwarm.Serving;
+using TaskSwarm.Serving.Agents;
 
 [assembly: ServingWording]
 

@@ -1,4 +1,5 @@
 using TaskSwarm.Kernel.Forks;
+using TaskSwarm.Policies;
 using TaskSwarm.Traffic;
 
 [assembly: TrafficForkLimits]

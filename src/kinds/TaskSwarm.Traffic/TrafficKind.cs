@@ -1,6 +1,20 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Policies;
+using TaskSwarm.Scenarios;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import;
+using TaskSwarm.Traffic.Agents;
 using TaskSwarm.Traffic.Import;
+using TaskSwarm.Traffic.Roads;
+using TaskSwarm.Traffic.Runs;
+using TaskSwarm.Traffic.Signals;
 
 namespace TaskSwarm.Traffic;
 

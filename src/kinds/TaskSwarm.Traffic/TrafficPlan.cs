@@ -1,4 +1,13 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Policies;
+using TaskSwarm.Traffic.Driving;
+using TaskSwarm.Traffic.Roads;
+using TaskSwarm.Traffic.Signals;
+using static System.FormattableString;
 
 namespace TaskSwarm.Traffic;
 
@@ -66,8 +75,11 @@ internal sealed record TrafficPlan(
     public VehicleType TypeOf(int vehicle) => Types[vehicle < 0 ? 0 : Trips[vehicle].Type];
 }
 
-/// <summary>A vehicle and where it wants to go. It starts in a whole second, and its type and roads are
-/// indices.</summary>
+/// <summary>A vehicle and where it wants to go.</summary>
+/// <param name="Name">Its name.</param>
+/// <param name="Type">Index of its type.</param>
+/// <param name="Start">The second in which it starts.</param>
+/// <param name="Route">Numbers of the roads from the first to the last.</param>
 internal sealed record PlannedTrip(string Name, int Type, int Start, ImmutableArray<int> Route);
 
 /// <summary>
@@ -91,8 +103,10 @@ internal sealed class AgentNumbers(int crossings, int vehicles)
     private int FirstVehicle(int crossing) => (int)((long)crossing * vehicles / crossings);
 }
 
-/// <summary>Something that goes wrong on a road or at the signal of a crossing's section. Times are seconds;
-/// <paramref name="Until"/> is the first one after it.</summary>
+/// <summary>Something that goes wrong on the road or at a signal.</summary>
+/// <param name="Crossing">The crossing whose section is concerned.</param>
+/// <param name="From">The first second.</param>
+/// <param name="Until">The first second after it.</param>
 internal abstract record Incident(int Crossing, int From, int Until)
 {
     /// <summary>Text that continues the name of the crossing.</summary>

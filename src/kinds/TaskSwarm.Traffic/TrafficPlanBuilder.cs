@@ -1,3 +1,11 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Policies;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Traffic.Roads;
+using TaskSwarm.Traffic.Signals;
+
 namespace TaskSwarm.Traffic;
 
 internal sealed class TrafficPlanBuilder(ScenarioReading<TrafficSections> scenario)
@@ -78,8 +86,11 @@ internal sealed class TrafficPlanBuilder(ScenarioReading<TrafficSections> scenar
     private int? CrossingOf(Located<string> name, RoadNetwork network, NetworkBuilder names)
     {
         int junction = names.JunctionOf(name);
-        bool isExit = junction >= 0 && network.Junctions[junction].IsExit;
-        scenario.RefuseIf(isExit, name.Problem($"\"{name.Value}\", an exit", "a crossing"));
-        return junction < 0 || isExit ? null : junction;
+        if (junction >= 0 && network.Junctions[junction].IsExit)
+        {
+            scenario.Problem(name.Problem($"\"{name.Value}\", an exit", "a crossing"));
+        }
+
+        return junction >= 0 && !network.Junctions[junction].IsExit ? junction : null;
     }
 }

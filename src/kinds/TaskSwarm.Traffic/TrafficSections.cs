@@ -1,3 +1,10 @@
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Policies;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Traffic.Driving;
+using TaskSwarm.Traffic.Roads;
+
 namespace TaskSwarm.Traffic;
 
 internal sealed record TrafficSections(
@@ -21,9 +28,14 @@ internal sealed record TrafficSections(
     [Field("training of signals for the strategy learned; an episode is as long as the run", Default = "{}")]
     LearningSection Learning) : ICheckedSection
 {
-    public void Check(SectionProblems problems) => problems.RefuseIf(
-        (Grid is null) == (Crossings.Count == 0), nameof(Grid),
-        Grid is null ? "neither a grid nor crossings" : "a grid and crossings", "one of them");
+    public void Check(SectionProblems problems)
+    {
+        if ((Grid is null) == (Crossings.Count == 0))
+        {
+            problems.Add(
+                nameof(Grid), Grid is null ? "neither a grid nor crossings" : "a grid and crossings", "one of them");
+        }
+    }
 }
 
 internal enum RouteChoice
@@ -149,10 +161,15 @@ internal sealed record VehicleSection(
 {
     public void Check(SectionProblems problems)
     {
-        problems.RefuseIf(
-            (Route.Count > 0) == (From is not null) || (From is null) != (To is null), nameof(Route), "no way, or two",
-            "either from and to, or a route");
-        problems.RefuseIf(Every != null && PerHour != null, nameof(PerHour), "every and perHour", "one of them");
+        if ((Route.Count > 0) == (From is not null) || (From is null) != (To is null))
+        {
+            problems.Add(nameof(Route), "no way, or two", "either from and to, or a route");
+        }
+
+        if (Every is not null && PerHour is not null)
+        {
+            problems.Add(nameof(PerHour), "every and perHour", "one of them");
+        }
     }
 }
 

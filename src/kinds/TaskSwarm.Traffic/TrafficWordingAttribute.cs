@@ -1,4 +1,6 @@
+using TaskSwarm.Kernel.Events;
 using TaskSwarm.Traffic;
+using TaskSwarm.Traffic.Runs;
 
 [assembly: TrafficWording]
 

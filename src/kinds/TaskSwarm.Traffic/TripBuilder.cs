@@ -1,5 +1,12 @@
+using System.Collections.Immutable;
 using TaskSwarm.Kernel;
+using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Traffic.Driving;
+using TaskSwarm.Traffic.Roads;
+using static System.FormattableString;
 
 namespace TaskSwarm.Traffic;
 

@@ -1,5 +1,13 @@
+using TaskSwarm.Crews;
+using TaskSwarm.Crews.Runs;
+using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Scenarios;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import;
+using TaskSwarm.Workflow.Import;
+using TaskSwarm.Workflow.Runs;
 
 namespace TaskSwarm.Workflow;
 

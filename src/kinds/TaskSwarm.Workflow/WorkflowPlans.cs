@@ -1,4 +1,10 @@
+using TaskSwarm.Crews;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.Workflow;
 
@@ -107,13 +113,21 @@ internal sealed class WorkflowPlans(ScenarioReading<WorkflowSections> scenario)
     /// <summary>Reports tasks that no unit can execute as errors of the scenario.</summary>
     private bool CanAllBeDone(AllocationProblem whole, int[] examples)
     {
-        Located<string>[] unfit = [.. _tasks.Index()
-            .DistinctBy(t => t.Item.Declared, ReferenceEqualityComparer.Instance)
-            .Where(t => !examples.Any(unit => whole.CanDo(unit, t.Index))).Select(t => t.Item.Declared.Name)];
-        Array.ForEach(unfit, name => scenario.Problem(name.Problem(
-            $"\"{name.Value}\", which no unit can do",
-            "a unit with its skills, cores and storage among those that may do it")));
-        return unfit.Length == 0;
+        var seen = new HashSet<WorkDeclaration>(ReferenceEqualityComparer.Instance);
+        bool isSound = true;
+        for (int t = 0; t < _tasks.Count; t++)
+        {
+            Located<string> name = _tasks[t].Declared.Name;
+            if (seen.Add(_tasks[t].Declared) && !examples.Any(unit => whole.CanDo(unit, t)))
+            {
+                scenario.Problem(name.Problem(
+                    $"\"{name.Value}\", which no unit can do",
+                    "a unit with its skills, cores and storage among those that may do it"));
+                isSound = false;
+            }
+        }
+
+        return isSound;
     }
 
     private double DurationOf(int unit, int task)
@@ -156,8 +170,12 @@ internal sealed class WorkflowPlans(ScenarioReading<WorkflowSections> scenario)
     };
 }
 
-/// <summary>A task as planned for the crew. Release and due date count from its base; it is known when the dispatcher
-/// learns of it; inputs are indices among all tasks.</summary>
+/// <summary>A task as planned for the crew.</summary>
+/// <param name="Declared">Its declaration in the scenario.</param>
+/// <param name="Name">Its name in the run.</param>
+/// <param name="Base">Reference time of its release and due date.</param>
+/// <param name="Known">Time at which the dispatcher learns of it.</param>
+/// <param name="Inputs">Its predecessors, by index among all tasks.</param>
 internal sealed record PlannedTask(
     WorkDeclaration Declared, string Name, SimTime Base, SimTime Known, IReadOnlyList<TaskInput> Inputs)
 {

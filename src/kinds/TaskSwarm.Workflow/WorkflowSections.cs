@@ -1,3 +1,9 @@
+using TaskSwarm.Crews;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Scenarios.Format;
+
 namespace TaskSwarm.Workflow;
 
 internal sealed record WorkflowSections(
@@ -82,8 +88,14 @@ internal sealed record DivisionDeclaration(
     [Field("overhead per part, beyond its share of the work", Max = "1d", Default = "0s")] SimDuration Overhead)
     : ICheckedSection
 {
-    public void Check(SectionProblems problems) =>
-        problems.RefuseIf(Greatest < Least, nameof(Greatest), $"{Greatest} parts", $"at least the minimum of {Least}");
+    public void Check(SectionProblems problems)
+    {
+        if (Greatest < Least)
+        {
+            problems.Add(
+                nameof(Greatest), $"{Greatest} parts", $"at least the minimum of {Least}");
+        }
+    }
 }
 
 /// <summary>The section <c>jobs</c>: task graphs that arrive during the run.</summary>
@@ -126,8 +138,13 @@ internal sealed record PhaseDeclaration(
 [Variants("arrivals", typeof(RandomArrivals), typeof(StatedArrivals))]
 internal abstract record ArrivalDeclaration(Located<string> Job, IReadOnlyList<double> Scale) : ICheckedSection
 {
-    public void Check(SectionProblems problems) =>
-        problems.RefuseIf(Scale[1] < Scale[0], nameof(Scale), "decreasing factors", "the smaller factor first");
+    public void Check(SectionProblems problems)
+    {
+        if (Scale[1] < Scale[0])
+        {
+            problems.Add(nameof(Scale), "decreasing factors", "the smaller factor first");
+        }
+    }
 }
 
 [Section("random arrivals")]

@@ -1,3 +1,6 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Tasks;
+
 namespace TaskSwarm.Kernel.Negotiation;
 
 /// <summary>

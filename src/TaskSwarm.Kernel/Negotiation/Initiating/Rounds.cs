@@ -1,4 +1,10 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Answers;
+using TaskSwarm.Kernel.Protocols;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Negotiation;
 

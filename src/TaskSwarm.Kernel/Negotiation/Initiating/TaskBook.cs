@@ -1,3 +1,8 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Tasks;
+
 namespace TaskSwarm.Kernel.Negotiation;
 
 /// <summary>The tasks that an initiator has announced, by number.</summary>

@@ -1,4 +1,6 @@
 using System.Net;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.World;
 using static System.FormattableString;
 
 namespace TaskSwarm.Reports.Export.Routes;

@@ -1,3 +1,6 @@
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Reports.Export.Routes;
 
 /// <summary>Writes route sheets; the file's ending selects the format.</summary>

@@ -1,6 +1,10 @@
+using System.Globalization;
 using System.Text;
+using System.Text.Json;
 using System.Xml;
 using System.Xml.Linq;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Reports.Export.Routes;
 

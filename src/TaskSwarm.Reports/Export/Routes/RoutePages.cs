@@ -1,5 +1,9 @@
+using System.Globalization;
 using System.Net;
 using System.Text;
+using TaskSwarm.Hosting;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Reports.Export.Routes;
 

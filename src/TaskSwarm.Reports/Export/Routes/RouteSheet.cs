@@ -1,3 +1,11 @@
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Reports.Explain;
+
 namespace TaskSwarm.Reports.Export.Routes;
 
 /// <summary>What a dispatcher gets from a run: the stops of every vehicle, and the orders that were not done.</summary>

@@ -1,5 +1,9 @@
+using System.Text.Json;
+using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Routing;
-
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
 using Field = (string Name, object? Value);
 
 namespace TaskSwarm.Reports.Export.Routes;

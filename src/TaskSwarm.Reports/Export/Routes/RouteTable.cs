@@ -1,3 +1,8 @@
+using TaskSwarm.Hosting;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.Reports.Export.Routes;
 
 /// <summary>The route sheet as a table: a row for each finding of the audit, each stop, and each order that was not

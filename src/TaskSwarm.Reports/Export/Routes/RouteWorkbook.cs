@@ -3,6 +3,7 @@ using System.Xml.Linq;
 using MiniExcelLibs;
 using MiniExcelLibs.Attributes;
 using MiniExcelLibs.OpenXml;
+using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Reports.Export.Routes;
 
@@ -45,8 +46,18 @@ internal static class RouteWorkbook
         styles.Save(part);
     }
 
-    private static DynamicExcelColumn Format(ExportColumn column, bool hasDates) =>
-        column.Type == typeof(SimTime) && hasDates ? new(column.Name) { Format = TimeFormat, Width = TimeWidth }
-        : column.Type == typeof(SimTime) || column.Type == typeof(string) ? new(column.Name) { Format = TextFormat }
-        : new(column.Name);
+    private static DynamicExcelColumn Format(ExportColumn column, bool hasDates)
+    {
+        var format = new DynamicExcelColumn(column.Name);
+        if (column.Type == typeof(SimTime) && hasDates)
+        {
+            (format.Format, format.Width) = (TimeFormat, TimeWidth);
+        }
+        else if (column.Type == typeof(SimTime) || column.Type == typeof(string))
+        {
+            format.Format = TextFormat;
+        }
+
+        return format;
+    }
 }

@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.Reports.Export.Trajectories;
 
 /// <summary>The state of an agent and its light, 0xRRGGBB, at a time since the start of the export.</summary>

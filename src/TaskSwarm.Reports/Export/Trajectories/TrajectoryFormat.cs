@@ -1,4 +1,5 @@
 using System.IO.Compression;
+using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Scenarios.Import;
 using static System.FormattableString;
 

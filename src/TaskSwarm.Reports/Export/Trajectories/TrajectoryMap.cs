@@ -1,3 +1,5 @@
+using System.Text.Json;
+using TaskSwarm.Kernel.World;
 using TaskSwarm.Reports.Export.Routes;
 using static System.FormattableString;
 

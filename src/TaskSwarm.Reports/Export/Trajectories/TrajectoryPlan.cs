@@ -1,3 +1,7 @@
+using System.Text.Json;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Reports.Playback;
+
 namespace TaskSwarm.Reports.Export.Trajectories;
 
 /// <summary>Writes the trajectory of one agent as a <c>.plan</c> of QGroundControl, for a multicopter: takeoff,

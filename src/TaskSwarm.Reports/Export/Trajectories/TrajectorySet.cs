@@ -1,3 +1,9 @@
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
 using static System.FormattableString;
 
 namespace TaskSwarm.Reports.Export.Trajectories;

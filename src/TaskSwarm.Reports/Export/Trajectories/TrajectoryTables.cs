@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel.World;
 using static System.FormattableString;
 
 namespace TaskSwarm.Reports.Export.Trajectories;

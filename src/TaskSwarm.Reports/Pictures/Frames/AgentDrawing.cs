@@ -1,4 +1,5 @@
 using SkiaSharp;
+using TaskSwarm.Reports.Playback;
 using static TaskSwarm.Reports.Pictures.Frames.Frame;
 
 namespace TaskSwarm.Reports.Pictures.Frames;

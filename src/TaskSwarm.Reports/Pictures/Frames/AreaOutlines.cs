@@ -1,4 +1,5 @@
 using SkiaSharp;
+using TaskSwarm.Reports.Playback;
 
 namespace TaskSwarm.Reports.Pictures.Frames;
 

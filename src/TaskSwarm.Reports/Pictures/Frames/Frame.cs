@@ -2,8 +2,11 @@ using SkiaSharp;
 
 namespace TaskSwarm.Reports.Pictures.Frames;
 
-/// <summary>One frame of a video while it is drawn. Ticks are those of the playback, seconds those of the video. An
-/// agent's place is null if it is not shown.</summary>
+/// <summary>One frame of a video while it is drawn.</summary>
+/// <param name="canvas">The frame's pixels.</param>
+/// <param name="tick">Its time in the playback.</param>
+/// <param name="ticksPerSecond">Ticks of the playback in one second of the video.</param>
+/// <param name="places">Where each agent is in the frame; null if it is not shown.</param>
 internal sealed class Frame(SKCanvas canvas, double tick, double ticksPerSecond, SKPoint?[] places) : IDisposable
 {
     // The colours of the page in its dark theme.

@@ -1,4 +1,6 @@
+using System.Globalization;
 using SkiaSharp;
+using TaskSwarm.Reports.Playback;
 using static TaskSwarm.Reports.Pictures.Frames.Frame;
 
 namespace TaskSwarm.Reports.Pictures.Frames;

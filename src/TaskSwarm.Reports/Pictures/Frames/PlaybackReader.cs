@@ -1,5 +1,7 @@
 using System.Runtime.InteropServices;
+using System.Text.Json;
 using SkiaSharp;
+using TaskSwarm.Reports.Playback;
 
 namespace TaskSwarm.Reports.Pictures.Frames;
 

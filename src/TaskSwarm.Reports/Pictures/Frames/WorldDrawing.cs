@@ -1,4 +1,6 @@
 using SkiaSharp;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Reports.Playback;
 using static TaskSwarm.Reports.Pictures.Frames.Frame;
 
 namespace TaskSwarm.Reports.Pictures.Frames;

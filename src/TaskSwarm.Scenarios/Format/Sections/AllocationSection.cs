@@ -1,5 +1,7 @@
+using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Peers;
+using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Scenarios.Format.Sections;
 
@@ -196,10 +198,13 @@ internal sealed record ObjectiveSection(
     [Field("penalty per unassigned task; 0 if tasks are optional", Min = 0, Max = 1e12)] double? Unplaced)
     : ICheckedSection
 {
-    public void Check(SectionProblems problems) =>
-        problems.RefuseIf(
-            Cost + Makespan + Tardiness + Response + Imbalance + Worth == 0,
-            nameof(Makespan), "no weight above 0", "at least one");
+    public void Check(SectionProblems problems)
+    {
+        if (Cost + Makespan + Tardiness + Response + Imbalance + Worth == 0)
+        {
+            problems.Add(nameof(Makespan), "no weight above 0", "at least one");
+        }
+    }
 
     public AllocationObjective ToObjective() => new()
     {

@@ -1,4 +1,8 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
 using Names = System.Collections.Generic.IReadOnlyList<TaskSwarm.Scenarios.Format.Located<string>>;
 
 namespace TaskSwarm.Scenarios.Format.Sections;
@@ -20,10 +24,13 @@ internal sealed record CrashFault(
     [Field("true: the agent never restarts, whatever the supervision policy", Default = false)] bool Permanent)
     : FaultDeclaration, ICheckedSection
 {
-    public void Check(SectionProblems problems) =>
-        problems.RefuseIf(
-            Permanent && Repair is not null,
-            nameof(Repair), "a repair of a permanent crash", "either repair or permanent: true");
+    public void Check(SectionProblems problems)
+    {
+        if (Permanent && Repair is not null)
+        {
+            problems.Add(nameof(Repair), "a repair of a permanent crash", "either repair or permanent: true");
+        }
+    }
 
     public override void AddTo(FaultPlan plan) => plan.AddEach(Crash, At, null, (id, from, _) =>
         new Fault.Crash(id, from, Reason.ScriptedCrash) { RepairAfter = Repair, Permanent = Permanent });

@@ -1,3 +1,6 @@
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.Scenarios.Format.Sections;
 
 /// <summary>The section <c>network</c>: a default link, and exceptions.</summary>
@@ -111,7 +114,7 @@ internal static class NetworkPlan
             var to = roster.Find(section.Links[link].To).Select(id => id.Index).ToHashSet();
             Split(groups, sides, link, from, to);
         }
-        network = new NetworkModel(sides.Count, [.. sides.SelectMany(_ => sides, (a, b) => Link(section, a, b))], cuts);
+        network = new NetworkModel(sides.Count, Matrix(section, sides), cuts);
         return groups;
     }
 
@@ -119,21 +122,45 @@ internal static class NetworkPlan
     private static void Split(
         int[] groups, List<(bool IsFrom, bool IsTo)[]> sides, int link, HashSet<int> from, HashSet<int> to)
     {
-        var parts = Enumerable.Range(0, sides.Count).ToDictionary(group => (Group: group, Side: (false, false)));
-        int Add((int Group, (bool, bool) Side) part)
+        var parts = new Dictionary<(int Group, bool IsFrom, bool IsTo), int>();
+        for (int group = 0; group < sides.Count; group++)
         {
-            sides.Add([.. sides[part.Group].Select((side, i) => i == link ? part.Side : side)]);
-            return parts[part] = sides.Count - 1;
+            parts[(group, false, false)] = group;
         }
-
         for (int agent = 0; agent < groups.Length; agent++)
         {
-            (int, (bool, bool)) part = (groups[agent], (from.Contains(agent), to.Contains(agent)));
-            groups[agent] = parts.TryGetValue(part, out int number) ? number : Add(part);
+            (int, bool, bool) part = (groups[agent], from.Contains(agent), to.Contains(agent));
+            if (!parts.TryGetValue(part, out int number))
+            {
+                number = sides.Count;
+                var side = ((bool, bool)[])sides[groups[agent]].Clone();
+                side[link] = (part.Item2, part.Item3);
+                sides.Add(side);
+                parts.Add(part, number);
+            }
+            groups[agent] = number;
         }
     }
 
-    private static LinkSpec Link(NetworkSection section, (bool IsFrom, bool IsTo)[] a, (bool IsFrom, bool IsTo)[] b) =>
-        section.Links.Where((link, i) => (a[i].IsFrom && b[i].IsTo) || (!link.OneWay && a[i].IsTo && b[i].IsFrom))
-            .Aggregate(section.Base, (spec, link) => link.Change(spec));
+    private static LinkSpec[] Matrix(NetworkSection section, List<(bool IsFrom, bool IsTo)[]> sides)
+    {
+        var matrix = new LinkSpec[sides.Count * sides.Count];
+        for (int sender = 0; sender < sides.Count; sender++)
+        {
+            for (int receiver = 0; receiver < sides.Count; receiver++)
+            {
+                LinkSpec spec = section.Base;
+                for (int link = 0; link < section.Links.Count; link++)
+                {
+                    ((bool IsFrom, bool IsTo) a, (bool IsFrom, bool IsTo) b) =
+                        (sides[sender][link], sides[receiver][link]);
+                    bool isOnWay = a.IsFrom && b.IsTo;
+                    bool isOnWayBack = !section.Links[link].OneWay && a.IsTo && b.IsFrom;
+                    spec = isOnWay || isOnWayBack ? section.Links[link].Change(spec) : spec;
+                }
+                matrix[(sender * sides.Count) + receiver] = spec;
+            }
+        }
+        return matrix;
+    }
 }

@@ -1,5 +1,8 @@
+using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Elections;
+using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Scenarios.Format.Sections;
 

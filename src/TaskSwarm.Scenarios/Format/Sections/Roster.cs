@@ -1,4 +1,6 @@
 using System.IO.Enumeration;
+using TaskSwarm.Kernel.Agents;
+using static System.FormattableString;
 
 namespace TaskSwarm.Scenarios.Format.Sections;
 

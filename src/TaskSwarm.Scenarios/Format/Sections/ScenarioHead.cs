@@ -1,3 +1,7 @@
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Scenarios.Format.Sections;
 
 internal sealed record FormatVersion(

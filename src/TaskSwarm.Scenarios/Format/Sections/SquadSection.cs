@@ -1,3 +1,7 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Scenarios.Format.Sections;
 
 [Section("a squad")]
@@ -113,10 +117,14 @@ internal sealed record SupervisionSection(
     Located<string>? Journal)
     : ICheckedSection
 {
-    public void Check(SectionProblems problems) =>
-        problems.RefuseIf(
-            MaxBackoff < Backoff,
-            nameof(MaxBackoff), MaxBackoff.ToString(), $"a time of at least the backoff, which is {Backoff}");
+    public void Check(SectionProblems problems)
+    {
+        if (MaxBackoff < Backoff)
+        {
+            problems.Add(
+                nameof(MaxBackoff), MaxBackoff.ToString(), $"a time of at least the backoff, which is {Backoff}");
+        }
+    }
 
     public SupervisionPolicy ToPolicy() => new()
     {
@@ -134,7 +142,9 @@ internal sealed record SupervisionSection(
 /// <summary>The initial state of a restarted agent.</summary>
 internal enum RestartState
 {
+    /// <summary>The state of its last checkpoint.</summary>
     Checkpoint,
 
+    /// <summary>No state.</summary>
     Empty,
 }

@@ -1,4 +1,5 @@
 using TaskSwarm.Kernel.Random;
+using TaskSwarm.Scenarios.Format;
 
 // Public under this name. It is here so that kinds without crews need not reference them: their stored runs could not
 // be resumed in place whenever crews get a new message.
@@ -29,8 +30,10 @@ public sealed record StragglerModel(
     public void Check(SectionProblems problems)
     {
         ArgumentNullException.ThrowIfNull(problems);
-        problems.RefuseIf(
-            GreatestFactor < LeastFactor, nameof(Factor), "decreasing factors", "the smaller factor first");
+        if (GreatestFactor < LeastFactor)
+        {
+            problems.Add(nameof(Factor), "decreasing factors", "the smaller factor first");
+        }
     }
 
     /// <summary>Draws the multiple of a task's duration after it has been taken back some times.</summary>

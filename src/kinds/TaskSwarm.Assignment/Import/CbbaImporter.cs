@@ -1,4 +1,7 @@
+using System.Globalization;
 using System.Text;
+using TaskSwarm.Scenarios.Import;
+using static System.FormattableString;
 
 namespace TaskSwarm.Assignments.Import;
 
@@ -62,12 +65,23 @@ internal sealed class CbbaImporter : IScenarioImporter
             agents:
 
             """).ReplaceLineEndings("\n"));
-        string WayOf(Entry a) => hasWindows ? $", at: {a.Place}, speed: {ImportText.Number(a.Speed)}m/s" : "";
-        string TermsOf(Entry task) => hasWindows ? Windowed(task) : $"cost: {Profits(agents, task)}";
-        text.AppendJoin("", agents.Select((agent, a) => Invariant(
-            $"  - {{ name: agent-{a}, skills: [type-{agent.Type}], maxTasks: {max}{WayOf(agent)} }}\n")));
-        text.Append("tasks:\n").AppendJoin("", tasks.Select((task, t) => Invariant(
-            $"  - {{ name: task-{t}, skills: [type-{task.Type}],\n      {TermsOf(task)} }}\n")));
+        for (int a = 0; a < agents.Length; a++)
+        {
+            string way = hasWindows ? $", at: {agents[a].Place}, speed: {ImportText.Number(agents[a].Speed)}m/s" : "";
+            text.Append(
+                CultureInfo.InvariantCulture,
+                $"  - {{ name: agent-{a}, skills: [type-{agents[a].Type}], maxTasks: {max}{way} }}\n");
+        }
+
+        text.Append("tasks:\n");
+        for (int t = 0; t < tasks.Length; t++)
+        {
+            string what = hasWindows ? Windowed(tasks[t]) : $"cost: {Profits(agents, tasks[t])}";
+            text.Append(
+                CultureInfo.InvariantCulture,
+                $"  - {{ name: task-{t}, skills: [type-{tasks[t].Type}],\n      {what} }}\n");
+        }
+
         return text.ToString();
     }
 

@@ -1,4 +1,7 @@
+using System.Globalization;
 using System.Text;
+using TaskSwarm.Scenarios.Import;
+using static System.FormattableString;
 
 namespace TaskSwarm.Assignments.Import;
 
@@ -147,8 +150,12 @@ internal sealed class GapImporter(string? instance = null) : IScenarioImporter
             agents:
 
             """).ReplaceLineEndings("\n"));
-        text.AppendJoin("", numbers[^agents..].Select(
-            (budget, a) => Invariant($"  - {{ name: agent-{a + 1}, budget: {ImportText.Number(budget)} }}\n")));
+        for (int a = 0; a < agents; a++)
+        {
+            string budget = ImportText.Number(numbers[(2 * agents * tasks) + a]);
+            text.Append(CultureInfo.InvariantCulture, $"  - {{ name: agent-{a + 1}, budget: {budget} }}\n");
+        }
+
         string Column(int first) => ImportText.List(
             Enumerable.Range(0, agents).Select(a => ImportText.Number(numbers[first + (a * tasks)])));
         text.Append("tasks:\n").AppendJoin("", Enumerable.Range(0, tasks).Select(t => Invariant(

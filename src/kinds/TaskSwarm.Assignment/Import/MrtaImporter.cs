@@ -1,5 +1,7 @@
 using System.Globalization;
 using System.Text;
+using TaskSwarm.Scenarios.Import;
+using static System.FormattableString;
 
 namespace TaskSwarm.Assignments.Import;
 
@@ -88,9 +90,14 @@ internal sealed class MrtaImporter : IScenarioImporter
             this, "assignment", $"{last - 1} tasks for coalitions of {instance.Robots.Length} robots", end,
             "1 unit of length is 1 m, 1 unit of time is 1 s, all robots go 1 m/s.");
         text.Append("allocation: { strategy: contract-net, objective: { makespan: 1 } }\nplanning: 1min\n\nagents:\n");
-        string way = $"at: {Place(instance.Places[0])}, home: {Place(instance.Places[last])}, speed: 1m/s";
-        text.AppendJoin("", instance.Robots.Select(
-            (robot, r) => Invariant($"  - {{ name: robot-{r}, skills: {Skills(robot)}, {way} }}\n")));
+        for (int r = 0; r < instance.Robots.Length; r++)
+        {
+            text.Append(
+                CultureInfo.InvariantCulture,
+                $"  - {{ name: robot-{r}, skills: {Skills(instance.Robots[r])}, at: {Place(instance.Places[0])}, "
+                + $"home: {Place(instance.Places[last])}, speed: 1m/s }}\n");
+        }
+
         text.Append("tasks:\n");
         for (int t = 1; t < last; t++)
         {

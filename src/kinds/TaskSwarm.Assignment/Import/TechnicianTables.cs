@@ -1,4 +1,7 @@
 using System.Text.Json.Nodes;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import;
+using static System.FormattableString;
 
 namespace TaskSwarm.Assignments.Import;
 

@@ -1,3 +1,9 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Foraging.Field;
 
 /// <summary>A field, part of the environment: it asks all players at once, and lets them act when all have
@@ -32,9 +38,14 @@ internal sealed class FieldAgent(ForagingPlan plan, int number) : Agent
 
     public override void OnMessage(AgentContext context, AgentId sender, IMessage message)
     {
-        if (message is FieldIsDone && ++_done == plan.Fields)
+        if (message is FieldIsDone)
         {
-            context.Schedule(plan.Closing, ClosingTimer.Instance);
+            if (++_done == plan.Fields)
+            {
+                context.Schedule(plan.Closing, ClosingTimer.Instance);
+            }
+
+            return;
         }
 
         int player = sender.Index - plan.PlayerAt(number, 0).Index;

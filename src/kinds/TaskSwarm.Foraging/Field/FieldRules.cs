@@ -1,8 +1,13 @@
 namespace TaskSwarm.Foraging.Field;
 
 /// <summary>The rules of a field: level-based foraging (Christianos, Schäfer and Albrecht 2020), as in version 3 of
-/// github.com/semitable/lb-foraging. Size (of a side) and sight (in each direction) are in cells; loads are counted at
-/// the start of an episode. A player pays the penalty for lifting a load with too little help.</summary>
+/// github.com/semitable/lb-foraging.</summary>
+/// <param name="Size">Cells along each side.</param>
+/// <param name="Players">Number of players.</param>
+/// <param name="Loads">Number of loads at the start of an episode.</param>
+/// <param name="Sight">Cells that a player sees in each direction.</param>
+/// <param name="Levels">How the levels of loads are drawn.</param>
+/// <param name="Penalty">What a player loses by lifting a load with too little help.</param>
 internal sealed record FieldRules(
     int Size, int Players, int Loads, int Sight, LoadLevels Levels, double Penalty = 0)
 {

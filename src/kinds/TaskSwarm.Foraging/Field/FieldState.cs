@@ -1,3 +1,6 @@
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Random;
+
 namespace TaskSwarm.Foraging.Field;
 
 internal sealed class FieldState(FieldRules rules)
@@ -78,9 +81,12 @@ internal sealed class FieldState(FieldRules rules)
 
         // On small fields the first loads often leave no room for the others, so that their places must be searched.
         int inner = rules.Size - 2;
-        Piece[] cells = random.Shuffled(
-            Enumerable.Range(0, inner * inner).Select(cell => new Piece(1 + (cell / inner), 1 + (cell % inner), 0))
-                .Where(cell => !PlayerAt(cell)));
+        Piece[] cells =
+        [
+            .. Enumerable.Range(0, inner * inner).Select(cell => new Piece(1 + (cell / inner), 1 + (cell % inner), 0))
+                .Where(cell => !PlayerAt(cell)),
+        ];
+        random.Shuffle<Piece>(cells);
         loads.Clear();
         return Fill(cells, loads) ? [.. loads.Select(load => load with { Level = DrawLevel(highest, random) })] : null;
     }

@@ -1,3 +1,7 @@
+using System.Collections.Immutable;
+using TaskSwarm.Foraging.Field;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Tasks;
 
@@ -108,9 +112,12 @@ internal sealed class BiddingPlayer : PlayerStrategy, IParticipantHost
     /// <summary>Reports won loads that are gone, and turns from a load that is gone.</summary>
     private void ReportCollected(AgentContext context)
     {
-        foreach (HeldTask held in _participant.Held.Where(h => !_around.Loads.Exists(load => IsOf(h, load))).ToArray())
+        foreach (HeldTask held in _participant.Held.ToArray())
         {
-            _participant.Complete(context, held.Task.Id);
+            if (!_around.Loads.Exists(load => IsOf(held, load)))
+            {
+                _participant.Complete(context, held.Task.Id);
+            }
         }
 
         _target = _target is { } load && _around.Loads.Contains(load) ? load : null;

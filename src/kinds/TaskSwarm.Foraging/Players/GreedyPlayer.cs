@@ -1,3 +1,7 @@
+using TaskSwarm.Foraging.Field;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
+
 namespace TaskSwarm.Foraging.Players;
 
 /// <summary>
@@ -12,16 +16,27 @@ internal sealed class GreedyPlayer(FieldRules rules) : PlayerStrategy
     public override PlayerAction Act(AgentContext context, in FieldSeen seen)
     {
         _around.Update(seen);
-        return _around.Loads.Count > 0 && _around.Loads.MinBy(StepsTo) is var target && StepsTo(target) < int.MaxValue
-            ? _around.GoTo(target, context.Random)
-            : PlayerView.Wander(context.Random);
+        Piece? nearest = null;
+        int least = int.MaxValue;
+        foreach (Piece load in _around.Loads)
+        {
+            int steps = StepsTo(load);
+            (nearest, least) = steps < least ? (load, steps) : (nearest, least);
+        }
+
+        return nearest is { } target ? _around.GoTo(target, context.Random) : PlayerView.Wander(context.Random);
     }
 
     private int StepsTo(Piece load)
     {
         int own = _around.Self.DistanceTo(load);
-        return _around.Self.Level >= load.Level ? own
-            : _around.Self.Level + _around.Others.Sum(other => other.Level) < load.Level ? int.MaxValue
-            : _around.Others.Max(other => Math.Max(own, other.DistanceTo(load)));
+        if (_around.Self.Level >= load.Level)
+        {
+            return own;
+        }
+
+        return _around.Self.Level + _around.Others.Sum(other => other.Level) >= load.Level
+            ? _around.Others.Max(other => Math.Max(own, other.DistanceTo(load)))
+            : int.MaxValue;
     }
 }

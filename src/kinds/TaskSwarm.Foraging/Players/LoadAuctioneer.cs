@@ -1,3 +1,7 @@
+using System.Collections.Immutable;
+using TaskSwarm.Foraging.Field;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Tasks;
 
@@ -70,10 +74,12 @@ internal sealed class LoadAuctioneer : IInitiatorHost
     /// <summary>Cancels the loads of an episode that is over, unless their holders are to report them.</summary>
     public void CancelOpen(AgentContext context, bool isAllCollected)
     {
-        foreach (TaskSpec task in Initiator.OpenTasks.ToArray()
-            .Where(task => !isAllCollected || Initiator.HolderOf(task.Id) == AgentId.None))
+        foreach (TaskSpec task in Initiator.OpenTasks.ToArray())
         {
-            Initiator.CancelTask(context, task.Id, BiddingPlayer.TimeIsUp);
+            if (!isAllCollected || Initiator.HolderOf(task.Id) == AgentId.None)
+            {
+                Initiator.CancelTask(context, task.Id, BiddingPlayer.TimeIsUp);
+            }
         }
     }
 

@@ -1,3 +1,9 @@
+using System.Collections.Immutable;
+using TaskSwarm.Foraging.Field;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
+using static System.FormattableString;
+
 namespace TaskSwarm.Foraging.Players;
 
 /// <summary>Collects everything in the fewest steps: breadth-first search over the joint states of all players, which

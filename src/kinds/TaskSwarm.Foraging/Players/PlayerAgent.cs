@@ -1,3 +1,11 @@
+using TaskSwarm.Foraging.Field;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Policies;
+
 namespace TaskSwarm.Foraging.Players;
 
 /// <summary>A player: asks its <see cref="PlayerStrategy"/>, which no other player shares, what to do in each

@@ -1,3 +1,7 @@
+using TaskSwarm.Foraging.Field;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Random;
+
 namespace TaskSwarm.Foraging.Players;
 
 /// <summary>What a player knows of the field around it, in absolute coordinates, and ways through it.</summary>
@@ -45,8 +49,9 @@ internal sealed class PlayerView(FieldRules rules)
         (Self.DistanceTo(load) == 1 ? Self.Level : 0) + Others.Where(o => o.DistanceTo(load) == 1).Sum(o => o.Level);
 
     /// <summary>The next action on a shortest way to a load, around other loads and players; beside it, to lift it as
-    /// soon as enough players are there. The load must be in sight. Equally short ways are chosen at random, so that
-    /// players who are in each other's way part.</summary>
+    /// soon as enough players are there.</summary>
+    /// <param name="load">A load in sight.</param>
+    /// <param name="random">Chooses among equally short ways, so that players who are in each other's way part.</param>
     public PlayerAction GoTo(Piece load, RandomStream random)
     {
         if (Self.DistanceTo(load) == 1)

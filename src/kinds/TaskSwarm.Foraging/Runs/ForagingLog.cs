@@ -1,4 +1,7 @@
+using TaskSwarm.Foraging.Field;
+using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Runs;
 
 namespace TaskSwarm.Foraging.Runs;
 

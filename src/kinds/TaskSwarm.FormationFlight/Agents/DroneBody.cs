@@ -1,3 +1,9 @@
+using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.FormationFlight.Physics;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.FormationFlight.Agents;
 
 /// <summary>What the pilot asks of the drone for one tick.</summary>

@@ -1,3 +1,8 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.World;
+using static System.FormattableString;
+
 namespace TaskSwarm.FormationFlight.Agents;
 
 /// <summary>A drone's state at a sampling instant.</summary>

@@ -1,3 +1,14 @@
+using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.FormationFlight.Missions;
+using TaskSwarm.FormationFlight.Physics;
+using TaskSwarm.FormationFlight.Piloting;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Scenarios.Graphs;
+using static System.FormattableString;
+
 namespace TaskSwarm.FormationFlight.Agents;
 
 /// <summary>The static configuration of drones and ground station. Immutable and shared.</summary>

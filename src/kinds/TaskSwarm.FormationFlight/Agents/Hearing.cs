@@ -1,5 +1,10 @@
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
+using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Agents;
 

@@ -1,3 +1,6 @@
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.FormationFlight.Agents;
 
 /// <summary>What a drone has broadcast in its last ticks, so that it can tell where those who hear it late take it to

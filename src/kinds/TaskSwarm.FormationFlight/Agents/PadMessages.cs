@@ -1,4 +1,9 @@
 using System.Collections.Immutable;
+using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Agents;
 

@@ -1,4 +1,11 @@
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Physics;
 using TaskSwarm.Kernel.Audits;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+using static System.FormattableString;
 
 namespace TaskSwarm.FormationFlight.Audits;
 

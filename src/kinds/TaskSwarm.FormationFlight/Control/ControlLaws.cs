@@ -1,3 +1,6 @@
+using TaskSwarm.FormationFlight.Physics;
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.FormationFlight.Control;
 
 internal enum ControlLaw
@@ -26,8 +29,13 @@ internal static class BrakingCurve
     /// sqrt(2 a r - a^2/p^2). Continuous and with a continuous slope.</summary>
     public static double Speed(double r, double a, double p)
     {
+        if (r <= 0)
+        {
+            return 0;
+        }
+
         double knee = a / p;
-        return r <= 0 ? 0 : r * p < knee ? r * p : Math.Sqrt((2 * a * r) - (knee * knee));
+        return r * p < knee ? r * p : Math.Sqrt((2 * a * r) - (knee * knee));
     }
 
     /// <summary>The inverse: the distance at which <paramref name="speed"/> (m/s) is just allowed.</summary>

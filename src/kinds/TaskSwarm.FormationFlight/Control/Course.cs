@@ -1,3 +1,7 @@
+using TaskSwarm.FormationFlight.Physics;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.FormationFlight.Control;
 
 /// <summary>The formation's reference frame: a moving origin and a level heading.</summary>
@@ -41,10 +45,13 @@ internal readonly record struct SpeedProfile(double Length, double Entry, double
     public (double Distance, double Speed) At(double seconds)
     {
         double left = Seconds - seconds;
+        if (seconds < 0 || left <= 0)
+        {
+            return (seconds < 0 ? 0 : Length, 0);
+        }
+
         (double rising, double falling) = (Entry + (Acceleration * seconds), Exit + (Acceleration * left));
-        return seconds < 0 ? (0, 0)
-            : left <= 0 ? (Length, 0)
-            : rising < Peak ? ((Entry + rising) / 2 * seconds, rising)
+        return rising < Peak ? ((Entry + rising) / 2 * seconds, rising)
             : falling < Peak ? (Length - ((Exit + falling) / 2 * left), falling)
             : ((Peak * seconds) - LostFrom(Entry), Peak);
     }

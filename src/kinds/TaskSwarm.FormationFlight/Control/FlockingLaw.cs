@@ -1,3 +1,7 @@
+using TaskSwarm.FormationFlight.Physics;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Scenarios.Format;
+
 namespace TaskSwarm.FormationFlight.Control;
 
 /// <summary>

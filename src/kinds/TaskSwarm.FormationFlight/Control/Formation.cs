@@ -1,4 +1,8 @@
+using TaskSwarm.FormationFlight.Metrics;
+using TaskSwarm.FormationFlight.Physics;
 using TaskSwarm.FormationFlight.Shapes;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.FormationFlight.Control;
 

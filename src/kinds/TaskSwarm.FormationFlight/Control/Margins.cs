@@ -1,3 +1,11 @@
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Metrics;
+using TaskSwarm.FormationFlight.Missions;
+using TaskSwarm.FormationFlight.Physics;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Scenarios.Format;
+using static System.FormattableString;
+
 namespace TaskSwarm.FormationFlight.Control;
 
 /// <summary>The distances that follow from how well drones know where they and the others are, m.</summary>
@@ -43,10 +51,13 @@ internal static class Margins
         }
 
         double spacing = Spacing(downwash);
-        scenario.RefuseIf(
-            spacing < Math.Min(asked, Spacing(asked)), nameof(FormationFlightSections.Control),
-            Invariant($"a downwash of {downwash:0.##} m"),
-            "at most the distance between slots that lie above each other");
+        if (spacing < Math.Min(asked, Spacing(asked)))
+        {
+            scenario.Problem(
+                nameof(FormationFlightSections.Control), Invariant($"a downwash of {downwash:0.##} m"),
+                "at most the distance between slots that lie above each other");
+        }
+
         double kept = Math.Clamp(Room * spacing, asked, Margin * asked);
         double noise = Math.Clamp((spacing / RoomToPass) - kept, 0, ForNoise(plan));
 

@@ -1,3 +1,6 @@
+using TaskSwarm.FormationFlight.Physics;
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.FormationFlight.Control;
 
 /// <summary>

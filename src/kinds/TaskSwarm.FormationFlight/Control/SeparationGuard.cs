@@ -1,3 +1,7 @@
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Physics;
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.FormationFlight.Control;
 
 /// <summary>Parameters of the separation guard.</summary>

@@ -1,3 +1,6 @@
+using TaskSwarm.FormationFlight.Physics;
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.FormationFlight.Control;
 
 /// <summary>
@@ -35,7 +38,13 @@ internal static class SlotMatching
             }
         }
 
-        return [.. to.Zip(from).OrderBy(pair => pair.First.Index).Select(pair => pair.Second.Index)];
+        int[] droneOf = new int[to.Length];
+        for (int i = 0; i < to.Length; i++)
+        {
+            droneOf[to[i].Index] = from[i].Index;
+        }
+
+        return droneOf;
     }
 
     /// <summary>A first matching: both sets are halved along the axis on which they are widest, again and again.

@@ -1,12 +1,17 @@
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.FormationFlight.Control;
 
-/// <summary>Where a drone of a show is to be at a time since the start of the run: east, north and height, m. Its light
-/// is 0xRRGGBB; 0 is dark.</summary>
+/// <summary>Where a drone of a show is to be at an instant.</summary>
+/// <param name="Seconds">Time since the start of the run.</param>
+/// <param name="Position">East, north and height, m.</param>
+/// <param name="Light">Colour of its light as 0xRRGGBB; 0 is dark.</param>
 internal readonly record struct PathPoint(double Seconds, Vec3 Position, int Light);
 
 /// <summary>The flight of one drone of a show: straight lines between points. The drone is at the first point before
-/// its time, and at the last one after. There is at least one point, and times ascend strictly. The name is from the
-/// show's files.</summary>
+/// its time, and at the last one after.</summary>
+/// <param name="Name">What the show's files call the drone.</param>
+/// <param name="Points">At least one, by strictly ascending time.</param>
 internal sealed record TimedPath(string Name, IReadOnlyList<PathPoint> Points)
 {
     /// <summary>Time of the last point, s.</summary>

@@ -1,3 +1,11 @@
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.FormationFlight.Ground;
 
 /// <summary>What the ground station knows of the drones: their last reports, and who holds which task.</summary>
@@ -83,7 +91,9 @@ internal sealed class Fleet(FlightPlan plan, Predicate<AgentId> isUnheard)
 
     /// <summary>The few of some drones that are nearest to a task, by ascending number.</summary>
     public IReadOnlyList<AgentId> Nearest(IEnumerable<AgentId> drones, TaskSpec task) =>
-        [.. drones.OrderBy(drone => task.Locations.Min(PositionOf(drone).DistanceTo)).Take(Shortlist).Order()];
+        [.. drones.OrderBy(drone => DistanceOf(drone, task)).Take(Shortlist).Order()];
+
+    private double DistanceOf(AgentId drone, TaskSpec task) => task.Locations.Min(PositionOf(drone).DistanceTo);
 
     public void Note(AgentId drone, StatusReport report) => _reports[drone.Index] = report;
 

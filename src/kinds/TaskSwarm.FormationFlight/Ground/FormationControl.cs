@@ -1,3 +1,14 @@
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.FormationFlight.Missions;
+using TaskSwarm.FormationFlight.Piloting;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+using static System.FormattableString;
+
 namespace TaskSwarm.FormationFlight.Ground;
 
 /// <summary>
@@ -311,10 +322,12 @@ internal sealed class FormationControl(FlightPlan plan, Fleet fleet, ContractNet
             }
         }
 
-        foreach (TaskId task in Enumerable.Range(_slots, _arrived.Length - _slots).Select(Leg.TaskOf)
-            .Where(task => contracts.HolderOf(task) == AgentId.None))
+        for (int slot = _slots; slot < _arrived.Length; slot++)
         {
-            contracts.CancelTask(context, task, Unwanted);
+            if (contracts.HolderOf(Leg.TaskOf(slot)) == AgentId.None)
+            {
+                contracts.CancelTask(context, Leg.TaskOf(slot), Unwanted);
+            }
         }
     }
 }

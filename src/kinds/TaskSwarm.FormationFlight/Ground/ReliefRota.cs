@@ -1,3 +1,8 @@
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Missions;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.FormationFlight.Ground;
 
 /// <summary>

@@ -1,3 +1,10 @@
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Missions;
+using TaskSwarm.FormationFlight.Physics;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Tasks;
+
 namespace TaskSwarm.FormationFlight.Ground;
 
 /// <summary>Runs a landing or a show, in which each drone has a task that no other can do: it is awarded without a

@@ -1,3 +1,11 @@
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Missions;
+using TaskSwarm.FormationFlight.Piloting;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.FormationFlight.Ground;
 
 /// <summary>
@@ -35,11 +43,12 @@ internal sealed class SearchControl(FlightPlan plan, Fleet fleet, ContractNetIni
 
     public bool Proceed(AgentContext context)
     {
-        foreach (TaskSpec visit in plan.Drones
-            .SelectMany(drone => (fleet.ReportOf(drone)?.Found ?? []).Where(target => _finders.TryAdd(target, drone)))
-            .SelectMany(target => Leg.VisitsTo(plan, target, context.Now)))
+        foreach (AgentId drone in plan.Drones)
         {
-            contracts.Announce(context, visit);
+            foreach (int target in (fleet.ReportOf(drone)?.Found ?? []).Where(t => _finders.TryAdd(t, drone)))
+            {
+                CallTo(context, target);
+            }
         }
 
         bool hasSensors = plan.Drones.Any(drone => Leg.Detection[drone.Index] > 0 && fleet.MaySearch(drone));
@@ -109,6 +118,14 @@ internal sealed class SearchControl(FlightPlan plan, Fleet fleet, ContractNetIni
 
                 contracts.CallFor(context, task);
             }
+        }
+    }
+
+    private void CallTo(AgentContext context, int target)
+    {
+        foreach (TaskSpec visit in Leg.VisitsTo(plan, target, context.Now))
+        {
+            contracts.Announce(context, visit);
         }
     }
 }

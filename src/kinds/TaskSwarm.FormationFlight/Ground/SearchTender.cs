@@ -1,3 +1,9 @@
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Missions;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.FormationFlight.Ground;
 
 /// <summary>Chooses which of the waiting tasks of a search are put out to tender: for each free drone the nearest
@@ -25,8 +31,20 @@ internal sealed class SearchTender(
         double reach = plan.Drones.Count <= MaxWithoutReach
             ? double.PositiveInfinity
             : ReachInStrips * leg.Strips.Max(strip => strip.From.DistanceTo(strip.To));
-        List<(TaskId, AgentId Drone)> chosen = [.. fleet.Free.Select(d => Take(d, reach)).OfType<(TaskId, AgentId)>()];
-        List<AgentId> left = [.. fleet.Free.Except(chosen.Select(pair => pair.Drone))];
+        List<(TaskId, AgentId)> chosen = [];
+        List<AgentId> left = [];
+        foreach (AgentId drone in fleet.Free)
+        {
+            if (Take(drone, reach) is { } task)
+            {
+                chosen.Add(task);
+            }
+            else
+            {
+                left.Add(drone);
+            }
+        }
+
         if (left.Count == 0)
         {
             return chosen;

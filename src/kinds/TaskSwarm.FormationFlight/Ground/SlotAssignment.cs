@@ -1,3 +1,12 @@
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.FormationFlight.Missions;
+using TaskSwarm.FormationFlight.Piloting;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.FormationFlight.Ground;
 
 /// <summary>
@@ -54,8 +63,15 @@ internal sealed class SlotAssignment(FlightPlan plan, Fleet fleet)
         }
     }
 
-    public IReadOnlyList<AgentId> Candidates(int slot, TaskSpec task) =>
-        slot >= _matched.Length ? [.. fleet.Free]
-        : _calls[slot]++ < Tries && fleet.IsFree(_matched[slot]) ? [_matched[slot]]
-        : fleet.Nearest(fleet.Free, task);
+    public IReadOnlyList<AgentId> Candidates(int slot, TaskSpec task)
+    {
+        if (slot >= _matched.Length)
+        {
+            return [.. fleet.Free];
+        }
+
+        return _calls[slot]++ < Tries && fleet.IsFree(_matched[slot])
+            ? [_matched[slot]]
+            : fleet.Nearest(fleet.Free, task);
+    }
 }

@@ -1,4 +1,9 @@
+using System.Text.Json.Nodes;
+using TaskSwarm.FormationFlight.Import.Maps;
 using TaskSwarm.FormationFlight.Shapes;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.FormationFlight.Import;
 
@@ -75,11 +80,15 @@ internal static class FlightFields
             : throw file.Error(0, "waypoints", "no place to fly to", "a mission, a path, points or a polygon");
         file.NoteIf(
             places.Any(place => double.IsNaN(place.Z)), "places without a height are flown at that of mission.at");
-        bool hasMore =
-            map.Stops.Any(s => s.Speed is not null) || map.Routes.Any(r => r.Hold > 0 || r.End != RouteEnd.FlyOn);
-        file.NoteIf(hasMore || map.Routes.Count > 1, hasMore
-            ? "took only its places; import makes legs of its speeds, waits and landings too"
-            : $"its {map.Routes.Count} paths are flown one after another; FILE#NAME takes one");
+        if (map.Stops.Any(s => s.Speed is not null) || map.Routes.Any(r => r.Hold > 0 || r.End != RouteEnd.FlyOn))
+        {
+            file.Note("took only its places; import makes legs of its speeds, waits and landings too");
+        }
+        else if (map.Routes.Count > 1)
+        {
+            file.Note($"its {map.Routes.Count} paths are flown one after another; FILE#NAME takes one");
+        }
+
         return PlaceJson.Of(places, height);
     }
 
@@ -108,10 +117,12 @@ internal static class FlightFields
         IReadOnlyList<MapZone> zones = ZonesOf(file, map);
         MapZone taken = zones.OrderBy(zone => zone.Role != role).ThenBy(zone => zone.Role != ZoneRole.Area)
             .ThenBy(zone => zone.Role == ZoneRole.Exclusion).First();
-        file.NoteIf(
-            zones.Count > 1,
-            $"took {(taken.Name.Length > 0 ? InstanceText.Quoted(taken.Name) : "one")} of its {zones.Count} "
-            + "polygons and holes; FILE#NAME takes another");
+        if (zones.Count > 1)
+        {
+            file.Note($"took {(taken.Name.Length > 0 ? InstanceText.Quoted(taken.Name) : "one")} of its {zones.Count} "
+                + "polygons and holes; FILE#NAME takes another");
+        }
+
         return PlaceJson.Level(taken.Corners);
     }
 

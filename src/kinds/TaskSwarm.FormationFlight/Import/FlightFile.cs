@@ -1,12 +1,19 @@
 using System.Globalization;
 using System.IO.Compression;
+using System.Text.Json.Nodes;
 using System.Xml;
 using System.Xml.Linq;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import;
+using static System.FormattableString;
 
 namespace TaskSwarm.FormationFlight.Import;
 
-/// <summary>A file of another program. Its readers stop at the first error, by <see cref="InputException"/>. Notes say
-/// what was left out or guessed.</summary>
+/// <summary>A file of another program. Its readers stop at the first error, by <see cref="InputException"/>.
+/// </summary>
+/// <param name="name">Its name for messages.</param>
+/// <param name="bytes">Its content.</param>
+/// <param name="note">Receives what was left out or guessed.</param>
 internal sealed class FlightFile(string name, byte[] bytes, Action<string> note)
 {
     /// <summary>Size of a mission, map or picture.</summary>
@@ -75,14 +82,6 @@ internal sealed class FlightFile(string name, byte[] bytes, Action<string> note)
     public InputException Error(int line, string what, string found, string expected, string? hint = null) =>
         new([new Problem(new SourcePlace(name, line, Math.Min(line, 1)), what, found, expected, hint)]);
 
-    public void RefuseIf(bool isWrong, string what, string found, string expected, string? hint = null)
-    {
-        if (isWrong)
-        {
-            throw Error(0, what, found, expected, hint);
-        }
-    }
-
     public InputException Error(XElement at, string found, string expected) =>
         Error(((IXmlLineInfo)at).LineNumber, at.Name.LocalName, found, expected);
 
@@ -130,8 +129,9 @@ internal sealed class FlightFile(string name, byte[] bytes, Action<string> note)
     /// <summary>The files with an ending, if this is an archive.</summary>
     public IReadOnlyList<FlightFile> Unzip(string ending) => IsZip ? Unzip(path => EndsIn(path, ending), MaxBytes) : [];
 
-    /// <summary>The files in a zip archive, without those that operating systems add, in the archive's order. They are
-    /// selected by path, and may unpack to <paramref name="max"/> bytes in all.</summary>
+    /// <summary>The files in a zip archive, without those that operating systems add, in the archive's order.</summary>
+    /// <param name="isWanted">Selects by the path in the archive.</param>
+    /// <param name="max">Most bytes of all of them, unpacked.</param>
     public IReadOnlyList<FlightFile> Unzip(Func<string, bool> isWanted, int max)
     {
         try

@@ -1,5 +1,8 @@
 using System.Text;
+using TaskSwarm.FormationFlight.Import.Maps;
 using TaskSwarm.FormationFlight.Import.Shows;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.FormationFlight.Import;
 

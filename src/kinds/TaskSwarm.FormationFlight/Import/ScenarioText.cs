@@ -1,4 +1,9 @@
 using System.Text;
+using System.Text.Json.Nodes;
+using TaskSwarm.FormationFlight.Import.Maps;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Scenarios.Import;
+using static System.FormattableString;
 
 namespace TaskSwarm.FormationFlight.Import;
 

@@ -1,4 +1,9 @@
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
+using static System.FormattableString;
 
 namespace TaskSwarm.FormationFlight.Metrics;
 

@@ -1,3 +1,9 @@
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Scenarios.Graphs;
+
 namespace TaskSwarm.FormationFlight.Metrics;
 
 internal static class FlightMetrics
@@ -39,12 +45,27 @@ internal static class FlightMetrics
 
     private static void Formation(FlightReader reader, MetricSet metrics)
     {
-        FlightInstant[] held = [.. reader.Instants.Where(i => i.Holders > 0)];
-        FlightInstant[] formed = [.. held.GroupBy(i => i.Leg).SelectMany(g => g.SkipWhile(i => !reader.IsFormed(i)))];
-        held.Select(i => i.Error).ToDistribution().Report(metrics, "formation.rmse.m");
-        formed.Select(i => i.Error).ToDistribution().Report(metrics, "formation.rmse.formed.m");
-        metrics.Set("formation.rmse.final.m", held.LastOrDefault().Error);
-        metrics.Set("order.correlation.mean", formed.Select(i => i.Flock.Correlation).ToDistribution().Mean);
+        var all = new Distribution();
+        var standing = new Distribution();
+        var order = new Distribution();
+        (bool stood, int leg) = (false, -1);
+        foreach (FlightInstant instant in reader.Instants.Where(i => i.Holders > 0))
+        {
+            stood = instant.Leg == leg && stood;
+            leg = instant.Leg;
+            stood |= reader.IsFormed(instant);
+            all.Add(instant.Error);
+            if (stood)
+            {
+                standing.Add(instant.Error);
+                order.Add(instant.Flock.Correlation);
+            }
+        }
+
+        all.Report(metrics, "formation.rmse.m");
+        standing.Report(metrics, "formation.rmse.formed.m");
+        metrics.Set("formation.rmse.final.m", reader.Instants.LastOrDefault(i => i.Holders > 0).Error);
+        metrics.Set("order.correlation.mean", order.Mean);
         reader.TimesToForm().ToDistribution().Report(metrics, "formation.time.to.form.seconds");
         reader.TimesToReform().ToDistribution().Report(metrics, "formation.time.to.reform.seconds");
         metrics.Set("formation.losses", reader.Losses);

@@ -1,5 +1,15 @@
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.FormationFlight.Ground;
+using TaskSwarm.FormationFlight.Missions;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Forks;
+using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Metrics;
 
@@ -154,10 +164,26 @@ internal sealed class FlightReader(FlightPlan plan)
     private double ToleranceAt(SimTime at) =>
         _formerTolerances.Where(t => at < t.Until).Select(t => t.Metres).FirstOrDefault(plan.Control.Tolerance);
 
-    private double? SecondsToForm(SimTime after, int? leg) => _instants
-        .Skip(Sorted.LastUpTo(_instants, after.Micros, static i => i.At.Micros))
-        .Where(instant => instant.At > after && (leg is null || instant.Leg == leg) && IsFormed(instant))
-        .Select(instant => (double?)(instant.At - after).Seconds).FirstOrDefault();
+    private double? SecondsToForm(SimTime after, int? leg)
+    {
+        for (int i = Sorted.LastUpTo(_instants, after.Micros, static i => i.At.Micros); i < _instants.Count; i++)
+        {
+            FlightInstant instant = _instants[i];
+            if (instant.At > after && (leg is null || instant.Leg == leg) && IsFormed(instant))
+            {
+                return (instant.At - after).Seconds;
+            }
+        }
+
+        return null;
+    }
+
+    private void Lose(in EventRecord record)
+    {
+        LoseSlot(record);
+        _moments.Add(new Moment(record.Time.Seconds, "crash"));
+        _failures.Add(new Mark("crash", _last[record.Agent.Index].Position, MarkKind.Failure));
+    }
 
     /// <summary>Counts a loss only if the drone held a slot.</summary>
     private void LoseSlot(in EventRecord record)
@@ -195,7 +221,11 @@ internal sealed class FlightReader(FlightPlan plan)
         ];
         Vec3[] positions = [.. holders.Select(s => s.Position)];
         Vec3[] targets = [.. holders.Select(s => s.Target)];
-        _lastTargets = targets.Length > 0 ? targets : _lastTargets;
+        if (targets.Length > 0)
+        {
+            _lastTargets = targets;
+        }
+
         DroneSampled[] flying =
             [.. _open.Select(o => o.Sample).Where(s => plan.Airspace.Terrain.HeightOf(s.Position) > 0)];
         _lastFlying = flying.Length > 0 ? flying : _lastFlying;
@@ -258,9 +288,13 @@ internal sealed class ThinnedPath(int most = ThinnedPath.MaxPoints)
     {
         if (_points.Count >= _most)
         {
-            Vec3[] kept = [.. _points.Where((_, i) => i % 2 == 0)];
-            _points.Clear();
-            _points.AddRange(kept);
+            int kept = 0;
+            for (int i = 0; i < _points.Count; i += 2)
+            {
+                _points[kept++] = _points[i];
+            }
+
+            _points.RemoveRange(kept, _points.Count - kept);
             _stride *= 2;
         }
 

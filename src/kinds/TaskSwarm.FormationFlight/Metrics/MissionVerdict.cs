@@ -1,4 +1,13 @@
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.FormationFlight.Missions;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.World;
+using static System.FormattableString;
 
 namespace TaskSwarm.FormationFlight.Metrics;
 
@@ -178,16 +187,30 @@ internal sealed class MissionVerdict(FlightPlan plan)
 
     private IEnumerable<string> Accidents()
     {
-        double[] forced = [.. _landings.Where(landing => landing.IsEmergency).Select(landing => landing.FromHome)];
-        string?[] clauses =
-        [
-            _collisions > 0 ? Some(_collisions, "collision") : NearMiss(plan),
-            .. _fallen.Select(cause => $"{Some(cause.Value, "drone")} fell ({cause.Key})"),
-            _breaches > 0 ? $"the fence was crossed {Some(_breaches, "time")}" : null,
-            forced is [] ? null
-                : Invariant($"{Some(forced.Length, "emergency landing")}, up to {forced.Max():0} m from home"),
-        ];
-        return clauses.OfType<string>();
+        if (_collisions > 0)
+        {
+            yield return Some(_collisions, "collision");
+        }
+        else if (NearMiss(plan) is { } nearMiss)
+        {
+            yield return nearMiss;
+        }
+
+        foreach ((string cause, int count) in _fallen)
+        {
+            yield return $"{Some(count, "drone")} fell ({cause})";
+        }
+
+        if (_breaches > 0)
+        {
+            yield return $"the fence was crossed {Some(_breaches, "time")}";
+        }
+
+        if (_landings.Where(landing => landing.IsEmergency).ToArray() is { Length: > 0 } forced)
+        {
+            yield return Invariant(
+                $"{Some(forced.Length, "emergency landing")}, up to {forced.Max(l => l.FromHome):0} m from home");
+        }
     }
 
     private IEnumerable<string> Omissions()

@@ -1,3 +1,6 @@
+using TaskSwarm.FormationFlight.Physics;
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.FormationFlight.Metrics;
 
 /// <summary>Finds positions that are near each other, without comparing all with all.</summary>

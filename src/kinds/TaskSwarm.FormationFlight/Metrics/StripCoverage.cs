@@ -1,3 +1,11 @@
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Missions;
+using TaskSwarm.FormationFlight.Physics;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.FormationFlight.Metrics;
 
 /// <summary>Reads from the samples of a search how much was flown of the strips that nobody finished.</summary>

@@ -1,3 +1,8 @@
+using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.FormationFlight.Physics;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Scenarios.Graphs;
+
 namespace TaskSwarm.FormationFlight.Metrics;
 
 /// <summary>

@@ -1,3 +1,7 @@
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Scenarios.Format;
+
 namespace TaskSwarm.FormationFlight.Missions;
 
 /// <summary>An entry of <c>pads</c>.</summary>
@@ -10,9 +14,12 @@ internal sealed record PadSection(
 {
     public void Check(SectionProblems problems)
     {
-        problems.RefuseIf(
-            Swap.HasValue == Charge.HasValue, nameof(Swap), Swap is null ? "nothing" : "both swap and charge",
-            "one time, such as swap: 60s or charge: 40min");
+        if (Swap.HasValue == Charge.HasValue)
+        {
+            problems.Add(
+                nameof(Swap), Swap is null ? "nothing" : "both swap and charge",
+                "one time, such as swap: 60s or charge: 40min");
+        }
     }
 }
 

@@ -1,3 +1,9 @@
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.FormationFlight.Physics;
+using TaskSwarm.FormationFlight.Piloting;
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.FormationFlight.Missions;
 
 /// <summary>Plans how a formation gets from waypoint to waypoint, and how briskly.</summary>

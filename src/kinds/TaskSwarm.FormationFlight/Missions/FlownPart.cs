@@ -1,7 +1,18 @@
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+using static System.FormattableString;
+
 namespace TaskSwarm.FormationFlight.Missions;
 
-/// <summary>The part of a mission that a fork finds flown, and so cannot change. It counts legs; the departure is that
-/// of the last formation's frame.</summary>
+/// <summary>The part of a mission that a fork finds flown, and so cannot change.</summary>
+/// <param name="Begun">Number of legs that have begun.</param>
+/// <param name="Ended">Number of legs that are over.</param>
+/// <param name="Found">The targets that are found.</param>
+/// <param name="Departure">When the frame of the last formation sets off.</param>
+/// <param name="Now">The time of the fork.</param>
 internal sealed record FlownPart(int Begun, int Ended, IReadOnlyList<int> Found, SimTime Departure, SimTime Now)
 {
     /// <summary>Places that are nearer are the same, m.</summary>

@@ -1,3 +1,9 @@
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Scenarios.Format;
+using static System.FormattableString;
+
 namespace TaskSwarm.FormationFlight.Missions;
 
 /// <summary>Makes the legs of a mission from its sections, and reports what keeps one from being flown.</summary>
@@ -13,10 +19,8 @@ internal sealed class MissionPlanner(ScenarioReading<FormationFlightSections> sc
     {
         if (plan.IsFlock || show is not null)
         {
-            string none = "none with "
-                + (show is null ? "the control law flocking, which has no slots" : "drones.paths, which say all");
-            scenario.RefuseIf(Sections.Mission is not null, nameof(Sections.Mission), "a mission", none);
-            scenario.RefuseIf(Sections.Search is not null, nameof(Sections.Search), "a search", none);
+            RefuseMission(
+                show is null ? "the control law flocking, which has no slots" : "drones.paths, which say all");
             return show is null ? [] : [new ShowLeg(show)];
         }
 
@@ -40,6 +44,19 @@ internal sealed class MissionPlanner(ScenarioReading<FormationFlightSections> sc
         }
 
         return legs;
+    }
+
+    private void RefuseMission(string with)
+    {
+        if (Sections.Mission is not null)
+        {
+            scenario.Problem(nameof(Sections.Mission), "a mission", $"none with {with}");
+        }
+
+        if (Sections.Search is not null)
+        {
+            scenario.Problem(nameof(Sections.Search), "a search", $"none with {with}");
+        }
     }
 
     private List<MissionLeg> Flown(MissionSection mission)
@@ -78,23 +95,29 @@ internal sealed class MissionPlanner(ScenarioReading<FormationFlightSections> sc
         }
 
         double spacing = found.With(SlotsOf(found)).SmallestSpacing();
-        bool isTight = !plan.Ideal && spacing < plan.Control.Separation - 1e-6;
-        scenario.RefuseIf(isTight, name.Problem(
-            Invariant($"a formation whose slots are {spacing:0.##} m apart"),
-            Invariant($"at least control.separation, which is {plan.Control.Separation:0.##} m"),
-            "drones that keep their distance could never form it"));
-        return isTight ? null : found;
+        if (!plan.Ideal && spacing < plan.Control.Separation - 1e-6)
+        {
+            scenario.Problem(name.Problem(
+                Invariant($"a formation whose slots are {spacing:0.##} m apart"),
+                Invariant($"at least control.separation, which is {plan.Control.Separation:0.##} m"),
+                "drones that keep their distance could never form it"));
+            return null;
+        }
+
+        return found;
     }
 
     private FormationLeg FormationOf(LegSection leg, FormationCache shape, Reference start)
     {
         Located<double> speed = leg.Fastest;
-        scenario.RefuseIf(
-            speed.Value >= plan.Model.MaxSpeed && (leg.Waypoints.Count > 0 || !speed.Place.IsDefault),
-            speed.Problem(
+        if (speed.Value >= plan.Model.MaxSpeed && (leg.Waypoints.Count > 0 || !speed.Place.IsDefault))
+        {
+            scenario.Problem(speed.Problem(
                 Invariant($"{speed.Value:0.##} m/s"),
                 Invariant($"less than drones.maxSpeed, which is {plan.Model.MaxSpeed:0.##} m/s"),
                 "drones need speed to spare to keep their slots"));
+        }
+
         start = start with { Heading = leg.Heading?.Normalized() ?? start.Heading };
 
         // Stored runs number the tasks of every leg as if all drones with a slot had one in it.
@@ -107,14 +130,16 @@ internal sealed class MissionPlanner(ScenarioReading<FormationFlightSections> sc
     private SearchLeg? SearchOf(SearchSection search)
     {
         List<(Vec3 From, Vec3 To)>? strips = SearchPattern.Strips(search, plan);
-        scenario.RefuseIf(
-            strips is null, nameof(Sections.Search), Invariant($"more than {SearchPattern.MaxStrips} strips"),
-            "a wider swath or a smaller area");
-        scenario.RefuseIf(
-            strips is [], nameof(Sections.Search), "nothing that can be searched",
-            "an area within the fence, at a height below its ceiling");
         if (strips is null or [])
         {
+            scenario.Problem(
+                nameof(Sections.Search),
+                strips is null
+                    ? Invariant($"more than {SearchPattern.MaxStrips} strips")
+                    : "nothing that can be searched",
+                strips is null
+                    ? "a wider swath or a smaller area"
+                    : "an area within the fence, at a height below its ceiling");
             return null;
         }
 

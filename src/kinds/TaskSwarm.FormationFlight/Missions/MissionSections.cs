@@ -1,4 +1,8 @@
 using System.Globalization;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Scenarios.Format;
+using static System.FormattableString;
 
 namespace TaskSwarm.FormationFlight.Missions;
 
@@ -15,7 +19,10 @@ internal sealed record MissionSection(
 
     public static void RequireDirection(SectionProblems problems, string member, Vec3? heading)
     {
-        problems.RefuseIf(heading?.Length < 1e-9, member, "[0, 0]", "a direction, such as [1, 0]");
+        if (heading?.Length < 1e-9)
+        {
+            problems.Add(member, "[0, 0]", "a direction, such as [1, 0]");
+        }
     }
 }
 
@@ -76,20 +83,29 @@ internal sealed record LegSection(
     {
         foreach ((string list, int count) in new[] { (nameof(Speeds), Speeds.Count), (nameof(Items), Items.Count) })
         {
-            problems.RefuseIf(
-                count > 0 && count != Waypoints.Count, list, $"a list of {count}",
-                $"{Waypoints.Count}, one for each waypoint, or []");
+            if (count > 0 && count != Waypoints.Count)
+            {
+                problems.Add(list, $"a list of {count}", $"{Waypoints.Count}, one for each waypoint, or []");
+            }
         }
 
-        problems.RefuseIf(
-            Formation is null && Land is null, nameof(Formation), "nothing",
-            "the name of a formation, or instead land: home or land: here");
-        problems.RefuseIf(
-            Land is not null && (Formation is not null || Waypoints.Count > 0), nameof(Land),
-            "a landing with a formation or waypoints", "a leg of its own: { land: home }");
-        problems.RefuseIf(
-            Rgb is null, nameof(Light), $"\"{Light}\"",
-            $"\"#rrggbb\" or one of {string.Join(", ", Colours.Select(c => c.Name))}");
+        if (Formation is null && Land is null)
+        {
+            problems.Add(nameof(Formation), "nothing", "the name of a formation, or instead land: home or land: here");
+        }
+
+        if (Land is not null && (Formation is not null || Waypoints.Count > 0))
+        {
+            problems.Add(nameof(Land), "a landing with a formation or waypoints", "a leg of its own: { land: home }");
+        }
+
+        if (Rgb is null)
+        {
+            problems.Add(
+                nameof(Light), $"\"{Light}\"",
+                $"\"#rrggbb\" or one of {string.Join(", ", Colours.Select(c => c.Name))}");
+        }
+
         MissionSection.RequireDirection(problems, nameof(Heading), Heading);
     }
 }

@@ -1,3 +1,12 @@
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.FormationFlight.Metrics;
+using TaskSwarm.FormationFlight.Physics;
+using TaskSwarm.FormationFlight.Piloting;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Scenarios.Format;
+using static System.FormattableString;
+
 namespace TaskSwarm.FormationFlight.Missions;
 
 /// <summary>
@@ -20,30 +29,42 @@ internal static class PreflightCheck
         }
 
         double noise = plan.Guard is null ? 0 : Margins.ForNoise(plan);
-        scenario.NoteIf(
-            noise > 0 && ProximityPairs.SmallestDistance(plan.Pads) < plan.Control.Collision + noise,
-            "with this GPS noise, drones may collide above their pads; "
-            + Invariant($"raise drones.start.spacing above {plan.Control.Collision + noise:0.##} m"));
+        if (noise > 0 && ProximityPairs.SmallestDistance(plan.Pads) < plan.Control.Collision + noise)
+        {
+            scenario.Note("with this GPS noise, drones may collide above their pads; "
+                + Invariant($"raise drones.start.spacing above {plan.Control.Collision + noise:0.##} m"));
+        }
+
         int outside = plan.Pads.Count(pad => plan.Airspace.Fence?.Allows(pad) == false);
-        scenario.RefuseIf(
-            outside > 0 && plan.Show is null, nameof(scenario.Sections.Fence),
-            Invariant($"{outside} of {plan.Pads.Count} drones beyond it at the start"), "a fence around drones.start");
+        if (outside > 0 && plan.Show is null)
+        {
+            scenario.Problem(
+                nameof(scenario.Sections.Fence),
+                Invariant($"{outside} of {plan.Pads.Count} drones beyond it at the start"),
+                "a fence around drones.start");
+        }
+
         double wind = VectorMath.Horizontal(plan.Wind.Mean).Length + (Math.Sqrt(2) * plan.Wind.Gust);
-        scenario.NoteIf(
-            !plan.Ideal && wind > GuaranteedWind(plan.Model),
-            EnergyBudget.IsTooWindy(plan)
+        if (!plan.Ideal && wind > GuaranteedWind(plan.Model))
+        {
+            scenario.Note(EnergyBudget.IsTooWindy(plan)
                 ? Invariant($"the drones cannot fly against a wind of more than {plan.Model.TopAirspeed:0.#} m/s")
                 : Invariant(
-                $"in wind and gusts above {GuaranteedWind(plan.Model):0.#} m/s, drones may lack the thrust ")
-            + "to keep their separation");
+                    $"in wind and gusts above {GuaranteedWind(plan.Model):0.#} m/s, drones may lack the thrust ")
+                    + "to keep their separation");
+        }
+
         double farthest = plan.RadioRange > 0 ? Places(plan).Select(plan.Station.DistanceTo).DefaultIfEmpty().Max() : 0;
-        scenario.NoteIf(
-            farthest > plan.RadioRange && !scenario.HasPeers,
-            Invariant($"the mission leads {farthest:0} m from the ground station, but network.range is ")
-            + Invariant($"{plan.RadioRange:0} m; drones that lose contact fly home"));
-        scenario.NoteIf(
-            plan.IsFlock && plan.Flock.Arena.Place.IsDefault,
-            "the arena is 230 m wide; that of the model's authors is flock.arena: { radius: 230m }");
+        if (farthest > plan.RadioRange && !scenario.HasPeers)
+        {
+            scenario.Note(Invariant($"the mission leads {farthest:0} m from the ground station, but network.range is ")
+                + Invariant($"{plan.RadioRange:0} m; drones that lose contact fly home"));
+        }
+
+        if (plan.IsFlock && plan.Flock.Arena.Place.IsDefault)
+        {
+            scenario.Note("the arena is 230 m wide; that of the model's authors is flock.arena: { radius: 230m }");
+        }
     }
 
     /// <summary>The strongest wind, gusts included, whose drag leaves the thrust for braking, m/s.</summary>
@@ -122,30 +143,33 @@ internal static class PreflightCheck
     {
         Formation shape = leg.Shape.With(leg.Slots);
         double noise = plan.Guard is null ? 0 : Margins.ForNoise(plan);
-        double spacing = shape.SmallestSpacing();
-        scenario.NoteIf(
-            noise > 0 && spacing < Margins.SafeSpacing(plan),
-            Invariant($"the slots of {leg.Name} are {spacing:0.##} m apart, but the safe spacing with ")
-            + Invariant($"this GPS noise is {Margins.SafeSpacing(plan):0.##} m: drones may ")
-            + (spacing < plan.Control.Collision + noise ? "collide" : "come nearer than control.separation"));
-        Hazard? FirstAtEnd(Func<Vec3, Hazard?> at) =>
-            plan.PlansWays ? leg.EndPlaces.Select(at).OfType<Hazard>().FirstOrDefault() : null;
-        if (FirstAtEnd(place => plan.Airspace.Nearby(place, plan.Control.Tolerance)) is { } near)
+        if (noise > 0 && shape.SmallestSpacing() is var spacing && spacing < Margins.SafeSpacing(plan))
+        {
+            scenario.Note(Invariant($"the slots of {leg.Name} are {spacing:0.##} m apart, but the safe spacing with ")
+                + Invariant($"this GPS noise is {Margins.SafeSpacing(plan):0.##} m: drones may ")
+                + (spacing < plan.Control.Collision + noise ? "collide" : "come nearer than control.separation"));
+        }
+
+        if (plan.PlansWays && leg.EndPlaces.Select(place => plan.Airspace.Nearby(place, plan.Control.Tolerance))
+            .FirstOrDefault(hazard => hazard is not null) is { } near)
         {
             scenario.Note(Invariant($"leg {leg.Number + 1} ends with a slot nearer to {near.Solid.Name} than the ")
                 + Invariant($"{near.Clearance:0.#} m that drones keep"));
         }
 
-        if (plan.LegAt(leg.Number + 1) is LandingLeg { Place: LandingPlace.Here }
-            && FirstAtEnd(place => plan.Airspace.Nearby(plan.Airspace.Terrain.Below(place), 0)) is { } under)
+        if (plan.PlansWays && plan.LegAt(leg.Number + 1) is LandingLeg { Place: LandingPlace.Here } && leg.EndPlaces
+            .Select(place => plan.Airspace.Nearby(plan.Airspace.Terrain.Below(place), 0))
+            .FirstOrDefault(hazard => hazard is not null) is { } under)
         {
             scenario.Note(Invariant($"{under.Solid.Name} blocks the landing after leg {leg.Number + 1}; ")
                 + "drones land beside it");
         }
 
-        string? first = shape.Offsets.Select(leg.Course.At(0).Place).Select(place => Obstruction(plan, place))
-            .FirstOrDefault(why => why is not null);
-        scenario.NoteIf(first is not null, Invariant($"leg {leg.Number + 1} begins with a slot {first}, so it sets ")
-            + $"off only after formWithin, {leg.Route.FormWithin}");
+        if (shape.Offsets.Select(leg.Course.At(0).Place).Select(place => Obstruction(plan, place))
+            .FirstOrDefault(why => why is not null) is { } first)
+        {
+            scenario.Note(Invariant($"leg {leg.Number + 1} begins with a slot {first}, so it sets off only after ")
+                + $"formWithin, {leg.Route.FormWithin}");
+        }
     }
 }

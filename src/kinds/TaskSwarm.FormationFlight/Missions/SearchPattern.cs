@@ -1,3 +1,7 @@
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Physics;
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.FormationFlight.Missions;
 
 /// <summary>Covers a polygon with parallel strips along its longest side, as a boustrophedon survey does.</summary>
@@ -24,8 +28,10 @@ internal static class SearchPattern
             double width = (high - low) / rows;
             double y = low + ((row + 0.5) * width);
             Vec3 At(double x) => VectorMath.Turn(new Vec3(x, y, search.Height), along);
-            strips.AddRange(Spans(corners, y, width / 2)
-                .SelectMany(span => FreeParts(At(span.From), At(span.To), search.Swath * StepShare, plan.Airspace)));
+            foreach ((double from, double to) in Spans(corners, y, width / 2))
+            {
+                strips.AddRange(FreeParts(At(from), At(to), search.Swath * StepShare, plan.Airspace));
+            }
         }
 
         return rows > MaxStrips || strips.Count > MaxStrips ? null : strips;
@@ -56,13 +62,19 @@ internal static class SearchPattern
             [.. Polygon.Sides(corners).Select(s => Polygon.CrossingAt(s.From, s.To, y)).OfType<double>().Order()];
         List<(double From, double To)> spans = [.. crossings.Chunk(2).Select(pair => (pair[0], pair[^1]))];
         half *= 1 - 1e-6;
-        IEnumerable<double?> EndsOf(Vec3 from, Vec3 to) =>
-        [
-            Polygon.CrossingAt(from, to, y - half), Polygon.CrossingAt(from, to, y + half),
-            Math.Abs(from.Y - y) <= half ? from.X : null, Math.Abs(to.Y - y) <= half ? to.X : null,
-        ];
-        spans.AddRange(Polygon.Sides(corners).Select(side => EndsOf(side.From, side.To).OfType<double>())
-            .Where(ends => ends.Any()).Select(ends => (ends.Min(), ends.Max())));
+        foreach ((Vec3 from, Vec3 to) in Polygon.Sides(corners))
+        {
+            double?[] ends =
+            [
+                Polygon.CrossingAt(from, to, y - half), Polygon.CrossingAt(from, to, y + half),
+                Math.Abs(from.Y - y) <= half ? from.X : null, Math.Abs(to.Y - y) <= half ? to.X : null,
+            ];
+            if ((ends.Min(), ends.Max()) is (double least, double most))
+            {
+                spans.Add((least, most));
+            }
+        }
+
         List<(double From, double To)> merged = [];
         foreach ((double from, double to) in spans.Order())
         {

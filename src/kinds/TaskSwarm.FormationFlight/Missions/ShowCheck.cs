@@ -1,3 +1,10 @@
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.FormationFlight.Metrics;
+using TaskSwarm.FormationFlight.Physics;
+using TaskSwarm.Kernel.World;
+using static System.FormattableString;
+
 namespace TaskSwarm.FormationFlight.Missions;
 
 /// <summary>Finds where the paths of a show break the limits of the drones, the separation or the airspace.</summary>
@@ -108,11 +115,13 @@ internal sealed class ShowCheck(FlightPlan plan, IReadOnlyList<TimedPath> paths,
     {
         double asked = plan.Control.Separation;
         var shape = new GuardParameters(asked, Math.Max(asked, plan.Control.Downwash ?? 0), asked, asked);
-        foreach ((int a, int b, double least) in Encounters(now, steps, asked > 0 ? shape.Downwash : 0, shape.Flatten)
-            .Where(pair => pair.Least * Rounding < asked))
+        foreach ((int a, int b, double least) in Encounters(now, steps, asked > 0 ? shape.Downwash : 0, shape.Flatten))
         {
-            Note("control.separation", -least, [a, b], Invariant(
-                $"{NameOf(a)} and {NameOf(b)} at {seconds:0.#} s: {least:0.##} m instead of {asked:0.##}"));
+            if (least * Rounding < asked)
+            {
+                Note("control.separation", -least, [a, b], Invariant(
+                    $"{NameOf(a)} and {NameOf(b)} at {seconds:0.#} s: {least:0.##} m instead of {asked:0.##}"));
+            }
         }
     }
 

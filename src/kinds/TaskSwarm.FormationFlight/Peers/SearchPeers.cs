@@ -1,4 +1,9 @@
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Missions;
+using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Peers;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.FormationFlight.Peers;
 

@@ -1,3 +1,8 @@
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Scenarios.Format;
+using static System.FormattableString;
+
 namespace TaskSwarm.FormationFlight.Physics;
 
 /// <summary>The section <c>fence</c>: where drones may fly.</summary>
@@ -16,9 +21,11 @@ internal sealed record FenceSection(
 
     public void Check(SectionProblems problems)
     {
-        problems.RefuseIf(
-            KeepOut.Any(polygon => polygon.Count < 3), nameof(KeepOut), "a polygon with fewer than 3 corners",
-            "a list of polygons, each a list of corners");
+        if (KeepOut.Any(polygon => polygon.Count < 3))
+        {
+            problems.Add(
+                nameof(KeepOut), "a polygon with fewer than 3 corners", "a list of polygons, each a list of corners");
+        }
     }
 }
 
@@ -87,8 +94,11 @@ internal sealed record Hazard(SolidObstacle Solid, double Clearance, IReadOnlyLi
     }
 }
 
-/// <summary>Where drones can be: above the ground, clear of obstacles, and within the fence. The clearance is kept from
-/// obstacles, the margin from the fence and its ceiling, m.</summary>
+/// <summary>Where drones can be: above the ground, clear of obstacles, and within the fence.</summary>
+/// <param name="obstacles">The obstacles.</param>
+/// <param name="clearance">Distance to keep from them, m.</param>
+/// <param name="fence">The fence; null for none.</param>
+/// <param name="fenceMargin">Distance to keep from the fence and its ceiling, m.</param>
 [Immutable]
 internal sealed class Airspace(
     IReadOnlyList<SolidObstacle> obstacles, double clearance, FenceSection? fence, double fenceMargin)
@@ -155,7 +165,10 @@ internal sealed class Airspace(
     public IEnumerable<Hazard> Blocking(Vec3 from, Vec3 to) => Hazards.Where(hazard => hazard.Blocks(from, to));
 
     /// <summary>The ground below a place, or if there is no room to land, the nearest on rings around it that has.
-    /// <paramref name="isTaken"/> rules out further spots; <paramref name="firstAngle"/> is tried first, rad.</summary>
+    /// </summary>
+    /// <param name="above">The place.</param>
+    /// <param name="isTaken">Whether a spot is of no use for another reason.</param>
+    /// <param name="firstAngle">The direction that is tried first, rad.</param>
     public Vec3 LandingSpot(Vec3 above, Predicate<Vec3>? isTaken = null, double firstAngle = 0)
     {
         const int Directions = 16;

@@ -1,3 +1,6 @@
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Scenarios.Format;
+
 namespace TaskSwarm.FormationFlight.Physics;
 
 /// <summary>The physical parameters of a drone model, in SI units. The defaults describe a 1.2 kg quadrotor with four

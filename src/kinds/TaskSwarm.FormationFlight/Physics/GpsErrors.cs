@@ -1,4 +1,9 @@
 using System.Runtime.CompilerServices;
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Physics;
 

@@ -1,3 +1,9 @@
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Scenarios.Format;
+
 namespace TaskSwarm.FormationFlight.Physics;
 
 /// <summary>The field <c>drones.gps</c>: how well drones know where they are.</summary>

@@ -1,3 +1,6 @@
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Scenarios.Format;
+
 namespace TaskSwarm.FormationFlight.Physics;
 
 /// <summary>An entry of the section <c>obstacles</c>: a convex solid that drones must not touch.</summary>

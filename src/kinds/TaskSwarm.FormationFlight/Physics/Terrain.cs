@@ -1,3 +1,7 @@
+using TaskSwarm.FormationFlight.Missions;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.FormationFlight.Physics;
 
 /// <summary>The ground, at height 0. A mission that leads below that says no more of it than that it is lower still,

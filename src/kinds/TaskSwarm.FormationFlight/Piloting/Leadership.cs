@@ -1,3 +1,7 @@
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.FormationFlight.Piloting;
 
 /// <summary>

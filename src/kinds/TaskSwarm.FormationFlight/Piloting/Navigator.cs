@@ -1,3 +1,11 @@
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.FormationFlight.Physics;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.FormationFlight.Piloting;
 
 /// <summary>A point that a drone follows.</summary>
@@ -59,8 +67,12 @@ internal sealed class Navigator(FlightPlan plan)
     /// <summary>Length of the planned way, m; 0 while the drone flies directly.</summary>
     public double WayLeft(Vec3 position) => PathPlanner.Length(position, _way);
 
-    /// <summary>What to fly in this tick. It approaches the track at up to <paramref name="fastest"/>, or flies
-    /// <paramref name="byLaw"/> if that is given and nothing is in the way, m/s.</summary>
+    /// <summary>What to fly in this tick.</summary>
+    /// <param name="context">The drone's context.</param>
+    /// <param name="body">The drone.</param>
+    /// <param name="track">The point to follow.</param>
+    /// <param name="fastest">Highest speed of the approach, m/s.</param>
+    /// <param name="byLaw">The velocity to fly while nothing is in the way, m/s; null to track the point.</param>
     public Setpoint Follow(
         AgentContext context, DroneBody body, ITrack track, double fastest = double.PositiveInfinity,
         Vec3? byLaw = null)

@@ -1,3 +1,6 @@
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.FormationFlight.Piloting;
 
 /// <summary>What a drone can reach from the pads, and through which of them. Energies are in joules, with the reserve.
@@ -38,8 +41,10 @@ internal sealed record PadRange(FlightPlan Plan, int Drone)
         * (EnergyBudget.ForWay(Plan, from, place, Plan.CruiseSpeed)
             + EnergyBudget.ForHover(Plan, ShortestStint + staySeconds)));
 
-    /// <summary>The pads in reach from which the fewest further stops lead to a goal; none if no chain does.
-    /// <paramref name="need"/> gives the joules that the goal takes from a place.</summary>
+    /// <summary>The pads in reach from which the fewest further stops lead to a goal; none if no chain does.</summary>
+    /// <param name="position">Where the drone is.</param>
+    /// <param name="joules">What it has.</param>
+    /// <param name="need">What the goal takes from a place.</param>
     public int[] Towards(Vec3 position, double joules, Func<Vec3, double> need)
     {
         double full = Fresh * Plan.Model.Battery;

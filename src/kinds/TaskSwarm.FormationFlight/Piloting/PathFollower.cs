@@ -1,3 +1,9 @@
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.FormationFlight.Piloting;
 
 /// <summary>Flies a drone's path of a show by the clock, without avoiding anything, as show drones do.</summary>

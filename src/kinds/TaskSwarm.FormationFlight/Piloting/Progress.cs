@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.FormationFlight.Piloting;
 
 /// <summary>Measures for how long a distance has not reached a new low.</summary>

@@ -1,4 +1,9 @@
 using System.Collections.Concurrent;
+using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.FormationFlight.Metrics;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.FormationFlight.Shapes;
 
@@ -50,11 +55,16 @@ internal sealed record TextPlan(
 
     public void Check(SectionProblems problems)
     {
-        string missing = StrokeFont.Missing(Text);
-        problems.RefuseIf(
-            missing != "", nameof(Text), $"{InstanceText.Quoted(missing)}, which the font lacks",
-            $"Latin letters, digits and {StrokeFont.Signs}", "draw other signs as a picture");
-        problems.RefuseIf(missing == "" && Drawing.Count == 0, nameof(Text), "only spaces", "something to write");
+        if (StrokeFont.Missing(Text) is { Length: > 0 } missing)
+        {
+            problems.Add(
+                nameof(Text), $"{InstanceText.Quoted(missing)}, which the font lacks",
+                $"Latin letters, digits and {StrokeFont.Signs}", "draw other signs as a picture");
+        }
+        else if (Drawing.Count == 0)
+        {
+            problems.Add(nameof(Text), "only spaces", "something to write");
+        }
     }
 }
 
@@ -73,9 +83,11 @@ internal sealed record PicturePlan(
 
     public void Check(SectionProblems problems)
     {
-        problems.RefuseIf(
-            Strokes is null, nameof(File), File is null ? "nothing" : InstanceText.Quoted(File),
-            "a file that ends in .svg or .png");
+        if (Strokes is null)
+        {
+            problems.Add(
+                nameof(File), File is null ? "nothing" : InstanceText.Quoted(File), "a file that ends in .svg or .png");
+        }
     }
 }
 

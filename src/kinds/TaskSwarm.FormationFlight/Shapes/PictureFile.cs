@@ -1,4 +1,6 @@
 using TaskSwarm.FormationFlight.Import;
+using TaskSwarm.Kernel.World;
+using static System.FormattableString;
 
 namespace TaskSwarm.FormationFlight.Shapes;
 
@@ -22,9 +24,13 @@ internal static class PictureFile
         Vec3[] all = [.. drawn.SelectMany(stroke => stroke).DefaultIfEmpty()];
         (double left, double bottom) = (all.Min(p => p.X), all.Max(p => p.Y));
         double side = Math.Max(all.Max(p => p.X) - left, bottom - all.Min(p => p.Y));
-        file.RefuseIf(
-            side is not (> 0 and < 1e30) || !all.All(point => point.IsFinite), "picture", "nothing to draw",
-            isPng ? "a figure on a plain background" : "paths or basic shapes", isPng ? null : "turn texts into paths");
+        if (side is not (> 0 and < 1e30) || !all.All(point => point.IsFinite))
+        {
+            throw file.Error(
+                0, "picture", "nothing to draw", isPng ? "a figure on a plain background" : "paths or basic shapes",
+                isPng ? null : "turn texts into paths");
+        }
+
         double tolerance = Math.Max(side / 500, isPng ? 0.8 : 0);
         Vec3[][] strokes =
         [

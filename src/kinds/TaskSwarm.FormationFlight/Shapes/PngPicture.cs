@@ -1,5 +1,7 @@
 using SkiaSharp;
 using TaskSwarm.FormationFlight.Import;
+using TaskSwarm.Kernel.World;
+using static System.FormattableString;
 
 namespace TaskSwarm.FormationFlight.Shapes;
 
@@ -59,9 +61,11 @@ internal static class PngPicture
         }
 
         var format = new SKImageInfo(codec.Info.Width, codec.Info.Height, SKColorType.Rgba8888, SKAlphaType.Unpremul);
-        file.RefuseIf(
-            codec.GetPixels(format, out byte[] pixels) != SKCodecResult.Success, "file", "a damaged picture",
-            "a complete PNG file");
+        if (codec.GetPixels(format, out byte[] pixels) != SKCodecResult.Success)
+        {
+            throw file.Error(0, "file", "a damaged picture", "a complete PNG file");
+        }
+
         const int Alpha = 3;
         bool[,] ink = new bool[format.Width + 2, format.Height + 2];
         for (int i = 0; i < pixels.Length; i += 4)

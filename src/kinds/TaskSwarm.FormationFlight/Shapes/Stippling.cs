@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.FormationFlight.Shapes;
 
 /// <summary>
@@ -71,10 +73,12 @@ internal sealed class Stippling
         for (double apart = 0.7 * _pitch; kept.Count == 0 || kept.Count > count; apart *= 1.2)
         {
             kept.Clear();
-            foreach (Dot corner in corners.TakeWhile(_ => kept.Count <= count)
-                .Where(corner => !kept.Exists(other => other.At.DistanceTo(corner.At) < apart)))
+            foreach (Dot corner in corners.TakeWhile(_ => kept.Count <= count))
             {
-                kept.Add(corner);
+                if (!kept.Exists(other => other.At.DistanceTo(corner.At) < apart))
+                {
+                    kept.Add(corner);
+                }
             }
         }
 
@@ -91,10 +95,12 @@ internal sealed class Stippling
             widest.Enqueue(i, (-_parts[i].Length / (++inner[i] + 1), i));
         }
 
-        foreach (Dot dot in _parts.SelectMany((part, i) =>
-            Enumerable.Range(1, inner[i]).Select(k => new Dot(part, part.Length * k / (inner[i] + 1)))))
+        foreach ((StrokePart part, int dots) in _parts.Zip(inner))
         {
-            Add(dot, isPinned: false);
+            for (int k = 1; k <= dots; k++)
+            {
+                Add(new Dot(part, part.Length * k / (dots + 1)), isPinned: false);
+            }
         }
     }
 

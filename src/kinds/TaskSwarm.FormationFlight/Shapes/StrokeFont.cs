@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.FormationFlight.Shapes;
 
 /// <summary>Capital letters, digits and signs of single strokes. With some twenty drones for a letter, the outlines of

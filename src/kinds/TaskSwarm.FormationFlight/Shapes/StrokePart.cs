@@ -1,3 +1,6 @@
+using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.FormationFlight.Shapes;
 
 /// <summary>A piece of a stroke from one corner or end to the next.</summary>

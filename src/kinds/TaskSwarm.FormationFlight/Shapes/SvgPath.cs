@@ -1,5 +1,6 @@
 using System.Buffers;
 using SkiaSharp;
+using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Shapes;
 

@@ -1,3 +1,10 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Logistics.Runs;
+
 namespace TaskSwarm.Logistics.Agents;
 
 /// <summary>The loads aboard a vehicle and its awards, both by the numbers of their requests.</summary>

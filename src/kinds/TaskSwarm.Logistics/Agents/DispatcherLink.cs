@@ -1,3 +1,6 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Logistics.Agents;
 
 /// <summary>What a vehicle can tell of its dispatcher and the network, from the answers to its heartbeats.</summary>

@@ -1,3 +1,11 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Logistics.Forks;
+using TaskSwarm.Logistics.Routing;
+using TaskSwarm.Logistics.Runs;
+
 namespace TaskSwarm.Logistics.Agents;
 
 /// <content>Where the day departs from the route's schedule: by chance, by the times of a kept plan, and where faults,

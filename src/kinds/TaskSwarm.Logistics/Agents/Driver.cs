@@ -1,3 +1,14 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Logistics.Days;
+using TaskSwarm.Logistics.Reauction;
+using TaskSwarm.Logistics.Routing;
+using TaskSwarm.Logistics.Runs;
+using TaskSwarm.Logistics.Travel;
+
 namespace TaskSwarm.Logistics.Agents;
 
 /// <summary>

@@ -1,3 +1,7 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Tasks;
+
 namespace TaskSwarm.Logistics.Agents;
 
 /// <content>Follows a fork: changed requests are called for again, and a new session improves the routes.</content>

@@ -1,4 +1,13 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
 using TaskSwarm.Logistics.Audits;
+using TaskSwarm.Logistics.Reauction;
+using TaskSwarm.Logistics.Runs;
 
 namespace TaskSwarm.Logistics.Agents;
 

@@ -1,3 +1,14 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Logistics.Routing;
+using TaskSwarm.Logistics.Runs;
+using TaskSwarm.Logistics.Travel;
+
 namespace TaskSwarm.Logistics.Agents;
 
 /// <summary>Facts for explanations: which vehicle could serve a request with an otherwise empty route, and how

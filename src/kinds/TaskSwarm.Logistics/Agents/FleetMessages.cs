@@ -1,3 +1,8 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Logistics.Reauction;
+
 namespace TaskSwarm.Logistics.Agents;
 
 /// <summary>A load aboard a vehicle, with the number of its award. If two vehicles report the same load, the one with

@@ -1,4 +1,15 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Logistics.Days;
 using TaskSwarm.Logistics.Districts;
+using TaskSwarm.Logistics.Plans;
+using TaskSwarm.Logistics.Reauction;
+using TaskSwarm.Logistics.Routing;
+using TaskSwarm.Routing;
 
 namespace TaskSwarm.Logistics.Agents;
 
@@ -147,10 +158,18 @@ internal sealed record FleetPlan
             : request with { Pickup = pickup };
     }
 
-    private static ServiceSite? PickupOf(TaskSpec task, TransportRequest request) =>
-        task.Locations is not [var place, _, ..] ? null
-        : request.Pickup?.Place == place ? request.Pickup
-        : new ServiceSite(place, TimeWindow.Always, TransferMicros(request));
+    private static ServiceSite? PickupOf(TaskSpec task, TransportRequest request)
+    {
+        if (task.Locations.Count < 2)
+        {
+            return null;
+        }
+
+        Vec3 place = task.Locations[0];
+        return request.Pickup is not null && request.Pickup.Place == place
+            ? request.Pickup
+            : new ServiceSite(place, TimeWindow.Always, TransferMicros(request));
+    }
 
     /// <summary>Taking a load out of a broken-down vehicle lasts as long as its pickup. Where that takes no time, as in
     /// a depot, it lasts as long as its delivery, and at least a minute.</summary>

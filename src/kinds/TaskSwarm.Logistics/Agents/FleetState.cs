@@ -1,3 +1,12 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Logistics.Reauction;
+
 namespace TaskSwarm.Logistics.Agents;
 
 /// <summary>The dispatcher's knowledge of its vehicles and loads, from their messages and its contract net.</summary>
@@ -150,7 +159,9 @@ internal sealed class FleetState(FleetPlan plan, ContractNetInitiator contractNe
     {
         foreach (LoadAboard load in aboard)
         {
-            if (IsOpen(load.Request) && _carriers.GetValueOrDefault(load.Request).Attempt <= load.Attempt)
+            if (IsOpen(load.Request)
+                && (!_carriers.TryGetValue(load.Request, out (int Vehicle, int Attempt) known)
+                    || known.Attempt <= load.Attempt))
             {
                 _carriers[load.Request] = (vehicle, load.Attempt);
             }

@@ -1,4 +1,6 @@
 using System.Runtime.InteropServices;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Logistics.Reauction;
 
 namespace TaskSwarm.Logistics.Agents;
 

@@ -1,3 +1,10 @@
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Logistics.Routing;
+using TaskSwarm.Logistics.Runs;
+using TaskSwarm.Logistics.Travel;
+
 namespace TaskSwarm.Logistics.Agents;
 
 /// <summary>The position of a vehicle and the distance of its tour. On a leg it moves at constant speed, or as the

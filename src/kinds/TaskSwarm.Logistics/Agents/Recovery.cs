@@ -1,3 +1,12 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Logistics.Plans;
+using TaskSwarm.Logistics.Reauction;
+using TaskSwarm.Logistics.Runs;
+
 namespace TaskSwarm.Logistics.Agents;
 
 /// <summary>

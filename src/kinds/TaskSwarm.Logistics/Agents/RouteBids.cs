@@ -1,3 +1,11 @@
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Logistics.Reauction;
+using TaskSwarm.Logistics.Routing;
+using TaskSwarm.Routing;
+
 namespace TaskSwarm.Logistics.Agents;
 
 /// <summary>A vehicle's bids and awards in the contract net: it bids the marginal cost of the best insertion.</summary>

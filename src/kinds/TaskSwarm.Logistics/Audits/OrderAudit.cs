@@ -1,10 +1,24 @@
 using TaskSwarm.Kernel.Audits;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Logistics.Agents;
+using TaskSwarm.Logistics.Days;
+using TaskSwarm.Logistics.Routing;
+using TaskSwarm.Logistics.Runs;
+using static System.FormattableString;
 using static TaskSwarm.Logistics.Audits.FleetAudit;
 
 namespace TaskSwarm.Logistics.Audits;
 
 /// <summary>Follows each load from where it lay to where it was wanted, and holds each stop against its order.
 /// </summary>
+/// <param name="plan">The scenario.</param>
+/// <param name="units">The names of its dimensions of load.</param>
 internal sealed class OrderAudit(FleetPlan plan, LoadUnits units) : RunAudit
 {
     private const string Windows = "windows";

@@ -1,3 +1,8 @@
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Logistics.Agents;
+using TaskSwarm.Logistics.Routing;
+using static System.FormattableString;
+
 namespace TaskSwarm.Logistics.Audits;
 
 /// <summary>Finds the limits of which each alone keeps an order out of some routes, and by how much.</summary>

@@ -1,3 +1,13 @@
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Logistics.Agents;
+using TaskSwarm.Logistics.Runs;
+using static System.FormattableString;
+
 namespace TaskSwarm.Logistics.Days;
 
 /// <summary>One day of a scenario. A draw depends on the day's seed and on the trip, order or vehicle that it is for,

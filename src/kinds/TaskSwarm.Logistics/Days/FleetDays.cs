@@ -1,3 +1,8 @@
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Logistics.Agents;
+using TaskSwarm.Scenarios.Format;
+
 namespace TaskSwarm.Logistics.Days;
 
 /// <summary>Makes any day of a scenario that has been read once.</summary>

@@ -1,3 +1,12 @@
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Logistics.Agents;
+using TaskSwarm.Routing;
+using TaskSwarm.Scenarios.Format;
+using static System.FormattableString;
+
 namespace TaskSwarm.Logistics.Days;
 
 /// <summary>Searches on from the routes that the vehicles have agreed on, with a price on missing slack.</summary>

@@ -1,3 +1,8 @@
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Logistics.Agents;
+using TaskSwarm.Routing;
+
 namespace TaskSwarm.Logistics.Days;
 
 /// <summary>

@@ -1,3 +1,11 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Logistics.Agents;
+using TaskSwarm.Logistics.Reauction;
+
 namespace TaskSwarm.Logistics.Districts;
 
 /// <summary>

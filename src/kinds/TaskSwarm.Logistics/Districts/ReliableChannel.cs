@@ -1,3 +1,8 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Logistics.Reauction;
+
 namespace TaskSwarm.Logistics.Districts;
 
 /// <summary>Delivers messages between agents with journals once and in order, despite losses and crashes: all that is

@@ -1,4 +1,9 @@
 using TaskSwarm.Kernel.Forks;
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Logistics.Agents;
+using TaskSwarm.Logistics.Forks;
+using TaskSwarm.Logistics.Travel;
+using TaskSwarm.Scenarios.Format;
 
 [assembly: FleetForkLimits]
 

@@ -1,4 +1,11 @@
 using TaskSwarm.Kernel;
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Logistics.Agents;
+using TaskSwarm.Logistics.Runs;
+using TaskSwarm.Logistics.Travel;
 
 namespace TaskSwarm.Logistics.Forks;
 
@@ -13,9 +20,11 @@ internal sealed class FleetForks(FleetPlan plan, LogisticsSections sections) : I
     public Revision? Compare(ForkPoint fork)
     {
         var before = (FleetForks)fork.Parent.Simulation.Forks!;
-        Guard.ThrowIf(
-            plan.Requests.Count < before.Plan.Requests.Count,
-            "it shortens the list of requests; remove one with cancelled[]=name");
+        if (plan.Requests.Count < before.Plan.Requests.Count)
+        {
+            throw new InvalidOperationException("it shortens the list of requests; remove one with cancelled[]=name");
+        }
+
         return before.Dimensions.Zip(Dimensions).All(pair => pair.First == pair.Second)
             ? new FleetRevision(before.Plan, plan, fork).Make()
             : throw new InvalidOperationException(
@@ -48,8 +57,16 @@ internal sealed class FleetRevision(FleetPlan before, FleetPlan after, ForkPoint
         Guard.ThrowIf(
             after.Districts is not null && requests.Count > 0,
             "with districts it can add requests, but not change or cancel them; run the scenario anew with --set");
-        vehicles.Where(vehicle => vehicle < _vehicles.Length).ToList().ForEach(CheckVehicle);
-        requests.ToList().ForEach(CheckRequest);
+        foreach (int vehicle in vehicles.Where(vehicle => vehicle < _vehicles.Length))
+        {
+            CheckVehicle(vehicle);
+        }
+
+        foreach (int request in requests)
+        {
+            CheckRequest(request);
+        }
+
         for (int v = 0; v < _vehicles.Length; v++)
         {
             if ((vehicles.Contains(v) || _vehicles[v].Loads.Any(load => requests.Contains(load.Request)))
@@ -161,9 +178,12 @@ internal sealed class FleetRevision(FleetPlan before, FleetPlan after, ForkPoint
     private void CheckVehicle(int vehicle)
     {
         (VehicleSpec old, VehicleSpec now) = (before.Fleet[vehicle], after.Fleet[vehicle]);
-        Guard.ThrowIf(
-            old.Depot != now.Depot,
-            $"it moves the place where {old.Name} has started; add a vehicle there with vehicles[]=value");
+        if (old.Depot != now.Depot)
+        {
+            throw new InvalidOperationException(
+                $"it moves the place where {old.Name} has started; add a vehicle there with vehicles[]=value");
+        }
+
         DutyLog? duty = DutyOf(vehicle);
         long begun = duty?.Since ?? fork.At.Micros;
         bool isOnlyStart = old.Shift.Due == now.Shift.Due && old.Shift.Ready != now.Shift.Ready;

@@ -1,3 +1,10 @@
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Logistics.Agents;
+using TaskSwarm.Logistics.Runs;
+
 namespace TaskSwarm.Logistics.Forks;
 
 /// <summary>What a vehicle is paid for: tours, millimetres, and microseconds of work and of driving.</summary>

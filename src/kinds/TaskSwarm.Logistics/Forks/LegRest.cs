@@ -1,3 +1,8 @@
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Logistics.Agents;
+using TaskSwarm.Logistics.Routing;
+using TaskSwarm.Logistics.Travel;
+
 namespace TaskSwarm.Logistics.Forks;
 
 /// <summary>What is left of a leg at a fork.</summary>

@@ -1,3 +1,11 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Logistics.Agents;
+using TaskSwarm.Logistics.Reauction;
+
 namespace TaskSwarm.Logistics.Forks;
 
 /// <summary>

@@ -1,3 +1,6 @@
+using System.Text.RegularExpressions;
+using TaskSwarm.Scenarios.Import;
+
 namespace TaskSwarm.Logistics.Import;
 
 /// <summary>Reads a column that says by yes and no which rows of the orders are depots.</summary>

@@ -1,3 +1,8 @@
+using System.Text;
+using System.Text.Json.Nodes;
+using TaskSwarm.Scenarios.Import;
+using static System.FormattableString;
+
 namespace TaskSwarm.Logistics.Import;
 
 internal sealed class FleetScenario

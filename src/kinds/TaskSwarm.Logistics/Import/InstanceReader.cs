@@ -1,3 +1,7 @@
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import;
+using static System.FormattableString;
+
 namespace TaskSwarm.Logistics.Import;
 
 /// <summary>Reads routing instances of both families from text or files, optionally gzipped (<c>.gz</c>).</summary>
@@ -157,6 +161,7 @@ internal static class NodeColumns
         InstanceText lines, int headerRows, (int Least, string What) required,
         Func<InstanceToken[], int, RoutingNode?> read)
     {
+        var nodes = new List<RoutingNode>();
         int count = lines.Rows.Count - headerRows;
         if (count > InstanceLimits.MaxNodes)
         {
@@ -165,11 +170,17 @@ internal static class NodeColumns
                 "nodes",
                 "more lines",
                 Invariant($"at most {InstanceLimits.MaxNodes} nodes"));
-            return [];
+            return nodes;
         }
 
-        List<RoutingNode> nodes =
-            [.. lines.Rows.Skip(headerRows).TakeWhile(_ => !lines.IsHopeless).Select(read).OfType<RoutingNode>()];
+        for (int number = 0; number < count && !lines.IsHopeless; number++)
+        {
+            if (read(lines.Rows[number + headerRows], number) is { } node)
+            {
+                nodes.Add(node);
+            }
+        }
+
         if (count < required.Least && lines.Errors.Count == 0)
         {
             lines.AddForEnd("nodes", Invariant($"{count}"), required.What);

@@ -1,3 +1,9 @@
+using System.Globalization;
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using TaskSwarm.Scenarios.Import;
+using static System.FormattableString;
+
 namespace TaskSwarm.Logistics.Import;
 
 /// <summary>The notations in tables of orders and vehicles, as values of a scenario. Null is a cell that cannot be

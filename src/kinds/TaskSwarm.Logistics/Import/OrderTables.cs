@@ -1,3 +1,8 @@
+using System.Globalization;
+using System.Text.Json.Nodes;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import;
+using static System.FormattableString;
 using static TaskSwarm.Scenarios.Import.UsualColumns;
 
 namespace TaskSwarm.Logistics.Import;
@@ -374,8 +379,13 @@ internal static class OrderTables
         }
 
         row["costPerKm"] ??= (double?)row["costPerMile"] / Quantity.SizeOf("mi", "km");
-        row["range"] = row["range"] is { } range ? Invariant($"{(double)range}km") : null;
-        Move(row, vehicle, "range", "breaks", "skills", "profile", "maxStops", "maxDuty", "chargeTime", "turnaround");
+
+        if (row["range"] is { } range)
+        {
+            vehicle["range"] = Invariant($"{(double)range}km");
+        }
+
+        Move(row, vehicle, "breaks", "skills", "profile", "maxStops", "maxDuty", "chargeTime", "turnaround");
         Move(row, vehicle, "breakAfter", "maxDriving", "costPerKm", "costPerHour", "fixedCost");
         return vehicle;
     }

@@ -1,3 +1,7 @@
+using System.Text.RegularExpressions;
+using TaskSwarm.Scenarios.Import;
+using static System.FormattableString;
+
 namespace TaskSwarm.Logistics.Import;
 
 /// <summary>
@@ -55,16 +59,22 @@ internal static partial class SolomonReader
             return null;
         }
 
-        (int Row, string Text)[] titles = [(0, "VEHICLE"), (1, "NUMBER"), (3, "CUSTOMER"), (4, "CUST")];
-        foreach ((int at, string title) in titles.Where(t => !IsTitle(lines.Rows[start + t.Row], t.Text)))
-        {
-            lines.Reject(lines.Rows[start + at][0], "section", title);
-        }
-
+        ExpectTitle(lines, start, "VEHICLE");
+        ExpectTitle(lines, start + 1, "NUMBER");
+        ExpectTitle(lines, start + 3, "CUSTOMER");
+        ExpectTitle(lines, start + 4, "CUST");
         InstanceToken[] row = lines.Rows[start + 2];
         return NodeColumns.Match(lines, row, "vehicles", 2, "number of vehicles and capacity")
             ? NodeColumns.ReadFleet(lines, row)
             : null;
+    }
+
+    private static void ExpectTitle(InstanceText lines, int row, string expected)
+    {
+        if (!IsTitle(lines.Rows[row], expected))
+        {
+            lines.Reject(lines.Rows[row][0], "section", expected);
+        }
     }
 
     /// <summary>The vehicles of a file without the title VEHICLE: the two numbers above its nodes, or else those that

@@ -1,3 +1,9 @@
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import;
+using static System.FormattableString;
+
 namespace TaskSwarm.Logistics.Import;
 
 /// <summary>Finds the depots of two tables. A place comes from <c>--depot</c>, from a vehicle or from a row among the

@@ -1,3 +1,9 @@
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import;
+
 namespace TaskSwarm.Logistics.Import;
 
 /// <summary>Matches the loads of a table of orders with the capacities of a table of vehicles.</summary>

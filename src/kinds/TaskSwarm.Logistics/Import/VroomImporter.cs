@@ -1,3 +1,8 @@
+using System.Text;
+using TaskSwarm.Logistics.Travel;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import;
+
 namespace TaskSwarm.Logistics.Import;
 
 /// <summary>Makes a scenario of a problem for VROOM. Its matrices stay in its file.</summary>

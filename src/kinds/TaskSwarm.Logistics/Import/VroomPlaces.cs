@@ -1,3 +1,8 @@
+using System.Text.Json.Nodes;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Scenarios.Import;
+using static System.FormattableString;
+
 namespace TaskSwarm.Logistics.Import;
 
 /// <summary>The places of a problem for VROOM: coordinates, or rows of its matrices.</summary>

@@ -1,3 +1,10 @@
+using System.Globalization;
+using System.Text.Json.Nodes;
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Logistics.Travel;
+using TaskSwarm.Scenarios.Import;
+using static System.FormattableString;
+
 namespace TaskSwarm.Logistics.Import;
 
 /// <summary>

@@ -1,3 +1,11 @@
+using System.Globalization;
+using System.Text;
+using System.Text.RegularExpressions;
+using TaskSwarm.Logistics.Travel;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import;
+using static System.FormattableString;
+
 namespace TaskSwarm.Logistics.Import;
 
 /// <summary>

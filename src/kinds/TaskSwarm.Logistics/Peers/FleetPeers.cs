@@ -1,4 +1,8 @@
+using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Peers;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Logistics.Agents;
 
 namespace TaskSwarm.Logistics.Peers;
 

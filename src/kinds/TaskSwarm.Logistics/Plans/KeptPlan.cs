@@ -1,3 +1,6 @@
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Routing;
+
 namespace TaskSwarm.Logistics.Plans;
 
 /// <summary>An earlier plan in the form that agents use.</summary>

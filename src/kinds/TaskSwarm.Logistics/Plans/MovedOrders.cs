@@ -1,4 +1,8 @@
+using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Logistics.Agents;
+using TaskSwarm.Logistics.Runs;
 
 namespace TaskSwarm.Logistics.Plans;
 

@@ -1,3 +1,6 @@
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Scenarios.Import;
+
 namespace TaskSwarm.Logistics.Plans;
 
 /// <summary>Decides which departures and breaks of a plan are kept.</summary>

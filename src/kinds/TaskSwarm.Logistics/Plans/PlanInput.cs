@@ -1,4 +1,11 @@
+using System.Text.RegularExpressions;
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Logistics.Agents;
+using TaskSwarm.Routing;
+using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Format.Sections;
+using TaskSwarm.Scenarios.Import;
+using static System.FormattableString;
 
 namespace TaskSwarm.Logistics.Plans;
 

@@ -1,4 +1,8 @@
 using TaskSwarm.Kernel;
+using TaskSwarm.Logistics.Agents;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import;
+using static System.FormattableString;
 
 namespace TaskSwarm.Logistics.Plans;
 

@@ -1,3 +1,5 @@
+using TaskSwarm.Scenarios.Format;
+
 namespace TaskSwarm.Logistics.Plans;
 
 [Section("a plan to start from")]
@@ -18,8 +20,11 @@ internal sealed record PlanSection(
         File.Value, AsIs, Timed, MovePrice, string.Join('|', Pinned?.Select(pin => pin.Value) ?? []),
         string.Join('|', Columns ?? []));
 
-    public void Check(SectionProblems problems) =>
-        problems.RefuseIf(
-            AsIs && (MovePrice is not null || Pinned is not null), nameof(AsIs), "asIs beside movePrice or pinned",
-            "one of both: asIs moves nothing");
+    public void Check(SectionProblems problems)
+    {
+        if (AsIs && (MovePrice is not null || Pinned is not null))
+        {
+            problems.Add(nameof(AsIs), "asIs beside movePrice or pinned", "one of both: asIs moves nothing");
+        }
+    }
 }

@@ -1,3 +1,7 @@
+using TaskSwarm.Logistics.Import;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import;
+
 namespace TaskSwarm.Logistics.Plans;
 
 /// <summary>Reads a plan from a table, as <c>export</c> writes it or as people type and edit it.</summary>

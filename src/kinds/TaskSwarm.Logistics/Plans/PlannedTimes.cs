@@ -1,4 +1,5 @@
 using System.Numerics;
+using TaskSwarm.Kernel.Routing;
 
 namespace TaskSwarm.Logistics.Plans;
 

@@ -1,4 +1,6 @@
+using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Logistics.Audits;
+using TaskSwarm.Logistics.Routing;
 
 namespace TaskSwarm.Logistics.Plans;
 

@@ -1,3 +1,5 @@
+using TaskSwarm.Scenarios.Import;
+
 namespace TaskSwarm.Logistics.Plans;
 
 /// <summary>Finds the renamed columns of an exported sheet by their cells, and says which missing column costs the

@@ -1,3 +1,5 @@
+using TaskSwarm.Scenarios.Import;
+
 namespace TaskSwarm.Logistics.Plans;
 
 /// <summary>A row of a sheet; numbers are null where a cell is empty, missing or no number.</summary>

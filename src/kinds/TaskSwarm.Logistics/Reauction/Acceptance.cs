@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Random;
+
 namespace TaskSwarm.Logistics.Reauction;
 
 /// <summary>

@@ -1,3 +1,7 @@
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.Logistics.Reauction;
 
 /// <summary>

@@ -1,3 +1,8 @@
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Logistics.Agents;
+using TaskSwarm.Routing;
+
 namespace TaskSwarm.Logistics.Reauction;
 
 /// <summary>

@@ -1,4 +1,8 @@
 using System.Runtime.InteropServices;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Logistics.Reauction;
 

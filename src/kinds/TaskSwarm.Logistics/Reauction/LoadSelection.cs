@@ -1,3 +1,7 @@
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Routing;
+
 namespace TaskSwarm.Logistics.Reauction;
 
 internal enum RoundKind

@@ -1,3 +1,8 @@
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Routing;
+
 namespace TaskSwarm.Logistics.Reauction;
 
 /// <summary>
@@ -20,8 +25,10 @@ internal abstract record RoundCall(RoundStep At) : IUnrecordedMessage, IStrategy
     /// <summary>Size of a call or answer without its lists, bytes.</summary>
     internal const int HeaderBytes = 64;
 
+    /// <summary>Size of a request, bytes.</summary>
     internal const int RequestBytes = 96;
 
+    /// <summary>Size of a bid, bytes.</summary>
     internal const int QuoteBytes = 12;
 
     public virtual int SizeBytes => HeaderBytes;

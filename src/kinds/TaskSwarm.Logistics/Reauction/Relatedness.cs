@@ -1,4 +1,6 @@
 using TaskSwarm.Kernel;
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Logistics.Reauction;
 
@@ -6,6 +8,8 @@ namespace TaskSwarm.Logistics.Reauction;
 /// Neighbour lists: for a stop of a request all requests by distance of their nearest stop (after Shaw 1998). The
 /// first is always the request itself. A list is made when it is first needed, since a short session needs few.
 /// </summary>
+/// <param name="requests">The requests of a session.</param>
+/// <param name="limit">Most entries of a list.</param>
 internal sealed class Relatedness(IReadOnlyList<TransportRequest> requests, int limit)
 {
     private readonly Dictionary<(int Request, Vec3 Place), int[]> _near = [];

@@ -1,3 +1,15 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Logistics.Agents;
+using TaskSwarm.Logistics.Runs;
+using TaskSwarm.Routing;
+
 namespace TaskSwarm.Logistics.Reauction;
 
 /// <summary>
@@ -433,9 +445,12 @@ internal sealed class CentralRouteSession(FleetPlan plan, FleetState fleet) : Ro
         foreach ((int id, int held) in _holders)
         {
             bool isUnplaced = _planner.Unplaced.Contains(id);
-            if (_planner.IsKept && _planner.Holders.TryGetValue(id, out int vehicle) && !isUnplaced && vehicle != held)
+            if (_planner.IsKept && _planner.Holders.TryGetValue(id, out int vehicle) && !isUnplaced)
             {
-                yield return Move(id, held, vehicle);
+                if (vehicle != held)
+                {
+                    yield return Move(id, held, vehicle);
+                }
             }
             else if (isUnplaced && held == AuctionState.Nobody)
             {

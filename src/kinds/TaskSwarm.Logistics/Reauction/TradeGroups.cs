@@ -1,3 +1,7 @@
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.Logistics.Reauction;
 
 /// <summary>Vehicles, by number, that trade their requests and some unassigned ones.</summary>

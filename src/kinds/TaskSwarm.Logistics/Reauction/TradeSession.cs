@@ -1,3 +1,13 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Logistics.Agents;
+using TaskSwarm.Logistics.Runs;
+using TaskSwarm.Routing;
+
 namespace TaskSwarm.Logistics.Reauction;
 
 /// <summary>

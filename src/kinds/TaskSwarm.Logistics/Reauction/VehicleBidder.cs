@@ -1,3 +1,9 @@
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Logistics.Agents;
+using TaskSwarm.Logistics.Plans;
+using TaskSwarm.Routing;
+
 namespace TaskSwarm.Logistics.Reauction;
 
 /// <summary>
@@ -146,8 +152,16 @@ internal sealed class VehicleBidder(VehicleSpec vehicle)
     public IReadOnlyList<int> FindUnplanned(IEnumerable<int> awarded, long now, long timeout)
     {
         int[] missing = awarded.Where(id => !Has(id) && !Aboard.Contains(id)).ToArray();
-        _unplanned.Keys.Except(missing).ToList().ForEach(id => _unplanned.Remove(id));
-        Array.ForEach(missing, id => _unplanned.TryAdd(id, now));
+        foreach (int id in _unplanned.Keys.Except(missing).ToArray())
+        {
+            _unplanned.Remove(id);
+        }
+
+        foreach (int id in missing)
+        {
+            _unplanned.TryAdd(id, now);
+        }
+
         return [.. _unplanned.Where(u => now - u.Value >= timeout).Select(u => u.Key)];
     }
 

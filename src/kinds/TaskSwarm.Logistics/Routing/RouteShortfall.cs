@@ -1,3 +1,8 @@
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.World;
+using static System.FormattableString;
+
 namespace TaskSwarm.Logistics.Routing;
 
 /// <summary>

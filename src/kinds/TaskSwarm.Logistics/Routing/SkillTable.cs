@@ -1,3 +1,7 @@
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Scenarios.Format;
+using static System.FormattableString;
+
 namespace TaskSwarm.Logistics.Routing;
 
 /// <summary>The skills that requests require, each with its bit in <see cref="TransportRequest.Requires"/> and
@@ -36,17 +40,19 @@ internal sealed class SkillTable(IEnumerable<RequestDeclaration> requests)
             .. scenario.Sections.Vehicles!.SelectMany(g => g.Skills ?? []).Select(s => s.Value)
                 .Distinct(StringComparer.Ordinal),
         ];
+        bool isGood = true;
+        foreach (Located<string> required in scenario.Sections.Requests!.SelectMany(request => request.Requires ?? []))
+        {
+            // Numbered skills differ by one character on purpose.
+            if (!known.Contains(required.Value) && !required.Value.Any(char.IsDigit)
+                && Suggestion.DidYouMean(required.Value, known) is { } meant)
+            {
+                scenario.Problem(required.Problem(
+                    $"\"{required.Value}\", which no vehicle has", "a skill of a vehicle", meant));
+                isGood = false;
+            }
+        }
 
-        // Numbered skills differ by one character on purpose.
-        List<Problem> typos =
-        [
-            .. from skill in scenario.Sections.Requests!.SelectMany(request => request.Requires ?? [])
-               where !known.Contains(skill.Value) && !skill.Value.Any(char.IsDigit)
-               let meant = Suggestion.DidYouMean(skill.Value, known)
-               where meant is not null
-               select skill.Problem($"\"{skill.Value}\", which no vehicle has", "a skill of a vehicle", meant),
-        ];
-        typos.ForEach(scenario.Problem);
-        return typos.Count == 0;
+        return isGood;
     }
 }

@@ -1,3 +1,8 @@
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import;
+
 namespace TaskSwarm.Logistics.Runs;
 
 /// <summary>The section <c>background</c>: what lies below the vehicles when a run is watched.</summary>

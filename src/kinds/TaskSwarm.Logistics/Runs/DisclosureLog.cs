@@ -1,4 +1,9 @@
+using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Logistics.Agents;
+using TaskSwarm.Logistics.Reauction;
 
 namespace TaskSwarm.Logistics.Runs;
 

@@ -1,3 +1,10 @@
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+using static System.FormattableString;
+
 namespace TaskSwarm.Logistics.Runs;
 
 /// <summary>A vehicle drove a leg without a stop; the event's time is the arrival. Its load is the highest utilisation
@@ -90,8 +97,11 @@ internal sealed record ReauctionCutShort(int Rounds, int Planned) : DomainEvent,
         $"ends the re-auction after {Rounds} of {Planned} rounds, since the day begins"));
 }
 
-/// <summary>A dispatcher has planned all routes. It counts the requests that any vehicle could get, and as effort the
-/// insertions evaluated.</summary>
+/// <summary>A dispatcher has planned all routes.</summary>
+/// <param name="Requests">Number of requests that could be given to any vehicle.</param>
+/// <param name="Unplaced">Number of requests that fit into no route.</param>
+/// <param name="Effort">Number of insertions evaluated.</param>
+/// <param name="Cost">Cost of all planned routes.</param>
 internal sealed record RoutesPlanned(int Requests, int Unplaced, long Effort, long Cost)
     : DomainEvent, IExplainedEvent, INotableEvent
 {

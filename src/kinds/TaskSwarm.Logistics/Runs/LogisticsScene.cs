@@ -1,3 +1,13 @@
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Logistics.Agents;
+using TaskSwarm.Logistics.Routing;
+using TaskSwarm.Logistics.Travel;
+using static System.FormattableString;
+
 namespace TaskSwarm.Logistics.Runs;
 
 /// <summary>The map on which the vehicles of a run are animated: depots, pickups, deliveries, traffic jams and the

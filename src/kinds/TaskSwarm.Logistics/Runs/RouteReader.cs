@@ -1,3 +1,13 @@
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Logistics.Agents;
+using TaskSwarm.Logistics.Travel;
+
 namespace TaskSwarm.Logistics.Runs;
 
 /// <summary>Records the stops of each vehicle, for route sheets.</summary>
@@ -77,9 +87,12 @@ internal sealed class RouteReader(FleetPlan plan, LogisticsSections sections, Wo
                 diary.Pause(RouteStopKind.Charge, charge.Began, record.Time, new StopLabel(null, charger));
                 break;
             case TourEnded:
-                for (int request = 0; (request = Array.IndexOf(_carriers, vehicle, request)) >= 0;)
+                for (int request = 0; request < _carriers.Length; request++)
                 {
-                    Unload(request);
+                    if (_carriers[request] == vehicle)
+                    {
+                        Unload(request);
+                    }
                 }
 
                 diary.End(record.Time);

@@ -1,4 +1,10 @@
+using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Logistics.Agents;
+using static System.FormattableString;
 
 namespace TaskSwarm.Logistics.Runs;
 

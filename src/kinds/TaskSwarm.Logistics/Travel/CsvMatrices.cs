@@ -1,3 +1,8 @@
+using System.Text.RegularExpressions;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import;
+using static System.FormattableString;
+
 namespace TaskSwarm.Logistics.Travel;
 
 /// <summary>Reads matrices as spreadsheets save them: a square, with or without names around it, or a row for each pair

@@ -1,3 +1,8 @@
+using System.Text;
+using System.Text.RegularExpressions;
+using TaskSwarm.Scenarios.Import;
+using static System.FormattableString;
+
 namespace TaskSwarm.Logistics.Travel;
 
 /// <summary>Reads the answer of OSRM's table service, the matrices of a problem for VROOM, and bare lists of

@@ -1,3 +1,6 @@
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Scenarios.Import;
+
 namespace TaskSwarm.Logistics.Travel;
 
 /// <summary>The matrices in a file of travel times, all with the same rows.</summary>

@@ -1,3 +1,7 @@
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Scenarios.Format;
+using static System.FormattableString;
+
 namespace TaskSwarm.Logistics.Travel;
 
 /// <summary>Finds the row of a matrix for each place of a scenario.</summary>

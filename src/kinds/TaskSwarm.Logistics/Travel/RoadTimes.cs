@@ -1,3 +1,7 @@
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Logistics.Routing;
+
 namespace TaskSwarm.Logistics.Travel;
 
 /// <summary>

@@ -1,4 +1,7 @@
 using System.Collections.Concurrent;
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Logistics.Routing;
 using TaskSwarm.Streets;
 
 namespace TaskSwarm.Logistics.Travel;

@@ -1,3 +1,8 @@
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Logistics.Import;
+using TaskSwarm.Scenarios.Format;
+
 namespace TaskSwarm.Logistics.Travel;
 
 /// <summary>Makes the travel models of a scenario's vehicles, one for each profile.</summary>
@@ -57,8 +62,13 @@ internal sealed class TravelInput(ScenarioReading<LogisticsSections> scenario, W
             return null;
         }
 
-        scenario.RefuseIf(group.Speed is null && profile.Matrix is null, group.Name.Problem(
-            $"\"{group.Name.Value}\" without a speed", "a field such as speed: 40km/h, or a matrix of travel times"));
+        if (group.Speed is null && profile.Matrix is null)
+        {
+            scenario.Problem(group.Name.Problem(
+                $"\"{group.Name.Value}\" without a speed",
+                "a field such as speed: 40km/h, or a matrix of travel times"));
+        }
+
         bool isNeeded = file is not null || profile.Hours?.Count > 0 || _hasSetups || group.NeedsTravelModel;
         return !isNeeded ? null : _models.GetValueOrDefault(name) ?? (_models[name] = ModelOf(name, profile, file));
     }
@@ -138,9 +148,11 @@ internal sealed class TravelInput(ScenarioReading<LogisticsSections> scenario, W
     private ScaledMatrix? Durations(Located<string> path, string profile, MatrixFile usual)
     {
         TravelMatrix? matrix = Choose(path, profile, usual);
-        scenario.RefuseIf(
-            matrix is { Durations: null },
-            path.Problem($"\"{path.Value}\", which has only distances", "a file with travel times"));
+        if (matrix is { Durations: null })
+        {
+            scenario.Problem(path.Problem($"\"{path.Value}\", which has only distances", "a file with travel times"));
+        }
+
         return matrix?.Durations is { } values
             ? new ScaledMatrix(values, Open(path)!.Seconds ?? Travel?.TimeUnit?.Seconds ?? 1)
             : null;
@@ -162,9 +174,13 @@ internal sealed class TravelInput(ScenarioReading<LogisticsSections> scenario, W
 
         string wanted = profile == "" ? UsualProfile : profile;
         TravelMatrix? found = file.Profiles is [var only] ? only : Array.Find(file.Profiles, p => p.Profile == wanted);
-        scenario.RefuseIf(found is null, path.Problem(
-            $"\"{path.Value}\" without the profile {wanted}",
-            $"vehicles whose profile is one of {string.Join(", ", file.Profiles.Select(p => p.Profile))}"));
+        if (found is null)
+        {
+            scenario.Problem(path.Problem(
+                $"\"{path.Value}\" without the profile {wanted}",
+                $"vehicles whose profile is one of {string.Join(", ", file.Profiles.Select(p => p.Profile))}"));
+        }
+
         return found;
     }
 

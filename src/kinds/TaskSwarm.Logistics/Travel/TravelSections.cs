@@ -1,3 +1,6 @@
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Streets;
 
 namespace TaskSwarm.Logistics.Travel;
@@ -47,10 +50,13 @@ internal sealed record TravelProfile(
 {
     public static TravelProfile Straight { get; } = new(null, null, null);
 
-    public void Check(SectionProblems problems) =>
-        problems.RefuseIf(
-            Matrix is null && (Distances is not null || Hours?.Any(h => h.Matrix is not null) == true), nameof(Matrix),
-            "no matrix", "a file with the usual travel times");
+    public void Check(SectionProblems problems)
+    {
+        if (Matrix is null && (Distances is not null || Hours?.Any(h => h.Matrix is not null) == true))
+        {
+            problems.Add(nameof(Matrix), "no matrix", "a file with the usual travel times");
+        }
+    }
 }
 
 [Section("a period of travel times")]

@@ -1,5 +1,9 @@
 using System.Globalization;
 using System.Text;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import;
+using static System.FormattableString;
 
 namespace TaskSwarm.Manufacturing.Import;
 

@@ -1,4 +1,6 @@
 using System.Text.Json.Nodes;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.Manufacturing.Import;
 

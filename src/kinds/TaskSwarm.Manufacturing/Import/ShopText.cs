@@ -1,4 +1,6 @@
 using System.Globalization;
+using TaskSwarm.Scenarios.Import;
+using static System.FormattableString;
 
 namespace TaskSwarm.Manufacturing.Import;
 
@@ -146,8 +148,12 @@ internal sealed class ShopText(InstanceText text, int jobs, int machines)
     {
         // Where jobs differ in length, some sets end each with this pair.
         int length = row is [_, _, .., { Text: "-1" }, { Text: "-1" }] ? row.Length - 2 : row.Length;
-        List<ShopOperation> operations = [.. Enumerable.Range(0, length / 2).TakeWhile(_ => !text.IsHopeless)
-            .Select(o => new ShopOperation { Alternative(row[2 * o], row[(2 * o) + 1]) })];
+        var operations = new List<ShopOperation>();
+        for (int at = 0; at + 1 < length && !text.IsHopeless; at += 2)
+        {
+            operations.Add([Alternative(row[at], row[at + 1])]);
+        }
+
         if (length % 2 != 0)
         {
             text.Add(row[^1], "job", "an odd number of entries", "pairs of machine and time");

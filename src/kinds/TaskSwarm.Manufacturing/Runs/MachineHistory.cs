@@ -1,6 +1,10 @@
+using TaskSwarm.Crews;
+using TaskSwarm.Crews.Runs;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Manufacturing.Runs;
 

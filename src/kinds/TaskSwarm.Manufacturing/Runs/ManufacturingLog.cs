@@ -1,6 +1,9 @@
 using System.Globalization;
+using TaskSwarm.Crews.Runs;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Manufacturing.Runs;
 
@@ -72,15 +75,18 @@ internal sealed class ManufacturingLog(CrewLog crew, IReadOnlyList<ShopJob> jobs
     {
         string[] rows = [.. crew.Plan.Whole.Agents.Select(a => a.Name)];
         SimTime end = End();
-        Series[] degradation = [.. _machines.Degradation];
-        PlotPanel[] condition = degradation is []
-            ? []
-            : [new SeriesPanel("Measured condition", "degradation (1 = worn out)", degradation, [])];
-        return new RunPlot(crew.Name, [
+        var panels = new List<PlotPanel>
+        {
             new GanttPanel("Machines", rows, [.. Bars(end)], []),
             new GanttPanel("Time by state", rows, Totals(end), []) { ShowsDurations = true },
-            .. condition,
-        ]);
+        };
+        Series[] degradation = [.. _machines.Degradation];
+        if (degradation.Length > 0)
+        {
+            panels.Add(new SeriesPanel("Measured condition", "degradation (1 = worn out)", degradation, []));
+        }
+
+        return new RunPlot(crew.Name, panels);
     }
 
     public IEnumerable<GanttBar> Activities() => Bars(End()).Select(CrewLog.OfAgent);

@@ -1,3 +1,6 @@
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Learning.Models;
+
 namespace TaskSwarm.ModelCollaboration.Audits;
 
 /// <summary>Reads from the losses of a training whether its weights diverge, or it learns nothing.</summary>

@@ -1,10 +1,15 @@
 using TaskSwarm.Kernel.Audits;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Forks;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.ModelCollaboration.Consensus;
 using TaskSwarm.ModelCollaboration.Federated;
 using TaskSwarm.ModelCollaboration.Fusion;
 using TaskSwarm.ModelCollaboration.Serving;
+using static System.FormattableString;
 
 namespace TaskSwarm.ModelCollaboration.Audits;
 

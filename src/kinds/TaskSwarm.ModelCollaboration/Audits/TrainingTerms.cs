@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.ModelCollaboration.Audits;
 
 /// <summary>What a scenario asks of a training, in the same words for all protocols.</summary>

@@ -1,3 +1,10 @@
+using TaskSwarm.Kernel;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Scenarios.Graphs;
+using static System.FormattableString;
+
 namespace TaskSwarm.ModelCollaboration.Consensus;
 
 /// <summary>Projections of a model after a step (<see cref="PeerPlan.Project"/>), and the number of neighbours' models

@@ -1,3 +1,12 @@
+using System.Collections.Immutable;
+using System.Runtime.InteropServices;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Learning.Models;
+using TaskSwarm.Scenarios.Graphs;
+
 namespace TaskSwarm.ModelCollaboration.Consensus;
 
 /// <summary>
@@ -144,8 +153,10 @@ internal sealed record StepTimer(int Step) : IMessage;
 /// <summary>Computes a consensus step, in double precision.</summary>
 internal static class ConsensusStep
 {
-    /// <summary>Moves towards each neighbour's model. All have the same length, and come by ascending member
-    /// number.</summary>
+    /// <summary>Moves towards each neighbour's model.</summary>
+    /// <param name="own">The member's own model.</param>
+    /// <param name="others">The neighbours' models, of the same length, by ascending member number.</param>
+    /// <param name="step">Step size towards each.</param>
     public static ImmutableArray<float> Plain(
         ImmutableArray<float> own, IEnumerable<ImmutableArray<float>> others, double step)
     {
@@ -161,9 +172,14 @@ internal static class ConsensusStep
         return Moved(own, sum, step);
     }
 
-    /// <summary>Byzantine-resilient step: for each parameter, discards the neighbours' values farthest above and below
-    /// the member's own (W-MSR: LeBlanc, Zhang, Koutsoukos and Sundaram, IEEE J. Sel. Areas Commun. 31(4), 2013). At
-    /// most <paramref name="trim"/> go on each side.</summary>
+    /// <summary>
+    /// Byzantine-resilient step: for each parameter, discards the neighbours' values farthest above and below the
+    /// member's own (W-MSR: LeBlanc, Zhang, Koutsoukos and Sundaram, IEEE J. Sel. Areas Commun. 31(4), 2013).
+    /// </summary>
+    /// <param name="own">The member's own model.</param>
+    /// <param name="others">The neighbours' models, of the same length.</param>
+    /// <param name="step">Step size towards each remaining model.</param>
+    /// <param name="trim">Maximum number of values discarded above, and below.</param>
     public static ImmutableArray<float> Trimmed(
         ImmutableArray<float> own, IReadOnlyList<ImmutableArray<float>> others, double step, int trim)
     {
@@ -200,8 +216,13 @@ internal static class ConsensusStep
     }
 }
 
-/// <summary>Overlay repair: replaces failed neighbours by their own neighbours, so that a failure does not partition
-/// the network. A neighbour counts as failed after a number of steps without a message; 0: never.</summary>
+/// <summary>
+/// Overlay repair: replaces failed neighbours by their own neighbours, so that a failure does not partition the
+/// network.
+/// </summary>
+/// <param name="graph">The declared topology.</param>
+/// <param name="self">The member.</param>
+/// <param name="patience">Steps without a message after which a neighbour counts as failed; 0: never.</param>
 internal sealed class TopologyRepair(InteractionGraph graph, int self, int patience)
 {
     private readonly SortedDictionary<int, int> _silent = [];
@@ -222,12 +243,17 @@ internal sealed class TopologyRepair(InteractionGraph graph, int self, int patie
             return ([], []);
         }
 
+        var lost = new List<int>();
         foreach (int member in Neighbours)
         {
-            _silent[member] = heard.Contains(member) ? 0 : _silent.GetValueOrDefault(member) + 1;
+            int silent = heard.Contains(member) ? 0 : _silent.GetValueOrDefault(member) + 1;
+            _silent[member] = silent;
+            if (silent == patience)
+            {
+                lost.Add(member);
+            }
         }
 
-        int[] lost = [.. Neighbours.Where(member => _silent[member] == patience)];
         int[] back = [.. heard.Where(_lost.Contains)];
         _lost.ExceptWith(back);
         _lost.UnionWith(lost);
@@ -240,9 +266,26 @@ internal sealed class TopologyRepair(InteractionGraph graph, int self, int patie
     }
 
     /// <summary>Live nodes reachable through failed neighbours.</summary>
-    private int[] Reached() =>
-    [
-        .. Sequences.Reachable([self], at => at == self || _lost.Contains(at) ? graph.Neighbours(at) : [])
-            .Where(member => member != self && !_lost.Contains(member)).Order(),
-    ];
+    private int[] Reached()
+    {
+        var seen = new SortedSet<int> { self };
+        var reached = new SortedSet<int>();
+        var through = new Queue<int>([self]);
+        while (through.TryDequeue(out int at))
+        {
+            foreach (int next in graph.Neighbours(at).Where(seen.Add))
+            {
+                if (_lost.Contains(next))
+                {
+                    through.Enqueue(next);
+                }
+                else
+                {
+                    reached.Add(next);
+                }
+            }
+        }
+
+        return [.. reached];
+    }
 }

@@ -1,3 +1,10 @@
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.ModelCollaboration.Audits;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Graphs;
+using static System.FormattableString;
+
 namespace TaskSwarm.ModelCollaboration.Consensus;
 
 /// <summary>The section <c>collaboration</c> with <c>protocol: consensus</c>: synchronous average consensus on

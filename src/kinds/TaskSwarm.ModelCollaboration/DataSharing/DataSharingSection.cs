@@ -1,3 +1,10 @@
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.ModelCollaboration.Audits;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Graphs;
+
 namespace TaskSwarm.ModelCollaboration.DataSharing;
 
 /// <summary>The section <c>collaboration</c> with <c>protocol: data-sharing</c>: anti-entropy (Demers et al., PODC

@@ -1,3 +1,5 @@
+using TaskSwarm.Scenarios.Format;
+
 namespace TaskSwarm.ModelCollaboration.DataSharing;
 
 /// <summary>An entry of <c>schemas</c>: the fields of records of one version.</summary>
@@ -70,10 +72,12 @@ internal sealed record RecordSchema(
 
     private static (string Found, string Expected)? Objection(RecordSchema[] inOrder)
     {
-        if (Array.Find(inOrder, s => (s.TypeOf("image"), s.TypeOf("label")) != (FieldType.Pixels, FieldType.Byte))
-            is { } incomplete)
+        foreach (RecordSchema schema in inOrder)
         {
-            return ($"version {incomplete.Version}", "image: pixels and label: byte among its fields");
+            if (schema.TypeOf("image") != FieldType.Pixels || schema.TypeOf("label") != FieldType.Byte)
+            {
+                return ($"version {schema.Version}", "image: pixels and label: byte among its fields");
+            }
         }
 
         foreach ((RecordSchema older, RecordSchema newer) in inOrder.Zip(inOrder.Skip(1)))
@@ -83,11 +87,14 @@ internal sealed record RecordSchema(
                 return ($"version {older.Version} twice", "each version once");
             }
 
-            if (older.Fields.FirstOrDefault(field => newer.TypeOf(field.Key) != field.Value).Key is { } name)
+            foreach ((string name, FieldType type) in older.Fields)
             {
-                return (
-                    $"version {newer.Version} without the field {name} as version {older.Version} has it",
-                    "newer versions that only add fields");
+                if (newer.TypeOf(name) != type)
+                {
+                    return (
+                        $"version {newer.Version} without the field {name} as version {older.Version} has it",
+                        "newer versions that only add fields");
+                }
             }
         }
 

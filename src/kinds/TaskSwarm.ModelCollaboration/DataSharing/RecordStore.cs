@@ -1,3 +1,5 @@
+using System.Collections.Immutable;
+
 namespace TaskSwarm.ModelCollaboration.DataSharing;
 
 /// <summary>
@@ -37,8 +39,10 @@ internal sealed class RecordStore(SharingPlan plan, int number)
     public ImmutableArray<int> Counts() =>
         [.. _held.Select((images, origin) => _refused.Contains(origin) ? -1 : images.Count)];
 
-    /// <summary>The delta that another member lacks, up to <paramref name="max"/> records. <paramref name="counts"/> is
-    /// its version vector, where -1 refuses an origin's records.</summary>
+    /// <summary>The delta that another member lacks.</summary>
+    /// <param name="counts">Its version vector; -1: refuses the origin's records.</param>
+    /// <param name="max">Maximum number of records.</param>
+    /// <param name="hasMore">Whether the delta exceeds that maximum.</param>
     public ImmutableArray<RecordRun> Beyond(ImmutableArray<int> counts, int max, out bool hasMore)
     {
         ImmutableArray<RecordRun>.Builder runs = ImmutableArray.CreateBuilder<RecordRun>();
@@ -105,5 +109,6 @@ internal sealed class RecordStore(SharingPlan plan, int number)
 internal sealed record RecordRun(
     int Origin, int First, int Version, int RecordBytes, bool IsLast, ImmutableArray<int> Images)
 {
+    /// <summary>Size in a message, bytes: a header, and the records.</summary>
     public int SizeBytes => 24 + (RecordBytes * Images.Length);
 }

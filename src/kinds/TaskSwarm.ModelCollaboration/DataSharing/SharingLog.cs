@@ -1,4 +1,10 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Monitors;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Scenarios;
+using static System.FormattableString;
 
 namespace TaskSwarm.ModelCollaboration.DataSharing;
 

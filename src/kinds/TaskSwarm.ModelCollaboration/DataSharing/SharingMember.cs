@@ -1,3 +1,8 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.ModelCollaboration.DataSharing;
 
 /// <summary>
@@ -151,13 +156,19 @@ internal sealed class SharingMember(SharingPlan plan, int number) : Agent
         foreach (RecordRun run in runs)
         {
             AgentId origin = plan.Members[run.Origin];
-            bool canRead = plan.CanRead(number, run.Origin);
-            if (!canRead && _store.Refuse(run.Origin))
+            if (!plan.CanRead(number, run.Origin))
             {
-                context.Emit(new RecordsRefused(origin, run.Version));
-                isNew = true;
+                if (_store.Refuse(run.Origin))
+                {
+                    context.Emit(new RecordsRefused(origin, run.Version));
+                    isNew = true;
+                }
+
+                continue;
             }
-            else if (canRead && _store.Take(run) is > 0 and int taken)
+
+            int taken = _store.Take(run);
+            if (taken > 0)
             {
                 context.Emit(new RecordsTaken(
                     sender, origin, run.First + run.Images.Length - taken, taken, run.Version));

@@ -1,3 +1,8 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Protocols;
+using TaskSwarm.Learning.Models;
+
 namespace TaskSwarm.ModelCollaboration.Federated;
 
 /// <summary>

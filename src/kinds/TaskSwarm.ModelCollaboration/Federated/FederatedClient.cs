@@ -1,3 +1,10 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Protocols;
+using TaskSwarm.Learning.Aggregation;
+using TaskSwarm.Learning.Models;
+
 namespace TaskSwarm.ModelCollaboration.Federated;
 
 /// <summary>

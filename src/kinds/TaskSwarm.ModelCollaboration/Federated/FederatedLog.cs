@@ -1,3 +1,9 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Scenarios;
+
 namespace TaskSwarm.ModelCollaboration.Federated;
 
 /// <summary>Reads a federated run: learning curve, metrics and plot.</summary>

@@ -1,3 +1,9 @@
+using System.Collections.Immutable;
+using System.Runtime.InteropServices;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Learning.Aggregation;
+using static System.FormattableString;
+
 namespace TaskSwarm.ModelCollaboration.Federated;
 
 /// <summary>The server requests training of a model on the member's own images.</summary>
@@ -72,8 +78,10 @@ internal sealed record KeyAdvertised(int Round, ulong Key) : IDataMessage
     public int SizeBytes => 48;
 }
 
-/// <summary>The server distributes all public keys and requests secret shares. Rounds count from 1; the threshold is
-/// the number of shares that reconstruct a secret.</summary>
+/// <summary>The server distributes all public keys and requests secret shares.</summary>
+/// <param name="Round">The round, from 1.</param>
+/// <param name="Threshold">Number of shares needed to reconstruct a secret.</param>
+/// <param name="Keys">The public keys of the participants, by member.</param>
 internal sealed record SharesWanted(int Round, int Threshold, ImmutableArray<AdvertisedKey> Keys) : IDataMessage
 {
     string? IDataMessage.Content => "keys";
@@ -144,10 +152,16 @@ internal sealed record MembersReassigned(int Members) : DomainEvent, INotableEve
 }
 
 /// <summary>A sum of masked updates was unmasked.</summary>
+/// <param name="Round">The round.</param>
+/// <param name="Threshold">Minimum number of members.</param>
+/// <param name="Members">The members whose updates are in the sum.</param>
 internal sealed record SumUnmasked(int Round, int Threshold, IReadOnlyList<int> Members) : DomainEvent;
 
-/// <summary>Too few members were left to unmask a sum: the model is unchanged. The last step was <c>keys</c>,
-/// <c>shares</c>, <c>inputs</c> or <c>reveals</c>.</summary>
+/// <summary>Too few members were left to unmask a sum: the model is unchanged.</summary>
+/// <param name="Round">The round.</param>
+/// <param name="Step">The last step: <c>keys</c>, <c>shares</c>, <c>inputs</c> or <c>reveals</c>.</param>
+/// <param name="Members">Number of members left.</param>
+/// <param name="Threshold">Minimum number of members.</param>
 internal sealed record RoundVoid(int Round, string Step, int Members, int Threshold) : DomainEvent, INotableEvent
 {
     EventNote? INotableEvent.Note => new(

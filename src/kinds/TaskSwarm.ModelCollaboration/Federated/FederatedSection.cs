@@ -1,3 +1,11 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Learning.Aggregation;
+using TaskSwarm.ModelCollaboration.Audits;
+using TaskSwarm.Scenarios.Format;
+
 namespace TaskSwarm.ModelCollaboration.Federated;
 
 /// <summary>The section <c>collaboration</c> with <c>protocol: federated-averaging</c> (McMahan et al., AISTATS 2017,
@@ -65,11 +73,19 @@ internal sealed record FederatedSection(
             return;
         }
 
-        context.Scenario.RefuseIf(Aggregation.Value is not WeightedAverage, Aggregation.Problem(
-            "a rule that compares models", "average, with secure",
-            "only their sum reaches the server: it has no single models to compare"));
-        context.Scenario.RefuseIf(Compression.Value.IsOfChanges, Compression.Problem(
-            "compression", "none, with secure", "masked updates look random, so they cannot be compressed"));
+        if (Aggregation.Value is not WeightedAverage)
+        {
+            context.Scenario.Problem(Aggregation.Problem(
+                "a rule that compares models", "average, with secure",
+                "only their sum reaches the server: it has no single models to compare"));
+        }
+
+        if (Compression.Value.IsOfChanges)
+        {
+            context.Scenario.Problem(Compression.Problem(
+                "compression", "none, with secure",
+                "masked updates look random, so they cannot be compressed"));
+        }
 
         if (Edges is { } edges)
         {
@@ -78,8 +94,11 @@ internal sealed record FederatedSection(
         }
 
         int drawn = ScatterGather.SampleSize(Share, context.Names.Count);
-        context.Scenario.RefuseIf(drawn < secure.Value.Needed(drawn), secure.Problem(
-            "one member in a round", "at least two", "the sum of one update is that update"));
+        if (drawn < secure.Value.Needed(drawn))
+        {
+            context.Scenario.Problem(secure.Problem(
+                "one member in a round", "at least two", "the sum of one update is that update"));
+        }
     }
 }
 
@@ -138,6 +157,7 @@ internal record CompressionSection(int Bits = 0, double Top = 0) : IShaped<Compr
     /// <summary>Whether members send model differences instead of models.</summary>
     public bool IsOfChanges => Bits > 0 || Top > 0;
 
+    /// <summary>Encoded size of a number of parameters, bytes.</summary>
     public int BytesOf(int parameters) =>
         Bits > 0 ? QuantisedVector.SizeOf(Bits, parameters)
         : Top > 0 ? SparseVector.SizeOf(new TopSparsification(Top).Sent(parameters))
@@ -211,10 +231,12 @@ internal sealed record FederatedPlan : ModelPlan
     /// number of members.</summary>
     public FixedPoint Fixed => new(FractionBits, StableMath.Pow(2, 62 - FractionBits) / Members.Count, Members.Count);
 
+    /// <summary>Size of a member's update, bytes.</summary>
     public int UpdateBytes => Options.Secure is null
         ? UpdateHead + Options.Compression.Value.BytesOf(Shape.ParameterCount)
         : UpdateHead + (sizeof(ulong) * (Shape.ParameterCount + 1));
 
+    /// <summary>Size of a whole model, bytes.</summary>
     public int ModelBytes => UpdateHead + (sizeof(float) * Shape.ParameterCount);
 
     /// <summary>How long a server waits for members.</summary>
@@ -242,8 +264,11 @@ internal sealed record FederatedPlan : ModelPlan
     /// <summary>The initial server of a member: the cloud, or the member's edge.</summary>
     public AgentId ServerOf(int member) => Edges.Count == 0 ? Server : Edges[member % Edges.Count];
 
-    /// <summary>The members of an edge (from 0), ascending. Those of the failed edges, given in ascending order, are
-    /// distributed round-robin.</summary>
+    /// <summary>
+    /// The members of an edge, in ascending order. Those of failed edges are distributed round-robin.
+    /// </summary>
+    /// <param name="edge">Number of the edge, from 0.</param>
+    /// <param name="lost">The failed edges, in ascending order.</param>
     public IReadOnlyList<AgentId> MembersOf(int edge, IReadOnlyList<int> lost)
     {
         int[] left = [.. Enumerable.Range(0, Edges.Count).Except(lost)];

@@ -1,3 +1,8 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.ModelCollaboration.Federated;
 
 /// <summary>

@@ -1,3 +1,11 @@
+using System.Collections.Immutable;
+using System.Runtime.InteropServices;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Learning.Aggregation;
+using TaskSwarm.Learning.Models;
+
 namespace TaskSwarm.ModelCollaboration.Federated;
 
 /// <summary>Distributes a server's model to its members, round by round, and aggregates their updates.</summary>

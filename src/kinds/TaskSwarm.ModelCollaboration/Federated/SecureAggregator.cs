@@ -1,3 +1,9 @@
+using System.Runtime.InteropServices;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Learning.Aggregation;
+
 namespace TaskSwarm.ModelCollaboration.Federated;
 
 /// <summary>

@@ -1,3 +1,10 @@
+using System.Collections.Immutable;
+using System.Runtime.InteropServices;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Learning.Aggregation;
+
 namespace TaskSwarm.ModelCollaboration.Federated;
 
 /// <summary>

@@ -1,3 +1,11 @@
+using System.Runtime.InteropServices;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Learning.Data;
+using TaskSwarm.Learning.Fusion;
+using TaskSwarm.Learning.Models;
+
 namespace TaskSwarm.ModelCollaboration.Fusion;
 
 /// <summary>

@@ -1,12 +1,30 @@
+using TaskSwarm.Kernel;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Scenarios;
+using static System.FormattableString;
+
 namespace TaskSwarm.ModelCollaboration.Fusion;
 
-/// <summary>The combiner evaluated a member's predictions. Its accuracy is on the test images; its weight is 0 to 1, or
-/// -1 for rules without weights.</summary>
+/// <summary>The combiner evaluated a member's predictions.</summary>
+/// <param name="Round">The round.</param>
+/// <param name="Member">The member.</param>
+/// <param name="Accuracy">Share of test images classified correctly.</param>
+/// <param name="Weight">Weight of the member, 0 to 1; -1 for rules without weights.</param>
 internal sealed record OpinionJudged(int Round, AgentId Member, double Accuracy, double Weight) : DomainEvent;
 
-/// <summary>Predictions were fused, and the result was evaluated on the test images. The form is a
-/// <see cref="FusionForm"/>, the loss the mean cross-entropy in nats, and the best accuracy that of a single member.
-/// The residual of the KKT conditions is 0 for rules without fitted weights.</summary>
+/// <summary>Predictions were fused, and the result was evaluated on the test images.</summary>
+/// <param name="Round">The round.</param>
+/// <param name="Form">The rule, a <see cref="FusionForm"/>.</param>
+/// <param name="Members">Number of members whose predictions were fused.</param>
+/// <param name="Accuracy">Share of test images classified correctly.</param>
+/// <param name="Loss">Mean cross-entropy on them, nats.</param>
+/// <param name="Best">Accuracy of the best single member on them.</param>
+/// <param name="KktResidual">Residual of the weights' KKT optimality conditions; 0 for rules without fitted
+/// weights.</param>
+/// <param name="Fingerprint">Fingerprint of the fused predictions.</param>
 internal sealed record OpinionsFused(
     int Round, int Form, int Members, double Accuracy, double Loss, double Best, double KktResidual, long Fingerprint)
     : DomainEvent, INotableEvent

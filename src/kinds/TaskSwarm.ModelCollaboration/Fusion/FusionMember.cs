@@ -1,3 +1,11 @@
+using System.Collections.Immutable;
+using System.Runtime.InteropServices;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Protocols;
+using TaskSwarm.Learning.Data;
+using TaskSwarm.Learning.Models;
+
 namespace TaskSwarm.ModelCollaboration.Fusion;
 
 /// <summary>

@@ -1,3 +1,9 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.ModelCollaboration.Audits;
+using TaskSwarm.Scenarios.Format;
+
 namespace TaskSwarm.ModelCollaboration.Fusion;
 
 /// <summary>

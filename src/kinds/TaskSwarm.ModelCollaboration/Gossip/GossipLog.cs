@@ -1,3 +1,10 @@
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Scenarios;
+using TaskSwarm.Scenarios.Graphs;
+
 namespace TaskSwarm.ModelCollaboration.Gossip;
 
 /// <summary>Reads a gossip run: convergence per exchange against theory, drift of the mean model, and accuracy before
@@ -61,7 +68,10 @@ internal sealed class GossipLog(PeerPlan plan) : IRunReader, IPlotSource, ITroub
         metrics.Set("gossip.disagreement", _points[^1].Distance);
         metrics.Set("gossip.factor", _factors / _measured);
         metrics.Set("gossip.factor.expected", _expected / _measured);
-        metrics.Set("gossip.drift", _models.IsComplete ? Drift() : double.NaN);
+        if (_models.IsComplete)
+        {
+            metrics.Set("gossip.drift", Drift());
+        }
     }
 
     public RunPlot Plot(IReadOnlyList<string> agentNames)

@@ -1,3 +1,11 @@
+using System.Collections.Immutable;
+using System.Runtime.InteropServices;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Protocols;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Learning.Models;
+
 namespace TaskSwarm.ModelCollaboration.Gossip;
 
 /// <summary>
@@ -91,7 +99,12 @@ internal sealed class GossipMember(PeerPlan plan, GossipSection options, int num
                 BeginExchange(context);
                 ScheduleNext(context);
                 break;
-            case var _ when _open.IsOverdue(tag, out (SimTime Exchange, int With) open):
+            default:
+                if (!_open.IsOverdue(tag, out (SimTime Exchange, int With) open))
+                {
+                    break;
+                }
+
                 if (_open.TimesOf(open) <= options.Retries)
                 {
                     _open.Repeat(context, open);

@@ -1,3 +1,8 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.ModelCollaboration.Gossip;
 
 /// <summary>A member asks a neighbour to average their models.</summary>

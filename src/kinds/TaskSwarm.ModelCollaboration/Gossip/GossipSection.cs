@@ -1,3 +1,9 @@
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.ModelCollaboration.Audits;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Graphs;
+
 namespace TaskSwarm.ModelCollaboration.Gossip;
 
 /// <summary>The section <c>collaboration</c> with <c>protocol: gossip</c> (Boyd, Ghosh, Prabhakar and Shah, IEEE Trans.

@@ -1,3 +1,5 @@
+using TaskSwarm.Scenarios.Graphs;
+
 namespace TaskSwarm.ModelCollaboration.Gossip;
 
 /// <summary>

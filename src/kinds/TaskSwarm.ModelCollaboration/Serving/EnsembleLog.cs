@@ -1,4 +1,8 @@
 using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Scenarios;
 
 namespace TaskSwarm.ModelCollaboration.Serving;
 

@@ -1,4 +1,11 @@
+using System.Collections.Immutable;
 using System.Globalization;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Learning.Models;
 
 namespace TaskSwarm.ModelCollaboration.Serving;
 
@@ -319,7 +326,10 @@ internal sealed class InferenceFrontEnd : IInitiatorHost
     }
 }
 
-/// <summary>The front end's state of an undecided request. Its image is an index of the test set.</summary>
+/// <summary>The front end's state of an undecided request.</summary>
+/// <param name="Image">Index of the test image.</param>
+/// <param name="Came">Arrival time.</param>
+/// <param name="Posterior">Current probability of each class.</param>
 internal sealed record OpenRequest(int Image, SimTime Came, ImmutableArray<float> Posterior)
 {
     /// <summary>Whether the front end's own member predicts first and has not been asked yet.</summary>

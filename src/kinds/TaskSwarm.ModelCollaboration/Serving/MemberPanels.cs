@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel;
+using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Codec;
 
 namespace TaskSwarm.ModelCollaboration.Serving;

@@ -1,3 +1,10 @@
+using System.Runtime.InteropServices;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Learning.Fusion;
+using TaskSwarm.Learning.Models;
+
 namespace TaskSwarm.ModelCollaboration.Serving;
 
 /// <summary>
@@ -52,8 +59,12 @@ internal sealed class ServingMember(EnsemblePlan plan, IAwardRule rule, int numb
             case FrontEndDone:
                 _frontEnd.HearDone(context, sender);
                 break;
-            case var _ when !_frontEnd.Net.OnMessage(context, sender, message):
-                _worker.Net.OnMessage(context, sender, message);
+            default:
+                if (!_frontEnd.Net.OnMessage(context, sender, message))
+                {
+                    _worker.Net.OnMessage(context, sender, message);
+                }
+
                 break;
         }
     }
@@ -82,8 +93,12 @@ internal sealed class ServingMember(EnsemblePlan plan, IAwardRule rule, int numb
             case ResendDoneTimer:
                 _frontEnd.ReportIfDone(context);
                 break;
-            case var _ when !_frontEnd.Net.OnTimer(context, tag):
-                _worker.OnTimer(context, tag);
+            default:
+                if (!_frontEnd.Net.OnTimer(context, tag))
+                {
+                    _worker.OnTimer(context, tag);
+                }
+
                 break;
         }
     }

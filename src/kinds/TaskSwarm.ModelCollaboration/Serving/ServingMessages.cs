@@ -1,3 +1,9 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Tasks;
+using static System.FormattableString;
+
 namespace TaskSwarm.ModelCollaboration.Serving;
 
 /// <summary>Additional terms of a call for a prediction: the current class probabilities.</summary>
@@ -12,8 +18,11 @@ internal sealed record InferenceInput(int Image, int Bytes) : IMessage
     public int SizeBytes => Bytes;
 }
 
-/// <summary>A member's prediction for a request. It has the likelihood of the model's output under each class, and the
-/// energy used, J.</summary>
+/// <summary>A member's prediction for a request.</summary>
+/// <param name="Task">The task of this prediction.</param>
+/// <param name="Attempt">Number of the award.</param>
+/// <param name="Likelihood">Likelihood of the model's output under each class.</param>
+/// <param name="Energy">Energy used, J.</param>
 internal sealed record Prediction(TaskId Task, int Attempt, ImmutableArray<float> Likelihood, double Energy)
     : IDataMessage
 {
@@ -54,9 +63,13 @@ internal sealed record ResendDoneTimer : IMessage;
 internal sealed record ServerReady(int Examples, double HeldOutAccuracy, double Accuracy, long Fingerprint)
     : DomainEvent;
 
+/// <summary>A request arrived.</summary>
 internal sealed record CaseCame(int Case, int Image) : DomainEvent;
 
-/// <summary>A member completed a prediction. It says the most probable class; energy is in J.</summary>
+/// <summary>A member completed a prediction.</summary>
+/// <param name="Task">The task of the prediction.</param>
+/// <param name="Said">The most probable class by its model.</param>
+/// <param name="Energy">Energy used, J.</param>
 internal sealed record OpinionGiven(TaskId Task, int Said, double Energy) : DomainEvent;
 
 /// <summary>A request was decided.</summary>

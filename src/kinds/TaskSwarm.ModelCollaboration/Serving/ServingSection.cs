@@ -1,4 +1,14 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
+using TaskSwarm.ModelCollaboration.Audits;
+using TaskSwarm.Scenarios.Format;
+using static System.FormattableString;
 
 namespace TaskSwarm.ModelCollaboration.Serving;
 
@@ -89,9 +99,11 @@ internal sealed record ServingSection(
             return false;
         }
 
-        context.Scenario.NoteIf(
-            Math.Max(all, pairs) > Many,
-            $"warning: {(all > Many ? $"{all} cases" : asking)} may take much time and memory");
+        if (Math.Max(all, pairs) > Many)
+        {
+            context.Scenario.Note($"warning: {(all > Many ? $"{all} cases" : asking)} may take much time and memory");
+        }
+
         return true;
     }
 }

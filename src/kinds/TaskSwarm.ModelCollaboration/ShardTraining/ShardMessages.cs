@@ -1,6 +1,18 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Scenarios;
+
 namespace TaskSwarm.ModelCollaboration.ShardTraining;
 
-/// <summary>A member requests the data that it lacks for training on a shard. Rounds count from 1.</summary>
+/// <summary>A member requests the data that it lacks for training on a shard.</summary>
+/// <param name="Round">The round, from 1.</param>
+/// <param name="Shard">The awarded shard.</param>
+/// <param name="NeedsModel">Whether it lacks the round's model.</param>
+/// <param name="NeedsImages">Whether it lacks the images.</param>
 internal sealed record WorkWanted(int Round, int Shard, bool NeedsModel, bool NeedsImages) : IMessage
 {
     public int SizeBytes => 48;

@@ -1,3 +1,13 @@
+using System.Collections.Immutable;
+using System.Runtime.InteropServices;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Learning.Aggregation;
+using TaskSwarm.Learning.Models;
+using static System.FormattableString;
+
 namespace TaskSwarm.ModelCollaboration.ShardTraining;
 
 /// <summary>

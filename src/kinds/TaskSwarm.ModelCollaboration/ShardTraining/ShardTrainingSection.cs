@@ -1,3 +1,11 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.ModelCollaboration.Audits;
+using TaskSwarm.Scenarios.Format;
+
 namespace TaskSwarm.ModelCollaboration.ShardTraining;
 
 /// <summary>The section <c>collaboration</c> with <c>protocol: shard-training</c>: shards are not bound to members; a
@@ -60,6 +68,7 @@ internal sealed record ShardPlan : ModelPlan
     /// <summary>The image indices of each shard.</summary>
     public IReadOnlyList<int[]> Pieces { get; }
 
+    /// <summary>Size of a model, bytes.</summary>
     public int ModelBytes => sizeof(float) * Shape.ParameterCount;
 
     /// <summary>The shards stored at a member initially.</summary>

@@ -1,3 +1,15 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Policies;
+using TaskSwarm.Serving.Engine;
+using TaskSwarm.Serving.Fleet;
+using TaskSwarm.Serving.Requests;
+
 namespace TaskSwarm.Serving.Agents;
 
 /// <summary>
@@ -139,7 +151,11 @@ internal sealed class LateAnswers
     /// <param name="span">The span of time since the begin of the episode, from 0.</param>
     public void Add(int span)
     {
-        _spans.AddRange(Enumerable.Repeat((0.0, 0), Math.Max(0, span + 1 - _spans.Count)));
+        while (_spans.Count <= span)
+        {
+            _spans.Add((0, 0));
+        }
+
         _spans[span] = (_spans[span].Usual, _spans[span].Now + 1);
     }
 

@@ -1,3 +1,13 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Serving.Engine;
+using TaskSwarm.Serving.Fleet;
+using TaskSwarm.Serving.Requests;
+
 namespace TaskSwarm.Serving.Agents;
 
 /// <summary>
@@ -154,8 +164,12 @@ internal sealed class ModelInstance : Agent, IParticipantHost
                 ReportLoad(context);
                 ScheduleReport(context);
                 break;
-            case var _ when _learned?.OnTimer(context, tag) != true:
-                _participant.OnTimer(context, tag);
+            default:
+                if (_learned?.OnTimer(context, tag) != true)
+                {
+                    _participant.OnTimer(context, tag);
+                }
+
                 break;
         }
 

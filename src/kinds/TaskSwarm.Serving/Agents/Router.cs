@@ -1,5 +1,13 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Audits;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Serving.Requests;
 using TaskSwarm.Serving.Routing;
+using static System.FormattableString;
 
 namespace TaskSwarm.Serving.Agents;
 
@@ -52,7 +60,11 @@ internal sealed class Router : Dispatcher, IInitiatorHost
     /// <summary>Requests of an added stream that would have arrived by now arrive at once.</summary>
     public override void OnScenarioChanged(AgentContext context)
     {
-        _outputs.AddRange(_plan.Streams.Skip(_outputs.Count).Select(_ => ((long)_plan.Routing.ExpectedOutput, 1L)));
+        for (int stream = _outputs.Count; stream < _plan.Streams.Count; stream++)
+        {
+            _outputs.Add((_plan.Routing.ExpectedOutput, 1L));
+        }
+
         Expect(_planned);
         (_planned, _strategy) = (_plan.Requests.Count, _plan.Allocation.Strategy.Name);
         WaitForRequest(context);
@@ -310,10 +322,12 @@ internal sealed class Router : Dispatcher, IInitiatorHost
             ExcludeIfFailed(instance);
         }
 
-        bool helps = isLoaded && !ContractNet.IsFailed(instance);
-        foreach (TaskSpec task in helps ? ContractNet.OpenTasks.Where(task => ContractNet.IsPutOff(task.Id)) : [])
+        foreach (TaskSpec task in isLoaded && !ContractNet.IsFailed(instance) ? ContractNet.OpenTasks : [])
         {
-            Enqueue(new Decision.Reannounce(task.Id, "an instance has loaded its model"));
+            if (ContractNet.IsPutOff(task.Id))
+            {
+                Enqueue(new Decision.Reannounce(task.Id, "an instance has loaded its model"));
+            }
         }
     }
 

@@ -1,7 +1,15 @@
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Serving.Fleet;
+
 namespace TaskSwarm.Serving.Agents;
 
-/// <summary>The terms of a call or an award for a request, whose text is simulated by its size. The output that the
-/// router expects is in tokens.</summary>
+/// <summary>The terms of a call or an award for a request.</summary>
+/// <param name="Request">Its number; its text is simulated by its size.</param>
+/// <param name="ExpectedOutput">Tokens of output that the router expects.</param>
+/// <param name="PromptTokens">Tokens of its prompt.</param>
 internal sealed record RequestTerms(int Request, double ExpectedOutput, int PromptTokens) : IMessage
 {
     private const int BytesPerToken = 4;
@@ -34,9 +42,13 @@ internal sealed record RouterIsDone : IMessage;
 /// <summary>In a training, an instance reports that an answer has missed the service level.</summary>
 internal sealed record AnswerWasLate : IMessage, IStrategyPart;
 
-/// <summary>An instance has answered a request; if that is not accepted, a dearer model is asked.
-/// <paramref name="Cached"/> counts tokens of its prompt; <paramref name="Preemptions"/> is how often it lost its
-/// memory and was computed again.</summary>
+/// <summary>An instance has answered a request.</summary>
+/// <param name="Task">The request.</param>
+/// <param name="FirstToken">When its first token was computed.</param>
+/// <param name="End">When its last token was computed.</param>
+/// <param name="Cached">Tokens of its prompt that were cached.</param>
+/// <param name="Preemptions">How often it lost its memory and was computed again.</param>
+/// <param name="IsAccepted">Whether the answer is accepted; if not, a dearer model is asked.</param>
 internal sealed record RequestAnswered(
     TaskId Task, SimTime FirstToken, SimTime End, int Cached, int Preemptions, bool IsAccepted)
     : DomainEvent, IExplainedEvent

@@ -1,3 +1,7 @@
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Serving.Fleet;
+using TaskSwarm.Serving.Requests;
+
 namespace TaskSwarm.Serving.Engine;
 
 /// <summary>Limits of an engine, with the names and defaults of vLLM's options.</summary>

@@ -1,3 +1,6 @@
+using System.Collections.Immutable;
+using TaskSwarm.Serving.Requests;
+
 namespace TaskSwarm.Serving.Engine;
 
 /// <summary>A segment of a prompt; requests with equal first segments share a prefix. Equal segments after an equal

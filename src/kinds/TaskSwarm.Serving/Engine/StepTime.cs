@@ -1,3 +1,5 @@
+using TaskSwarm.Scenarios.Format;
+
 namespace TaskSwarm.Serving.Engine;
 
 /// <summary>

@@ -1,4 +1,8 @@
+using TaskSwarm.Scenarios;
+using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
+using TaskSwarm.Serving.Engine;
+using static System.FormattableString;
 
 namespace TaskSwarm.Serving.Fit;
 

@@ -1,3 +1,5 @@
+using TaskSwarm.Serving.Engine;
+
 namespace TaskSwarm.Serving.Fit;
 
 /// <summary>A measured step of an engine.</summary>
@@ -42,9 +44,18 @@ internal static class StepTimeFit
     {
         double[] sizes = [.. steps.Select(s => s.Tokens).Distinct().Order()];
         int stride = Math.Max(1, sizes.Length / MaxThresholds);
-        return sizes.Where((_, i) => i % stride == 0).Select(size => ConstantsOf(Solve(steps, size)))
-            .Select(found => (found, Error: steps.Average(s => Math.Abs((TimeOf(found, s) / s.Millis) - 1))))
-            .Aggregate((best, next) => next.Error < best.Error ? next : best);
+        (StepConstants Constants, double Error)? best = null;
+        for (int i = 0; i < sizes.Length; i += stride)
+        {
+            StepConstants found = ConstantsOf(Solve(steps, sizes[i]));
+            double error = steps.Average(s => Math.Abs((TimeOf(found, s) / s.Millis) - 1));
+            if (best is null || error < best.Value.Error)
+            {
+                best = (found, error);
+            }
+        }
+
+        return best!.Value;
     }
 
     /// <summary>The time of a step by the model, ms.</summary>
@@ -82,14 +93,23 @@ internal static class StepTimeFit
         double[][] rows = [.. steps.Select(s => RowOf(s, largeFrom))];
         double[] scale = [.. Enumerable.Range(0, Columns).Select(c => Math.Sqrt(rows.Sum(r => r[c] * r[c])))];
         int n = used.Count;
-        double[][] matrix = [.. used.Select(i => used
-            .Select(j => rows.Sum(r => r[i] * r[j]) / Math.Max(1e-300, scale[i] * scale[j]))
-            .Append(rows.Sum(r => r[i]) / Math.Max(1e-300, scale[i])).ToArray())];
+        double[,] matrix = new double[n, n + 1];
+        for (int i = 0; i < n; i++)
+        {
+            for (int j = 0; j < n; j++)
+            {
+                matrix[i, j] = rows.Sum(r => r[used[i]] * r[used[j]])
+                    / Math.Max(1e-300, scale[used[i]] * scale[used[j]]);
+            }
+
+            matrix[i, n] = rows.Sum(r => r[used[i]]) / Math.Max(1e-300, scale[used[i]]);
+        }
+
         double[] solution = new double[Columns];
         bool[] isDetermined = Eliminate(matrix, n);
         for (int i = 0; i < n; i++)
         {
-            solution[used[i]] = isDetermined[i] ? matrix[i][n] / matrix[i][i] / scale[used[i]] : 0;
+            solution[used[i]] = isDetermined[i] ? matrix[i, n] / matrix[i, i] / scale[used[i]] : 0;
         }
 
         return solution;
@@ -97,16 +117,19 @@ internal static class StepTimeFit
 
     /// <summary>Gauss-Jordan elimination; the matrix is symmetric and has ones in its diagonal, so the diagonal serves
     /// as pivots.</summary>
-    private static bool[] Eliminate(double[][] matrix, int n)
+    private static bool[] Eliminate(double[,] matrix, int n)
     {
         bool[] isDetermined = new bool[n];
         for (int pivot = 0; pivot < n; pivot++)
         {
-            isDetermined[pivot] = matrix[pivot][pivot] > 1e-9;
+            isDetermined[pivot] = matrix[pivot, pivot] > 1e-9;
             for (int row = 0; isDetermined[pivot] && row < n; row++)
             {
-                double factor = row == pivot ? 0 : matrix[row][pivot] / matrix[pivot][pivot];
-                matrix[row] = [.. matrix[row].Zip(matrix[pivot], (own, other) => own - (factor * other))];
+                double factor = row == pivot ? 0 : matrix[row, pivot] / matrix[pivot, pivot];
+                for (int column = 0; column <= n; column++)
+                {
+                    matrix[row, column] -= factor * matrix[pivot, column];
+                }
             }
         }
 

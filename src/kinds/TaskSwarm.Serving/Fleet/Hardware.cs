@@ -1,3 +1,6 @@
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Serving.Engine;
+
 namespace TaskSwarm.Serving.Fleet;
 
 /// <summary>

@@ -1,7 +1,19 @@
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Serving.Engine;
+using TaskSwarm.Serving.Requests;
+
 namespace TaskSwarm.Serving.Fleet;
 
-/// <summary>The fixed properties of an instance. Its context is the longest that it can hold, in tokens; power is in W.
-/// On standby, it begins without a model.</summary>
+/// <summary>The fixed properties of an instance.</summary>
+/// <param name="Name">Its name.</param>
+/// <param name="Model">Index of its model.</param>
+/// <param name="Constants">The time of its steps.</param>
+/// <param name="Limits">The limits of its engine.</param>
+/// <param name="Context">The longest context that it can hold, tokens.</param>
+/// <param name="Loading">Time to load the model.</param>
+/// <param name="IsStandby">Whether it begins without a model.</param>
+/// <param name="Power">Power while it works, W.</param>
+/// <param name="IdlePower">Power while it waits, W.</param>
 internal sealed record InstancePlan(
     string Name, int Model, StepConstants Constants, EngineLimits Limits, int Context, SimDuration Loading,
     bool IsStandby, double Power, double IdlePower)
@@ -34,8 +46,11 @@ internal sealed record InstancePlan(
     }
 }
 
-/// <summary>The sequences that an engine runs and the requests that wait, with the tokens of all their contexts and
-/// those of their prompts that are still to be computed.</summary>
+/// <summary>The load of an engine.</summary>
+/// <param name="Running">Sequences that run.</param>
+/// <param name="Waiting">Requests that wait.</param>
+/// <param name="Tokens">Tokens of all their contexts.</param>
+/// <param name="PromptTokens">Tokens of their prompts that are still to be computed.</param>
 internal readonly record struct EngineLoad(int Running, int Waiting, long Tokens, long PromptTokens)
 {
     public EngineLoad With(int prompt) => new(Running, Waiting + 1, Tokens + prompt, PromptTokens + prompt);

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using TaskSwarm.Kernel.Random;
 
 namespace TaskSwarm.Serving.Outcomes;
 

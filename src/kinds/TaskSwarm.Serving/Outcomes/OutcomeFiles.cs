@@ -1,3 +1,4 @@
+using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.Serving.Outcomes;

@@ -1,4 +1,6 @@
+using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
+using static System.FormattableString;
 
 namespace TaskSwarm.Serving.Outcomes;
 

@@ -1,4 +1,6 @@
 using System.Text.RegularExpressions;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.Serving.Outcomes;
 

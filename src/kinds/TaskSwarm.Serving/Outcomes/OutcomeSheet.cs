@@ -1,4 +1,7 @@
+using System.Collections.Immutable;
+using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
+using static System.FormattableString;
 
 namespace TaskSwarm.Serving.Outcomes;
 

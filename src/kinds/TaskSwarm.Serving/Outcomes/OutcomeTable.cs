@@ -1,5 +1,6 @@
 using System.IO.Compression;
 using System.Runtime.InteropServices;
+using TaskSwarm.Kernel.Codec;
 
 namespace TaskSwarm.Serving.Outcomes;
 

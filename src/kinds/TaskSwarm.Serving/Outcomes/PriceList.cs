@@ -1,4 +1,6 @@
+using System.Collections.Immutable;
 using System.Text.Json;
+using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.Serving.Outcomes;

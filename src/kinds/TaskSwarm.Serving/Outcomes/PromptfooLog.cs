@@ -1,5 +1,6 @@
 using System.Text.Json;
 using TaskSwarm.Scenarios.Import;
+using static System.FormattableString;
 
 namespace TaskSwarm.Serving.Outcomes;
 

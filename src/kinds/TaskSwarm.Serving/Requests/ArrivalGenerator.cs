@@ -1,3 +1,8 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Serving.Engine;
+
 namespace TaskSwarm.Serving.Requests;
 
 /// <summary>
@@ -6,8 +11,11 @@ namespace TaskSwarm.Serving.Requests;
 /// </summary>
 internal static class ArrivalGenerator
 {
-    /// <summary>Draws requests without numbers, in order of conversations. None exceeds the longest context that every
-    /// model can hold, in tokens.</summary>
+    /// <summary>Draws requests without numbers, in order of conversations.</summary>
+    /// <param name="arrivals">The section.</param>
+    /// <param name="stream">Index of the stream.</param>
+    /// <param name="longest">The longest context that every model can hold, tokens.</param>
+    /// <param name="random">The stream's random numbers.</param>
     public static IEnumerable<Request> Draw(ArrivalsSection arrivals, int stream, int longest, RandomStream random)
     {
         foreach ((SimTime at, List<Request> turns) in Conversations(arrivals, longest, random))

@@ -1,3 +1,7 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Serving.Engine;
+
 namespace TaskSwarm.Serving.Requests;
 
 /// <summary>A request to a language model, as it arrives; who routes it learns the length of its output only at the

@@ -1,10 +1,20 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
+using TaskSwarm.Serving.Engine;
+using static System.FormattableString;
 
 namespace TaskSwarm.Serving.Requests;
 
-/// <summary>Reads the requests that a scenario takes from a trace. A small trace travels whole with the scenario, into
-/// the store and to other nodes; of a large one only these requests do. <paramref name="longest"/> is the longest
-/// context that an instance can hold, tokens.</summary>
+/// <summary>
+/// Reads the requests that a scenario takes from a trace. A small trace travels whole with the scenario, into the store
+/// and to other nodes; of a large one only these requests do.
+/// </summary>
+/// <param name="scenario">Provides the file; receives problems.</param>
+/// <param name="section">The trace.</param>
+/// <param name="longest">The longest context that an instance can hold, tokens.</param>
 internal sealed class RequestReader(ScenarioReading scenario, TraceSection section, int longest)
 {
     /// <summary>Most requests of a scenario: BurstGPT's longest file has 5.3 million.</summary>
@@ -118,14 +128,22 @@ internal sealed class RequestReader(ScenarioReading scenario, TraceSection secti
         var file = new TraceFile(section, text, isHuge, _problems);
         var part = new TracePart(section.From, section.For, section.Most ?? most, mayStopEarly: isHuge);
         List<TracedRequest> taken = part.Of(file.Requests, () => _problems.Count == 0);
-        scenario.NoteIf(
-            file.HasUnixSeconds, $"{section.File}: timestamp is read as seconds since 1970, not as milliseconds");
-        int? line = part.LastLineRead;
-        scenario.NoteIf(line is not null, Invariant(
-            $"{section.File}: read up to line {line}; it is in order of time so far, and the rest is taken to be"));
-        scenario.NoteIf(
-            section.Most is null && taken.Count == most,
-            Invariant($"{section.File}: only {most} requests are taken; from and for choose others"));
+        if (file.HasUnixSeconds)
+        {
+            scenario.Note($"{section.File}: timestamp is read as seconds since 1970, not as milliseconds");
+        }
+
+        if (part.LastLineRead is int line)
+        {
+            scenario.Note(Invariant(
+                $"{section.File}: read up to line {line}; it is in order of time so far, and the rest is taken to be"));
+        }
+
+        if (section.Most is null && taken.Count == most)
+        {
+            scenario.Note(Invariant($"{section.File}: only {most} requests are taken; from and for choose others"));
+        }
+
         return taken;
     }
 }

@@ -1,3 +1,6 @@
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Scenarios.Format;
+
 namespace TaskSwarm.Serving.Requests;
 
 [Section("a stream of requests")]
@@ -20,10 +23,14 @@ internal sealed record StreamSection(
     [Field("maximum cost of an answer, US dollars per 1,000", Above = 0, Max = 1e6)] double? Budget)
     : ICheckedSection
 {
-    public void Check(SectionProblems problems) =>
-        problems.RefuseIf(
-            (Trace is null) == (Arrivals is null),
-            nameof(Trace), Trace is null ? "neither a trace nor arrivals" : "a trace and arrivals", "one of them");
+    public void Check(SectionProblems problems)
+    {
+        if ((Trace is null) == (Arrivals is null))
+        {
+            problems.Add(
+                nameof(Trace), Trace is null ? "neither a trace nor arrivals" : "a trace and arrivals", "one of them");
+        }
+    }
 
     /// <summary>Whether an answer of some tokens met the service level.</summary>
     public bool IsWithinLevel(SimTime arrival, SimTime firstToken, SimTime end, int output) =>

@@ -1,12 +1,20 @@
 using System.Globalization;
 using System.Text.Json;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
+using static System.FormattableString;
 
 namespace TaskSwarm.Serving.Requests;
 
-/// <summary>The formats of traces: CSV files as of Azure (Patel et al., Splitwise, ISCA 2024) and BurstGPT (Wang et
-/// al., 2024), and JSON lines as of Mooncake (Qin et al., FAST 2025), whose prompts share blocks of tokens. A huge text
-/// is too long to be parsed at once, as a JSON list would have to be.</summary>
+/// <summary>
+/// The formats of traces: CSV files as of Azure (Patel et al., Splitwise, ISCA 2024) and BurstGPT (Wang et al., 2024),
+/// and JSON lines as of Mooncake (Qin et al., FAST 2025), whose prompts share blocks of tokens.
+/// </summary>
+/// <param name="section">The trace.</param>
+/// <param name="text">Opens its text.</param>
+/// <param name="isHuge">Whether that is too long to be parsed at once, as a JSON list would have to be.</param>
+/// <param name="problems">Receives errors.</param>
 internal sealed class TraceFile(TraceSection section, Func<TextReader> text, bool isHuge, List<Problem> problems)
 {
     private const int MaxTokens = 1_000_000_000;
@@ -103,6 +111,10 @@ internal sealed class TraceFile(TraceSection section, Func<TextReader> text, boo
             : null;
 }
 
-/// <summary>A request as a trace has it. Prompt and output are in tokens, the output 0 if it failed; the ids of its
-/// prompt's blocks may be missing.</summary>
+/// <summary>A request as a trace has it.</summary>
+/// <param name="Line">Its line in the file.</param>
+/// <param name="Micros">When it arrives, microseconds.</param>
+/// <param name="Prompt">Tokens of its prompt.</param>
+/// <param name="Output">Tokens of its output; 0 if it failed.</param>
+/// <param name="Blocks">The ids of the blocks of its prompt; null if the trace has none.</param>
 internal readonly record struct TracedRequest(int Line, long Micros, int Prompt, int Output, long[]? Blocks = null);

@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Serving.Requests;
 
 /// <summary>Takes a part of a trace, with memory for that part alone. Requests without an output are left out.

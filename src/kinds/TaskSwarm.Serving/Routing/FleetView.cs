@@ -1,3 +1,13 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Serving.Agents;
+using TaskSwarm.Serving.Fleet;
+using TaskSwarm.Serving.Requests;
+
 namespace TaskSwarm.Serving.Routing;
 
 /// <summary>
@@ -104,10 +114,15 @@ internal sealed class FleetView(ServingPlan plan, int router)
     public double CostOf(SimTime now, int instance, Request request, double expectedOutput) =>
         Expect(instance, LoadOf(instance, now), request, expectedOutput).Cost;
 
-    /// <summary>The allocation problem of some requests: the agents are the candidates that have a model. For batches,
+    /// <summary>
+    /// The allocation problem of some requests: the agents are the candidates that have a model. For batches,
     /// the budget of an instance is the time for computing prompts that its service level leaves it, so that requests
-    /// wait at the router, where they can still go elsewhere. Candidates are believed to be up; output is in
-    /// tokens.</summary>
+    /// wait at the router, where they can still go elsewhere.
+    /// </summary>
+    /// <param name="now">The time.</param>
+    /// <param name="requests">The requests.</param>
+    /// <param name="expectedOutput">Expected tokens of output of a request.</param>
+    /// <param name="candidates">Instances that are believed to be up.</param>
     public AllocationProblem ProblemOf(
         SimTime now, IReadOnlyList<Request> requests, Func<Request, double> expectedOutput, IEnumerable<int> candidates)
     {

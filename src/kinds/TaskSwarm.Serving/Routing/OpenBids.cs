@@ -1,3 +1,8 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Serving.Requests;
+
 namespace TaskSwarm.Serving.Routing;
 
 /// <summary>

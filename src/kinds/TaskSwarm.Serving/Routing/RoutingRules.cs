@@ -1,3 +1,7 @@
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Serving.Routing;
 
 /// <summary>

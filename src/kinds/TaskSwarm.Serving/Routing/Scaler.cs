@@ -1,9 +1,20 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Serving.Agents;
+using TaskSwarm.Serving.Fleet;
+using TaskSwarm.Serving.Requests;
+
 namespace TaskSwarm.Serving.Routing;
 
-/// <summary>One check of a router whether instances on standby should load or give up their models. Requests count only
-/// for the instances that may answer them, so a model is loaded if a single request needs it, however idle the others
-/// are. Open requests come with their expected tokens of output; <paramref name="up"/> is what the router
-/// believes.</summary>
+/// <summary>
+/// One check of a router whether instances on standby should load or give up their models. Requests count only for the
+/// instances that may answer them, so a model is loaded if a single request needs it, however idle the others are.
+/// </summary>
+/// <param name="plan">The plan.</param>
+/// <param name="fleet">What the router knows of the instances.</param>
+/// <param name="open">Its open requests, with their expected tokens of output.</param>
+/// <param name="up">The instances that it believes to be up.</param>
 internal sealed class Scaler(
     ServingPlan plan, FleetView fleet, IEnumerable<(Request Request, double Output)> open, IEnumerable<int> up)
 {

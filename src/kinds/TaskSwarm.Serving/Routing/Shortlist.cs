@@ -1,3 +1,8 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Serving.Engine;
+using TaskSwarm.Serving.Requests;
+
 namespace TaskSwarm.Serving.Routing;
 
 /// <summary>

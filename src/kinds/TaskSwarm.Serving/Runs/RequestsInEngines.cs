@@ -1,3 +1,9 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Serving.Agents;
+using TaskSwarm.Serving.Requests;
+
 namespace TaskSwarm.Serving.Runs;
 
 /// <summary>Requests that were in an engine when a fork changed their lengths, and are served with the old ones.

@@ -1,6 +1,15 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Audits;
+using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Forks;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Serving.Agents;
+using TaskSwarm.Serving.Requests;
+using static System.FormattableString;
 
 namespace TaskSwarm.Serving.Runs;
 
@@ -87,10 +96,16 @@ internal sealed class ServingAudit(ServingSections written, ServingPlan plan) : 
 
     public override IEnumerable<AuditFinding> Conclude(RunResult result)
     {
-        int arrived = _laterTurns + plan.ArrivingBefore(result.Metrics.At).Count();
-        IEnumerable<AuditFinding> lost = plan.ArrivingBefore(result.Metrics.At)
-            .Where(r => result.Ledger.Find(new TaskId(r.Number)) is null)
-            .Select(r => new AuditFinding(AuditFinding.Tasks, plan.NameOf(r), "is missing from the result", r.Arrival));
+        List<AuditFinding> lost = [];
+        int arrived = _laterTurns;
+        foreach (Request request in plan.ArrivingBefore(result.Metrics.At))
+        {
+            arrived++;
+            if (result.Ledger.Find(new TaskId(request.Number)) is null)
+            {
+                lost.Add(new(AuditFinding.Tasks, plan.NameOf(request), "is missing from the result", request.Arrival));
+            }
+        }
 
         (double seconds, double dollars) = (0, _dollars);
         for (int i = 0; i < _instances.Count; i++)

@@ -1,6 +1,14 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Forks;
 using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Serving.Agents;
+using TaskSwarm.Serving.Fleet;
+using TaskSwarm.Serving.Requests;
 
 namespace TaskSwarm.Serving.Runs;
 

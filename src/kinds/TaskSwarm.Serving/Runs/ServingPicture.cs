@@ -1,4 +1,7 @@
+using System.Collections.Immutable;
 using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Serving.Runs;
 

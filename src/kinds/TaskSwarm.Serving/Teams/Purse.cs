@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Agents;
+
 namespace TaskSwarm.Serving.Teams;
 
 /// <summary>A router's account of the budget. It spreads what is left over the tasks that are still to begin.</summary>

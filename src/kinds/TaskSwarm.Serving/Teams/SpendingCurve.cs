@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using TaskSwarm.Kernel.Codec;
 
 namespace TaskSwarm.Serving.Teams;
 

@@ -1,5 +1,8 @@
+using System.Collections.Immutable;
 using System.Globalization;
+using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Serving.Outcomes;
+using static System.FormattableString;
 
 namespace TaskSwarm.Serving.Teams;
 

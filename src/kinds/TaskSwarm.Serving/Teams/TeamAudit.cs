@@ -1,4 +1,7 @@
 using TaskSwarm.Kernel.Audits;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Serving.Teams;
 

@@ -1,6 +1,14 @@
+using System.Collections.Immutable;
 using System.Text.RegularExpressions;
+using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Answers;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Serving.Outcomes;
+using static System.FormattableString;
 
 namespace TaskSwarm.Serving.Teams;
 

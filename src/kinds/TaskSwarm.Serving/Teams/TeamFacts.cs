@@ -1,3 +1,8 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+
 namespace TaskSwarm.Serving.Teams;
 
 /// <summary>The tasks of a team by name, for explanations.</summary>

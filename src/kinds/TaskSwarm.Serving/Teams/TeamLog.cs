@@ -1,4 +1,9 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using static System.FormattableString;
 
 namespace TaskSwarm.Serving.Teams;
 

@@ -1,3 +1,9 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Serving.Teams;
 
 /// <summary>The terms of a call or an award.</summary>

@@ -1,6 +1,13 @@
 using System.Globalization;
+using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Answers;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
 using TaskSwarm.Serving.Outcomes;
+using static System.FormattableString;
 
 namespace TaskSwarm.Serving.Teams;
 

@@ -1,5 +1,11 @@
 using System.Text.Json.Nodes;
+using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Answers;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
 using TaskSwarm.Serving.Outcomes;
 
 namespace TaskSwarm.Serving.Teams;

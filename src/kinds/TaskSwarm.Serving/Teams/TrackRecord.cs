@@ -1,4 +1,7 @@
+using System.Collections.Immutable;
 using System.Numerics;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Random;
 
 namespace TaskSwarm.Serving.Teams;
 

@@ -1,4 +1,13 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Answers;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Traffic.Driving;
+using TaskSwarm.Traffic.Roads;
+using TaskSwarm.Traffic.Runs;
+using TaskSwarm.Traffic.Signals;
 
 namespace TaskSwarm.Traffic.Agents;
 

@@ -1,3 +1,13 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Traffic.Driving;
+using TaskSwarm.Traffic.Roads;
+using TaskSwarm.Traffic.Runs;
+using TaskSwarm.Traffic.Signals;
+
 namespace TaskSwarm.Traffic.Agents;
 
 /// <summary>
@@ -237,17 +247,23 @@ internal sealed class RoadsAgent : Agent
     /// <summary>A driver can change the way from the road after the next on, since the lane serves one turn.</summary>
     private void Change(DriverChange change)
     {
-        if (Enumerable.Range(0, _section.OwnLanes).SelectMany(_traffic.On)
-            .FirstOrDefault(c => c.Number == change.Vehicle) is not { } car)
+        for (int lane = 0; lane < _section.OwnLanes; lane++)
         {
-            return;
-        }
+            foreach (Car car in _traffic.On(lane))
+            {
+                if (car.Number == change.Vehicle)
+                {
+                    car.SpeedFactor = change.SpeedFactor;
+                    if (car.Leg + 1 < car.Route.Length && car.Leg + 1 < change.Route.Length
+                        && change.Route.AsSpan(0, car.Leg + 2).SequenceEqual(car.Route.AsSpan(0, car.Leg + 2)))
+                    {
+                        car.Route = change.Route;
+                        car.Path = PathFor(car);
+                    }
 
-        car.SpeedFactor = change.SpeedFactor;
-        if (car.Leg + 1 < car.Route.Length && change.Route.AsSpan().StartsWith(car.Route.AsSpan(0, car.Leg + 2)))
-        {
-            car.Route = change.Route;
-            car.Path = PathFor(car);
+                    return;
+                }
+            }
         }
     }
 

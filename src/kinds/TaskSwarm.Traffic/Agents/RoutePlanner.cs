@@ -1,3 +1,11 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Traffic.Roads;
+using TaskSwarm.Traffic.Runs;
+
 namespace TaskSwarm.Traffic.Agents;
 
 /// <summary>

@@ -1,3 +1,7 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Traffic.Signals;
+
 namespace TaskSwarm.Traffic.Agents;
 
 internal sealed class SignalAgent(TrafficPlan plan, int crossing) : Agent

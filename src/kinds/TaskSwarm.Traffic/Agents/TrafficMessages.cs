@@ -1,3 +1,7 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Traffic.Driving;
+
 namespace TaskSwarm.Traffic.Agents;
 
 /// <summary>A vehicle departs on a route of road numbers, with a factor on its highest speed.</summary>
@@ -115,12 +119,15 @@ internal sealed record TimesAsked : IMessage
     public static readonly TimesAsked Instance = new();
 }
 
-/// <summary>The traffic information: present travel times and bookings, in the order of the roads. Bookings are empty
-/// if nobody books.</summary>
+/// <summary>The traffic information.</summary>
+/// <param name="Seconds">The present travel time of each road, s.</param>
+/// <param name="Booked">The bookings, in the order of the roads; empty if nobody books.</param>
 internal sealed record TimesTold(ImmutableArray<double> Seconds, ImmutableArray<RoadBookings> Booked) : IMessage;
 
-/// <summary>A driver will come to a road that leads to a crossing in a minute of the run (a change of 1), or no longer
-/// (-1).</summary>
+/// <summary>A driver will come to a road that leads to a crossing, or no longer.</summary>
+/// <param name="Road">Number of the road.</param>
+/// <param name="Minute">The minute of the run in which the vehicle comes.</param>
+/// <param name="Change">1 for a booking, -1 for its end.</param>
 internal readonly record struct RoadBooked(int Road, int Minute, int Change) : IMessage;
 
 /// <summary>How many vehicles have booked a road, for each minute from the <paramref name="First"/>.</summary>

@@ -1,3 +1,7 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Traffic.Driving;
 
 /// <summary>A vehicle on the road, as its section knows it.</summary>
@@ -82,7 +86,9 @@ internal sealed class Car
 /// <param name="GivesWayTo">The vehicle to which it gives way.</param>
 internal readonly record struct NextState(int Place, double Metres, double Speed, Car? GivesWayTo);
 
-/// <summary>Where a drive begins, from the start of the lane, and in which second of the run.</summary>
+/// <summary>The beginning of a drive.</summary>
+/// <param name="Metres">Distance from the start of the lane, m.</param>
+/// <param name="Second">The second of the run.</param>
 internal readonly record struct DriveStart(double Metres, int Second);
 
 /// <summary>What a vehicle went through.</summary>
@@ -92,7 +98,9 @@ internal readonly record struct TripLog(int Stops, int StoppedSeconds)
     /// line.</summary>
     public const double Stopped = 1;
 
-    /// <summary>The log after another second, from the speeds at its start and end, m/s.</summary>
+    /// <summary>The log after another second.</summary>
+    /// <param name="before">The vehicle's speed at the start of the second, m/s.</param>
+    /// <param name="after">Its speed at the end, m/s.</param>
     public TripLog Add(double before, double after) => new(
         Stops + (before >= Stopped && after < Stopped ? 1 : 0), StoppedSeconds + (after < Stopped ? 1 : 0));
 }

@@ -1,3 +1,9 @@
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Traffic.Agents;
+using TaskSwarm.Traffic.Roads;
+using TaskSwarm.Traffic.Runs;
+
 namespace TaskSwarm.Traffic.Driving;
 
 /// <summary>What happened to the vehicles of a section in the present second.</summary>

@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using TaskSwarm.Traffic.Roads;
 
 namespace TaskSwarm.Traffic.Driving;
 

@@ -1,3 +1,7 @@
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Traffic.Agents;
+using TaskSwarm.Traffic.Roads;
+
 namespace TaskSwarm.Traffic.Driving;
 
 /// <summary>

@@ -1,3 +1,7 @@
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Scenarios.Format;
+
 namespace TaskSwarm.Traffic.Driving;
 
 /// <summary>An entry of <c>types</c>: how vehicles of a type drive, and what they are worth.</summary>
@@ -40,8 +44,11 @@ internal sealed record VehicleType(
     /// <summary>The way on which it can stop, m.</summary>
     public double StoppingDistance(double speed) => 0.5 * speed * speed / Braking;
 
-    /// <summary>The highest speed after a second behind another vehicle, m/s. The gap is to its rear, m; its braking is
-    /// the hardest, m/s².</summary>
+    /// <summary>The highest speed after a second behind another vehicle, m/s.</summary>
+    /// <param name="speed">Speed now.</param>
+    /// <param name="leader">Speed of the vehicle ahead.</param>
+    /// <param name="leaderBraking">Its hardest braking, m/s².</param>
+    /// <param name="gap">Distance to its rear, m.</param>
     public double Follow(double speed, double leader, double leaderBraking, double gap)
     {
         double stop = 0.5 * leader * leader / leaderBraking;
@@ -66,7 +73,10 @@ internal sealed record VehicleType(
         return seconds >= 1 ? speed - (speed / (int)seconds) : speed - Braking;
     }
 
-    /// <summary>Whole seconds in which it reaches a point if it speeds up. Metres, and m/s.</summary>
+    /// <summary>Whole seconds in which it reaches a point if it speeds up.</summary>
+    /// <param name="speed">Speed now.</param>
+    /// <param name="distance">Distance of the point, m.</param>
+    /// <param name="limit">Speed up to which it accelerates, m/s.</param>
     public int SecondsTo(double speed, double distance, double limit)
     {
         if (distance <= 0)

@@ -1,4 +1,8 @@
 using System.Text;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Scenarios.Import;
+using TaskSwarm.Traffic.Roads;
+using static System.FormattableString;
 
 namespace TaskSwarm.Traffic.Import;
 

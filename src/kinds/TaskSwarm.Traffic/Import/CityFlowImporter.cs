@@ -1,4 +1,7 @@
 using System.Text;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import;
+using static System.FormattableString;
 
 namespace TaskSwarm.Traffic.Import;
 

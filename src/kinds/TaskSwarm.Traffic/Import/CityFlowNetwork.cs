@@ -1,6 +1,10 @@
+using System.Collections.Immutable;
 using System.Text;
 using System.Text.Json;
-using TaskSwarm.Kernel;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Scenarios.Import;
+using TaskSwarm.Traffic.Roads;
+using static System.FormattableString;
 
 namespace TaskSwarm.Traffic.Import;
 
@@ -46,7 +50,10 @@ internal sealed class CityFlowNetwork
         _crossings.ForEach(crossing => crossing.Write(yaml));
         Junction[] exits = [.. _junctions.Values.Where(j => j.IsExit)];
         yaml.Append(exits.Length > 0 ? "exits:\n" : "");
-        yaml.AppendJoin("", exits.Select(exit => $"  - {{ name: {exit.Name}, at: {PointOf(exit.At)} }}\n"));
+        foreach (Junction exit in exits)
+        {
+            yaml.Append(Invariant($"  - {{ name: {exit.Name}, at: {PointOf(exit.At)} }}\n"));
+        }
 
         yaml.Append("roads:\n");
         foreach (Road road in _roads.Values)
@@ -88,10 +95,14 @@ internal sealed class CityFlowNetwork
     {
         HashSet<(string, string)> links =
             [.. file.Intersections.SelectMany(i => i.Links).Select(link => (link.From.Id, link.To.Id))];
-        ILookup<bool, string> byLinked = flows.SelectMany(flow => flow.Steps)
-            .ToLookup(step => links.Contains((step.From.Id, step.To.Id)), step => step.From.To.Id);
-        HashSet<string> passed = [.. byLinked[true]];
-        bool hasGaps = byLinked.Contains(false);
+        HashSet<string> passed = [];
+        bool hasGaps = false;
+        foreach ((RoadnetRoad from, RoadnetRoad to) in flows.SelectMany(flow => flow.Steps))
+        {
+            bool isLinked = links.Contains((from.Id, to.Id));
+            hasGaps |= !isLinked;
+            passed.UnionWith(isLinked ? [from.To.Id] : []);
+        }
 
         // SUMO's converters mark the edge of the map by a dead end, mostly with a U-turn, and some call every
         // intersection without a signal virtual.
@@ -179,6 +190,25 @@ internal sealed class CityFlowNetwork
             : Enum.GetValues<LaneUse>().First(use => turns.All(turn => turn.IsServedBy(use)));
     }
 
-    private bool Leads(int from, int to) => _onwards[from].Contains(to)
-        || _reached.GetOrAdd(from, start => [.. Sequences.Reachable([start], road => _onwards[road])]).Contains(to);
+    private bool Leads(int from, int to)
+    {
+        if (_onwards[from].Contains(to))
+        {
+            return true;
+        }
+
+        if (!_reached.TryGetValue(from, out HashSet<int>? reached))
+        {
+            _reached[from] = reached = [from];
+            for (var open = new Stack<int>([from]); open.TryPop(out int road);)
+            {
+                foreach (int next in _onwards[road].Where(reached.Add))
+                {
+                    open.Push(next);
+                }
+            }
+        }
+
+        return reached.Contains(to);
+    }
 }

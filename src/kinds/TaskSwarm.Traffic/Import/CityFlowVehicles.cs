@@ -1,4 +1,7 @@
 using System.Text;
+using TaskSwarm.Scenarios.Import;
+using TaskSwarm.Traffic.Driving;
+using static System.FormattableString;
 
 namespace TaskSwarm.Traffic.Import;
 
@@ -48,7 +51,10 @@ internal sealed class CityFlowVehicles
     public void Write(StringBuilder yaml)
     {
         yaml.Append("types:\n");
-        yaml.AppendJoin("", _types.Select(type => $"  - {{ name: {type.Value}, {type.Key} }}\n"));
+        foreach ((string fields, string name) in _types)
+        {
+            yaml.Append(Invariant($"  - {{ name: {name}, {fields} }}\n"));
+        }
 
         yaml.Append("vehicles:\n");
         foreach (Flow flow in _flows)

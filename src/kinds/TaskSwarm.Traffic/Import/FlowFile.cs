@@ -1,3 +1,6 @@
+using TaskSwarm.Scenarios.Import;
+using static System.FormattableString;
+
 namespace TaskSwarm.Traffic.Import;
 
 /// <summary>Reads flows of vehicles as <c>docs/source/flow.rst</c> of CityFlow describes them.</summary>

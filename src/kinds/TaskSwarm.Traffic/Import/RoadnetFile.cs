@@ -1,3 +1,8 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Scenarios.Import;
+using TaskSwarm.Traffic.Roads;
+
 namespace TaskSwarm.Traffic.Import;
 
 /// <summary>Reads a road network as <c>docs/source/roadnet.rst</c> of CityFlow describes it.</summary>
@@ -131,8 +136,11 @@ internal sealed class RoadnetFile
     }
 }
 
-/// <summary>An intersection of CityFlow. Its width is from its centre to the stop lines, m; 0 if it is virtual, an edge
-/// of the map.</summary>
+/// <summary>An intersection of CityFlow.</summary>
+/// <param name="Id">Its id.</param>
+/// <param name="At">Its centre, m.</param>
+/// <param name="Width">From there to the stop lines, m; 0 if it is virtual.</param>
+/// <param name="IsVirtual">Whether the file calls it an edge of the map.</param>
 internal sealed record Intersection(string Id, Vec3 At, double Width, bool IsVirtual)
 {
     public List<RoadLink> Links { get; } = [];
@@ -140,7 +148,12 @@ internal sealed record Intersection(string Id, Vec3 At, double Width, bool IsVir
     public List<LightPhase> Phases { get; } = [];
 }
 
-/// <summary>A road of CityFlow. Its lanes have the width and limit of the first.</summary>
+/// <summary>A road of CityFlow.</summary>
+/// <param name="Id">Its id.</param>
+/// <param name="From">Where it begins.</param>
+/// <param name="To">Where it ends.</param>
+/// <param name="Shape">Its bends, and its lanes with the width and limit of the first.</param>
+/// <param name="HasOneLimit">Whether the other lanes have that limit too.</param>
 internal sealed record RoadnetRoad(string Id, Intersection From, Intersection To, RoadShape Shape, bool HasOneLimit)
 {
     /// <summary>From centre to centre, m.</summary>

@@ -1,9 +1,13 @@
 using System.Text.RegularExpressions;
+using TaskSwarm.Scenarios.Import;
+using static System.FormattableString;
 
 namespace TaskSwarm.Traffic.Import;
 
-/// <summary>Makes names of a scenario from the ids of another program. An id that is a valid name stays. One that
-/// cannot begin a name, as SUMO's <c>-17#2</c>, gets the prefix. Changed ids are noted.</summary>
+/// <summary>Makes names of a scenario from the ids of another program. An id that is a valid name stays.</summary>
+/// <param name="ids">All ids.</param>
+/// <param name="prefix">What a name begins with if its id cannot begin one, as SUMO's <c>-17#2</c>.</param>
+/// <param name="notes">Receives the ids that were changed.</param>
 internal sealed partial class ScenarioNames(IEnumerable<string> ids, string prefix, ImportNotes notes)
 {
     private const int Longest = 64;

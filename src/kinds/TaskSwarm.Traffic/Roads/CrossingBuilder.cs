@@ -1,3 +1,7 @@
+using System.Collections.Immutable;
+using TaskSwarm.Scenarios.Format;
+using static System.FormattableString;
+
 namespace TaskSwarm.Traffic.Roads;
 
 internal sealed class CrossingBuilder(ScenarioReading<TrafficSections> scenario)

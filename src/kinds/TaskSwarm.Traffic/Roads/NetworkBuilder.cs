@@ -1,3 +1,8 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Scenarios.Format;
+using static System.FormattableString;
+
 namespace TaskSwarm.Traffic.Roads;
 
 internal sealed class NetworkBuilder(ScenarioReading<TrafficSections> scenario)
@@ -142,13 +147,20 @@ internal static class MovementRules
     /// them.</summary>
     public static IReadOnlyList<TurnMovement> At(Junction junction, IReadOnlyList<Road> roads)
     {
-        IEnumerable<(Road From, Road To, Turn Turn)> turns =
-            from entry in roads.Where(r => r.To == junction)
-            from exit in roads.Where(r => r.From == junction)
-            let turn = TurnBetween(entry.EndHeading, exit.StartHeading)
-            where entry.Lanes.Any(use => turn?.IsServedBy(use) == true)
-            select (entry, exit, turn.GetValueOrDefault());
-        return [.. turns.Select((t, number) => new TurnMovement(number, t.From, t.To, t.Turn))];
+        var movements = new List<TurnMovement>();
+        foreach (Road from in roads.Where(r => r.To == junction))
+        {
+            foreach (Road to in roads.Where(r => r.From == junction))
+            {
+                if (TurnBetween(from.EndHeading, to.StartHeading) is Turn turn
+                    && from.Lanes.Any(use => turn.IsServedBy(use)))
+                {
+                    movements.Add(new TurnMovement(movements.Count, from, to, turn));
+                }
+            }
+        }
+
+        return movements;
     }
 
     /// <summary>The turn between two directions; null for one back.</summary>

@@ -1,3 +1,7 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.Traffic.Roads;
 
 /// <summary>The roads of a scenario and the junctions that they connect.</summary>
@@ -21,8 +25,12 @@ internal sealed record RoadNetwork(
         .ToLookup(pair => pair.end, pair => pair.road);
 }
 
-/// <summary>A point where roads meet. Its width is from its centre to the stop lines, m; 0 for an exit, where vehicles
-/// enter and leave the map.</summary>
+/// <summary>A point where roads meet.</summary>
+/// <param name="Number">Its number.</param>
+/// <param name="Name">Its name.</param>
+/// <param name="At">Its centre, m.</param>
+/// <param name="Width">From the centre to the stop lines, m; 0 for an exit, where vehicles enter and leave the
+/// map.</param>
 internal sealed record Junction(int Number, string Name, Vec3 At, double Width)
 {
     public bool IsExit => Width == 0;
@@ -77,7 +85,11 @@ internal sealed class Road(int number, string name, Junction from, Junction to, 
     }
 }
 
-/// <summary>What a road has beside its ends. Lanes go from left to right; metres, and m/s.</summary>
+/// <summary>What a road has beside its ends.</summary>
+/// <param name="Lanes">From left to right.</param>
+/// <param name="Limit">Speed limit, m/s.</param>
+/// <param name="LaneWidth">Width of a lane, m.</param>
+/// <param name="Bends">Points between the ends.</param>
 internal sealed record RoadShape(
     IReadOnlyList<LaneUse> Lanes, double Limit, double LaneWidth, IReadOnlyList<Vec3> Bends);
 
@@ -100,8 +112,11 @@ internal enum Turn
     Straight,
 }
 
-/// <summary>A crossing with signals. The fixed program shows the first <paramref name="Cycle"/> of its green phases in
-/// turn.</summary>
+/// <summary>A crossing with signals.</summary>
+/// <param name="Junction">Where it is.</param>
+/// <param name="Movements">The ways from road to road, by number.</param>
+/// <param name="Phases">The green phases.</param>
+/// <param name="Cycle">How many of the phases, from the first, the fixed program shows in turn.</param>
 internal sealed record SignalCrossing(
     Junction Junction, IReadOnlyList<TurnMovement> Movements, IReadOnlyList<SignalPhase> Phases, int Cycle)
 {
@@ -158,7 +173,11 @@ internal static class Polyline
     }
 
     /// <summary>A cubic Hermite curve between two points, as straight pieces with ends in whole millimetres; CityFlow
-    /// draws paths through crossings so. Headings are the derivatives at the ends, m.</summary>
+    /// draws paths through crossings so.</summary>
+    /// <param name="from">Start.</param>
+    /// <param name="to">End.</param>
+    /// <param name="fromHeading">Derivative at the start, m.</param>
+    /// <param name="toHeading">Derivative at the end, m.</param>
     public static Vec3[] Curve(Vec3 from, Vec3 to, Vec3 fromHeading, Vec3 toHeading)
     {
         var points = new Vec3[CurvePieces + 1];

@@ -1,3 +1,6 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Codec;
+
 namespace TaskSwarm.Traffic.Roads;
 
 /// <summary>Finds the quickest ways through a network (Dijkstra 1959).</summary>
@@ -6,8 +9,10 @@ internal sealed class RouteFinder(RoadNetwork network)
 {
     private readonly int[][] _onwards = [.. network.Roads.Select(r => (int[])[.. network.Onwards[r.Number].Order()])];
 
-    /// <summary>The quickest way from one of some roads to another, both included; empty if there is none.
-    /// <paramref name="secondsOn"/> is the time that a road takes if it is entered so many seconds from now.</summary>
+    /// <summary>The quickest way from one of some roads to another, both included; empty if there is none.</summary>
+    /// <param name="from">Numbers of the roads where it may begin.</param>
+    /// <param name="isGoal">Whether it may end with a road.</param>
+    /// <param name="secondsOn">Time that a road takes if it is entered so many seconds from now, s.</param>
     public ImmutableArray<int> Find(IEnumerable<int> from, Func<int, bool> isGoal, Func<int, double, double> secondsOn)
     {
         var reached = new Dictionary<int, Arrival>();
@@ -15,8 +20,11 @@ internal sealed class RouteFinder(RoadNetwork network)
         return WayTo(last, reached);
     }
 
-    /// <summary>The ways that <see cref="Find"/> gives to each of several goals, by one search. Goals without a way are
-    /// missing from the result.</summary>
+    /// <summary>The ways that <see cref="Find"/> gives to each of several goals, by one search.</summary>
+    /// <param name="from">Numbers of the roads where they may begin.</param>
+    /// <param name="goals">The goals; those without a way are missing from the result.</param>
+    /// <param name="endOf">Where a road ends.</param>
+    /// <param name="secondsOn">Time that a road takes if it is entered so many seconds from now, s.</param>
     public Dictionary<string, ImmutableArray<int>> FindAll(
         IEnumerable<int> from, IReadOnlySet<string> goals, Func<int, string> endOf, Func<int, double, double> secondsOn)
     {

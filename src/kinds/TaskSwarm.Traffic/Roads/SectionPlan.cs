@@ -1,3 +1,7 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.Traffic.Roads;
 
 /// <summary>
@@ -19,15 +23,11 @@ internal sealed class SectionPlan
             .. network.RoadsAt[here.Number].Where(r => r.From == here).OrderBy(r => r.To.IsExit ? 0 : 1),
         ];
         OwnRoads = [.. roads.Where(r => r.To == here || r.To.IsExit)];
-        _drivables.AddRange(roads.Index()
-            .SelectMany(road => road.Item.Lanes.Select((_, lane) => (Road: road.Item, road.Index, Lane: lane)))
-            .Select((lane, number) => new Drivable(number, lane.Road.Length, lane.Road.Limit)
-            {
-                Road = lane.Road,
-                RoadIndex = lane.Index,
-                Lane = lane.Lane,
-                IsAhead = lane.Index >= OwnRoads.Length,
-            }));
+        for (int i = 0; i < roads.Length; i++)
+        {
+            AddLanes(roads[i], i);
+        }
+
         LaneCount = _drivables.Count;
         OwnLanes = _drivables.Count(s => !s.IsAhead);
         Incoming = _drivables.Count(s => s.Road!.To == here);
@@ -90,6 +90,20 @@ internal sealed class SectionPlan
         .Where(l => l.Road!.Number == road
             && (next < 0 || l.Paths.Any(p => Drivables[p].Movement!.To.Number == next)))
         .Select(l => l.Index);
+
+    private void AddLanes(Road road, int index)
+    {
+        for (int lane = 0; lane < road.Lanes.Count; lane++)
+        {
+            _drivables.Add(new Drivable(_drivables.Count, road.Length, road.Limit)
+            {
+                Road = road,
+                RoadIndex = index,
+                Lane = lane,
+                IsAhead = index >= OwnRoads.Length,
+            });
+        }
+    }
 
     /// <summary>Connects every lane that serves a movement with every lane of the next road.</summary>
     private void AddPaths(RoadNetwork network)
@@ -206,7 +220,10 @@ internal sealed class Drivable(int index, double length, double limit)
 /// <param name="OtherTurn">The turn of the other path.</param>
 internal readonly record struct ConflictPoint(double At, int Own, int Other, Turn OtherTurn);
 
-/// <summary>A neighbouring crossing. The entrances from it are in the order in which it knows them.</summary>
+/// <summary>A neighbouring crossing.</summary>
+/// <param name="Crossing">Its number.</param>
+/// <param name="Entrances">Lanes from it to this crossing, in the order in which it knows them.</param>
+/// <param name="Exits">Lanes from this crossing to it.</param>
 internal sealed record AdjacentSection(int Crossing, ImmutableArray<int> Entrances, ImmutableArray<int> Exits);
 
 internal static class LaneUses

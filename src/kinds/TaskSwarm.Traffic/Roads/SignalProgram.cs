@@ -1,3 +1,7 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Time;
+
 namespace TaskSwarm.Traffic.Roads;
 
 /// <summary>The fixed program of a signal that has its own: steps that it shows in turn, and nothing between them.
@@ -31,6 +35,8 @@ internal sealed class SignalProgram(IReadOnlyList<ProgramStep> steps)
     }
 }
 
-/// <summary>A step of a signal's program, with a flag for each movement of the crossing. No controller chooses a step
-/// that only clears the crossing.</summary>
+/// <summary>A step of a signal's program.</summary>
+/// <param name="For">How long it is shown.</param>
+/// <param name="IsGreen">For each movement of the crossing.</param>
+/// <param name="IsClearing">Whether it only clears the crossing, so that no controller chooses it.</param>
 internal sealed record ProgramStep(SimDuration For, ImmutableArray<bool> IsGreen, bool IsClearing);

@@ -1,6 +1,16 @@
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Traffic.Driving;
+using static System.FormattableString;
+
 namespace TaskSwarm.Traffic.Runs;
 
-/// <summary>A vehicle drove to a queue or to the end of its road. After a halt, it stands.</summary>
+/// <summary>A vehicle drove to a queue or to the end of its road.</summary>
+/// <param name="Trip">The vehicle's trip.</param>
+/// <param name="Road">Name of the road.</param>
+/// <param name="IsHalt">Whether it then had to stand.</param>
+/// <param name="Drive">The drive.</param>
 internal sealed record RoadDriven(TaskId Trip, string Road, bool IsHalt, Movement Drive)
     : DomainEvent, IMovementEvent, IExplainedEvent
 {
@@ -40,6 +50,8 @@ internal sealed record FixedProgram(bool IsOn) : DomainEvent, INotableEvent
 }
 
 /// <summary>An incident began or ended.</summary>
+/// <param name="What">Text that continues the name of the crossing.</param>
+/// <param name="IsOver">Whether it ended.</param>
 internal sealed record IncidentNoted(string What, bool IsOver) : DomainEvent, INotableEvent
 {
     EventNote? INotableEvent.Note => new(IsOver ? What + " no longer" : What, IsFault: !IsOver);
@@ -48,8 +60,12 @@ internal sealed record IncidentNoted(string What, bool IsOver) : DomainEvent, IN
 /// <summary>The traffic since the last count, on the roads that had any; carbon dioxide in grams.</summary>
 internal sealed record TrafficCounted(IReadOnlyList<RoadCount> Roads, double Carbon) : DomainEvent;
 
-/// <summary>The traffic on a road, summed over seconds. Spilled lanes are those whose queue reached back to the
-/// crossing before.</summary>
+/// <summary>The traffic on a road, summed over seconds.</summary>
+/// <param name="Road">Its number.</param>
+/// <param name="Vehicles">Vehicles.</param>
+/// <param name="Standing">Vehicles that stood.</param>
+/// <param name="Metres">Way that they drove, m.</param>
+/// <param name="Spilled">Lanes whose queue reached back to the crossing before.</param>
 internal readonly record struct RoadCount(int Road, int Vehicles, int Standing, double Metres, int Spilled)
 {
     public static RoadCount None(int road) => new(road, 0, 0, 0, 0);

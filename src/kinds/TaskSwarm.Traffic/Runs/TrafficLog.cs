@@ -1,4 +1,13 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Traffic.Agents;
+using TaskSwarm.Traffic.Roads;
+using static System.FormattableString;
 
 namespace TaskSwarm.Traffic.Runs;
 
@@ -151,8 +160,10 @@ internal sealed class TrafficLog(TrafficPlan plan, string name) : IRunReader, IP
         }
     }
 
-    /// <summary>Consecutive counts of a road in which its vehicles stood, from the start of the first to the end of the
-    /// last, in seconds. <paramref name="Vehicles"/> is 0 if they moved in the last count.</summary>
+    /// <summary>Counts of a road, one after another, in which its vehicles stood.</summary>
+    /// <param name="Since">The start of the first count, in seconds.</param>
+    /// <param name="Until">The end of the last one, in seconds.</param>
+    /// <param name="Vehicles">Vehicles on the road; 0 if they moved in the last count.</param>
     private readonly record struct Standstill(int Since, int Until, int Vehicles)
     {
         public Standstill With(int second, in RoadCount road)

@@ -1,4 +1,9 @@
-using TaskSwarm.Kernel;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Traffic.Roads;
 
 namespace TaskSwarm.Traffic.Runs;
 
@@ -42,7 +47,7 @@ internal sealed class Corridor
     private const double Longest = 1200;
 
     [Transient]
-    private readonly Dictionary<string, double> _starts;
+    private readonly Dictionary<string, double> _starts = new(StringComparer.Ordinal);
 
     [Transient]
     private readonly List<Road> _roads = [];
@@ -54,10 +59,16 @@ internal sealed class Corridor
     public Corridor(TrafficPlan plan)
     {
         _plan = plan;
-        var uses = plan.Trips.SelectMany(t => t.Route).CountBy(road => road).ToDictionary();
+        int[] uses = new int[plan.Network.Roads.Count];
+        foreach (int road in plan.Trips.SelectMany(t => t.Route))
+        {
+            uses[road]++;
+        }
+
         TurnMovement[] straight =
             [.. plan.Network.Crossings.SelectMany(c => c.Movements).Where(m => m.Turn == Turn.Straight)];
-        _roads.Add(plan.Network.Roads.MaxBy(r => uses.GetValueOrDefault(r.Number))!);
+        Road first = plan.Network.Roads.OrderByDescending(r => uses[r.Number]).First();
+        _roads.Add(first);
         while (straight.FirstOrDefault(m => m.To == _roads[0]) is { } before && !_roads.Contains(before.From))
         {
             _roads.Insert(0, before.From);
@@ -68,8 +79,12 @@ internal sealed class Corridor
             _roads.Add(after.To);
         }
 
-        double[] starts = _roads.Select(road => road.Length + (2 * road.To.Width)).PrefixSums();
-        _starts = _roads.Select(road => road.Name).Zip(starts).ToDictionary(StringComparer.Ordinal);
+        double metres = 0;
+        foreach (Road road in _roads)
+        {
+            _starts.Add(road.Name, metres);
+            metres += road.Length + (2 * road.To.Width);
+        }
     }
 
     public void Add(RoadDriven driven)

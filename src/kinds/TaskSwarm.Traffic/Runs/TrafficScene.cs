@@ -1,3 +1,12 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Traffic.Agents;
+using TaskSwarm.Traffic.Roads;
+using TaskSwarm.Traffic.Signals;
+
 namespace TaskSwarm.Traffic.Runs;
 
 /// <summary>The map on which the vehicles of a run are animated, with its signals and the speeds on its roads.

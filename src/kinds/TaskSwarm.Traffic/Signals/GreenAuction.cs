@@ -1,5 +1,11 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Protocols;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Traffic.Agents;
+using TaskSwarm.Traffic.Roads;
 
 namespace TaskSwarm.Traffic.Signals;
 

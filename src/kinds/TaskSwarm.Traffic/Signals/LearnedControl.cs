@@ -1,3 +1,10 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Policies;
+using TaskSwarm.Traffic.Agents;
+using TaskSwarm.Traffic.Roads;
+
 namespace TaskSwarm.Traffic.Signals;
 
 /// <summary>

@@ -1,3 +1,8 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Traffic.Agents;
+using TaskSwarm.Traffic.Roads;
+
 namespace TaskSwarm.Traffic.Signals;
 
 /// <summary>Decides which phase a crossing shows, from what its detectors see.</summary>
@@ -55,8 +60,13 @@ internal sealed class MaxPressure(SectionPlan section) : SignalControl(section)
     }
 }
 
-/// <summary>Actuated control: green lasts while vehicles follow each other closely, within bounds; phases that nobody
-/// waits for are left out. The bounds are in seconds; the upper one holds only while others wait.</summary>
+/// <summary>
+/// Actuated control: green lasts while vehicles follow each other closely, within bounds; phases that nobody waits for
+/// are left out.
+/// </summary>
+/// <param name="section">The crossing with its roads.</param>
+/// <param name="shortest">Least green, s.</param>
+/// <param name="longest">Greatest green while others wait, s.</param>
 internal sealed class Actuated(SectionPlan section, int shortest, int longest) : SignalControl(section)
 {
     /// <summary>A gap of more seconds ends the green.</summary>

@@ -1,3 +1,6 @@
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Traffic.Roads;
+
 namespace TaskSwarm.Traffic.Signals;
 
 /// <summary>

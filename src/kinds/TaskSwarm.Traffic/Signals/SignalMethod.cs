@@ -1,3 +1,7 @@
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Policies;
+using TaskSwarm.Traffic.Roads;
+
 namespace TaskSwarm.Traffic.Signals;
 
 /// <summary>A method of signal control, with the factory of its controllers; fixed time has none.</summary>

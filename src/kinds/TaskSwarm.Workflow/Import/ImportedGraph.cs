@@ -1,8 +1,15 @@
+using System.Globalization;
 using System.Text;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import;
+using static System.FormattableString;
 
 namespace TaskSwarm.Workflow.Import;
 
-/// <summary>A task of an imported task graph. Its inputs name nodes by number.</summary>
+/// <summary>A task of an imported task graph.</summary>
+/// <param name="Name">Its name in the scenario.</param>
+/// <param name="Seconds">Its duration.</param>
+/// <param name="Inputs">Its predecessors by node number, with the bytes to transfer.</param>
 internal sealed record GraphNode(string Name, double Seconds, IReadOnlyList<(int From, double Bytes)> Inputs)
 {
     /// <summary>Its id in the file, if it differs from the name; else null.</summary>
@@ -83,22 +90,43 @@ internal static class GraphText
             tasks:
 
             """).ReplaceLineEndings("\n"));
-        string NameOf(int node) => ImportText.Quoted(nodes[node].Name);
         foreach (GraphNode node in nodes)
         {
-            text.Append("  - { name: ").Append(ImportText.Quoted(node.Name))
-                .Append(node.Id is string id ? $", id: {ImportText.Quoted(id)}" : "")
-                .Append(", work: ").Append(ImportText.Number(node.Seconds))
-                .Append(node.Storage > 0 ? Invariant($", storage: {node.Storage:0}B") : "")
-                .Append(ListField("inputs", node.Inputs.Where(i => i.Bytes > 0)
-                    .Select(i => Invariant($"{{ from: {NameOf(i.From)}, bytes: {i.Bytes:0}B }}"))))
-                .Append(ListField("after", node.Inputs.Where(i => i.Bytes <= 0).Select(i => NameOf(i.From))))
-                .Append(" }\n");
+            text.Append("  - { name: ").Append(ImportText.Quoted(node.Name));
+            if (node.Id is string id)
+            {
+                text.Append(", id: ").Append(ImportText.Quoted(id));
+            }
+
+            text.Append(", work: ").Append(ImportText.Number(node.Seconds));
+            if (node.Storage > 0)
+            {
+                text.Append(CultureInfo.InvariantCulture, $", storage: {node.Storage:0}B");
+            }
+
+            AppendInputs(text, node, nodes);
+            text.Append(" }\n");
         }
 
         return text.ToString();
     }
 
-    private static string ListField(string key, IEnumerable<string> items) =>
-        items.Any() ? $",\n      {key}: {ImportText.List(items)}" : "";
+    private static void AppendInputs(StringBuilder text, GraphNode node, IReadOnlyList<GraphNode> nodes)
+    {
+        string[] inputs =
+        [
+            .. node.Inputs.Where(i => i.Bytes > 0).Select(i =>
+                Invariant($"{{ from: {ImportText.Quoted(nodes[i.From].Name)}, bytes: {i.Bytes:0}B }}")),
+        ];
+        string[] after = [.. node.Inputs.Where(i => i.Bytes <= 0).Select(i => ImportText.Quoted(nodes[i.From].Name))];
+        if (inputs.Length > 0)
+        {
+            text.Append(",\n      inputs: ").Append(ImportText.List(inputs));
+        }
+
+        if (after.Length > 0)
+        {
+            text.Append(",\n      after: ").Append(ImportText.List(after));
+        }
+    }
 }

@@ -1,4 +1,6 @@
 using System.Globalization;
+using TaskSwarm.Scenarios.Import;
+using static System.FormattableString;
 
 namespace TaskSwarm.Workflow.Import;
 

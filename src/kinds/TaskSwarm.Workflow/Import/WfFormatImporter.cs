@@ -1,3 +1,5 @@
+using TaskSwarm.Scenarios.Import;
+
 namespace TaskSwarm.Workflow.Import;
 
 /// <summary>
@@ -86,13 +88,21 @@ internal sealed class WfFormatImporter : IScenarioImporter
 
     private static List<int> NamedParents(WfRecord record, WfTask child)
     {
-        foreach ((int r, string parent) in child.Parents.Index().Where(p => !record.Numbers.ContainsKey(p.Item)))
+        var tasks = new List<int>();
+        for (int r = 0; r < child.Parents.Length; r++)
         {
-            child.Json["parents"][r].Refuse(
-                record.HasSpecification ? "the id of a task" : "the name or id of exactly one task",
-                InstanceText.Quoted(parent));
+            if (record.Numbers.TryGetValue(child.Parents[r], out int task))
+            {
+                tasks.Add(task);
+            }
+            else
+            {
+                child.Json["parents"][r].Refuse(
+                    record.HasSpecification ? "the id of a task" : "the name or id of exactly one task",
+                    InstanceText.Quoted(child.Parents[r]));
+            }
         }
 
-        return [.. child.Parents.Where(record.Numbers.ContainsKey).Select(parent => record.Numbers[parent])];
+        return tasks;
     }
 }

@@ -1,3 +1,6 @@
+using TaskSwarm.Scenarios.Import;
+using static System.FormattableString;
+
 namespace TaskSwarm.Workflow.Import;
 
 /// <summary>A task of a recorded workflow, with its JSON and the files that it reads and writes.</summary>
@@ -95,11 +98,13 @@ internal sealed class WfRecord
             Add(task, id ?? "", seconds, files[true], files[false]);
         }
 
-        foreach (IGrouping<string?, int> alias in new[] { names, ids }
-            .SelectMany(texts => Enumerable.Range(0, texts.Length).GroupBy(t => texts[t]))
-            .Where(alias => alias.Key is not null && alias.Count() == 1))
+        foreach (IGrouping<string?, int> alias in new[] { names, ids }.SelectMany(
+            texts => Enumerable.Range(0, texts.Length).GroupBy(t => texts[t])))
         {
-            Numbers.TryAdd(alias.Key!, alias.First());
+            if (alias.Key is { } text && alias.Count() == 1)
+            {
+                Numbers.TryAdd(text, alias.First());
+            }
         }
 
         if (_hasSizesWithoutUnit)

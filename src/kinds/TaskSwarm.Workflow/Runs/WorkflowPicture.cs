@@ -1,4 +1,11 @@
 using System.Globalization;
+using TaskSwarm.Crews;
+using TaskSwarm.Crews.Runs;
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Scenarios.Import;
+using static System.FormattableString;
 
 namespace TaskSwarm.Workflow.Runs;
 
@@ -77,9 +84,16 @@ internal sealed class CoreUse
         long[] freeFrom = new long[Cores];
         foreach (UnitWork work in all.OrderBy(w => w.Start).ThenBy(w => w.End).ThenBy(w => w.Task).ThenBy(w => w.Part))
         {
-            int[] cores = [.. Enumerable.Range(_first[work.Unit], _first[work.Unit + 1] - _first[work.Unit])
-                .Where(core => freeFrom[core] <= work.Start.Micros).Take(_whole.Tasks[work.Task].Slots)];
-            Array.ForEach(cores, core => freeFrom[core] = work.End.Micros);
+            var cores = new List<int>();
+            int wanted = _whole.Tasks[work.Task].Slots;
+            for (int core = _first[work.Unit]; core < _first[work.Unit + 1] && cores.Count < wanted; core++)
+            {
+                if (freeFrom[core] <= work.Start.Micros)
+                {
+                    freeFrom[core] = work.End.Micros;
+                    cores.Add(core);
+                }
+            }
 
             yield return (work, cores);
         }

@@ -1,3 +1,8 @@
+using TaskSwarm.FormationFlight.Physics;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Scenarios.Import;
+using static System.FormattableString;
+
 namespace TaskSwarm.FormationFlight.Import.Maps;
 
 /// <summary>What a mission or map holds, in metres east, north and up. A height that the file lacks is NaN.</summary>

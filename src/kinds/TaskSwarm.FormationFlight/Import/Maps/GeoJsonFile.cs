@@ -1,3 +1,5 @@
+using TaskSwarm.Scenarios.Import;
+
 namespace TaskSwarm.FormationFlight.Import.Maps;
 
 /// <summary>Reads the points, lines and polygons of GeoJSON (RFC 7946).</summary>

@@ -1,5 +1,7 @@
 using System.Text.RegularExpressions;
 using System.Xml.Linq;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.FormationFlight.Import.Maps;
 

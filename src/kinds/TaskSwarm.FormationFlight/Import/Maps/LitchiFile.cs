@@ -1,3 +1,8 @@
+using System.Text.Json.Nodes;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Scenarios.Import;
+using static System.FormattableString;
+
 namespace TaskSwarm.FormationFlight.Import.Maps;
 
 /// <summary>Reads the CSV files of Litchi's Mission Hub. A row's speed holds until the next waypoint.</summary>

@@ -1,4 +1,6 @@
 using System.Text.RegularExpressions;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.FormationFlight.Import.Maps;
 

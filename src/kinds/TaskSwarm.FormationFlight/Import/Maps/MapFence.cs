@@ -1,3 +1,6 @@
+using System.Text.Json.Nodes;
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.FormationFlight.Import.Maps;
 
 /// <summary>The polygons of a file as a fence. Without an area, drones may be anywhere but in the others.</summary>
@@ -16,8 +19,11 @@ internal sealed record MapFence(MapZone? Area, IReadOnlyList<MapZone> KeepOut)
         file.NoteIf(
             inner.Length > 0,
             $"took {FlightFile.Count(inner.Length, "polygon")} inside the fence for places to keep out of");
-        int others = allowed.Length - inner.Length - 1;
-        file.NoteIf(others > 0, $"a fence has one area; left out {FlightFile.Count(others, "other polygon")}");
+        if (allowed.Length - inner.Length - 1 is > 0 and var others)
+        {
+            file.Note($"a fence has one area; left out {FlightFile.Count(others, "other polygon")}");
+        }
+
         return new MapFence(allowed.FirstOrDefault(), [.. zones.Where(z => z.Role == ZoneRole.Exclusion), .. inner]);
     }
 

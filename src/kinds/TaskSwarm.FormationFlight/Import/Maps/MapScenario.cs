@@ -1,3 +1,12 @@
+using System.Text.Json.Nodes;
+using TaskSwarm.FormationFlight.Metrics;
+using TaskSwarm.FormationFlight.Missions;
+using TaskSwarm.FormationFlight.Physics;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import;
+using static System.FormattableString;
+
 namespace TaskSwarm.FormationFlight.Import.Maps;
 
 /// <summary>Writes the scenario that a mission, a map or a table of places suggests, with its places in metres.
@@ -21,13 +30,20 @@ internal static class MapScenario
     /// <summary>The scenario, in the format that the user named. A table in metres has no origin.</summary>
     public static string Write(FlightFile file, FlightMap map, MapProjection? origin, string format)
     {
-        int count = map.Waypoints.Count;
-        file.RefuseIf(count > MaxPlaces, "file", FlightFile.Count(count, "place"), Invariant($"at most {MaxPlaces}"));
+        if (map.Waypoints.Count is > MaxPlaces and var count)
+        {
+            throw file.Error(0, "file", FlightFile.Count(count, "place"), Invariant($"at most {MaxPlaces}"));
+        }
+
         string use = format is Offsets or Pads ? format
             : map.Routes.Count + map.Zones.Count > 0 ? ""
             : UseOf(file, map);
-        return use is Offsets or Pads && map.Points.Count > 0 ? Formation(file, map, origin, use == Pads)
-            : map.Routes.Count > 0 || (map.Points.Count > 0 && map.Zones.Count == 0) ? Mission(file, map, origin)
+        if (use is Offsets or Pads && map.Points.Count > 0)
+        {
+            return Formation(file, map, origin, use == Pads);
+        }
+
+        return map.Routes.Count > 0 || (map.Points.Count > 0 && map.Zones.Count == 0) ? Mission(file, map, origin)
             : map.Zones.Any(zone => zone.Role != ZoneRole.Exclusion) ? Search(file, map, origin)
             : throw file.Error(
                 0, "file", "nothing to fly", "a mission with a waypoint, a path, points, or an area to search",
@@ -49,11 +65,13 @@ internal static class MapScenario
     private static string Mission(FlightFile file, FlightMap map, MapProjection? origin)
     {
         MapRoute[] routes = [.. RoutesOf(file, map)];
-        int count = routes.Max(route => route.Stops.Count);
-        file.RefuseIf(
-            count > LegSection.MaxWaypoints, "path", FlightFile.Count(count, "waypoint"),
-            Invariant($"at most {LegSection.MaxWaypoints}"),
-            $"simplify it; for the places of drones use import {Pads} or import {Offsets}");
+        if (routes.Max(route => route.Stops.Count) is > LegSection.MaxWaypoints and var count)
+        {
+            throw file.Error(
+                0, "path", FlightFile.Count(count, "waypoint"), Invariant($"at most {LegSection.MaxWaypoints}"),
+                $"simplify it; for the places of drones use import {Pads} or import {Offsets}");
+        }
+
         Vec3 first = routes[0].Stops[0].At;
         Vec3 home = map.Home ?? first with { Z = 0 };
         double seconds = SecondsOf(routes, home);
@@ -158,8 +176,11 @@ internal static class MapScenario
         double seconds = (side * side / swath / Searchers / UsualSpeed * 1.5)
             + (4 * area.Corners.Max(home.DistanceTo) / UsualSpeed) + (20 * map.Points.Count);
         file.Note(Invariant($"has no path: {Searchers} drones search its area at {height} m, in a swath of {swath} m"));
-        int areas = map.Zones.Count(zone => zone.Role == ZoneRole.Area);
-        file.NoteIf(areas > 1, $"left out {FlightFile.Count(areas - 1, "other polygon")}");
+        if (map.Zones.Count(zone => zone.Role == ZoneRole.Area) is > 1 and var areas)
+        {
+            file.Note($"left out {FlightFile.Count(areas - 1, "other polygon")}");
+        }
+
         var text = new ScenarioText(file, (2 * seconds) + 300, origin);
         text.Line($"drones:\n  count: {Searchers}");
         text.Field("  start", new JsonObject { ["at"] = PlaceJson.Of(home, 0) });
@@ -197,7 +218,11 @@ internal static class MapScenario
         Vec3[] places = [.. map.Points.Select(
             p => double.IsNaN(p.At.Z) || (arePads && !map.IsInMetres) ? p.At with { Z = 0 } : p.At)];
         double gap = ProximityPairs.SmallestDistance(places);
-        file.RefuseIf(gap == 0, "places", "two in the same place", "a place of its own for each drone");
+        if (gap == 0)
+        {
+            throw file.Error(0, "places", "two in the same place", "a place of its own for each drone");
+        }
+
         Vec3 middle = arePads ? places.Aggregate((sum, place) => sum + place) / places.Length : Vec3.Zero;
         double height = Math.Ceiling(MapSite.UsualHeight - Math.Min(0, places.Min(place => place.Z)));
         double reach = places.Max(middle.DistanceTo) + (8 * Math.Sqrt(places.Length)) + height;

@@ -1,3 +1,6 @@
+using TaskSwarm.Kernel.World;
+using static System.FormattableString;
+
 namespace TaskSwarm.FormationFlight.Import.Maps;
 
 internal enum HeightDatum
@@ -93,9 +96,15 @@ internal sealed class MapSite(FlightFile file, MapProjection? map)
             return ground;
         }
 
-        file.Note(highest <= HighestFlight ? "took its altitudes for heights above the ground; " + Remedy : Invariant(
+        if (highest <= HighestFlight)
+        {
+            file.Note("took its altitudes for heights above the ground; " + Remedy);
+            return 0;
+        }
+
+        file.Note(Invariant(
             $"its altitudes are above sea level; guessed the ground at {lowest - UsualHeight:0.#} m; {Remedy}"));
-        return highest <= HighestFlight ? 0 : lowest - UsualHeight;
+        return lowest - UsualHeight;
     }
 
     private static GeoPoint MiddleOf(IReadOnlyList<GeoPlace> places)

@@ -1,3 +1,6 @@
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Scenarios.Import;
+
 namespace TaskSwarm.FormationFlight.Import.Maps;
 
 /// <summary>The commands of MAVLink missions (MAV_CMD) that shape a flight.</summary>

@@ -1,3 +1,7 @@
+using TaskSwarm.FormationFlight.Physics;
+using TaskSwarm.Kernel.World;
+using static System.FormattableString;
+
 namespace TaskSwarm.FormationFlight.Import.Maps;
 
 /// <summary>Follows the items of a MAVLink mission as a multicopter's autopilot would, and notes the routes: a new one
@@ -20,8 +24,12 @@ internal sealed class MissionRoutes(FlightFile file, MapSite site, Vec3 home, do
     private bool _isFlying;
     private int _item;
 
-    /// <summary>The flight and the fence of a mission. Without a home, it is launched at the first place. The speed,
-    /// m/s, holds until an item changes it. The site gets the origin.</summary>
+    /// <summary>The flight and the fence of a mission.</summary>
+    /// <param name="file">Its file.</param>
+    /// <param name="site">Gets the mission's origin.</param>
+    /// <param name="home">The launch point; null to take the first place.</param>
+    /// <param name="items">The items in order.</param>
+    /// <param name="speed">The speed until an item changes it, m/s.</param>
     public static FlightMap Read(
         FlightFile file, MapSite site, GeoPlace? home, IReadOnlyList<MissionItem> items, double? speed)
     {

@@ -1,3 +1,7 @@
+using System.Text.Json.Nodes;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Scenarios.Import;
+
 namespace TaskSwarm.FormationFlight.Import.Maps;
 
 /// <summary>Reads a table with a place in each row, in metres or degrees.</summary>

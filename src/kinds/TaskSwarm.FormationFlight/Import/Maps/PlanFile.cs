@@ -1,3 +1,6 @@
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Scenarios.Import;
+
 namespace TaskSwarm.FormationFlight.Import.Maps;
 
 /// <summary>Reads the <c>.plan</c> files of QGroundControl: mission and geofence.</summary>
@@ -114,15 +117,23 @@ internal static class PlanFile
     private static IEnumerable<MissionItem> FenceOf(JsonPart fence)
     {
         // Version 1 has a single polygon, in the fence itself.
-        IEnumerable<MissionItem> vertices =
-            from polygon in fence["polygons"].Items.Prepend(fence)
-            let corners = polygon["polygon"].Items.ToArray()
-            let command = polygon["inclusion"].Truth == false ? MavCommand.ExclusionVertex : MavCommand.InclusionVertex
-            from corner in corners
-            select At(polygon["polygon"], command, PointOf(corner), 0, corners.Length);
-        return vertices.Concat(fence["circles"].Items.Select(circle => At(
-            circle, circle["inclusion"].Truth == false ? MavCommand.ExclusionCircle : MavCommand.InclusionCircle,
-            PointOf(circle["circle"]["center"]), 0, circle["circle"]["radius"].Optional ?? 0)));
+        foreach (JsonPart polygon in fence["polygons"].Items.Prepend(fence))
+        {
+            JsonPart[] corners = [.. polygon["polygon"].Items];
+            MavCommand command =
+                polygon["inclusion"].Truth == false ? MavCommand.ExclusionVertex : MavCommand.InclusionVertex;
+            foreach (JsonPart corner in corners)
+            {
+                yield return At(polygon["polygon"], command, PointOf(corner), 0, corners.Length);
+            }
+        }
+
+        foreach (JsonPart circle in fence["circles"].Items)
+        {
+            yield return At(
+                circle, circle["inclusion"].Truth == false ? MavCommand.ExclusionCircle : MavCommand.InclusionCircle,
+                PointOf(circle["circle"]["center"]), 0, circle["circle"]["radius"].Optional ?? 0);
+        }
     }
 
     private static MissionItem At(JsonPart part, MavCommand command, GeoPoint point, double height, double first = 0) =>

@@ -1,3 +1,5 @@
+using TaskSwarm.Scenarios.Import;
+
 namespace TaskSwarm.FormationFlight.Import.Maps;
 
 /// <summary>Reads MAVLink's plain-text missions (<c>QGC WPL 110</c>), as Mission Planner and MAVProxy write them.

@@ -1,4 +1,7 @@
 using System.Xml.Linq;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Scenarios.Import;
+using static System.FormattableString;
 using static TaskSwarm.FormationFlight.Import.Maps.KmlFile;
 
 namespace TaskSwarm.FormationFlight.Import.Maps;

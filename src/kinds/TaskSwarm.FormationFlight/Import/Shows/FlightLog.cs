@@ -1,3 +1,8 @@
+using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.FormationFlight.Import.Maps;
+using TaskSwarm.Kernel.World;
+using static System.FormattableString;
+
 namespace TaskSwarm.FormationFlight.Import.Shows;
 
 /// <summary>Puts the logs of PX4 on one map, ground and clock. Each counts its places from where its estimator started,

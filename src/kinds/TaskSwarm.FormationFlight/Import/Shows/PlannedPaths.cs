@@ -1,3 +1,7 @@
+using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.FormationFlight.Import.Maps;
+using TaskSwarm.Kernel.World;
+
 namespace TaskSwarm.FormationFlight.Import.Shows;
 
 /// <summary>Times the plans of several drones, as if all were started at once.</summary>

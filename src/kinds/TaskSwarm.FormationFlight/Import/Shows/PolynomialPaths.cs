@@ -1,3 +1,7 @@
+using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.Kernel.World;
+using static System.FormattableString;
+
 namespace TaskSwarm.FormationFlight.Import.Shows;
 
 /// <summary>Reads the trajectories of Crazyswarm: in each row a duration and polynomials of degree 7 in the time since

@@ -1,3 +1,8 @@
+using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.FormationFlight.Import.Maps;
+using TaskSwarm.Kernel.World;
+using static System.FormattableString;
+
 namespace TaskSwarm.FormationFlight.Import.Shows;
 
 /// <summary>Reads tables with a time, a place and perhaps a colour in each row: those of Skybrush, of PX4's logs, and

@@ -1,5 +1,10 @@
 using System.IO.Compression;
 using System.Text.RegularExpressions;
+using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.FormationFlight.Import.Maps;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import;
+using static System.FormattableString;
 
 namespace TaskSwarm.FormationFlight.Import.Shows;
 
@@ -101,9 +106,11 @@ internal static partial class ShowFiles
         }
 
         string[] others = [.. files.Except(tables.Select(table => table.File)).Select(f => Path.GetFileName(f.Name))];
-        file.NoteIf(
-            others.Length > 0,
-            $"left out {FlightFile.Count(others.Length, "table")} without a path, such as {others.FirstOrDefault()}");
+        if (others.Length > 0)
+        {
+            file.Note($"left out {FlightFile.Count(others.Length, "table")} without a path, such as {others[0]}");
+        }
+
         return tables.All(table => table.IsPolynomial)
             ? new Show(PolynomialPaths.Read(file, tables, budget))
             : SampledPaths.Read(file, tables, site, budget);

@@ -1,3 +1,7 @@
+using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Scenarios.Import;
+
 namespace TaskSwarm.FormationFlight.Import.Shows;
 
 /// <summary>Writes the scenario that flies a show. Its limits are those of the drones that fly such shows, not those

@@ -1,3 +1,7 @@
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import;
+using static System.FormattableString;
+
 namespace TaskSwarm.FormationFlight.Import.Shows;
 
 /// <summary>A CSV file of a show, whose columns have names or the usual order. It is read line by line, since shows

@@ -1,4 +1,8 @@
 using System.Globalization;
+using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.FormationFlight.Import.Maps;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.FormationFlight.Import.Shows;
 
