@@ -21,7 +21,11 @@ public static class ActorHost
         RunCore run, ActorHostOptions? options = null, CancellationToken cancellation = default)
     {
         // The processes of a distributed run stop together, as their exchange decides.
-        run.Stopping = run.IsWhole ? cancellation : run.Stopping;
+        if (run.IsWhole)
+        {
+            run.Stopping = cancellation;
+        }
+
         return Carry(run, options, cancellation)!;
     }
 

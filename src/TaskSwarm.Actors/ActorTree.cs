@@ -32,7 +32,8 @@ internal sealed class ActorTree : ITurnCaller, IDisposable
     /// <exception cref="ArgumentException">The squads are invalid.</exception>
     public ActorTree(RunCore run, ActorHostOptions options, RunPace? pace = null)
     {
-        (_run, _pace) = (run, pace);
+        _run = run;
+        _pace = pace;
         _squads = new SquadTree(run.Simulation.Squads);
         _system = RunSystem.Of(options);
         Dispatcher = new HostDispatcher(System);

@@ -137,8 +137,10 @@ internal sealed class AgentTurn : INotInfluenceReceiveTimeout
     /// <summary>Akka catches what an actor throws. An error of the runtime itself has to end the run.</summary>
     private AgentCrash? Outcome()
     {
-        (AgentCrash? crash, Exception? error) = (_crash, _error);
-        (_crash, _error) = (null, null);
+        AgentCrash? crash = _crash;
+        Exception? error = _error;
+        _crash = null;
+        _error = null;
         return error is null ? crash : throw error;
     }
 }

@@ -23,7 +23,8 @@ internal sealed class RunSystem
 
     private RunSystem(ActorSystem system, Owner owner)
     {
-        (System, _owner) = ((ActorSystemImpl)system, owner);
+        System = (ActorSystemImpl)system;
+        _owner = owner;
         Runs = RunsOf(System);
     }
 
@@ -42,7 +43,16 @@ internal sealed class RunSystem
     /// <summary>The actor system that the options name, or else a new one.</summary>
     public static RunSystem Of(ActorHostOptions options)
     {
-        Owner owner = options.System is not null ? Owner.User : options.Log is null ? Owner.Process : Owner.Run;
+        Owner owner = Owner.Run;
+        if (options.System is not null)
+        {
+            owner = Owner.User;
+        }
+        else if (options.Log is null)
+        {
+            owner = Owner.Process;
+        }
+
         ActorSystem system = options.System ?? (owner == Owner.Process ? Shared.Value : Start(options));
         options.OnSystem?.Invoke(system);
         return new RunSystem(system, owner);

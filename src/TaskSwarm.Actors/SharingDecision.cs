@@ -69,7 +69,9 @@ internal sealed class SharingDecision
         _phaseTime += time;
         if (HasLongEvents(events, time))
         {
-            (IsShared, _phase, _phaseTime) = (true, Phase.Settled, 0);
+            IsShared = true;
+            _phase = Phase.Settled;
+            _phaseTime = 0;
         }
         else if (_windows < BlockLength || _time < BlockTime)
         {
@@ -80,7 +82,9 @@ internal sealed class SharingDecision
             EndBlock((double)_time / Math.Max(1, _events), _events / _windows);
         }
 
-        (_windows, _events, _time) = (0, 0, 0);
+        _windows = 0;
+        _events = 0;
+        _time = 0;
     }
 
     /// <summary>Takes into account how long it took to change from one mode to the other.</summary>
@@ -100,7 +104,8 @@ internal sealed class SharingDecision
 
         if (_timeOfLong + _timeOfShort > Memory)
         {
-            (_timeOfLong, _timeOfShort) = (_timeOfLong / 2, _timeOfShort / 2);
+            _timeOfLong = _timeOfLong / 2;
+            _timeOfShort = _timeOfShort / 2;
         }
 
         return _timeOfLong > Math.Max(MuchTime, _timeOfShort / 4);
@@ -116,11 +121,15 @@ internal sealed class SharingDecision
         {
             IsShared = cost < NotByChance * _costBefore ? IsShared : !IsShared;
             _untilTrial = BetweenTrials * _phaseTime;
-            (_phase, _phaseTime) = (Phase.Settled, 0);
+            _phase = Phase.Settled;
+            _phaseTime = 0;
         }
         else if (_phaseTime >= _untilTrial && (IsShared || eventsPerWindow >= ManyEvents))
         {
-            (IsShared, _phase, _phaseTime, _costBefore) = (!IsShared, Phase.Changing, 0, cost);
+            IsShared = !IsShared;
+            _phase = Phase.Changing;
+            _phaseTime = 0;
+            _costBefore = cost;
         }
     }
 }

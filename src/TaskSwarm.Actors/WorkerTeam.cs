@@ -52,7 +52,8 @@ internal sealed class WorkerTeam : IDisposable
     /// <summary>Starts the helpers. Without a <paramref name="caller"/>, regions call their agents directly.</summary>
     public WorkerTeam(RunCore run, ActorHostOptions options, ITurnCaller? caller)
     {
-        (_run, _caller) = (run, caller);
+        _run = run;
+        _caller = caller;
         _workers = options.Workers;
         _adaptsRegions = options.AdaptsRegions && run.IsWhole && run.Simulation.Agents.Count > 1;
         _regions = [.. run.Regions.Where(static r => !r.IsRemote)];
@@ -81,7 +82,11 @@ internal sealed class WorkerTeam : IDisposable
         _window = window;
         if (_workers == 1 || (_regions.Length == 1 && !_adaptsRegions))
         {
-            Array.ForEach(_regions, ExecuteRegion);
+            foreach (RegionCore region in _regions)
+            {
+                ExecuteRegion(region);
+            }
+
             return;
         }
 
@@ -99,7 +104,8 @@ internal sealed class WorkerTeam : IDisposable
         else
         {
             bool isAtOnce = _decision.IsShared && events >= SharingDecision.ManyEvents;
-            Share(begun + (isAtOnce ? 0 : _decision.IsShared ? JoinAge : LateJoinAge));
+            long joinAge = _decision.IsShared ? JoinAge : LateJoinAge;
+            Share(isAtOnce ? begun : begun + joinAge);
         }
 
         // Before the process is warm, only very long windows say something about the agents.
@@ -150,7 +156,10 @@ internal sealed class WorkerTeam : IDisposable
     {
         _closing = true;
         WakeAll();
-        _helpers.ForEach(static helper => helper.Join());
+        foreach (Thread helper in _helpers)
+        {
+            helper.Join();
+        }
     }
 
     private bool IsShared => Volatile.Read(ref _next) < _regions.Length

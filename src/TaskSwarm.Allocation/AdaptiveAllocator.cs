@@ -46,11 +46,17 @@ internal sealed class AdaptiveAllocator : ILearningAllocator
     public string? Objection(AllocationProblem problem)
     {
         int wrong = Array.FindIndex(_arms, a => a is null);
-        return wrong >= 0
-            ? $"adaptive chooses among central strategies, and '{_names[wrong]}' is none"
-            : Array.TrueForAll(_arms, a => a!.Objection(problem) is not null)
-                ? $"adaptive has no arm that can answer: {_arms[0]!.Objection(problem)}"
-                : null;
+        if (wrong >= 0)
+        {
+            return $"adaptive chooses among central strategies, and '{_names[wrong]}' is none";
+        }
+
+        if (Array.TrueForAll(_arms, a => a!.Objection(problem) is not null))
+        {
+            return $"adaptive has no arm that can answer: {_arms[0]!.Objection(problem)}";
+        }
+
+        return null;
     }
 
     public Assignment Allocate(AllocationProblem problem, RandomStream random)
@@ -63,7 +69,8 @@ internal sealed class AdaptiveAllocator : ILearningAllocator
             double index = IndexOf(context, arm);
             if (index > highest && _arms[arm]!.Objection(problem) is null)
             {
-                (best, highest) = (arm, index);
+                best = arm;
+                highest = index;
             }
         }
 
@@ -75,7 +82,8 @@ internal sealed class AdaptiveAllocator : ILearningAllocator
     public void Learn(string choice, double cost)
     {
         string[] parts = choice.Split(Joint);
-        (int arm, int context) = (Array.IndexOf(_names, parts[0]), Array.IndexOf(LoadContext.Names, parts[^1]));
+        int arm = Array.IndexOf(_names, parts[0]);
+        int context = Array.IndexOf(LoadContext.Names, parts[^1]);
         if (arm < 0 || context < 0)
         {
             return;
@@ -99,12 +107,18 @@ internal sealed class AdaptiveAllocator : ILearningAllocator
     private double IndexOf(int context, int arm)
     {
         List<(int Arm, double Cost)> seen = _seen[context];
-        (double sum, int count) = (0, 0);
-        (double least, double most) = (double.PositiveInfinity, double.NegativeInfinity);
+        double sum = 0;
+        int count = 0;
+        double least = double.PositiveInfinity;
+        double most = double.NegativeInfinity;
         foreach ((int of, double cost) in seen)
         {
-            (least, most) = (Math.Min(least, cost), Math.Max(most, cost));
-            (sum, count) = of == arm ? (sum + cost, count + 1) : (sum, count);
+            least = Math.Min(least, cost);
+            most = Math.Max(most, cost);
+            if (of == arm)
+            {
+                (sum, count) = (sum + cost, count + 1);
+            }
         }
 
         int looks = count + _open[(context * _names.Length) + arm];
@@ -142,7 +156,12 @@ internal static class LoadContext
     {
         long slots = Math.Max(1, problem.Agents.Sum(a => (long)a.Slots));
         double perSlot = (double)problem.Tasks.Count / slots;
-        int crowding = perSlot <= 1 ? 0 : perSlot <= 4 ? 1 : 2;
+        int crowding = perSlot switch
+        {
+            <= 1 => 0,
+            <= 4 => 1,
+            _ => 2,
+        };
         return (crowding * 4) + (problem.HasPrecedence ? 2 : 0) + (IsHeavyLoad(problem) ? 1 : 0);
     }
 

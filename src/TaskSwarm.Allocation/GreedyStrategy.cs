@@ -27,9 +27,12 @@ public sealed class TaskBid
 {
     internal TaskBid(AllocationProblem problem, int task, int agent, long start, long load)
     {
-        (TaskIndex, AgentIndex) = (task, agent);
-        (Task, Agent) = (problem.Tasks[task], problem.Agents[agent]);
-        (Start, End) = (new SimTime(start), new SimTime(start + (long)problem.Duration[agent, task]));
+        TaskIndex = task;
+        AgentIndex = agent;
+        Task = problem.Tasks[task];
+        Agent = problem.Agents[agent];
+        Start = new SimTime(start);
+        End = new SimTime(start + (long)problem.Duration[agent, task]);
         Cost = PlacementBid.Of(problem, task, agent, start, load);
     }
 

@@ -2,7 +2,6 @@ using System.CommandLine;
 using System.CommandLine.Help;
 using System.CommandLine.Invocation;
 using System.CommandLine.Parsing;
-using System.Diagnostics.CodeAnalysis;
 using System.Reflection;
 using TaskSwarm.App.Clusters;
 using TaskSwarm.App.Comparisons;
@@ -176,7 +175,16 @@ internal static class CommandLine
         IEnumerable<string> known = option
             ? command.Options.SelectMany(o => o.Aliases.Append(o.Name))
             : command.Subcommands.Select(c => c.Name);
-        string what = option ? "unknown option" : command.Subcommands.Count > 0 ? "unknown command" : "unexpected";
+        string what = "unexpected";
+        if (option)
+        {
+            what = "unknown option";
+        }
+        else if (command.Subcommands.Count > 0)
+        {
+            what = "unknown command";
+        }
+
         string hint = Suggestion.DidYouMean(token, known) is string suggestion ? "; " + suggestion : "";
         return $"{what} \"{token}\"{hint}";
     }
@@ -188,7 +196,12 @@ internal static class CommandLine
         bool isOthers = entry?.GetName().Name?.StartsWith("TaskSwarm.", StringComparison.Ordinal) == false
             && entry.GetReferencedAssemblies().Any(a => a.Name == typeof(CommandLine).Assembly.GetName().Name);
         string file = Path.GetFileNameWithoutExtension(Environment.ProcessPath ?? "");
-        return !isOthers ? Ours : file is "" or "dotnet" ? entry!.GetName().Name! : file;
+        if (!isOthers)
+        {
+            return Ours;
+        }
+
+        return file is "" or "dotnet" ? entry!.GetName().Name! : file;
     }
 }
 
@@ -229,7 +242,8 @@ internal sealed class HelpWithExamples(HelpAction help) : SynchronousCommandLine
 
         // The library shows the executable's name, which is not the command that users type.
         InvocationConfiguration configuration = parseResult.InvocationConfiguration;
-        (TextWriter output, StringWriter text) = (configuration.Output, new StringWriter());
+        TextWriter output = configuration.Output;
+        var text = new StringWriter();
         configuration.Output = text;
         int code = help.Invoke(parseResult);
         configuration.Output = output;
@@ -286,12 +300,4 @@ internal sealed class UsageException(params IReadOnlyList<string> messages)
     }
 
     public IReadOnlyList<string> Messages => messages;
-
-    public static void ThrowIf([DoesNotReturnIf(true)] bool isWrong, string message)
-    {
-        if (isWrong)
-        {
-            throw new UsageException(message);
-        }
-    }
 }

@@ -148,11 +148,20 @@ internal sealed class LogOptions(bool hasDebug)
 
     public IReadOnlyList<Option> All => hasDebug ? [_verbose, _debug, _file] : [_verbose, _file];
 
-    public LogSettings Read(ParseResult parsed) => new(
-        parsed.GetValue(_debug) ? LogEventLevel.Debug
-        : parsed.GetValue(_verbose) ? LogEventLevel.Information
-        : null,
-        parsed.GetValue(_file), FindConfiguration());
+    public LogSettings Read(ParseResult parsed)
+    {
+        LogEventLevel? level = null;
+        if (parsed.GetValue(_debug))
+        {
+            level = LogEventLevel.Debug;
+        }
+        else if (parsed.GetValue(_verbose))
+        {
+            level = LogEventLevel.Information;
+        }
+
+        return new LogSettings(level, parsed.GetValue(_file), FindConfiguration());
+    }
 
     /// <summary>The user's settings: in the folder <c>config</c> of the working directory, or else beside the program;
     /// null if there are none.</summary>

@@ -62,7 +62,11 @@ public sealed class ClusterClient : IAsyncDisposable
             Action<ClusterProgress, ActorPath> tell = (status, from) =>
             {
                 order = order with { HasBegun = order.HasBegun || status.Divisions > 0 };
-                _nodes = NodesNow() is { Length: > 0 } nodes ? nodes : _nodes;
+                if (NodesNow() is { Length: > 0 } nodes)
+                {
+                    _nodes = nodes;
+                }
+
                 progress(changes.Add(status, ClusterMember.At(from.Address), from.Uid));
             };
 
@@ -95,7 +99,11 @@ public sealed class ClusterClient : IAsyncDisposable
     /// <exception cref="ClusterSetupException">The cluster runs another version.</exception>
     internal async Task<JobNews?> AskQueueAsync(ClusterMessage request, TimeSpan timeout, CancellationToken stop)
     {
-        timeout = _nodes.Count > 0 && timeout < RunOrder.RecoveryTime ? RunOrder.RecoveryTime : timeout;
+        if (_nodes.Count > 0 && timeout < RunOrder.RecoveryTime)
+        {
+            timeout = RunOrder.RecoveryTime;
+        }
+
         var clock = Stopwatch.StartNew();
         JobNews? news = null;
         bool IsOver() => stop.IsCancellationRequested || clock.Elapsed > timeout || VersionObjection() is not null;
@@ -106,7 +114,11 @@ public sealed class ClusterClient : IAsyncDisposable
                 answer => (news ??= answer as JobNews) is not null, IsOver, AnswerTimeout));
             if (news is not null || IsOver() || !Joined)
             {
-                _nodes = NodesNow() is { Length: > 0 } nodes ? nodes : _nodes;
+                if (NodesNow() is { Length: > 0 } nodes)
+                {
+                    _nodes = nodes;
+                }
+
                 return VersionObjection() is string objection ? throw new ClusterSetupException(objection) : news;
             }
 
@@ -195,8 +207,16 @@ public sealed class ClusterClient : IAsyncDisposable
     {
         var reports = new ConcurrentDictionary<string, NodeReport>();
         var clock = Stopwatch.StartNew();
+        void AskSilentNodes(IActorRef self)
+        {
+            foreach (string node in nodes.Except(reports.Keys).ToArray())
+            {
+                NodeActor.Send(_system, node, new AskNode(), self);
+            }
+        }
+
         await AskAsync(
-            self => nodes.Except(reports.Keys).ToList().ForEach(n => NodeActor.Send(_system, n, new AskNode(), self)),
+            AskSilentNodes,
             answer => answer is NodeReport own && reports.TryAdd(own.Node, own) && reports.Count == nodes.Count,
             () => nodes.Count == 0 || clock.Elapsed > AnswerTimeout, AskTime);
         return reports;

@@ -77,7 +77,18 @@ internal readonly record struct MemberAddress(string Host, int Port)
     public override string ToString() => $"{Host}:{Port}";
 
     /// <summary>Normalises an address: Akka compares them as text and drops messages for other spellings.</summary>
-    public static string Normal(string host) => host == "localhost" ? "127.0.0.1"
-        : IPAddress.TryParse(host, out IPAddress? ip) && ip.AddressFamily == AddressFamily.InterNetworkV6 ? $"[{ip}]"
-        : host;
+    public static string Normal(string host)
+    {
+        if (host == "localhost")
+        {
+            return "127.0.0.1";
+        }
+
+        if (IPAddress.TryParse(host, out IPAddress? ip) && ip.AddressFamily == AddressFamily.InterNetworkV6)
+        {
+            return $"[{ip}]";
+        }
+
+        return host;
+    }
 }

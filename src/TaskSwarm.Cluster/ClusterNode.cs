@@ -33,7 +33,10 @@ public sealed class ClusterNode : IAsyncDisposable
 
     private ClusterNode(ActorSystem system, IActorRef node, NodeFate fate, NodeObservation observation)
     {
-        (_system, _cluster, _node, _fate) = (system, Akka.Cluster.Cluster.Get(system), node, fate);
+        _system = system;
+        _cluster = Akka.Cluster.Cluster.Get(system);
+        _node = node;
+        _fate = fate;
         _meter = new NodeMeter(system, observation);
         _cluster.RegisterOnMemberUp(() => _up.TrySetResult());
     }

@@ -153,7 +153,8 @@ internal static class ClusterSystem
         }
         catch (Exception e) when (Innermost(e) is SocketException cause)
         {
-            (string host, string port) = (transport.GetString("hostname"), transport.GetString("port"));
+            string host = transport.GetString("hostname");
+            string port = transport.GetString("port");
             throw new ClusterSetupException(
                 cause.SocketErrorCode switch
                 {

@@ -117,7 +117,11 @@ internal sealed class HoconReader(string text) : HoconTokenizer(text)
                 ReadField(level + 1);
                 break;
             case TokenType.Assign:
-                _wantedLine = _wanted is not null && _wanted == string.Join('.', _path) ? Line() : _wantedLine;
+                if (_wanted is not null && _wanted == string.Join('.', _path))
+                {
+                    _wantedLine = Line();
+                }
+
                 ReadValue(level);
                 break;
             case TokenType.ObjectStart:

@@ -66,8 +66,14 @@ internal static class WrongSetting
         }
     }
 
-    private static IEnumerable<(string Key, HoconValue Value)> ValuesOf(HoconValue value, string key) =>
-        value.IsObject()
-            ? value.GetObject().Items.SelectMany(f => ValuesOf(f.Value, key.Length == 0 ? f.Key : $"{key}.{f.Key}"))
-            : value.IsString() ? [(key, value)] : [];
+    private static IEnumerable<(string Key, HoconValue Value)> ValuesOf(HoconValue value, string key)
+    {
+        if (value.IsObject())
+        {
+            return value.GetObject().Items
+                .SelectMany(f => ValuesOf(f.Value, key.Length == 0 ? f.Key : $"{key}.{f.Key}"));
+        }
+
+        return value.IsString() ? [(key, value)] : [];
+    }
 }

@@ -64,8 +64,12 @@ internal sealed class AgentForecast(
     public void CopyFrom(AgentForecast other)
     {
         other._slots.AsSpan().CopyTo(_slots);
-        (Leg, Last, Backlog, Load) = (other.Leg, other.Last, other.Backlog, other.Load);
-        (_spent, _count) = (other._spent, other._count);
+        Leg = other.Leg;
+        Last = other.Last;
+        Backlog = other.Backlog;
+        Load = other.Load;
+        _spent = other._spent;
+        _count = other._count;
     }
 
     /// <summary>The agent for an allocation problem that starts where this forecast ends.</summary>
@@ -94,8 +98,12 @@ internal sealed class AgentForecast(
     public long WorkOf(int task, int parts) => CrewTasks.AtSpeed(tasks.DurationOf(agent, task, parts), speedFactor);
 
     /// <summary>Adds finished or running tasks, with their use of the budget and their load.</summary>
-    public void AddDone(int count, double need, SimDuration load) =>
-        (_count, _spent, Load) = (_count + count, _spent + need, Load + load);
+    public void AddDone(int count, double need, SimDuration load)
+    {
+        _count += count;
+        _spent += need;
+        Load += load;
+    }
 
     /// <summary>Adds a finished or running task.</summary>
     public void AddDone(int task, int parts) => AddDone(
@@ -150,7 +158,11 @@ internal sealed class AgentForecast(
     public void Add(int task, double need, SimTime start, SimTime end)
     {
         SimDuration load = tasks[task].LoadOf(tasks.WorkedOn(task, start, end));
-        (_spent, _count, Last, Backlog, Load) = (_spent + need, _count + 1, task, Backlog + load, Load + load);
+        _spent += need;
+        _count++;
+        Last = task;
+        Backlog += load;
+        Load += load;
         Occupy(task, end);
         if (tasks.HasTravel)
         {

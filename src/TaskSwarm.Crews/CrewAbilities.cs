@@ -59,10 +59,12 @@ internal sealed class CrewAbilities
 
     private double MeanDuration(int task)
     {
-        (double sum, int agents) = (0, 0);
+        double sum = 0;
+        int agents = 0;
         foreach (int[] type in TypesFor(task))
         {
-            (sum, agents) = (sum + (_whole.Duration[type[0], task] / 1e6 * type.Length), agents + type.Length);
+            sum += _whole.Duration[type[0], task] / 1e6 * type.Length;
+            agents += type.Length;
         }
 
         return agents == 0 ? 0 : sum / agents;
@@ -90,7 +92,10 @@ internal sealed class CrewAbilities
                 // No skill of a scenario has brackets.
                 string name = Invariant($"[pool {names.Count + 1}]");
                 names[key] = ofTask[task] = name;
-                members.ForEach(type => ofType[type].Add(name));
+                foreach (int type in members)
+                {
+                    ofType[type].Add(name);
+                }
             }
         }
 

@@ -92,9 +92,12 @@ public static class CrewAgents
             return null;
         }
 
-        scenario.NoteIf(
-            plan.RadioReach is not null && HasPlaces(plan) && plan.DispatcherPlace is null,
-            "the dispatcher has no place, so it reaches every agent at any distance; dispatcher.at gives it one");
+        if (plan.RadioReach is not null && HasPlaces(plan) && plan.DispatcherPlace is null)
+        {
+            scenario.Note(
+                "the dispatcher has no place, so it reaches every agent at any distance; dispatcher.at gives it one");
+        }
+
         scenario.SelfContainedTasks = SelfContainedTasksOf(plan);
         return scenario.Assemble(Of(plan));
     }

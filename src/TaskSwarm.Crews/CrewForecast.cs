@@ -83,7 +83,11 @@ internal sealed class CrewForecast(CrewState crew, SimTime now, IEnumerable<int>
     {
         var forecast = new CrewForecast(crew, now, agents);
         int[] tasks = [.. agents.SelectMany(agent => crew.PendingOf(agent, forecast._from)).Distinct().Order()];
-        Array.ForEach(tasks, forecast.AddBegun);
+        foreach (int task in tasks)
+        {
+            forecast.AddBegun(task);
+        }
+
         return (forecast, tasks.Where(task => crew[task].Phase == TaskPhase.Held));
     }
 

@@ -38,7 +38,9 @@ internal sealed class CrewObjective
     public CrewObjective(CrewTasks tasks)
     {
         CrewPlan plan = tasks.Plan;
-        (_tasks, _weights, _stakes) = (tasks, plan.Whole.Objective, new Stakes[plan.Whole.Tasks.Count]);
+        _tasks = tasks;
+        _weights = plan.Whole.Objective;
+        _stakes = new Stakes[plan.Whole.Tasks.Count];
         Pace = _weights.Makespan + _weights.Response + (Slight * (_weights.Tardiness + _weights.Worth));
         int lowest = plan.Whole.Tasks.Select(static task => task.Priority).DefaultIfEmpty().Min();
         foreach (int whole in tasks.SuccessorsFirst)
@@ -57,7 +59,8 @@ internal sealed class CrewObjective
             && (plan.HasDefaultObjective || _weights is { Makespan: 0, Response: 0 });
         bool isUncertain = plan is { HasArrivals: true } or { HasBreakdowns: true } or { ReworkShare: > 0 }
             or { Stragglers: not null };
-        (_caution, _margin) = (guesses && isUncertain ? Caution : 0, LookAhead * MeanSeconds);
+        _caution = guesses && isUncertain ? Caution : 0;
+        _margin = LookAhead * MeanSeconds;
 
         // What tasks that are yet to come are taken to lose. The factors are tuned on the benchmark of regret.
         double tardiness = guesses ? _weights.Tardiness : 0;
@@ -164,12 +167,18 @@ internal sealed class CrewObjective
     private Stakes StakesOf(int whole, int lowestPriority)
     {
         AllocationTask task = _tasks.Plan.Whole.Tasks[whole];
-        (double tail, double weight, bool isLast) = (0, task.Weight, true);
+        double tail = 0;
+        double weight = task.Weight;
+        bool isLast = true;
         double due = task.Due < SimTime.Never ? task.Due.Seconds : double.PositiveInfinity;
         foreach (Stakes next in _tasks.SuccessorsOf(whole).Select(successor => _stakes[successor]))
         {
-            (tail, isLast) = (Math.Max(tail, next.Seconds + next.Tail), false);
-            (due, weight) = next.Due - next.Seconds < due ? (next.Due - next.Seconds, next.Weight) : (due, weight);
+            tail = Math.Max(tail, next.Seconds + next.Tail);
+            isLast = false;
+            if (next.Due - next.Seconds < due)
+            {
+                (due, weight) = (next.Due - next.Seconds, next.Weight);
+            }
         }
 
         int priority = _tasks.SuccessorsOf(whole).Where(next => _tasks.KnownFrom(next) <= _tasks.KnownFrom(whole))

@@ -27,7 +27,14 @@ public static class CrewReading
         where TKey : notnull
     {
         var numbers = new Dictionary<TKey, int>();
-        return [.. keys.Select(key => numbers.TryAdd(key, numbers.Count) ? numbers.Count - 1 : numbers[key])];
+        List<int> types = [];
+        foreach (TKey key in keys)
+        {
+            numbers.TryAdd(key, numbers.Count);
+            types.Add(numbers[key]);
+        }
+
+        return [.. types];
     }
 }
 

@@ -143,7 +143,8 @@ internal sealed record CrewSnapshot(
             if (bytes > 0 && crew[maker].Phase == TaskPhase.Done && crew[task] is { Phase: TaskPhase.Held } held)
             {
                 // The transfer to the holder has begun; any other agent would have to begin anew.
-                (from, end) = (held.Team[0], crew.InputsAt(task, held.Team[0], now, input => input == maker));
+                from = held.Team[0];
+                end = crew.InputsAt(task, held.Team[0], now, input => input == maker);
             }
 
             bool isThere = crew[maker].Phase == TaskPhase.Done && bytes == 0;

@@ -63,7 +63,12 @@ internal sealed class TaskProgress
     public bool IsAwarded => Phase is TaskPhase.Held or TaskPhase.Running;
 
     /// <summary>Sets the queue position and the expected times that follow from it.</summary>
-    public void Schedule(QueuePosition order) => (Order, Start, End) = (order, order.Start, order.End);
+    public void Schedule(QueuePosition order)
+    {
+        Order = order;
+        Start = order.Start;
+        End = order.End;
+    }
 
     /// <summary>Records work that was done twice, since it uses budget twice.</summary>
     public void RecordRedundant(int attempt, int leader)
@@ -96,9 +101,11 @@ internal sealed class CrewState
 
     public CrewState(CrewTasks tasks)
     {
-        (Tasks, Promises) = (tasks, new Promises(this));
+        Tasks = tasks;
+        Promises = new Promises(this);
         int agents = tasks.Plan.Whole.Agents.Count;
-        (_up, _speedFactor) = ([.. Enumerable.Repeat(true, agents)], [.. Enumerable.Repeat(1.0, agents)]);
+        _up = [.. Enumerable.Repeat(true, agents)];
+        _speedFactor = [.. Enumerable.Repeat(1.0, agents)];
         _legs = [.. Enumerable.Range(0, agents).Select(agent => (Leg.AtStart(tasks.Plan, agent), SimTime.Zero))];
     }
 
@@ -131,7 +138,8 @@ internal sealed class CrewState
     {
         TaskProgress progress = this[task];
         Index.Remove(task, progress);
-        (progress.Phase, progress.Team) = (phase, team ?? progress.Team);
+        progress.Phase = phase;
+        progress.Team = team ?? progress.Team;
         Index.Add(task, progress);
         _onMoved?.Invoke(task);
     }
@@ -167,13 +175,23 @@ internal sealed class CrewState
     public Leg LegOf(int agent) => _legs[agent].Leg;
 
     /// <summary>Records where an agent was at an instant, unless a later report has overtaken this one.</summary>
-    public void RecordLeg(int agent, Leg leg, SimTime asOf) =>
-        _legs[agent] = asOf >= _legs[agent].AsOf ? (leg, asOf) : _legs[agent];
+    public void RecordLeg(int agent, Leg leg, SimTime asOf)
+    {
+        if (asOf >= _legs[agent].AsOf)
+        {
+            _legs[agent] = (leg, asOf);
+        }
+    }
 
     /// <summary>Records that the team of a task was at its location at an instant.</summary>
     public void RecordPlace(int task, SimTime at)
     {
-        foreach (int agent in Tasks.HasPlace(task) ? this[task].Team : [])
+        if (!Tasks.HasPlace(task))
+        {
+            return;
+        }
+
+        foreach (int agent in this[task].Team)
         {
             RecordLeg(agent, LegOf(agent).After(Tasks, task), at);
         }
@@ -277,8 +295,11 @@ internal sealed class CrewState
         CrewTasks.AtSpeed(Tasks.DurationOf(agent, task, PartCountOf(task)), _speedFactor[agent]);
 
     /// <summary>Sets the start of a task, and its expected end by the slowest member.</summary>
-    public void Expect(int task, IReadOnlyList<int> team, SimTime start) =>
-        (this[task].Start, this[task].End) = (start, Tasks.EndOf(task, start, team.Max(a => ExpectedMicros(a, task))));
+    public void Expect(int task, IReadOnlyList<int> team, SimTime start)
+    {
+        this[task].Start = start;
+        this[task].End = Tasks.EndOf(task, start, team.Max(a => ExpectedMicros(a, task)));
+    }
 
     public double CostOf(int task) => this[task].Team.Sum(a => Tasks.CostOf(a, task, PartCountOf(task)));
 

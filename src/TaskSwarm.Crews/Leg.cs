@@ -17,10 +17,15 @@ internal readonly record struct Leg(int Origin, int Goal, Vec3 From, Vec3 To, Si
     public Leg After(CrewTasks tasks, int task) =>
         tasks.HasPlace(task) ? At(tasks.WholeOf(task), tasks[task].Place ?? To) : this;
 
-    public Vec3 PositionAt(SimTime at) =>
-        at >= Until ? To
-        : at <= Since ? From
-        : From + ((To - From) * ((double)(at - Since).Micros / (Until - Since).Micros));
+    public Vec3 PositionAt(SimTime at)
+    {
+        if (at >= Until)
+        {
+            return To;
+        }
+
+        return at <= Since ? From : From + ((To - From) * ((double)(at - Since).Micros / (Until - Since).Micros));
+    }
 
     /// <summary>Where the agent stays if it stops at an instant.</summary>
     public Leg StoppedAt(CrewTasks tasks, SimTime at) =>
@@ -62,9 +67,12 @@ internal readonly record struct Leg(int Origin, int Goal, Vec3 From, Vec3 To, Si
         // What takes no time leaves a machine as it is.
         bool goesOn = there == Onward(tasks, agent, task, leaves, speedFactor);
         var since = SimTime.Max(leaves, goesOn ? Until : Since);
-        return there > since ? new Leg(goesOn ? Goal : Origin, goal, To, To, since, there)
-            : goesOn ? this
-            : At(Origin, To);
+        if (there > since)
+        {
+            return new Leg(goesOn ? Goal : Origin, goal, To, To, since, there);
+        }
+
+        return goesOn ? this : At(Origin, To);
     }
 
     private static SimTime After(CrewTasks tasks, int agent, int task, SimTime from, long micros, double speedFactor) =>

@@ -13,11 +13,16 @@ internal sealed class Link
     public static SimTime ArrivalOf(
         CrewPlan plan, int agent, IEnumerable<(int From, double Bytes, SimTime Since)> inputs)
     {
-        (SimTime arrival, SimTime free) = (SimTime.Zero, SimTime.Zero);
+        SimTime arrival = SimTime.Zero;
+        SimTime free = SimTime.Zero;
         foreach ((int from, double bytes, SimTime since) in plan.SharesLinks ? inputs.OrderBy(i => i.Since) : inputs)
         {
             long micros = from == InputSource.Unknown ? 0 : plan.Whole.TransferMicros(from, agent, bytes);
-            free = plan.SharesLinks && micros > 0 ? SimTime.Max(free, since) + TimeFor(plan, agent, bytes) : free;
+            if (plan.SharesLinks && micros > 0)
+            {
+                free = SimTime.Max(free, since) + TimeFor(plan, agent, bytes);
+            }
+
             arrival = SimTime.Max(SimTime.Max(arrival, free), since + new SimDuration(micros));
         }
 
@@ -34,11 +39,13 @@ internal sealed class Link
     {
         _used.RemoveAll(use => use.Until <= SimTime.Min(now, from));
         int first = _used.FindIndex(use => use.Until >= from) is >= 0 and int found ? found : _used.Count;
-        (SimTime begin, SimTime at) = (from, from);
+        SimTime begin = from;
+        SimTime at = from;
         while (first < _used.Count && _used[first].From < at + length)
         {
             length -= SimTime.Max(at, _used[first].From) - at;
-            (begin, at) = (SimTime.Min(begin, _used[first].From), SimTime.Max(at, _used[first].Until));
+            begin = SimTime.Min(begin, _used[first].From);
+            at = SimTime.Max(at, _used[first].Until);
             _used.RemoveAt(first);
         }
 

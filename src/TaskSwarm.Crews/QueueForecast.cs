@@ -42,13 +42,18 @@ internal sealed class QueueForecast
     /// <param name="waiting">The other tasks that it holds, in their order.</param>
     public QueueForecast(AgentForecast begun, IReadOnlyList<QueuedTask> waiting)
     {
-        (_begun, Waiting, _times) = (begun, waiting, new (SimTime, SimTime)[waiting.Count]);
+        _begun = begun;
+        Waiting = waiting;
+        _times = new (SimTime, SimTime)[waiting.Count];
         Whole = waiting.Count == 0 ? begun : begun.Copy();
         for (int i = 0; i < waiting.Count; i++)
         {
             SimTime free = Whole.FreeFrom;
             _times[i] = Whole.Append(waiting[i].Task, waiting[i].Parts, waiting[i].Ready);
-            _lastGap = _times[i].Start > free ? i : _lastGap;
+            if (_times[i].Start > free)
+            {
+                _lastGap = i;
+            }
         }
     }
 
@@ -100,7 +105,8 @@ internal sealed class QueueForecast
         }
 
         int first = FirstPlaceFor(added);
-        (AgentForecast before, AgentForecast trial) = (_begun.Copy(), _begun.Copy());
+        AgentForecast before = _begun.Copy();
+        AgentForecast trial = _begun.Copy();
         for (int place = 0; place <= last; place++)
         {
             bool isAtAnEnd = place > last - LastPlaces || (place < first + FirstPlaces && !_begun.IsBeforeOpening);
@@ -158,12 +164,14 @@ internal sealed class QueueForecast
     /// <summary>Puts a task into a place, and stops counting when its cost has reached a bound.</summary>
     private QueuePlace Try(AgentForecast before, int place, QueuedTask added, double bound, AgentForecast? trial)
     {
-        (CrewObjective objective, double makespan) = (Tasks.Objective, Tasks.Plan.Whole.Objective.Makespan);
+        CrewObjective objective = Tasks.Objective;
+        double makespan = Tasks.Plan.Whole.Objective.Makespan;
         (SimTime start, SimTime end) = before.Peek(added.Task, added.Parts, added.Ready);
         double cost = Tasks.IsTooLate(added.Task, start, end) ? double.PositiveInfinity : CostOf(added, start, end);
 
         // The makespan depends on the last task only: the bid has the latest end that the award causes.
-        double latest = (end - Tasks.Plan.Opening).Seconds, tail = objective.TailOf(added.Task);
+        double latest = (end - Tasks.Plan.Opening).Seconds;
+        double tail = objective.TailOf(added.Task);
         trial?.CopyFrom(before);
         trial?.Add(added.Task, need: 0, start, end);
         for (int i = place; i < Waiting.Count && cost + (makespan * latest) < bound; i++)

@@ -44,13 +44,15 @@ internal sealed class TaskSplitter(CrewState crew)
         }
 
         IReadOnlyList<int> parts = crew.PartsOf(whole);
-        SimTime first = SimTime.Never, last = SimTime.Zero;
+        SimTime first = SimTime.Never;
+        SimTime last = SimTime.Zero;
         long work = 0;
         foreach (int part in parts)
         {
             TaskProgress progress = crew[part];
             var start = SimTime.Min(progress.Start, progress.End);
-            (first, last) = (SimTime.Min(first, start), SimTime.Max(last, progress.End));
+            first = SimTime.Min(first, start);
+            last = SimTime.Max(last, progress.End);
             work += (progress.End - start).Micros;
         }
 

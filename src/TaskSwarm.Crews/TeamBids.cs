@@ -53,7 +53,11 @@ internal sealed class TeamBids(AllocationProblem problem, int task)
             }
 
             Team team = BitOperations.PopCount(needed) <= MaxExact ? Exact(last, needed) : Greedy(last, needed);
-            best = best is null || team.Preference.CompareTo(best.Preference) < 0 ? team : best;
+            if (best is null || team.Preference.CompareTo(best.Preference) < 0)
+            {
+                best = team;
+            }
+
             bool rises = last + 1 < _bids.Count && _bids[last + 1].Time > _bids[last].Time;
             if (rises && _bids.TrueForAll(static b => b.Cost == 0))
             {
@@ -113,7 +117,10 @@ internal sealed class TeamBids(AllocationProblem problem, int task)
             {
                 int brings = BitOperations.PopCount(SkillsOf(b) & missing);
                 double each = brings == 0 ? double.PositiveInfinity : (1 + _bids[b].Cost) / brings;
-                (best, least) = each < least ? (b, each) : (best, least);
+                if (each < least)
+                {
+                    (best, least) = (b, each);
+                }
             }
 
             chosen.Add(best);

@@ -8,19 +8,30 @@ internal static class Sequences
     public static T[] PrefixSums<T>(this IEnumerable<T> terms)
         where T : INumber<T>
     {
-        T sum = T.Zero;
-        return [sum, .. terms.Select(term => sum += term)];
+        List<T> sums = [T.Zero];
+        foreach (T term in terms)
+        {
+            sums.Add(sums[^1] + term);
+        }
+
+        return [.. sums];
     }
 
     /// <summary>The starts and all that can be reached from them, each once, breadth first.</summary>
     public static IEnumerable<T> Reachable<T>(IEnumerable<T> starts, Func<T, IEnumerable<T>> successors)
     {
-        HashSet<T> met = [];
-        List<T> found = [.. starts.Where(met.Add)];
-        for (int i = 0; i < found.Count; i++)
+        var open = new Queue<T>(starts.Distinct());
+        HashSet<T> met = [.. open];
+        while (open.TryDequeue(out T? at))
         {
-            yield return found[i];
-            found.AddRange(successors(found[i]).Where(met.Add));
+            yield return at;
+            foreach (T next in successors(at))
+            {
+                if (met.Add(next))
+                {
+                    open.Enqueue(next);
+                }
+            }
         }
     }
 }

@@ -132,7 +132,8 @@ public sealed class AgentPolicy
             _own.EndEpisode(last);
             context.Emit(new PolicyImproved(
                 _newEpisodes, _newReturns, _own.TakeLoss(), _own.Exploration, _own.Fingerprint));
-            (_newEpisodes, _newReturns) = (0, 0);
+            _newEpisodes = 0;
+            _newReturns = 0;
             if (_own is DqnLearner learner && LearningPlan.IsSaved(_episodes - 1, _episodes, _plan.Episodes))
             {
                 context.Emit(new PolicySaved(
@@ -168,6 +169,7 @@ public sealed class AgentPolicy
     {
         context.Send(_plan.CriticId ?? _plan.LearnerId, new ExperienceReported(
             _recorder!.Take(next), _newEpisodes, _newReturns, _episodes >= _plan.Episodes));
-        (_newEpisodes, _newReturns) = (0, 0);
+        _newEpisodes = 0;
+        _newReturns = 0;
     }
 }

@@ -154,16 +154,27 @@ public sealed record LearningPlan
     private static AgentBlueprint Trainer(string name, Func<Agent> create) =>
         new(name, create) { IsEnvironment = true };
 
-    private static (string Found, string Expected)? Objection(LearningSection section) =>
-        section.Policy is null && !section.Train
-            ? ($"the strategy {Strategy} with neither policy nor train: true",
-                "one of the two, so that agents can decide")
-        : section.Policy is not null && section.Algorithm == LearningAlgorithm.QLearning
-            ? ("a policy for q-learning", "none, because a table is not kept in a file")
-        : section is { Train: true, Algorithm: LearningAlgorithm.Ppo, Policy: { } each }
-            && each.Value.Contains(AgentsName, StringComparison.Ordinal)
-            ? ($"{AgentsName} in the policy", "one file, because ppo trains one policy for all")
-        : null;
+    private static (string Found, string Expected)? Objection(LearningSection section)
+    {
+        if (section.Policy is null && !section.Train)
+        {
+            return ($"the strategy {Strategy} with neither policy nor train: true",
+                "one of the two, so that agents can decide");
+        }
+
+        if (section.Policy is not null && section.Algorithm == LearningAlgorithm.QLearning)
+        {
+            return ("a policy for q-learning", "none, because a table is not kept in a file");
+        }
+
+        if (section is { Train: true, Algorithm: LearningAlgorithm.Ppo, Policy: { } each }
+            && each.Value.Contains(AgentsName, StringComparison.Ordinal))
+        {
+            return ($"{AgentsName} in the policy", "one file, because ppo trains one policy for all");
+        }
+
+        return null;
+    }
 
     private static List<IClassifier>? Load(
         ScenarioReading scenario, LearningSection section, IReadOnlyList<string> agents, int inputs, int actions)

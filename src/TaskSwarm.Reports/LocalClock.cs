@@ -51,7 +51,8 @@ internal sealed class LocalClock(IReadOnlyList<ClockPeriod> periods)
         // No time zone changes its clocks twice a day, so a day's ends show a change, and bisection finds its second.
         for (long day = 0; day < end.Seconds; day += Day)
         {
-            (long before, long after) = (day, day + Day);
+            long before = day;
+            long after = day + Day;
             if (OffsetAt(after) == periods[^1].Offset)
             {
                 continue;

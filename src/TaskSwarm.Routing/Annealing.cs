@@ -33,8 +33,11 @@ internal sealed class Annealing
 
     public Annealing(RoutingModel model, RandomStream random)
     {
-        (_model, _random, _draft) = (model, random, new Draft(model, random));
-        (_moves, _tails) = (new RuinAndRecreate(model, _draft, random), new TailExchange(model, _draft, random));
+        _model = model;
+        _random = random;
+        _draft = new Draft(model, random);
+        _moves = new RuinAndRecreate(model, _draft, random);
+        _tails = new TailExchange(model, _draft, random);
         _absences = new long[model.Requests.Length];
         _isMixed = model.Fleet.Any(vehicle => vehicle.Twin > 0);
         _moves.Recreate(0, double.PositiveInfinity);
@@ -65,7 +68,8 @@ internal sealed class Annealing
         double driving = _draft.Routes.Sum(route => route.Halts.Skip(1).Take(route.Count + 1)
             .Sum(halt => halt.Cost + (halt.Time * route.Vehicle.Wage)));
         double mean = Math.Max(1, driving / Math.Max(1, _model.Requests.Length - _draft.Absent.Count));
-        (double hot, double cold) = (cooling.Hot * mean, cooling.Cold * mean);
+        double hot = cooling.Hot * mean;
+        double cold = cooling.Cold * mean;
         if (!IsComplete || (fixedCost > driving && !_isMixed))
         {
             double share = IsComplete ? Math.Min(0.5, cooling.Fleet) : 0.15;
@@ -95,7 +99,8 @@ internal sealed class Annealing
 
     private void Step(int request, double temperature, bool retries, bool swaps = false)
     {
-        (int absent, double tolerance) = (_draft.Absent.Count, _random.NextExponential(temperature));
+        int absent = _draft.Absent.Count;
+        double tolerance = _random.NextExponential(temperature);
         double cost = _draft.Cost;
         Score? before = retries && absent > 0 ? Current : null;
         double limit = before is null ? _draft.Cost + tolerance : double.PositiveInfinity;
@@ -127,7 +132,8 @@ internal sealed class Annealing
         _draft.Accept();
         if (Current is var score && score.Beats(_best, -1e-9 * _best.Cost))
         {
-            (Best, _best) = (_draft.Save(), score);
+            Best = _draft.Save();
+            _best = score;
         }
     }
 
@@ -135,7 +141,9 @@ internal sealed class Annealing
     /// judged after the routes around have adapted.</summary>
     private void ChangeFleet(double temperature)
     {
-        (int[][] plan, Score before, int absent) = (_draft.Save(), Current, _draft.Absent.Count);
+        int[][] plan = _draft.Save();
+        Score before = Current;
+        int absent = _draft.Absent.Count;
         double fixedCost = FixedCost;
         int[] around = _model.Around((2 * AnyRequest()) + 1);
         int Near(int count) => around[_random.NextInt(Math.Min(count, around.Length))] >> 1;
@@ -200,14 +208,18 @@ internal sealed class Annealing
     /// Vanden Berghe 2020). A thrifty one must not spoil the routes for that.</summary>
     private void Squeeze(double temperature, bool opens, bool isThrifty)
     {
-        (int absent, long before) = (_draft.Absent.Count, Absences);
+        int absent = _draft.Absent.Count;
+        long before = Absences;
         double limit = _draft.Cost + _random.NextExponential(temperature);
         _moves.Ruin(AbsentOr(AnyRequest()));
         _moves.Recreate(absent, double.PositiveInfinity, opens);
         long after = Absences;
         bool spoils = isThrifty && (_draft.Absent.Count > absent || _draft.Cost >= limit + (5 * temperature));
         Settle(_draft.Absent.Count < absent || (after == before ? _draft.Cost <= limit : after < before && !spoils));
-        _draft.Absent.ForEach(request => _absences[request]++);
+        foreach (int request in _draft.Absent)
+        {
+            _absences[request]++;
+        }
     }
 
     /// <summary>A request of a kept plan does not give way to a cheaper one of its priority.</summary>

@@ -23,9 +23,12 @@ internal sealed class Draft
 
     public Draft(RoutingModel model, RandomStream random)
     {
-        (_model, _openings, Holders) = (model, new Openings(model, random), new int[model.Requests.Length]);
+        _model = model;
+        _openings = new Openings(model, random);
+        Holders = new int[model.Requests.Length];
         Routes = [.. model.Fleet.Select(_ => new SearchRoute(model))];
-        (_isChanged, _hasIdleTwin) = (new bool[Routes.Length], new bool[Routes.Length]);
+        _isChanged = new bool[Routes.Length];
+        _hasIdleTwin = new bool[Routes.Length];
         Load(model.Start);
     }
 
@@ -165,7 +168,8 @@ internal sealed class Draft
     /// <param name="trials">How many positions in a route may be tried.</param>
     public bool TryInsert(int request, double limit, bool opens, int trials)
     {
-        (SearchRoute? best, double lowest) = (null, limit - Cost);
+        SearchRoute? best = null;
+        double lowest = limit - Cost;
         _openings.Begin(request, lowest, trials);
         List<int> bidders = Bidders;
 
@@ -297,7 +301,9 @@ internal sealed class Draft
             _bidders.Clear();
         }
 
-        (Routes[vehicle], _isChanged[vehicle], Cost) = (route, true, Cost + (route.Cost - old.Cost));
+        Routes[vehicle] = route;
+        _isChanged[vehicle] = true;
+        Cost += route.Cost - old.Cost;
     }
 
     private void Hold(SearchRoute route)

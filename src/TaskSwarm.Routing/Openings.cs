@@ -35,17 +35,25 @@ internal sealed class Openings(RoutingModel model, RandomStream random)
     public void Begin(int request, double limit, int maxInRoute)
     {
         TransportRequest wanted = model.Requests[request];
-        (_pickup, _delivery) = (model.Nodes[2 * request], model.Nodes[(2 * request) + 1]);
-        (_carried, _kept) = (wanted.IsCollected ? default : wanted.Load, wanted.Kept);
-        (_count, _limit, _maxInRoute) = (0, limit, maxInRoute);
+        _pickup = model.Nodes[2 * request];
+        _delivery = model.Nodes[(2 * request) + 1];
+        _carried = wanted.IsCollected ? default : wanted.Load;
+        _kept = wanted.Kept;
+        _count = 0;
+        _limit = limit;
+        _maxInRoute = maxInRoute;
     }
 
     public void Search(SearchRoute route, bool addsTours)
     {
-        (SearchVehicle vehicle, Halt[] halts, StopKind kind) = (route.Vehicle, route.Halts, _delivery.Stop.Kind);
+        SearchVehicle vehicle = route.Vehicle;
+        Halt[] halts = route.Halts;
+        StopKind kind = _delivery.Stop.Kind;
         _surcharge = (route.IsIdle ? vehicle.Spec.FixedCost : 0)
             + (_delivery.KeptBy >= 0 && _delivery.KeptBy != vehicle.Index ? model.MovePrice : 0);
-        (_route, _firstOfRoute, _bound) = (route, _count, _limit - _surcharge);
+        _route = route;
+        _firstOfRoute = _count;
+        _bound = _limit - _surcharge;
         if (!vehicle.Spec.IsSkilledFor(_delivery.Stop.Request))
         {
             return;
@@ -81,7 +89,10 @@ internal sealed class Openings(RoutingModel model, RandomStream random)
         int best = 0;
         for (int k = 1; k < _count; k++)
         {
-            best = _found[k].Estimate < _found[best].Estimate ? k : best;
+            if (_found[k].Estimate < _found[best].Estimate)
+            {
+                best = k;
+            }
         }
 
         opening = _found[best];
@@ -104,19 +115,25 @@ internal sealed class Openings(RoutingModel model, RandomStream random)
 
     private void SearchStops(int first)
     {
-        (SearchVehicle vehicle, Halt[] halts) = (_route.Vehicle, _route.Halts);
+        SearchVehicle vehicle = _route.Vehicle;
+        Halt[] halts = _route.Halts;
         Spoke[] spokes = vehicle.Trips.SpokesOf(_delivery.Place);
-        (float perWay, float perTime) = ((float)vehicle.PerWay, (float)vehicle.PerTime);
-        (long due, long done, LoadVector carried) = (_delivery.Due, _delivery.Ready + _delivery.Service, _carried);
+        float perWay = (float)vehicle.PerWay;
+        float perTime = (float)vehicle.PerTime;
+        long due = _delivery.Due;
+        long done = _delivery.Ready + _delivery.Service;
+        LoadVector carried = _carried;
         for (int k = first, from = FirstWithRoom(first), last = halts[first].Last; k <= last; k++)
         {
-            ref Halt here = ref halts[k], next = ref halts[k + 1];
+            ref Halt here = ref halts[k];
+            ref Halt next = ref halts[k + 1];
             if (here.Leave > due || !carried.FitsIn(here.Room))
             {
                 return;
             }
 
-            ref Spoke before = ref spokes[here.Place], after = ref spokes[next.Place];
+            ref Spoke before = ref spokes[here.Place];
+            ref Spoke after = ref spokes[next.Place];
             float cost = (perWay * (before.WayIn + after.WayOut)) + (perTime * (before.TimeIn + after.TimeOut));
             if (cost - next.Cost < _bound && k >= from
                 && Math.Max(done, here.Leave + _delivery.Service) <= next.Latest + next.Stay)
@@ -131,8 +148,11 @@ internal sealed class Openings(RoutingModel model, RandomStream random)
 
     private void SearchPairs(int first)
     {
-        (SearchVehicle vehicle, Halt[] halts) = (_route.Vehicle, _route.Halts);
-        (int size, int place, int from) = (vehicle.Trips.Size, _delivery.Place, FirstWithRoom(first));
+        SearchVehicle vehicle = _route.Vehicle;
+        Halt[] halts = _route.Halts;
+        int size = vehicle.Trips.Size;
+        int place = _delivery.Place;
+        int from = FirstWithRoom(first);
         for (int i = first, last = halts[first].Last; i <= last && halts[i].Leave <= _pickup.Due; i++)
         {
             var way = new Detour(halts[i], halts[first].Range);
@@ -172,7 +192,8 @@ internal sealed class Openings(RoutingModel model, RandomStream random)
     /// <summary>Tries a tour for the request alone, before the tour that begins at a halt or after the last.</summary>
     private void TryTour(int halt)
     {
-        (SearchVehicle vehicle, bool isLast) = (_route.Vehicle, halt == _route.Count);
+        SearchVehicle vehicle = _route.Vehicle;
+        bool isLast = halt == _route.Count;
         var way = new Detour(_route.Halts[halt], 0) { Cost = vehicle.Spec.FixedCost + 1 };
         if (way.Cost < _bound && _carried.FitsIn(vehicle.Spec.Capacity) && _kept.FitsIn(vehicle.Spec.Capacity)
             && (!isLast || way.Visit(vehicle, vehicle.Depot) <= _delivery.Due)
@@ -207,7 +228,8 @@ internal sealed class Openings(RoutingModel model, RandomStream random)
         _found[k] = new Opening(cost + _surcharge, _route.Vehicle.Index, pickup, delivery, isTour);
         if (_route.Vehicle.HasExactEstimates && !isTour)
         {
-            (_limit, _bound) = (cost + _surcharge, cost);
+            _limit = cost + _surcharge;
+            _bound = cost;
         }
         else if (_count - _firstOfRoute == _maxInRoute)
         {
@@ -231,11 +253,15 @@ internal sealed class Openings(RoutingModel model, RandomStream random)
         public long Visit(SearchVehicle vehicle, Node node)
         {
             int arc = (Place * vehicle.Trips.Size) + node.Place;
-            (long travel, long stay) = (vehicle.Micros(arc), node.Service + (Place == node.Place ? 0 : node.Setup));
+            long travel = vehicle.Micros(arc);
+            long stay = node.Service + (Place == node.Place ? 0 : node.Setup);
             long begin = node.BeginAt(Time + travel);
-            (Place, Time, Range) = (node.Place, begin + stay, Range - vehicle.Trips.Ways[arc]);
+            Place = node.Place;
+            Time = begin + stay;
+            Range -= vehicle.Trips.Ways[arc];
             Rested = vehicle.HasOneBreak ? vehicle.RestedAt(node, Rested + travel, stay, Time) : Time;
-            (Busy, Cost) = (Busy + travel + stay, Cost + vehicle.Cost(arc));
+            Busy = Busy + travel + stay;
+            Cost += vehicle.Cost(arc);
             return travel < TripTable.NoRoad ? begin : long.MaxValue;
         }
 
@@ -246,7 +272,9 @@ internal sealed class Openings(RoutingModel model, RandomStream random)
             ref Halt halt = ref route.Halts[index];
             Node node = route.NodeAt(index);
             bool isInTime = Visit(route.Vehicle, node) <= node.Due;
-            (Range, Busy, Cost) = (Range + halt.Way, Busy - halt.Time - halt.Stay, Cost - halt.Cost);
+            Range += halt.Way;
+            Busy = Busy - halt.Time - halt.Stay;
+            Cost -= halt.Cost;
             return isInTime && (Rested <= halt.Latest + halt.Stay || Time <= halt.LatestTired + halt.Stay);
         }
     }

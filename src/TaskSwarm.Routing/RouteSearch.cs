@@ -38,7 +38,8 @@ internal sealed class RouteSearch(RoutingProblem problem, PlanTerms terms)
             bool isKept = terms is { Kept.Count: > 0, MovePrice: null } && annealing.IsComplete
                 && !model.HasFreeRequests;
             Anneal(model, annealing, isKept ? 0 : (long)(Math.Min(effort, problem.EffortLimit) * WorkPerEffort));
-            (routes, work) = (RoutesOf(model, annealing.Best), annealing.Work);
+            routes = RoutesOf(model, annealing.Best);
+            work = annealing.Work;
         }
 
         int[] carriers = Complete(routes);
@@ -88,7 +89,11 @@ internal sealed class RouteSearch(RoutingProblem problem, PlanTerms terms)
             route.AllowLateness();
         }
 
-        stops.ForEach(stop => unplanned.Remove(stop.Request.Id));
+        foreach (Stop stop in stops)
+        {
+            unplanned.Remove(stop.Request.Id);
+        }
+
         return route;
     }
 
@@ -145,7 +150,8 @@ internal sealed class RouteSearch(RoutingProblem problem, PlanTerms terms)
                 .OrderBy(v => v.Route!.Cost - routes[v.Index].Cost).FirstOrDefault();
             if (longer is not null)
             {
-                (routes[vehicle], carriers[r]) = (longer, vehicle);
+                routes[vehicle] = longer;
+                carriers[r] = vehicle;
             }
         }
 

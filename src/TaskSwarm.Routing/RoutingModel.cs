@@ -20,7 +20,9 @@ internal sealed class RoutingModel
     /// <summary>Numbers the requests that may move, and the vehicles' feasible routes.</summary>
     public RoutingModel(TransportRequest[] requests, Route[] routes, IReadOnlyList<Vec3> places, PlanTerms terms)
     {
-        (Requests, Terms, _places) = (requests, terms, places.Index().ToDictionary(p => p.Item, p => p.Index));
+        Requests = requests;
+        Terms = terms;
+        _places = places.Index().ToDictionary(p => p.Item, p => p.Index);
         var numbers = requests.Index().ToDictionary(r => r.Item.Id, r => r.Index);
         var names = routes.Index().DistinctBy(r => r.Item.Vehicle.Name)
             .ToDictionary(r => r.Item.Vehicle.Name, r => r.Index);
@@ -41,7 +43,8 @@ internal sealed class RoutingModel
         }
 
         Start = [.. routes.Select(r => r.Stops.Select(s => s.Kind == StopKind.Reload ? Reload : Number(s)).ToArray())];
-        (Nodes, _neighbours) = ([.. nodes], new int[2 * requests.Length][]);
+        Nodes = [.. nodes];
+        _neighbours = new int[2 * requests.Length][];
         Fleet = [.. VehiclesOf(routes, places)];
         HashSet<int> depots = [.. Fleet.Select(v => v.Depot.Place)];
         _isOutside = [.. Enumerable.Range(0, _neighbours.Length).Select(

@@ -18,7 +18,18 @@ internal sealed class RuinAndRecreate(RoutingModel model, Draft draft, RandomStr
     private readonly List<long> _queue = [];
 
     /// <summary>Positions tried in a route. Estimates do not know the order of a kept plan, nor risks.</summary>
-    private int Trials => model.Terms.Kept.Count > 0 ? 16 : model.Terms.Risk is null ? 3 : 5;
+    private int Trials
+    {
+        get
+        {
+            if (model.Terms.Kept.Count > 0)
+            {
+                return 16;
+            }
+
+            return model.Terms.Risk is null ? 3 : 5;
+        }
+    }
 
     /// <summary>Removes a string from each of some routes around a request.</summary>
     public void Ruin(int request)
@@ -36,7 +47,8 @@ internal sealed class RuinAndRecreate(RoutingModel model, Draft draft, RandomStr
             ReadOnlySpan<int> nodes = draft.Routes[vehicle].Nodes;
             int length = 1 + random.NextInt((int)Math.Min(nodes.Length, longest));
             int kept = length > 1 && random.NextInt(2) == 0 ? random.NextInt(nodes.Length - length + 1) : 0;
-            (int at, int head) = (nodes.IndexOf(node), random.NextInt(length));
+            int at = nodes.IndexOf(node);
+            int head = random.NextInt(length);
             int first = Math.Max(0, at - length - kept + 1);
             first += random.NextInt(Math.Min(at, nodes.Length - length - kept) - first + 1);
             _string.Clear();
@@ -57,8 +69,10 @@ internal sealed class RuinAndRecreate(RoutingModel model, Draft draft, RandomStr
     /// <returns>False if the limit was missed; the step must be undone then.</returns>
     public bool Recreate(int old, double limit, bool opens = true)
     {
-        bool isBound = double.IsFinite(limit), byPriority = model.HasPriorities && !isBound;
-        (int skipped, int order) = (isBound ? old : Math.Max(0, old - MaxRetried), random.NextInt(14));
+        bool isBound = double.IsFinite(limit);
+        bool byPriority = model.HasPriorities && !isBound;
+        int skipped = isBound ? old : Math.Max(0, old - MaxRetried);
+        int order = random.NextInt(14);
         Span<int> absent = CollectionsMarshal.AsSpan(draft.Absent);
         random.Shuffle(absent[..(isBound ? 0 : old)]);
         _queue.Clear();
@@ -105,7 +119,8 @@ internal sealed class RuinAndRecreate(RoutingModel model, Draft draft, RandomStr
             v => model.Fleet[v].Twin != model.Fleet[vehicle].Twin && (!withIdle || draft.Routes[v].IsIdle))];
         if (takers.Length > 0 && takers[random.NextInt(takers.Length)] is var other && MayEmpty(other))
         {
-            (int[] own, int[] others) = (Empty(vehicle), Empty(other));
+            int[] own = Empty(vehicle);
+            int[] others = Empty(other);
             draft.HandOver(own, other, random.NextInt(2) == 0);
             draft.HandOver(others, vehicle, random.NextInt(2) == 0);
         }
@@ -117,9 +132,10 @@ internal sealed class RuinAndRecreate(RoutingModel model, Draft draft, RandomStr
 
     private float KeyOf(int request, int order)
     {
-        (Node node, SearchVehicle any) = (model.Nodes[(2 * request) + 1], model.Fleet[0]);
-        (long way, LoadVector load) =
-            (any.Trips.Ways[(any.Depot.Place * any.Trips.Size) + node.Place], node.Stop.Request.Load);
+        Node node = model.Nodes[(2 * request) + 1];
+        SearchVehicle any = model.Fleet[0];
+        long way = any.Trips.Ways[(any.Depot.Place * any.Trips.Size) + node.Place];
+        LoadVector load = node.Stop.Request.Load;
         return order switch
         {
             < 4 => 1f / (1 + load.A + load.B + load.C + load.D),

@@ -38,10 +38,12 @@ internal sealed class SearchRoute(RoutingModel model)
     {
         if (_nodes.Length < nodes.Length + 2)
         {
-            (_nodes, Halts) = (new int[(2 * nodes.Length) + 8], new Halt[(2 * nodes.Length) + 8]);
+            _nodes = new int[(2 * nodes.Length) + 8];
+            Halts = new Halt[(2 * nodes.Length) + 8];
         }
 
-        (int count, bool isHome) = (0, vehicle.Start.InDepot);
+        int count = 0;
+        bool isHome = vehicle.Start.InDepot;
         foreach (int node in nodes)
         {
             _nodes[count] = node;
@@ -49,7 +51,8 @@ internal sealed class SearchRoute(RoutingModel model)
             isHome = node == RoutingModel.Reload;
         }
 
-        (Vehicle, Count) = (vehicle, isHome && count > 0 ? count - 1 : count);
+        Vehicle = vehicle;
+        Count = isHome && count > 0 ? count - 1 : count;
         IsIdle = Count == 0 && vehicle.Start.InDepot;
         bool fits = Drive(out long busy) && (IsIdle || (HasStopsLeft() && Price(busy)));
         Cost += model.Terms.Risk is { } risk && fits && !IsIdle && Cost < tooMuch ? risk(this, busy + Waited) : 0;
@@ -57,13 +60,22 @@ internal sealed class SearchRoute(RoutingModel model)
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public Node NodeAt(int halt) => halt > Count ? Vehicle.End
-        : _nodes[halt - 1] == RoutingModel.Reload ? Vehicle.Depot : model.Nodes[_nodes[halt - 1]];
+    public Node NodeAt(int halt)
+    {
+        if (halt > Count)
+        {
+            return Vehicle.End;
+        }
+
+        return _nodes[halt - 1] == RoutingModel.Reload ? Vehicle.Depot : model.Nodes[_nodes[halt - 1]];
+    }
 
     /// <summary>Computes the latest times; false if they leave no room for the one break.</summary>
     private bool FindLatest()
     {
-        (SearchVehicle vehicle, Halt[] halts, long leave) = (Vehicle, Halts, Vehicle.Spec.Shift.Due);
+        SearchVehicle vehicle = Vehicle;
+        Halt[] halts = Halts;
+        long leave = Vehicle.Spec.Shift.Due;
         long tired = vehicle.Spec.Duty is { TakesAllBreaks: true } ? -1 : Math.Min(leave, vehicle.Break.Window.Due);
         bool mayEndTired = halts[Count + 1].Leave <= tired;
         for (int k = Count + 1; k > 0; k--)
@@ -85,45 +97,65 @@ internal sealed class SearchRoute(RoutingModel model)
 
     private bool Drive(out long busy)
     {
-        (SearchVehicle vehicle, Halt[] halts) = (Vehicle, Halts);
-        (long time, long length, int place) = (vehicle.Start.Time, vehicle.Start.Driven, vehicle.Origin);
-        (double cost, bool fits, int first) = (length * vehicle.PerWay, true, 0);
-        (halts[0].Place, halts[0].Leave, busy) = (place, time, 0);
+        SearchVehicle vehicle = Vehicle;
+        Halt[] halts = Halts;
+        long time = vehicle.Start.Time;
+        long length = vehicle.Start.Driven;
+        int place = vehicle.Origin;
+        double cost = length * vehicle.PerWay;
+        bool fits = true;
+        int first = 0;
+        halts[0].Place = place;
+        halts[0].Leave = time;
+        busy = 0;
         long rested = halts[0].Rested = Math.Max(time, vehicle.Break.EndFrom(0));
         for (int k = 1; k <= Count + 1; k++)
         {
             Node node = NodeAt(k);
             ref Halt halt = ref halts[k];
             int arc = (place * vehicle.Trips.Size) + (IsIdle ? place : node.Place);
-            (halt.Way, halt.Time, halt.Cost) = (vehicle.Trips.Ways[arc], vehicle.Micros(arc), vehicle.Cost(arc));
+            halt.Way = vehicle.Trips.Ways[arc];
+            halt.Time = vehicle.Micros(arc);
+            halt.Cost = vehicle.Cost(arc);
             halt.Stay = node.Service + (place == node.Place ? 0 : node.Setup);
             time = node.BeginAt(time + halt.Time);
             fits &= time <= node.Due && halt.Time < TripTable.NoRoad;
             (halt.Leave, halt.Place) = (time, place) = (time + halt.Stay, node.Place);
             halt.Rested = rested =
                 vehicle.HasOneBreak ? vehicle.RestedAt(node, rested + halt.Time, halt.Stay, time) : time;
-            (cost, length, busy) = (cost + halt.Cost, length + halt.Way, busy + halt.Time + halt.Stay);
+            cost += halt.Cost;
+            length += halt.Way;
+            busy = busy + halt.Time + halt.Stay;
             if (node.Stop.Kind == StopKind.Reload)
             {
-                (halts[first].Last, halts[first].Range) = (k - 1, vehicle.Range - length);
+                halts[first].Last = k - 1;
+                halts[first].Range = vehicle.Range - length;
                 fits &= Load(first, k - 1) && length <= vehicle.Range;
-                (cost, length, first, busy) = (cost + vehicle.Spec.FixedCost, 0, k, busy - halt.Stay);
+                cost += vehicle.Spec.FixedCost;
+                length = 0;
+                first = k;
+                busy -= halt.Stay;
             }
         }
 
-        (Cost, Waited) = (IsIdle ? 0 : cost, 0);
+        Cost = IsIdle ? 0 : cost;
+        Waited = 0;
         Hours = (time - (halts[1].Leave - halts[1].Stay - halts[1].Time)) / 3.6e9;
         return IsIdle || (fits && time <= vehicle.Spec.Shift.Due);
     }
 
     private bool Load(int first, int last)
     {
-        (Node[] all, Halt[] halts) = (model.Nodes, Halts);
+        Node[] all = model.Nodes;
+        Halt[] halts = Halts;
         ReadOnlySpan<int> tour = _nodes.AsSpan(first, last - first);
         LoadVector room = first == 0 ? Vehicle.Spec.Capacity - Vehicle.Start.Load : Vehicle.Spec.Capacity;
-        foreach (int node in first > 0 || Vehicle.Start.InDepot ? tour : [])
+        if (first > 0 || Vehicle.Start.InDepot)
         {
-            room -= all[node].FromDepot;
+            foreach (int node in tour)
+            {
+                room -= all[node].FromDepot;
+            }
         }
 
         bool fits = room.IsNonNegative;
@@ -156,7 +188,9 @@ internal sealed class SearchRoute(RoutingModel model)
         if (Vehicle.Whole is { } whole)
         {
             whole.Reset(Vehicle.Start, model.StopsOf(Vehicle.Index, [.. Nodes]));
-            (Cost, Waited, fits) = (whole.Cost, whole.Waited, whole.IsFeasible);
+            Cost = whole.Cost;
+            Waited = whole.Waited;
+            fits = whole.IsFeasible;
         }
         else if (Vehicle.HasSchedule)
         {
@@ -169,12 +203,17 @@ internal sealed class SearchRoute(RoutingModel model)
             }
 
             fits = schedule.Compute(Vehicle.Spec, Vehicle.Start, isTrial: model.Terms.Balance == 0);
-            (Cost, Waited) = (Cost + (Vehicle.Wage * schedule.Worked), Math.Max(0, schedule.Worked - busy));
+            Cost += Vehicle.Wage * schedule.Worked;
+            Waited = Math.Max(0, schedule.Worked - busy);
         }
 
         if (!Vehicle.HasExactEstimates)
         {
-            Hours = Vehicle.Spec.Duty is { LeavesLate: true } ? (busy + Waited) / 3.6e9 : Hours;
+            if (Vehicle.Spec.Duty is { LeavesLate: true })
+            {
+                Hours = (busy + Waited) / 3.6e9;
+            }
+
             double excess = Math.Max(0, Hours - model.MeanHours);
             Cost += (model.Terms.Balance * excess * excess) + (model.MovePrice * Moves());
         }
@@ -185,12 +224,16 @@ internal sealed class SearchRoute(RoutingModel model)
     /// <summary>The kept requests that come from another vehicle, or follow one that they preceded.</summary>
     private int Moves()
     {
-        (int moves, int rank) = (0, -1);
+        int moves = 0;
+        int rank = -1;
         for (int k = model.Terms.Kept.Count > 0 ? 1 : Count + 1; k <= Count; k++)
         {
             Node node = NodeAt(k);
             moves += node.KeptBy >= 0 && (node.KeptBy != Vehicle.Index || node.Rank < rank) ? 1 : 0;
-            rank = node.KeptBy == Vehicle.Index ? node.Rank : rank;
+            if (node.KeptBy == Vehicle.Index)
+            {
+                rank = node.Rank;
+            }
         }
 
         return moves;

@@ -11,7 +11,10 @@ internal sealed class SearchVehicle
 
     public SearchVehicle(Route route, TripTable trips, Dictionary<Vec3, int> places, bool isPriced)
     {
-        (Spec, Start, Trips, Origin) = (route.Vehicle, route.Start, trips, places[route.Start.Place]);
+        Spec = route.Vehicle;
+        Start = route.Start;
+        Trips = trips;
+        Origin = places[route.Start.Place];
         static Stop At(Vec3 place, long stay) =>
             new(Tours.NoRequest, StopKind.Reload, new ServiceSite(place, TimeWindow.Always, stay));
         Depot = new Node(At(Spec.Depot, Spec.TurnaroundMicros), places[Spec.Depot]);
@@ -26,7 +29,8 @@ internal sealed class SearchVehicle
         Break = HasOneBreak ? Spec.Duty!.Breaks![0] : default;
         HasSchedule = (HasOneBreak && !isPriced ? Spec.Duty! with { Breaks = null } : Spec.Duty)
             is { LeavesLate: true } or { MaxDrivingMicros: not null };
-        (MaxStops, Reloads) = (Spec.Duty?.MaxStops ?? int.MaxValue, !Spec.HasOneTour);
+        MaxStops = Spec.Duty?.MaxStops ?? int.MaxValue;
+        Reloads = !Spec.HasOneTour;
         HasExactEstimates = Whole is null && !HasSchedule && !isPriced && MaxStops == int.MaxValue;
     }
 

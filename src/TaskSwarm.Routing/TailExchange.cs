@@ -55,7 +55,8 @@ internal sealed class TailExchange(RoutingModel model, Draft draft, RandomStream
     /// <summary>What it adds to go on with another route; infinite if that would be late.</summary>
     private static double Link(SearchRoute head, int i, SearchRoute tail, int j)
     {
-        ref Halt from = ref head.Halts[i], to = ref tail.Halts[j + 1];
+        ref Halt from = ref head.Halts[i];
+        ref Halt to = ref tail.Halts[j + 1];
         int arc = (from.Place * head.Vehicle.Trips.Size) + to.Place;
         return from.Leave <= to.Latest && from.Leave + head.Vehicle.Micros(arc) <= to.Latest
             ? head.Vehicle.Cost(arc) - head.Halts[i + 1].Cost
@@ -69,7 +70,8 @@ internal sealed class TailExchange(RoutingModel model, Draft draft, RandomStream
         cuts.Add(route.Count);
         for (int k = route.Count - 1, aboard = 0; k >= 0; k--)
         {
-            (int node, Stop stop) = (route.Nodes[k], route.NodeAt(k + 1).Stop);
+            int node = route.Nodes[k];
+            Stop stop = route.NodeAt(k + 1).Stop;
             if (node != RoutingModel.Reload && !(model.IsMovable(node) && taker.IsSkilledFor(stop.Request)))
             {
                 return;

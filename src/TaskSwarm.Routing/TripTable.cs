@@ -20,8 +20,10 @@ internal sealed class TripTable
 
     public TripTable(VehicleSpec vehicle, IReadOnlyList<Vec3> places)
     {
-        (_vehicle, Size) = (vehicle, places.Count + 1);
-        (Ways, _spokes) = (new long[Size * Size], new Spoke[Size][]);
+        _vehicle = vehicle;
+        Size = places.Count + 1;
+        Ways = new long[Size * Size];
+        _spokes = new Spoke[Size][];
         Times = vehicle.Roads is null ? Ways : new long[Size * Size];
         Waypoint[] points = [.. places.Select(place => vehicle.Roads?.Locate(place) ?? new Waypoint(place, -1))];
         for (int from = 0; from < points.Length; from++)
@@ -29,7 +31,8 @@ internal sealed class TripTable
             for (int to = 0, arc = from * Size; to < points.Length; to++, arc++)
             {
                 Trip trip = Fastest(points[from], points[to]);
-                (Times[arc], Ways[arc]) = (trip.Micros, trip.Millimetres);
+                Times[arc] = trip.Micros;
+                Ways[arc] = trip.Millimetres;
             }
         }
     }
@@ -64,7 +67,10 @@ internal sealed class TripTable
         for (int hour = 0; roads is { DependsOnTime: true } && hour <= 12; hour += 3)
         {
             Trip trip = roads.Between(_vehicle, from, to, _vehicle.Shift.Ready + (hour * HourMicros));
-            fastest = trip.Micros < fastest.Micros ? trip : fastest;
+            if (trip.Micros < fastest.Micros)
+            {
+                fastest = trip;
+            }
         }
 
         return fastest;

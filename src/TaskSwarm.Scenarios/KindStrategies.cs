@@ -33,11 +33,25 @@ public static class KindStrategies
     }
 
     /// <summary>Why a learning strategy cannot select a strategy for a kind, for users; null if it can.</summary>
-    internal static string? ArmObjection(this IScenarioKind kind, Strategy arm) =>
-        arm.Name == Learner ? "adaptive cannot choose itself"
-        : arm.Family != StrategyFamily.Central ? $"adaptive chooses among central strategies, not {arm.Name}"
-        : arm.Router is not null ? $"{arm.Name} plans routes, and adaptive chooses who does which task"
-        : kind.Objection(arm);
+    internal static string? ArmObjection(this IScenarioKind kind, Strategy arm)
+    {
+        if (arm.Name == Learner)
+        {
+            return "adaptive cannot choose itself";
+        }
+
+        if (arm.Family != StrategyFamily.Central)
+        {
+            return $"adaptive chooses among central strategies, not {arm.Name}";
+        }
+
+        if (arm.Router is not null)
+        {
+            return $"{arm.Name} plans routes, and adaptive chooses who does which task";
+        }
+
+        return kind.Objection(arm);
+    }
 }
 
 /// <summary>

@@ -28,8 +28,12 @@ public sealed class RunWriter : IAsyncDisposable
     /// it is sealed.</summary>
     internal RunWriter(Database database, ClaimedRun run, CommitLoop loop, string layoutId, Func<Task> readBack)
     {
-        (_database, _run, _loop, _readBack) = (database, run, loop, readBack);
-        (_last, _layouts) = (run.Record.Epochs, [layoutId]);
+        _database = database;
+        _run = run;
+        _loop = loop;
+        _readBack = readBack;
+        _last = run.Record.Epochs;
+        _layouts = [layoutId];
     }
 
     /// <summary>The run as it was when this writer was made.</summary>

@@ -89,7 +89,8 @@ internal static class OsmFile
         long[] used = [.. blocks.SelectMany(b => b.Ways).SelectMany(w => w.Ids)];
         Array.Sort(used);
         long[] ids = [.. used.Where((id, i) => i == 0 || id != used[i - 1])];
-        (OsmPoint[] points, string?[] tags) = (new OsmPoint[ids.Length], new string?[ids.Length]);
+        OsmPoint[] points = new OsmPoint[ids.Length];
+        string?[] tags = new string?[ids.Length];
         Parallel.ForEach(blocks.Where(b => b.HasNodes), b => new Block(Inflate(b.Blob)).ReadNodes(ids, points, tags));
 
         // A way that leaves a clipped extract and comes back becomes several.
@@ -146,7 +147,9 @@ internal static class OsmFile
         /// <summary>Fills in the nodes with some ids. Only barriers and limits keep their tags.</summary>
         public void ReadNodes(long[] ids, OsmPoint[] points, string?[] tags)
         {
-            (long step, long south, long west) = (block.Number(17, 100), block.Number(19), block.Number(20));
+            long step = block.Number(17, 100);
+            long south = block.Number(19);
+            long west = block.Number(20);
             void Add(long id, long north, long east, (string Key, string)[] own)
             {
                 if (Array.BinarySearch(ids, id) is >= 0 and var n)
@@ -157,11 +160,17 @@ internal static class OsmFile
                 }
             }
 
-            _groups.SelectMany(g => g.Parts(1)).ToList()
-                .ForEach(node => Add(node.Sums(1)[0], node.Sums(8)[0], node.Sums(9)[0], TagsOf(node)));
+            foreach (Proto node in _groups.SelectMany(g => g.Parts(1)))
+            {
+                Add(node.Sums(1)[0], node.Sums(8)[0], node.Sums(9)[0], TagsOf(node));
+            }
+
             foreach (Proto dense in _groups.SelectMany(g => g.Parts(2)))
             {
-                long[] id = dense.Sums(1), north = dense.Sums(8), east = dense.Sums(9), words = dense.Numbers(10);
+                long[] id = dense.Sums(1);
+                long[] north = dense.Sums(8);
+                long[] east = dense.Sums(9);
+                long[] words = dense.Numbers(10);
                 List<(string, string)> own = [];
                 for (int i = 0, w = 0; i < id.Length; i++, w++)
                 {

@@ -31,7 +31,8 @@ internal static class StreetCache
     public static byte[] OnDisk(string key, bool isWorthIt, Func<byte[]> make)
     {
         var folder = new DirectoryInfo(Path.Combine(DataHome.Cache, "streets"));
-        (string path, byte[]? made) = (Path.Combine(folder.FullName, key), null);
+        string path = Path.Combine(folder.FullName, key);
+        byte[]? made = null;
         isWorthIt &= Path.IsPathRooted(DataHome.Cache); // It is not without a home folder.
         try
         {
@@ -47,8 +48,14 @@ internal static class StreetCache
                 folder.Create();
                 File.WriteAllBytes(path, [.. SHA256.HashData(made), .. made]);
                 long room = MaxBytes;
-                folder.GetFiles().OrderByDescending(file => file.LastWriteTimeUtc)
-                    .SkipWhile(file => (room -= file.Length) > 0).ToList().ForEach(file => file.Delete());
+                foreach (FileInfo file in folder.GetFiles().OrderByDescending(file => file.LastWriteTimeUtc))
+                {
+                    room -= file.Length;
+                    if (room <= 0)
+                    {
+                        file.Delete();
+                    }
+                }
             }
 
             return made;

@@ -31,7 +31,9 @@ internal sealed record StreetMap(
         using var input = new CodedInputStream(new ZLibStream(new MemoryStream(packed), CompressionMode.Decompress));
         T[] List<T>(Func<T> read) => [.. Enumerable.Range(0, input.ReadInt32()).Select(_ => read())];
         long[] Ids() => List(input.ReadInt64);
-        (int north, int east, int node) = (0, 0, 0);
+        int north = 0;
+        int east = 0;
+        int node = 0;
         return input.ReadInt32() != Form ? throw new InvalidDataException("streets of another version") : new(
             List(() => new OsmPoint(north += input.ReadSInt32(), east += input.ReadSInt32())),
             List(() => new OsmWay(
@@ -51,12 +53,20 @@ internal sealed record StreetMap(
             void List<T>(T[] items, params Action<T>[] fields)
             {
                 output.WriteInt32(items.Length);
-                Array.ForEach(items, item => Array.ForEach(fields, write => write(item)));
+                foreach (T item in items)
+                {
+                    foreach (Action<T> write in fields)
+                    {
+                        write(item);
+                    }
+                }
             }
 
             void Ids(long[] ids) => List(ids, output.WriteInt64);
             void Step(ref int last, int next) => output.WriteSInt32(-last + (last = next));
-            (int north, int east, int node) = (0, 0, 0);
+            int north = 0;
+            int east = 0;
+            int node = 0;
             output.WriteInt32(Form);
             List(Points, p => Step(ref north, p.North), p => Step(ref east, p.East));
             List(Ways, w => output.WriteInt64(w.Id), w => output.WriteString(w.Name), w => output.WriteString(w.Tags),
@@ -86,18 +96,45 @@ internal sealed record StreetMap(
             from way in ways
             let away = way.Nodes.Min(n => middle.To(Points[n]).Length) / reach
             where away < 1
-            orderby away + (kind == MapLineKind.Path ? 2 : kind == MapLineKind.Street ? 1 : 0)
+            orderby away + RankOf(kind)
             select (kind, Thinned(way.Nodes, reach / 2000));
-        int left = MaxDrawnPoints;
-        return [.. lines.TakeWhile(line => (left -= line.Nodes.Length) >= 0).ToArray().AsParallel().AsOrdered()
+        List<(MapLineKind Kind, int[] Nodes)> drawn = [];
+        int points = 0;
+        foreach ((MapLineKind kind, int[] nodes) in lines)
+        {
+            points += nodes.Length;
+            if (points > MaxDrawnPoints)
+            {
+                break;
+            }
+
+            drawn.Add((kind, nodes));
+        }
+
+        return [.. drawn.AsParallel().AsOrdered()
             .Select(line => new MapLine(line.Kind, line.Nodes.Select(n => plane.ToPlane(Points[n].Degrees))))];
     }
 
+    /// <summary>Where not all can be drawn, paths are left out first, then small streets.</summary>
+    private static int RankOf(MapLineKind kind) => kind switch
+    {
+        MapLineKind.Path => 2,
+        MapLineKind.Street => 1,
+        _ => 0,
+    };
+
     private int[] Thinned(int[] nodes, double metres)
     {
-        int last = nodes[0];
-        IEnumerable<int> far = nodes[1..^1].Where(n => Points[last].To(Points[n]).Length > metres);
-        return [last, .. far.Select(n => last = n), nodes[^1]];
+        List<int> kept = [nodes[0]];
+        foreach (int node in nodes[1..^1])
+        {
+            if (Points[kept[^1]].To(Points[node]).Length > metres)
+            {
+                kept.Add(node);
+            }
+        }
+
+        return [.. kept, nodes[^1]];
     }
 }
 

@@ -20,7 +20,8 @@ internal sealed class StreetNetwork
 
     public StreetNetwork(StreetMap map, StreetProfile profile)
     {
-        (Map, Profile) = (map, profile);
+        Map = map;
+        Profile = profile;
         Dictionary<string, StreetUse?> uses = [];
         OsmWay[] ways = [.. map.Ways.Where(w => uses.GetOrAdd(w.Tags, tags => profile.UseOf(new(tags))) is not null)];
         var gates = map.Barriers.Select(b => (b.Node, Access: profile.AccessAt(new(b.Tags))))
@@ -48,14 +49,16 @@ internal sealed class StreetNetwork
             StreetUse use = uses[way.Tags]!;
             for (int first = 0, last = 1, length = 0; last < way.Nodes.Length; last++)
             {
-                (int tail, int head) = (way.Nodes[first], way.Nodes[last]);
+                int tail = way.Nodes[first];
+                int head = way.Nodes[last];
                 length += Index(map.Points[way.Nodes[last - 1]], map.Points[head]);
                 if (visits[head] > 1)
                 {
                     bool isGated = At(tail) == StreetAccess.Destination || At(head) == StreetAccess.Destination;
                     StreetUse own = isGated ? use with { IsForDestination = true } : use;
                     Edges.Add(new StreetEdge(way, first, last, JunctionAt(tail), JunctionAt(head), length, own));
-                    (first, length) = (last, 0);
+                    first = last;
+                    length = 0;
                 }
             }
         }
@@ -84,14 +87,21 @@ internal sealed class StreetNetwork
                 StreetEdge edge = Edges[e];
                 for (int i = edge.First, offset = 0; i < edge.Last; i++)
                 {
-                    (OsmPoint a, OsmPoint b) = (Map.Points[edge.Way.Nodes[i]], Map.Points[edge.Way.Nodes[i + 1]]);
-                    (Vec3 along, Vec3 aside, int length) = (a.To(b), a.To(place), LengthOf(a, b));
+                    OsmPoint a = Map.Points[edge.Way.Nodes[i]];
+                    OsmPoint b = Map.Points[edge.Way.Nodes[i + 1]];
+                    Vec3 along = a.To(b);
+                    Vec3 aside = a.To(place);
+                    int length = LengthOf(a, b);
                     double share = Math.Clamp(aside.Dot(along) / Math.Max(1e-9, along.LengthSquared), 0, 1);
                     double metres = aside.DistanceTo(share * along);
 
                     // What is right on a motorway or in a tunnel, such as a broken van, is meant to be there.
                     double score = metres + (edge.Use.HasDoors || metres < 0.5 ? 0 : DoorMetres);
-                    best = score < best.Score ? (score, e, offset + (int)Math.Round(share * length), metres) : best;
+                    if (score < best.Score)
+                    {
+                        best = (score, e, offset + (int)Math.Round(share * length), metres);
+                    }
+
                     offset += length;
                 }
             }
@@ -107,7 +117,8 @@ internal sealed class StreetNetwork
         List<(OsmPoint At, int Length)> corners = [];
         for (int i = edge.First, start = 0, end = 0; i < edge.Last; i++, start = end)
         {
-            (OsmPoint a, OsmPoint b) = (Map.Points[edge.Way.Nodes[i]], Map.Points[edge.Way.Nodes[i + 1]]);
+            OsmPoint a = Map.Points[edge.Way.Nodes[i]];
+            OsmPoint b = Map.Points[edge.Way.Nodes[i + 1]];
             end += LengthOf(a, b);
             corners.AddRange(
                 from at in new[] { stretch.From, stretch.To, end }
@@ -128,7 +139,8 @@ internal sealed class StreetNetwork
     /// </summary>
     private int Index(OsmPoint a, OsmPoint b)
     {
-        int length = LengthOf(a, b), steps = 1 + (length / 5000);
+        int length = LengthOf(a, b);
+        int steps = 1 + (length / 5000);
         for (int step = 0; step < steps; step++)
         {
             OsmPoint at = a.Towards(b, (step + 0.5) / steps);

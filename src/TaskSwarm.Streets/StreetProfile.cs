@@ -82,11 +82,16 @@ internal sealed record StreetProfile(string Name, double TopSpeed, params string
     });
 
     /// <summary>Such as <c>no_left_turn</c>; null if the restriction is for others.</summary>
-    public string? TurnRuleOf(OsmTags relation) =>
-        relation["except"]?.Split(';', StringSplitOptions.TrimEntries).Intersect(Modes).Any() == true ? null
-        : Own(relation, "restriction:")
-            ?? ((relation["type"]?.Split(':') is [_, var mode] ? Modes.Contains(mode) : Name != "foot")
-                ? relation["restriction"] : null);
+    public string? TurnRuleOf(OsmTags relation)
+    {
+        if (relation["except"]?.Split(';', StringSplitOptions.TrimEntries).Intersect(Modes).Any() == true)
+        {
+            return null;
+        }
+
+        bool applies = relation["type"]?.Split(':') is [_, var mode] ? Modes.Contains(mode) : Name != "foot";
+        return Own(relation, "restriction:") ?? (applies ? relation["restriction"] : null);
+    }
 
     /// <summary>The general key opens no footpath to cars.</summary>
     private StreetAccess AccessTo(OsmTags tags, bool isUsual, string side = "") =>

@@ -21,7 +21,10 @@ internal sealed class StreetSearch(TurnGraph graph)
     {
         Array.Fill(_labels, StreetStep.None);
         Array.Clear(_buckets);
-        (_used, _free, _waiting, _blocks) = (0, 0, 0, blocks);
+        _used = 0;
+        _free = 0;
+        _waiting = 0;
+        _blocks = blocks;
         foreach ((int i, StreetRamp exit) in start.Exits.Index().Where(exit => IsFree(exit.Item.Stretch)))
         {
             Offer(exit.Step.Index, exit.Step with { Index = ~i });
@@ -46,7 +49,10 @@ internal sealed class StreetSearch(TurnGraph graph)
         {
             StreetRamp entry = goal.Entries[i];
             StreetStep whole = _labels[entry.Step.Index].Then(entry.Step, i);
-            best = whole.Weight < best.Weight && IsFree(entry.Stretch) ? whole : best;
+            if (whole.Weight < best.Weight && IsFree(entry.Stretch))
+            {
+                best = whole;
+            }
         }
 
         return best;
@@ -75,13 +81,16 @@ internal sealed class StreetSearch(TurnGraph graph)
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private void Settle(int bucket, int end)
     {
-        (int[] first, StreetStep[] links) = (graph.First, graph.Links);
+        int[] first = graph.First;
+        StreetStep[] links = graph.Links;
         for (; bucket < end; bucket++)
         {
             while (_buckets[bucket] is not 0 and var slot)
             {
                 (int state, int weight, _buckets[bucket]) = _queue[slot];
-                (_queue[slot].Next, _free, _waiting) = (_free, slot, _waiting - 1);
+                _queue[slot].Next = _free;
+                _free = slot;
+                _waiting--;
                 StreetStep label = _labels[state];
                 for (int link = first[state]; label.Weight == weight && link < first[state + 1]; link++)
                 {
@@ -99,15 +108,19 @@ internal sealed class StreetSearch(TurnGraph graph)
     {
         if (label.Weight < _labels[state].Weight)
         {
-            int bucket = label.Weight >> BucketBits, slot = _free != 0 ? _free : ++_used;
+            int bucket = label.Weight >> BucketBits;
+            int slot = _free != 0 ? _free : ++_used;
             if (bucket + 64 >= _buckets.Length || slot == _queue.Length)
             {
                 Array.Resize(ref _buckets, Math.Max(_buckets.Length, 2 * bucket));
                 Array.Resize(ref _queue, Math.Max(_queue.Length, 2 * slot));
             }
 
-            (_free, _waiting, _labels[state]) = (_queue[_free].Next, _waiting + 1, label);
-            (_queue[slot], _buckets[bucket]) = ((state, label.Weight, _buckets[bucket]), slot);
+            _free = _queue[_free].Next;
+            _waiting++;
+            _labels[state] = label;
+            _queue[slot] = (state, label.Weight, _buckets[bucket]);
+            _buckets[bucket] = slot;
         }
     }
 }

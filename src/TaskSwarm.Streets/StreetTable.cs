@@ -21,22 +21,36 @@ internal sealed class StreetTable
 
     private StreetTable(StreetNetwork network, OsmPoint[] places, string networkKey, string key, int? home)
     {
-        (Network, Places, NetworkKey, Key, TurnGraph graph) = (network, places, networkKey, key, network.Graph);
+        Network = network;
+        Places = places;
+        NetworkKey = networkKey;
+        Key = key;
+        TurnGraph graph = network.Graph;
         StreetSpot?[] nearest = [.. places.AsParallel().AsOrdered().Select(place => network.Snap(place, null))];
         int? wanted = home is { } row && nearest[row] is { } own ? graph.Components[own.Edge] : null;
         _component = nearest.OfType<StreetSpot>().CountBy(spot => graph.Components[spot.Edge])
             .Where(c => graph.Sizes.GetValueOrDefault(c.Key) >= LeastComponent)
             .OrderByDescending(c => (c.Key == wanted, c.Value))
             .Concat(graph.Sizes.OrderByDescending(c => c.Value)).FirstOrDefault().Key;
-        Spots = network.Profile.IsLikeRoutino ? nearest : [.. nearest.Select((near, p) =>
-            near is null || graph.Components[near.Edge] == _component ? near
-            : Snap(places[p]) is { } other && other.Metres <= near.Metres + NearMetres ? other : null)];
+        StreetSpot? Connected(StreetSpot? near, int place)
+        {
+            if (near is null || graph.Components[near.Edge] == _component)
+            {
+                return near;
+            }
+
+            return Snap(places[place]) is { } other && other.Metres <= near.Metres + NearMetres ? other : null;
+        }
+
+        Spots = network.Profile.IsLikeRoutino ? nearest : [.. nearest.Select(Connected)];
         Faults = [.. places.Select((place, p) => FaultOf(place, nearest[p], Spots[p]))];
         bool isSlow = (long)places.Length * graph.Links.Length > 1e7 && places.Length <= 4000;
-        (byte[] table, int size) = (StreetCache.OnDisk(key, isSlow, Measure), 4 * places.Length);
+        byte[] table = StreetCache.OnDisk(key, isSlow, Measure);
+        int size = 4 * places.Length;
         float[][] Rows(int half) => [.. places.Select(
             (_, p) => MemoryMarshal.Cast<byte, float>(table.AsSpan(((2 * p) + half) * size, size)).ToArray())];
-        (Times, Lengths) = (Rows(0), Rows(1));
+        Times = Rows(0);
+        Lengths = Rows(1);
     }
 
     public StreetNetwork Network { get; }
@@ -65,7 +79,8 @@ internal sealed class StreetTable
     public static StreetTable Of(byte[] map, StreetProfile profile, IEnumerable<GeoPoint> places, int? home = null)
     {
         OsmPoint[] points = [.. places.Select(OsmPoint.Of)];
-        string file = StreetCache.KeyOf(map), network = file + profile.Key;
+        string file = StreetCache.KeyOf(map);
+        string network = file + profile.Key;
         string key = StreetCache.KeyOf(MemoryMarshal.AsBytes(points.AsSpan()), network + home);
         StreetNetwork Build() => new(StreetCache.Shared(file, () => StreetMap.Unpack(map)), profile);
         return StreetCache.Shared(
@@ -89,7 +104,8 @@ internal sealed class StreetTable
 
     private byte[] Measure()
     {
-        (int count, StreetSpot[] goals) = (Spots.Length, [.. Spots.OfType<StreetSpot>()]);
+        int count = Spots.Length;
+        StreetSpot[] goals = [.. Spots.OfType<StreetSpot>()];
         byte[] table = new byte[8 * count * count];
         MemoryMarshal.Cast<byte, float>(table.AsSpan()).Fill(-1);
         var cores = new ParallelOptions { MaxDegreeOfParallelism = Environment.ProcessorCount };
@@ -102,7 +118,8 @@ internal sealed class StreetTable
             {
                 if (Spots[to] is { } goal && search.Best(Spots[from]!, goal) is { Exists: true } way)
                 {
-                    (row[to], row[count + to]) = ((way.Time + 50) / 100, (way.Length + 5) / 10);
+                    row[to] = (way.Time + 50) / 100;
+                    row[count + to] = (way.Length + 5) / 10;
                 }
             }
 
@@ -111,11 +128,25 @@ internal sealed class StreetTable
         return table;
     }
 
-    private string? FaultOf(OsmPoint place, StreetSpot? nearest, StreetSpot? spot) => spot?.Metres <= NearMetres ? null
-        : spot is not null ? Invariant($"is {spot.Metres:0} m from the nearest street by {Network.Profile.Name}; ")
-            + "ways end on that street, so check the place"
-        : $"cannot be reached by {Network.Profile.Name}: " + (nearest is not null
-            ? "its street is an island, with no way there and back; move the place, or take a larger extract"
-            : Network.Map.Covers(place) ? "it is over 1 km from any street; correct the place"
-            : "it is outside the extract; correct the place, or take a larger extract");
+    private string? FaultOf(OsmPoint place, StreetSpot? nearest, StreetSpot? spot)
+    {
+        if (spot?.Metres <= NearMetres)
+        {
+            return null;
+        }
+
+        if (spot is not null)
+        {
+            return Invariant($"is {spot.Metres:0} m from the nearest street by {Network.Profile.Name}; ")
+                + "ways end on that street, so check the place";
+        }
+
+        string why = nearest switch
+        {
+            not null => "its street is an island, with no way there and back; move the place, or take a larger extract",
+            null when Network.Map.Covers(place) => "it is over 1 km from any street; correct the place",
+            null => "it is outside the extract; correct the place, or take a larger extract",
+        };
+        return $"cannot be reached by {Network.Profile.Name}: {why}";
+    }
 }

@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel;
-
 namespace TaskSwarm.Streets;
 
 /// <summary>
@@ -29,11 +27,16 @@ internal sealed class TurnGraph
 
     public TurnGraph(StreetNetwork network)
     {
-        (_edges, _junctions, _isPublic) = (network.Edges, network.Junctions, new bool[network.Junctions]);
-        (_firstArc, _nextArc) = ([.. Enumerable.Repeat(-1, _junctions)], new int[2 * _edges.Count]);
+        _edges = network.Edges;
+        _junctions = network.Junctions;
+        _isPublic = new bool[network.Junctions];
+        _firstArc = [.. Enumerable.Repeat(-1, _junctions)];
+        _nextArc = new int[2 * _edges.Count];
         foreach (int arc in Enumerable.Range(0, _nextArc.Length).Where(IsOpen))
         {
-            (_nextArc[arc], _firstArc[Head(arc ^ 1)]) = (_firstArc[Head(arc ^ 1)], arc);
+            int tail = Head(arc ^ 1);
+            _nextArc[arc] = _firstArc[tail];
+            _firstArc[tail] = arc;
             _isPublic[Head(arc)] |= !_edges[arc / 2].Use.IsForDestination;
         }
 
@@ -45,7 +48,8 @@ internal sealed class TurnGraph
             First[state + 1] = First[state] + Turns(state).Count();
         }
 
-        (Links, Origins) = (new StreetStep[First[^1]], new (int, int)[First[^1]]);
+        Links = new StreetStep[First[^1]];
+        Origins = new (int, int)[First[^1]];
         for (int state = 0, link = 0; link < Links.Length; state++)
         {
             foreach (int arc in Turns(state))
@@ -61,7 +65,10 @@ internal sealed class TurnGraph
         foreach ((int state, int arc) in Origins.Where((o, l) => components[o.State] == components[Links[l].Index]))
         {
             ref int known = ref Components[arc / 2];
-            known = Sizes[components[state]] > Sizes.GetValueOrDefault(known) ? components[state] : known;
+            if (Sizes[components[state]] > Sizes.GetValueOrDefault(known))
+            {
+                known = components[state];
+            }
         }
     }
 
@@ -84,7 +91,8 @@ internal sealed class TurnGraph
     public StreetStep StepOn(StreetStretch stretch, int index = -1, int penalty = 0)
     {
         StreetUse use = _edges[stretch.Edge].Use;
-        double speed = stretch.Length == 0 ? 1 : stretch.To > stretch.From ? use.Forward : use.Backward;
+        double limit = stretch.To > stretch.From ? use.Forward : use.Backward;
+        double speed = stretch.Length == 0 ? 1 : limit;
         int Time(double kmh) => (int)Math.Min(1e8, Math.Round(stretch.Length * 36.0 / kmh));
         return speed == 0 ? StreetStep.None
             : new(index, Time(speed) + penalty, Time(use.TimedAt ?? speed), stretch.Length);
@@ -136,8 +144,15 @@ internal sealed class TurnGraph
         ? Next(Suffix(parent), arc)
         : JunctionOf(state);
 
-    private int Next(int state, int arc) => _children.TryGetValue((state, arc), out int child) ? child
-        : state < _junctions ? Head(arc) : Next(Suffix(state), arc);
+    private int Next(int state, int arc)
+    {
+        if (_children.TryGetValue((state, arc), out int child))
+        {
+            return child;
+        }
+
+        return state < _junctions ? Head(arc) : Next(Suffix(state), arc);
+    }
 
     private bool Forbids(int state, int arc) =>
         state >= _junctions && (_forbidden.Contains((state, arc)) || Forbids(Suffix(state), arc));
@@ -146,12 +161,22 @@ internal sealed class TurnGraph
         (state >= _junctions && _prefixes[state - _junctions].Arc == (arc ^ 1) ? UTurnPenalty : 0)
         + (_edges[arc / 2].Use.IsForDestination && _isPublic[Head(arc ^ 1)] ? DestinationPenalty : 0);
 
-    private int StateAfter(params int[] arcs) => arcs.Aggregate(Head(arcs[0] ^ 1), (state, arc) =>
-        _children.GetOrAdd((state, arc), prefix =>
+    /// <summary>The state after a sequence of arcs; states that do not exist yet are added.</summary>
+    private int StateAfter(params int[] arcs)
+    {
+        int state = Head(arcs[0] ^ 1);
+        foreach (int arc in arcs)
         {
-            _prefixes.Add(prefix);
-            return _junctions + _prefixes.Count - 1;
-        }));
+            if (_children.TryAdd((state, arc), _junctions + _prefixes.Count))
+            {
+                _prefixes.Add((state, arc));
+            }
+
+            state = _children[(state, arc)];
+        }
+
+        return state;
+    }
 
     private void Restrict(StreetNetwork network)
     {
@@ -169,8 +194,16 @@ internal sealed class TurnGraph
                 from other in Turns(Head(path[length - 1])).Select(arc => (int[])[.. path[..length], arc])
                 where !paths.Any(allowed => allowed.AsSpan().StartsWith(other))
                 select other;
-            _forbidden.UnionWith((words is ["no", .., not "red"] ? paths : words is ["only", ..] ? deviations : [])
-                .Select(path => (StateAfter(path[..^1]), path[^1])));
+            IEnumerable<int[]> forbidden = words switch
+            {
+                ["no", .., not "red"] => paths,
+                ["only", ..] => deviations,
+                _ => [],
+            };
+            foreach (int[] path in forbidden)
+            {
+                _forbidden.Add((StateAfter(path[..^1]), path[^1]));
+            }
 
             // Where the only way on is barred or clipped, the others stay forbidden.
             _forbidden.UnionWith(
@@ -184,7 +217,10 @@ internal sealed class TurnGraph
         {
             for (int end = _prefixes.Count; done < end; done++)
             {
-                Turns(Head(_prefixes[done].Arc)).ToList().ForEach(arc => StateAfter(arc));
+                foreach (int arc in Turns(Head(_prefixes[done].Arc)).ToList())
+                {
+                    StateAfter(arc);
+                }
             }
         }
     }
@@ -193,17 +229,31 @@ internal sealed class TurnGraph
     private IEnumerable<int[]> Follow(OsmRestriction rule, int[] path)
     {
         bool isThrough = rule.Via is [] ? NodeAfter(path[^1]) == rule.Node : !rule.Via.Except(path.Select(WayOf)).Any();
-        return Turns(Head(path[^1])).SelectMany(arc => isThrough && rule.To.Contains(WayOf(arc)) ? [[.. path, arc]]
-            : rule.Via.Contains(WayOf(arc)) && path.Length <= MaxViaArcs && path.All(a => Head(a) != Head(arc))
-                ? Follow(rule, [.. path, arc]) : []);
+        List<int[]> paths = [];
+        foreach (int arc in Turns(Head(path[^1])))
+        {
+            if (isThrough && rule.To.Contains(WayOf(arc)))
+            {
+                paths.Add([.. path, arc]);
+            }
+            else if (rule.Via.Contains(WayOf(arc)) && path.Length <= MaxViaArcs && path.All(a => Head(a) != Head(arc)))
+            {
+                paths.AddRange(Follow(rule, [.. path, arc]));
+            }
+        }
+
+        return paths;
     }
 
     /// <summary>Tarjan's algorithm without recursion. Components are numbered from 1, with gaps.</summary>
     private int[] StrongComponents()
     {
         int[] next = First[..^1];
-        int[] order = new int[next.Length], low = new int[next.Length], found = new int[next.Length];
-        (Stack<int> path, Stack<int> open) = (new(Enumerable.Range(0, next.Length)), new());
+        int[] order = new int[next.Length];
+        int[] low = new int[next.Length];
+        int[] found = new int[next.Length];
+        Stack<int> path = new(Enumerable.Range(0, next.Length));
+        Stack<int> open = new();
         for (int count = 0; path.TryPeek(out int state);)
         {
             if (order[state] == 0)
@@ -224,7 +274,11 @@ internal sealed class TurnGraph
             }
             else
             {
-                low[state] = found[to] == 0 ? Math.Min(low[state], low[to]) : low[state];
+                if (found[to] == 0)
+                {
+                    low[state] = Math.Min(low[state], low[to]);
+                }
+
                 next[state]++;
             }
         }

@@ -83,7 +83,8 @@ internal sealed class PageServer(RunRequests runs) : IAsyncDisposable
             return $"Open this page as localhost:{_endpoint.Address.Port}.";
         }
 
-        StringValues origin = request.Headers.Origin, site = request.Headers["Sec-Fetch-Site"];
+        StringValues origin = request.Headers.Origin;
+        StringValues site = request.Headers["Sec-Fetch-Site"];
         bool isOwn = origin.Count == 0 ? !HttpMethods.IsPost(request.Method) : origin == $"http://{host}";
         return isOwn && (site.Count == 0 || site == "same-origin" || site == "none")
             ? null

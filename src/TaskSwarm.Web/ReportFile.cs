@@ -46,7 +46,8 @@ internal sealed class ReportFile(RunArchive archive)
     /// </summary>
     private static string Page()
     {
-        string script = PageFiles.Read("page.js"), styles = PageFiles.Read("styles.css");
+        string script = PageFiles.Read("page.js");
+        string styles = PageFiles.Read("styles.css");
         string policy = $"default-src 'none'; script-src '{HashOf(script)}'; style-src '{HashOf(styles)}'; "
             + "img-src data: blob:; base-uri 'none'; form-action 'none'";
         string html = PageFiles.Replace(

@@ -70,9 +70,20 @@ internal sealed class RunRequests(WatchedRuns runs, IReadOnlyList<string> shown,
     {
         try
         {
-            string method = HttpMethods.IsGet(context.Request.Method) ? "GET"
-                : HttpMethods.IsPost(context.Request.Method) ? "POST"
-                : throw new RequestException(StatusCodes.Status405MethodNotAllowed, "Use GET or POST.");
+            string method;
+            if (HttpMethods.IsGet(context.Request.Method))
+            {
+                method = "GET";
+            }
+            else if (HttpMethods.IsPost(context.Request.Method))
+            {
+                method = "POST";
+            }
+            else
+            {
+                throw new RequestException(StatusCodes.Status405MethodNotAllowed, "Use GET or POST.");
+            }
+
             (string route, string id) = path.Split('/') switch
             {
                 ["api", "runs", string run, string question] => ($"api/runs/{{run}}/{question}", run),

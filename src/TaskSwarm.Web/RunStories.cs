@@ -36,8 +36,18 @@ internal static class RunStories
     }
 
     /// <summary>What went wrong, in the order of its weight; the default if nothing did.</summary>
-    private static (bool IsUndone, bool IsLate, bool WasAnnouncedAgain) Urgency(TaskRecord task) =>
-        task.State is TaskState.Failed or TaskState.Expired || !task.IsFinal ? (true, false, false)
-        : task.State == TaskState.Done && task.EndedAt > task.Due ? (false, true, false)
-        : (false, false, task.Reannouncements > 0);
+    private static (bool IsUndone, bool IsLate, bool WasAnnouncedAgain) Urgency(TaskRecord task)
+    {
+        if (task.State is TaskState.Failed or TaskState.Expired || !task.IsFinal)
+        {
+            return (true, false, false);
+        }
+
+        if (task.State == TaskState.Done && task.EndedAt > task.Due)
+        {
+            return (false, true, false);
+        }
+
+        return (false, false, task.Reannouncements > 0);
+    }
 }

@@ -142,7 +142,8 @@ internal sealed class WatchedRuns(RunArchive archive, ScenarioCatalog catalog, B
     /// <summary>Until when two runs are equal because a fork shares the past of its parent.</summary>
     private static SimTime EqualUntil(PersistedRun one, PersistedRun other)
     {
-        IReadOnlyList<ScenarioSegment> first = one.Description.Scenarios, second = other.Description.Scenarios;
+        IReadOnlyList<ScenarioSegment> first = one.Description.Scenarios;
+        IReadOnlyList<ScenarioSegment> second = other.Description.Scenarios;
         int shared = first.Zip(second).TakeWhile(
             pair => pair.First.From == pair.Second.From && pair.First.Document == pair.Second.Document).Count();
         return shared == 0 || one.Record.Version != other.Record.Version

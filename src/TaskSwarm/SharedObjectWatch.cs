@@ -99,7 +99,11 @@ internal sealed class SharedObjectWatch : IAgentInspector, ITroubleSource
                 int slots = int.MaxValue;
                 while (open.TryPop(out object? part))
                 {
-                    slots = open.Count < slots ? int.MaxValue : slots;
+                    if (open.Count < slots)
+                    {
+                        slots = int.MaxValue;
+                    }
+
                     if (part is not ValueType && !owners.TryAdd(part, cell))
                     {
                         if (owners[part] is not AgentCell first || first == cell)
@@ -109,7 +113,10 @@ internal sealed class SharedObjectWatch : IAgentInspector, ITroubleSource
 
                         owners[part] = null;
                         shared.Add(new Shared(part, first, cell, field, IsInSlot: slots != int.MaxValue));
-                        slots = SlotsOf(part) > 1 ? Math.Min(slots, open.Count) : slots;
+                        if (SlotsOf(part) > 1)
+                        {
+                            slots = Math.Min(slots, open.Count);
+                        }
                     }
 
                     ObjectGraph.PushParts(part, open);

@@ -40,7 +40,11 @@ public sealed class Swarm
     /// <summary>A swarm without agents, with jitter, loss, bandwidth or range on its links.</summary>
     /// <param name="seed">The seed of all random numbers.</param>
     /// <param name="link">The link between any two agents, unless <see cref="Connect"/> sets another.</param>
-    public Swarm(ulong seed, LinkSpec link) => (_seed, _link) = (seed, link);
+    public Swarm(ulong seed, LinkSpec link)
+    {
+        _seed = seed;
+        _link = link;
+    }
 
     /// <summary>Number of threads for a run, 1 to 1024; default: one per core. The result is the same.</summary>
     public int Threads { get; init; } = Environment.ProcessorCount;
@@ -183,7 +187,8 @@ public sealed class Swarm
     /// <exception cref="ArgumentException">There is no such group.</exception>
     public void Connect(string group, string other, LinkSpec link)
     {
-        (int a, int b) = (NetworkGroup(group), NetworkGroup(other));
+        int a = NetworkGroup(group);
+        int b = NetworkGroup(other);
         _links[(a, b)] = _links[(b, a)] = link;
     }
 
@@ -325,11 +330,17 @@ public sealed class Swarm
         }
 
         // A race on a shared object may be what made an agent fail, so it is reported first.
-        return watch.Complaint is string complaint
-            ? throw new InvalidOperationException(complaint)
-            : result.Failure is RunFailure failure
-                ? throw new SwarmFailedException(failure)
-                : new SwarmResult(result, [.. run.Cells.Select(static cell => cell.Agent)]);
+        if (watch.Complaint is string complaint)
+        {
+            throw new InvalidOperationException(complaint);
+        }
+
+        if (result.Failure is RunFailure failure)
+        {
+            throw new SwarmFailedException(failure);
+        }
+
+        return new SwarmResult(result, [.. run.Cells.Select(static cell => cell.Agent)]);
     }
 
     /// <summary>Adds an agent that is part of the simulated world: see <see cref="AgentBlueprint.IsEnvironment"/>.

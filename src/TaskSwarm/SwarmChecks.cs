@@ -17,10 +17,12 @@ internal static class SwarmChecks
         [
             .. run.Cells.Select(static c => c.Agent.GetType().Assembly).Distinct().SelectMany(Immutability.Offences),
         ];
-        Kernel.Guard.ThrowIf(
-            offences.Length > 0,
-            "Messages and events must be immutable records, with IReadOnlyList<T> in place of lists and arrays, "
-            + $"since agents on several threads share them: {string.Join("; ", offences)}.");
+        if (offences.Length > 0)
+        {
+            throw new InvalidOperationException(
+                "Messages and events must be immutable records, with IReadOnlyList<T> in place of lists and arrays, "
+                    + $"since agents on several threads share them: {string.Join("; ", offences)}.");
+        }
 
         var agents = new HashSet<Agent>(ReferenceEqualityComparer.Instance);
         foreach (AgentCell cell in run.Cells)
@@ -42,11 +44,13 @@ internal static class SwarmChecks
     {
         ContractNetOptions options = initiator.Options;
         SimDuration answer = run.Simulation.Network.Lookahead * 2;
-        Kernel.Guard.ThrowIf(
-            options.ReplyWithin < answer,
-            $"{name} waits {options.ReplyWithin} for bids, but a call and its answer take at least {answer}: give "
-            + $"{(initiator is TaskListInitiator ? nameof(Swarm.AddTasks) : "it")} {nameof(ContractNetOptions)} "
-            + $"with a longer {nameof(ContractNetOptions.ReplyWithin)}.");
+        if (options.ReplyWithin < answer)
+        {
+            string receiver = initiator is TaskListInitiator ? nameof(Swarm.AddTasks) : "it";
+            throw new InvalidOperationException(
+                $"{name} waits {options.ReplyWithin} for bids, but a call and its answer take at least {answer}: give "
+                + $"{receiver} {nameof(ContractNetOptions)} with a longer {nameof(ContractNetOptions.ReplyWithin)}.");
+        }
 
         foreach (AgentId bound in (initiator as TaskListInitiator)?.Bound ?? [])
         {

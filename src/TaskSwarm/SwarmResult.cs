@@ -20,7 +20,8 @@ public sealed class SwarmResult
 
     internal SwarmResult(RunResult run, Agent[] agents)
     {
-        (Run, _agents) = (run, agents);
+        Run = run;
+        _agents = agents;
         _numbers = new(() => agents.Index().DistinctBy(static a => a.Item, ReferenceEqualityComparer.Instance)
             .ToDictionary<(int Index, Agent Item), Agent, AgentId>(
                 static a => a.Item, static a => new AgentId(a.Index), ReferenceEqualityComparer.Instance));

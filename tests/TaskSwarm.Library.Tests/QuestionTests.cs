@@ -1,5 +1,8 @@
 using Shouldly;
+using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Answers;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Time;
 using Xunit;
 
 namespace TaskSwarm.Library.Tests;

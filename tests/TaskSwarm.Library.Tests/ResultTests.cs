@@ -1,4 +1,7 @@
 using Shouldly;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Time;
 using Xunit;
 
 namespace TaskSwarm.Library.Tests;

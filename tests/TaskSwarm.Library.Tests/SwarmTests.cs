@@ -1,5 +1,9 @@
 using Akka.Actor;
 using Shouldly;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
 using TaskSwarm.Tests;
 using Xunit;
 

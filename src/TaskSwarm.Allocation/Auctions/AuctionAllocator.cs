@@ -61,7 +61,10 @@ internal sealed class AuctionAllocator(IAuctionRule rule) : IAllocator
             for (int a = 0; a < books.Length; a++)
             {
                 books[a].Close(task.Number);
-                bids[a] = bids[a]?.Any(b => b.Tasks.Contains(task)) == true ? null : bids[a];
+                if (bids[a]?.Any(b => b.Tasks.Contains(task)) == true)
+                {
+                    bids[a] = null;
+                }
             }
         }
 
@@ -70,7 +73,11 @@ internal sealed class AuctionAllocator(IAuctionRule rule) : IAllocator
             foreach (int task in tasks)
             {
                 open.Add(task);
-                Array.ForEach(books, b => b.Open(task));
+                foreach (BundleBidder b in books)
+                {
+                    b.Open(task);
+                }
+
                 Array.Clear(bids);
             }
         }

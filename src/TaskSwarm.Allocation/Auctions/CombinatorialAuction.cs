@@ -31,11 +31,13 @@ internal sealed class CombinatorialAuction : IAuctionRule
     private static double[] Savings(IReadOnlyList<BundleBid> bids)
     {
         var dearest = new SortedDictionary<TaskId, double>();
-        (double least, double most) = (double.PositiveInfinity, double.NegativeInfinity);
+        double least = double.PositiveInfinity;
+        double most = double.NegativeInfinity;
         foreach (BundleBid bid in bids)
         {
             double share = bid.Cost / bid.Tasks.Count;
-            (least, most) = (Math.Min(least, share), Math.Max(most, share));
+            least = Math.Min(least, share);
+            most = Math.Max(most, share);
             foreach (TaskId task in bid.Tasks)
             {
                 dearest[task] = Math.Max(dearest.GetValueOrDefault(task, share), share);
@@ -65,7 +67,8 @@ internal sealed class WinnerDetermination
 
     public WinnerDetermination(IReadOnlyList<BundleBid> bids, double[] value, int maxNodes)
     {
-        (_value, _nodesLeft) = (value, maxNodes);
+        _value = value;
+        _nodesLeft = maxNodes;
         _bidder = [.. bids.Select(b => b.Bidder)];
         TaskId[] known = [.. bids.SelectMany(b => b.Tasks).Distinct().Order()];
         _tasks = [.. bids.Select(b => b.Tasks.Select(t => Array.BinarySearch(known, t)).ToArray())];
@@ -105,7 +108,11 @@ internal sealed class WinnerDetermination
             }
         }
 
-        chosen.ForEach(b => Mark(b, false));
+        foreach (int b in chosen)
+        {
+            Mark(b, false);
+        }
+
         _best = [.. chosen];
     }
 
@@ -113,7 +120,8 @@ internal sealed class WinnerDetermination
     {
         if (value > _bestValue)
         {
-            (_best, _bestValue) = ([.. _chosen], value);
+            _best = [.. _chosen];
+            _bestValue = value;
         }
 
         if (bidder == _ofBidder.Length || value + _atMost[bidder] <= _bestValue || _nodesLeft-- <= 0)
@@ -138,5 +146,11 @@ internal sealed class WinnerDetermination
 
     private bool IsFree(int bid) => Array.TrueForAll(_tasks[bid], t => !_taken[t]);
 
-    private void Mark(int bid, bool taken) => Array.ForEach(_tasks[bid], t => _taken[t] = taken);
+    private void Mark(int bid, bool taken)
+    {
+        foreach (int t in _tasks[bid])
+        {
+            _taken[t] = taken;
+        }
+    }
 }

@@ -43,7 +43,8 @@ internal sealed class BundleConsensus : IBundleConsensus
     {
         ArgumentOutOfRangeException.ThrowIfNegative(self.Index, nameof(self));
         ArgumentOutOfRangeException.ThrowIfNegative(maxTasks);
-        (_self, _maxTasks) = (self, maxTasks);
+        _self = self;
+        _maxTasks = maxTasks;
     }
 
     public IReadOnlyList<TaskId> Bundle => _bundle;
@@ -138,7 +139,9 @@ internal sealed class BundleConsensus : IBundleConsensus
     {
         Interruption.ThrowIfRequested();
         double ceiling = CeilingAt(_bundle.Count);
-        (int best, double bestGain, int bestPosition) = (-1, double.NegativeInfinity, 0);
+        int best = -1;
+        double bestGain = double.NegativeInfinity;
+        int bestPosition = 0;
         for (int at = 0; at < _beliefs.Count; at++)
         {
             if (_beliefs[at].Winner == _self)
@@ -149,7 +152,9 @@ internal sealed class BundleConsensus : IBundleConsensus
             (double gain, int position) = score(_path, _beliefs[at].Task);
             if (gain > bestGain && Outbids(gain, ceiling, _beliefs[at]))
             {
-                (best, bestGain, bestPosition) = (at, gain, position);
+                best = at;
+                bestGain = gain;
+                bestPosition = position;
             }
         }
 

@@ -24,7 +24,8 @@ internal static class ConflictTable
     public static ConflictAction Decide(
         AgentId i, AgentId k, ConsensusBelief theirs, ConsensusBelief mine, TimeStamps sk, TimeStamps si)
     {
-        (AgentId m, AgentId n) = (theirs.Winner, mine.Winner);
+        AgentId m = theirs.Winner;
+        AgentId n = mine.Winner;
         if (m == k)
         {
             return n == k || n == AgentId.None || Beats(theirs, mine) || (n != i && IsNewer(n)) ? Update : Leave;
@@ -32,14 +33,31 @@ internal static class ConflictTable
 
         if (m == i || m == AgentId.None)
         {
-            return n == i || n == AgentId.None || (n != k && !IsNewer(n)) ? Leave : m == i ? Reset : Update;
+            if (n == i || n == AgentId.None || (n != k && !IsNewer(n)))
+            {
+                return Leave;
+            }
+
+            return m == i ? Reset : Update;
         }
 
         // The sender names a third agent as the winner.
-        return n == k ? (IsNewer(m) ? Update : Reset)
-            : n == m || n == AgentId.None ? (IsNewer(m) ? Update : Leave)
-            : n != i && IsNewer(n) ? (si[m] > sk[m] ? Reset : Update)
-            : IsNewer(m) && Beats(theirs, mine) ? Update : Leave;
+        if (n == k)
+        {
+            return IsNewer(m) ? Update : Reset;
+        }
+
+        if (n == m || n == AgentId.None)
+        {
+            return IsNewer(m) ? Update : Leave;
+        }
+
+        if (n != i && IsNewer(n))
+        {
+            return si[m] > sk[m] ? Reset : Update;
+        }
+
+        return IsNewer(m) && Beats(theirs, mine) ? Update : Leave;
 
         bool IsNewer(AgentId agent) => sk[agent] > si[agent];
     }

@@ -35,7 +35,9 @@ internal sealed class ConsensusBundleAllocator(Func<int, ConsensusGraph>? makeGr
 
     public Assignment Allocate(AllocationProblem problem, RandomStream random)
     {
-        (Rounds, RoundsBound, RisingGains) = (0, 0, 0);
+        Rounds = 0;
+        RoundsBound = 0;
+        RisingGains = 0;
         int agents = problem.Agents.Count;
         var timetable = new Timetable(problem);
         if (agents == 0)
@@ -51,7 +53,14 @@ internal sealed class ConsensusBundleAllocator(Func<int, ConsensusGraph>? makeGr
         foreach (List<int> wave in Waves(problem))
         {
             BundleConsensus[] sides = [.. left.Select((maxTasks, a) => new BundleConsensus(new AgentId(a), maxTasks))];
-            wave.ForEach(t => Array.ForEach(sides, s => s.Offer(new TaskId(t))));
+            foreach (int t in wave)
+            {
+                foreach (BundleConsensus s in sides)
+                {
+                    s.Offer(new TaskId(t));
+                }
+            }
+
             Agree(sides, scores, graph, wave.Count, left);
             for (int a = 0; a < agents; a++)
             {
@@ -100,7 +109,10 @@ internal sealed class ConsensusBundleAllocator(Func<int, ConsensusGraph>? makeGr
                 }
             }
 
-            changedIn = changed ? round : changedIn;
+            if (changed)
+            {
+                changedIn = round;
+            }
         }
 
         Rounds += changedIn;

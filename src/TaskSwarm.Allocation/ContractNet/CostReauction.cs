@@ -21,7 +21,8 @@ internal sealed class CostReauction : IReauction
     /// <summary>Announces each task once, with about <paramref name="maxTries"/> placements tried at most.</summary>
     public CostReauction(AllocationProblem problem, long maxTries)
     {
-        (_model, _maxBids) = (new GapModel(problem), Math.Min(30_000_000, maxTries / 4));
+        _model = new GapModel(problem);
+        _maxBids = Math.Min(30_000_000, maxTries / 4);
         _now = _best = new GapSolution(_model);
         if (problem.Tasks.Any(static t => t.Holder >= 0))
         {
@@ -50,7 +51,11 @@ internal sealed class CostReauction : IReauction
             Interruption.ThrowIfRequested();
             int[] tasks = random.Shuffled(Enumerable.Range(0, _model.Tasks));
             int[] back = tasks[..Math.Min(_model.Tasks, 2 + random.NextInt(4 + (_model.Tasks / 20)))];
-            Array.ForEach(back, t => _now.Move(t, _model.Nobody));
+            foreach (int t in back)
+            {
+                _now.Move(t, _model.Nobody);
+            }
+
             Call([.. back.Order()], random.NextInt(4));
             Improve(until);
             Keep();
@@ -68,7 +73,10 @@ internal sealed class CostReauction : IReauction
     private void Keep()
     {
         _now.Recompute();
-        _best = _now.Value < _best.Value ? new GapSolution(_now) : _best;
+        if (_now.Value < _best.Value)
+        {
+            _best = new GapSolution(_now);
+        }
     }
 
     // The task with the largest regret, the gap between its best and second bid, is awarded first.
@@ -88,10 +96,13 @@ internal sealed class CostReauction : IReauction
 
     private (int Winner, double Regret) Bids(int task, int kind)
     {
-        (int winner, double first, double second) = (_model.Nobody, double.PositiveInfinity, double.PositiveInfinity);
+        int winner = _model.Nobody;
+        double first = double.PositiveInfinity;
+        double second = double.PositiveInfinity;
         for (int a = 0; a < _model.Nobody; a++)
         {
-            (double price, double need) = (_now.CostOf(task, a), _now.NeedOf(task, a));
+            double price = _now.CostOf(task, a);
+            double need = _now.NeedOf(task, a);
             if (!_now.Fits(task, a) || price >= _now.CostOf(task, _model.Nobody))
             {
                 continue;
@@ -127,12 +138,14 @@ internal sealed class CostReauction : IReauction
     private bool Shift(int task)
     {
         int from = _now.Agent[task];
-        (int best, double price) = (from, _now.CostOf(task, from) - 1e-9);
+        int best = from;
+        double price = _now.CostOf(task, from) - 1e-9;
         for (int a = 0; a < _model.Nobody; a++)
         {
-            (best, price) = a != from && _now.CostOf(task, a) < price && _now.Fits(task, a)
-                ? (a, _now.CostOf(task, a))
-                : (best, price);
+            if (a != from && _now.CostOf(task, a) < price && _now.Fits(task, a))
+            {
+                (best, price) = (a, _now.CostOf(task, a));
+            }
         }
 
         _tried += _model.Nobody;

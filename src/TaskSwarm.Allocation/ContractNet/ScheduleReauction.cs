@@ -23,7 +23,9 @@ internal sealed class ScheduleReauction : IReauction
     /// <summary>Announces each task once.</summary>
     public ScheduleReauction(AllocationProblem problem)
     {
-        (_problem, _graph, _timetable) = (problem, new PrecedenceGraph(problem), new Timetable(problem));
+        _problem = problem;
+        _graph = new PrecedenceGraph(problem);
+        _timetable = new Timetable(problem);
         _order = [.. TaskOrder.Of(problem)];
         _able = [.. problem.Tasks.Select((_, t) => problem.AgentsFor(t).ToArray())];
         _bids = _able.Sum(static a => a.Length);
@@ -54,7 +56,10 @@ internal sealed class ScheduleReauction : IReauction
             }
 
             double objective = Award(order);
-            (_order, _objective) = objective <= _objective ? (order, objective) : (_order, _objective);
+            if (objective <= _objective)
+            {
+                (_order, _objective) = (order, objective);
+            }
         }
 
         return _objective < before;
@@ -87,7 +92,9 @@ internal sealed class ScheduleReauction : IReauction
 
     private void AwardOne(int task)
     {
-        (int winner, long start, double best) = (-1, Timetable.Impossible, _problem.Objective.Unplaced);
+        int winner = -1;
+        long start = Timetable.Impossible;
+        double best = _problem.Objective.Unplaced;
         foreach (int agent in _able[task])
         {
             long possible = _timetable.EarliestStart(task, agent, mayInsert: true);
@@ -97,7 +104,10 @@ internal sealed class ScheduleReauction : IReauction
             }
 
             double bid = PlacementBid.Of(_problem, task, agent, possible, _timetable.LoadOf(agent));
-            (winner, start, best) = bid < best ? (agent, possible, bid) : (winner, start, best);
+            if (bid < best)
+            {
+                (winner, start, best) = (agent, possible, bid);
+            }
         }
 
         _timetable.TryPlace(task, winner, start);

@@ -16,7 +16,8 @@ internal sealed class GapModel
     public GapModel(AllocationProblem problem)
     {
         Problem = problem;
-        (Tasks, Agents) = (problem.Tasks.Count, problem.Agents.Count + 1);
+        Tasks = problem.Tasks.Count;
+        Agents = problem.Agents.Count + 1;
         Cost = new double[Tasks * Agents];
         Need = new double[Tasks * Agents];
         AllocationObjective weights = problem.Objective;

@@ -18,7 +18,8 @@ internal sealed class GapSolution
     {
         _model = model;
         Agent = [.. Enumerable.Repeat(model.Nobody, model.Tasks)];
-        (_room, _places) = ([.. model.Budget], [.. model.MaxTasks]);
+        _room = [.. model.Budget];
+        _places = [.. model.MaxTasks];
         _places[model.Nobody] -= model.Tasks;
         Value = model.Tasks * model.Problem.Objective.Unplaced;
     }
@@ -39,8 +40,12 @@ internal sealed class GapSolution
 
     public GapSolution(GapSolution other)
     {
-        (_model, Value, Effort) = (other._model, other.Value, other.Effort);
-        (Agent, _room, _places) = ([.. other.Agent], [.. other._room], [.. other._places]);
+        _model = other._model;
+        Value = other.Value;
+        Effort = other.Effort;
+        Agent = [.. other.Agent];
+        _room = [.. other._room];
+        _places = [.. other._places];
     }
 
     public int[] Agent { get; }
@@ -82,7 +87,8 @@ internal sealed class GapSolution
 
     public void Swap(int one, int other)
     {
-        (int a, int b) = (Agent[one], Agent[other]);
+        int a = Agent[one];
+        int b = Agent[other];
         Move(one, b);
         Move(other, a);
     }
@@ -90,12 +96,16 @@ internal sealed class GapSolution
     /// <summary>Assigns a task to the agent with the lowest sum of cost and priced budget use.</summary>
     public void Settle(int task)
     {
-        (int best, double least) = (_model.Nobody, double.PositiveInfinity);
+        int best = _model.Nobody;
+        double least = double.PositiveInfinity;
         for (int a = 0; a < _model.Nobody; a++)
         {
             Effort++;
             double priced = CostOf(task, a) + (_model.Price[a] * NeedOf(task, a));
-            (best, least) = priced < least && Fits(task, a) ? (a, priced) : (best, least);
+            if (priced < least && Fits(task, a))
+            {
+                (best, least) = (a, priced);
+            }
         }
 
         Move(task, best);

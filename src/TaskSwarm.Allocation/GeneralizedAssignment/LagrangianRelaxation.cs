@@ -17,7 +17,8 @@ internal sealed class LagrangianRelaxation(GapModel model)
     public IEnumerable<GapSolution> Solutions(int steps)
     {
         double[] best = new double[model.Agents];
-        double upper = double.PositiveInfinity, scale = 2;
+        double upper = double.PositiveInfinity;
+        double scale = 2;
         int idle = 0;
         for (int step = 0; step < steps; step++)
         {
@@ -32,12 +33,14 @@ internal sealed class LagrangianRelaxation(GapModel model)
 
             if (lower > model.Bound)
             {
-                (model.Bound, idle) = (lower, 0);
+                model.Bound = lower;
+                idle = 0;
                 model.Price.CopyTo(best, 0);
             }
             else if (++idle == 15)
             {
-                (scale, idle) = (scale / 2, 0);
+                scale = scale / 2;
+                idle = 0;
                 best.CopyTo(model.Price, 0);
                 Relax();
             }
@@ -94,7 +97,9 @@ internal sealed class LagrangianRelaxation(GapModel model)
 
     private (int Agent, double Least, double Regret) Cheapest(int task)
     {
-        (int best, double least, double second) = (0, double.PositiveInfinity, double.PositiveInfinity);
+        int best = 0;
+        double least = double.PositiveInfinity;
+        double second = double.PositiveInfinity;
         for (int a = 0; a < model.Agents; a++)
         {
             int pair = (task * model.Agents) + a;

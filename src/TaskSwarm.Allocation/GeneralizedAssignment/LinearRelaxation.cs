@@ -48,13 +48,18 @@ internal sealed class LinearRelaxation
     /// not, and the range of the former.</summary>
     private (double Dearest, double Incomplete, double Spread) Extremes()
     {
-        (double dearest, double cheapest, double spread, double dropped) = (0, 0, 0, double.PositiveInfinity);
+        double dearest = 0;
+        double cheapest = 0;
+        double spread = 0;
+        double dropped = double.PositiveInfinity;
         for (int t = 0; t < _model.Tasks; t++)
         {
             if (AgentsFor(t).Select(a => PriceOf(a, t)).ToArray() is [_, ..] prices)
             {
-                (double least, double most) = (prices.Min(), prices.Max());
-                (dearest, spread) = (dearest + most, spread + most - least);
+                double least = prices.Min();
+                double most = prices.Max();
+                dearest += most;
+                spread = spread + most - least;
                 cheapest += Math.Min(least, Unplaced);
                 dropped = Math.Min(dropped, Unplaced - Math.Min(least, Unplaced));
             }
@@ -71,11 +76,20 @@ internal sealed class LinearRelaxation
             CultureInfo.InvariantCulture, $"max_number_of_iterations: {MaxIterations} random_seed: 1"));
         var take = new Variable?[_model.Nobody, _model.Tasks];
         Objective sum = solver.Objective();
-        (double constant, bool mustPlace) = (0, double.IsPositiveInfinity(leftOver));
+        double constant = 0;
+        bool mustPlace = double.IsPositiveInfinity(leftOver);
         for (int t = 0; t < _model.Tasks; t++)
         {
             int[] able = [.. AgentsFor(t)];
-            constant += able.Length == 0 ? Unplaced : mustPlace ? 0 : leftOver;
+            if (able.Length == 0)
+            {
+                constant += Unplaced;
+            }
+            else if (!mustPlace)
+            {
+                constant += leftOver;
+            }
+
             Constraint once = solver.MakeConstraint(
                 mustPlace && able.Length > 0 ? 1 : double.NegativeInfinity, 1);
             foreach (int a in able)

@@ -85,7 +85,9 @@ internal sealed class RelaxationRounding(GapModel model, LinearRelaxation relaxa
         (int Task, int Agent, double Regret) max = (-1, -1, double.NegativeInfinity);
         foreach (int t in Tasks.Where(t => !IsPlaced(t)))
         {
-            (int best, double first, double second) = (-1, double.PositiveInfinity, double.PositiveInfinity);
+            int best = -1;
+            double first = double.PositiveInfinity;
+            double second = double.PositiveInfinity;
             for (int a = 0; a < model.Nobody; a++)
             {
                 if (Fits(a, t) && _solution.CostOf(t, a) < _solution.CostOf(t, model.Nobody))
@@ -95,7 +97,10 @@ internal sealed class RelaxationRounding(GapModel model, LinearRelaxation relaxa
                 }
             }
 
-            max = best >= 0 && second - first > max.Regret ? (t, best, second - first) : max;
+            if (best >= 0 && second - first > max.Regret)
+            {
+                max = (t, best, second - first);
+            }
         }
 
         return (max.Task, max.Agent);
@@ -111,7 +116,10 @@ internal sealed class RelaxationRounding(GapModel model, LinearRelaxation relaxa
             for (int to = 0; to < model.Nobody; to++)
             {
                 double cost = Cost(from, task) + Cost(to, u) - Cost(from, u);
-                best = to != from && cost < best.Cost && Fits(to, u) ? (cost, u, to) : best;
+                if (to != from && cost < best.Cost && Fits(to, u))
+                {
+                    best = (cost, u, to);
+                }
             }
         }
 
@@ -128,7 +136,10 @@ internal sealed class RelaxationRounding(GapModel model, LinearRelaxation relaxa
         int best = _solution.Agent[t];
         for (int a = 0; a < model.Nobody; a++)
         {
-            best = Cost(a, t) < Cost(best, t) && Fits(a, t) ? a : best;
+            if (Cost(a, t) < Cost(best, t) && Fits(a, t))
+            {
+                best = a;
+            }
         }
 
         bool moves = best != _solution.Agent[t];
@@ -142,7 +153,8 @@ internal sealed class RelaxationRounding(GapModel model, LinearRelaxation relaxa
 
     private bool Swap(int t, int u)
     {
-        (int a, int b) = (_solution.Agent[t], _solution.Agent[u]);
+        int a = _solution.Agent[t];
+        int b = _solution.Agent[u];
         _tried++;
         bool gains = IsPlaced(t) && IsPlaced(u) && _solution.CanSwap(t, u)
             && Cost(b, t) + Cost(a, u) < Cost(a, t) + Cost(b, u) - 1e-9;

@@ -17,10 +17,14 @@ internal static class LinearAssignment
     public static int[] Solve(double[,] price)
     {
         int rows = price.GetLength(0);
-        (double least, double most) = (double.PositiveInfinity, double.NegativeInfinity);
+        double least = double.PositiveInfinity;
+        double most = double.NegativeInfinity;
         foreach (double p in price)
         {
-            (least, most) = double.IsFinite(p) ? (Math.Min(least, p), Math.Max(most, p)) : (least, most);
+            if (double.IsFinite(p))
+            {
+                (least, most) = (Math.Min(least, p), Math.Max(most, p));
+            }
         }
 
         double step = most > least ? (most - least) / Steps : 1;

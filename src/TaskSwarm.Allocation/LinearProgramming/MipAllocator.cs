@@ -87,9 +87,11 @@ internal static class WarmStart
         IAllocator[] quick = [new Heft(), new LpAllocator(), new StaticAllocator(new StrategyOptions())];
 
         // CP-SAT proves the optimum of a job shop much faster if it only has to refute a shorter makespan.
-        quick = CriticalPathSearch.Fits(problem)
-            ? [.. quick, new GeneticAllocator(new StrategyOptions { Effort = 0.3 })]
-            : quick;
+        if (CriticalPathSearch.Fits(problem))
+        {
+            quick = [.. quick, new GeneticAllocator(new StrategyOptions { Effort = 0.3 })];
+        }
+
         Assignment[] plans =
         [
             .. ListSchedules(problem),

@@ -147,9 +147,12 @@ internal sealed partial class MipModel
             long free = FreeAt(_groups[g][0]);
             LinearExpr load = SumOf(g, t => Length(g, t));
             _model.Add(makespan >= load);
-            foreach (int task in free > 0 ? TasksOf(g) : [])
+            if (free > 0)
             {
-                _model.Add(makespan >= load + free).OnlyEnforceIf(_does[g, task]!);
+                foreach (int task in TasksOf(g))
+                {
+                    _model.Add(makespan >= load + free).OnlyEnforceIf(_does[g, task]!);
+                }
             }
         }
 

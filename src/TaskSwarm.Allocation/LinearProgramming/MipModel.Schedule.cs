@@ -62,7 +62,8 @@ internal sealed partial class MipModel
     {
         SimTime[] free = [.. _problem.Agents.SelectMany(a => a.FreeFrom)];
         List<long> amounts = [.. free.Select(f => f.Micros - Now)];
-        (long latest, long sum) = (free.Select(f => f.Micros).Append(Now).Max(), 0);
+        long latest = free.Select(f => f.Micros).Append(Now).Max();
+        long sum = 0;
         for (int t = 0; t < _problem.Tasks.Count; t++)
         {
             AllocationTask task = _problem.Tasks[t];
@@ -169,12 +170,17 @@ internal sealed partial class MipModel
                 continue;
             }
 
-            (BoolVar? makes, BoolVar? uses) = (_does[g, input.Task], _does[g, t]);
+            BoolVar? makes = _does[g, input.Task];
+            BoolVar? uses = _does[g, t];
             Constraint Carried() => _model.Add(_begin![t] >= _finish![input.Task] + carry);
             if (makes is not null)
             {
                 List<ILiteral> sends = [makes];
-                sends.AddRange(uses is null ? [] : [uses.Not()]);
+                if (uses is not null)
+                {
+                    sends.Add(uses.Not());
+                }
+
                 sends.AddRange(_placed[t] is BoolVar p ? [p] : Array.Empty<ILiteral>());
                 Carried().OnlyEnforceIf([.. sends]);
             }
@@ -206,7 +212,10 @@ internal sealed partial class MipModel
         }
 
         CumulativeConstraint capacity = _model.AddCumulative((long)_groups[g].Count * agent.Slots);
-        used.ForEach(u => capacity.AddDemand(u.Interval, u.Slots));
+        foreach ((IntervalVar Interval, int Slots) u in used)
+        {
+            capacity.AddDemand(u.Interval, u.Slots);
+        }
     }
 
     private IntervalVar Interval(int g, int t, BoolVar does) => _problem.Tasks[t].IsCoalition

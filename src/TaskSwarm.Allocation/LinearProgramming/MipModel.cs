@@ -30,7 +30,8 @@ internal sealed partial class MipModel
 
     public MipModel(AllocationProblem problem, Assignment start)
     {
-        (_problem, _start) = (problem, start);
+        _problem = problem;
+        _start = start;
         _groups = MayGroup(problem)
             ? ClassesOfAlike(problem, problem.Agents.All(a => a.Slots == 1))
             : [.. Enumerable.Range(0, problem.Agents.Count).Select(a => new List<int> { a })];
@@ -76,7 +77,8 @@ internal sealed partial class MipModel
             return null;
         }
 
-        (long agents, long stops) = (problem.Agents.Count, problem.Tasks.Count + 1);
+        long agents = problem.Agents.Count;
+        long stops = problem.Tasks.Count + 1;
         if (problem.HasTravel && agents * stops * stops > MaxArcs)
         {
             return $"mip reaches {MaxArcs} ways between tasks; the problem has {agents * stops * stops}";
@@ -170,7 +172,8 @@ internal sealed partial class MipModel
 
     private static bool IsAlike(AllocationProblem problem, int first, int second, bool travels, bool anyFreeFrom)
     {
-        (AllocationAgent a, AllocationAgent b) = (problem.Agents[first], problem.Agents[second]);
+        AllocationAgent a = problem.Agents[first];
+        AllocationAgent b = problem.Agents[second];
         return a.Skills == b.Skills && a.Slots == b.Slots && a.Budget.Equals(b.Budget) && a.Load == b.Load
             && a.MaxTasks == b.MaxTasks && a.BytesPerSecond.Equals(b.BytesPerSecond)
             && (anyFreeFrom || a.FreeFrom.SequenceEqual(b.FreeFrom))

@@ -21,7 +21,10 @@ internal sealed class AnnealingAllocator(StrategyOptions options) : SearchAlloca
         for (double heat = hot; !space.IsOver && heat > hot * 1e-4; heat *= cooling)
         {
             ActivityList next = space.Varied(now.Order, now.Agents, 1);
-            now = IsTaken(next.Value - now.Value, heat, random) ? next : now;
+            if (IsTaken(next.Value - now.Value, heat, random))
+            {
+                now = next;
+            }
         }
 
         return space.Answer();
@@ -78,13 +81,17 @@ internal sealed class AnnealingAllocator(StrategyOptions options) : SearchAlloca
     // The typical cost difference between two agents for the same task.
     private static double Spread(GapModel model)
     {
-        (double sum, int pairs) = (0, 0);
+        double sum = 0;
+        int pairs = 0;
         for (int t = 0; t < model.Tasks; t++)
         {
             for (int a = 1; a < model.Nobody; a++)
             {
                 double apart = Math.Abs(model.Cost[(t * model.Agents) + a] - model.Cost[(t * model.Agents) + a - 1]);
-                (sum, pairs) = apart < GapModel.Forbidden / 2 ? (sum + apart, pairs + 1) : (sum, pairs);
+                if (apart < GapModel.Forbidden / 2)
+                {
+                    (sum, pairs) = (sum + apart, pairs + 1);
+                }
             }
         }
 

@@ -28,9 +28,12 @@ internal sealed class CriticalBlocks
 
     public CriticalBlocks(AllocationProblem problem, MachineSequences plan, int[] agentOf, RandomStream random)
     {
-        (_plan, _random) = (plan, random);
+        _plan = plan;
+        _random = random;
         int tasks = problem.Tasks.Count;
-        (_path, _starts, _place) = (new int[tasks], new long[tasks], new (int, int)[tasks]);
+        _path = new int[tasks];
+        _starts = new long[tasks];
+        _place = new (int, int)[tasks];
         int pairs = 0;
         foreach (IGrouping<int, int> own in Enumerable.Range(0, tasks).GroupBy(t => agentOf[t]))
         {
@@ -57,7 +60,10 @@ internal sealed class CriticalBlocks
     public bool TryMove(long iteration, long shortest)
     {
         int length = _plan.CriticalPath(_path, _random);
-        (_best, _any, _ties, _all) = (BlockMove.None, BlockMove.None, 0, 0);
+        _best = BlockMove.None;
+        _any = BlockMove.None;
+        _ties = 0;
+        _all = 0;
         for (int first = 0, last; first < length; first = last + 1)
         {
             last = first;
@@ -171,19 +177,30 @@ internal sealed class CriticalBlocks
     private void Consider(BlockMove move, bool isTabu, long shortest)
     {
         Effort += Math.Abs(move.To - move.From);
-        _any = _random.NextInt(++_all) == 0 ? move : _any;
+        if (_random.NextInt(++_all) == 0)
+        {
+            _any = move;
+        }
+
         if (isTabu && move.Length >= shortest)
         {
             return;
         }
 
-        _best = Beats(move.Length, _best.Length, ref _ties, _random) ? move : _best;
+        if (Beats(move.Length, _best.Length, ref _ties, _random))
+        {
+            _best = move;
+        }
     }
 
     /// <summary>Whether a move replaces the best so far; each of equal ones wins with the same chance.</summary>
     public static bool Beats(long length, long best, ref int ties, RandomStream random)
     {
-        ties = length < best ? 1 : length == best ? ties + 1 : ties;
+        if (length <= best)
+        {
+            ties = length < best ? 1 : ties + 1;
+        }
+
         return length < best || (length == best && random.NextInt(ties) == 0);
     }
 

@@ -35,11 +35,14 @@ internal sealed class CriticalPathSearch
 
     public CriticalPathSearch(AllocationProblem problem, MachineDecoder decoder, RandomStream random)
     {
-        (_decoder, _random, _tasks) = (decoder, random, problem.Tasks.Count);
+        _decoder = decoder;
+        _random = random;
+        _tasks = problem.Tasks.Count;
         _plan = new MachineSequences(problem, decoder);
         _able = [.. problem.Tasks.Select((_, t) => problem.AgentsFor(t).ToArray())];
         _tabuUntil = new long[problem.Agents.Count * _tasks];
-        (_queue, _path) = (new int[_tasks], new int[_tasks]);
+        _queue = new int[_tasks];
+        _path = new int[_tasks];
         _now = problem.Now.Micros;
         _blocks = _tasks >= LeastTasksForBlocks && _able.All(a => a.Length == 1)
             ? new CriticalBlocks(problem, _plan, [.. _able.Select(a => a[0])], random)
@@ -76,7 +79,9 @@ internal sealed class CriticalPathSearch
 
         Array.Clear(_tabuUntil);
         _blocks?.Clear();
-        (long best, int idle, int patience) = (_plan.Makespan, 0, HasCheapMoves ? 2000 : 500);
+        long best = _plan.Makespan;
+        int idle = 0;
+        int patience = HasCheapMoves ? 2000 : 500;
         (int[] Order, int[] Agents)? found = null;
         for (_iteration = 1; idle < patience && best > target; _iteration++, idle++)
         {
@@ -88,7 +93,9 @@ internal sealed class CriticalPathSearch
 
             if (_plan.Makespan < best)
             {
-                (best, idle, found) = (_plan.Makespan, 0, _plan.Save());
+                best = _plan.Makespan;
+                idle = 0;
+                found = _plan.Save();
             }
         }
 
@@ -107,8 +114,10 @@ internal sealed class CriticalPathSearch
     private bool TryMove(long best)
     {
         int length = _plan.CriticalPath(_path, _random);
-        Move chosen = Move.None, any = Move.None;
-        (int ties, int all) = (0, 0);
+        Move chosen = Move.None;
+        Move any = Move.None;
+        int ties = 0;
+        int all = 0;
         for (int i = 0; i < length; i++)
         {
             int task = _path[i];
@@ -122,17 +131,28 @@ internal sealed class CriticalPathSearch
                     continue;
                 }
 
-                any = _random.NextInt(++all) == 0 ? move : any;
+                if (_random.NextInt(++all) == 0)
+                {
+                    any = move;
+                }
+
                 if (_tabuUntil[(agent * _tasks) + task] > _iteration && move.Length >= best)
                 {
                     continue;
                 }
 
-                chosen = CriticalBlocks.Beats(move.Length, chosen.Length, ref ties, _random) ? move : chosen;
+                if (CriticalBlocks.Beats(move.Length, chosen.Length, ref ties, _random))
+                {
+                    chosen = move;
+                }
             }
         }
 
-        chosen = chosen.Task < 0 ? any : chosen;
+        if (chosen.Task < 0)
+        {
+            chosen = any;
+        }
+
         if (chosen.Task < 0)
         {
             return false;
@@ -155,7 +175,8 @@ internal sealed class CriticalPathSearch
         (long ready, long tail) = _plan.PathsAround(task, agent);
         long duration = _decoder.DurationOf(agent, task);
         int count = _plan.SequenceWithout(task, agent, _queue, out int present);
-        (int first, int last) = (0, count);
+        int first = 0;
+        int last = count;
         while (first < count && _plan.EndWithout(_queue[first]) <= ready)
         {
             first++;

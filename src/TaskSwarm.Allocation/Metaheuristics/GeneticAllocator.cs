@@ -27,7 +27,11 @@ internal sealed class GeneticAllocator(StrategyOptions options) : SearchAllocato
         people = [.. people.OrderBy(p => p.Value).Take(size)];
         long scale = 4L * model.Tasks * (model.Tasks + model.Agents);
         long children = (long)(options.Effort * Math.Clamp(300_000_000 / scale, 20, 3000));
-        children = options.Generations > 0 ? (long)options.Generations * size : children;
+        if (options.Generations > 0)
+        {
+            children = (long)options.Generations * size;
+        }
+
         for (long i = 0; i < children && people[0].Value - model.Bound > 1e-9; i++)
         {
             GapSolution child = Child(model, Fitter(people, random), Fitter(people, random), random);
@@ -110,7 +114,10 @@ internal sealed class ScheduleEvolution(AllocationProblem problem, RandomStream 
         for (int i = 0; i < 2; i++)
         {
             ActivityList other = people[random.NextInt(people.Count)];
-            best = other.Value < best.Value ? other : best;
+            if (other.Value < best.Value)
+            {
+                best = other;
+            }
         }
 
         return best;
@@ -125,7 +132,8 @@ internal sealed class ScheduleEvolution(AllocationProblem problem, RandomStream 
     private ActivityList Child(ActivityList mother, ActivityList father)
     {
         int count = mother.Order.Length;
-        int one = random.NextInt(count + 1), two = random.NextInt(count + 1);
+        int one = random.NextInt(count + 1);
+        int two = random.NextInt(count + 1);
         (one, two) = one < two ? (one, two) : (two, one);
         int[] order = new int[count];
         Array.Clear(_taken);
@@ -145,7 +153,10 @@ internal sealed class ScheduleEvolution(AllocationProblem problem, RandomStream 
         int[] agents = [.. mother.Agents];
         for (int t = 0; t < count; t++)
         {
-            agents[t] = random.NextUInt64() >> 63 == 0 ? agents[t] : father.Agents[t];
+            if (random.NextUInt64() >> 63 != 0)
+            {
+                agents[t] = father.Agents[t];
+            }
         }
 
         return _search.Varied(order, agents, random.NextInt(4));

@@ -43,11 +43,13 @@ internal sealed class MachineDecoder : IDecoder
 
     public MachineDecoder(AllocationProblem problem)
     {
-        (_problem, _weights) = (problem, problem.Objective);
+        _problem = problem;
+        _weights = problem.Objective;
         _isMakespan = _weights.IsMakespanAlone();
         IReadOnlyList<AllocationTask> tasks = problem.Tasks;
         IReadOnlyList<AllocationAgent> agents = problem.Agents;
-        (_tasks, _agents) = (tasks.Count, agents.Count);
+        _tasks = tasks.Count;
+        _agents = agents.Count;
         _ready = [.. tasks.Select(t => Math.Max(problem.Now.Micros, t.Release.Micros))];
         _latestStart = [.. tasks.Select(t => t.LatestStart.Micros)];
         _deadline = [.. tasks.Select(t => t.Deadline.Micros)];
@@ -58,8 +60,12 @@ internal sealed class MachineDecoder : IDecoder
         _duration = Pairs((a, t) => problem.CanDo(a, t) ? (long)problem.Duration[a, t] : -1);
         _need = Pairs((a, t) => problem.Need[a, t]);
         _known = tasks.Any(t => t.KnownInputs.Count > 0) ? Pairs(KnownReady) : null;
-        (_start, _end, _agent) = (new long[_tasks], new long[_tasks], new int[_tasks]);
-        (_count, _used, _load) = (new int[_agents], new double[_agents], new long[_agents]);
+        _start = new long[_tasks];
+        _end = new long[_tasks];
+        _agent = new int[_tasks];
+        _count = new int[_agents];
+        _used = new double[_agents];
+        _load = new long[_agents];
         _busy = new (long, long)[_agents * _tasks];
         _hasTransfers = problem.HasTransfers();
         IsLimited = agents.Any(a => double.IsFinite(a.Budget) || a.MaxTasks < _tasks);
@@ -166,7 +172,10 @@ internal sealed class MachineDecoder : IDecoder
 
     private void PlaceBest(int task, long ready)
     {
-        (int best, long bestStart, long bestEnd, double least) = (-1, 0, long.MaxValue, double.PositiveInfinity);
+        int best = -1;
+        long bestStart = 0;
+        long bestEnd = long.MaxValue;
+        double least = double.PositiveInfinity;
         for (int agent = 0; agent < _agents; agent++)
         {
             long start = EarliestStart(task, agent, ready);
@@ -179,7 +188,10 @@ internal sealed class MachineDecoder : IDecoder
             double added = _isMakespan ? 0 : AddedBy(task, agent, start, end);
             if (best < 0 || added < least || (added == least && end < bestEnd))
             {
-                (best, bestStart, bestEnd, least) = (agent, start, end, added);
+                best = agent;
+                bestStart = start;
+                bestEnd = end;
+                least = added;
             }
         }
 
@@ -201,9 +213,18 @@ internal sealed class MachineDecoder : IDecoder
         }
 
         long from = Math.Max(ready, _free[agent]);
-        from = _hasTransfers ? Math.Max(from, InputsThere(task, agent)) : from;
-        from = _known is null ? from : Math.Max(from, _known[pair]);
-        int first = agent * _tasks, last = first + _count[agent];
+        if (_hasTransfers)
+        {
+            from = Math.Max(from, InputsThere(task, agent));
+        }
+
+        if (_known is not null)
+        {
+            from = Math.Max(from, _known[pair]);
+        }
+
+        int first = agent * _tasks;
+        int last = first + _count[agent];
         if (last > first && _busy[last - 1].End > from)
         {
             for (int i = first; i < last && from + duration > _busy[i].Start; i++)
@@ -231,8 +252,11 @@ internal sealed class MachineDecoder : IDecoder
     {
         int pair = (agent * _tasks) + task;
         long end = start + _duration[pair];
-        (_agent[task], _start[task], _end[task]) = (agent, start, end);
-        int first = agent * _tasks, at = first + _count[agent];
+        _agent[task] = agent;
+        _start[task] = start;
+        _end[task] = end;
+        int first = agent * _tasks;
+        int at = first + _count[agent];
         for (; at > first && _busy[at - 1].CompareTo((start, end)) > 0; at--)
         {
             _busy[at] = _busy[at - 1];
@@ -250,7 +274,8 @@ internal sealed class MachineDecoder : IDecoder
 
     private double Objective()
     {
-        (double sum, long last) = (0, _problem.Now.Micros);
+        double sum = 0;
+        long last = _problem.Now.Micros;
         for (int t = 0; t < _agent.Length; t++)
         {
             if (_agent[t] < 0)

@@ -78,7 +78,8 @@ internal sealed class MachineSequences(AllocationProblem problem, MachineDecoder
                 return false;
             }
 
-            (_agent[task], _length[task]) = (agent, decoder.DurationOf(agent, task));
+            _agent[task] = agent;
+            _length[task] = decoder.DurationOf(agent, task);
             Link(agent, last[agent], task);
             Link(agent, task, -1);
             last[agent] = task;
@@ -95,7 +96,8 @@ internal sealed class MachineSequences(AllocationProblem problem, MachineDecoder
     /// can do, is undone.</summary>
     public void Move(int task, int agent, int after)
     {
-        (int from, int behind) = (_agent[task], _before[task]);
+        int from = _agent[task];
+        int behind = _before[task];
         Reinsert(task, agent, after);
         if (!TryTime())
         {
@@ -112,8 +114,9 @@ internal sealed class MachineSequences(AllocationProblem problem, MachineDecoder
     /// <returns>The number of tasks updated.</returns>
     public int Reorder(int task, int after, int past)
     {
-        (int behind, int from, int to) = (
-            _before[task], Math.Min(_place[task], _place[past]), Math.Max(_place[task], _place[past]));
+        int behind = _before[task];
+        int from = Math.Min(_place[task], _place[past]);
+        int to = Math.Max(_place[task], _place[past]);
         Reinsert(task, _agent[task], after);
         if (!TryTime(from, to))
         {
@@ -127,12 +130,16 @@ internal sealed class MachineSequences(AllocationProblem problem, MachineDecoder
     /// <summary>Writes a random critical path, and returns its number of tasks.</summary>
     public int CriticalPath(int[] path, RandomStream random)
     {
-        (int count, int task) = (0, -1);
+        int count = 0;
+        int task = -1;
         for (int t = 0, ties = 0; t < _tasks; t++)
         {
             long start = _end[t] - _length[t];
             bool isFirst = start == decoder.ReadyOn(t, _agent[t]) && start + _rest[t] - _now == Makespan;
-            task = isFirst && random.NextInt(++ties) == 0 ? t : task;
+            if (isFirst && random.NextInt(++ties) == 0)
+            {
+                task = t;
+            }
         }
 
         while (task >= 0)
@@ -197,10 +204,12 @@ internal sealed class MachineSequences(AllocationProblem problem, MachineDecoder
 
     private int NextCritical(int task, RandomStream random)
     {
-        (int chosen, int ties) = (-1, 0);
+        int chosen = -1;
+        int ties = 0;
         if (_next[task] is var next and >= 0 && _rest[task] == _length[task] + _rest[next])
         {
-            (chosen, ties) = (next, 1);
+            chosen = next;
+            ties = 1;
         }
 
         foreach (TaskInput successor in _successors[task])
@@ -222,7 +231,8 @@ internal sealed class MachineSequences(AllocationProblem problem, MachineDecoder
         int behind = after < 0 ? _first[agent] : _next[after];
         Link(agent, after, task);
         Link(agent, task, behind);
-        (_agent[task], _length[task]) = (agent, decoder.DurationOf(agent, task));
+        _agent[task] = agent;
+        _length[task] = decoder.DurationOf(agent, task);
     }
 
     private void Link(int agent, int before, int next)
@@ -258,7 +268,8 @@ internal sealed class MachineSequences(AllocationProblem problem, MachineDecoder
     /// change, if it contains a cycle.</summary>
     private bool TryTime(int from, int to)
     {
-        (int at, int count) = (0, 0);
+        int at = 0;
+        int count = 0;
         for (int i = from; i <= to; i++)
         {
             int task = _order[i];

@@ -42,7 +42,10 @@ internal sealed class QuantumAnnealer(StrategyOptions options) : SearchAllocator
             solution.SettleRest(Enumerable.Range(0, model.Tasks));
             solution.Improve();
             effort += solution.Effort;
-            best = best is null || solution.Value < best.Value ? solution : best;
+            if (best is null || solution.Value < best.Value)
+            {
+                best = solution;
+            }
         }
 
         return model.Answer(best!, effort, random);
@@ -93,7 +96,8 @@ internal sealed class QuantumAnnealer(StrategyOptions options) : SearchAllocator
     private static void Sweep(Qubo qubo, TrotterSlice[] slices, int index, double coupling, RandomStream random)
     {
         TrotterSlice slice = slices[index];
-        bool[] before = slices[(index + Slices - 1) % Slices].Bits, after = slices[(index + 1) % Slices].Bits;
+        bool[] before = slices[(index + Slices - 1) % Slices].Bits;
+        bool[] after = slices[(index + 1) % Slices].Bits;
         for (int i = 0; i < qubo.Bits; i++)
         {
             int bit = random.NextInt(qubo.Bits);
@@ -161,7 +165,8 @@ internal sealed class Qubo
 
     public Qubo(AllocationProblem problem)
     {
-        (Tasks, Agents) = (problem.Tasks.Count, problem.Agents.Count);
+        Tasks = problem.Tasks.Count;
+        Agents = problem.Agents.Count;
         _linear = new double[Tasks * Agents];
         _need = new double[(Tasks + SlackBits) * Agents];
         _work = new double[Tasks * Agents];
@@ -174,9 +179,12 @@ internal sealed class Qubo
         bool isBalanced = weights.IsTimed || weights.Imbalance > 0;
         for (int i = 0; i < _linear.Length; i++)
         {
-            (int t, int a) = (i / Agents, i % Agents);
+            int t = i / Agents;
+            int a = i % Agents;
             bool can = problem.CanDo(a, t);
-            _linear[i] = !can ? 1e6 : weights.Cost > 0 ? problem.Cost[a, t] / cost : 0;
+            const double Forbidden = 1e6;
+            double price = can && weights.Cost > 0 ? problem.Cost[a, t] / cost : 0;
+            _linear[i] = can ? price : Forbidden;
             _work[i] = can && isBalanced && work > 0 ? problem.Duration[a, t] / work : 0;
             _need[i] = double.IsFinite(problem.Agents[a].Budget) ? problem.Need[a, t] / need : 0;
         }
@@ -203,12 +211,14 @@ internal sealed class Qubo
     /// <summary>The energy change if a bit of a slice is flipped.</summary>
     public double Rise(TrotterSlice slice, int bit)
     {
-        (int row, int agent) = (bit / Agents, bit % Agents);
+        int row = bit / Agents;
+        int agent = bit % Agents;
         double sign = slice.Bits[bit] ? -1 : 1;
         double rise = 0;
         if (_filled[agent] > 0)
         {
-            double over = slice.Used[agent] - _filled[agent], more = sign * _need[bit];
+            double over = slice.Used[agent] - _filled[agent];
+            double more = sign * _need[bit];
             rise += Budget * more * ((2 * over) + more);
         }
 
@@ -230,7 +240,8 @@ internal sealed class Qubo
 
     public void Flip(TrotterSlice slice, int bit)
     {
-        (int row, int agent) = (bit / Agents, bit % Agents);
+        int row = bit / Agents;
+        int agent = bit % Agents;
         int sign = slice.Bits[bit] ? -1 : 1;
         slice.Bits[bit] = !slice.Bits[bit];
         slice.Used[agent] += sign * _need[bit];
@@ -252,7 +263,10 @@ internal sealed class Qubo
             {
                 bool better = slice.Bits[(t * Agents) + a]
                     && (agents[t] < 0 || _linear[(t * Agents) + a] < _linear[(t * Agents) + agents[t]]);
-                agents[t] = better ? a : agents[t];
+                if (better)
+                {
+                    agents[t] = a;
+                }
             }
         }
 
@@ -281,12 +295,16 @@ internal sealed class Qubo
     // The mean over all feasible pairs, so that all terms have the same scale.
     private static double Scale(AllocationProblem problem, Func<int, int, double> value)
     {
-        (double sum, int pairs) = (0, 0);
+        double sum = 0;
+        int pairs = 0;
         for (int t = 0; t < problem.Tasks.Count; t++)
         {
             for (int a = 0; a < problem.Agents.Count; a++)
             {
-                (sum, pairs) = problem.CanDo(a, t) ? (sum + value(a, t), pairs + 1) : (sum, pairs);
+                if (problem.CanDo(a, t))
+                {
+                    (sum, pairs) = (sum + value(a, t), pairs + 1);
+                }
             }
         }
 

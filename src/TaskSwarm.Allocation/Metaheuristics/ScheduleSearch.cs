@@ -35,7 +35,9 @@ internal sealed class ScheduleSearch
     public ScheduleSearch(
         AllocationProblem problem, RandomStream random, double effort, bool isAlone = false, bool isMemetic = false)
     {
-        (_problem, _random, _isAlone) = (problem, random, isAlone);
+        _problem = problem;
+        _random = random;
+        _isAlone = isAlone;
         _graph = new PrecedenceGraph(problem);
         int tasks = problem.Tasks.Count;
         _none = [.. Enumerable.Repeat(-1, tasks)];
@@ -66,7 +68,18 @@ internal sealed class ScheduleSearch
     public long Effort => _decoder.Effort + (_mirror?.Effort ?? 0) + (_critical?.Effort ?? 0);
 
     /// <summary>The size of a population. A small one suffices if each plan is improved on its critical path.</summary>
-    public int Population => _critical is null ? 30 : _critical.HasCheapMoves ? 6 : 12;
+    public int Population
+    {
+        get
+        {
+            if (_critical is null)
+            {
+                return 30;
+            }
+
+            return _critical.HasCheapMoves ? 6 : 12;
+        }
+    }
 
     public ActivityList? Best { get; private set; }
 
@@ -117,18 +130,30 @@ internal sealed class ScheduleSearch
             _decodesLeft--;
             _mirror.Decode(Sorted(found.Order, t => -_decoder.EndOf(t), reverseTies: true), modes);
             ActivityList justified = Decode(Sorted(found.Order, t => -_mirror.EndOf(t), reverseTies: false), modes);
-            found = justified.Value < found.Value ? justified : found;
+            if (justified.Value < found.Value)
+            {
+                found = justified;
+            }
         }
 
-        found = _critical is null ? found : Improved(found);
-        Best = Best is null || found.Value < Best.Value ? found : Best;
+        if (_critical is not null)
+        {
+            found = Improved(found);
+        }
+
+        if (Best is null || found.Value < Best.Value)
+        {
+            Best = found;
+        }
+
         return found;
     }
 
     /// <summary>Moves some tasks in the order, within precedence, and reassigns some to other agents.</summary>
     public ActivityList Varied(int[] order, int[] agents, int changes)
     {
-        (int[] newOrder, int[] newAgents) = ([.. order], [.. agents]);
+        int[] newOrder = [.. order];
+        int[] newAgents = [.. agents];
         for (int i = 0; i < changes; i++)
         {
             if (_choosesAgents && _random.NextInt(2) == 0)
@@ -152,7 +177,10 @@ internal sealed class ScheduleSearch
         {
             _decoder.Decode(Best.Order, Best.Agents);
             Assignment found = _decoder.Answer();
-            best = found.Objective <= best.Objective ? found : best;
+            if (found.Objective <= best.Objective)
+            {
+                best = found;
+            }
         }
 
         return best with { Effort = Effort };

@@ -11,10 +11,15 @@ internal abstract class SearchAllocator(string name, long maxPairs) : IAllocator
 
     public string? Objection(AllocationProblem problem) => problem.SizeObjection(name, maxPairs);
 
-    public Assignment Allocate(AllocationProblem problem, RandomStream random) =>
-        problem.IsEmpty() ? new Timetable(problem).ToAssignment(0)
-        : GapModel.Fits(problem) ? Assign(new GapModel(problem), random)
-        : Schedule(problem, random);
+    public Assignment Allocate(AllocationProblem problem, RandomStream random)
+    {
+        if (problem.IsEmpty())
+        {
+            return new Timetable(problem).ToAssignment(0);
+        }
+
+        return GapModel.Fits(problem) ? Assign(new GapModel(problem), random) : Schedule(problem, random);
+    }
 
     protected abstract Assignment Assign(GapModel model, RandomStream random);
 

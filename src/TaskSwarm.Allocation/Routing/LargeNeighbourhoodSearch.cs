@@ -33,11 +33,17 @@ internal sealed class LargeNeighbourhoodSearch : ITermsRouter
     public string? Objection(RoutingProblem problem)
     {
         long pairs = (long)problem.Requests.Count * problem.Vehicles.Count;
-        return pairs > MaxPairs
-            ? Invariant($"{Name} supports up to {MaxPairs} load-vehicle pairs, the problem has {pairs}")
-            : problem.Places().Count is > MaxPlaces and int places
-                ? Invariant($"{Name} supports up to {MaxPlaces} places, the problem has {places}")
-                : null;
+        if (pairs > MaxPairs)
+        {
+            return Invariant($"{Name} supports up to {MaxPairs} load-vehicle pairs, the problem has {pairs}");
+        }
+
+        if (problem.Places().Count is > MaxPlaces and int places)
+        {
+            return Invariant($"{Name} supports up to {MaxPlaces} places, the problem has {places}");
+        }
+
+        return null;
     }
 
     public RoutingPlan Plan(RoutingProblem problem, RandomStream random) =>

@@ -203,7 +203,10 @@ internal sealed class ShopDispatch(
             int best = 0;
             for (int i = 1; i < _waiting.Count; i++)
             {
-                best = IsBefore(_waiting[i], _waiting[best]) ? i : best;
+                if (IsBefore(_waiting[i], _waiting[best]))
+                {
+                    best = i;
+                }
             }
 
             Candidate next = _waiting[best];
@@ -238,8 +241,14 @@ internal sealed class ShopDispatch(
             return a.Start < b.Start;
         }
 
-        (double one, double other) = (rule(a.Task, a.Ready, a.Start), rule(b.Task, b.Ready, b.Start));
-        return one != other ? one < other : a.End != b.End ? a.End < b.End : a.Task < b.Task;
+        double one = rule(a.Task, a.Ready, a.Start);
+        double other = rule(b.Task, b.Ready, b.Start);
+        if (one != other)
+        {
+            return one < other;
+        }
+
+        return a.End != b.End ? a.End < b.End : a.Task < b.Task;
     }
 
     /// <summary>The agent on which a task ends first; none for coalitions, which are placed when nothing else can

@@ -93,8 +93,13 @@ internal sealed class AgentQueues(AllocationProblem problem)
 
     public bool TryTwoChoices(int task, RandomStream random)
     {
-        (int one, int other) = (random.NextInt(_load.Length), random.NextInt(_load.Length));
-        (one, other) = IsLess(other, one) ? (other, one) : (one, other);
+        int one = random.NextInt(_load.Length);
+        int other = random.NextInt(_load.Length);
+        if (IsLess(other, one))
+        {
+            (one, other) = (other, one);
+        }
+
         return TryAdd(task, one) || TryAdd(task, other);
     }
 
@@ -103,7 +108,10 @@ internal sealed class AgentQueues(AllocationProblem problem)
         int least = -1;
         for (int a = 0; a < _load.Length; a++)
         {
-            least = (least < 0 || IsLess(a, least)) && Fits(task, a) ? a : least;
+            if ((least < 0 || IsLess(a, least)) && Fits(task, a))
+            {
+                least = a;
+            }
         }
 
         return least >= 0 && TryAdd(task, least);

@@ -39,8 +39,20 @@ internal sealed class PrecedenceGraph
     /// <summary>Marks a task as done, once per graph (Kahn, CACM 5(11), 1962). Orders and paths still include it.
     /// </summary>
     /// <returns>The tasks whose last predecessor it was.</returns>
-    public IReadOnlyList<int> Complete(int task) =>
-        [.. _successors[task].Select(s => s.Task).Where(t => ++_inputsDone[t] == _problem.Tasks[t].Inputs.Count)];
+    public IReadOnlyList<int> Complete(int task)
+    {
+        List<int> ready = [];
+        foreach ((int successor, _) in _successors[task])
+        {
+            _inputsDone[successor]++;
+            if (_inputsDone[successor] == _problem.Tasks[successor].Inputs.Count)
+            {
+                ready.Add(successor);
+            }
+        }
+
+        return ready;
+    }
 
     /// <summary>A topological order, by ascending key among ready tasks; ties go to the lower index.</summary>
     public int[] Order<TKey>(Func<int, TKey> key) =>
@@ -66,7 +78,8 @@ internal sealed class PrecedenceGraph
 
         int from = random.NextInt(order.Length);
         int task = order[from];
-        (int first, int last) = (0, order.Length - 1);
+        int first = 0;
+        int last = order.Length - 1;
         foreach (TaskInput input in _problem.Tasks[task].Inputs)
         {
             first = Math.Max(first, _place[input.Task] + 1);

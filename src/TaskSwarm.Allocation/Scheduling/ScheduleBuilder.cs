@@ -36,10 +36,23 @@ internal sealed class ScheduleBuilder(AllocationProblem problem)
     /// Places a task on the first feasible agent in an order of preference; a coalition task on the first agents that
     /// together have all its skills.
     /// </summary>
-    public bool TryPlaceFirst(int task, IEnumerable<int> preference, bool mayInsert = false) =>
-        problem.Tasks[task].IsCoalition
-            ? TryPlaceCoalition(task, preference)
-            : preference.Any(agent => TryPlace(task, agent, mayInsert));
+    public bool TryPlaceFirst(int task, IEnumerable<int> preference, bool mayInsert = false)
+    {
+        if (problem.Tasks[task].IsCoalition)
+        {
+            return TryPlaceCoalition(task, preference);
+        }
+
+        foreach (int agent in preference)
+        {
+            if (TryPlace(task, agent, mayInsert))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
 
     /// <summary>Places a task where it adds least to the objective; ties by end, then agent index.</summary>
     public bool TryPlaceBest(int task, bool mayInsert = false) => TryPlaceWhereLeast(
@@ -65,14 +78,18 @@ internal sealed class ScheduleBuilder(AllocationProblem problem)
                 .Select(a => a.Agent).ToList());
         }
 
-        (int best, long at, TKey? least) = (-1, 0, default);
+        int best = -1;
+        long at = 0;
+        TKey? least = default;
         for (int agent = 0; agent < Agents.Count; agent++)
         {
             long start = StartOn(task, agent, mayInsert);
             if (start != Timetable.Impossible && key(agent, start) is var found
                 && (best < 0 || Comparer<TKey>.Default.Compare(found, least) < 0))
             {
-                (best, at, least) = (agent, start, found);
+                best = agent;
+                at = start;
+                least = found;
             }
         }
 

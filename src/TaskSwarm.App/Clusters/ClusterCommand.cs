@@ -83,9 +83,17 @@ internal static class NodeStatusText
     public static string Line(NodeStatus node)
     {
         string who = $"{node.Member.Address}  {node.Member.State}  {node.Member.Roles}  ";
-        return node.Doing is null ? who + "does not answer"
-            : node.RunId is null ? $"{who}{node.Doing}; {Traffic(node)}"
-            : $"{who}{node.Doing}: run {node.RunId}, {Work(node)}; {Traffic(node)}";
+        if (node.Doing is null)
+        {
+            return who + "does not answer";
+        }
+
+        if (node.RunId is null)
+        {
+            return $"{who}{node.Doing}; {Traffic(node)}";
+        }
+
+        return $"{who}{node.Doing}: run {node.RunId}, {Work(node)}; {Traffic(node)}";
     }
 
     /// <summary>A node's part of the cluster's current run.</summary>

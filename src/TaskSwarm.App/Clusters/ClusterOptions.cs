@@ -23,10 +23,13 @@ internal sealed class ClusterOptions(string seeds)
     /// <exception cref="UsageException">No seed node is given, or the file cannot be read.</exception>
     public ClusterSettings Read(ParseResult parsed)
     {
-        string? members = parsed.GetValue(SeedNodes), file = parsed.GetValue(Config);
-        UsageException.ThrowIf(
-            members is not null && Words(members).Length == 0,
-            $"--seed-nodes: found \"{members}\"; expected HOST:PORT, such as 10.0.0.1:4053");
+        string? members = parsed.GetValue(SeedNodes);
+        string? file = parsed.GetValue(Config);
+        if (members is not null && Words(members).Length == 0)
+        {
+            throw new UsageException($"--seed-nodes: found \"{members}\"; expected HOST:PORT, such as 10.0.0.1:4053");
+        }
+
         try
         {
             return new ClusterSettings
@@ -96,18 +99,23 @@ internal sealed class ClusterRunOptions
         bool joins = cluster.SeedNodes.Count > 0;
         int? nodes = parsed.GetValue(_nodes);
         string? role = parsed.GetValue(_role);
-        UsageException.ThrowIf(
-            role is not null && !joins,
-            $"--node-role {role}: local nodes have no roles; expected --seed-nodes HOST:PORT "
-            + $"of a cluster with nodes that were started with --roles {role}");
+        if (role is not null && !joins)
+        {
+            throw new UsageException(
+                $"--node-role {role}: local nodes have no roles; expected --seed-nodes HOST:PORT "
+                    + $"of a cluster with nodes that were started with --roles {role}");
+        }
 
         if (nodes is null && !joins)
         {
             return null;
         }
 
-        UsageException.ThrowIf(
-            host.IsPaced(parsed), "--nodes: a run on several nodes cannot be paced; expected no --pace");
+        if (host.IsPaced(parsed))
+        {
+            throw new UsageException("--nodes: a run on several nodes cannot be paced; expected no --pace");
+        }
+
         return host.Read(parsed).Host is not HostKind.Actors and var other
             ? throw new UsageException($"--nodes: nodes run agents as actors; expected no --host {other.Word()}")
             : new ClusterRunSettings(

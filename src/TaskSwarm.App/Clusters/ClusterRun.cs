@@ -77,7 +77,11 @@ internal sealed class ClusterRun(Terminal terminal, ClusterRunSettings settings,
         RunOrder order, Simulation simulation, Action<RunProgress> started, CancellationToken interrupts)
     {
         await using var client = ClusterClient.Start(settings.Cluster);
-        terminal.Error.WriteIfAny(DivisionAdvice.For(simulation, settings));
+        if (DivisionAdvice.For(simulation, settings) is string advice)
+        {
+            terminal.Error.WriteLine(advice);
+        }
+
         using LocalNodes? nodes = settings.StartNodes(client);
         try
         {
@@ -131,7 +135,8 @@ internal sealed class ClusterRun(Terminal terminal, ClusterRunSettings settings,
                     $"{run} has lost its coordinator on {_coordinator}; {far.Coordinator} takes over.");
             }
 
-            (_takeovers, _coordinator) = (far.Takeovers, far.Coordinator);
+            _takeovers = far.Takeovers;
+            _coordinator = far.Coordinator;
 
             // Do not report that this machine's own nodes are still starting.
             if (far.WaitsFor != _waitsFor && (settings.JoinsCluster || _divisions > 0))
@@ -145,10 +150,16 @@ internal sealed class ClusterRun(Terminal terminal, ClusterRunSettings settings,
 
             if (far.Divisions > _divisions && far.Nodes.Count > 0)
             {
-                terminal.Error.WriteIfAny(_divisions > 0
-                    ? $"{run} continues with {Readable.Of(far.Nodes.Count, "node")} "
-                        + $"from {Readable.Time(far.Now.Seconds)}."
-                    : settings.IsVerbose ? $"{run} is running on {far.Nodes.Count} nodes." : null);
+                if (_divisions > 0)
+                {
+                    terminal.Error.WriteLine($"{run} continues with {Readable.Of(far.Nodes.Count, "node")} "
+                        + $"from {Readable.Time(far.Now.Seconds)}.");
+                }
+                else if (settings.IsVerbose)
+                {
+                    terminal.Error.WriteLine($"{run} is running on {far.Nodes.Count} nodes.");
+                }
+
                 _divisions = far.Divisions;
             }
         }

@@ -26,15 +26,23 @@ internal static class DivisionAdvice
         int dispatchers = simulation is { Forks: not null, PeerWorld: null }
             ? simulation.Agents.Count(static agent => agent.IsLeader)
             : 0;
-        string? why = nodes < 2 ? null
-            : dispatchers > 0 && dispatchers < nodes
-                ? $"its tasks pass through {(dispatchers == 1 ? "one dispatcher" : $"{dispatchers} dispatchers")}."
-                    + (simulation.Days is null ? ""
-                        : " A large fleet gains with a district or two for each node: --set districts=N.")
-            : simulation.Agents.Count < (dispatchers > 0 ? FewPlanners : FewAgents) * nodes
-                ? $"its {simulation.Agents.Count} agents have too little work, unless each trains a model. "
-                    + "Runs gain with hundreds of busy agents for each node."
-            : null;
+        string? why = null;
+        if (nodes < 2)
+        {
+            why = null;
+        }
+        else if (dispatchers > 0 && dispatchers < nodes)
+        {
+            why = $"its tasks pass through {(dispatchers == 1 ? "one dispatcher" : $"{dispatchers} dispatchers")}."
+                + (simulation.Days is null ? ""
+                    : " A large fleet gains with a district or two for each node: --set districts=N.");
+        }
+        else if (simulation.Agents.Count < (dispatchers > 0 ? FewPlanners : FewAgents) * nodes)
+        {
+            why = $"its {simulation.Agents.Count} agents have too little work, unless each trains a model. "
+                + "Runs gain with hundreds of busy agents for each node.";
+        }
+
         return why is null ? null : $"warning: dividing {simulation.Name} among nodes will not pay: {why} "
             + "Any scenario gains with many runs: compare, sweep or stress.";
     }

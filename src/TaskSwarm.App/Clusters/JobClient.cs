@@ -21,7 +21,9 @@ internal sealed class JobClient : IDisposable
 
     public JobClient(Terminal terminal, ClusterRunSettings settings)
     {
-        (_terminal, _settings, _client) = (terminal, settings, ClusterClient.Start(settings.Cluster));
+        _terminal = terminal;
+        _settings = settings;
+        _client = ClusterClient.Start(settings.Cluster);
         _local = settings.StartNodes(_client);
     }
 
@@ -31,13 +33,31 @@ internal sealed class JobClient : IDisposable
         string? staying = parsed.CommandResult.Children.OfType<OptionResult>().Where(static given => !given.Implicit)
             .Select(static given => given.Option.Name)
             .Intersect(["--out", "--plot", "--plan", "--view", "--results", "--strict"]).FirstOrDefault();
-        string? objection = nodes is not { JoinsCluster: true }
-            ? "the job would end with this command; expected --seed-nodes HOST:PORT of a cluster"
-            : staying is null ? null
-            : parsed.CommandResult.Command.Name == "run" && staying != "--strict"
-                ? $"a detached run is only stored; expected no {staying} (use 'view', 'export' or 'policy' afterwards)"
-            : $"nobody waits for the result; expected no {staying} (see '{CommandLine.Program} jobs attach --help')";
-        UsageException.ThrowIf(parsed.GetValue(detach) && objection is not null, $"--detach: {objection}");
+        string? objection;
+        if (nodes is not { JoinsCluster: true })
+        {
+            objection = "the job would end with this command; expected --seed-nodes HOST:PORT of a cluster";
+        }
+        else if (staying is null)
+        {
+            objection = null;
+        }
+        else if (parsed.CommandResult.Command.Name == "run" && staying != "--strict")
+        {
+            objection = $"a detached run is only stored; expected no {staying} "
+                + "(use 'view', 'export' or 'policy' afterwards)";
+        }
+        else
+        {
+            objection = $"nobody waits for the result; expected no {staying} "
+                + $"(see '{CommandLine.Program} jobs attach --help')";
+        }
+
+        if (parsed.GetValue(detach) && objection is not null)
+        {
+            throw new UsageException($"--detach: {objection}");
+        }
+
         return parsed.GetValue(detach);
     }
 
@@ -48,11 +68,30 @@ internal sealed class JobClient : IDisposable
         using var over = CancellationTokenSource.CreateLinkedTokenSource(stop, _local?.AllGone ?? default);
         JobNews? news = _client.AskQueueAsync(request, _settings.JoinTimeout, over.Token).GetAwaiter().GetResult();
         stop.ThrowIfCancellationRequested();
-        return news ?? throw new ClusterException(
-            over.IsCancellationRequested ? _local!.StartFailure ?? "All node processes exited before the runs finished."
-            : _client.Nodes().Count > 0 ? "The cluster's queue does not answer; its store may be down."
-            : _local is not null ? "No node has joined."
-            : $"No node is up at {string.Join(" or ", _settings.Cluster.SeedNodes)}, or its TLS settings differ.");
+        if (news is not null)
+        {
+            return news;
+        }
+
+        string why;
+        if (over.IsCancellationRequested)
+        {
+            why = _local!.StartFailure ?? "All node processes exited before the runs finished.";
+        }
+        else if (_client.Nodes().Count > 0)
+        {
+            why = "The cluster's queue does not answer; its store may be down.";
+        }
+        else if (_local is not null)
+        {
+            why = "No node has joined.";
+        }
+        else
+        {
+            why = $"No node is up at {string.Join(" or ", _settings.Cluster.SeedNodes)}, or its TLS settings differ.";
+        }
+
+        throw new ClusterException(why);
     }
 
     /// <summary>Submits a job that is to outlast this process, and prints its id once it is stored.</summary>
@@ -60,9 +99,12 @@ internal sealed class JobClient : IDisposable
     {
         string kept = Ask(new AskJobs(job.Row.Job)).Store ?? throw new UsageException(
             "--detach: the cluster has no store to keep the job; start all its nodes with --store URI");
-        UsageException.ThrowIf(
-            store is StoreOption.None || (store is not null && StoreOption.AddressOf(store).ToString() != kept),
-            $"--store: a detached run is kept in the cluster's store, {kept}; expected that or no --store");
+        if (store is StoreOption.None || (store is not null && StoreOption.AddressOf(store).ToString() != kept))
+        {
+            throw new UsageException(
+                $"--store: a detached run is kept in the cluster's store, {kept}; expected that or no --store");
+        }
+
         Ask(new SubmitJob(job.ToBytes()));
         _terminal.Out.WriteLine(json ? RunJson.Text(new { job = job.Row.Job }) : job.Row.Job);
         _terminal.Error.WriteLines(["Follow it with:", "  " + CommandOf("attach", job.Row.Job)]);
@@ -82,28 +124,48 @@ internal sealed class JobClient : IDisposable
     {
         var results = new OrderedDictionary<int, ResultsLine>(job.Results);
         var said = new HashSet<string>();
-        (JobRow row, JobOrder? input) = (job.Row, job.Job);
+        JobRow row = job.Row;
+        JobOrder? input = job.Job;
         for (bool isFirst = true; ; isFirst = false)
         {
             JobNews news = Ask(new AskJobs(row.Job, results.Count, input is null), stop);
             if (news.Change.IsEmpty)
             {
-                _terminal.Error.WriteIfAny(
-                    job.Job is null ? throw new ClusterException($"Job {row.Job} was lost with the coordinator.")
-                    : isFirst ? null : "The coordinator was lost; its run moves to another node.");
+                if (job.Job is null)
+                {
+                    throw new ClusterException($"Job {row.Job} was lost with the coordinator.");
+                }
+
+                if (!isFirst)
+                {
+                    _terminal.Error.WriteLine("The coordinator was lost; its run moves to another node.");
+                }
+
                 row = job.Row with { Ended = results.Count, Failed = results.Values.Count(line => !line.IsComplete) };
                 Ask(new SubmitJob(new JobChange(row, [.. results], input).ToBytes()), stop);
                 continue;
             }
 
             var page = JobChange.Read(news.Change);
-            (row, input) = (page.Row, input ?? page.Job);
-            _terminal.Error.WriteLines(news.Notes.Where(said.Add));
-            heard?.Invoke(page, news.Running);
-            if (!page.Results.All(result => results.TryAdd(result.Key, result.Value)))
+            row = page.Row;
+            input = input ?? page.Job;
+            foreach (string note in news.Notes)
             {
-                // Another coordinator has them in another order.
-                results.Clear();
+                if (said.Add(note))
+                {
+                    _terminal.Error.WriteLine(note);
+                }
+            }
+
+            heard?.Invoke(page, news.Running);
+            foreach ((int trial, ResultsLine result) in page.Results)
+            {
+                if (!results.TryAdd(trial, result))
+                {
+                    // Another coordinator has them in another order.
+                    results.Clear();
+                    break;
+                }
             }
 
             if (input is not null && results.Count >= row.Ended && (heard is null || !row.IsOpen))
@@ -120,7 +182,11 @@ internal sealed class JobClient : IDisposable
     {
         void Hear(JobChange page, int running)
         {
-            Array.ForEach(page.Results, result => progress.End(result.Key, result.Value));
+            foreach (KeyValuePair<int, ResultsLine> result in page.Results)
+            {
+                progress.End(result.Key, result.Value);
+            }
+
             progress.UnderWay = running;
         }
 

@@ -40,7 +40,11 @@ internal sealed class JobsCommand(Terminal terminal, ScenarioCatalog catalog)
         Option[] options)
     {
         var command = new DocumentedCommand(name, description) { options, _cluster.SeedNodes, _cluster.Config };
-        Array.ForEach(arguments, command.Add);
+        foreach (Argument argument in arguments)
+        {
+            command.Add(argument);
+        }
+
         return command.Does(parsed =>
         {
             using var client = new JobClient(terminal, new(_cluster.Read(parsed), 1, RunOrder.UsualJoinTimeout));
@@ -49,8 +53,11 @@ internal sealed class JobsCommand(Terminal terminal, ScenarioCatalog catalog)
             JobRow[] found = id == RunStore.Last
                 ? [.. all.Rows.TakeLast(1)]
                 : [.. all.Rows.Where(row => row.Job.StartsWith(id ?? "", StringComparison.Ordinal))];
-            UsageException.ThrowIf(
-                id is not null && found is not [_], $"{id}: {(found is [] ? "no such job" : "matches several jobs")}");
+            if (id is not null && found is not [_])
+            {
+                throw new UsageException($"{id}: {(found is [] ? "no such job" : "matches several jobs")}");
+            }
+
             return action(parsed, client, all with { Rows = found });
         });
     }
@@ -73,12 +80,14 @@ internal sealed class JobsCommand(Terminal terminal, ScenarioCatalog catalog)
     private int Print(ParseResult parsed, string name, IEnumerable<object> rows)
     {
         JsonElement[] json = [.. rows.Select(row => JsonSerializer.SerializeToElement(row, ResultsFile.Json))];
-        terminal.Out.WriteLine(
-            parsed.GetValue(_format) == "json" ? RunJson.Text(new Dictionary<string, object> { [name] = json })
-            : json is [] ? $"no {name}"
-            : RunListText.Table(
+        terminal.Out.WriteLine(json switch
+        {
+            _ when parsed.GetValue(_format) == "json" => RunJson.Text(new Dictionary<string, object> { [name] = json }),
+            [] => $"no {name}",
+            _ => RunListText.Table(
                 [.. json[0].EnumerateObject().Select(field => field.Name)],
-                json.Select(row => row.EnumerateObject().Select(field => $"{field.Value}").ToArray())));
+                json.Select(row => row.EnumerateObject().Select(field => $"{field.Value}").ToArray())),
+        });
         return ExitCode.Done;
     }
 
@@ -90,9 +99,13 @@ internal sealed class JobsCommand(Terminal terminal, ScenarioCatalog catalog)
     {
         string id = jobs.Rows[0].Job;
         JobRow? row = client.Ask(new CancelJob(id)).Rows.FirstOrDefault(job => job.Job == id);
-        terminal.Out.WriteLine(row is { IsOpen: false, State: not "cancelled" }
-            ? throw new ClusterException($"Job {id} has already ended ({row.State}).")
-            : row is { IsOpen: false } ? $"cancelled {id}"
+        if (row is { IsOpen: false, State: not "cancelled" })
+        {
+            throw new ClusterException($"Job {id} has already ended ({row.State}).");
+        }
+
+        terminal.Out.WriteLine(row is { IsOpen: false }
+            ? $"cancelled {id}"
             : $"asked {id} to stop; it was not detached, so check with 'jobs list'");
         return ExitCode.Done;
     }
@@ -100,15 +113,22 @@ internal sealed class JobsCommand(Terminal terminal, ScenarioCatalog catalog)
     private int Attach(ParseResult parsed, JobClient client, JobNews jobs)
     {
         JobRow row = jobs.Rows[0];
-        UsageException.ThrowIf(row.Command == "robustness", $"Only the command that made job {row.Job} can report it.");
+        if (row.Command == "robustness")
+        {
+            throw new UsageException($"Only the command that made job {row.Job} can report it.");
+        }
+
         if (row.Command != "run")
         {
             return new ComparisonSession(terminal, catalog, _report, parsed).Attach(client, TrialsOf(client, jobs));
         }
 
-        UsageException.ThrowIf(
-            client.Ask(new AskJobs(row.Job)).Change.IsEmpty,
-            $"Run {row.Job} was not detached; follow it with 'resume', its --store and --seed-nodes.");
+        if (client.Ask(new AskJobs(row.Job)).Change.IsEmpty)
+        {
+            throw new UsageException(
+                $"Run {row.Job} was not detached; follow it with 'resume', its --store and --seed-nodes.");
+        }
+
         _report.RequireOnly(parsed, "run");
         using (new ProgressDisplay(terminal, (_, _) => $"{row.State} {row.Detail}"))
         {
@@ -116,7 +136,11 @@ internal sealed class JobsCommand(Terminal terminal, ScenarioCatalog catalog)
         }
 
         bool isUndone = row.State is "failed" or "cancelled";
-        terminal.Error.WriteIfAny(isUndone ? $"Job {row.Job}: {row.State}. {row.Detail}".TrimEnd() : null);
+        if (isUndone)
+        {
+            terminal.Error.WriteLine($"Job {row.Job}: {row.State}. {row.Detail}".TrimEnd());
+        }
+
         string? store = parsed.GetValue(_store) ?? jobs.Store;
         var output = new RunOutput(terminal, parsed.GetValue(_report.Format) == "json", all: false, store)
         {
@@ -140,8 +164,10 @@ internal sealed class JobsCommand(Terminal terminal, ScenarioCatalog catalog)
     private int Replay(ParseResult parsed, JobClient client, JobNews jobs)
     {
         JobChange job = TrialsOf(client, jobs);
-        (ComparisonPlan plan, Dictionary<int, ResultsLine> results) = (job.Job!.Plan!, job.Results.ToDictionary());
-        (int number, string? store) = (parsed.GetValue(_trial), parsed.GetValue(_store));
+        ComparisonPlan plan = job.Job!.Plan!;
+        Dictionary<int, ResultsLine> results = job.Results.ToDictionary();
+        int number = parsed.GetValue(_trial);
+        string? store = parsed.GetValue(_store);
         PlannedTrial trial = plan.Trials(results).ElementAtOrDefault(number)
             ?? throw new UsageException($"{number}: no such trial; see '{client.CommandOf("list", job.Row.Job)}'");
         ScenarioResult loaded = catalog.Loader.LoadText(plan.File, plan.Text, trial.Overrides, plan.Companions);
@@ -151,7 +177,11 @@ internal sealed class JobsCommand(Terminal terminal, ScenarioCatalog catalog)
             RunReport report = output.Repeat(archive, plan.File, loaded);
             string digest = results.GetValueOrDefault(number)?.Digest ?? report.Result.Digest;
             bool differs = digest != report.Result.Digest && report.Outcome != "interrupted";
-            terminal.Error.WriteIfAny(differs ? $"The run differs from the trial, whose digest is {digest}." : null);
+            if (differs)
+            {
+                terminal.Error.WriteLine($"The run differs from the trial, whose digest is {digest}.");
+            }
+
             return Math.Max(output.Show(report), differs ? ExitCode.Differs : ExitCode.Done);
         });
     }

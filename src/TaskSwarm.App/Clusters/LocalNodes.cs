@@ -30,9 +30,11 @@ internal sealed class LocalNodes : IDisposable
     public LocalNodes(string seed, int count, ClusterSettings cluster, TimeSpan joinTimeout)
     {
         // Each node would start nodes of its own, without end.
-        UsageException.ThrowIf(
-            Environment.GetCommandLineArgs() is [_, "node", "--seed-nodes", _, "--once", ..],
-            $"{CommandLine.Program} was started as a node, but ignores its arguments: pass them to TaskSwarmApp.");
+        if (Environment.GetCommandLineArgs() is [_, "node", "--seed-nodes", _, "--once", ..])
+        {
+            throw new UsageException(
+                $"{CommandLine.Program} was started as a node, but ignores its arguments: pass them to TaskSwarmApp.");
+        }
 
         _arguments =
         [
@@ -100,7 +102,10 @@ internal sealed class LocalNodes : IDisposable
         lock (_lock)
         {
             _over = true;
-            _nodes.ForEach(static n => n.Dispose());
+            foreach (Process n in _nodes)
+            {
+                n.Dispose();
+            }
         }
 
         _gone.Dispose();

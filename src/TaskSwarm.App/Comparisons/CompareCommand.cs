@@ -41,9 +41,13 @@ internal sealed class CompareCommand(Terminal terminal, ScenarioCatalog catalog)
         var session = new ComparisonSession(terminal, catalog, _common, parsed);
         string[] subjects = parsed.GetRequiredValue(_subjects);
         string? option = Array.Find(subjects, static word => word.StartsWith("--", StringComparison.Ordinal));
-        UsageException.ThrowIf(option is not null, $"compare: unknown option \"{option}\"");
+        if (option is not null)
+        {
+            throw new UsageException($"compare: unknown option \"{option}\"");
+        }
 
-        (string[] strategies, string[] initiators) = (Names(parsed, _strategies), Names(parsed, _initiators));
+        string[] strategies = Names(parsed, _strategies);
+        string[] initiators = Names(parsed, _initiators);
         if (parsed.GetValue(_strategies) is null && initiators.Length == 0)
         {
             return subjects.Length > 1

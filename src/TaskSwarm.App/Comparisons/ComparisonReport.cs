@@ -57,9 +57,9 @@ internal static class ComparisonSummary
 
     /// <summary>The metrics in display order: as requested by the user, or else significant differences first, equal
     /// metrics last.</summary>
-    public static IReadOnlyList<MetricComparison> InOrder(ComparisonResult result) =>
-        result.Plan.Metrics.Count > 0 ? result.Metrics
-        : [.. result.Metrics.OrderBy(m => HasClearDifference(m) ? 0 : m.Best is not null ? 1 : 2)];
+    public static IReadOnlyList<MetricComparison> InOrder(ComparisonResult result) => result.Plan.Metrics.Count > 0
+        ? result.Metrics
+        : [.. result.Metrics.OrderBy(m => !HasClearDifference(m)).ThenBy(m => m.Best is null)];
 
     /// <summary>The test results: one line per metric with a significant difference, and one for all others.</summary>
     public static IReadOnlyList<string> Differences(ComparisonResult result)
@@ -142,8 +142,15 @@ internal static class ComparisonSummary
             + $"{Fate(divergence.Here)} instead of {Fate(divergence.There)}{led}";
     }
 
-    private static string Mark(MetricComparison metric, int column) =>
-        metric.Best == column ? " *" : IsTie(metric, metric.DifferenceOf(column)) ? " =" : "";
+    private static string Mark(MetricComparison metric, int column)
+    {
+        if (metric.Best == column)
+        {
+            return " *";
+        }
+
+        return IsTie(metric, metric.DifferenceOf(column)) ? " =" : "";
+    }
 
     private static string By(MetricComparison metric, PairedDifference difference, int best)
     {

@@ -80,16 +80,24 @@ internal sealed class ComparisonOptions
     {
         string[]? other = Options.Given(parsed, OfReport.Except([Strict, .. known]))
             .FirstOrDefault(words => words is not ["--format", "text" or "json"]);
-        UsageException.ThrowIf(other is not null, $"{string.Join(' ', other ?? [])}: not for a job of '{command}'");
+        if (other is not null)
+        {
+            throw new UsageException($"{string.Join(' ', other ?? [])}: not for a job of '{command}'");
+        }
     }
 
     /// <summary>Checks that a report can be written, and returns the plot of a sweep; null for none.</summary>
     public SweepPlot? Check(ParseResult parsed, SweepDesign? sweep, int? stressRuns)
     {
-        (string? file, string? over) = (parsed.GetValue(Plot), parsed.GetValue(Over));
+        string? file = parsed.GetValue(Plot);
+        string? over = parsed.GetValue(Over);
         OutputFile.Require(parsed.GetValue(Out), mayReplace: true, "--out");
         OutputFile.RequirePlot(file);
-        UsageException.ThrowIf(file is null && over is not null, $"--over {over}: requires --plot FILE");
+        if (file is null && over is not null)
+        {
+            throw new UsageException($"--over {over}: requires --plot FILE");
+        }
+
         RequireOnly(parsed, "stress", stressRuns is null ? OfReport : [Plot]);
         if (file is null || stressRuns is not null)
         {
@@ -160,7 +168,10 @@ internal sealed class ComparisonSession(
         _ = options.Check(parsed, Design, StressRuns);
         ClusterRunSettings? nodes = options.Nodes(parsed);
         bool detaches = JobClient.Detaches(parsed, options.Detach, nodes);
-        UsageException.ThrowIf(columns is [], "--strategies: found none; expected names, such as contract-net,static");
+        if (columns is [])
+        {
+            throw new UsageException("--strategies: found none; expected names, such as contract-net,static");
+        }
 
         string? duration = parsed.GetValue(options.Duration);
         columns = [.. columns.Select(c => c with { Overrides = c.Overrides with { Duration = duration } })];
@@ -173,8 +184,11 @@ internal sealed class ComparisonSession(
             return MakeHere(plan, workers ?? Environment.ProcessorCount, access);
         }
 
-        UsageException.ThrowIf(
-            _asksOutside, $"{file} asks outside its runs, which share one limit; expected no --nodes or --seed-nodes");
+        if (_asksOutside)
+        {
+            throw new UsageException(
+                $"{file} asks outside its runs, which share one limit; expected no --nodes or --seed-nodes");
+        }
 
         var job = new JobChange(
             new JobRow(RunStore.NewId(), parsed.CommandResult.Command.Name, plan.Scenario, Trials: plan.Runs), [],
@@ -209,7 +223,11 @@ internal sealed class ComparisonSession(
         ComparisonPlan plan = job.Job!.Plan!;
         return Make(plan with { Metrics = options.Metrics(parsed) is [_, ..] own ? own : plan.Metrics }, (made, stop) =>
         {
-            Array.ForEach(job.Results, result => made.End(result.Key, result.Value));
+            foreach (KeyValuePair<int, ResultsLine> result in job.Results)
+            {
+                made.End(result.Key, result.Value);
+            }
+
             made.Earlier = made.Ended;
             client.Collect(job with { Job = null }, made, stop);
         });
@@ -249,10 +267,13 @@ internal sealed class ComparisonSession(
             return isKept ? code : ExitCode.Failed;
         }
 
-        terminal.Error.WriteIfAny(plan.StressRuns is not null || _attached is not null ? null
-            : resultsFile is not null && isKept
+        if (plan.StressRuns is null && _attached is null)
+        {
+            terminal.Error.WriteLine(resultsFile is not null && isKept
                 ? $"The finished runs are saved in {resultsFile}; repeat the command to run the rest."
                 : "Use --results FILE to save finished runs and resume after an interruption.");
+        }
+
         return ExitCode.Interrupted;
     }
 

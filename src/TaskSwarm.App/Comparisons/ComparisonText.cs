@@ -144,7 +144,8 @@ internal static class ComparisonText
             if (page.Count > 0 && used + wide > room + Gap)
             {
                 yield return page;
-                (page, used) = ([], 0);
+                page = [];
+                used = 0;
             }
 
             page.Add(metric);

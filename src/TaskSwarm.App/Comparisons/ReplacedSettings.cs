@@ -28,9 +28,14 @@ internal static class ReplacedSettings
             .. columns.SelectMany(c => c.Overrides.Set).Where(s => s.StartsWith(path + "=", StringComparison.Ordinal))
                 .Select(set => set[(path.Length + 1)..]).Distinct(),
         ];
-        UsageException.ThrowIf(values.Length > 1, path == "seed"
-            ? $"seed: found {values.Length} values; use --seeds {string.Join(',', values)} instead"
-            : $"{path}: found {values.Length} values, which {option} overrides; use only one of the two");
+        if (values.Length > 1)
+        {
+            throw new UsageException(
+                path == "seed"
+                    ? $"seed: found {values.Length} values; use --seeds {string.Join(',', values)} instead"
+                    : $"{path}: found {values.Length} values, which {option} overrides; use only one of the two");
+        }
+
         terminal.Error.WriteLines(values.Select(only => $"{path}={only} is ignored: {option} overrides it"));
     }
 }

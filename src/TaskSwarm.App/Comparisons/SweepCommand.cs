@@ -49,7 +49,8 @@ internal sealed class SweepCommand(Terminal terminal, ScenarioCatalog catalog)
 
     private int Sweep(ParseResult parsed)
     {
-        (string[] lists, string[] ranges) = (parsed.GetValue(_set) ?? [], parsed.GetValue(_vary) ?? []);
+        string[] lists = parsed.GetValue(_set) ?? [];
+        string[] ranges = parsed.GetValue(_vary) ?? [];
         IReadOnlyList<ulong>? seeds = null;
 
         // As settings, seeds would be compared as if they were alternatives.
@@ -57,7 +58,8 @@ internal sealed class SweepCommand(Terminal terminal, ScenarioCatalog catalog)
         {
             seeds = SeedList.Parse(given[SeedIs.Length..].Replace(" ", "", StringComparison.Ordinal))
                 ?? throw new UsageException($"{given}: expected distinct seeds, such as seed=1,4,9 or seed=1..10");
-            (lists, ranges) = ([.. lists.Where(text => !IsSeed(text))], [.. ranges.Where(text => !IsSeed(text))]);
+            lists = [.. lists.Where(text => !IsSeed(text))];
+            ranges = [.. ranges.Where(text => !IsSeed(text))];
             if (lists.Length + ranges.Length == 0)
             {
                 return new ComparisonSession(terminal, catalog, _common, parsed) { Seeds = seeds }.Make(
@@ -98,12 +100,18 @@ internal sealed class SweepCommand(Terminal terminal, ScenarioCatalog catalog)
             throw new UsageException($"--set {range.Path}={range.Values[0]}: expected --vary for a range");
         }
 
-        UsageException.ThrowIf(parameters is [], "sweep: expected --set path=a,b,c or --vary path=LOW..HIGH");
+        if (parameters is [])
+        {
+            throw new UsageException("sweep: expected --set path=a,b,c or --vary path=LOW..HIGH");
+        }
 
         // Each path[]=value adds another item, so only other paths can contradict themselves.
         string? twice = parameters.Where(p => !p.Path.EndsWith("[]", StringComparison.Ordinal)).CountBy(p => p.Path)
             .FirstOrDefault(p => p.Value > 1).Key;
-        UsageException.ThrowIf(twice is not null, $"{twice}: found two lists of values or ranges; expected one");
+        if (twice is not null)
+        {
+            throw new UsageException($"{twice}: found two lists of values or ranges; expected one");
+        }
 
         string method = parsed.GetValue(_design) ?? "grid";
         int? points = parsed.GetValue(_points);

@@ -32,14 +32,20 @@ internal static class TrainedPolicies
         LearningLog log = simulation.CreateReaders().OfType<LearningLog>().FirstOrDefault()
             ?? throw new UsageException(
                 $"--strategy {simulation.Strategy}: cannot be trained; expected {LearningPlan.Strategy}");
-        UsageException.ThrowIf(
-            !log.HasFiles, "learning.algorithm: a q-learning table cannot be saved as ONNX; use ppo or dqn, or 'run' "
-            + "with --set learning.train=true");
-        UsageException.ThrowIf(
-            !log.IsShared && simulation.Agents.Count > 1
-                && !file.Contains(LearningPlan.AgentsName, StringComparison.Ordinal),
-            $"--out {file}: each agent learns its own policy; expected {LearningPlan.AgentsName} in the name, "
-            + $"such as policy-{LearningPlan.AgentsName}.onnx");
+        if (!log.HasFiles)
+        {
+            throw new UsageException(
+                "learning.algorithm: a q-learning table cannot be saved as ONNX; use ppo or dqn, or 'run' "
+                    + "with --set learning.train=true");
+        }
+
+        if (!log.IsShared && simulation.Agents.Count > 1
+            && !file.Contains(LearningPlan.AgentsName, StringComparison.Ordinal))
+        {
+            throw new UsageException(
+                $"--out {file}: each agent learns its own policy; expected {LearningPlan.AgentsName} in the name, "
+                    + $"such as policy-{LearningPlan.AgentsName}.onnx");
+        }
     }
 
     /// <returns>Null, or the reason why they could not be written.</returns>
@@ -85,8 +91,10 @@ internal sealed class PolicyCommand(Terminal terminal, ScenarioCatalog catalog)
     {
         RunResult result = archive.LastResultAsync(run).GetAwaiter().GetResult() ?? throw new UsageException(
             $"Run {run.Record.Id} was interrupted before its first snapshot; resume it first.");
-        UsageException.ThrowIf(
-            result.Reader<IFileSource>() is null, $"Run {run.Record.Id} is not a training run and has no policy.");
+        if (result.Reader<IFileSource>() is null)
+        {
+            throw new UsageException($"Run {run.Record.Id} is not a training run and has no policy.");
+        }
 
         OutputFile.Require(file, mayReplace: true, "--out");
         return OutputFile.Report(terminal, file, TrainedPolicies.Write(terminal, result, file), written: null);

@@ -39,7 +39,9 @@ internal static class MetricTables
             if (used + width > console.Profile.Width && line.Length > 0)
             {
                 console.MarkupLine($"{head}{line},");
-                (head, line, used) = (new string(' ', indent), "", indent);
+                head = new string(' ', indent);
+                line = "";
+                used = indent;
             }
 
             line += $"{(line.Length == 0 ? "" : ", ")}[grey]{Markup.Escape(label)}[/]{Markup.Escape(value)}";

@@ -12,11 +12,22 @@ internal static class OutputFile
     public static string? Objection(string path, bool mayReplace)
     {
         string? folder = FolderOf(path);
-        return folder is null ? "is not a file path"
-            : Directory.Exists(path) ? "is a folder"
-            : !Directory.Exists(folder) ? $"cannot be written: folder {folder} does not exist"
-            : File.Exists(path) && !mayReplace ? "already exists; use --force to overwrite it"
-            : null;
+        if (folder is null)
+        {
+            return "is not a file path";
+        }
+
+        if (Directory.Exists(path))
+        {
+            return "is a folder";
+        }
+
+        if (!Directory.Exists(folder))
+        {
+            return $"cannot be written: folder {folder} does not exist";
+        }
+
+        return File.Exists(path) && !mayReplace ? "already exists; use --force to overwrite it" : null;
     }
 
     /// <summary>Refuses a file that cannot be written, with the name of its option if it has one.</summary>
@@ -33,9 +44,11 @@ internal static class OutputFile
     /// <exception cref="UsageException">The format is unknown, or the file cannot be written.</exception>
     public static void RequirePlot(string? path)
     {
-        UsageException.ThrowIf(
-            path is not null && !PlotFile.IsSupported(path),
-            $"--plot {path}: expected a file that ends in .png, .svg or .csv");
+        if (path is not null && !PlotFile.IsSupported(path))
+        {
+            throw new UsageException($"--plot {path}: expected a file that ends in .png, .svg or .csv");
+        }
+
         Require(path, mayReplace: true, "--plot");
     }
 
@@ -138,7 +151,11 @@ internal static class OutputFile
     public static int Report(Terminal terminal, string file, string? reason, string? written = "written")
     {
         string? message = reason is null ? written : $"cannot be written ({reason})";
-        terminal.Error.WriteIfAny(message is null ? null : $"{file}: {message}");
+        if (message is not null)
+        {
+            terminal.Error.WriteLine($"{file}: {message}");
+        }
+
         return reason is null ? ExitCode.Done : ExitCode.Failed;
     }
 

@@ -22,7 +22,8 @@ internal sealed class ProgressDisplay : IDisposable
     /// <summary>Starts to show a line, made from the real time since the start and the width of the screen.</summary>
     public ProgressDisplay(Terminal terminal, Func<TimeSpan, int, string> line)
     {
-        (_terminal, _line) = (terminal, line);
+        _terminal = terminal;
+        _line = line;
         _timer = terminal.Error.IsWatched ? new Timer(_ => Show(), null, Every, Every) : null;
     }
 
@@ -199,7 +200,11 @@ internal sealed class TerminationSignals : IDisposable
 
     public void Dispose()
     {
-        Array.ForEach(_registrations, registration => registration.Dispose());
+        foreach (PosixSignalRegistration registration in _registrations)
+        {
+            registration.Dispose();
+        }
+
         _source.Dispose();
     }
 

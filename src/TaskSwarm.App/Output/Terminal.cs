@@ -186,9 +186,6 @@ internal static class TextWriters
         }
     }
 
-    public static void WriteIfAny(this TextWriter writer, string? line) =>
-        writer.WriteLines(line is null ? [] : [line]);
-
     public static Grid AddRows(this Grid grid, IEnumerable<Spectre.Console.Rendering.IRenderable[]> rows) =>
         rows.Aggregate(grid, (all, row) => all.AddRow(row));
 

@@ -52,14 +52,19 @@ internal sealed class OnTimeOptions(Terminal terminal)
     public static (ScenarioResult Loaded, string[] Verdict, bool Holds) Plan(
         Terminal terminal, PortableScenario scenario, double share)
     {
-        UsageException.ThrowIf(scenario.Simulation.PeerWorld is not null, "--on-time: peers cannot keep a plan");
+        if (scenario.Simulation.PeerWorld is not null)
+        {
+            throw new UsageException("--on-time: peers cannot keep a plan");
+        }
+
         T Showing<T>(string doing, Func<T> work)
         {
             using var display = new ProgressDisplay(terminal, (time, _) => $"{doing}, {(int)time.TotalSeconds} s");
             return work();
         }
 
-        double aim = PlanRisk.SafelyAbove(share, Checks.Count), enough = (share + aim) / 2;
+        double aim = PlanRisk.SafelyAbove(share, Checks.Count);
+        double enough = (share + aim) / 2;
         ISlackPlanner planner = Showing("planning", () => scenario.With("faults=[]").Simulation.Days!.PlannerFor(aim));
         List<(PortableScenario Scenario, TestedPlan Plan, PlanRisk Risk)> rounds = [];
         RouteStop[] missed = [];
@@ -97,7 +102,8 @@ internal sealed class OnTimeOptions(Terminal terminal)
         static string Use(RunResult run) => $"{Readable.Digits(run.Metrics.Values["cost.total"])} for "
             + $"{Readable.Of((long)run.Metrics.Values["requests.served"], "order")} with "
             + Readable.Of((long)run.Metrics.Values["vehicles.used"], "vehicle");
-        double before = usual.Metrics.Values["cost.total"], more = before > 0 ? (risk.PlannedCost / before) - 1 : 0;
+        double before = usual.Metrics.Values["cost.total"];
+        double more = before > 0 ? (risk.PlannedCost / before) - 1 : 0;
         yield return FormattableString.Invariant(
             $"  slack costs {more:+0.0 %;-0.0 %}: {Use(plan.Driver.Calm)}, against {Use(usual)}");
         if (risk.Days.Average(day => day.LateBreaks) is > 0 and var breaks)

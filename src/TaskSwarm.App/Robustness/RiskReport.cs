@@ -62,7 +62,8 @@ internal sealed record RiskReport(
 
     public static IEnumerable<string> Ranking(IReadOnlyList<RiskReport> all)
     {
-        (RiskReport best, RiskReport cheapest) = (Best(all), all.MinBy(plan => plan.MeanCost)!);
+        RiskReport best = Best(all);
+        RiskReport cheapest = all.MinBy(plan => plan.MeanCost)!;
         yield return RunListText.Table(
             ["plan", "late or left out a day", "least chance", "mean cost", "overtime at 95 %", "broken rules"],
             all.Select(plan => (string[])

@@ -65,16 +65,23 @@ internal sealed class RobustnessCommand(Terminal terminal, ScenarioCatalog catal
         string[] files = parsed.GetValue(_out) ?? [];
         foreach (string file in files)
         {
-            UsageException.ThrowIf(
-                Path.GetExtension(file).ToLowerInvariant() is not (".html" or ".xlsx" or ".csv" or ".geojson"),
-                $"--out {file}: expected .html, .xlsx, .csv or .geojson; for JSON use --format json");
+            if (Path.GetExtension(file).ToLowerInvariant() is not (".html" or ".xlsx" or ".csv" or ".geojson"))
+            {
+                throw new UsageException(
+                    $"--out {file}: expected .html, .xlsx, .csv or .geojson; for JSON use --format json");
+            }
+
             OutputFile.Require(file, mayReplace: true, "--out");
         }
 
         (string[] Words, TestedPlan Plan)[] plans = [.. Read(parsed)];
         if (parsed.GetValue(_day) is { } day)
         {
-            UsageException.ThrowIf(plans.Length > 1 || files.Length > 0, "--day: expected one plan, and no --out");
+            if (plans.Length > 1 || files.Length > 0)
+            {
+                throw new UsageException("--day: expected one plan, and no --out");
+            }
+
             return Open(parsed, plans[0].Plan.Scenario.With($"variation.day={day}"));
         }
 
@@ -88,7 +95,11 @@ internal sealed class RobustnessCommand(Terminal terminal, ScenarioCatalog catal
                 new { days = days.Count, variation, best = best.Name, plans = reports.Select(r => r.Json()) })]
             : [.. reports.SelectMany(report => report.Lines(terminal, parsed.GetValue(_all))),
                 .. reports is [_] ? [] : RiskReport.Ranking(reports)]);
-        Array.ForEach(files, file => RouteFile.Check(best.Sheet, file));
+        foreach (string file in files)
+        {
+            RouteFile.Check(best.Sheet, file);
+        }
+
         return files.Select(file => OutputFile.Report(
             terminal, file, OutputFile.WriteStream(file, stream => RouteFile.Write(best.Sheet, file, stream)),
             parsed.GetValue(_format) == "json" ? null : $"written, for {best.Name}")).DefaultIfEmpty().Max();
@@ -96,8 +107,8 @@ internal sealed class RobustnessCommand(Terminal terminal, ScenarioCatalog catal
 
     private RiskReport Drive(ParseResult parsed, string[] words, TestedPlan plan, DayRange days, JobClient? cluster)
     {
-        (int? workers, int some) =
-            (parsed.GetValue(_nodes.Workers), parsed.GetValue(_renegotiate) ?? UsualRenegotiated);
+        int? workers = parsed.GetValue(_nodes.Workers);
+        int some = parsed.GetValue(_renegotiate) ?? UsualRenegotiated;
         var risk = new PlanRisk(plan.Driver, plan.Drive(terminal, days, renegotiates: false, workers, cluster));
         DayOutcome[] renegotiated = some == 0 ? []
             : plan.Drive(
@@ -109,7 +120,8 @@ internal sealed class RobustnessCommand(Terminal terminal, ScenarioCatalog catal
 
     private int Open(ParseResult parsed, PortableScenario day)
     {
-        (string? store, bool isJson) = (parsed.GetValue(_store), parsed.GetValue(_format) == "json");
+        string? store = parsed.GetValue(_store);
+        bool isJson = parsed.GetValue(_format) == "json";
         var output = new RunOutput(terminal, isJson, parsed.GetValue(_all), store);
         terminal.Out.WriteLines(isJson ? [] : [.. day.Simulation.Briefing!(), ""]);
         return _store.Use(
@@ -129,8 +141,13 @@ internal sealed class RobustnessCommand(Terminal terminal, ScenarioCatalog catal
         PlanSource? usual = parsed.GetValue(_scenario) is { } named
             ? Find(parsed, named, isScenario: true)
             : Array.Find(sources, source => source.Scenario is not null);
-        UsageException.ThrowIf(usual is null, $"{sources[0].Name}: a plan needs its orders and vehicles; "
-            + "name a scenario or a run of them with --scenario (for a table of orders, run it first)");
+        if (usual is null)
+        {
+            throw new UsageException(
+                $"{sources[0].Name}: a plan needs its orders and vehicles; "
+                    + "name a scenario or a run of them with --scenario (for a table of orders, run it first)");
+        }
+
         PlanSource leader = sources.Prepend(usual!).FirstOrDefault(source => source.Variation is not null, usual!);
         foreach (PlanSource source in sources)
         {
@@ -142,19 +159,42 @@ internal sealed class RobustnessCommand(Terminal terminal, ScenarioCatalog catal
 
             // What was driven after a breakdown or on a drawn day is nobody's plan.
             bool isDisturbed = day.Scenario.Simulation is { Faults.Count: > 0 } or { Briefing: not null };
-            byte[]? sheet = source.Sheet is null ? source.Scenario?.With(own).Plan()
-                : isDisturbed ? day.Scenario.Plan() : source.Sheet;
+            byte[]? sheet;
+            if (source.Sheet is null)
+            {
+                sheet = source.Scenario?.With(own).Plan();
+            }
+            else if (isDisturbed)
+            {
+                sheet = day.Scenario.Plan();
+            }
+            else
+            {
+                sheet = source.Sheet;
+            }
+
             var plan = new TestedPlan(scenario, file, sheet, sheet is null ? columns.Select(PlanColumns.SetOf) : []);
 
             // A run has shown the notes on its scenario, with rows that its stored form lacks.
             terminal.Error.WriteLines(day.Sheet is null ? day.Scenario.Loaded.Notes : []);
             terminal.Error.WriteLines(plan.Scenario.Loaded.Notes.Where(note => note.StartsWith(
                 file, StringComparison.Ordinal) && !note.EndsWith("taken over", StringComparison.Ordinal)));
-            UsageException.ThrowIf(plan.Driver.Stops is [], $"{source.Name} serves no order, so nothing can be late");
-            terminal.Error.WriteIfAny(borrows ? $"{source.Name}: its days vary as those of {leader.Name}" : null);
-            terminal.Error.WriteIfAny(!isDisturbed && scenario.Simulation.Faults.Count == 0 ? null
-                : $"{source.Name}: {(sheet is null ? "" : "planned and ")}driven without the scenario's faults and "
-                    + "variation.day; variation.breakdowns draws faults");
+            if (plan.Driver.Stops is [])
+            {
+                throw new UsageException($"{source.Name} serves no order, so nothing can be late");
+            }
+
+            if (borrows)
+            {
+                terminal.Error.WriteLine($"{source.Name}: its days vary as those of {leader.Name}");
+            }
+
+            if (isDisturbed || scenario.Simulation.Faults.Count > 0)
+            {
+                terminal.Error.WriteLine($"{source.Name}: {(sheet is null ? "" : "planned and ")}driven without the "
+                    + "scenario's faults and variation.day; variation.breakdowns draws faults");
+            }
+
             yield return ([source.Name, .. day == source ? [] : new[] { "--scenario", day.Name },
                 .. columns.SelectMany(column => new[] { "--column", $"{column.Key}={column.Value}" }),
                 .. ShellCommand.Changes(new() { Set = own })], plan);
@@ -174,7 +214,8 @@ internal sealed class RobustnessCommand(Terminal terminal, ScenarioCatalog catal
         }
 
         (PersistedRun run, byte[] sheet) = FleetOptions.SheetOf(_store, parsed, "robustness", word);
-        (file, ScenarioSegment last) = (run.Description.File, run.Description.Scenarios[^1]);
+        file = run.Description.File;
+        ScenarioSegment last = run.Description.Scenarios[^1];
         ScenarioResult loaded = catalog.Loader.LoadText(file, last.Document, new(), last.Companions);
         return new(run.Record.Id, PortableScenario.Of(catalog.Loader, file, loaded), sheet);
     }

@@ -20,10 +20,20 @@ internal sealed record PortableScenario(ScenarioLoader Loader, string File, Scen
     public Simulation Simulation => Loaded.Simulation!;
 
     /// <exception cref="UsageException">The scenario is invalid, or has no routes.</exception>
-    public static PortableScenario Of(ScenarioLoader loader, string file, ScenarioResult loaded) =>
-        loaded.Simulation is { Days: not null } ? new(loader, file, loaded)
-        : loaded.Simulation is null ? throw new UsageException(loaded.Problems)
-        : throw new UsageException($"{file} is of kind {loaded.Simulation.Kind}; expected vehicles and orders");
+    public static PortableScenario Of(ScenarioLoader loader, string file, ScenarioResult loaded)
+    {
+        if (loaded.Simulation is { Days: not null })
+        {
+            return new(loader, file, loaded);
+        }
+
+        if (loaded.Simulation is null)
+        {
+            throw new UsageException(loaded.Problems);
+        }
+
+        throw new UsageException($"{file} is of kind {loaded.Simulation.Kind}; expected vehicles and orders");
+    }
 
     public PortableScenario With(params IEnumerable<string> settings) =>
         Of(Loader, File, Loader.LoadText(File, Loaded.Document, new() { Set = [.. settings] }, Loaded.Companions));
@@ -92,9 +102,11 @@ internal sealed class TestedPlan
     /// <exception cref="OperationCanceledException">The user has interrupted.</exception>
     public DayOutcome[] Drive(Terminal terminal, DayRange days, bool renegotiates, int? workers, JobClient? cluster)
     {
-        UsageException.ThrowIf(
-            (long)days.Count * Driver.Stops.Count > MaxStops,
-            $"--days: found {days.Count}; expected at most {MaxStops / Math.Max(1, Driver.Stops.Count)} for this plan");
+        if ((long)days.Count * Driver.Stops.Count > MaxStops)
+        {
+            long most = MaxStops / Math.Max(1, Driver.Stops.Count);
+            throw new UsageException($"--days: found {days.Count}; expected at most {most} for this plan");
+        }
 
         // Both ways must do the same work: serve the planned orders, late if need be.
         PortableScenario own = !renegotiates ? Scenario : _negotiable.With(

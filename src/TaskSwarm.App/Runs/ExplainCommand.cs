@@ -85,7 +85,8 @@ internal sealed class DiffCommand(Terminal terminal, ScenarioCatalog catalog)
             return ExitCode.Done;
         }
 
-        (Simulation one, Simulation other) = (first.Simulation, second.Simulation);
+        Simulation one = first.Simulation;
+        Simulation other = second.Simulation;
         RunClock? clock = (one.Calendar, one.Midnight) == (other.Calendar, other.Midnight) ? RunClock.Of(one) : null;
         terminal.Out.WriteLines(plan is null || difference.AreEqual ? [] : plan.Lines().Append(""));
         terminal.Out.WriteLine(difference.ToText(clock).TrimEnd());

@@ -34,9 +34,10 @@ internal sealed class HostOptions
     public HostSettings Read(ParseResult parsed)
     {
         HostKind host = Enum.Parse<HostKind>(parsed.GetValue(_host) ?? "actors", ignoreCase: true);
-        UsageException.ThrowIf(
-            host == HostKind.Sequential && IsPaced(parsed),
-            "--pace: the sequential host cannot be paced; expected no --host sequential");
+        if (host == HostKind.Sequential && IsPaced(parsed))
+        {
+            throw new UsageException("--pace: the sequential host cannot be paced; expected no --host sequential");
+        }
 
         int workers = host == HostKind.Sequential ? 1 : parsed.GetValue(_workers) ?? Environment.ProcessorCount;
         return new HostSettings(host, workers, parsed.GetValue(_regions) ?? workers)

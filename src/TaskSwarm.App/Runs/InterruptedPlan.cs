@@ -24,8 +24,16 @@ internal static class InterruptedPlan
                     continue;
                 }
 
-                string what = stop.Kind == StopKind.Pickup || stop.Request.IsReturn ? "pickup"
-                    : stop.Kind == StopKind.Collection ? "visit" : "delivery";
+                string what = "delivery";
+                if (stop.Kind == StopKind.Pickup || stop.Request.IsReturn)
+                {
+                    what = "pickup";
+                }
+                else if (stop.Kind == StopKind.Collection)
+                {
+                    what = "visit";
+                }
+
                 rows.Add(CsvWriter.Line(vehicle, tour, what, stop.Request.Name));
             }
         }

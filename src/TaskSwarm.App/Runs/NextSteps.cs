@@ -105,6 +105,11 @@ internal static class NextSteps
             ? undone.Tasks[0]
             : result.Ledger.Tasks.Where(t => t.State == TaskState.Done)
                 .MaxBy(t => (t.EndedAt > t.Due, t.EndedAt - t.Release));
-        return task is not null ? [task.Name] : result.AgentNames is [string first, ..] ? ["--agent", first] : [];
+        if (task is not null)
+        {
+            return [task.Name];
+        }
+
+        return result.AgentNames is [string first, ..] ? ["--agent", first] : [];
     }
 }

@@ -26,8 +26,11 @@ internal sealed class OutsideOptions
     public OutsideAccess Read(ParseResult parsed, Terminal terminal, bool hasNodes)
     {
         bool asksStdio = parsed.GetValue(_stdio);
-        UsageException.ThrowIf(
-            asksStdio && hasNodes, "--ask-stdio: nodes cannot ask this process; expected no --nodes or --seed-nodes");
+        if (asksStdio && hasNodes)
+        {
+            throw new UsageException("--ask-stdio: nodes cannot ask this process; expected no --nodes or --seed-nodes");
+        }
+
         return new OutsideAccess
         {
             MaxTokens = parsed.GetValue(_maxTokens) ?? OutsideAccess.UsualMaxTokens,

@@ -148,7 +148,12 @@ internal sealed class ReplayCommand(Terminal terminal, ScenarioCatalog catalog)
                 interrupts.IsCancellationRequested));
         terminal.Out.WriteLines(
             parsed.GetValue(_format) == "json" ? [Json(run, made, interrupted)] : Lines(run, made, interrupted));
-        return made.Mismatch is not null ? ExitCode.Differs : interrupted ? ExitCode.Interrupted : ExitCode.Done;
+        if (made.Mismatch is not null)
+        {
+            return ExitCode.Differs;
+        }
+
+        return interrupted ? ExitCode.Interrupted : ExitCode.Done;
     }
 
     private static string[] Lines(PersistedRun run, Verification made, bool interrupted)
@@ -156,9 +161,9 @@ internal sealed class ReplayCommand(Terminal terminal, ScenarioCatalog catalog)
         string id = run.Record.Id;
         string span = $"{Readable.Of(made.Windows, "window")} from {Readable.Time(made.From.Seconds)} "
             + $"to {Readable.Time(made.Until.Seconds)}";
-        return made.Mismatch is Mismatch mismatch
-            ?
-            [
+        if (made.Mismatch is Mismatch mismatch)
+        {
+            return [
                 run.Record.Version == RunReport.Version
                     ? $"Run {id} differs from its repetition. First difference:"
                     : $"Run {id} was stored by version {run.Record.Version}; version {RunReport.Version} simulates "
@@ -169,23 +174,29 @@ internal sealed class ReplayCommand(Terminal terminal, ScenarioCatalog catalog)
                 $"  what    {mismatch.What}",
                 $"  stored  {mismatch.Stored}",
                 $"  made    {mismatch.Made}",
-            ]
-            : interrupted ? [$"Run {id}: verification interrupted; {span} match the stored run."]
-            :
-            [
-                $"Run {id} is genuine: {span} match the stored run.",
-                .. run.HasEnded ? [$"  digest  {run.Record.Digest}"] : Array.Empty<string>(),
             ];
+        }
+
+        if (interrupted)
+        {
+            return [$"Run {id}: verification interrupted; {span} match the stored run."];
+        }
+
+        return [
+            $"Run {id} is genuine: {span} match the stored run.",
+            .. run.HasEnded ? [$"  digest  {run.Record.Digest}"] : Array.Empty<string>(),
+        ];
     }
 
     private static string Json(PersistedRun run, Verification made, bool interrupted)
     {
+        string unrefuted = interrupted ? "interrupted" : "genuine";
         var json = new Dictionary<string, object?>
         {
             ["run"] = run.Record.Id,
             ["version"] = run.Record.Version,
             ["verifiedWith"] = RunReport.Version,
-            ["outcome"] = made.Mismatch is not null ? "differs" : interrupted ? "interrupted" : "genuine",
+            ["outcome"] = made.Mismatch is not null ? "differs" : unrefuted,
             ["windows"] = made.Windows,
             ["fromSeconds"] = made.From.Seconds,
             ["untilSeconds"] = made.Until.Seconds,

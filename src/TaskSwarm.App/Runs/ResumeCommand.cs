@@ -35,9 +35,11 @@ internal sealed class ResumeCommand(Terminal terminal, ScenarioCatalog catalog)
         }
 
         // If the user joins a cluster, that cluster may be executing the run; the command then shows its progress.
-        UsageException.ThrowIf(
-            from.Nodes is { JoinsCluster: false } && run.Record.State == RunState.Running,
-            $"Run {run.Record.Id} is running in another process. Wait until it ends, or stop it.");
+        if (from.Nodes is { JoinsCluster: false } && run.Record.State == RunState.Running)
+        {
+            throw new UsageException(
+                $"Run {run.Record.Id} is running in another process. Wait until it ends, or stop it.");
+        }
 
         run.Timeline.RequireFiles();
         return _options.Execute(

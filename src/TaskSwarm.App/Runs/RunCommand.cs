@@ -121,7 +121,8 @@ internal sealed class RunCommand(Terminal terminal, ScenarioCatalog catalog)
     private int Make(ParseResult parsed, RunOptions options)
     {
         using TelemetryExport? export = TelemetryOptions.Start(parsed.GetValue(_otlp));
-        bool json = parsed.GetValue(_format) == "json", detaches = JobClient.Detaches(parsed, _detach, options.Nodes);
+        bool json = parsed.GetValue(_format) == "json";
+        bool detaches = JobClient.Detaches(parsed, _detach, options.Nodes);
         var output = new RunOutput(terminal, json, parsed.GetValue(_all), options.Store)
         {
             Nodes = options.Nodes,
@@ -212,12 +213,17 @@ internal sealed class ScenarioRun(
     /// <exception cref="UsageException">The options cannot be fulfilled; nothing was started.</exception>
     public int Make()
     {
-        UsageException.ThrowIf(
-            options is { IsWatched: true, Store: StoreOption.None },
-            "--view: the page reads the run from its store; expected no --store none");
-        UsageException.ThrowIf(
-            options is { IsWatched: true, Keep: not RunKeep.Events },
-            $"--view: the page shows the run's events; expected no --keep {options.Keep.Word()}");
+        if (options is { IsWatched: true, Store: StoreOption.None })
+        {
+            throw new UsageException("--view: the page reads the run from its store; expected no --store none");
+        }
+
+        if (options is { IsWatched: true, Keep: not RunKeep.Events })
+        {
+            throw new UsageException(
+                $"--view: the page shows the run's events; expected no --keep {options.Keep.Word()}");
+        }
+
         OutputFile.RequirePlot(options.Plot);
         OutputFile.Require(options.Plan, mayReplace: true, "--plan");
         OutputFile.Require(options.TrainedPolicy, mayReplace: true, "--out");
@@ -274,9 +280,10 @@ internal sealed class ScenarioRun(
             TrainedPolicies.Objection(catalog, options, text) ?? ScenarioCommands.Problems(loaded, read));
 
         // Check before the run, which may take long, whether the requested outputs are possible.
-        UsageException.ThrowIf(
-            options.Plan is not null && !simulation.CreateReaders().OfType<IPlanSource>().Any(),
-            $"--plan: scenarios of kind {simulation.Kind} have no plan to write");
+        if (options.Plan is not null && !simulation.CreateReaders().OfType<IPlanSource>().Any())
+        {
+            throw new UsageException($"--plan: scenarios of kind {simulation.Kind} have no plan to write");
+        }
 
         terminal.Error.WriteLines(loaded.Notes.Select(read.AtItsRow));
         simulation = (loaded = WithSlack(loaded)).Simulation!;
@@ -308,7 +315,11 @@ internal sealed class ScenarioRun(
         if (detaches)
         {
             using var client = new JobClient(terminal, options.Nodes!);
-            terminal.Error.WriteIfAny(DivisionAdvice.For(simulation, options.Nodes!));
+            if (DivisionAdvice.For(simulation, options.Nodes!) is string advice)
+            {
+                terminal.Error.WriteLine(advice);
+            }
+
             var job = new JobOrder(null, cluster!.Order(request, scenario) with { Store = null });
             return client.Detach(new(new(spec.Id, "run", simulation.Name), [], job), output.IsJson, options.Store);
         }

@@ -57,7 +57,10 @@ internal static class RunSummary
         if (hints.Length > 0)
         {
             console.WriteLine();
-            Array.ForEach(hints, console.MarkupLine);
+            foreach (string line in hints)
+            {
+                console.MarkupLine(line);
+            }
         }
     }
 

@@ -54,10 +54,12 @@ internal sealed class RunsCommand(Terminal terminal, ScenarioCatalog catalog)
 
     private int Write(RunListing runs, ParseResult parsed)
     {
-        terminal.Out.WriteLine(
-            parsed.GetValue(_format) == "json" ? RunListText.Json(runs)
-            : runs is { Runs: [], Damaged: [] } ? "no runs"
-            : RunListText.Table(runs));
+        terminal.Out.WriteLine(runs switch
+        {
+            _ when parsed.GetValue(_format) == "json" => RunListText.Json(runs),
+            { Runs: [], Damaged: [] } => "no runs",
+            _ => RunListText.Table(runs),
+        });
         terminal.Error.WriteLines(runs.Damaged.Select(run => run.Reason));
         return runs.Damaged.Count == 0 ? ExitCode.Done : ExitCode.Differs;
     }
@@ -96,14 +98,23 @@ internal sealed class RunsCommand(Terminal terminal, ScenarioCatalog catalog)
     private static DateTimeOffset? ReadMoment(string text)
     {
         DateTimeOffset now = DateTimeOffset.UtcNow;
-        return TimeText.Parse(text) is not { } ago
-            ? DateTimeOffset.TryParse(
-                text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeLocal, out DateTimeOffset moment)
-                ? moment
-                : null
-            : ago.Micros <= (now - DateTimeOffset.UnixEpoch).Ticks / TimeSpan.TicksPerMicrosecond
-                ? now - TimeSpan.FromMicroseconds(ago.Micros)
-                : null;
+        if (TimeText.Parse(text) is not { } ago)
+        {
+            if (DateTimeOffset.TryParse(
+                text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeLocal, out DateTimeOffset moment))
+            {
+                return moment;
+            }
+
+            return null;
+        }
+
+        if (ago.Micros <= (now - DateTimeOffset.UnixEpoch).Ticks / TimeSpan.TicksPerMicrosecond)
+        {
+            return now - TimeSpan.FromMicroseconds(ago.Micros);
+        }
+
+        return null;
     }
 }
 

@@ -18,7 +18,8 @@ internal sealed class StoreOption : Option<string?>
     public StoreOption(Terminal terminal, ScenarioCatalog catalog, bool mayBeNone = false)
         : base("--store")
     {
-        (_terminal, _catalog) = (terminal, catalog);
+        _terminal = terminal;
+        _catalog = catalog;
         HelpName = "URI";
         Description = "Run store: an SQLite file, postgresql://USER@HOST/DATABASE, or a .conf file"
             + (mayBeNone ? "; 'none' stores nothing" : "") + " (default: ~/.local/share/taskswarm/runs.db)";

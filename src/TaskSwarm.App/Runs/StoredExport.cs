@@ -40,9 +40,17 @@ internal sealed class StoredExport(
 
     public int Routes(bool hasInterval)
     {
-        Refuse(!RouteFile.IsSupported(path) ? $"expected a file that ends in {RouteFile.Endings}"
-            : hasInterval ? "routes are exported whole; omit --from and --to"
-            : run.Gap ?? OutputFile.Objection(path, mayReplace));
+        if (!RouteFile.IsSupported(path))
+        {
+            Refuse($"expected a file that ends in {RouteFile.Endings}");
+        }
+
+        if (hasInterval)
+        {
+            Refuse("routes are exported whole; omit --from and --to");
+        }
+
+        Refuse(run.Gap ?? OutputFile.Objection(path, mayReplace));
 
         // Unlike the simulation of the run, its timeline says why a scenario cannot be loaded.
         _ = run.Timeline;
@@ -78,10 +86,16 @@ internal sealed class StoredExport(
     {
         (string Path, FlightPath Agent)[] files =
             [.. format.FilesOf(set).Select(f => (Path.Combine(path, f.Name), f.Agent))];
-        Refuse(File.Exists(path) ? "is a file; expected a folder or a .zip"
-            : !mayReplace && files.Any(file => File.Exists(file.Path))
-                ? "already contains these files; use --force to overwrite them"
-            : null);
+        if (File.Exists(path))
+        {
+            Refuse("is a file; expected a folder or a .zip");
+        }
+
+        if (!mayReplace && files.Any(file => File.Exists(file.Path)))
+        {
+            Refuse("already contains these files; use --force to overwrite them");
+        }
+
         try
         {
             Directory.CreateDirectory(path);
@@ -112,5 +126,11 @@ internal sealed class StoredExport(
         }
     }
 
-    private void Refuse(string? objection) => UsageException.ThrowIf(objection is not null, $"{path}: {objection}");
+    private void Refuse(string? objection)
+    {
+        if (objection is not null)
+        {
+            throw new UsageException($"{path}: {objection}");
+        }
+    }
 }

@@ -68,10 +68,12 @@ internal sealed partial record WrittenInstant(string Given, SimDuration Time, bo
         }
 
         Simulation simulation = run.Simulation;
-        SimTime at = OnDay(simulation, 0), before = at;
+        SimTime at = OnDay(simulation, 0);
+        SimTime before = at;
         for (int day = 1; Date is null && at < earliest && at <= simulation.End; day++)
         {
-            (before, at) = (at, OnDay(simulation, day));
+            before = at;
+            at = OnDay(simulation, day);
         }
 
         SimTime end = run.HasEnded ? new SimTime(run.Record.SimulatedMicros) : simulation.End;

@@ -34,17 +34,35 @@ internal sealed class DataCommand(Terminal terminal)
     {
         foreach (string name in DataSets.Names)
         {
-            string state = name == DataSets.Subset ? "built in"
-                : DataSetDownload.MnistObstacle() is { } obstacle ? $"not there: {obstacle}"
-                : $"in {DataFolder.Of(name)}";
+            string state;
+            if (name == DataSets.Subset)
+            {
+                state = "built in";
+            }
+            else if (DataSetDownload.MnistObstacle() is { } obstacle)
+            {
+                state = $"not there: {obstacle}";
+            }
+            else
+            {
+                state = $"in {DataFolder.Of(name)}";
+            }
+
             terminal.Out.WriteLine($"{name,NameWidth} {state}");
         }
 
         foreach (PublicData set in PublicDataSets.All)
         {
-            string state = set.FindIn(set.InstalledPath) is not null ? $"in {set.InstalledPath}"
-                : set.Open() is not null ? "in $TASKSWARM_DATA_FROM"
-                : "not there";
+            string state = "not there";
+            if (set.FindIn(set.InstalledPath) is not null)
+            {
+                state = $"in {set.InstalledPath}";
+            }
+            else if (set.Open() is not null)
+            {
+                state = "in $TASKSWARM_DATA_FROM";
+            }
+
             terminal.Out.WriteLine($"{set.Name,NameWidth} {state}");
             terminal.Out.WriteLine($"{"",NameWidth} {set.Credit}");
         }
@@ -54,7 +72,10 @@ internal sealed class DataCommand(Terminal terminal)
 
     private int Get(string name, string? from)
     {
-        UsageException.ThrowIf(from is not null && !Path.Exists(from), $"--from {from}: no such folder");
+        if (from is not null && !Path.Exists(from))
+        {
+            throw new UsageException($"--from {from}: no such folder");
+        }
 
         int code = ExitCode.Done;
         foreach (string each in name == All ? Names[1..] : [name])

@@ -35,11 +35,13 @@ internal sealed class FleetOptions(StoreOption store)
 
     public FleetChanges Read(ParseResult parsed)
     {
-        string? from = parsed.GetValue(_from), sheet = null;
+        string? from = parsed.GetValue(_from);
+        string? sheet = null;
         if (from is not null && from.All(char.IsAsciiLetterOrDigit) && !File.Exists(from))
         {
             (PersistedRun run, byte[] csv) = SheetOf(store, parsed, FromPlan, from);
-            (from, sheet) = (run.Record.Id, Convert.ToBase64String(csv));
+            from = run.Record.Id;
+            sheet = Convert.ToBase64String(csv);
         }
 
         string[][] given = [from is null ? [] : [FromPlan, from], parsed.GetValue(_asIs) ? [AsIs] : []];
@@ -51,17 +53,25 @@ internal sealed class FleetOptions(StoreOption store)
         StoreOption store, ParseResult parsed, string user, string id)
     {
         string noFile = $"{user} {ShellCommand.Quote(id)}: no such file";
-        UsageException.ThrowIf(
-            id == "" || parsed.GetValue(store) == StoreOption.None, $"{noFile}; a run needs its id, and its --store");
+        if (id == "" || parsed.GetValue(store) == StoreOption.None)
+        {
+            throw new UsageException($"{noFile}; a run needs its id, and its --store");
+        }
+
         try
         {
             (PersistedRun, byte[]) found = default;
             store.Use(parsed, archive =>
             {
                 PersistedRun run = archive.FindAsync(id).GetAwaiter().GetResult();
-                UsageException.ThrowIf(!run.HasEnded || !run.HasEvents, run.HasEnded
-                    ? $"{run.Gap} {user} needs them: repeat it without --keep."
-                    : $"Run {run.Record.Id} has not finished. Resume it, or give {user} a file.");
+                if (!run.HasEnded || !run.HasEvents)
+                {
+                    throw new UsageException(
+                        run.HasEnded
+                            ? $"{run.Gap} {user} needs them: repeat it without --keep."
+                            : $"Run {run.Record.Id} has not finished. Resume it, or give {user} a file.");
+                }
+
                 found = (run, RouteFile.Csv(RouteSheet.Of(new StoredHistory(archive, run))));
                 return ExitCode.Done;
             });

@@ -86,7 +86,8 @@ internal sealed class MatrixCommand(Terminal terminal)
 
     private int Write(ParseResult parsed)
     {
-        (string file, string streets) = (parsed.GetRequiredValue(_file), parsed.GetRequiredValue(_streets));
+        string file = parsed.GetRequiredValue(_file);
+        string streets = parsed.GetRequiredValue(_streets);
         OutputFile.Require(parsed.GetValue(_out), parsed.GetValue(_force), "--out");
         StreetProfile profile = StreetProfile.Of(parsed.GetValue(_profile) ?? "car")! with
         {
@@ -98,8 +99,12 @@ internal sealed class MatrixCommand(Terminal terminal)
         try
         {
             var table = StreetTable.Of(map.GetAwaiter().GetResult(), profile, places.Select(place => place.At));
-            UsageException.ThrowIf(table.Spots.All(spot => spot is null),
-                $"{places[0].Row}: no place is on the streets of {streets}; the first {table.Faults[0]}");
+            if (table.Spots.All(spot => spot is null))
+            {
+                throw new UsageException(
+                    $"{places[0].Row}: no place is on the streets of {streets}; the first {table.Faults[0]}");
+            }
+
             terminal.Error.WriteLines(places.Zip(table.Faults).Where(place => place.Second is not null)
                 .Select(place => $"{place.First.Row}: warning: the place {place.Second}"));
             return OutputFile.Export(
@@ -124,8 +129,10 @@ internal sealed class MatrixCommand(Terminal terminal)
             throw new UsageException(problems);
         }
 
-        UsageException.ThrowIf(read.Count is 0 or > StreetTable.MaxPlaces,
-            $"{file}: found {read.Count} places; expected 1 to {StreetTable.MaxPlaces}");
+        if (read.Count is 0 or > StreetTable.MaxPlaces)
+        {
+            throw new UsageException($"{file}: found {read.Count} places; expected 1 to {StreetTable.MaxPlaces}");
+        }
 
         // The table has no names, so a skipped row shifts the numbers of the places below it.
         terminal.Error.WriteLines(notes.Where(note => note.Contains(": skipped row", StringComparison.Ordinal)));

@@ -56,7 +56,8 @@ internal sealed class ModelCommand(Terminal terminal)
 
     private int Train(ParseResult parsed)
     {
-        string file = parsed.GetRequiredValue(_file), name = parsed.GetValue(_data) ?? DataSets.Subset;
+        string file = parsed.GetRequiredValue(_file);
+        string name = parsed.GetValue(_data) ?? DataSets.Subset;
         OutputFile.Require(file, parsed.GetValue(_force));
         DataSet data = Open(name);
         IReadOnlyList<int>? classes = parsed.GetValue(_classes);
@@ -71,10 +72,13 @@ internal sealed class ModelCommand(Terminal terminal)
         IEnumerable<int> hidden = (parsed.GetValue(_hidden) ?? [64]).Where(n => n > 0);
         int[] sizes = [data.Training.Inputs, .. hidden, data.Training.Classes];
         double parameters = PerceptronShape.CountParameters(sizes);
-        UsageException.ThrowIf(parameters > PerceptronShape.MaxParameters, string.Create(
-            CultureInfo.InvariantCulture,
-            $"--hidden: found layers with {parameters:N0} parameters; expected at most "
-            + $"{PerceptronShape.MaxParameters:N0}"));
+        if (parameters > PerceptronShape.MaxParameters)
+        {
+            throw new UsageException(string.Create(
+                CultureInfo.InvariantCulture,
+                $"--hidden: found layers with {parameters:N0} parameters; expected at most "
+                + $"{PerceptronShape.MaxParameters:N0}"));
+        }
 
         var sgd = new SgdSettings(parsed.GetValue(_rate) ?? 0.1, Epochs: parsed.GetValue(_epochs) ?? 5);
         TrainedPerceptron model = Fit(sizes, data.Training, members, sgd, (ulong)(parsed.GetValue(_seed) ?? 1));
@@ -101,7 +105,8 @@ internal sealed class ModelCommand(Terminal terminal)
 
     private int Show(ParseResult parsed)
     {
-        string file = parsed.GetRequiredValue(_file), name = parsed.GetValue(_data) ?? DataSets.Subset;
+        string file = parsed.GetRequiredValue(_file);
+        string name = parsed.GetValue(_data) ?? DataSets.Subset;
         var problems = new Problems();
         OnnxSettings settings = PretrainedModel.ReadSettings("--with", parsed.GetValue(_with) ?? "", problems)
             ?? throw new UsageException(problems.InOrder());
@@ -166,10 +171,18 @@ internal sealed class ModelCommand(Terminal terminal)
         try
         {
             List<Problem> problems = [];
-            return !IsFile(name) ? DataSets.Open(name)
-                : !TableImport.IsTable(name) ? NumpyArchive.Read(NumpyArchive.ReadFile(name))
-                : new LabelledTable(name, problems, terminal.Error.WriteLine)
-                    .Read(NumpyArchive.ReadFile(name), null, scales: false) ?? throw new UsageException(problems);
+            if (!IsFile(name))
+            {
+                return DataSets.Open(name);
+            }
+
+            if (!TableImport.IsTable(name))
+            {
+                return NumpyArchive.Read(NumpyArchive.ReadFile(name));
+            }
+
+            return new LabelledTable(name, problems, terminal.Error.WriteLine)
+                .Read(NumpyArchive.ReadFile(name), null, scales: false) ?? throw new UsageException(problems);
         }
         catch (InvalidDataException error)
         {

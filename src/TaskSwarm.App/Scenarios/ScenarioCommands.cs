@@ -117,9 +117,11 @@ internal static class ScenarioCommands
                     $"a {importer.Name} file contains only one instance; omit --instance");
             }
 
-            UsageException.ThrowIf(
-                importer is not ITableImporter && tables.Set(parsed) is not [],
-                "--streets requires a table of orders here; give it to run instead");
+            if (importer is not ITableImporter && tables.Set(parsed) is not [])
+            {
+                throw new UsageException("--streets requires a table of orders here; give it to run instead");
+            }
+
             string? other = importer.Other is { } second ? parsed.GetValue(others[second.Option]) : null;
             ImportResult made = Require(
                 terminal, Read(importer, parsed.GetRequiredValue(file), other, tables.Read(parsed)), scenario);
@@ -172,8 +174,10 @@ internal static class ScenarioCommands
             return Read(importer, file, other, choices);
         }
 
-        UsageException.ThrowIf(
-            other is not null, $"--vehicles requires a table of orders; {file} defines its own vehicles");
+        if (other is not null)
+        {
+            throw new UsageException($"--vehicles requires a table of orders; {file} defines its own vehicles");
+        }
 
         var notes = new List<string>();
         return choices is not { NeedsTable: true }
@@ -214,7 +218,10 @@ internal static class ScenarioCommands
             IEnumerable<string> strategies = kind.StrategiesFrom(catalog.Strategies).Select(s => s.Name);
             terminal.Out.WriteLine($"  strategies: {string.Join(", ", strategies)}");
             string[] names = ShippedScenarios.NamesOf(kind.Name);
-            terminal.Out.WriteIfAny(names is [] ? null : $"  scenarios: {string.Join(", ", names)}");
+            if (names is not [])
+            {
+                terminal.Out.WriteLine($"  scenarios: {string.Join(", ", names)}");
+            }
         }
 
         return ExitCode.Done;

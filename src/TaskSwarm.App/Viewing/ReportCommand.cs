@@ -26,9 +26,14 @@ internal sealed class ReportCommand(Terminal terminal, ScenarioCatalog catalog)
 
     private int Write(ParseResult parsed)
     {
-        bool mayReplace = parsed.GetValue(_force), wantsVideo = _video.IsGiven(parsed, mayReplace);
+        bool mayReplace = parsed.GetValue(_force);
+        bool wantsVideo = _video.IsGiven(parsed, mayReplace);
         string? page = parsed.GetValue(_out);
-        UsageException.ThrowIf(page is null && !wantsVideo, "report: expected --out FILE.html or --video FILE");
+        if (page is null && !wantsVideo)
+        {
+            throw new UsageException("report: expected --out FILE.html or --video FILE");
+        }
+
         if (Path.GetExtension(page)?.ToLowerInvariant() is ".png" or ".svg" or ".jpg" or ".jpeg" or ".pdf" or ".gif"
             or ".mp4" or ".webm" or ".csv" or ".xlsx" or ".json")
         {

@@ -108,11 +108,20 @@ internal static class Browser
     {
         try
         {
-            ProcessStartInfo? start =
-                OperatingSystem.IsWindows() ? new ProcessStartInfo(address.AbsoluteUri) { UseShellExecute = true }
-                : OperatingSystem.IsMacOS() ? Detached("open", address)
-                : HasScreen(Environment.GetEnvironmentVariable) ? Detached("xdg-open", address)
-                : null;
+            ProcessStartInfo? start = null;
+            if (OperatingSystem.IsWindows())
+            {
+                start = new ProcessStartInfo(address.AbsoluteUri) { UseShellExecute = true };
+            }
+            else if (OperatingSystem.IsMacOS())
+            {
+                start = Detached("open", address);
+            }
+            else if (HasScreen(Environment.GetEnvironmentVariable))
+            {
+                start = Detached("xdg-open", address);
+            }
+
             using Process? process = start is null ? null : Process.Start(start);
             return start is not null;
         }

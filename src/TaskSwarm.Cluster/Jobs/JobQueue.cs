@@ -45,7 +45,8 @@ internal sealed class JobQueue(
 
     public override void AroundPreStart()
     {
-        (JournalPluginId, SnapshotPluginId) = (journal, "akka.persistence.no-snapshot-store");
+        JournalPluginId = journal;
+        SnapshotPluginId = "akka.persistence.no-snapshot-store";
         base.AroundPreStart();
     }
 
@@ -157,7 +158,8 @@ internal sealed class JobQueue(
     private Entry Apply(JobChange change)
     {
         Entry job = _jobs[change.Row.Job] = _jobs.GetValueOrDefault(change.Row.Job) ?? new(change.Row, LastSequenceNr);
-        (job.Row, job.Last) = (change.Row, LastSequenceNr);
+        job.Row = change.Row;
+        job.Last = LastSequenceNr;
         job.Add(change);
         return job;
     }
@@ -192,11 +194,25 @@ internal sealed class JobQueue(
         MessageFragment.Send(Sender, news, Self);
     }
 
-    private JobRow RowOf(Entry job) => !job.Row.IsOpen ? job.Row
-        : job.Row.Job == _divided?.Job ? job.Row with { Detail = _divided.Detail }
-        : job.Job!.Run is not null && _divided is not null
-            ? job.Row with { State = "queued", Detail = $"behind run {_divided.Job} ({_divided.Detail})" }
-        : job.Row with { State = Running(job) > 0 ? "running" : "queued" };
+    private JobRow RowOf(Entry job)
+    {
+        if (!job.Row.IsOpen)
+        {
+            return job.Row;
+        }
+
+        if (job.Row.Job == _divided?.Job)
+        {
+            return job.Row with { Detail = _divided.Detail };
+        }
+
+        if (job.Job!.Run is not null && _divided is not null)
+        {
+            return job.Row with { State = "queued", Detail = $"behind run {_divided.Job} ({_divided.Detail})" };
+        }
+
+        return job.Row with { State = Running(job) > 0 ? "running" : "queued" };
+    }
 
     private int Running(Entry job) => _running.Values.Count(run => run.Job == job);
 
@@ -211,7 +227,11 @@ internal sealed class JobQueue(
         }
 
         MessageFragment.Send(coordinator, new AskStatus(), Self);
-        _jobs.Values.Where(static job => !job.Row.IsOpen && job.Used?.Elapsed > IdleLimit).ToList().ForEach(Unload);
+        Entry[] idle = [.. _jobs.Values.Where(static job => !job.Row.IsOpen && job.Used?.Elapsed > IdleLimit)];
+        foreach (Entry job in idle)
+        {
+            Unload(job);
+        }
     }
 
     private void Repeat(IReadOnlyList<long> lost)
@@ -274,7 +294,8 @@ internal sealed class JobQueue(
             if (open.Where(j => j.Waiting.Count > 0 && !j.Objectors.Contains(node) && Running(j) != j.Job!.Workers)
                 .MinBy(Running) is { Job.Plan: ComparisonPlan plan } job)
             {
-                (long number, PlannedTrial trial) = (RunOrder.UniqueNumber(), job.Waiting.Pop());
+                long number = RunOrder.UniqueNumber();
+                PlannedTrial trial = job.Waiting.Pop();
                 ScenarioOverrides own = trial.Overrides;
                 _running[number] = (job, trial, node);
                 var run = new SingleRun(
@@ -368,8 +389,13 @@ internal sealed class JobQueue(
 
         public void Add(JobChange change)
         {
-            (Job, Start, Used) = (Job ?? change.Job, change.Start ?? Start, Stopwatch.StartNew());
-            Array.ForEach(change.Results, result => Results.TryAdd(result.Key, result.Value));
+            Job = Job ?? change.Job;
+            Start = change.Start ?? Start;
+            Used = Stopwatch.StartNew();
+            foreach (KeyValuePair<int, ResultsLine> result in change.Results)
+            {
+                Results.TryAdd(result.Key, result.Value);
+            }
         }
     }
 }

@@ -91,8 +91,14 @@ internal sealed class SingleRuns(ScenarioLoader loader, ClusterSettings settings
     /// <summary>Stops the queue's other trials, and returns those of these that are not under way.</summary>
     public long[] Keep(IReadOnlyList<long> numbers)
     {
-        _current.Values.Where(run => run.Order.Name is not null && !numbers.Contains(run.Order.Number)).ToList()
-            .ForEach(static run => run.Stop.Cancel());
+        foreach ((MakeRun order, CancellationTokenSource stop) in _current.Values.ToArray())
+        {
+            if (order.Name is not null && !numbers.Contains(order.Number))
+            {
+                stop.Cancel();
+            }
+        }
+
         return [.. numbers.Except(_current.Keys)];
     }
 
@@ -151,9 +157,12 @@ internal sealed class SingleRuns(ScenarioLoader loader, ClusterSettings settings
             (isLast ? Memory.ExitWriteLock : (Action)Memory.ExitReadLock)();
         }
 
-        string reason = code == NoMemory ? "out of memory"
-            : code == Killed ? "killed, probably for lack of memory,"
-            : $"crashed with exit code {code}";
+        string reason = code switch
+        {
+            NoMemory => "out of memory",
+            Killed => "killed, probably for lack of memory,",
+            _ => $"crashed with exit code {code}",
+        };
         string remedy = code != NoMemory ? ""
             : $" with {HeapLimit >> 20} MB of heap; give the node more memory, or raise its DOTNET_GCHeapHardLimit";
         return isLast

@@ -38,7 +38,8 @@ internal sealed class ClientActor(
 
     protected override void OnMessage(ClusterMessage message)
     {
-        (_heard, _told) = (Stopwatch.GetTimestamp(), false);
+        _heard = Stopwatch.GetTimestamp();
+        _told = false;
         switch (message)
         {
             case RunStatus status when status.RunId == _order.RunId:

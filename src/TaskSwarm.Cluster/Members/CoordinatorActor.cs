@@ -94,7 +94,8 @@ internal sealed class CoordinatorActor(
 
         if (_run is null && !_ended.ContainsKey(order.RunId))
         {
-            (_run, _isQueued) = (order.RunId, sender.HasRole(ClusterNode.Role));
+            _run = order.RunId;
+            _isQueued = sender.HasRole(ClusterNode.Role);
             IActorRef self = Self;
             _driver = drive(order);
             _driver.Start(how => self.Tell(() => OnEnded(new Ended(order, how))));
@@ -128,7 +129,8 @@ internal sealed class CoordinatorActor(
     {
         _ended[ended.Order.RunId] = ended;
         _driver?.Dispose();
-        (_driver, _run) = (null, null);
+        _driver = null;
+        _run = null;
     }
 
     private sealed record Ended(RunOrder Order, ClusterMessage How);

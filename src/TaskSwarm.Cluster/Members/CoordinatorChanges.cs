@@ -17,7 +17,11 @@ internal sealed class CoordinatorChanges
     {
         string coordinator = FormattableString.Invariant($"{node}#{incarnation}");
         bool isTakenOver = coordinator != _coordinator && _last.Divisions > 0;
-        DivisionsBefore = isTakenOver ? _last.Divisions : DivisionsBefore;
+        if (isTakenOver)
+        {
+            DivisionsBefore = _last.Divisions;
+        }
+
         _coordinator = coordinator;
         _last = progress with
         {

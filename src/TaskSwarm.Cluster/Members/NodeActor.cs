@@ -33,7 +33,11 @@ internal sealed class NodeActor : ClusterActor
         CurrentPart current, SingleRuns singles, AvailableNodes nodes, IActorRef coordinator, Action leave,
         ClusterSettings settings)
     {
-        (_current, _singles, _nodes, _coordinator, _leave) = (current, singles, nodes, coordinator, leave);
+        _current = current;
+        _singles = singles;
+        _nodes = nodes;
+        _coordinator = coordinator;
+        _leave = leave;
         _settings = settings;
         Receive<ClusterEvent.MemberUp>(e => NoteUp(e.Member));
         Receive<ClusterEvent.MemberLeft>(e => NoteLeaving(e.Member));
@@ -99,7 +103,8 @@ internal sealed class NodeActor : ClusterActor
                 DropBrokenPart();
                 break;
             case MakeRun order when !_departing:
-                (IActorRef client, IActorRef self) = (Sender, Self);
+                IActorRef client = Sender;
+                IActorRef self = Self;
                 _singles.Make(order, made => MessageFragment.Send(client, made, self));
                 break;
             case KeepRuns keep:
@@ -120,10 +125,20 @@ internal sealed class NodeActor : ClusterActor
     private NodeReport Report()
     {
         var me = new ClusterMember(ClusterMember.At(_cluster.SelfAddress), "", "");
-        string doing = _departing ? "leaving"
-            : _current.Part is null ? _singles.IsBusy ? "sweeping" : "idle"
-            : _current.Exchange is null ? "preparing"
-            : "carrying";
+        string doing = "carrying";
+        if (_departing)
+        {
+            doing = "leaving";
+        }
+        else if (_current.Part is null)
+        {
+            doing = _singles.IsBusy ? "sweeping" : "idle";
+        }
+        else if (_current.Exchange is null)
+        {
+            doing = "preparing";
+        }
+
         return _current.Observation.Report(Address, new NodeStatus(me, doing)
         {
             BytesSent = Traffic.Sent,
@@ -164,7 +179,8 @@ internal sealed class NodeActor : ClusterActor
             return;
         }
 
-        (IActorRef self, IActorRef coordinator) = (Self, _coordinator);
+        IActorRef self = Self;
+        IActorRef coordinator = _coordinator;
         IActorRefProvider provider = ((ExtendedActorSystem)Context.System).Provider;
         IActorRef[] peers = [.. part.Nodes.Select(s => provider.ResolveActorRef(PathOf(s.Node)))];
         _current.Start(

@@ -33,11 +33,13 @@ internal sealed class NodeObservation : IDisposable
         Activity.Current = before;
         lock (_lock)
         {
-            (_division, _span) = (division, span);
+            _division = division;
+            _span = span;
             if (_run != order.RunId)
             {
                 _negotiations.End();
-                (_run, _negotiations) = (order.RunId, new NegotiationSpans());
+                _run = order.RunId;
+                _negotiations = new NegotiationSpans();
             }
         }
 
@@ -69,7 +71,9 @@ internal sealed class NodeObservation : IDisposable
             if (_division == division)
             {
                 _span?.Dispose();
-                (_division, _span, _watch) = (0, null, null);
+                _division = 0;
+                _span = null;
+                _watch = null;
             }
         }
     }

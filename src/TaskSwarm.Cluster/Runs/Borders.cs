@@ -53,7 +53,10 @@ internal sealed class Borders(TakePart part, Func<RunCore, double[], int[]?>? pl
     public void EndHandover(RunCore run)
     {
         Array.Clear(Halos);
-        (run.World.Table.Halo, Placement, IsHandoverDue, _age) = (null, null, false, 0);
+        run.World.Table.Halo = null;
+        Placement = null;
+        IsHandoverDue = false;
+        _age = 0;
     }
 }
 

@@ -89,9 +89,12 @@ internal sealed class CurrentPart(Func<RunOrder, Simulation> load)
                 return;
             }
 
-            (exchange, part) = (_exchange, _part);
+            exchange = _exchange;
+            part = _part;
             _download?.Cancel();
-            (_exchange, _part, _download) = (null, null, null);
+            _exchange = null;
+            _part = null;
+            _download = null;
         }
 
         Links.Close(division);

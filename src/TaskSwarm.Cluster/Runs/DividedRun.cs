@@ -38,8 +38,12 @@ internal sealed class DividedRun : IDisposable
         RunOrder order, AvailableNodes nodes, RegionPlacement placement, CurrentPart current,
         Action<string, ClusterMessage> send, Action<RunProgress> started)
     {
-        (_order, _nodes, _placement, _current) = (order, nodes, placement, current);
-        (_send, _started) = (send, started);
+        _order = order;
+        _nodes = nodes;
+        _placement = placement;
+        _current = current;
+        _send = send;
+        _started = started;
         _placement.Changed += OnChange;
         _timer = new Timer(_ => SendParts(), null, ResendTime, ResendTime);
         _stopping = new Timer(_ => Volatile.Read(ref _exchange)?.Break("the run is stopped"));
@@ -209,7 +213,8 @@ internal sealed class DividedRun : IDisposable
         lock (_lock)
         {
             Cost = Cost.And(_exchange!.Cost);
-            (_exchange, _untaken) = (null, []);
+            _exchange = null;
+            _untaken = [];
         }
 
         _current.Drop("the division is over", part.Division);
@@ -226,7 +231,8 @@ internal sealed class DividedRun : IDisposable
         IReadOnlyList<NodeRegions> division;
         lock (_lock)
         {
-            (exchange, division) = (_exchange, _division);
+            exchange = _exchange;
+            division = _division;
         }
 
         if (exchange is null)

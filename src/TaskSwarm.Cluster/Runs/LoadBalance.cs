@@ -31,7 +31,11 @@ internal sealed class LoadBalance(IReadOnlyList<NodeRegions> nodes)
     /// <returns>The region of each agent after the window; null if all stay.</returns>
     public int[]? Plan(RunCore run, double[] used)
     {
-        _before = ++_windows == 0 ? [.. used] : _before;
+        if (++_windows == 0)
+        {
+            _before = [.. used];
+        }
+
         if (_windows < FewWindows || _carriers.Length < 2 || run.Cells.Count < FewAgents * _carriers.Length)
         {
             return null;
@@ -45,12 +49,22 @@ internal sealed class LoadBalance(IReadOnlyList<NodeRegions> nodes)
 
         // Where a few agents have most of the work, a step overshoots.
         double excess = _carriers.Max(i => used[i] - _before[i]) / mean;
-        _gain = excess > _excess * Tolerance ? Math.Max(0.25, _gain / 2) : _gain;
-        (_excess, _windows, _seconds) = (excess, -3, Math.Min(LongestSeconds, 2 * _seconds));
-        double usual = _carriers.Average(i => _shares[i]);
-        foreach (int i in excess > Tolerance ? _carriers : [])
+        if (excess > _excess * Tolerance)
         {
-            _shares[i] = Math.Max(usual / 100, _shares[i] + (_gain * usual * (1 - ((used[i] - _before[i]) / mean))));
+            _gain = Math.Max(0.25, _gain / 2);
+        }
+
+        _excess = excess;
+        _windows = -3;
+        _seconds = Math.Min(LongestSeconds, 2 * _seconds);
+        double usual = _carriers.Average(i => _shares[i]);
+        if (excess > Tolerance)
+        {
+            foreach (int i in _carriers)
+            {
+                double spare = 1 - ((used[i] - _before[i]) / mean);
+                _shares[i] = Math.Max(usual / 100, _shares[i] + (_gain * usual * spare));
+            }
         }
 
         int[] placement = Strips.Of(

@@ -193,7 +193,8 @@ internal sealed partial class NodeExchange(
             Borders?.Take(from, note);
             if (from == 0)
             {
-                (_verdict, _stateNext) = (verdict, stateNext);
+                _verdict = verdict;
+                _stateNext = stateNext;
             }
 
             _told[from] = (reader.ReadInt64(), reader.ReadInt64());
@@ -262,7 +263,8 @@ internal sealed partial class NodeExchange(
                 _waitedFor[message.From] += Stopwatch.GetElapsedTime(_since);
                 if (!Missing().Any())
                 {
-                    (resume, _whenArrived) = (_whenArrived, null);
+                    resume = _whenArrived;
+                    _whenArrived = null;
                     Waited += Stopwatch.GetElapsedTime(_since);
                 }
             }
@@ -346,13 +348,35 @@ internal sealed partial class NodeExchange(
     private void Decide()
     {
         bool pause = _pauseAsked;
-        _verdict = _stopAsked ? ExchangeVerdict.Stop
-            : pause && _state == StateWish.Sent ? ExchangeVerdict.Pause
-            : ExchangeVerdict.Continue;
-        _stateNext = _verdict != ExchangeVerdict.Continue ? StateWish.None
-            : pause ? StateWish.Sent
-            : _state == StateWish.None && WantsState() ? StateWish.Stored
-            : StateWish.None;
+        if (_stopAsked)
+        {
+            _verdict = ExchangeVerdict.Stop;
+        }
+        else if (pause && _state == StateWish.Sent)
+        {
+            _verdict = ExchangeVerdict.Pause;
+        }
+        else
+        {
+            _verdict = ExchangeVerdict.Continue;
+        }
+
+        if (_verdict != ExchangeVerdict.Continue)
+        {
+            _stateNext = StateWish.None;
+        }
+        else if (pause)
+        {
+            _stateNext = StateWish.Sent;
+        }
+        else if (_state == StateWish.None && WantsState())
+        {
+            _stateNext = StateWish.Stored;
+        }
+        else
+        {
+            _stateNext = StateWish.None;
+        }
     }
 
     private static StateWriter NewWriter(int pieceBytes) => new() { PieceBytes = 16 * pieceBytes };

@@ -19,7 +19,8 @@ internal sealed class RegionPlacement
 
     public RegionPlacement(AvailableNodes nodes, string me)
     {
-        (_nodes, _me) = (nodes, me);
+        _nodes = nodes;
+        _me = me;
         _nodes.Changed += () => Changed?.Invoke();
     }
 

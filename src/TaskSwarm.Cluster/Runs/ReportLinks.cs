@@ -42,7 +42,8 @@ internal sealed class ReportLinks : IDisposable
     /// <param name="port">The port; 0 for any free one.</param>
     public ReportLinks(string host, TlsCredentials? credentials, Action<WindowReports> deliver, int port = 0)
     {
-        (_deliver, _credentials) = (deliver, credentials);
+        _deliver = deliver;
+        _credentials = credentials;
         try
         {
             _listener = new MemberAddress(host, port).Listen();
@@ -65,8 +66,10 @@ internal sealed class ReportLinks : IDisposable
         Close(null);
         lock (_lock)
         {
-            (_part, _send) = (part, send);
-            (_links, _connecting) = (new ReportLink?[part.Nodes.Count], new bool[part.Nodes.Count]);
+            _part = part;
+            _send = send;
+            _links = new ReportLink?[part.Nodes.Count];
+            _connecting = new bool[part.Nodes.Count];
         }
 
         Offer();
@@ -83,7 +86,8 @@ internal sealed class ReportLinks : IDisposable
             }
 
             links = _links;
-            (_part, _links) = (null, []);
+            _part = null;
+            _links = [];
         }
 
         foreach (ReportLink? link in links)
@@ -101,7 +105,8 @@ internal sealed class ReportLinks : IDisposable
         Action<int, ClusterMessage> send;
         lock (_lock)
         {
-            (part, send) = (_part, _send);
+            part = _part;
+            send = _send;
             missing = [.. Enumerable.Range(0, _links.Length).Where(i => i > _part!.Me && _links[i] is null)];
         }
 
@@ -127,7 +132,8 @@ internal sealed class ReportLinks : IDisposable
 
             _connecting[offer.From] = true;
             string host = Address.Parse(_part.Nodes[offer.From].Node).Host;
-            (int me, bool[] connecting) = (_part.Me, _connecting);
+            int me = _part.Me;
+            bool[] connecting = _connecting;
             Begin("link", () =>
             {
                 Read(stop => Connect(offer, host, me, stop));
@@ -298,7 +304,8 @@ internal sealed class ReportLink : IDisposable
     /// <summary>Reads and writes <paramref name="stream"/>: the open connection itself, or TLS over it.</summary>
     public ReportLink(NetworkStream connection, Stream stream)
     {
-        (_connection, _stream) = (connection, stream);
+        _connection = connection;
+        _stream = stream;
         _connection.Socket.NoDelay = true;
         _connection.WriteTimeout = 5000;
         _reader = new BufferedStream(stream, BufferBytes);

@@ -55,10 +55,23 @@ internal sealed class RunDriver(
     private int Wanted => HasBegun ? 1 : order.Nodes;
 
     /// <summary>What the run waits for; null while the nodes prepare it.</summary>
-    private string? WaitsFor => _otherWriter ? "another process that is writing it"
-        : (Present, Wanted) is (int present, int wanted) && present < wanted
-            ? FormattableString.Invariant($"nodes{NodeWait.OfRole(order)} ({present} of {wanted} so far)")
-        : null;
+    private string? WaitsFor
+    {
+        get
+        {
+            if (_otherWriter)
+            {
+                return "another process that is writing it";
+            }
+
+            if ((Present, Wanted) is (int present, int wanted) && present < wanted)
+            {
+                return FormattableString.Invariant($"nodes{NodeWait.OfRole(order)} ({present} of {wanted} so far)");
+            }
+
+            return null;
+        }
+    }
 
     /// <summary>Executes the run on its own thread.</summary>
     public void Start(Action<ClusterMessage> ended) =>
@@ -162,10 +175,20 @@ internal sealed class RunDriver(
                 }
 
                 RunRequest request = RequestFor(loaded.Simulation!);
-                RecordedRun made =
-                    there is not null ? await archive.ResumeAsync(there, request)
-                    : order.Fork is ForkOrder fork ? await ForkAsync(archive, fork, request)
-                    : await archive.RunAsync(loaded, request);
+                RecordedRun made;
+                if (there is not null)
+                {
+                    made = await archive.ResumeAsync(there, request);
+                }
+                else if (order.Fork is ForkOrder fork)
+                {
+                    made = await ForkAsync(archive, fork, request);
+                }
+                else
+                {
+                    made = await archive.RunAsync(loaded, request);
+                }
+
                 return made.Trouble switch
                 {
                     RunOwnedException owned => throw owned,
@@ -304,7 +327,8 @@ internal sealed class NodeWait(RunOrder order)
     {
         if (present != _present)
         {
-            (_present, _since) = (present, Stopwatch.GetTimestamp());
+            _present = present;
+            _since = Stopwatch.GetTimestamp();
         }
         else if (present < wanted && Stopwatch.GetElapsedTime(_since) > order.WaitLimit)
         {

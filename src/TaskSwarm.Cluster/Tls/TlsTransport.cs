@@ -43,7 +43,8 @@ internal sealed class TlsTransport : Transport, IDisposable
     /// <summary>Called by Akka.</summary>
     public TlsTransport(ActorSystem system, Config config)
     {
-        (System, Config) = (system, config);
+        System = system;
+        Config = config;
         SchemeIdentifier = "ssl.tcp";
         MaximumPayloadBytes = config.GetByteSize("maximum-frame-size") ?? 0;
         _setup = system.Settings.Setup.Get<TlsSetup>().Value;

@@ -68,15 +68,29 @@ internal sealed class Alarms(SimDuration retryAfter)
         ArmRetry(context, overdue);
     }
 
-    public void OnWake(SimTime at) => _wakeAt = at == _wakeAt ? SimTime.Never : _wakeAt;
+    public void OnWake(SimTime at)
+    {
+        if (at == _wakeAt)
+        {
+            _wakeAt = SimTime.Never;
+        }
+    }
 
     /// <returns>False for a timer that an earlier one has replaced.</returns>
     public bool OnRetry(SimTime now)
     {
         bool isDue = now >= _retryAt;
-        _retryAt = isDue ? SimTime.Never : _retryAt;
+        if (isDue)
+        {
+            _retryAt = SimTime.Never;
+        }
+
         return isDue;
     }
 
-    public void OnRestart() => (_wakeAt, _retryAt) = (SimTime.Never, SimTime.Never);
+    public void OnRestart()
+    {
+        _wakeAt = SimTime.Never;
+        _retryAt = SimTime.Never;
+    }
 }

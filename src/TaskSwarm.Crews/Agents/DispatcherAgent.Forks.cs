@@ -28,7 +28,11 @@ internal sealed partial class DispatcherAgent
         _deadEnd.OnScenarioChanged();
         if (_revised is not null)
         {
-            Array.ForEach(CrewAgents.WorkersOf(Plan), worker => ContractNet.Join(context, worker));
+            foreach (AgentId worker in CrewAgents.WorkersOf(Plan))
+            {
+                ContractNet.Join(context, worker);
+            }
+
             foreach (int task in _revised)
             {
                 ContractNet.Revise(context, Tasks.SpecOf(task), hasBegun: false);

@@ -189,7 +189,8 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
         TaskProgress progress = Crew[task];
         _updates.DisbandTeam(context, task);
         Crew.Move(task, TaskPhase.Open, team: []);
-        (progress.Start, progress.End) = (SimTime.Never, SimTime.Never);
+        progress.Start = SimTime.Never;
+        progress.End = SimTime.Never;
         progress.Repeat += reason.Code == ReasonCode.Overrun ? 1 : 0;
         if (reason.Code == ReasonCode.Scrapped)
         {
@@ -207,7 +208,8 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
         TaskProgress progress = Crew[spec.Id.Number];
         Note(Crew.Promises.Judge(context, PlaceOf(by), report));
         Crew.Move(spec.Id.Number, progress.Phase, progress.TeamOf(report.Attempt, PlaceOf(by)));
-        (progress.End, progress.DoneAttempt) = (report.CompletedAt, report.Attempt);
+        progress.End = report.CompletedAt;
+        progress.DoneAttempt = report.Attempt;
     }
 
     public void OnDoneAgain(AgentContext context, AgentId by, InformDone report) =>

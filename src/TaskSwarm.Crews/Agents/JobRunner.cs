@@ -103,8 +103,10 @@ internal sealed class JobRunner(
     private bool StartsOne(AgentContext context)
     {
         SimTime from = Tasks.OpenFrom(member.Index, SimTime.Max(context.Now, member.Plan.Opening));
-        int used = queue.SlotsInUse(context.Now), free = member.Self.Slots - used;
-        bool isHeld = false, isBlocked = false;
+        int used = queue.SlotsInUse(context.Now);
+        int free = member.Self.Slots - used;
+        bool isHeld = false;
+        bool isBlocked = false;
         bool CannotLeaveFor(Job job) => (used > 0 || isHeld) && journey.HasToMove(job, context.Now);
         foreach (Job job in queue.Upcoming())
         {
@@ -123,7 +125,8 @@ internal sealed class JobRunner(
                 }
 
                 alarms.WakeAt(context, job.Start);
-                (free, isHeld) = (free - slots, true);
+                free -= slots;
+                isHeld = true;
             }
             else if (isBlocked)
             {
@@ -148,7 +151,8 @@ internal sealed class JobRunner(
             }
             else
             {
-                (free, isHeld) = (free - slots, true);
+                free -= slots;
+                isHeld = true;
             }
         }
 
@@ -304,7 +308,11 @@ internal sealed class JobRunner(
     /// </summary>
     private void Run(AgentContext context, Job job, SimTime since, double speed, double work)
     {
-        (job.Running, job.Since, job.Speed, job.Work, job.Version) = (true, since, speed, work, ++_versions);
+        job.Running = true;
+        job.Since = since;
+        job.Speed = speed;
+        job.Work = work;
+        job.Version = ++_versions;
         job.End = Tasks.EndOf(job.Task, since, (long)Math.Ceiling(work / speed));
         long untilCertain = (job.End - context.Now).Micros - (member.Plan.Latency.Micros * (member.Leads(job) ? 1 : 2));
         if (untilCertain > 0)

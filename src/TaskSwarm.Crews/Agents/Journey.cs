@@ -68,7 +68,11 @@ internal sealed class Journey(CrewMember member, WorkQueue queue, Alarms alarms)
         if (Tasks.HasTravel && Tasks.HasPlace(job.Task))
         {
             Leg next = Leg.Towards(Tasks, member.Index, job.Task, leaves, context.SpeedFactor);
-            _worked.Left = next == Leg ? _worked.Left : SimTime.Min(_worked.Left, leaves);
+            if (next != Leg)
+            {
+                _worked.Left = SimTime.Min(_worked.Left, leaves);
+            }
+
             if (IsSetUp && (there > context.Now || Leg.Until > context.Now))
             {
                 context.Emit(new TravelBegan(job.Id, there));
@@ -85,7 +89,8 @@ internal sealed class Journey(CrewMember member, WorkQueue queue, Alarms alarms)
     {
         if (Tasks.HasPlace(job.Task))
         {
-            (Leg, _worked) = (Leg.After(Tasks, job.Task), (Tasks.WholeOf(job.Task), SimTime.Never));
+            Leg = Leg.After(Tasks, job.Task);
+            _worked = (Tasks.WholeOf(job.Task), SimTime.Never);
         }
     }
 

@@ -28,7 +28,8 @@ internal sealed class StragglerWatch(CrewState crew, ContractNetInitiator contra
 
     public AllocationChange OnLate(AgentContext context, DispatcherAgent.LateTag late)
     {
-        (TaskProgress progress, TaskId id) = (crew[late.Task], new TaskId(late.Task));
+        TaskProgress progress = crew[late.Task];
+        var id = new TaskId(late.Task);
         bool isRunning = progress.Phase == TaskPhase.Running && contractNet.AttemptOf(id) == late.Attempt;
         if (!isRunning || !late.TakesBack)
         {

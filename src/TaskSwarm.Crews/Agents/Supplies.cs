@@ -70,7 +70,12 @@ internal sealed class Supplies(CrewMember member, WorkQueue queue)
     /// </summary>
     public void DropBrokenTransfers(AgentContext context, Job job)
     {
-        foreach (InputSource input in member.Plan.AreInputsData ? job.Terms.Inputs : [])
+        if (!member.Plan.AreInputsData)
+        {
+            return;
+        }
+
+        foreach (InputSource input in job.Terms.Inputs)
         {
             if (input.Bytes > 0 && Received(input.Task) is (int from, SimTime since) && from >= 0
                 && context.HasBrokenOff(AgentOf(from), since, since + Transfer(from, input.Bytes)))
@@ -93,7 +98,12 @@ internal sealed class Supplies(CrewMember member, WorkQueue queue)
     /// <summary>Tells the producers when some tasks are now planned, if they send by turns.</summary>
     public void OnReordered(AgentContext context, IEnumerable<int> tasks)
     {
-        foreach (Job job in member.Plan.SharesLinks ? tasks.Select(task => queue.Find(task)).OfType<Job>() : [])
+        if (!member.Plan.SharesLinks)
+        {
+            return;
+        }
+
+        foreach (Job job in tasks.Select(task => queue.Find(task)).OfType<Job>())
         {
             Subscribe(context, job);
         }

@@ -27,7 +27,8 @@ internal sealed class TaskArrivals(CrewState crew)
 
     public void OnScenarioChanged()
     {
-        (_planned, _order) = (Crew.Plan.Whole.Tasks.Count, null);
+        _planned = Crew.Plan.Whole.Tasks.Count;
+        _order = null;
         Unknown.Clear();
         Unknown.UnionWith(All.Where(t => Crew.PartsOf(t).Count == 0));
     }

@@ -133,7 +133,9 @@ internal sealed class Teamwork(
 
         if (job is not null && job.Promise <= start.Start && start.End >= context.Now)
         {
-            (job.Start, job.End, job.Promise) = (start.Start, start.End, SimTime.Never);
+            job.Start = start.Start;
+            job.End = start.End;
+            job.Promise = SimTime.Never;
             return;
         }
 
@@ -274,8 +276,10 @@ internal sealed class Teamwork(
         }
 
         double micros = job.Present.Values.Max(p => p.Micros) * member.StragglerFactor(job);
-        (job.Start, job.End) = (start, start + new SimDuration((long)Math.Ceiling(micros)));
-        (job.Promise, job.WaitingSince) = (SimTime.Never, SimTime.Never);
+        job.Start = start;
+        job.End = start + new SimDuration((long)Math.Ceiling(micros));
+        job.Promise = SimTime.Never;
+        job.WaitingSince = SimTime.Never;
         Tell(context, job, StartOf(job));
     }
 

@@ -90,7 +90,11 @@ internal sealed class WorkQueue(CrewMember member)
         return lost;
     }
 
-    public void RecordDone(double need) => (_spent, _doneCount) = (_spent + need, _doneCount + 1);
+    public void RecordDone(double need)
+    {
+        _spent += need;
+        _doneCount++;
+    }
 
     /// <summary>Counts a job towards the worker's load from its start on.</summary>
     public void RecordBegun(Job job) =>
@@ -132,7 +136,20 @@ internal sealed class WorkQueue(CrewMember member)
 
             if (!job.Running)
             {
-                SimTime together = job.IsStarting ? job.Start : job.IsTeamwork ? job.Order.Start : SimTime.Zero;
+                SimTime together;
+                if (job.IsStarting)
+                {
+                    together = job.Start;
+                }
+                else if (job.IsTeamwork)
+                {
+                    together = job.Order.Start;
+                }
+                else
+                {
+                    together = SimTime.Zero;
+                }
+
                 waiting.Add(new QueuedTask(
                     job.Task, job.Terms.Parts, SimTime.Max(together, supplies.ExpectedAt(job.Terms, now)),
                     job.IsTeamwork));

@@ -90,7 +90,11 @@ internal sealed class WorkerAgent : Agent, IParticipantHost, IInterimWorker
         _participant.FailAll(context, ReasonCode.HolderCrashed);
         _participant.OnRestart(context);
         _participant.Register(context, DispatcherId);
-        lost.ForEach(job => _teamwork.Tell(context, job, new Disband(job.Task, job.Attempt)));
+        foreach (Job job in lost)
+        {
+            _teamwork.Tell(context, job, new Disband(job.Task, job.Attempt));
+        }
+
         if (_queue.Parts.Count > 0)
         {
             _alarms.ArmRetry(context);
@@ -257,7 +261,8 @@ internal sealed class WorkerAgent : Agent, IParticipantHost, IInterimWorker
 
     public bool OnAwarded(AgentContext context, HeldTask held)
     {
-        (int task, CrewTerms terms) = (held.Task.Id.Number, (CrewTerms)held.Terms!);
+        int task = held.Task.Id.Number;
+        var terms = (CrewTerms)held.Terms!;
         if (_supplies.Made(task) is { } made)
         {
             // The task was done under an earlier award, whose report is still in transit.
@@ -285,7 +290,8 @@ internal sealed class WorkerAgent : Agent, IParticipantHost, IInterimWorker
     /// coalition is formed again.</summary>
     public void OnAwardedAgain(AgentContext context, HeldTask held)
     {
-        (Job job, CrewTerms terms) = (_queue.Find(held.Task.Id.Number)!, (CrewTerms)held.Terms!);
+        Job job = _queue.Find(held.Task.Id.Number)!;
+        var terms = (CrewTerms)held.Terms!;
         if (job.IsTeamwork || terms.Team.Count > 1)
         {
             _teamwork.Dissolve(context, job, ReasonCode.TeamMemberLost);

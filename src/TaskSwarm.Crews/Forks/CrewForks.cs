@@ -100,7 +100,8 @@ internal sealed class CrewRevision(CrewTasks before, CrewTasks after, ForkPoint 
             double factor = HasSameRates(agent) ? 1
                 : (double)worker.Member.MicrosOf(job) / Math.Max(1, _workers[agent].Member.MicrosOf(job));
             double done = before.WorkedOn(job.Task, job.Since, fork.Now).Micros * job.Speed;
-            (job.Work, job.Since) = (Math.Max(0, job.Work - done) * factor, fork.Now);
+            job.Work = Math.Max(0, job.Work - done) * factor;
+            job.Since = fork.Now;
         }
     }
 
@@ -145,7 +146,8 @@ internal sealed class CrewRevision(CrewTasks before, CrewTasks after, ForkPoint 
     /// <returns>Whether the agent has changed.</returns>
     private bool CheckAgent(int agent)
     {
-        (AllocationAgent old, AllocationAgent now) = (Old.Whole.Agents[agent], New.Whole.Agents[agent]);
+        AllocationAgent old = Old.Whole.Agents[agent];
+        AllocationAgent now = New.Whole.Agents[agent];
         if (old.Place != now.Place)
         {
             throw new InvalidOperationException(
@@ -172,7 +174,9 @@ internal sealed class CrewRevision(CrewTasks before, CrewTasks after, ForkPoint 
     /// <returns>Whether an announced task or part has changed.</returns>
     private bool CheckTask(int task)
     {
-        (AllocationTask old, AllocationTask now, int whole) = (before[task], after[task], before.WholeOf(task));
+        AllocationTask old = before[task];
+        AllocationTask now = after[task];
+        int whole = before.WholeOf(task);
         bool isLast = !before.SuccessorsOf(whole).Any();
 
         // The weight and the removal of a job show in all its operations, but concern those that are left.

@@ -62,7 +62,8 @@ public sealed record ConditionModel(
             return shape <= 0 ? 0 : Gamma(stream, shape + 1) * StableMath.Pow(1 - stream.NextDouble(), 1 / shape);
         }
 
-        double d = shape - (1.0 / 3), c = 1 / Math.Sqrt(9 * d);
+        double d = shape - (1.0 / 3);
+        double c = 1 / Math.Sqrt(9 * d);
         while (true)
         {
             double x = stream.NextNormal();

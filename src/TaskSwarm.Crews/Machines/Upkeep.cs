@@ -71,7 +71,12 @@ internal sealed class Upkeep(CrewMember member, WorkQueue queue, Supplies suppli
 
     public void TakeInputs(AgentContext context, Job job)
     {
-        foreach (InputSource input in Plan.Buffer is null ? [] : job.Terms.Inputs)
+        if (Plan.Buffer is null)
+        {
+            return;
+        }
+
+        foreach (InputSource input in job.Terms.Inputs)
         {
             if (!_buffered.Remove(input.Task) && supplies.Received(input.Task) is { From: not InputSource.Store } sent)
             {
@@ -101,7 +106,9 @@ internal sealed class Upkeep(CrewMember member, WorkQueue queue, Supplies suppli
 
         double drawn = context.Stream(ConditionStream).NextExponential(Condition!.Mttr.Seconds);
         long least = Math.Max(Plan.ContractNet.Heartbeat.Micros, Plan.ContractNet.RetryAfter.Micros) + 1;
-        (IsBroken, _degradation, _unmeasured) = (true, 0, SimDuration.Zero);
+        IsBroken = true;
+        _degradation = 0;
+        _unmeasured = SimDuration.Zero;
         _repairedAt = context.Now + new SimDuration(Math.Max(least, SimDuration.FromSeconds(drawn).Micros));
         AwaitRepair(context);
     }
@@ -145,19 +152,25 @@ internal sealed class Upkeep(CrewMember member, WorkQueue queue, Supplies suppli
     /// <summary>After enough work, or in bad condition, the machine is maintained before it goes on.</summary>
     public void Wear(AgentContext context, Job job)
     {
-        SimDuration work = member.Tasks.WorkedOn(job.Task, job.Start, job.End), away = SimDuration.Zero;
+        SimDuration work = member.Tasks.WorkedOn(job.Task, job.Start, job.End);
+        SimDuration away = SimDuration.Zero;
         _wear += work;
         bool isMaintained = Plan.Wear is { } model && _wear >= model.After;
         if (isMaintained)
         {
-            (_wear, away) = (SimDuration.Zero, Plan.Wear!.Takes);
+            _wear = SimDuration.Zero;
+            away = Plan.Wear!.Takes;
         }
 
         if (Condition is { } condition && Degrade(context.Stream(ConditionStream), condition, work) is double measured)
         {
             bool isCalledFor = measured >= condition.Threshold;
             context.Emit(new ConditionMeasured(measured, isCalledFor));
-            _degradation = isCalledFor ? 0 : _degradation;
+            if (isCalledFor)
+            {
+                _degradation = 0;
+            }
+
             away += condition.Inspection + (isCalledFor ? condition.Takes : SimDuration.Zero);
             isMaintained |= isCalledFor;
         }

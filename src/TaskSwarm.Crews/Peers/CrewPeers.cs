@@ -26,12 +26,20 @@ internal sealed class CrewPeers(PeerSettings settings, CrewTasks tasks) : SwarmP
     public override IEnumerable<int> Cancelled => tasks.Plan.Cancelled;
 
     /// <summary>Why peers cannot do a plan; null if they can.</summary>
-    public static string? Objection(CrewPlan plan) =>
-        plan.Divisible is [var first, ..]
-            ? $"{plan.Whole.Tasks[first.Task].Name} may be split into parts, which only a dispatcher does"
-        : plan.Strategy.Family == StrategyFamily.Consensus && plan.Whole.Tasks.Any(static task => task.IsCoalition)
-            ? "peers form teams by contract-net only"
-        : null;
+    public static string? Objection(CrewPlan plan)
+    {
+        if (plan.Divisible is [var first, ..])
+        {
+            return $"{plan.Whole.Tasks[first.Task].Name} may be split into parts, which only a dispatcher does";
+        }
+
+        if (plan.Strategy.Family == StrategyFamily.Consensus && plan.Whole.Tasks.Any(static task => task.IsCoalition))
+        {
+            return "peers form teams by contract-net only";
+        }
+
+        return null;
+    }
 
     public override bool CanDo(AgentId peer, TaskId task) =>
         tasks.CanDo(PlaceOf(peer), task.Number) && !tasks.Plan.Retired.Contains(PlaceOf(peer));

@@ -69,7 +69,8 @@ internal sealed class CallOrder
     /// <summary>Sorts tasks into this order.</summary>
     public static (int Priority, double Due, double Rank, int Task) KeyOf(CrewTasks tasks, int task)
     {
-        (CrewObjective objective, AllocationObjective weights) = (tasks.Objective, tasks.Plan.Whole.Objective);
+        CrewObjective objective = tasks.Objective;
+        AllocationObjective weights = tasks.Plan.Whole.Objective;
         bool isShortestFirst = weights.Response > weights.Makespan && tasks.Plan.ImprovesQueues;
         return (
             -tasks[task].Priority, weights.Tardiness > 0 ? objective.DueOf(task) : 0,

@@ -134,7 +134,10 @@ internal sealed class CentralPlanner : AllocationInitiator
             bool isFree = phase == TaskPhase.Open || (phase == TaskPhase.Held && movesHeld);
             if (award.Team.Count == 0)
             {
-                decisions.AddRange(isOutdated ? [] : PutOff([award.Task.Number], ReasonCode.NotPlanned));
+                if (!isOutdated)
+                {
+                    decisions.AddRange(PutOff([award.Task.Number], ReasonCode.NotPlanned));
+                }
             }
             else if (isFree && award.Team.All(Crew.IsUp))
             {

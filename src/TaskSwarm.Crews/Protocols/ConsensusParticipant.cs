@@ -1,6 +1,5 @@
 using TaskSwarm.Crews.Agents;
 using TaskSwarm.Crews.Runs;
-using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Events;
@@ -71,7 +70,8 @@ internal sealed class ConsensusParticipant(WorkerAgent worker) : AllocationParti
             _bundle.Offer(new TaskId(at));
         }
 
-        (_lastChange, _claimed) = (0, false);
+        _lastChange = 0;
+        _claimed = false;
         GoOn(context);
     }
 
@@ -175,9 +175,17 @@ internal static class CommunicationGraph
         var neighbours = members.ToDictionary(m => m, m => NeighboursOf(plan, members, m));
         foreach (int start in members)
         {
-            var hops = new Dictionary<int, int> { [start] = 0 };
-            yield return [.. Sequences.Reachable([start], m => neighbours[m].Where(n => hops.TryAdd(n, hops[m] + 1)))
-                .Select(member => hops[member])];
+            var hops = new OrderedDictionary<int, int> { [start] = 0 };
+            for (int i = 0; i < hops.Count; i++)
+            {
+                (int member, int distance) = hops.GetAt(i);
+                foreach (int neighbour in neighbours[member])
+                {
+                    hops.TryAdd(neighbour, distance + 1);
+                }
+            }
+
+            yield return [.. hops.Values];
         }
     }
 }

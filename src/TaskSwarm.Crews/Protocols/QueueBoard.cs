@@ -31,12 +31,17 @@ internal sealed class QueueBoard
     /// <param name="handedOver">When a task that moves reaches its new holder.</param>
     public QueueBoard(CrewState crew, CrewSnapshot snapshot, SimTime now, SimTime handedOver)
     {
-        (_crew, _tasks, _weights, Problem) = (crew, crew.Tasks, snapshot.Problem.Objective, snapshot.Problem);
-        (_now, _handedOver) = (now, handedOver);
+        _crew = crew;
+        _tasks = crew.Tasks;
+        _weights = snapshot.Problem.Objective;
+        Problem = snapshot.Problem;
+        _now = now;
+        _handedOver = handedOver;
         _begun = [.. snapshot.Agents.Select(agent => snapshot.Forecast[agent])];
         _queues = [.. _begun.Select(agent => agent.Copy())];
         _links = new (SimTime, SimTime)[_begun.Length];
-        (_shares, _kept) = (new Share[_begun.Length], new Share[_begun.Length]);
+        _shares = new Share[_begun.Length];
+        _kept = new Share[_begun.Length];
         _areSeparate = !Problem.HasPrecedence && !Problem.Tasks.Any(static task => task.IsCoalition);
         int[] placeOf = CrewSnapshot.Inverse(snapshot.Agents, crew.Agents);
         _entries =
@@ -50,7 +55,10 @@ internal sealed class QueueBoard
             Problem, Enumerable.Range(0, _entries.Length).OrderBy(t => crew[snapshot.Tasks[t]].Order),
             _entries.Select(entry => entry.Holders));
         PresentPrice = Price(Present);
-        Array.ForEach(_entries, entry => entry.MustStay = entry.Holders.Length > 0 && entry.End < SimTime.Never);
+        foreach (Entry entry in _entries)
+        {
+            entry.MustStay = entry.Holders.Length > 0 && entry.End < SimTime.Never;
+        }
     }
 
     public AllocationProblem Problem { get; }
@@ -71,7 +79,8 @@ internal sealed class QueueBoard
         (int one, int other) = _areSeparate && changed is { One: >= 0, Other: >= 0 } two ? two : (-1, -1);
         for (int a = 0; a < _queues.Length; a++)
         {
-            (_shares[a], _links[a]) = (one < 0 || a == one || a == other ? default : _kept[a], default);
+            _shares[a] = one < 0 || a == one || a == other ? default : _kept[a];
+            _links[a] = default;
             if (!_shares[a].IsKnown)
             {
                 _queues[a].CopyFrom(_begun[a]);
@@ -115,7 +124,11 @@ internal sealed class QueueBoard
 
     private double Total()
     {
-        (double cost, double latest, double finishes, double max, double loads) = (0, 0, 0, 0, 0);
+        double cost = 0;
+        double latest = 0;
+        double finishes = 0;
+        double max = 0;
+        double loads = 0;
         for (int a = 0; a < _shares.Length; a++)
         {
             ref Share share = ref _shares[a];
@@ -124,8 +137,11 @@ internal sealed class QueueBoard
                 share = new Share(share.Cost, (_queues[a].Finish - Problem.Now).Seconds, _queues[a].Load.Seconds, true);
             }
 
-            (cost, finishes, loads) = (cost + share.Cost, finishes + share.Finish, loads + share.Load);
-            (latest, max) = (Math.Max(latest, share.Finish), Math.Max(max, share.Load));
+            cost += share.Cost;
+            finishes += share.Finish;
+            loads += share.Load;
+            latest = Math.Max(latest, share.Finish);
+            max = Math.Max(max, share.Load);
         }
 
         return cost + (_weights.Makespan * latest) + (_tasks.Objective.Tidiness * finishes)
@@ -135,8 +151,12 @@ internal sealed class QueueBoard
     /// <summary>Appends a task to the queues of its team, and returns its part of the price.</summary>
     private double Place(QueuePlan plan, int t)
     {
-        (Entry entry, IReadOnlyList<int> team) = (_entries[t], plan.Teams[t]);
-        (SimTime start, long work, double cost, int members) = (SimTime.Zero, 0, 0, team.Count);
+        Entry entry = _entries[t];
+        IReadOnlyList<int> team = plan.Teams[t];
+        SimTime start = SimTime.Zero;
+        long work = 0;
+        double cost = 0;
+        int members = team.Count;
         Tried += members;
         for (int m = 0; m < members; m++)
         {
@@ -149,7 +169,8 @@ internal sealed class QueueBoard
             }
 
             start = SimTime.Max(start, _queues[agent].StartOf(entry.Task, offer.Work, ready));
-            (work, cost) = (Math.Max(work, offer.Work), cost + offer.Cost);
+            work = Math.Max(work, offer.Work);
+            cost += offer.Cost;
         }
 
         SimTime end = _tasks.EndOf(entry.Task, start, work);
@@ -158,7 +179,8 @@ internal sealed class QueueBoard
             return Drop(entry);
         }
 
-        (entry.Start, entry.End) = (start, end);
+        entry.Start = start;
+        entry.End = end;
         for (int m = 0; m < members; m++)
         {
             _queues[team[m]].Add(entry.Task, entry.Offers[team[m]]!.Need, start, end);

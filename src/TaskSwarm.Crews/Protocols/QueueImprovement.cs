@@ -62,7 +62,11 @@ internal sealed class QueueImprovement(CrewPlan plan, QueueBoard board, RandomSt
             Assignment assignment = allocator.Allocate(planned, random);
             var other = QueuePlan.Of(Problem, assignment);
             double price = board.Price(other);
-            (Best, Price) = price < Price ? (other, price) : (Best, Price);
+            if (price < Price)
+            {
+                (Best, Price) = (other, price);
+            }
+
             _planned += assignment.Effort;
         }
     }

@@ -51,7 +51,10 @@ internal sealed class QueueSearch(QueueBoard board, RandomStream random)
         {
             QueuePlan shaken = Shake(best.Plan, best.Price);
             (QueuePlan Plan, double Price) found = Search(shaken, until - board.Tried);
-            best = found.Price < best.Price ? found : best;
+            if (found.Price < best.Price)
+            {
+                best = found;
+            }
         }
 
         return best;
@@ -76,9 +79,14 @@ internal sealed class QueueSearch(QueueBoard board, RandomStream random)
 
     private (QueuePlan Plan, double Price) Search(QueuePlan start, long tries)
     {
-        (QueuePlan best, QueuePlan current, QueuePlan trial) = (start.Copy(), start.Copy(), start.Copy());
-        (long from, long plans) = (board.Tried, PlansFor(_problem));
-        double least = Keep(best), price = least, threshold = 0;
+        QueuePlan best = start.Copy();
+        QueuePlan current = start.Copy();
+        QueuePlan trial = start.Copy();
+        long from = board.Tried;
+        long plans = PlansFor(_problem);
+        double least = Keep(best);
+        double price = least;
+        double threshold = 0;
         bool isCold = false;
         for (long plan = 0; plan < plans && board.Tried - from < tries; plan++)
         {
@@ -87,7 +95,9 @@ internal sealed class QueueSearch(QueueBoard board, RandomStream random)
             if (left <= 0 && !isCold)
             {
                 current.CopyFrom(best);
-                (isCold, threshold, price) = (true, 0, Keep(current));
+                isCold = true;
+                threshold = 0;
+                price = Keep(current);
             }
 
             trial.CopyFrom(current);
@@ -102,7 +112,8 @@ internal sealed class QueueSearch(QueueBoard board, RandomStream random)
 
             if (isAccepted)
             {
-                (current, trial, price) = (trial, current, other);
+                (current, trial) = (trial, current);
+                price = other;
                 board.Keep();
             }
 
@@ -127,7 +138,8 @@ internal sealed class QueueSearch(QueueBoard board, RandomStream random)
     /// <returns>The agents whose queues have changed, -1 for any; null if none has.</returns>
     private (int, int)? Change(QueuePlan plan)
     {
-        int at = random.NextInt(_count), near = 2 * (_problem.Agents.Count + 1);
+        int at = random.NextInt(_count);
+        int near = 2 * (_problem.Agents.Count + 1);
         int to = random.NextInt(3) == 0
             ? random.NextInt(_count)
             : Math.Clamp(at + random.NextInt((2 * near) + 1) - near, 0, _count - 1);
@@ -168,7 +180,8 @@ internal sealed class QueueSearch(QueueBoard board, RandomStream random)
     /// <summary>Moves a task to a position and an agent, now and then with the next ones of its queue.</summary>
     private (int, int)? Move(QueuePlan plan, int at, int to, int agent)
     {
-        int task = plan.Order[at], from = plan.LeaderOf(task);
+        int task = plan.Order[at];
+        int from = plan.LeaderOf(task);
         if (agent != from ? !Give(plan, task, agent) : at == to)
         {
             return null;
@@ -197,14 +210,20 @@ internal sealed class QueueSearch(QueueBoard board, RandomStream random)
     /// <summary>Moves a task behind the one of three others from which the way or set-up is shortest.</summary>
     private (int, int)? MoveBehindNeighbour(QueuePlan plan, int at)
     {
-        (int task, int best, long shortest) = (plan.Order[at], -1, long.MaxValue);
+        int task = plan.Order[at];
+        int best = -1;
+        long shortest = long.MaxValue;
         for (int draw = 0; draw < 3; draw++)
         {
-            int other = random.NextInt(_count), agent = plan.LeaderOf(plan.Order[other]);
+            int other = random.NextInt(_count);
+            int agent = plan.LeaderOf(plan.Order[other]);
             long way = other != at && agent >= 0 && _problem.CanDo(agent, task)
                 ? _problem.TravelMicros(agent, plan.Order[other], task)
                 : long.MaxValue;
-            (best, shortest) = way < shortest ? (other, way) : (best, shortest);
+            if (way < shortest)
+            {
+                (best, shortest) = (other, way);
+            }
         }
 
         return best < 0 ? null : Move(plan, at, best < at ? best + 1 : best, plan.LeaderOf(plan.Order[best]));
@@ -212,8 +231,10 @@ internal sealed class QueueSearch(QueueBoard board, RandomStream random)
 
     private (int, int)? Swap(QueuePlan plan, int at, int to)
     {
-        (int task, int other) = (plan.Order[at], plan.Order[to]);
-        (int first, int second) = (plan.LeaderOf(task), plan.LeaderOf(other));
+        int task = plan.Order[at];
+        int other = plan.Order[to];
+        int first = plan.LeaderOf(task);
+        int second = plan.LeaderOf(other);
         if (at == to || (first != second && !(Give(plan, task, second) && Give(plan, other, first))))
         {
             return null;
@@ -227,7 +248,8 @@ internal sealed class QueueSearch(QueueBoard board, RandomStream random)
     /// <summary>Reverses what lies between two positions of the first one's queue.</summary>
     private static (int, int)? Reverse(QueuePlan plan, int first, int last)
     {
-        int agent = plan.LeaderOf(plan.Order[first]), swaps = 0;
+        int agent = plan.LeaderOf(plan.Order[first]);
+        int swaps = 0;
         while (first < last)
         {
             if (plan.LeaderOf(plan.Order[first]) != agent)
@@ -237,7 +259,8 @@ internal sealed class QueueSearch(QueueBoard board, RandomStream random)
             else if (plan.LeaderOf(plan.Order[last--]) == agent)
             {
                 (plan.Order[first], plan.Order[last + 1]) = (plan.Order[last + 1], plan.Order[first]);
-                (first, swaps) = (first + 1, swaps + 1);
+                first++;
+                swaps++;
             }
         }
 
@@ -265,7 +288,11 @@ internal sealed class QueueSearch(QueueBoard board, RandomStream random)
     private bool Give(QueuePlan plan, int task, int agent)
     {
         bool isPossible = agent < 0 || Array.BinarySearch(AbleFor(task), agent) >= 0;
-        plan.Teams[task] = !isPossible ? plan.Teams[task] : agent < 0 ? [] : _alone[agent];
+        if (isPossible)
+        {
+            plan.Teams[task] = agent < 0 ? [] : _alone[agent];
+        }
+
         return isPossible;
     }
 
@@ -282,7 +309,8 @@ internal sealed class QueueSearch(QueueBoard board, RandomStream random)
 
     private void ShiftBehind(int[] order, int task, int other)
     {
-        (int at, int to) = (Array.IndexOf(order, task), Array.IndexOf(order, other));
+        int at = Array.IndexOf(order, task);
+        int to = Array.IndexOf(order, other);
         Shift(order, at, to < at ? to + 1 : to);
     }
 
@@ -290,7 +318,9 @@ internal sealed class QueueSearch(QueueBoard board, RandomStream random)
     /// </summary>
     private void Shift(int[] order, int at, int to)
     {
-        (int step, int moved, int next) = (Math.Sign(to - at), 0, at);
+        int step = Math.Sign(to - at);
+        int moved = 0;
+        int next = at;
         _marks[order[at]] = ++_mark;
         for (int i = at; step != 0 && i != to + step; i += step)
         {
@@ -301,7 +331,8 @@ internal sealed class QueueSearch(QueueBoard board, RandomStream random)
             }
             else
             {
-                (order[next], next) = (task, next + step);
+                order[next] = task;
+                next += step;
             }
         }
 
@@ -317,7 +348,10 @@ internal sealed class QueueSearch(QueueBoard board, RandomStream random)
         for (int i = 0; i < inputs.Count; i++)
         {
             (int from, int to) = isForward ? (inputs[i].Task, task) : (task, inputs[i].Task);
-            _marks[to] = _marks[from] == _mark ? _mark : _marks[to];
+            if (_marks[from] == _mark)
+            {
+                _marks[to] = _mark;
+            }
         }
 
         return _marks[task] == _mark;

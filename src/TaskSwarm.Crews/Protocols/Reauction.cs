@@ -67,11 +67,19 @@ internal sealed class Reauction(CrewState crew)
     private CrewPlan Plan => crew.Plan;
 
     /// <summary>Takes note of changes, which the next re-auction may spend time on.</summary>
-    public void Note(AllocationChange changes) => _awards = Math.Min(
-        MaxAwards,
-        _awards + ((changes & (AllocationChange.Lost | AllocationChange.Back)) != 0 ? MaxAwards
-            : (changes & (AllocationChange.Awarded | AllocationChange.Outdated)) != 0 ? 1
-            : 0));
+    public void Note(AllocationChange changes)
+    {
+        if ((changes & (AllocationChange.Lost | AllocationChange.Back)) != 0)
+        {
+            _awards += MaxAwards;
+        }
+        else if ((changes & (AllocationChange.Awarded | AllocationChange.Outdated)) != 0)
+        {
+            _awards++;
+        }
+
+        _awards = Math.Min(MaxAwards, _awards);
+    }
 
     /// <summary>Starts a re-auction by asking all agents for their costs, unless it cannot improve anything.</summary>
     public void Open(AgentContext context)
@@ -118,10 +126,15 @@ internal sealed class Reauction(CrewState crew)
             : null;
 
     /// <returns>The resulting awards if the re-auction is over, else null.</returns>
-    public IReadOnlyList<PlannedAward>? OnTimer(AgentContext context, IMessage tag) =>
-        tag is ThoughtTag thought && IsOpen && thought.Round == _costs.Number ? Close(context, thought.Moves)
-        : _costs.OnTimer(tag) ? Think(context)
-        : null;
+    public IReadOnlyList<PlannedAward>? OnTimer(AgentContext context, IMessage tag)
+    {
+        if (tag is ThoughtTag thought && IsOpen && thought.Round == _costs.Number)
+        {
+            return Close(context, thought.Moves);
+        }
+
+        return _costs.OnTimer(tag) ? Think(context) : null;
+    }
 
     /// <summary>The messages of a re-auction grow with the waiting tasks, and so are largest when a narrow network is
     /// behind with its work already.</summary>
@@ -176,7 +189,8 @@ internal sealed class Reauction(CrewState crew)
         var found = new QueueImprovement(Plan, board, context.Stream(StreamPurposes.Reauction), _tries);
         found.Run(isThorough: _awards >= ManyAwards || context.Now < Plan.Opening);
         _awards = 0;
-        (double present, SimDuration thinking) = (board.PresentPrice, Plan.ThinkingStep * found.Effort);
+        double present = board.PresentPrice;
+        SimDuration thinking = Plan.ThinkingStep * found.Effort;
         bool falls = found.Price < present - (1e-9 * Math.Abs(present));
         Move[] moves = falls
             ? [.. board.AwardsOf(found.Best).Select(award => new Move([.. crew[award.Task.Number].Team], award))]

@@ -37,7 +37,8 @@ internal sealed class CalendarOptimum(CrewPlan plan)
 
     private Assignment? Solve()
     {
-        int agents = _whole.Agents.Count, tasks = _whole.Tasks.Count;
+        int agents = _whole.Agents.Count;
+        int tasks = _whole.Tasks.Count;
         long[] now = [.. Enumerable.Repeat(_whole.Now.Micros, agents)];
         var none = new State(
             0, now, [.. now], [.. Enumerable.Repeat(-1, agents)], new long[agents], new long[tasks],
@@ -114,12 +115,16 @@ internal sealed class CalendarOptimum(CrewPlan plan)
         }
 
         State next = state.Copy() with { Done = state.Done | (1 << task), Latest = Math.Max(state.Latest, end) };
-        (next.End[task], next.By[task], next.Last[agent]) = (end, agent, task);
-        (next.Free[agent], next.PlaceFrom[agent]) = (end, end);
+        next.End[task] = end;
+        next.By[task] = agent;
+        next.Last[agent] = task;
+        next.Free[agent] = end;
+        next.PlaceFrom[agent] = end;
         next.Worked[agent] += work;
         if (_tasks.Plan.Wear is { } wear && next.Worked[agent] >= wear.After.Micros)
         {
-            (next.Worked[agent], next.PlaceFrom[agent]) = (0, end + wear.Takes.Micros);
+            next.Worked[agent] = 0;
+            next.PlaceFrom[agent] = end + wear.Takes.Micros;
         }
 
         return next;

@@ -148,8 +148,10 @@ internal sealed class CrewAudit(CrewTasks tasks) : RunAudit
         HashSet<int> uneven = [.. faults.OfType<Fault.SlowDown>().Select(slow => CrewAgents.PlaceOf(slow.Agent))];
         foreach (WorkCommitted work in _work.Where(work => _changed is null || work.Start >= _changed))
         {
-            (int task, int agent) = (tasks.WholeOf(work.Task.Number), work.Team[0]);
-            (long worked, double needed) = (Worked(task, work.Start, work.End), Plan.Whole.Duration[agent, task]);
+            int task = tasks.WholeOf(work.Task.Number);
+            int agent = work.Team[0];
+            long worked = Worked(task, work.Start, work.End);
+            double needed = Plan.Whole.Duration[agent, task];
             if (worked < (work.End - work.Start).Micros && worked + 1 < needed && !uneven.Contains(agent))
             {
                 yield return new(Shifts, tasks.NameOf(work.Task.Number), "does not pause between shifts", work.End);
@@ -173,7 +175,9 @@ internal sealed class CrewAudit(CrewTasks tasks) : RunAudit
     private IEnumerable<AuditFinding> Totals(RunResult result)
     {
         double span = result.Metrics.Find("crew.makespan.seconds") ?? 0;
-        (double cost, double busy, double last) = (0, 0, 0);
+        double cost = 0;
+        double busy = 0;
+        double last = 0;
 
         // An agent that restarts from a checkpoint may commit the same work again.
         foreach (WorkCommitted work in _work.DistinctBy(work => (work.Task, work.Start, work.Team[0])))
@@ -186,8 +190,16 @@ internal sealed class CrewAudit(CrewTasks tasks) : RunAudit
             int task = tasks.WholeOf(work.Task.Number);
             double seconds = (work.End - Plan.Opening).Seconds > span ? 0 : Worked(task, work.Start, work.End) / 1e6;
             last = Math.Max(last, (SimTime.Min(done.EndedAt, work.End) - Plan.Opening).Seconds);
-            double share = !Plan.IsProfit ? 1.0 / _parts.GetValueOrDefault(task, 1)
-                : work.End == done.EndedAt && work.Team.Contains(CrewAgents.PlaceOf(done.Holder)) ? -1 : 0;
+            double share = 0;
+            if (!Plan.IsProfit)
+            {
+                share = 1.0 / _parts.GetValueOrDefault(task, 1);
+            }
+            else if (work.End == done.EndedAt && work.Team.Contains(CrewAgents.PlaceOf(done.Holder)))
+            {
+                share = -1;
+            }
+
             foreach (int agent in work.Team)
             {
                 cost += share * (Plan.WrittenCost ?? Plan.Whole.Cost)[agent, task];
@@ -212,7 +224,9 @@ internal sealed class CrewAudit(CrewTasks tasks) : RunAudit
             return (until - from).Micros;
         }
 
-        (long first, long last, long sum) = ((from - Plan.Opening).Micros, (until - Plan.Opening).Micros, 0);
+        long first = (from - Plan.Opening).Micros;
+        long last = (until - Plan.Opening).Micros;
+        long sum = 0;
         for (long period = first - (first % shifts.Every.Micros); period < last; period += shifts.Every.Micros)
         {
             foreach (Shift shift in shifts.Open)

@@ -340,7 +340,9 @@ internal sealed class AuctionLog : IRunReader
     {
         if (record.Event is AuctionRoundDecided round)
         {
-            (_rounds, _asked, _silent) = (_rounds + 1, _asked + round.Asked, _silent + round.Silent);
+            _rounds++;
+            _asked += round.Asked;
+            _silent += round.Silent;
         }
 
         _late += record.Event is AuctionBidCameLate ? 1 : 0;

@@ -66,7 +66,8 @@ public sealed class CrewMonitor(CrewLog log, IReadOnlyList<Fault> faults) : IRun
             CheckWindow(execution);
         }
 
-        ILookup<int, CrewExecution> workedBy = CrewLog.ByAgent(worked), doneBy = CrewLog.ByAgent(done);
+        ILookup<int, CrewExecution> workedBy = CrewLog.ByAgent(worked);
+        ILookup<int, CrewExecution> doneBy = CrewLog.ByAgent(done);
         for (int agent = 0; agent < Whole.Agents.Count; agent++)
         {
             CrewExecution[] own = [.. workedBy[agent].OrderBy(w => w.Start).ThenBy(w => w.End).ThenBy(w => w.Task)];

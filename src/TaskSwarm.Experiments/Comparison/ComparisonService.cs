@@ -56,7 +56,11 @@ internal sealed class ComparisonService(
                 }
             }
 
-            next.Take(workers).Select(_ => Start(Work)).ToList().ForEach(static thread => thread.Join());
+            Thread[] threads = [.. next.Take(workers).Select(_ => Start(Work))];
+            foreach (Thread thread in threads)
+            {
+                thread.Join();
+            }
         }
     }
 

@@ -48,7 +48,8 @@ internal sealed record ParameterEffect(
         SweepDesign design, MorrisTrajectory trajectory, int parameter, MetricComparison metric)
     {
         int step = trajectory.Moved.Index().First(m => m.Item == parameter).Index;
-        (int from, int to) = (trajectory.Points[step], trajectory.Points[step + 1]);
+        int from = trajectory.Points[step];
+        int to = trajectory.Points[step + 1];
         double LevelAt(int point) => design.Parameters[parameter].LevelOf(design.Points[point][parameter]);
         double[] changes =
         [

@@ -17,7 +17,11 @@ internal sealed record Estimate(int Count, double Mean, double Deviation, double
         double mean = n == 0 ? double.NaN : values.Sum() / n;
 
         // The deviation of equal values must be exactly zero, despite rounding in the sum.
-        mean = n > 0 && values.All(v => v == values[0]) ? values[0] : mean;
+        if (n > 0 && values.All(v => v == values[0]))
+        {
+            mean = values[0];
+        }
+
         double deviation = n < 2 ? double.NaN : Math.Sqrt(values.Sum(v => (v - mean) * (v - mean)) / (n - 1));
         double half = n < 2 ? double.NaN : StudentT.InvCDF(0, 1, n - 1, 1 - (Error / 2)) * deviation / Math.Sqrt(n);
         return new Estimate(n, mean, deviation, half);

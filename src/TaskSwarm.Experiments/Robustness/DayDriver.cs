@@ -33,7 +33,8 @@ internal sealed class DayDriver
 
     public DayDriver(Simulation simulation)
     {
-        (_days, _fleet) = (simulation.Days!, simulation.Days!.Fleet.ToDictionary(van => van.Name));
+        _days = simulation.Days!;
+        _fleet = simulation.Days!.Fleet.ToDictionary(van => van.Name);
         (Calm, Planned) = Run(simulation, keepsReaders: true);
         foreach (Passage passage in Planned.Tours.GroupBy(tour => tour.Vehicle).SelectMany(PassagesOf))
         {
@@ -55,8 +56,16 @@ internal sealed class DayDriver
     public static (RunResult Result, DrivenRoutes Routes) Run(Simulation simulation, bool keepsReaders)
     {
         var tap = new RouteTap(simulation.CreateReaders().OfType<IRouteSource>().First().NewRouteReader());
-        simulation = keepsReaders ? simulation
-            : simulation with { CreateReaders = () => [], CreateMonitors = () => [], CreateAudits = () => [] };
+        if (!keepsReaders)
+        {
+            simulation = simulation with
+            {
+                CreateReaders = () => [],
+                CreateMonitors = () => [],
+                CreateAudits = () => [],
+            };
+        }
+
         RunResult result = SequentialHost.Run(new RunCore(simulation, regions: 1) { Observer = tap });
         return result.Failure is { } failure
             ? throw new InvalidOperationException($"{failure}")
@@ -66,8 +75,11 @@ internal sealed class DayDriver
     public DayOutcome Drive(int day)
     {
         DrivenRoutes routes = Run(_days.On(day), keepsReaders: false).Routes;
-        (int[] begins, HashSet<int> punctual) = ([.. Stops.Select(_ => -1)], []);
-        (List<Setback> setbacks, long overtime, int lateBreaks) = ([], 0, 0);
+        int[] begins = [.. Stops.Select(_ => -1)];
+        HashSet<int> punctual = [];
+        List<Setback> setbacks = [];
+        long overtime = 0;
+        int lateBreaks = 0;
         ILookup<DelayCause, string> mishaps = _days.MishapsOn(day);
         foreach (IGrouping<string, DrivenTour> tours in routes.Tours.GroupBy(tour => tour.Vehicle))
         {
@@ -79,14 +91,18 @@ internal sealed class DayDriver
                 _ = passage.IsLate || punctual.Add(number);
             }
 
-            (VehicleSpec van, RouteStop[] all) = (_fleet[tours.Key], [.. tours.SelectMany(tour => tour.Stops)]);
+            VehicleSpec van = _fleet[tours.Key];
+            RouteStop[] all = [.. tours.SelectMany(tour => tour.Stops)];
             long left = all.TakeWhile(stop => stop is { Order: null, Metres: 0 }).Last().Served.Micros;
             long limit = Math.Min(van.Shift.Due, left + (van.Duty?.MaxDutyMicros ?? DutyRules.Unlimited));
             overtime += Math.Max(0, all[^1].Served.Micros - limit);
             lateBreaks += van.Duty is not { Breaks: { } breaks, BreakAfter: null } ? 0 : all.Count(stop =>
                 stop is { Kind: RouteStopKind.Break, Began.Micros: var at }
                 && !breaks.Any(rest => rest.Window.Ready < stop.Served.Micros && at <= rest.Window.Due));
-            setbacks.AddRange(passages.Any(passage => passage.IsLate) ? [SetbackOf(van, passages, mishaps)] : []);
+            if (passages.Any(passage => passage.IsLate))
+            {
+                setbacks.Add(SetbackOf(van, passages, mishaps));
+            }
         }
 
         return new DayOutcome(
@@ -96,7 +112,8 @@ internal sealed class DayDriver
 
     private static IEnumerable<Passage> PassagesOf(IEnumerable<DrivenTour> tours)
     {
-        (long driving, long service) = (0, 0);
+        long driving = 0;
+        long service = 0;
         foreach (RouteStop stop in tours.SelectMany(tour => tour.Stops))
         {
             driving += stop.Driving.Micros;
@@ -117,17 +134,37 @@ internal sealed class DayDriver
         int first = Array.FindIndex(passages, since + 1, p => p.IsLate || p.Stop.Began > Plan(p).Stop.Closes);
         long Gained(Func<Passage, long> part) => part(passages[first]) - part(Plan(passages[first]))
             - (since < 0 ? 0 : part(passages[since]) - part(Plan(passages[since])));
-        (long driving, long service) = (Gained(p => p.Driving), Gained(p => p.Service));
+        long driving = Gained(p => p.Driving);
+        long service = Gained(p => p.Service);
         long standing = (passages[first].Stop.Arrived - Plan(passages[first]).Stop.Arrived).Micros - driving - service;
         bool Strikes(DelayCause mishap, Range stops) =>
             passages[stops].Any(passage => mishaps[mishap].Contains(passage.Stop.Order!.Name));
-        DelayCause cause = Plan(passages[first]).IsLate ? DelayCause.ThePlanItself
-            : driving >= Math.Max(service, standing) ? DelayCause.SlowTraffic
-            : service >= standing && Strikes(DelayCause.CustomersNotAtHome, Math.Max(0, since)..first)
-                ? DelayCause.CustomersNotAtHome
-            : service >= standing ? DelayCause.LongStops
-            : mishaps[DelayCause.Breakdowns].Contains(van.Name) ? DelayCause.Breakdowns
-            : Strikes(DelayCause.LateOrders, ..) ? DelayCause.LateOrders : DelayCause.BreaksOrCharging;
+        DelayCause cause = DelayCause.BreaksOrCharging;
+        if (Plan(passages[first]).IsLate)
+        {
+            cause = DelayCause.ThePlanItself;
+        }
+        else if (driving >= Math.Max(service, standing))
+        {
+            cause = DelayCause.SlowTraffic;
+        }
+        else if (service >= standing && Strikes(DelayCause.CustomersNotAtHome, Math.Max(0, since)..first))
+        {
+            cause = DelayCause.CustomersNotAtHome;
+        }
+        else if (service >= standing)
+        {
+            cause = DelayCause.LongStops;
+        }
+        else if (mishaps[DelayCause.Breakdowns].Contains(van.Name))
+        {
+            cause = DelayCause.Breakdowns;
+        }
+        else if (Strikes(DelayCause.LateOrders, ..))
+        {
+            cause = DelayCause.LateOrders;
+        }
+
         return new Setback(_stops[passages[first].Key].Number, cause, passages.Count(passage => passage.IsLate));
     }
 

@@ -75,7 +75,8 @@ internal sealed class PlanRisk
 
     private StopRisk RiskOf(RouteStop stop, int number, int missed)
     {
-        double share = (double)(Days.Count - missed) / Days.Count, doubt = stop.Closes is null && missed == 0 ? 0 : Z;
+        double share = (double)(Days.Count - missed) / Days.Count;
+        double doubt = stop.Closes is null && missed == 0 ? 0 : Z;
         double[] begins =
             [.. Days.Select(day => (double)day.Begins[number]).Where(at => at >= 0).DefaultIfEmpty(stop.Began.Seconds)];
         return new StopRisk(

@@ -61,7 +61,11 @@ internal sealed partial class VariationFit(string file, TableChoices choices)
                 key, "no such column", "a time for each stop", $"say which, as in {table.Option(key, "COLUMN")}");
         }
 
-        problems.AddRange(table is null ? [] : choices.Unused());
+        if (table is not null)
+        {
+            problems.AddRange(choices.Unused());
+        }
+
         if (table is null || problems.Count > 0)
         {
             throw new InputException(problems);
@@ -86,16 +90,26 @@ internal sealed partial class VariationFit(string file, TableChoices choices)
             Set("service", Covariance(services, stop => stop), MeanOf(services));
         }
 
-        void Warn(bool isDue, string text) => Notes.AddRange(isDue ? [$"{file}: warning: {text}"] : []);
+        void Warn(bool isDue, string text)
+        {
+            if (isDue)
+            {
+                Notes.Add($"{file}: warning: {text}");
+            }
+        }
+
         Warn(!hasDepartures, "without departures, driving and service get the same spread, which understates both");
         Warn((table["vehicle"] ?? table["tour"]) is null, "no column names the vehicle, so a day is one tour");
         Warn(table["window_from"] is null, "without window_from, any wait for a window counts as service");
         Warn(
             Math.Abs(stops.Average(s => s.Time("actual_arrival") - s.Time("planned_arrival")) ?? 0) is > 3000 and < 5e4,
             "arrivals are an hour or more from the plan on average; all columns must be in one time zone");
-        _settings.AddRange(stops.Any(stop => stop.IsAway)
-            ? [Invariant($"variation.notAtHome={stops.Where(s => s.IsCall).Average(s => s.IsAway ? 1.0 : 0):0.##%}")]
-            : []);
+        if (stops.Any(stop => stop.IsAway))
+        {
+            double away = stops.Where(s => s.IsCall).Average(s => s.IsAway ? 1.0 : 0);
+            _settings.Add(Invariant($"variation.notAtHome={away:0.##%}"));
+        }
+
         Notes.Add(Invariant($"{file}: {trips.Length} trips give variation: {{ ") + string.Join(", ", _settings.Select(
             set => set["variation.".Length..].Replace("=", ": ", StringComparison.Ordinal)))
                 + " }; the rest is not fitted");
@@ -117,7 +131,11 @@ internal sealed partial class VariationFit(string file, TableChoices choices)
         double?[] clocks = [.. tour.SelectMany(stop => Required.Append("actual_departure").Select(stop.Time))];
         bool isAtNight = clocks.Where(at => at is >= Noon and <= DaySeconds).Min() - clocks.Where(at => at < Noon).Max()
             > DaySeconds / 3;
-        tour.ToList().ForEach(stop => stop.IsAtNight = isAtNight);
+        foreach (LoggedStop stop in tour)
+        {
+            stop.IsAtNight = isAtNight;
+        }
+
         IEnumerable<(LoggedStop From, LoggedStop To)> Pairs(string how)
         {
             double? At(LoggedStop stop) => stop.Time(how + "_arrival") ?? stop.Time(how + "_departure");
@@ -182,7 +200,10 @@ internal sealed partial class VariationFit(string file, TableChoices choices)
     private void Set(string field, double variance, double? mean = null)
     {
         _settings.Add(Invariant($"variation.{field}={Math.Sqrt(Math.Clamp(variance, 0, 1)):0.#%}"));
-        _settings.AddRange(mean is null ? [] : [Invariant($"variation.{field}Factor={mean:0.###}")]);
+        if (mean is not null)
+        {
+            _settings.Add(Invariant($"variation.{field}Factor={mean:0.###}"));
+        }
     }
 
     [GeneratedRegex(
@@ -199,8 +220,18 @@ internal sealed partial class VariationFit(string file, TableChoices choices)
 
     private sealed record LoggedStop(JsonObject Cells, int Line)
     {
-        public string Day => Text("date") is [_, ..] date ? date
-            : (Text("planned_arrival") + Text("planned_departure")).Split(' ') is [var own, _, ..] ? own : "";
+        public string Day
+        {
+            get
+            {
+                if (Text("date") is [_, ..] date)
+                {
+                    return date;
+                }
+
+                return (Text("planned_arrival") + Text("planned_departure")).Split(' ') is [var own, _, ..] ? own : "";
+            }
+        }
 
         /// <summary>Whether it is at a customer.</summary>
         public bool IsCall => Text("planned_arrival") != ""
@@ -218,11 +249,20 @@ internal sealed partial class VariationFit(string file, TableChoices choices)
         public string Text(string key) => $"{Cells[key]}";
 
         /// <summary>Seconds since midnight, or since the year 1 if the cell has a date.</summary>
-        public double? Time(string key) => ClockTimes.ClockOf(Text(key))?.TotalSeconds is { } clock
-            ? clock + (IsAtNight && clock < Noon ? DaySeconds : 0)
-            : DateTimeOffset.TryParse(Text(key), CultureInfo.InvariantCulture, out DateTimeOffset at)
-                ? at.Ticks / TimeSpan.TicksPerSecond
-                : null;
+        public double? Time(string key)
+        {
+            if (ClockTimes.ClockOf(Text(key))?.TotalSeconds is { } clock)
+            {
+                return clock + (IsAtNight && clock < Noon ? DaySeconds : 0);
+            }
+
+            if (DateTimeOffset.TryParse(Text(key), CultureInfo.InvariantCulture, out DateTimeOffset at))
+            {
+                return at.Ticks / TimeSpan.TicksPerSecond;
+            }
+
+            return null;
+        }
 
         /// <summary>Waiting for a window is no service. One that is four hours ahead has opened the day before.
         /// </summary>

@@ -56,8 +56,18 @@ internal readonly record struct Harm(bool Fails, int Undone, int Late, double De
     }
 
     /// <summary>Whether this has most of the worst part of another harm.</summary>
-    public bool IsLike(Harm other) => other.Fails ? Fails
-        : other.Undone > 0 ? Undone >= SameHarmShare * other.Undone
-        : other.Late > 0 ? Late >= SameHarmShare * other.Late
-        : Delay >= SameHarmShare * other.Delay;
+    public bool IsLike(Harm other)
+    {
+        if (other.Fails)
+        {
+            return Fails;
+        }
+
+        if (other.Undone > 0)
+        {
+            return Undone >= SameHarmShare * other.Undone;
+        }
+
+        return other.Late > 0 ? Late >= SameHarmShare * other.Late : Delay >= SameHarmShare * other.Delay;
+    }
 }

@@ -75,7 +75,8 @@ internal sealed class StressSearch(int budget, IReadOnlyDictionary<int, ResultsL
                 if (worst[i].Trouble.Milder.Select(Find).FirstOrDefault(trial => trial?.Harm.IsLike(harms[i]) == true)
                     is Trial milder)
                 {
-                    (worst[i], isMilder) = (milder, true);
+                    worst[i] = milder;
+                    isMilder = true;
                 }
             }
         }

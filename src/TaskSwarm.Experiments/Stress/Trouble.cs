@@ -54,9 +54,18 @@ internal abstract record Trouble
 
         public override SimTime SameUntil => IsPermanent ? SimTime.Zero + At : SimTime.Zero;
 
-        public override IEnumerable<Trouble> Milder => IsPermanent
-            ? [this with { IsPermanent = false }]
-            : Shorter(Repair) < Repair ? [this with { Repair = Shorter(Repair) }] : [];
+        public override IEnumerable<Trouble> Milder
+        {
+            get
+            {
+                if (IsPermanent)
+                {
+                    return [this with { IsPermanent = false }];
+                }
+
+                return Shorter(Repair) < Repair ? [this with { Repair = Shorter(Repair) }] : [];
+            }
+        }
     }
 
     /// <summary>Some agents are cut off from all others for a while.</summary>
@@ -121,7 +130,12 @@ internal static class RoundTime
     /// <summary>A time of at least a millisecond, cut to two digits of minutes, seconds or milliseconds.</summary>
     public static SimDuration Of(double seconds)
     {
-        long unit = seconds >= 600 ? 60_000 : seconds >= 10 ? 1000 : 1;
+        long unit = seconds switch
+        {
+            >= 600 => 60_000,
+            >= 10 => 1000,
+            _ => 1,
+        };
         long count = Math.Max(1, (long)(seconds * 1000 / unit));
         for (; count >= 100; count /= 10)
         {

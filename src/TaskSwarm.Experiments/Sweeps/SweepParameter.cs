@@ -40,18 +40,29 @@ internal sealed record ListedParameter(string Path, IReadOnlyList<string> Values
         }
 
         var values = new List<string>();
-        (int from, int depth, char quote) = (equals + 1, 0, '\0');
+        int from = equals + 1;
+        int depth = 0;
+        char quote = '\0';
         for (int i = equals + 1; i < assignment.Length; i++)
         {
             char c = assignment[i];
             if (quote != '\0')
             {
-                quote = c == quote ? '\0' : quote;
+                if (c == quote)
+                {
+                    quote = '\0';
+                }
+
                 continue;
             }
 
             quote = c is '"' or '\'' ? c : '\0';
-            depth += c is '[' or '{' ? 1 : c is ']' or '}' ? -1 : 0;
+            depth += c switch
+            {
+                '[' or '{' => 1,
+                ']' or '}' => -1,
+                _ => 0,
+            };
             if (c == ',' && depth == 0)
             {
                 values.Add(assignment[from..i]);
@@ -112,8 +123,10 @@ internal sealed partial record RangeParameter(string Path, decimal Low, decimal 
     public static RangeParameter? Parse(string assignment)
     {
         Match match = Pattern().Match(assignment);
-        string unit = match.Groups["unit"].Value.Trim(), lowUnit = match.Groups["lowUnit"].Value.Trim();
-        (string low, string high) = (match.Groups["low"].Value, match.Groups["high"].Value);
+        string unit = match.Groups["unit"].Value.Trim();
+        string lowUnit = match.Groups["lowUnit"].Value.Trim();
+        string low = match.Groups["low"].Value;
+        string high = match.Groups["high"].Value;
         if (!match.Success || (lowUnit.Length > 0 && lowUnit != unit))
         {
             return null;
@@ -139,7 +152,8 @@ internal sealed partial record RangeParameter(string Path, decimal Low, decimal 
 
     private string Write(decimal value)
     {
-        int decimals = 0, max = IsWhole ? 0 : MaxDecimals.GetValueOrDefault(Unit, 12);
+        int decimals = 0;
+        int max = IsWhole ? 0 : MaxDecimals.GetValueOrDefault(Unit, 12);
         for (decimal place = 1; place > Span * Resolution && decimals < max; place /= 10)
         {
             decimals++;

@@ -20,7 +20,10 @@ internal sealed class PersistedRun
         RunRecord record, RunDescription description, ScenarioLoader loader, FormerLayout? former = null,
         FormerLayout? formerEnding = null)
     {
-        (Record, Description, Former, _isForeign) = (record, description, former, !loader.Knows(record.Kind));
+        Record = record;
+        Description = description;
+        Former = former;
+        _isForeign = !loader.Knows(record.Kind);
         _timeline = new Lazy<RunTimeline>(() => loader.Knows(record.Kind)
             ? RunTimeline.Of(description, loader)
             : throw new RunArchiveException($"Run {record.Id} is of kind {record.Kind}, which this program does not "

@@ -246,9 +246,23 @@ internal sealed class VerifyRecorder(
     public Exception? Failure { get; private set; }
 
     /// <summary>The next stored window that was not repeated; null if there is none.</summary>
-    public long? NextStored => _epoch is null ? null : original.HasEvents && _windows is not null
-        ? WindowCodec.ReadBounds(_windows.Current).Number
-        : _epoch.FirstWindow;
+    public long? NextStored
+    {
+        get
+        {
+            if (_epoch is null)
+            {
+                return null;
+            }
+
+            if (original.HasEvents && _windows is not null)
+            {
+                return WindowCodec.ReadBounds(_windows.Current).Number;
+            }
+
+            return _epoch.FirstWindow;
+        }
+    }
 
     public override void OnWindow(RunCore run, in WindowCommit commit)
     {

@@ -61,11 +61,21 @@ internal sealed partial class RunArchive
     /// <summary>A run's result; for an interrupted run, the result at its last snapshot, if there is one.</summary>
     /// <exception cref="RunArchiveException">This version cannot read the result.</exception>
     /// <exception cref="StoreException">The stored data cannot be read.</exception>
-    public async Task<RunResult?> LastResultAsync(PersistedRun run) =>
-        run.Ending is StoredEnding ending ? ending.Result
-        : await StateBeforeAsync(run, run.Record.Id, long.MaxValue, skipCorrupt: true, default)
-            is StoredState snapshot ? run.Timeline.ResultAt(snapshot)
-        : null;
+    public async Task<RunResult?> LastResultAsync(PersistedRun run)
+    {
+        if (run.Ending is StoredEnding ending)
+        {
+            return ending.Result;
+        }
+
+        if (await StateBeforeAsync(run, run.Record.Id, long.MaxValue, skipCorrupt: true, default)
+            is StoredState snapshot)
+        {
+            return run.Timeline.ResultAt(snapshot);
+        }
+
+        return null;
+    }
 
     /// <summary>Verifies the stored data of a run, repeats it on any host, and compares the results. It begins at the
     /// latest snapshot before <paramref name="from"/>; for zero, at the start.</summary>
@@ -78,7 +88,11 @@ internal sealed partial class RunArchive
         StoredState? snapshot = from == SimTime.Zero
             ? null
             : await StateBeforeAsync(run, run.Record.Id, from.Micros, skipCorrupt: false, cancellation);
-        snapshot = snapshot?.SuitsAgents == true ? snapshot : null;
+        if (snapshot?.SuitsAgents != true)
+        {
+            snapshot = null;
+        }
+
         RunPast past = await PastAsync(run, run.Record.Id, snapshot, long.MaxValue, cancellation);
         using var door = AnswerDoor.Offline(await AnswersOfAsync(run, cancellation));
         await past.LeaveStack();
@@ -118,14 +132,23 @@ internal sealed partial class RunArchive
         return new Verification(mismatch, recorder?.Windows ?? result.Windows, past.From, core.Now, result);
     }
 
-    private static Mismatch? MismatchAtEnd(PersistedRun run, VerifyRecorder? recorder, RunResult result) =>
-        recorder?.NextStored is long next
-            ? new Mismatch(next, result.SimulatedTime, null, "end of the run", $"window {next}", "no more windows")
-        : run.HasEnded && recorder?.HasEqualDigests != false && result.Digest != run.Record.Digest
-            ? new Mismatch(
+    private static Mismatch? MismatchAtEnd(PersistedRun run, VerifyRecorder? recorder, RunResult result)
+    {
+        if (recorder?.NextStored is long next)
+        {
+            return new Mismatch(
+                next, result.SimulatedTime, null, "end of the run", $"window {next}", "no more windows");
+        }
+
+        if (run.HasEnded && recorder?.HasEqualDigests != false && result.Digest != run.Record.Digest)
+        {
+            return new Mismatch(
                 result.Windows, result.SimulatedTime, null, "digest of the whole run", run.Record.Digest,
-                result.Digest)
-        : null;
+                result.Digest);
+        }
+
+        return null;
+    }
 
     /// <summary>The latest snapshot up to a time that a run, or one from which it forked, holds.</summary>
     private async Task<StoredState?> StateBeforeAsync(

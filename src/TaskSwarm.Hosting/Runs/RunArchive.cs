@@ -131,7 +131,11 @@ internal sealed partial class RunArchive(
     {
         (RunRecord shared, long epoch) = await SharedAsync(parent.Record, at, request.Cancellation);
         StoredState? snapshot = epoch == 0 ? null : await LatestStateAsync(parent, shared, at.Micros, request);
-        snapshot = snapshot?.Epoch > epoch ? null : snapshot;
+        if (snapshot?.Epoch > epoch)
+        {
+            snapshot = null;
+        }
+
         RunPast past = await PastAsync(parent, shared.Id, snapshot, epoch, request.Cancellation);
         past = past with { Answers = await AnswersOfAsync(parent, request.Cancellation) };
         Task<RunWriter> creating = CreateAsync(fork with { Parent = shared.Id, ForkEpoch = epoch }, request.Spec);
@@ -154,7 +158,8 @@ internal sealed partial class RunArchive(
     /// <summary>Repeats a run of another version as a new run, and leaves the stored one as it is.</summary>
     private async Task<RecordedRun> RemakeAsync(PersistedRun run, RunRequest request, string how)
     {
-        (string old, string id) = (run.Record.Id, RunStore.NewId());
+        string old = run.Record.Id;
+        string id = RunStore.NewId();
         request.Notice($"Version {request.Spec.Version} {how} version {run.Record.Version}, which started run "
             + $"{old}: repeating it from the start as run {id}.");
         string reproduce = request.Spec.Reproduce.Replace(old, id, StringComparison.Ordinal);

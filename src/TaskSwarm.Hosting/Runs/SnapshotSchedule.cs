@@ -22,9 +22,17 @@ internal sealed class SnapshotSchedule(StorageSettings settings, bool isResumed)
     }
 
     /// <summary>Notes a snapshot, and how long the run stood still for it.</summary>
-    public void Taken(TimeSpan cost) =>
-        (_cost, _last, _fraction) = (cost, Stopwatch.GetTimestamp(), Math.Min(1, 2 * _fraction));
+    public void Taken(TimeSpan cost)
+    {
+        _cost = cost;
+        _last = Stopwatch.GetTimestamp();
+        _fraction = Math.Min(1, 2 * _fraction);
+    }
 
     /// <summary>Adds to the cost of the last snapshot, for which the run stood still until now.</summary>
-    public void Delayed(TimeSpan cost) => (_cost, _last) = (_cost + cost, Stopwatch.GetTimestamp());
+    public void Delayed(TimeSpan cost)
+    {
+        _cost += cost;
+        _last = Stopwatch.GetTimestamp();
+    }
 }

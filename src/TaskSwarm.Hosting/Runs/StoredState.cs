@@ -22,7 +22,8 @@ internal sealed class StoredState
     /// <summary>Reads what is in front of the states.</summary>
     public StoredState(SnapshotBlock block)
     {
-        (Epoch, Until) = (block.Epoch, new SimTime(block.UntilMicros));
+        Epoch = block.Epoch;
+        Until = new SimTime(block.UntilMicros);
         var reader = StateReader.Of(block.Content);
         Part = reader.ReadInt32();
         bool isDivided = Part == VersionMark && reader.ReadBoolean();

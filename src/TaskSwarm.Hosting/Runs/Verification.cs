@@ -55,14 +55,21 @@ internal sealed record Mismatch(long Window, SimTime At, string? Agent, string W
                 otherMessage is { } b ? Message(b) : null);
         }
 
-        return First(stored.Bodies, made.Bodies, (a, b) => a == b) is var (oneBody, otherBody)
-            ? Of(
+        if (First(stored.Bodies, made.Bodies, (a, b) => a == b) is var (oneBody, otherBody))
+        {
+            return Of(
                 made.Window.End, (oneBody ?? otherBody!.Value).Agent, "position", oneBody?.Position.ToString(),
-                otherBody?.Position.ToString())
-            : !hasSameLayout ? null
-            : Of(
-                made.Window.Start, AgentId.None, "state of the agents (no event shows it)",
-                EpochPacker.TextOf(stored.Chain), EpochPacker.TextOf(made.Chain));
+                otherBody?.Position.ToString());
+        }
+
+        if (!hasSameLayout)
+        {
+            return null;
+        }
+
+        return Of(
+            made.Window.Start, AgentId.None, "state of the agents (no event shows it)",
+            EpochPacker.TextOf(stored.Chain), EpochPacker.TextOf(made.Chain));
     }
 
     /// <summary>Whether an event or a message is the stored one, in the fields that both versions have.</summary>

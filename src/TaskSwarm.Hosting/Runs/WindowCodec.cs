@@ -118,7 +118,8 @@ internal sealed class WindowCodec
     private static void WriteChunk(Chunk chunk, IReadOnlyList<MessageRecord> messages, long start, int first)
     {
         chunk.Begin();
-        (long time, int agent) = (start, 0);
+        long time = start;
+        int agent = 0;
         int end = Math.Min(first + ChunkSize, messages.Count);
         for (int i = first; i < end; i++)
         {
@@ -127,7 +128,8 @@ internal sealed class WindowCodec
             writer.Write(record.Time.Micros - time);
             writer.Write(record.Agent.Index - agent);
             writer.Write(record.Peer);
-            (time, agent) = (record.Time.Micros, record.Agent.Index);
+            time = record.Time.Micros;
+            agent = record.Agent.Index;
             chunk.Write(record.IsSent, record.Message);
         }
     }
@@ -162,14 +164,19 @@ internal sealed class WindowCodec
     private static void ReadChunk(StateReader reader, Span<MessageRecord> messages, long start)
     {
         INegotiationMessage? before = null;
-        (long time, int agent) = (start, 0);
+        long time = start;
+        int agent = 0;
         foreach (ref MessageRecord message in messages)
         {
             time += reader.ReadInt64();
             agent += reader.ReadInt32();
             AgentId peer = reader.ReadAgentId();
             int flags = reader.ReadInt32();
-            before = (flags & 2) != 0 ? before : (INegotiationMessage)RecordTypes.Read(reader);
+            if ((flags & 2) == 0)
+            {
+                before = (INegotiationMessage)RecordTypes.Read(reader);
+            }
+
             message = new MessageRecord(new SimTime(time), new AgentId(agent), (flags & 1) != 0, peer, before!);
         }
     }

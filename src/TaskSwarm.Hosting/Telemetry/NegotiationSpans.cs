@@ -29,7 +29,8 @@ internal sealed class NegotiationSpans
         DateTimeOffset now = DateTimeOffset.UtcNow;
         lock (_lock)
         {
-            (_run, _parent) = (run, parent);
+            _run = run;
+            _parent = parent;
             for (int i = 0; i < events.Count; i++)
             {
                 Read(events[i], now);

@@ -19,7 +19,11 @@ public sealed class AgentContext
     private readonly RegionCore _region;
     private readonly int _number;
 
-    internal AgentContext(RegionCore region, int number) => (_region, _number) = (region, number);
+    internal AgentContext(RegionCore region, int number)
+    {
+        _region = region;
+        _number = number;
+    }
 
     /// <summary>The reacting agent.</summary>
     public AgentId Self => Reading.Reacting.Id;

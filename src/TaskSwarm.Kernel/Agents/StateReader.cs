@@ -245,7 +245,8 @@ public sealed class StateReader(ReadOnlyMemory<byte> data)
 
             SequencePosition next = _later.Start;
             _later.TryGet(ref next, out _piece);
-            (_position, _laterBytes) = (0, _laterBytes - _piece.Length);
+            _position = 0;
+            _laterBytes -= _piece.Length;
             _later = _laterBytes == 0 ? ReadOnlySequence<byte>.Empty : _later.Slice(next);
         }
 

@@ -66,7 +66,8 @@ public sealed class StateWriter
         _length = 0;
         if (_pieces is not null)
         {
-            (_pieces, _buffer) = (null, new byte[FirstBytes]);
+            _pieces = null;
+            _buffer = new byte[FirstBytes];
         }
     }
 
@@ -237,6 +238,7 @@ public sealed class StateWriter
     private void BeginPiece(int bytes)
     {
         (_pieces ??= []).Add(_buffer.AsMemory(0, _length));
-        (_buffer, _length) = (GC.AllocateUninitializedArray<byte>(bytes), 0);
+        _buffer = GC.AllocateUninitializedArray<byte>(bytes);
+        _length = 0;
     }
 }

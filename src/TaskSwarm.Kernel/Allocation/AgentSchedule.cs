@@ -27,7 +27,10 @@ public sealed class AgentSchedule
 
     internal AgentSchedule(AllocationProblem problem, int agent, bool travels, bool keepsGaps)
     {
-        (_problem, Agent, _self, _travels) = (problem, agent, problem.Agents[agent], travels);
+        _problem = problem;
+        Agent = agent;
+        _self = problem.Agents[agent];
+        _travels = travels;
         _slots = new long[_self.Slots];
         // Idle gaps are tracked only for agents with a single slot.
         _busy = keepsGaps && _slots.Length == 1 ? [] : null;
@@ -53,7 +56,10 @@ public sealed class AgentSchedule
     public void CopyFrom(AgentSchedule other)
     {
         other._slots.CopyTo(_slots, 0);
-        (Used, Last, Count, Load) = (other.Used, other.Last, other.Count, other.Load);
+        Used = other.Used;
+        Last = other.Last;
+        Count = other.Count;
+        Load = other.Load;
     }
 
     /// <summary>Whether skills, budget and bundle limit allow a task, ignoring its time window.</summary>
@@ -80,7 +86,11 @@ public sealed class AgentSchedule
         Count++;
         Used += _problem.Need[Agent, task];
         Load = (new SimDuration(Load) + _problem.Tasks[task].LoadOf(new SimDuration(end - start))).Micros;
-        Last = end >= _slots[^1] ? task : Last;
+        if (end >= _slots[^1])
+        {
+            Last = task;
+        }
+
         if (_slots.Length == 1)
         {
             _slots[0] = Math.Max(_slots[0], end);
@@ -94,7 +104,10 @@ public sealed class AgentSchedule
 
     internal void Clear()
     {
-        (Last, Count, Used, Load) = (-1, 0, 0, _self.Load.Micros);
+        Last = -1;
+        Count = 0;
+        Used = 0;
+        Load = _self.Load.Micros;
         _busy?.Clear();
         for (int s = 0; s < _slots.Length; s++)
         {

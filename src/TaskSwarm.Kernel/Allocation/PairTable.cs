@@ -19,8 +19,13 @@ public sealed class PairTable
     private readonly int _agentStride;
     private readonly int _taskStride;
 
-    private PairTable(double[] values, int agentStride, int taskStride, Func<int, int, double>? compute = null) =>
-        (_values, _agentStride, _taskStride, _compute) = (values, agentStride, taskStride, compute);
+    private PairTable(double[] values, int agentStride, int taskStride, Func<int, int, double>? compute = null)
+    {
+        _values = values;
+        _agentStride = agentStride;
+        _taskStride = taskStride;
+        _compute = compute;
+    }
 
     /// <summary>The value of a pair, by indices from 0.</summary>
     public double this[int agent, int task] => _compute is null
@@ -61,7 +66,10 @@ public sealed class PairTable
         int[] rows = new int[agents];
         foreach ((int row, IGrouping<int, int> type) in types.Index())
         {
-            type.ToList().ForEach(agent => rows[agent] = row * tasks);
+            foreach (int agent in type)
+            {
+                rows[agent] = row * tasks;
+            }
         }
 
         int[] examples = [.. types.Select(type => type.First())];

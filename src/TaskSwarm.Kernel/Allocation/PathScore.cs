@@ -56,13 +56,17 @@ public sealed class PathScore(PathScoreBasis basis, int agent, Func<int, long> r
         }
 
         ready = Math.Max(ready, Math.Max(_problem.Now.Micros, _problem.Tasks[t].Release.Micros));
-        (double best, int at) = (double.NegativeInfinity, _path.Count);
+        double best = double.NegativeInfinity;
+        int at = _path.Count;
         for (int position = CanInsert ? 0 : _path.Count; position <= _path.Count; position++)
         {
             Tried++;
             long start = StartAt(position, t, ready);
             double gain = start == Timetable.Impossible ? double.NegativeInfinity : Gain(t, start);
-            (best, at) = gain > best ? (gain, position) : (best, at);
+            if (gain > best)
+            {
+                (best, at) = (gain, position);
+            }
         }
 
         return (best, at);
@@ -133,8 +137,12 @@ public sealed class PathScoreBasis
     private PathScoreBasis(
         AllocationProblem problem, IReadOnlyList<int> urgency, double leastCost, double costCeiling, double scale)
     {
-        (Problem, HasTravel, Urgency) = (problem, problem.HasTravel, urgency);
-        (LeastCost, CostCeiling, Scale) = (leastCost, costCeiling, scale);
+        Problem = problem;
+        HasTravel = problem.HasTravel;
+        Urgency = urgency;
+        LeastCost = leastCost;
+        CostCeiling = costCeiling;
+        Scale = scale;
     }
 
     /// <summary>The problem.</summary>
@@ -162,7 +170,10 @@ public sealed class PathScoreBasis
         // Taking the longer of two tasks first gains less than their difference, which must be worth a trip.
         bool keepsDueTimes = problem.Objective.Tardiness > 0;
         int[] urgency = TaskOrder.UrgenciesOf(problem, keepsDueTimes ? 0 : MeanTravelMicros(problem));
-        (double least, double most, double sum, long count) = (0, 0, 0, 0);
+        double least = 0;
+        double most = 0;
+        double sum = 0;
+        long count = 0;
         for (int t = 0; t < problem.Tasks.Count; t++)
         {
             for (int a = 0; a < problem.Agents.Count; a++)
@@ -171,7 +182,8 @@ public sealed class PathScoreBasis
                 {
                     double cost = problem.Objective.Cost * problem.Cost[a, t];
                     (least, most) = count == 0 ? (cost, cost) : (Math.Min(least, cost), Math.Max(most, cost));
-                    (sum, count) = (sum + (problem.Duration[a, t] / 1e6), count + 1);
+                    sum += problem.Duration[a, t] / 1e6;
+                    count++;
                 }
             }
         }

@@ -50,12 +50,14 @@ public static class TaskOrder
     /// <summary>Mean duration in microseconds over the agents that can do the task; 0 if none can.</summary>
     public static double MeanDuration(AllocationProblem problem, int task)
     {
-        (double sum, int able) = (0, 0);
+        double sum = 0;
+        int able = 0;
         for (int a = 0; a < problem.Agents.Count; a++)
         {
             if (problem.CanDo(a, task))
             {
-                (sum, able) = (sum + problem.Duration[a, task], able + 1);
+                sum += problem.Duration[a, task];
+                able++;
             }
         }
 
@@ -111,7 +113,18 @@ public static class TaskOrder
                 slack = Math.Min(slack, key[consumer] - carried);
             }
 
-            key[task] = isTardy ? slack - mean[task] : isShort ? mean[task] : -(rank + mean[task]);
+            if (isTardy)
+            {
+                key[task] = slack - mean[task];
+            }
+            else if (isShort)
+            {
+                key[task] = mean[task];
+            }
+            else
+            {
+                key[task] = -(rank + mean[task]);
+            }
         }
 
         return key;

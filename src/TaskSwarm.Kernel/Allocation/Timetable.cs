@@ -111,7 +111,9 @@ public sealed class Timetable
     public void Place(int task, int agent, long start)
     {
         long end = start + (long)_problem.Duration[agent, task];
-        (_start[task], _end[task], _agents[task]) = (start, end, [agent]);
+        _start[task] = start;
+        _end[task] = end;
+        _agents[task] = [agent];
         _schedules[agent].Add(task, start, end);
     }
 
@@ -119,7 +121,8 @@ public sealed class Timetable
     /// <returns>Microseconds, or <see cref="Impossible"/>.</returns>
     public long EarliestStart(int task, IReadOnlyList<int> members)
     {
-        (long start, long duration) = (0, 0);
+        long start = 0;
+        long duration = 0;
         foreach (int member in members)
         {
             start = Math.Max(start, EarliestStart(task, member));
@@ -142,7 +145,9 @@ public sealed class Timetable
             end = Math.Max(end, start + (long)_problem.Duration[member, task]);
         }
 
-        (_start[task], _end[task], _agents[task]) = (start, end, [.. members]);
+        _start[task] = start;
+        _end[task] = end;
+        _agents[task] = [.. members];
         foreach (int member in members)
         {
             _schedules[member].Add(task, start, end);
@@ -170,7 +175,10 @@ public sealed class Timetable
         long last = _problem.Now.Micros;
         for (int t = 0; t < _agents.Length; t++)
         {
-            last = _agents[t].Length > 0 ? Math.Max(last, _end[t]) : last;
+            if (_agents[t].Length > 0)
+            {
+                last = Math.Max(last, _end[t]);
+            }
         }
 
         for (int a = 0; _travels && a < _schedules.Length; a++)
@@ -212,7 +220,8 @@ public sealed class Timetable
 
     private double Imbalance()
     {
-        double max = 0, sum = 0;
+        double max = 0;
+        double sum = 0;
         foreach (AgentSchedule schedule in _schedules)
         {
             max = Math.Max(max, schedule.Load);

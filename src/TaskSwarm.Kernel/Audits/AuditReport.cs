@@ -71,10 +71,20 @@ internal sealed record AuditReport(
     {
         foreach (TaskRecord task in result.Ledger.Tasks)
         {
-            string? wrong = task.State != TaskState.Done ? null
-                : task.EndedAt < task.Release ? $"is done {(task.Release - task.EndedAt).InWords()} before its release"
-                : task.EndedAt > result.SimulatedTime ? "counts as done, but its work ends after the run"
-                : null;
+            string? wrong = null;
+            if (task.State != TaskState.Done)
+            {
+                wrong = null;
+            }
+            else if (task.EndedAt < task.Release)
+            {
+                wrong = $"is done {(task.Release - task.EndedAt).InWords()} before its release";
+            }
+            else if (task.EndedAt > result.SimulatedTime)
+            {
+                wrong = "counts as done, but its work ends after the run";
+            }
+
             if (wrong is not null)
             {
                 yield return new AuditFinding(AuditFinding.Tasks, task.Name, wrong, task.EndedAt);

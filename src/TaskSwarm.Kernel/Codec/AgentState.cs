@@ -30,15 +30,18 @@ public static class AgentState
         while (open.TryDequeue(out object? part))
         {
             Type type = part.GetType();
-            foreach (FieldInfo field in ObjectLayout.IsImmutable(type) ? [] : ObjectLayout.StateOf(type))
+            if (!ObjectLayout.IsImmutable(type))
             {
-                if (ObjectLayout.RoleOf(field) != FieldRole.Part)
+                foreach (FieldInfo field in ObjectLayout.StateOf(type))
                 {
-                    ObjectLayout.RequireValue(field.FieldType, field, seen);
-                }
-                else if (field.GetValue(part) is object inner && met.Add(inner))
-                {
-                    open.Enqueue(inner);
+                    if (ObjectLayout.RoleOf(field) != FieldRole.Part)
+                    {
+                        ObjectLayout.RequireValue(field.FieldType, field, seen);
+                    }
+                    else if (field.GetValue(part) is object inner && met.Add(inner))
+                    {
+                        open.Enqueue(inner);
+                    }
                 }
             }
         }

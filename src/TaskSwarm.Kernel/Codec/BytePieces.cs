@@ -9,7 +9,8 @@ public static class BytePieces
     public static ReadOnlySequence<byte> Join(IEnumerable<ReadOnlyMemory<byte>> pieces)
     {
         ArgumentNullException.ThrowIfNull(pieces);
-        (Piece? first, Piece? last) = (null, null);
+        Piece? first = null;
+        Piece? last = null;
         foreach (ReadOnlyMemory<byte> bytes in pieces)
         {
             last = new Piece(bytes, last);

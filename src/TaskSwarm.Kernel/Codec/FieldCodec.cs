@@ -85,25 +85,52 @@ internal static class FieldCodecs
         return Expression.Lambda<Action<TStream, T>>(Expression.Block([value], body), stream, any).Compile();
     });
 
-    private static Expression Create(Type type, Expression reader) => Plain.Contains(type)
-        ? Plain.ReadCall(type, reader)
-        : FieldTypes.IsTuple(type) ? Expression.New(
-            type.GetConstructor([.. type.GetFields().Select(static f => f.FieldType)])!,
-            type.GetFields().Select(f => FieldTypes.ReadOf(f.FieldType, reader)))
-        : IsMutableStruct(type) ? Assign(Expression.New(type), FieldTypes.FieldsOf(type), reader)
-        : Construct(type, RecordLayout.Of(type), reader);
+    private static Expression Create(Type type, Expression reader)
+    {
+        if (Plain.Contains(type))
+        {
+            return Plain.ReadCall(type, reader);
+        }
+
+        if (FieldTypes.IsTuple(type))
+        {
+            return Expression.New(
+                type.GetConstructor([.. type.GetFields().Select(static f => f.FieldType)])!,
+                type.GetFields().Select(f => FieldTypes.ReadOf(f.FieldType, reader)));
+        }
+
+        if (IsMutableStruct(type))
+        {
+            return Assign(Expression.New(type), FieldTypes.FieldsOf(type), reader);
+        }
+
+        return Construct(type, RecordLayout.Of(type), reader);
+    }
 
     private static object ByMethod(string name, params Type[] arguments) => typeof(Composite)
         .GetMethod(name, BindingFlags.Static | BindingFlags.Public)!.MakeGenericMethod(arguments).Invoke(null, null)!;
 
     /// <summary>What is written of a value, in order.</summary>
-    public static IEnumerable<MemberInfo> MembersOf(Type type) =>
-        FieldTypes.IsTuple(type) ? type.GetFields()
-        : !IsMutableStruct(type) ? RecordLayout.Of(type).All
-        : FieldTypes.FieldsOf(type).FirstOrDefault(static f => f.IsInitOnly) is FieldInfo constant
-            ? throw new NotSupportedException(
-                $"{type} holds {constant.Name} beside what it shows as properties: make it a record struct.")
-        : FieldTypes.FieldsOf(type);
+    public static IEnumerable<MemberInfo> MembersOf(Type type)
+    {
+        if (FieldTypes.IsTuple(type))
+        {
+            return type.GetFields();
+        }
+
+        if (!IsMutableStruct(type))
+        {
+            return RecordLayout.Of(type).All;
+        }
+
+        if (FieldTypes.FieldsOf(type).FirstOrDefault(static f => f.IsInitOnly) is FieldInfo constant)
+        {
+            throw new NotSupportedException(
+                $"{type} holds {constant.Name} beside what it shows as properties: make it a record struct.");
+        }
+
+        return FieldTypes.FieldsOf(type);
+    }
 
     public static Type TypeOf(MemberInfo member) =>
         member is FieldInfo field ? field.FieldType : ((PropertyInfo)member).PropertyType;

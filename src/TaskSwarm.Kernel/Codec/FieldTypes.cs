@@ -49,22 +49,75 @@ internal static class FieldTypes
     public const BindingFlags Instance = BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic;
     public const BindingFlags Declared = Instance | BindingFlags.DeclaredOnly;
 
-    public static FieldKind KindOf(Type type) =>
-        Plain.Contains(type) ? FieldKind.Plain
-        : Nullable.GetUnderlyingType(type) is not null ? FieldKind.Nullable
-        : type.IsArray ? type.GetArrayRank() == 1 ? FieldKind.Array : FieldKind.None
-        : IsGeneric(type, typeof(ImmutableArray<>)) ? FieldKind.ImmutableArray
-        : IsGeneric(type, typeof(IReadOnlyList<>)) ? FieldKind.List
-        : IsGeneric(type, typeof(IReadOnlyDictionary<,>)) ? FieldKind.Map
-        : Collections.Contains(type) ? FieldKind.Collection
-        : IsTuple(type) || IsGeneric(type, typeof(KeyValuePair<,>)) ? FieldKind.Struct
-        : type == typeof(object) ? FieldKind.Open
-        : type == typeof(AgentContext) || type == typeof(RandomStream) ? FieldKind.None
-        : !IsOfAgents(type) || typeof(Delegate).IsAssignableFrom(type) || type.IsPointer ? FieldKind.None
-        : type.IsValueType ? FieldKind.Struct
-        : !type.IsSealed ? FieldKind.Open
-        : IsRecord(type) ? FieldKind.Record
-        : FieldKind.Object;
+    public static FieldKind KindOf(Type type)
+    {
+        if (Plain.Contains(type))
+        {
+            return FieldKind.Plain;
+        }
+
+        if (Nullable.GetUnderlyingType(type) is not null)
+        {
+            return FieldKind.Nullable;
+        }
+
+        if (type.IsArray)
+        {
+            return type.GetArrayRank() == 1 ? FieldKind.Array : FieldKind.None;
+        }
+
+        if (IsGeneric(type, typeof(ImmutableArray<>)))
+        {
+            return FieldKind.ImmutableArray;
+        }
+
+        if (IsGeneric(type, typeof(IReadOnlyList<>)))
+        {
+            return FieldKind.List;
+        }
+
+        if (IsGeneric(type, typeof(IReadOnlyDictionary<,>)))
+        {
+            return FieldKind.Map;
+        }
+
+        if (Collections.Contains(type))
+        {
+            return FieldKind.Collection;
+        }
+
+        if (IsTuple(type) || IsGeneric(type, typeof(KeyValuePair<,>)))
+        {
+            return FieldKind.Struct;
+        }
+
+        if (type == typeof(object))
+        {
+            return FieldKind.Open;
+        }
+
+        if (type == typeof(AgentContext) || type == typeof(RandomStream))
+        {
+            return FieldKind.None;
+        }
+
+        if (!IsOfAgents(type) || typeof(Delegate).IsAssignableFrom(type) || type.IsPointer)
+        {
+            return FieldKind.None;
+        }
+
+        if (type.IsValueType)
+        {
+            return FieldKind.Struct;
+        }
+
+        if (!type.IsSealed)
+        {
+            return FieldKind.Open;
+        }
+
+        return IsRecord(type) ? FieldKind.Record : FieldKind.Object;
+    }
 
     /// <summary>Whether a type may define messages, events and state: its assembly is the kernel or uses it.</summary>
     public static bool IsOfAgents(Type type) => RecordTypes.UsesKernel(type.Assembly);
@@ -150,9 +203,21 @@ internal static class Plain
             ? Expression.ConvertChecked(Expression.Call(reader, Reader(wider)), type)
             : Expression.Call(reader, Reader(type));
 
-    private static Type? Wider(Type type) => type.IsEnum ? typeof(long)
-        : type == typeof(byte) || type == typeof(sbyte) || type == typeof(short) || type == typeof(ushort)
-        || type == typeof(char) ? typeof(int) : null;
+    private static Type? Wider(Type type)
+    {
+        if (type.IsEnum)
+        {
+            return typeof(long);
+        }
+
+        if (type == typeof(byte) || type == typeof(sbyte) || type == typeof(short) || type == typeof(ushort)
+            || type == typeof(char))
+        {
+            return typeof(int);
+        }
+
+        return null;
+    }
 
     private static MethodInfo Writer(Type type) => typeof(StateWriter).GetMethod(nameof(StateWriter.Write), [type])!;
 

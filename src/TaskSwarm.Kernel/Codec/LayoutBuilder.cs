@@ -41,12 +41,25 @@ internal sealed class LayoutBuilder(Assembly root, Predicate<Type>? isAbsent = n
         return builder.All(assembly);
     }
 
-    private static TypeKind KindOf(Type type) =>
-        type.IsAssignableTo(typeof(DomainEvent)) ? TypeKind.Event
-        : type.IsAssignableTo(typeof(IMessage)) ? TypeKind.Message
-        : type.IsEnum ? TypeKind.Enum
-        : type.IsValueType ? TypeKind.Struct
-        : TypeKind.Class;
+    private static TypeKind KindOf(Type type)
+    {
+        if (type.IsAssignableTo(typeof(DomainEvent)))
+        {
+            return TypeKind.Event;
+        }
+
+        if (type.IsAssignableTo(typeof(IMessage)))
+        {
+            return TypeKind.Message;
+        }
+
+        if (type.IsEnum)
+        {
+            return TypeKind.Enum;
+        }
+
+        return type.IsValueType ? TypeKind.Struct : TypeKind.Class;
+    }
 
     private IEnumerable<TypeShape> All(Assembly assembly) => RecordTypes.WithReferences([assembly])
         .Select(static a => new TypeShape(TypeKind.Assembly, a.GetName().Name!, []))
@@ -54,7 +67,13 @@ internal sealed class LayoutBuilder(Assembly root, Predicate<Type>? isAbsent = n
 
     private IEnumerable<Type> SubtypesOf(Type parent) => _known.Where(t => t.IsAssignableTo(parent));
 
-    private void Add(IEnumerable<Type> types) => types.ToList().ForEach(AddType);
+    private void Add(IEnumerable<Type> types)
+    {
+        foreach (Type type in types)
+        {
+            AddType(type);
+        }
+    }
 
     /// <summary>Describes a type by its members, and then the types that it contains.</summary>
     private void AddType(Type type)
@@ -92,8 +111,15 @@ internal sealed class LayoutBuilder(Assembly root, Predicate<Type>? isAbsent = n
         Add(members.Select(FieldCodecs.TypeOf));
     }
 
-    private static IEnumerable<MemberInfo> MembersOf(Type type, FieldKind kind) =>
-        type.IsEnum ? [] : kind == FieldKind.Object ? ObjectLayout.AllOf(type) : FieldCodecs.MembersOf(type);
+    private static IEnumerable<MemberInfo> MembersOf(Type type, FieldKind kind)
+    {
+        if (type.IsEnum)
+        {
+            return [];
+        }
+
+        return kind == FieldKind.Object ? ObjectLayout.AllOf(type) : FieldCodecs.MembersOf(type);
+    }
 
     /// <summary>Adds the state of a type, and of the objects that its constructor makes.</summary>
     private void AddState(Type type)

@@ -330,7 +330,8 @@ internal sealed class PartCodec
     /// <summary>The statement that writes a field to a writer, or reads it from a reader.</summary>
     private static Expression Transfer(Expression stream, MemberExpression held)
     {
-        (Type type, bool isWrite) = (held.Type, stream.Type == typeof(StateWriter));
+        Type type = held.Type;
+        bool isWrite = stream.Type == typeof(StateWriter);
         MethodCallExpression Call(Type owner, string write, string read, params Type[] generic) =>
             Expression.Call(owner, isWrite ? write : read, generic, stream, held);
         FieldRole role = ObjectLayout.RoleOf((FieldInfo)held.Member);

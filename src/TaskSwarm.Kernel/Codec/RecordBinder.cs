@@ -52,11 +52,25 @@ internal sealed class RecordBinder
         return made;
     }
 
-    private object Make(object?[] arguments) =>
-        _layout is null ? ObjectLayout.Create(_type)
-        : _layout.Constructor is not ConstructorInfo constructor ? RuntimeHelpers.GetUninitializedObject(_type)
-        : _members.Length > 0 ? constructor.Invoke(arguments)
-        : RecordTypes.CodecOf(_type).Read(new StateReader(default));
+    private object Make(object?[] arguments)
+    {
+        if (_layout is null)
+        {
+            return ObjectLayout.Create(_type);
+        }
+
+        if (_layout.Constructor is not ConstructorInfo constructor)
+        {
+            return RuntimeHelpers.GetUninitializedObject(_type);
+        }
+
+        if (_members.Length > 0)
+        {
+            return constructor.Invoke(arguments);
+        }
+
+        return RecordTypes.CodecOf(_type).Read(new StateReader(default));
+    }
 
     /// <summary>A field or property with the index of its stored field; -1 if none was stored, and it takes the
     /// default.</summary>
@@ -81,12 +95,18 @@ internal sealed class RecordBinder
             bool mayBeNull = (member is FieldInfo field
                 ? nullability.Create(field)
                 : nullability.Create((PropertyInfo)member)).ReadState != NullabilityState.NotNull;
-            return FieldTypes.IsGeneric(type, typeof(ImmutableArray<>))
-                || (!mayBeNull && ValueConversion.IsSequence(type))
-                    ? ValueConversion.Sequence([], type)
-                : type.IsValueType && !mayBeNull ? RuntimeHelpers.GetUninitializedObject(type)
-                : type == typeof(string) && !mayBeNull ? ""
-                : null;
+            if (FieldTypes.IsGeneric(type, typeof(ImmutableArray<>))
+                || (!mayBeNull && ValueConversion.IsSequence(type)))
+            {
+                return ValueConversion.Sequence([], type);
+            }
+
+            if (type.IsValueType && !mayBeNull)
+            {
+                return RuntimeHelpers.GetUninitializedObject(type);
+            }
+
+            return type == typeof(string) && !mayBeNull ? "" : null;
         }
     }
 }

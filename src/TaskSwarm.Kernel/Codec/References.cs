@@ -59,9 +59,16 @@ internal static class References
     /// <summary>Writes a reference; true if the object's own fields must follow.</summary>
     public static bool Write(StateWriter writer, object? value)
     {
-        int mark = value is null ? Null
-            : writer.Objects is { } known && !known.TryAdd(value, known.Count) ? FirstKnown + known[value]
-            : New;
+        int mark = New;
+        if (value is null)
+        {
+            mark = Null;
+        }
+        else if (writer.Objects is { } known && !known.TryAdd(value, known.Count))
+        {
+            mark = FirstKnown + known[value];
+        }
+
         writer.Write(mark);
         return mark == New;
     }
@@ -76,9 +83,19 @@ internal static class References
         int mark = reader.ReadInt32();
         number = mark == New ? reader.Objects?.Reserve() ?? -1 : -1;
 
-        value = mark is Null or New ? null
-            : reader.Objects is ReadObjects known ? known[mark - FirstKnown]
-            : throw new InvalidOperationException($"{mark} stands where an object or nothing should.");
+        if (mark is Null or New)
+        {
+            value = null;
+        }
+        else if (reader.Objects is ReadObjects known)
+        {
+            value = known[mark - FirstKnown];
+        }
+        else
+        {
+            throw new InvalidOperationException($"{mark} stands where an object or nothing should.");
+        }
+
         return mark == New;
     }
 }

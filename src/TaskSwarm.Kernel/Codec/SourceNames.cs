@@ -12,12 +12,31 @@ internal static class SourceNames
         }
 
         string arguments = string.Join(", ", type.GenericTypeArguments.Select(Of));
-        return arguments.Length == 0 ? KeywordOf(type) ?? type.Name
-            : Nullable.GetUnderlyingType(type) is not null ? arguments + "?"
-            : FieldTypes.IsTuple(type) ? $"({arguments})"
-            : $"{type.Name.Split('`')[0]}<{arguments}>";
+        if (arguments.Length == 0)
+        {
+            return KeywordOf(type) ?? type.Name;
+        }
+
+        if (Nullable.GetUnderlyingType(type) is not null)
+        {
+            return arguments + "?";
+        }
+
+        return FieldTypes.IsTuple(type) ? $"({arguments})" : $"{type.Name.Split('`')[0]}<{arguments}>";
     }
 
-    private static string? KeywordOf(Type type) => type.IsPrimitive ? Plain.WordOf(type)
-        : type.FullName is "System.String" or "System.Object" or "System.Decimal" ? type.Name.ToLowerInvariant() : null;
+    private static string? KeywordOf(Type type)
+    {
+        if (type.IsPrimitive)
+        {
+            return Plain.WordOf(type);
+        }
+
+        if (type.FullName is "System.String" or "System.Object" or "System.Decimal")
+        {
+            return type.Name.ToLowerInvariant();
+        }
+
+        return null;
+    }
 }

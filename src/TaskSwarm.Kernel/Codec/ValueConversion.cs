@@ -16,16 +16,35 @@ internal static class ValueConversion
     public static bool TryConvert(object? value, Type target, Conversion parts, out object? converted)
     {
         Type plain = Nullable.GetUnderlyingType(target) ?? target;
-        converted = value is null || plain.IsInstanceOfType(value) ? value
-            : IsNumber(value.GetType()) && IsNumber(plain) ? Number(value, plain)
-            : plain == typeof(string) ? Text(value)
-            : value is string text ? Parsed(text, plain)
-            : value is IEnumerable items && IsSequence(plain)
-                ? Items(items, plain, parts) is { } whole ? Sequence(whole, plain) : null
-            : value is object?[] tuple && FieldTypes.KindOf(plain) == FieldKind.Struct && !FieldTypes.IsOfAgents(plain)
-                ? Tuple(tuple, plain, parts)
-            : Wrapped(value, plain);
+        converted = value is null || plain.IsInstanceOfType(value) ? value : ToOtherType(value, plain, parts);
         return converted is not null || (value is null && (!target.IsValueType || plain != target));
+    }
+
+    /// <summary>The value as another type; null if that cannot hold it.</summary>
+    private static object? ToOtherType(object value, Type target, Conversion parts)
+    {
+        if (IsNumber(value.GetType()) && IsNumber(target))
+        {
+            return Number(value, target);
+        }
+
+        if (target == typeof(string))
+        {
+            return Text(value);
+        }
+
+        if (value is string text)
+        {
+            return Parsed(text, target);
+        }
+
+        if (value is IEnumerable items && IsSequence(target))
+        {
+            return Items(items, target, parts) is { } whole ? Sequence(whole, target) : null;
+        }
+
+        bool isTuple = FieldTypes.KindOf(target) == FieldKind.Struct && !FieldTypes.IsOfAgents(target);
+        return value is object?[] tuple && isTuple ? Tuple(tuple, target, parts) : Wrapped(value, target);
     }
 
     /// <summary>Whether two values have the same content; records that hold lists are not equal otherwise.</summary>
@@ -133,9 +152,15 @@ internal static class ValueConversion
                 : null;
     }
 
-    private static object? Plain(object value, Type target) => target.IsInstanceOfType(value) ? value
-        : IsNumber(value.GetType()) && IsNumber(target) ? Number(value, target)
-        : null;
+    private static object? Plain(object value, Type target)
+    {
+        if (target.IsInstanceOfType(value))
+        {
+            return value;
+        }
+
+        return IsNumber(value.GetType()) && IsNumber(target) ? Number(value, target) : null;
+    }
 
     /// <summary>The only field of a value type; null if it is no such type.</summary>
     private static object? Unwrapped(object value) =>

@@ -46,9 +46,15 @@ public sealed record DataTransfer(string Content, int Bytes) : INegotiationMessa
     public int SizeBytes => Bytes;
 
     /// <summary>What is recorded of a message: the message itself, unless it carries data; null for nothing.</summary>
-    internal static INegotiationMessage? RecordOf(INegotiationMessage message) => message is not IDataMessage data
-        ? message
-        : data.Content is { } content ? new DataTransfer(content, data.SizeBytes) : null;
+    internal static INegotiationMessage? RecordOf(INegotiationMessage message)
+    {
+        if (message is not IDataMessage data)
+        {
+            return message;
+        }
+
+        return data.Content is { } content ? new DataTransfer(content, data.SizeBytes) : null;
+    }
 }
 
 /// <summary>

@@ -132,12 +132,23 @@ internal sealed class Participation
 
     private string? Call(CallForProposals call, bool hasCrashed)
     {
-        string? breach = call.Round < 1 ? "calls in a round below 1"
-            : !_called.Add(call.Round) && !hasCrashed ? $"calls twice in round {call.Round}"
-            : call.Round < _lastCall && !hasCrashed ? $"calls in round {call.Round} after round {_lastCall}"
-            : null;
+        string? breach = null;
+        if (call.Round < 1)
+        {
+            breach = "calls in a round below 1";
+        }
+        else if (!_called.Add(call.Round) && !hasCrashed)
+        {
+            breach = $"calls twice in round {call.Round}";
+        }
+        else if (call.Round < _lastCall && !hasCrashed)
+        {
+            breach = $"calls in round {call.Round} after round {_lastCall}";
+        }
+
         _answered.Remove(call.Round);
-        (_lastCall, _replyBy) = (Math.Max(_lastCall, call.Round), call.ReplyBy);
+        _lastCall = Math.Max(_lastCall, call.Round);
+        _replyBy = call.ReplyBy;
         return breach;
     }
 
@@ -152,9 +163,17 @@ internal sealed class Participation
         bool isInTime = _undecided is not null && _undecided.Exists(p => !p.IsLate && p.Round <= accept.Round);
         bool isLate = _undecided is { Count: > 0 };
         _undecided?.RemoveAll(p => p.Round <= accept.Round);
-        return isInTime ? null
-            : isLate ? "accepts a proposal that came after its reply-by time"
-            : "accepts what was not proposed, or is decided already";
+        if (isInTime)
+        {
+            return null;
+        }
+
+        if (isLate)
+        {
+            return "accepts a proposal that came after its reply-by time";
+        }
+
+        return "accepts what was not proposed, or is decided already";
     }
 
     private string? Reject(RejectProposal reject)
@@ -178,9 +197,12 @@ internal sealed class Participation
     private string? Answer(ContractNetMessage answer)
     {
         string word = answer is Propose ? "proposes" : "refuses";
-        return !_heard.Contains(answer.Round) ? $"{word} in round {answer.Round} without having been called"
-            : !_said.Add(answer.Round) ? $"{word} in round {answer.Round} after it has answered that call"
-            : null;
+        if (!_heard.Contains(answer.Round))
+        {
+            return $"{word} in round {answer.Round} without having been called";
+        }
+
+        return !_said.Add(answer.Round) ? $"{word} in round {answer.Round} after it has answered that call" : null;
     }
 
     private string? Tell(int attempt, bool isDone, bool hasCrashed)

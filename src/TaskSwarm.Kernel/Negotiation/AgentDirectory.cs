@@ -155,7 +155,8 @@ internal sealed class AgentDirectory : IStrategyPart
         Entry entry = Of(agent);
         if (entry.PostponedUntil > SimTime.Zero)
         {
-            (entry.Refusals, entry.PostponedUntil) = (0, SimTime.Zero);
+            entry.Refusals = 0;
+            entry.PostponedUntil = SimTime.Zero;
             Update(agent, entry);
         }
     }

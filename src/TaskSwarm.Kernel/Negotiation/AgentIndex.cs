@@ -131,9 +131,19 @@ internal sealed class AgentIndex
         }
 
         Vec3 size = all.High - all.Low;
-        leaves.Sort(!all.AreSkillsAlike ? static (a, b) => a.Skills.CompareTo(b.Skills)
-            : size.X >= size.Y ? static (a, b) => a.Low.X.CompareTo(b.Low.X)
-            : static (a, b) => a.Low.Y.CompareTo(b.Low.Y));
+        if (!all.AreSkillsAlike)
+        {
+            leaves.Sort(static (a, b) => a.Skills.CompareTo(b.Skills));
+        }
+        else if (size.X >= size.Y)
+        {
+            leaves.Sort(static (a, b) => a.Low.X.CompareTo(b.Low.X));
+        }
+        else
+        {
+            leaves.Sort(static (a, b) => a.Low.Y.CompareTo(b.Low.Y));
+        }
+
         int middle = Math.Min(room / 2, leaves.Length);
         Sort(leaves[..middle], room / 2);
         Sort(leaves[middle..], room / 2);
@@ -168,22 +178,35 @@ internal readonly record struct AgentOffer(
             FreeFrom = freeFrom,
         };
 
-    public static AgentOffer Join(in AgentOffer a, in AgentOffer b) => !a.IsUsed ? b : !b.IsUsed ? a : new()
+    public static AgentOffer Join(in AgentOffer a, in AgentOffer b)
     {
-        IsUsed = true,
-        Agent = Math.Min(a.Agent, b.Agent),
-        Low = new(Math.Min(a.Low.X, b.Low.X), Math.Min(a.Low.Y, b.Low.Y), Math.Min(a.Low.Z, b.Low.Z)),
-        High = new(Math.Max(a.High.X, b.High.X), Math.Max(a.High.Y, b.High.Y), Math.Max(a.High.Z, b.High.Z)),
-        Skills = a.Skills | b.Skills,
-        CommonSkills = a.CommonSkills & b.CommonSkills,
-        Capacity = new Demand(
-            Math.Max(a.Capacity.Compute, b.Capacity.Compute), Math.Max(a.Capacity.Storage, b.Capacity.Storage),
-            Math.Max(a.Capacity.Network, b.Capacity.Network), Math.Max(a.Capacity.Payload, b.Capacity.Payload)),
-        Speed = Math.Max(a.Speed, b.Speed),
-        WorkRate = Math.Max(a.WorkRate, b.WorkRate),
-        SetUp = a.SetUp < b.SetUp ? a.SetUp : b.SetUp,
-        FreeFrom = SimTime.Min(a.FreeFrom, b.FreeFrom),
-    };
+        if (!a.IsUsed)
+        {
+            return b;
+        }
+
+        if (!b.IsUsed)
+        {
+            return a;
+        }
+
+        return new()
+        {
+            IsUsed = true,
+            Agent = Math.Min(a.Agent, b.Agent),
+            Low = new(Math.Min(a.Low.X, b.Low.X), Math.Min(a.Low.Y, b.Low.Y), Math.Min(a.Low.Z, b.Low.Z)),
+            High = new(Math.Max(a.High.X, b.High.X), Math.Max(a.High.Y, b.High.Y), Math.Max(a.High.Z, b.High.Z)),
+            Skills = a.Skills | b.Skills,
+            CommonSkills = a.CommonSkills & b.CommonSkills,
+            Capacity = new Demand(
+                Math.Max(a.Capacity.Compute, b.Capacity.Compute), Math.Max(a.Capacity.Storage, b.Capacity.Storage),
+                Math.Max(a.Capacity.Network, b.Capacity.Network), Math.Max(a.Capacity.Payload, b.Capacity.Payload)),
+            Speed = Math.Max(a.Speed, b.Speed),
+            WorkRate = Math.Max(a.WorkRate, b.WorkRate),
+            SetUp = a.SetUp < b.SetUp ? a.SetUp : b.SetUp,
+            FreeFrom = SimTime.Min(a.FreeFrom, b.FreeFrom),
+        };
+    }
 
     public bool MayDo(TaskSpec task, ulong skills) =>
         IsUsed && (Skills & skills) == skills && task.Demand.FitsIn(Capacity);

@@ -41,7 +41,9 @@ public sealed class ContractNetInitiator
 
     private ContractNetInitiator(ContractNetOptions options, IAwardRule? rule, IBatchRule? batch, IInitiatorHost host)
     {
-        (_options, _host, _peers) = (options, host, new PeerWatch(options.Lease));
+        _options = options;
+        _host = host;
+        _peers = new PeerWatch(options.Lease);
         CallGroups? groups = options.Directory is null ? null : new CallGroups(options, host, _peers);
         _accrual = new Accrual(options);
         _backOff = new BackOff(options, host, _tasks, _peers);
@@ -279,7 +281,8 @@ public sealed class ContractNetInitiator
     internal void Adopt(TaskSpec task, int announcements, int attempts)
     {
         OpenTask open = _tasks.Add(task, isAdopted: true)!;
-        (open.Announcement, open.Attempt) = (announcements + 1, attempts);
+        open.Announcement = announcements + 1;
+        open.Attempt = attempts;
     }
 
     /// <summary>Takes a result that a former initiator of the task has received and acknowledged.</summary>

@@ -61,7 +61,8 @@ public sealed class ContractNetParticipant(ContractNetOptions options, IParticip
             _held[i] = _held[i] with { LeasedFrom = context.Now };
         }
 
-        (_beating, _rests) = (false, 0);
+        _beating = false;
+        _rests = 0;
         _upSince = context.Now;
         Beat(context);
     }
@@ -269,7 +270,8 @@ public sealed class ContractNetParticipant(ContractNetOptions options, IParticip
 
         // Nothing changes while an agent rests: it registers again only in case it was considered failed.
         SimDuration pause = rests ? options.Directory!.Renew * (1L << _rests) : options.Heartbeat;
-        (_beating, _rests) = (true, rests ? Math.Min(_rests + 1, MaxDoublings) : 0);
+        _beating = true;
+        _rests = rests ? Math.Min(_rests + 1, MaxDoublings) : 0;
         _beat = context.Schedule(pause, new BeatTag());
         AgentDescription? description = options.Directory is null ? null : _host.Describe(context);
         foreach (int initiator in _initiators)
@@ -398,8 +400,13 @@ public interface IParticipantHost
 /// <summary>A participant's answer to a call: a cost, or a refusal with its reason.</summary>
 public readonly record struct BidDecision
 {
-    private BidDecision(double cost, BidTerms? terms, string? refusal, UnmetConstraint? constraint) =>
-        (Cost, Terms, Refusal, UnmetConstraint) = (cost, terms, refusal, constraint);
+    private BidDecision(double cost, BidTerms? terms, string? refusal, UnmetConstraint? constraint)
+    {
+        Cost = cost;
+        Terms = terms;
+        Refusal = refusal;
+        UnmetConstraint = constraint;
+    }
 
     /// <summary>The proposed cost; NaN after a refusal.</summary>
     public double Cost { get; }

@@ -20,8 +20,12 @@ public interface IAwardRule : IStrategyPart
 /// <summary>The decision of an award rule.</summary>
 public readonly record struct AwardDecision
 {
-    private AwardDecision(Bid? winner, double? ceiling, IReadOnlyList<AgentId> team) =>
-        (Winner, Ceiling, Team) = (winner, ceiling, team);
+    private AwardDecision(Bid? winner, double? ceiling, IReadOnlyList<AgentId> team)
+    {
+        Winner = winner;
+        Ceiling = ceiling;
+        Team = team;
+    }
 
     /// <summary>The winning bid; null if there is none yet.</summary>
     public Bid? Winner { get; }

@@ -89,7 +89,8 @@ public sealed class AllocatorBatchRule(IAllocator allocator) : IBatchRule
     /// expensive tasks; a call without a winner counts with its highest bid.</summary>
     private static double Excess(IReadOnlyList<BatchCall> calls, Bid?[] winners)
     {
-        double paid = 0, least = 0;
+        double paid = 0;
+        double least = 0;
         for (int t = 0; t < calls.Count; t++)
         {
             if (calls[t].Bids.Count > 0)

@@ -28,12 +28,36 @@ public static class StableMath
         Arc * (j < Steps ? Math.Min(j, Steps - j) : Math.Max(Steps - j, j - (2 * Steps)))));
 
     /// <summary>e to the power of x.</summary>
-    public static double Exp(double x) => Math.Abs(x) < 750 ? Math.ScaleB(ExpOf(x, out int twos).High, twos)
-        : x > 0 ? double.PositiveInfinity : x < 0 ? 0 : double.NaN;
+    public static double Exp(double x)
+    {
+        if (Math.Abs(x) < 750)
+        {
+            return Math.ScaleB(ExpOf(x, out int twos).High, twos);
+        }
+
+        if (x > 0)
+        {
+            return double.PositiveInfinity;
+        }
+
+        return x < 0 ? 0 : double.NaN;
+    }
 
     /// <summary>The natural logarithm.</summary>
-    public static double Log(double x) =>
-        HasLog(x) ? LogOf(x).High : x == 0 ? double.NegativeInfinity : x > 0 ? x : double.NaN;
+    public static double Log(double x)
+    {
+        if (HasLog(x))
+        {
+            return LogOf(x).High;
+        }
+
+        if (x == 0)
+        {
+            return double.NegativeInfinity;
+        }
+
+        return x > 0 ? x : double.NaN;
+    }
 
     /// <summary>The logarithm to base 2.</summary>
     public static double Log2(double x) => HasLog(x) ? (LogOf(x) / Ln2).High : Log(x);
@@ -55,18 +79,40 @@ public static class StableMath
     };
 
     /// <summary>The sine of an angle in radians.</summary>
-    public static double Sin(double x) => Math.Abs(x) < Tiny ? x : double.IsFinite(x) ? SinOf(x, 0).High : double.NaN;
+    public static double Sin(double x)
+    {
+        if (Math.Abs(x) < Tiny)
+        {
+            return x;
+        }
+
+        return double.IsFinite(x) ? SinOf(x, 0).High : double.NaN;
+    }
 
     /// <summary>The cosine of an angle in radians.</summary>
     public static double Cos(double x) => double.IsFinite(x) ? SinOf(x, Steps / 2).High : double.NaN;
 
     /// <summary>The tangent of an angle in radians.</summary>
-    public static double Tan(double x) =>
-        Math.Abs(x) < Tiny ? x : double.IsFinite(x) ? (SinOf(x, 0) / SinOf(x, Steps / 2)).High : double.NaN;
+    public static double Tan(double x)
+    {
+        if (Math.Abs(x) < Tiny)
+        {
+            return x;
+        }
+
+        return double.IsFinite(x) ? (SinOf(x, 0) / SinOf(x, Steps / 2)).High : double.NaN;
+    }
 
     /// <summary>The angle with this sine, from -pi/2 to pi/2.</summary>
-    public static double Asin(double x) =>
-        Math.Abs(x) < Tiny ? x : Math.Abs(x) <= 1 ? Math.CopySign(Angle(Math.Abs(x), OtherLeg(x)), x) : double.NaN;
+    public static double Asin(double x)
+    {
+        if (Math.Abs(x) < Tiny)
+        {
+            return x;
+        }
+
+        return Math.Abs(x) <= 1 ? Math.CopySign(Angle(Math.Abs(x), OtherLeg(x)), x) : double.NaN;
+    }
 
     /// <summary>The angle with this cosine, from 0 to pi.</summary>
     public static double Acos(double x) => Math.Abs(x) <= 1 ? Angle(OtherLeg(x), x) : double.NaN;
@@ -96,17 +142,33 @@ public static class StableMath
         ? (1 - (2 / ((ExpOf(Math.Clamp(2 * x, -50, 50), out int twos) * Math.ScaleB(1, twos)) + 1))).High : x;
 
     /// <summary>The number with this hyperbolic tangent.</summary>
-    public static double Atanh(double x) => Math.Abs(x) < Tiny ? x
-        : ((Wide)1 + x) / ((Wide)1 - x) is { High: > 0 } ratio ? (LogOf(ratio.High) + (ratio.Low / ratio.High)).High / 2
-        : Math.Abs(x) == 1 ? x / 0 : double.NaN;
+    public static double Atanh(double x)
+    {
+        if (Math.Abs(x) < Tiny)
+        {
+            return x;
+        }
+
+        if (((Wide)1 + x) / ((Wide)1 - x) is { High: > 0 } ratio)
+        {
+            return (LogOf(ratio.High) + (ratio.Low / ratio.High)).High / 2;
+        }
+
+        return Math.Abs(x) == 1 ? x / 0 : double.NaN;
+    }
 
     /// <summary>The distance of the point (x, y) from the origin, without overflow on the way.</summary>
     public static double Hypot(double x, double y)
     {
         double size = Math.Max(Math.Abs(x), Math.Abs(y));
-        Wide a = Scaled(x, size), b = Scaled(y, size);
-        return HasLog(size) ? Math.ScaleB(((a * a) + (b * b)).Sqrt().High, Math.ILogB(size))
-            : double.IsInfinity(x) || double.IsInfinity(y) ? double.PositiveInfinity : size;
+        Wide a = Scaled(x, size);
+        Wide b = Scaled(y, size);
+        if (HasLog(size))
+        {
+            return Math.ScaleB(((a * a) + (b * b)).Sqrt().High, Math.ILogB(size));
+        }
+
+        return double.IsInfinity(x) || double.IsInfinity(y) ? double.PositiveInfinity : size;
     }
 
     /// <summary>Of an angle in half turns, so exact at right angles.</summary>
@@ -133,11 +195,14 @@ public static class StableMath
     private static Wide ExpOf(Wide x, out int twos)
     {
         double k = Math.Round(x.High * (Steps / Ln2Head));
-        double most = x.High - (k * (Ln2Head / Steps)), least = x.Low - (k * (Ln2Tail / Steps)), r = most + least;
+        double most = x.High - (k * (Ln2Head / Steps));
+        double least = x.Low - (k * (Ln2Tail / Steps));
+        double r = most + least;
         double curve = r * r * (0.5 + (r * (1.0 / 6)) + (r * r * ((1.0 / 24) + (r * (1.0 / 120)) + (r * r / 720))));
         twos = (int)k >> BitOperations.Log2(Steps);
         Wide power = Powers[(int)k & (Steps - 1)];
-        double p = Wide.Head(power.High), m = Wide.Head(most);
+        double p = Wide.Head(power.High);
+        double m = Wide.Head(most);
         (double high, double low) = Wide.Sum(power.High, p * m);
         low += power.Low + ((power.High - p + power.Low) * m);
         return Wide.Sum(high, low + (power.High * (most - m + least + curve)));
@@ -150,12 +215,21 @@ public static class StableMath
         int lift = x < 1e-300 ? 62 : 0;
         long bits = BitConverter.DoubleToInt64Bits(lift == 0 ? x : x * (1L << 62));
         long exponent = (bits - BitConverter.DoubleToInt64Bits(0.75)) >> 52;
-        double mantissa = BitConverter.Int64BitsToDouble(bits - (exponent << 52)), twos = exponent - lift;
-        double j = Math.Round(mantissa * Steps), point = j / Steps, f = mantissa - point, f1 = Wide.Head(f);
-        double inverse = 1 / (mantissa + point), s = f * inverse, s1 = Wide.Head(s), q = s * s;
+        double mantissa = BitConverter.Int64BitsToDouble(bits - (exponent << 52));
+        double twos = exponent - lift;
+        double j = Math.Round(mantissa * Steps);
+        double point = j / Steps;
+        double f = mantissa - point;
+        double f1 = Wide.Head(f);
+        double inverse = 1 / (mantissa + point);
+        double s = f * inverse;
+        double s1 = Wide.Head(s);
+        double q = s * s;
         double s2 = (f - (2 * point * s1) - (f1 * s1) - ((f - f1) * s1)) * inverse;
         double curve = s * q * ((1.0 / 3) + (q * (0.2 + (q * (1.0 / 7)))));
-        Wide log = Logs[(int)j], coarse = Wide.Sum(twos * Ln2Head, log.High), fine = Wide.Sum(coarse.High, 2 * s1);
+        Wide log = Logs[(int)j];
+        Wide coarse = Wide.Sum(twos * Ln2Head, log.High);
+        Wide fine = Wide.Sum(coarse.High, 2 * s1);
         return Wide.Sum(fine.High, (twos * Ln2Tail) + log.Low + coarse.Low + fine.Low + (2 * (s2 + curve)));
     }
 
@@ -173,7 +247,8 @@ public static class StableMath
             .Aggregate(BigInteger.Zero, (sum, i) => ((BigInteger.One << Bits) / ((2 * i) + 1)) - (sum / (n * n))) / n;
         BigInteger arc = ((16 * Acot(5)) - (4 * Acot(239))) / Steps;
         BigInteger angle = new BigInteger(Scaled(x, x) * (1L << 52)) << (Bits + Math.ILogB(x) - 52);
-        BigInteger whole = (angle + (angle.Sign * arc / 2)) / arc, rest = (angle - (whole * arc)) >> (Bits - 200);
+        BigInteger whole = (angle + (angle.Sign * arc / 2)) / arc;
+        BigInteger rest = (angle - (whole * arc)) >> (Bits - 200);
         var wide = Wide.Sum((double)rest, (double)(rest - new BigInteger((double)rest)));
         return SinNear((long)(whole % (2 * Steps)) + arcs, wide * Math.ScaleB(1, -200));
     }

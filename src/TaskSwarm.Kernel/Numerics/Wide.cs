@@ -10,7 +10,8 @@ internal readonly record struct Wide(double High, double Low)
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static Wide operator +(Wide a, Wide b)
     {
-        double sum = a.High + b.High, ofB = sum - a.High;
+        double sum = a.High + b.High;
+        double ofB = sum - a.High;
         return Sum(sum, a.High - (sum - ofB) + (b.High - ofB) + (a.Low + b.Low));
     }
 
@@ -21,7 +22,11 @@ internal readonly record struct Wide(double High, double Low)
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static Wide operator *(Wide a, Wide b)
     {
-        double product = a.High * b.High, a1 = Head(a.High), a2 = a.High - a1, b1 = Head(b.High), b2 = b.High - b1;
+        double product = a.High * b.High;
+        double a1 = Head(a.High);
+        double a2 = a.High - a1;
+        double b1 = Head(b.High);
+        double b2 = b.High - b1;
         double lost = (a1 * b1) - product + (a1 * b2) + (a2 * b1) + (a2 * b2);
         return Sum(product, lost + ((a.High * b.Low) + (a.Low * b.High)));
     }

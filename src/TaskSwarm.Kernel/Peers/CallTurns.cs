@@ -40,10 +40,15 @@ internal sealed class CallTurns(PeerWork work)
 
     public void OnCallHeard(AgentContext context, AgentId initiator, TaskId task)
     {
-        _lastCallHeard = initiator == context.Self ? _lastCallHeard : context.Now;
+        if (initiator != context.Self)
+        {
+            _lastCallHeard = context.Now;
+        }
+
         if (Board.VacancyOf(task) is Vacancy vacancy)
         {
-            (vacancy.CalledAt, vacancy.Reason) = (context.Now, null);
+            vacancy.CalledAt = context.Now;
+            vacancy.Reason = null;
         }
     }
 
@@ -52,7 +57,8 @@ internal sealed class CallTurns(PeerWork work)
     {
         if (Board.VacancyOf(task) is Vacancy vacancy)
         {
-            (vacancy.IsMine, vacancy.From) = (false, now + Plan.PauseAfter(Board.Find(task)!.Setbacks++));
+            vacancy.IsMine = false;
+            vacancy.From = now + Plan.PauseAfter(Board.Find(task)!.Setbacks++);
         }
     }
 
@@ -136,7 +142,12 @@ internal sealed class CallTurns(PeerWork work)
         }
 
         last = work.Reprice(context, last);
-        idle = [.. idle.Where(peer => _offered.Add((last.Task, peer, last.Cost)))];
+        idle = [.. idle.Distinct().Where(peer => !_offered.Contains((last.Task, peer, last.Cost)))];
+        foreach (AgentId peer in idle)
+        {
+            _offered.Add((last.Task, peer, last.Cost));
+        }
+
         return idle.Length > 0 ? new CallTurn(last.Task, idle, last.Cost) : null;
     }
 
@@ -151,7 +162,11 @@ internal sealed class CallTurns(PeerWork work)
 
     private bool IsDue(SimTime now, SimTime at)
     {
-        Next = at > now ? SimTime.Min(Next, at) : Next;
+        if (at > now)
+        {
+            Next = SimTime.Min(Next, at);
+        }
+
         return at <= now;
     }
 }

@@ -119,7 +119,10 @@ internal sealed class PeerAgent(PeerWork work) : Agent, IStopsAtCrash
                 Beat(context);
                 break;
             case WakeTag:
-                _wakeAt = _wakeAt <= context.Now ? SimTime.Never : _wakeAt;
+                if (_wakeAt <= context.Now)
+                {
+                    _wakeAt = SimTime.Never;
+                }
                 break;
             default:
                 work.Worker.OnTimer(context, tag);

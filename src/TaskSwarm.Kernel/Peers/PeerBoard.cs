@@ -78,7 +78,8 @@ internal sealed class PeerBoard(SwarmPlan plan, AgentId self)
         {
             // Two that repeat their claims to each other must come to an end.
             bool isNews = known.Claims.GetValueOrDefault(holder) != claim;
-            (known.Claims[holder], known.Attempt) = (claim, Math.Max(known.Attempt, claim.Attempt));
+            known.Claims[holder] = claim;
+            known.Attempt = Math.Max(known.Attempt, claim.Attempt);
             if (isNews && known.Claims.Count > 1 && known.Claims.ContainsKey(self))
             {
                 Disputed.Add(claim.Task);

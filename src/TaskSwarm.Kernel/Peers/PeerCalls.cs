@@ -157,7 +157,9 @@ internal sealed class PeerCalls(PeerWork work) : IPeerProtocol
             Say(context, winner.Bidder, accept with { Terms = terms });
 
             // The winner's claim ends the call. If it or the award is lost, the task is called for again.
-            (call.IsAwarded, call.Until, _call) = (true, context.Now + Board.Plan.Options.ReplyWithin, call);
+            call.IsAwarded = true;
+            call.Until = context.Now + Board.Plan.Options.ReplyWithin;
+            _call = call;
         }
         else if (isWanted)
         {
@@ -166,9 +168,13 @@ internal sealed class PeerCalls(PeerWork work) : IPeerProtocol
 
         foreach (Bid bid in others)
         {
-            Say(context, bid.Bidder, new RejectProposal(
-                call.Conversation, call.Round, decision.Winner is null ? RejectionReason.NotWanted
-                : team.Contains(bid.Bidder) ? RejectionReason.Joined : RejectionReason.Outbid));
+            RejectionReason reason = RejectionReason.NotWanted;
+            if (decision.Winner is not null)
+            {
+                reason = team.Contains(bid.Bidder) ? RejectionReason.Joined : RejectionReason.Outbid;
+            }
+
+            Say(context, bid.Bidder, new RejectProposal(call.Conversation, call.Round, reason));
         }
     }
 

@@ -44,7 +44,10 @@ internal sealed class PeerConsensus(PeerWork work) : IPeerProtocol
         }
 
         // One round finds out whether anything has changed, here or for the neighbours.
-        _nextRound = _offered.Count > 0 ? SimTime.Min(_nextRound, RoundAfter(context.Now)) : _nextRound;
+        if (_offered.Count > 0)
+        {
+            _nextRound = SimTime.Min(_nextRound, RoundAfter(context.Now));
+        }
     }
 
     public bool OnMessage(AgentContext context, AgentId sender, IMessage message)
@@ -93,8 +96,13 @@ internal sealed class PeerConsensus(PeerWork work) : IPeerProtocol
             _bundle.Withdraw(task);
         }
 
-        foreach (Vacancy vacancy in Board.Vacancies.Where(v => v.From <= context.Now && _offered.Add(v.Task)))
+        foreach (Vacancy vacancy in Board.Vacancies)
         {
+            if (vacancy.From > context.Now || !_offered.Add(vacancy.Task))
+            {
+                continue;
+            }
+
             if (vacancy.IsMine || work.Contacts.IsFirst)
             {
                 vacancy.Announce(context);
@@ -116,7 +124,8 @@ internal sealed class PeerConsensus(PeerWork work) : IPeerProtocol
         {
             if (taken?.SequenceEqual(path) != true)
             {
-                (taken, costs) = ([.. path], work.CostsAfter(context, path.Select(Board.SpecOf)));
+                taken = [.. path];
+                costs = work.CostsAfter(context, path.Select(Board.SpecOf));
             }
 
             TaskSpec spec = Board.SpecOf(task);
@@ -150,7 +159,11 @@ internal sealed class PeerConsensus(PeerWork work) : IPeerProtocol
         }
     }
 
-    private void Stir(SimTime now) => (_quietRounds, _nextRound) = (0, SimTime.Min(_nextRound, RoundAfter(now)));
+    private void Stir(SimTime now)
+    {
+        _quietRounds = 0;
+        _nextRound = SimTime.Min(_nextRound, RoundAfter(now));
+    }
 
     /// <summary>Rounds follow the clock, which all peers share.</summary>
     private SimTime RoundAfter(SimTime now) => new(((now.Micros / Plan.Arrival.Micros) + 1) * Plan.Arrival.Micros);

@@ -135,7 +135,8 @@ internal sealed class PeerContacts(PeerBoard board)
 
     public void Hear(AgentContext context, AgentId sender, Gossip gossip)
     {
-        (bool wasSuspected, SimTime upSince) = (this[sender].IsSuspected, this[sender].Status.UpSince);
+        bool wasSuspected = this[sender].IsSuspected;
+        SimTime upSince = this[sender].Status.UpSince;
         foreach (PeerStatus status in gossip.Statuses)
         {
             Contact contact = this[status.Agent];

@@ -102,7 +102,12 @@ internal abstract class PeerWork
     /// <summary>Tells all of the vacant tasks that the worker cannot do although it is idle.</summary>
     public void RefuseWhatIsImpossible(AgentContext context)
     {
-        foreach (Vacancy vacancy in IsIdle ? Board.Vacancies : [])
+        if (!IsIdle)
+        {
+            return;
+        }
+
+        foreach (Vacancy vacancy in Board.Vacancies)
         {
             KnownTask known = Board.Find(vacancy.Task)!;
             if (known.Refusal is null && Quote(context, Board.SpecOf(vacancy.Task)).Refusal is string reason)

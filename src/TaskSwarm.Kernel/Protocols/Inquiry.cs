@@ -81,7 +81,8 @@ public class Inquiry(string name = "")
 
     private bool End()
     {
-        (bool wasOpen, IsOpen) = (IsOpen, false);
+        bool wasOpen = IsOpen;
+        IsOpen = false;
         return wasOpen;
     }
 

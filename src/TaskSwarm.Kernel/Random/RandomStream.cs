@@ -166,14 +166,20 @@ public static class Philox4x32
     /// <returns>Output words 0 and 1 in the first number, 2 and 3 in the second, low word in the low bits.</returns>
     public static (ulong Low, ulong High) Block(ulong counterLow, ulong counterHigh, ulong key)
     {
-        uint c0 = (uint)counterLow, c1 = (uint)(counterLow >> 32);
-        uint c2 = (uint)counterHigh, c3 = (uint)(counterHigh >> 32);
-        uint k0 = (uint)key, k1 = (uint)(key >> 32);
+        uint c0 = (uint)counterLow;
+        uint c1 = (uint)(counterLow >> 32);
+        uint c2 = (uint)counterHigh;
+        uint c3 = (uint)(counterHigh >> 32);
+        uint k0 = (uint)key;
+        uint k1 = (uint)(key >> 32);
         for (int round = 0; round < Rounds; round++)
         {
             ulong p0 = (ulong)Multiplier0 * c0;
             ulong p1 = (ulong)Multiplier1 * c2;
-            (c0, c1, c2, c3) = ((uint)(p1 >> 32) ^ c1 ^ k0, (uint)p1, (uint)(p0 >> 32) ^ c3 ^ k1, (uint)p0);
+            c0 = (uint)(p1 >> 32) ^ c1 ^ k0;
+            c1 = (uint)p1;
+            c2 = (uint)(p0 >> 32) ^ c3 ^ k1;
+            c3 = (uint)p0;
             k0 += Weyl0;
             k1 += Weyl1;
         }

@@ -35,7 +35,10 @@ internal static class ChargingPlan
                 last += Insert(vehicle, options, used, halts);
             }
 
-            (origin, used, length, first) = (halts[last].At, 0, 0, last + 1);
+            origin = halts[last].At;
+            used = 0;
+            length = 0;
+            first = last + 1;
         }
     }
 
@@ -54,7 +57,8 @@ internal static class ChargingPlan
             Trip direct = roads.Between(vehicle, from, to.At, 0);
             foreach (Waypoint at in chargers)
             {
-                Trip there = roads.Between(vehicle, from, at, 0), on = roads.Between(vehicle, at, to.At, 0);
+                Trip there = roads.Between(vehicle, from, at, 0);
+                Trip on = roads.Between(vehicle, at, to.At, 0);
                 long spare = to.Slack - (there.Micros + on.Micros - direct.Micros);
                 if (there.Exists && on.Exists && spare >= 0)
                 {
@@ -69,7 +73,8 @@ internal static class ChargingPlan
                 ? near
                 : near.OrderBy(o => o.There.Millimetres + o.On.Millimetres).Take(Nearest);
             options.AddRange(near.Count < 2 ? near : tried.OrderBy(o => o.There.Millimetres));
-            (from, along) = (to.At, along + to.Trip.Millimetres);
+            from = to.At;
+            along += to.Trip.Millimetres;
         }
 
         options.Add(new Option(last + 1, from, default, default, along, along));
@@ -98,8 +103,10 @@ internal static class ChargingPlan
                 if (trip.Exists && stretch <= range && charge <= from.Most
                     && total + stretch + Reluctance < (to.Total ?? long.MaxValue))
                 {
-                    (to.Total, to.Before) = (total + stretch + Reluctance, from);
-                    (to.Stretch, to.Used) = (stretch, from.Used + stretch);
+                    to.Total = total + stretch + Reluctance;
+                    to.Before = from;
+                    to.Stretch = stretch;
+                    to.Used = from.Used + stretch;
                 }
             }
         }

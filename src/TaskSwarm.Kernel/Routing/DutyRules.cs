@@ -52,12 +52,14 @@ public sealed record DutyRules
     /// <param name="now">The departure, microseconds.</param>
     public ulong RestedBy(DutyLog? log, long now)
     {
-        (ulong rested, long free) = (log?.Rested ?? 0, log?.Back ?? 0);
+        ulong rested = log?.Rested ?? 0;
+        long free = log?.Back ?? 0;
         for (int b = 0; b < (Breaks?.Count ?? 0); b++)
         {
             if ((rested >> b & 1) == 0 && Breaks![b].EndFrom(free) is var end && end <= now)
             {
-                (rested, free) = (rested | (1UL << b), end);
+                rested |= 1UL << b;
+                free = end;
             }
         }
 
@@ -127,11 +129,15 @@ internal sealed record BreakRule(long Work, long Driving, long Takes)
         }
 
         time = Departure(clock, time);
-        (long beyond, long stint) = (travel - DrivingLeft(clock, time), Math.Min(Work, Driving));
+        long beyond = travel - DrivingLeft(clock, time);
+        long stint = Math.Min(Work, Driving);
         if (beyond > 0)
         {
-            (long breaks, long last) = (((beyond - 1) / stint) + 1, ((beyond - 1) % stint) + 1);
-            (clock, time, travel) = (default, time + travel - last + (Math.Min(breaks, MaxBreaksOfLeg) * Takes), last);
+            long breaks = ((beyond - 1) / stint) + 1;
+            long last = ((beyond - 1) % stint) + 1;
+            clock = default;
+            time = time + travel - last + (Math.Min(breaks, MaxBreaksOfLeg) * Takes);
+            travel = last;
         }
 
         clock = At(clock, time);
@@ -143,7 +149,8 @@ internal sealed record BreakRule(long Work, long Driving, long Takes)
     /// limit, and so long a turnaround is not the driver's work.</summary>
     public long Serve(ref WorkClock clock, ServiceSite? site, long arrival, long stay)
     {
-        long begin = site?.BeginAt(arrival) ?? arrival, rested = clock.Until + Takes;
+        long begin = site?.BeginAt(arrival) ?? arrival;
+        long rested = clock.Until + Takes;
         if (stay <= Work)
         {
             begin = begin + stay - At(clock, begin).Since <= Work ? begin : site?.BeginAt(rested) ?? rested;

@@ -33,7 +33,11 @@ internal sealed class DutySchedule
 
     /// <summary>Removes all stops.</summary>
     /// <param name="byHour">Gives the travel times of the stops to come, if they depend on the departure.</param>
-    public void Clear(Itinerary? byHour = null) => (_count, _byHour) = (0, byHour);
+    public void Clear(Itinerary? byHour = null)
+    {
+        _count = 0;
+        _byHour = byHour;
+    }
 
     /// <inheritdoc cref="Route.NextBreak"/>
     public (int Break, long At)? NextBreak =>
@@ -49,7 +53,10 @@ internal sealed class DutySchedule
         }
 
         ref Visit visit = ref _visits[_count++];
-        (visit.Site, visit.Travel, visit.IsReload, visit.Stay) = (site, travel, isReload, stay ?? site.ServiceMicros);
+        visit.Site = site;
+        visit.Travel = travel;
+        visit.IsReload = isReload;
+        visit.Stay = stay ?? site.ServiceMicros;
     }
 
     /// <summary>Earliest start of service at a stop.</summary>
@@ -83,8 +90,16 @@ internal sealed class DutySchedule
             return long.MaxValue;
         }
 
-        (long next, long busy) = (vehicle.Roads?.NextChange(time) ?? long.MaxValue, 0);
-        void Consider(long departure) => next = departure > time ? Math.Min(next, departure) : next;
+        long next = vehicle.Roads?.NextChange(time) ?? long.MaxValue;
+        long busy = 0;
+        void Consider(long departure)
+        {
+            if (departure > time)
+            {
+                next = Math.Min(next, departure);
+            }
+        }
+
         for (int b = 0; b < rules.Breaks?.Count; b++)
         {
             Consider(rules.Breaks[b].EndFrom(0));
@@ -145,7 +160,8 @@ internal sealed class DutySchedule
 
     private bool Schedule(VehicleSpec vehicle, in RouteStart start, BreakRule? rule, bool isTrial)
     {
-        (_rule, _free) = (rule, start.InDepot ? start.Duty?.Back ?? 0 : 0);
+        _rule = rule;
+        _free = start.InDepot ? start.Duty?.Back ?? 0 : 0;
         bool isInTime = DriveAtOnce(start, keepsBreaks: false);
         if (isTrial && rule is null && !(isInTime && EndTime <= vehicle.Shift.Due))
         {
@@ -167,16 +183,31 @@ internal sealed class DutySchedule
     /// <summary>Computes the earliest times; returns whether all windows are respected.</summary>
     private bool DriveAtOnce(in RouteStart start, bool keepsBreaks)
     {
-        (bool isInTime, WorkClock clock) = (true, start.Duty?.Clock ?? default);
-        (long time, Driving, Worked, Duty) = (LeaveTime = Math.Max(start.Time, _free), 0, 0, 0);
+        bool isInTime = true;
+        WorkClock clock = start.Duty?.Clock ?? default;
+        long time = LeaveTime = Math.Max(start.Time, _free);
+        Driving = 0;
+        Worked = 0;
+        Duty = 0;
         for (int k = 0; k < _count; k++)
         {
             ref Visit visit = ref _visits[k];
-            (visit.Free, visit.Clock, visit.Rest) = (time, clock, keepsBreaks ? visit.Rest : 0);
+            visit.Free = time;
+            visit.Clock = clock;
+            if (!keepsBreaks)
+            {
+                visit.Rest = 0;
+            }
+
             (long travel, visit.Arrival, visit.Begin) = Reach(k, time, ref clock);
-            visit.Earliest = _rule is null ? visit.Begin : visit.Earliest;
+            if (_rule is null)
+            {
+                visit.Earliest = visit.Begin;
+            }
+
             isInTime &= visit.IsInTime(time, visit.Begin) && (visit.IsReload || !(visit.Stay > _rule?.Work));
-            (time, Driving) = (visit.Begin + visit.Stay, Driving + travel);
+            time = visit.Begin + visit.Stay;
+            Driving += travel;
         }
 
         EndTime = time;
@@ -188,7 +219,11 @@ internal sealed class DutySchedule
     private (long Travel, long Arrival, long Begin) Reach(int index, long time, ref WorkClock clock)
     {
         ref readonly Visit visit = ref _visits[index];
-        time = visit.Rest > 0 ? Math.Max(time, visit.RestWindow.Ready) + visit.Rest : time;
+        if (visit.Rest > 0)
+        {
+            time = Math.Max(time, visit.RestWindow.Ready) + visit.Rest;
+        }
+
         long travel = TravelTo(index, _rule?.Departure(clock, time) ?? time);
         time = _rule is null ? time + travel : _rule.Drive(ref clock, time, travel);
         long begin = _rule is null ? visit.Site.BeginAt(time) : _rule.Serve(ref clock, visit.Site, time, visit.Stay);
@@ -198,7 +233,9 @@ internal sealed class DutySchedule
     /// <summary>Places each break that cannot follow the tours; returns whether all windows are respected.</summary>
     private bool PlaceBreaks(DutyRules rules, in RouteStart start, long shiftEnd, bool isInTime, bool needsTimes)
     {
-        (bool hasAll, int first, ulong rested) = (true, 0, start.Duty?.Rested ?? 0);
+        bool hasAll = true;
+        int first = 0;
+        ulong rested = start.Duty?.Rested ?? 0;
         for (int b = 0, count = rules.Breaks?.Count ?? 0; b < count; b++)
         {
             DriverBreak rest = rules.Breaks![b];
@@ -229,7 +266,9 @@ internal sealed class DutySchedule
             }
             else if (visit.Rest == 0)
             {
-                (visit.Break, visit.Rest, visit.RestWindow) = (b, rest.DurationMicros, rest.Window);
+                visit.Break = b;
+                visit.Rest = rest.DurationMicros;
+                visit.RestWindow = rest.Window;
                 first = start.InDepot ? 1 : 0;
             }
 
@@ -245,7 +284,10 @@ internal sealed class DutySchedule
         long time = EndTime;
         for (int b = first; b < breaks.Count; b++)
         {
-            time = (rested >> b & 1) == 1 ? time : breaks[b].EndFrom(time);
+            if ((rested >> b & 1) != 1)
+            {
+                time = breaks[b].EndFrom(time);
+            }
         }
 
         return time;
@@ -258,13 +300,17 @@ internal sealed class DutySchedule
         for (int k = first; k < _count && best.End > enough && (k == 0 || _visits[k].Free <= rest.Window.Due); k++)
         {
             // Waiting for the window is no better than serving the next stop meanwhile.
-            bool isAtHome = k == 0 && isInDepot, isEarly = isLast && !isAtHome && k + 1 < _count
+            bool isAtHome = k == 0 && isInDepot;
+            bool isEarly = isLast && !isAtHome && k + 1 < _count
                 && _visits[k + 1].Rest == 0 && _visits[k + 1].Free <= rest.Window.Ready;
             long over = rest.EndFrom(isAtHome ? _free : _visits[k].Free);
             if (_visits[k].Rest == 0 && !isEarly && over < long.MaxValue)
             {
                 long end = EndAfter(k, Math.Max(over, _visits[k].Free));
-                best = end < best.End ? (k, end) : best;
+                if (end < best.End)
+                {
+                    best = (k, end);
+                }
             }
         }
 
@@ -275,10 +321,14 @@ internal sealed class DutySchedule
     /// the last before it closes.</summary>
     private int PlaceWhenLate(DriverBreak rest)
     {
-        (int place, long free) = (0, -1);
+        int place = 0;
+        long free = -1;
         for (int k = 0; k < _count && _visits[k].Free <= rest.Window.Due && free < rest.Window.Ready; k++)
         {
-            (place, free) = _visits[k].Rest == 0 ? (k, _visits[k].Free) : (place, free);
+            if (_visits[k].Rest == 0)
+            {
+                (place, free) = (k, _visits[k].Free);
+            }
         }
 
         return place;
@@ -309,7 +359,8 @@ internal sealed class DutySchedule
         FindLatest(EndTime);
         long time = LeaveTime = !start.InDepot ? LeaveTime
             : _rule?.Departure(_visits[0].Clock, LeaveTime) ?? Math.Max(LeaveTime, LatestLeave(0));
-        (long left, WorkClock clock) = (start.InDepot ? time : start.Duty?.Left ?? time, _visits[0].Clock);
+        long left = start.InDepot ? time : start.Duty?.Left ?? time;
+        WorkClock clock = _visits[0].Clock;
         for (int k = 0; k < _count; k++)
         {
             (_, long arrival, long begin) = Reach(k, time, ref clock);

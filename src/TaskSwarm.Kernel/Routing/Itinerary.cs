@@ -26,7 +26,8 @@ internal sealed class Itinerary
     /// <summary>Begins anew, without stops.</summary>
     public void Begin(VehicleSpec vehicle, in Waypoint origin)
     {
-        (_vehicle, _origin) = (vehicle, origin);
+        _vehicle = vehicle;
+        _origin = origin;
         _halts.Clear();
     }
 

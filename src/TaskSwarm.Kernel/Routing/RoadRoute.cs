@@ -34,9 +34,15 @@ internal sealed class RoadRoute(Route route)
     /// <summary>Takes the schedule of a route that has the same stops.</summary>
     public void CopyFrom(RoadRoute other)
     {
-        _hops = _hops.Length < other._hops.Length ? new Hop[other._hops.Length] : _hops;
+        if (_hops.Length < other._hops.Length)
+        {
+            _hops = new Hop[other._hops.Length];
+        }
+
         Array.Copy(other._hops, _hops, Count + 2);
-        (Length, Cost, NextCharge) = (other.Length, other.Cost, other.NextCharge);
+        Length = other.Length;
+        Cost = other.Cost;
+        NextCharge = other.NextCharge;
     }
 
     /// <summary>Drives the route, and writes the lengths and times into its legs.</summary>
@@ -54,7 +60,8 @@ internal sealed class RoadRoute(Route route)
         DutySchedule times = driven.Schedule;
         times.FindLatest(Vehicle.Shift.Due);
         duty = DutyTimes.Of(route, times, busy);
-        (Length, Cost) = (driven.Length, driven.Cost);
+        Length = driven.Length;
+        Cost = driven.Cost;
         NextCharge = driven.Halts[0] is { Charge: { } gain } first
             ? (new Stop(Tours.NoRequest, StopKind.Charge, first.Site), gain)
             : null;
@@ -65,9 +72,12 @@ internal sealed class RoadRoute(Route route)
             if (driven.Halts[h].Charge is null)
             {
                 ref RouteLeg leg = ref legs[k];
-                (leg.Length, leg.Service, leg.Latest) = (way, _hops[k].Stay, times.LatestOf(h));
+                leg.Length = way;
+                leg.Service = _hops[k].Stay;
+                leg.Latest = times.LatestOf(h);
                 leg.Leave = times.BeginOf(h) + leg.Service;
-                (way, k) = (0, k + 1);
+                way = 0;
+                k++;
             }
         }
 
@@ -84,7 +94,11 @@ internal sealed class RoadRoute(Route route)
         for (int k = 1; k <= Count + 1; k++)
         {
             _hops[k] = Located(k <= Count ? route.StopSpan[k - 1].Site : end);
-            _hops[k] = route.IsIdle ? _hops[k] : DriveOn(_hops[k - 1], k);
+            if (!route.IsIdle)
+            {
+                _hops[k] = DriveOn(_hops[k - 1], k);
+            }
+
             busy += _hops[k].Trip.Micros + (route.IsReloadAt(k - 1) ? 0 : _hops[k].Stay);
         }
 
@@ -104,7 +118,8 @@ internal sealed class RoadRoute(Route route)
     private Hop Drive(in Hop from, ServiceSite site, in Waypoint at)
     {
         Trip trip = Vehicle.Roads!.Between(Vehicle, from.At, at, from.Leave);
-        long stay = site.StayAfter(from.At.Place), begin = site.BeginAt(from.Leave + trip.Micros);
+        long stay = site.StayAfter(from.At.Place);
+        long begin = site.BeginAt(from.Leave + trip.Micros);
         return new Hop { Site = site, At = at, Trip = trip, Stay = stay, Leave = begin + stay };
     }
 
@@ -137,7 +152,8 @@ internal sealed class RoadRoute(Route route)
     {
         TransportRequest request = search.Request;
         _positions.Clear();
-        Hop pickup = default, delivery = Located(request.Delivery);
+        Hop pickup = default;
+        Hop delivery = Located(request.Delivery);
         if (route.HasOneStop(request, first))
         {
             for (int i = first; i <= last && search.Load.FitsIn(room[i]); i++)
@@ -190,7 +206,8 @@ internal sealed class RoadRoute(Route route)
             return;
         }
 
-        Hop there = Drive(from, site.Site, site.At), next = DriveOn(there, index + 1);
+        Hop there = Drive(from, site.Site, site.At);
+        Hop next = DriveOn(there, index + 1);
         detour = detour.With(there, default).With(next, _hops[index + 1]);
         if (there.IsInTime && LeavesTime(next, index + 1) && (detour.Length <= search.Room || Vehicle.ChargeMicros > 0)
             && detour.Driving <= route.DrivingLeft && route.HasStopsLeftFor(search.Request, pickup, index))
@@ -221,7 +238,9 @@ internal sealed class RoadRoute(Route route)
                 long cost = route.CostOf(0) + trial.Cost - Cost;
                 if (cost < search.Cost)
                 {
-                    (search.Cost, search.PickupBefore, search.DeliveryBefore) = (cost, first, second);
+                    search.Cost = cost;
+                    search.PickupBefore = first;
+                    search.DeliveryBefore = second;
                 }
             }
         }
@@ -231,7 +250,8 @@ internal sealed class RoadRoute(Route route)
     private Itinerary ItineraryWith(in Hop pickup, int pickupBefore, in Hop delivery, int deliveryBefore)
     {
         _itinerary.Begin(Vehicle, _hops[0].At);
-        (int count, bool isIdle) = (Count, route.IsIdle);
+        int count = Count;
+        bool isIdle = route.IsIdle;
         for (int k = 0; k <= count; k++)
         {
             if (k != pickupBefore && k != deliveryBefore)
@@ -242,8 +262,16 @@ internal sealed class RoadRoute(Route route)
             }
 
             Hop at = _hops[k];
-            at = k == pickupBefore ? Added(Drive(at, pickup.Site, pickup.At), isReload: false) : at;
-            at = k == deliveryBefore ? Added(Drive(at, delivery.Site, delivery.At), isReload: false) : at;
+            if (k == pickupBefore)
+            {
+                at = Added(Drive(at, pickup.Site, pickup.At), isReload: false);
+            }
+
+            if (k == deliveryBefore)
+            {
+                at = Added(Drive(at, delivery.Site, delivery.At), isReload: false);
+            }
+
             _ = Added(DriveOn(at, k + 1), route.IsReloadAt(k));
         }
 

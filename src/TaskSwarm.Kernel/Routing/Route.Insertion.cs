@@ -115,7 +115,8 @@ public sealed partial class Route
                 continue;
             }
 
-            Stop[] before = [.. _stops[..i]], after = [.. _stops[i..]];
+            Stop[] before = [.. _stops[..i]];
+            Stop[] after = [.. _stops[i..]];
             foreach (Stop[] stops in (Stop[][])
                 [
                     [.. before, reload, .. served, .. after],
@@ -127,7 +128,10 @@ public sealed partial class Route
                 var route = new Route(Vehicle, Start, stops, _table);
                 bool isLoaded = request.Pickup is not null || request.IsCollected
                     || route.LeavesDepotBefore(route.IndexOf(request.Id));
-                best = isLoaded && route.IsFeasible && (best is null || route.Cost < best.Cost) ? route : best;
+                if (isLoaded && route.IsFeasible && (best is null || route.Cost < best.Cost))
+                {
+                    best = route;
+                }
             }
         }
 
@@ -183,7 +187,8 @@ public sealed partial class Route
                 return false;
             }
 
-            (time, at) = (time + stop.ServiceMicros, stop.Place);
+            time += stop.ServiceMicros;
+            at = stop.Place;
         }
 
         Vec3 next = index == Count ? Vehicle.LastPlace : _stops[index].Place;
@@ -200,7 +205,8 @@ public sealed partial class Route
     /// <summary>The stops of the shift, with those of a request before two indices; -1 for none.</summary>
     internal int StopsWith(TransportRequest request, int pickup, int delivery)
     {
-        (int stops, Vec3? door) = (Start.Duty?.Stops ?? 0, Start.Duty?.AtDoor > 0 ? Start.Place : null);
+        int stops = Start.Duty?.Stops ?? 0;
+        Vec3? door = Start.Duty?.AtDoor > 0 ? Start.Place : null;
         for (int k = 0; k <= Count && Vehicle.Duty?.MaxStops < int.MaxValue; k++)
         {
             stops += k == pickup && !HasOneStop(request, k) ? Vehicle.StopsFor(PickupOf(request), ref door) : 0;
@@ -221,7 +227,11 @@ public sealed partial class Route
         for (int first = 0; first <= Count; first++)
         {
             int last = _stops.FindIndex(first, static s => s.Kind == StopKind.Reload);
-            last = last < 0 ? Count : last;
+            if (last < 0)
+            {
+                last = Count;
+            }
+
             search.Room = Vehicle.RangeMillimetres - (first == 0 ? Start.Driven : 0);
             for (int k = first; k <= last; k++)
             {
@@ -275,8 +285,10 @@ public sealed partial class Route
         ReadOnlySpan<long> ways = WaysTo(delivery, ref _toDelivery);
         for (int i = first; i <= last && search.Load.FitsIn(_room[i]); i++)
         {
-            ref RouteLeg here = ref _legs[i], next = ref _legs[i + 1];
-            long before = ways[here.At], after = ways[next.At];
+            ref RouteLeg here = ref _legs[i];
+            ref RouteLeg next = ref _legs[i + 1];
+            long before = ways[here.At];
+            long after = ways[next.At];
             Deliver(ref search, i, i, before + after - next.Length, here.Leave, before, after);
         }
     }
@@ -299,7 +311,8 @@ public sealed partial class Route
                 continue; // The position before gives the same route.
             }
 
-            ref RouteLeg here = ref _legs[i], next = ref _legs[i + 1];
+            ref RouteLeg here = ref _legs[i];
+            ref RouteLeg next = ref _legs[i + 1];
             if (here.Leave > lastBegin)
             {
                 break; // Later positions have later departures still.
@@ -334,7 +347,8 @@ public sealed partial class Route
         long before = toDelivery[_legs[pickup + 1].At];
         for (int k = pickup + 1; k <= last; k++)
         {
-            ref RouteLeg here = ref _legs[k], next = ref _legs[k + 1];
+            ref RouteLeg here = ref _legs[k];
+            ref RouteLeg next = ref _legs[k + 1];
             time = Math.Max(time, here.Ready);
             if (time > here.Latest || !search.Load.FitsIn(_room[k]))
             {
@@ -375,7 +389,9 @@ public sealed partial class Route
                 return;
             }
 
-            (search.Extra, search.PickupBefore, search.DeliveryBefore) = (extra, pickup, delivery);
+            search.Extra = extra;
+            search.PickupBefore = pickup;
+            search.DeliveryBefore = delivery;
         }
     }
 
@@ -427,7 +443,8 @@ public sealed partial class Route
         if (cost < search.Cost)
         {
             search.Cost = cost;
-            (search.PickupBefore, search.DeliveryBefore) = (pickup, delivery);
+            search.PickupBefore = pickup;
+            search.DeliveryBefore = delivery;
 
             // Longer ways cost more, whatever the working time.
             long most = cost - CostOf(0);
@@ -440,25 +457,29 @@ public sealed partial class Route
     {
         DutySchedule schedule = _schedule ??= new DutySchedule();
         schedule.Clear();
-        (ServiceSite at, bool isNew) = (_origin, false);
+        ServiceSite at = _origin;
+        bool isNew = false;
         for (int k = 0; k <= Count; k++)
         {
             if (k == pickup && fetched is not null)
             {
                 schedule.Add(fetched, Vehicle.TravelMicros(Way(at, fetched)), isReload: false);
-                (at, isNew) = (fetched, true);
+                at = fetched;
+                isNew = true;
             }
 
             if (k == delivery && brought is not null)
             {
                 schedule.Add(brought, Vehicle.TravelMicros(Way(at, brought)), isReload: false);
-                (at, isNew) = (brought, true);
+                at = brought;
+                isNew = true;
             }
 
             ServiceSite next = k < Count ? _stops[k].Site : _end;
             long travel = isNew ? Vehicle.TravelMicros(Way(at, next)) : _legs[k + 1].Time;
             schedule.Add(next, travel, IsReloadAt(k));
-            (at, isNew) = (next, false);
+            at = next;
+            isNew = false;
         }
 
         return schedule;

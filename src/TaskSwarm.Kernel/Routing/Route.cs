@@ -53,7 +53,8 @@ public sealed partial class Route : IRestorable
     /// measured.</param>
     public Route(VehicleSpec vehicle, RouteStart start, IEnumerable<Stop> stops, DistanceTable? table = null)
     {
-        (_table, _roads) = (table, vehicle.Roads);
+        _table = table;
+        _roads = vehicle.Roads;
         Vehicle = vehicle;
         Reset(start, stops);
     }
@@ -164,10 +165,18 @@ public sealed partial class Route : IRestorable
         other.StopSpan.CopyTo(CollectionsMarshal.AsSpan(_stops));
         Array.Copy(other._legs, _legs, other.Count + 2);
         Array.Copy(other._room, _room, other.Count + 1);
-        (Vehicle, _depot, _end, Start, _origin) =
-            (other.Vehicle, other._depot, other._end, other.Start, other._origin);
-        (_tours, _hasWindows, _duty) = (other._tours, other._hasWindows, other._duty);
-        (Version, Length, Cost, IsFeasible) = (other.Version, other.Length, other.Cost, other.IsFeasible);
+        Vehicle = other.Vehicle;
+        _depot = other._depot;
+        _end = other._end;
+        Start = other.Start;
+        _origin = other._origin;
+        _tours = other._tours;
+        _hasWindows = other._hasWindows;
+        _duty = other._duty;
+        Version = other.Version;
+        Length = other.Length;
+        Cost = other.Cost;
+        IsFeasible = other.IsFeasible;
         if (Vehicle.Roads is not null)
         {
             (_onRoads ??= new RoadRoute(this)).CopyFrom(other._onRoads!);
@@ -249,8 +258,16 @@ public sealed partial class Route : IRestorable
 
         // The delivery first: its index refers to the stops before the pickup is inserted.
         bool isLoadedInDepot = request.Pickup is null && LeavesDepotBefore(at.DeliveryBefore);
-        StopKind kind = request.IsCollected ? StopKind.Collection
-            : isLoadedInDepot ? StopKind.DropOff : StopKind.Delivery;
+        StopKind kind = StopKind.Delivery;
+        if (request.IsCollected)
+        {
+            kind = StopKind.Collection;
+        }
+        else if (isLoadedInDepot)
+        {
+            kind = StopKind.DropOff;
+        }
+
         var delivery = new Stop(request, kind, request.Delivery);
         _stops.Insert(at.DeliveryBefore, delivery);
         if (delivery.Kind == StopKind.Delivery)
@@ -303,7 +320,11 @@ public sealed partial class Route : IRestorable
 
     void IRestorable.OnRestored()
     {
-        Vehicle = _roads is null ? Vehicle : Vehicle with { Roads = _roads };
+        if (_roads is not null)
+        {
+            Vehicle = Vehicle with { Roads = _roads };
+        }
+
         NoteTours();
         StartFrom(Start);
     }
@@ -327,11 +348,15 @@ public sealed partial class Route : IRestorable
         int n = _stops.Count;
         Grow(n + 2);
         ReadOnlySpan<Stop> stops = StopSpan;
-        LoadVector load = LoadAtStart(stops), capacity = Vehicle.Capacity;
+        LoadVector load = LoadAtStart(stops);
+        LoadVector capacity = Vehicle.Capacity;
         _room[0] = capacity - load;
-        bool fits = _room[0].IsNonNegative, isFeasible = true;
-        (_legs[0].At, _legs[0].Leave) = (_table is null ? 0 : _origin.Node, Start.Time);
-        (Length, long driven) = (0, Start.Driven);
+        bool fits = _room[0].IsNonNegative;
+        bool isFeasible = true;
+        _legs[0].At = _table is null ? 0 : _origin.Node;
+        _legs[0].Leave = Start.Time;
+        Length = 0;
+        long driven = Start.Driven;
         ServiceSite from = _origin;
         for (int k = 1; k <= n; k++)
         {
@@ -344,7 +369,8 @@ public sealed partial class Route : IRestorable
                 // What is still aboard then has missed its delivery.
                 fits &= load == Tours.CollectedIn(stops[..(k - 1)], Start.Collected);
                 isFeasible &= driven + Length <= Vehicle.RangeMillimetres;
-                (load, driven) = (Tours.LoadFor(stops[k..]), -Length);
+                load = Tours.LoadFor(stops[k..]);
+                driven = -Length;
             }
 
             load += stop.Change;
@@ -364,7 +390,10 @@ public sealed partial class Route : IRestorable
         if (IsIdle && Vehicle.End is not null)
         {
             // It leaves its depot only if it gets a stop.
-            (Length, _legs[1].Length, _legs[1].Time, end) = (0, 0, 0, Start.Time);
+            Length = 0;
+            _legs[1].Length = 0;
+            _legs[1].Time = 0;
+            end = Start.Time;
         }
 
         isFeasible &= fits && end <= Vehicle.Shift.Due;
@@ -423,7 +452,8 @@ public sealed partial class Route : IRestorable
         leg.At = _table is null ? index : to.Node;
         leg.Length = Way(from, to);
         leg.Time = Vehicle.TravelMicros(leg.Length);
-        (leg.Ready, leg.Service) = (to.Window.Ready, to.ServiceMicros);
+        leg.Ready = to.Window.Ready;
+        leg.Service = to.ServiceMicros;
         Length += leg.Length;
         return _legs[index - 1].Leave + leg.Time;
     }

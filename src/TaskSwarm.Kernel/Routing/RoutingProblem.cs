@@ -147,7 +147,8 @@ public sealed record VehicleSpec(
     /// <summary>What a stop adds to the count after one that counted at <paramref name="door"/>.</summary>
     internal int StopsFor(in Stop stop, ref Vec3? door)
     {
-        (Vec3? before, door) = (door, Counts(stop) ? stop.Place : null);
+        Vec3? before = door;
+        door = Counts(stop) ? stop.Place : null;
         return door is not null && (door != before || Duty is { CountsTasks: true }) ? 1 : 0;
     }
 

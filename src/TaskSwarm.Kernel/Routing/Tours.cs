@@ -16,7 +16,10 @@ internal static class Tours
         LoadVector load = LoadVector.Zero;
         for (int k = 0; k < stops.Length && stops[k].Kind != StopKind.Reload; k++)
         {
-            load = stops[k].Kind == StopKind.DropOff ? load + stops[k].Request.Load : load;
+            if (stops[k].Kind == StopKind.DropOff)
+            {
+                load = load + stops[k].Request.Load;
+            }
         }
 
         return load;

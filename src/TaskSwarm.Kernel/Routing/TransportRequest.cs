@@ -156,7 +156,10 @@ public readonly record struct LoadVector(long A, long B = 0, long C = 0, long D 
         double share = 0;
         for (int d = 0; d < MaxDimensions; d++)
         {
-            share = capacity[d] > 0 ? Math.Max(share, this[d] / (double)capacity[d]) : share;
+            if (capacity[d] > 0)
+            {
+                share = Math.Max(share, this[d] / (double)capacity[d]);
+            }
         }
 
         return share;

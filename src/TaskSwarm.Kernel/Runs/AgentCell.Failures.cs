@@ -89,7 +89,9 @@ public sealed partial class AgentCell
 
     private AgentCrash? Guarded(RegionCore region, SimTime now, string what, Action<Agent, AgentContext> react)
     {
-        (ulong digest, long emitted, long sequence) = (Digest, Emitted, Sequence);
+        ulong digest = Digest;
+        long emitted = Emitted;
+        long sequence = Sequence;
         AgentContext context = region.Begin(this, now);
         Digest = StableHash.Combine(Digest, (ulong)now.Micros);
         try
@@ -99,7 +101,9 @@ public sealed partial class AgentCell
         }
         catch (Exception error)
         {
-            (Digest, Emitted, Sequence) = (digest, emitted, sequence);
+            Digest = digest;
+            Emitted = emitted;
+            Sequence = sequence;
             return Fail(region, now, what, error);
         }
 

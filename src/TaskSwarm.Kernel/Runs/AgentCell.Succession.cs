@@ -25,7 +25,11 @@ public sealed partial class AgentCell
         if (Election is not null)
         {
             // The cell stays in the run, since it stands for the journal too.
-            Tenure.MissedSince = Status == AgentStatus.Up ? now : Tenure.MissedSince;
+            if (Status == AgentStatus.Up)
+            {
+                Tenure.MissedSince = now;
+            }
+
             return GoDown(region, now, cause, SupervisionDirective.Restart, upAt);
         }
 
@@ -95,7 +99,8 @@ public sealed partial class AgentCell
 
     private AgentCrash? Vacate(RegionCore region, SimTime now, string cause, SimTime missedSince, SimTime until)
     {
-        (Tenure.IsVacant, Tenure.MissedSince) = (true, missedSince);
+        Tenure.IsVacant = true;
+        Tenure.MissedSince = missedSince;
         return GoDown(region, now, cause, SupervisionDirective.Restart, until);
     }
 

@@ -148,13 +148,23 @@ public sealed partial class AgentCell
     }
 
     /// <summary>Drops the agent and its state, since it runs in another process from now on.</summary>
-    internal void Release() => (_agent, _rare, _firstPurpose, _firstStream) = (null, null, null, null);
+    internal void Release()
+    {
+        _agent = null;
+        _rare = null;
+        _firstPurpose = null;
+        _firstStream = null;
+    }
 
     private Agent Elsewhere() => throw new InvalidOperationException($"Agent {Name} lives in another process.");
 
     /// <summary>Applies the agent's final state, received from the process that runs it.</summary>
-    internal void EndRemotely(ulong digest, long emitted, AgentStatus status) =>
-        (Digest, Emitted, Status) = (digest, emitted, status);
+    internal void EndRemotely(ulong digest, long emitted, AgentStatus status)
+    {
+        Digest = digest;
+        Emitted = emitted;
+        Status = status;
+    }
 
     /// <summary>Marks the agent as stopped by the process that runs it.</summary>
     internal void StopRemotely() => Status = AgentStatus.Stopped;
@@ -313,7 +323,9 @@ public sealed partial class AgentCell
     /// <summary>Lets the agent react to a timer, or to a message whose arrival may be recorded already.</summary>
     private AgentCrash? React(RegionCore region, in Envelope envelope, bool isRecorded)
     {
-        (ulong digest, long emitted, long sequence) = (Digest, Emitted, Sequence);
+        ulong digest = Digest;
+        long emitted = Emitted;
+        long sequence = Sequence;
         AgentContext context = region.Begin(this, envelope.Time);
         Digest = StableHash.Combine(
             StableHash.Combine(Digest, (ulong)envelope.Time.Micros),
@@ -341,7 +353,9 @@ public sealed partial class AgentCell
         }
         catch (Exception error)
         {
-            (Digest, Emitted, Sequence) = (digest, emitted, sequence);
+            Digest = digest;
+            Emitted = emitted;
+            Sequence = sequence;
             return Fail(region, envelope.Time, envelope.Payload.GetType().Name, error);
         }
 

@@ -49,7 +49,8 @@ internal static class DividedState
     public static ReadOnlySequence<byte> Join(StateReader reader)
     {
         var cells = new ReadOnlySequence<byte>[reader.ReadInt32()];
-        (ReadOnlySequence<byte> head, ReadOnlySequence<byte> bodies) = (reader.ReadSequence(), reader.ReadSequence());
+        ReadOnlySequence<byte> head = reader.ReadSequence();
+        ReadOnlySequence<byte> bodies = reader.ReadSequence();
         List<StateReader> events = [];
         while (!reader.AtEnd)
         {
@@ -61,7 +62,11 @@ internal static class DividedState
             events.Add(StateReader.Of(reader.ReadSequence()));
         }
 
-        Guard.ThrowIf(cells.Any(static cell => cell.IsEmpty), "the snapshot lacks the part of a node");
+        if (cells.Any(static cell => cell.IsEmpty))
+        {
+            throw new InvalidOperationException("the snapshot lacks the part of a node");
+        }
+
         var count = new StateWriter();
         count.Write(events.Sum(static list => list.ReadInt32()));
         ReadOnlySequence<byte>[] all =

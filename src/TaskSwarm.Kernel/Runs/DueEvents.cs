@@ -46,7 +46,11 @@ internal sealed class DueEvents(RunCore run)
     public void Clear()
     {
         Array.Clear(_events, 0, _count);
-        (_count, _agentCount, _borrowed, _nextAgent, _listed) = (0, 0, 0, 0, 0);
+        _count = 0;
+        _agentCount = 0;
+        _borrowed = 0;
+        _nextAgent = 0;
+        _listed = 0;
     }
 
     /// <summary>Adds a message whose memory belongs to another region. All of these come before any other.</summary>
@@ -100,17 +104,20 @@ internal sealed class DueEvents(RunCore run)
             _marks = new ulong[(run.CellCount >> 5) + 1];
         }
 
-        (int lowest, int highest) = (int.MaxValue, -1);
+        int lowest = int.MaxValue;
+        int highest = -1;
         for (int i = 0; i < receivers.Length; i++)
         {
             int receiver = receivers[i] = _events[i].Receiver.Index;
             run.DueOf(new AgentId(receiver))++;
             _marks[receiver >> 6] |= 1UL << receiver;
-            (lowest, highest) = (Math.Min(lowest, receiver), Math.Max(highest, receiver));
+            lowest = Math.Min(lowest, receiver);
+            highest = Math.Max(highest, receiver);
         }
 
         ListMarked(lowest >> 6, highest >> 6);
-        (_listed, _readAhead) = (_count, _count > Cached ? 2 * Ahead : _count);
+        _listed = _count;
+        _readAhead = _count > Cached ? 2 * Ahead : _count;
         Span<int> byReceiver = _byReceiver;
         for (int i = 0; i < receivers.Length; i++)
         {
@@ -127,9 +134,12 @@ internal sealed class DueEvents(RunCore run)
         }
 
         run.DueOf(agent) = 0;
-        (int first, int end) = (_firsts[_nextAgent], _firsts[_nextAgent + 1]);
+        int first = _firsts[_nextAgent];
+        int end = _firsts[_nextAgent + 1];
         _nextAgent++;
-        (_turnCount, _next, _isContinued) = (end - first, 0, false);
+        _turnCount = end - first;
+        _next = 0;
+        _isContinued = false;
         if (_turn.Length < _turnCount)
         {
             _turn = new int[_turnCount * 2];
@@ -153,7 +163,9 @@ internal sealed class DueEvents(RunCore run)
     /// <summary>Continues an interrupted turn with the rest of its events.</summary>
     public void ContinueTurn(Envelope[] rest)
     {
-        (_turnCount, _next, _isContinued) = (0, 0, true);
+        _turnCount = 0;
+        _next = 0;
+        _isContinued = true;
         foreach (Envelope envelope in rest)
         {
             AppendToTurn(Add(envelope));
@@ -214,7 +226,8 @@ internal sealed class DueEvents(RunCore run)
 
                 int agent = (word << 6) + BitOperations.TrailingZeroCount(bits);
                 ref int due = ref run.DueOf(new AgentId(agent));
-                (_agents[_agentCount], _firsts[_agentCount++]) = (agent, events);
+                _agents[_agentCount] = agent;
+                _firsts[_agentCount++] = events;
                 (due, events) = (events, events + due);
             }
 

@@ -153,7 +153,8 @@ internal sealed class EventQueue(SimDuration lookahead)
             if (_latest < end.Micros && due.TryExchange(ref items, _count))
             {
                 spare.Push(items);
-                (_items, _count) = (null, 0);
+                _items = null;
+                _count = 0;
                 return 0;
             }
 

@@ -48,8 +48,13 @@ internal sealed record ForkPoint(RunCore Parent, SimTime At)
     /// <summary>The record of a task; null unless it is announced.</summary>
     public TaskRecord? Find(int task) => ((TaskLedger)Parent.Readers[0]).Find(new TaskId(task));
 
-    public static void RefuseIf(bool isPast, string change) =>
-        Guard.ThrowIf(isPast, $"it {change}; a fork cannot change the past, so fork earlier");
+    public static void RefuseIf(bool isPast, string change)
+    {
+        if (isPast)
+        {
+            throw new InvalidOperationException($"it {change}; a fork cannot change the past, so fork earlier");
+        }
+    }
 
     /// <summary>Refuses to change or remove a task that has begun or ended.</summary>
     public static void Refuse(TaskRecord task, bool isRemoved) => RefuseIf(

@@ -89,7 +89,11 @@ public sealed partial class RegionCore
         LinkSpec link = Network.LinkOf(crossing);
         (SimDuration? delay, int relays) = FindWay(cell.Stream(stream, Seed), crossing, link);
         bool isSilent = cell.IsSilent;
-        delay = isSilent ? null : delay;
+        if (isSilent)
+        {
+            delay = null;
+        }
+
         SimDuration airtime = link.AirtimeOf(crossing.SizeBytes);
         if (link.BitsPerSecond <= 0)
         {

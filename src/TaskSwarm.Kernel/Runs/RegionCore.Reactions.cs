@@ -57,7 +57,11 @@ public sealed partial class RegionCore
         return outer;
     }
 
-    internal void LeaveThread(RegionCore? outer) => (s_onThread, OpenContext) = (outer, NoContext);
+    internal void LeaveThread(RegionCore? outer)
+    {
+        s_onThread = outer;
+        OpenContext = NoContext;
+    }
 
     internal AgentContext Begin(AgentCell cell, SimTime now)
     {
@@ -154,7 +158,8 @@ public sealed partial class RegionCore
         List<(int Agent, Body Body)> bodies = _outbox.Bodies;
         CollectionsMarshal.SetCount(bodies, bodies.Count + 1);
         ref (int Agent, Body Body) place = ref CollectionsMarshal.AsSpan(bodies)[^1];
-        (place.Agent, place.Body) = (_reacting.Id.Index, body);
+        place.Agent = _reacting.Id.Index;
+        place.Body = body;
     }
 
     internal void Spawn(AgentBlueprint blueprint)

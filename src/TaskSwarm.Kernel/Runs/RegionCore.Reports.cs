@@ -40,7 +40,11 @@ public sealed partial class RegionCore
     /// <summary>The store's reference to the state of a remote region after the last window.</summary>
     internal byte[]? StoredPart { get; private set; }
 
-    internal void ForgetRemoteState() => (_remoteState, StoredPart) = (null, null);
+    internal void ForgetRemoteState()
+    {
+        _remoteState = null;
+        StoredPart = null;
+    }
 
     /// <summary>Queues what this region has sent to the local ones in the last window.</summary>
     internal void Settle(RegionCore[] here)
@@ -48,7 +52,10 @@ public sealed partial class RegionCore
         if (IsRemote)
         {
             ForgetRemoteState();
-            Array.ForEach(here, to => Import(to.Number, Window, to._queue));
+            foreach (RegionCore to in here)
+            {
+                Import(to.Number, Window, to._queue);
+            }
         }
         else
         {
@@ -136,7 +143,8 @@ public sealed partial class RegionCore
 
         if (FieldCodec<CommittedWindow?>.Read(reader) is CommittedWindow whole)
         {
-            (Events, _remoteSum) = (whole.Handled, whole.ChainSum);
+            Events = whole.Handled;
+            _remoteSum = whole.ChainSum;
             _outbox.Events.AddRange(whole.Events);
             _outbox.Messages.AddRange(whole.Messages);
             StoredPart = whole.HasState ? reader.Read<byte[]?>() : null;
@@ -209,7 +217,9 @@ public sealed partial class RegionCore
     {
         writer.Write(envelopes.Length);
         IMessage? before = null;
-        (int receiver, int sender, long sequence) = (0, 0, 0);
+        int receiver = 0;
+        int sender = 0;
+        long sequence = 0;
         foreach (ref readonly Envelope envelope in envelopes)
         {
             // A broadcast, such as a call for proposals, shares one payload object, which is written once.
@@ -218,7 +228,9 @@ public sealed partial class RegionCore
             writer.Write(envelope.Receiver.Index - receiver);
             writer.Write(envelope.Sender.Index - sender);
             writer.Write(envelope.Sequence - sequence);
-            (receiver, sender, sequence) = (envelope.Receiver.Index, envelope.Sender.Index, envelope.Sequence);
+            receiver = envelope.Receiver.Index;
+            sender = envelope.Sender.Index;
+            sequence = envelope.Sequence;
             if (!same)
             {
                 RecordTypes.Write(writer, envelope.Payload);
@@ -230,14 +242,20 @@ public sealed partial class RegionCore
     private static void ReadEnvelopes(StateReader reader, SimTime from, EventQueue queue)
     {
         IMessage? before = null;
-        (int receiver, int sender, long sequence) = (0, 0, 0);
+        int receiver = 0;
+        int sender = 0;
+        long sequence = 0;
         for (int left = reader.ReadInt32(); left > 0; left--)
         {
             long head = reader.ReadInt64();
             receiver += reader.ReadInt32();
             sender += reader.ReadInt32();
             sequence += reader.ReadInt64();
-            before = (head & 1) != 0 ? before : (IMessage)RecordTypes.Read(reader);
+            if ((head & 1) == 0)
+            {
+                before = (IMessage)RecordTypes.Read(reader);
+            }
+
             queue.Push(new Envelope(
                 new SimTime(from.Micros + (head >> 1)), new AgentId(receiver), new AgentId(sender), sequence,
                 before!));

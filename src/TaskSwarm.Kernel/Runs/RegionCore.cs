@@ -183,7 +183,11 @@ public sealed partial class RegionCore
             }
         }
 
-        Array.ForEach(_outboxes, static outbox => outbox.Clear());
+        foreach (Outbox outbox in _outboxes)
+        {
+            outbox.Clear();
+        }
+
         Due.Clear();
         _crashed.Clear();
         _queue.StartAt(now);
@@ -195,7 +199,11 @@ public sealed partial class RegionCore
     {
         Envelope[] moving = [.. _queue.Pending.Where(LivesElsewhere)];
         _queue.RemoveAll(LivesElsewhere);
-        Array.ForEach(moving, envelope => _run.Push(envelope));
+        foreach (Envelope envelope in moving)
+        {
+            _run.Push(envelope);
+        }
+
         return moving;
 
         bool LivesElsewhere(Envelope envelope) => _run.RegionOf(envelope.Receiver) != Number;

@@ -14,7 +14,11 @@ public sealed partial class RunCore
     /// <summary>Waits for an answer. Without one the window is dropped, so that a resumed run repeats it.</summary>
     internal Response AwaitAnswer(Question question)
     {
-        Guard.ThrowIf(!IsWhole, "A run that is divided among nodes asks no questions.");
+        if (!IsWhole)
+        {
+            throw new InvalidOperationException("A run that is divided among nodes asks no questions.");
+        }
+
         if (IsWindowDropped)
         {
             throw new OperationCanceledException("the run has stopped");

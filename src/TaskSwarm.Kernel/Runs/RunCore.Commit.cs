@@ -71,7 +71,11 @@ public sealed partial class RunCore
         {
             CommitSpawns();
             CommitLoads();
-            InOrder(o => o.Escalations, e => (e.At, e.Agent)).ForEach(Escalate);
+            foreach (Escalation escalation in InOrder(o => o.Escalations, e => (e.At, e.Agent)))
+            {
+                Escalate(escalation);
+            }
+
             CommitEnds();
         }
 
@@ -83,9 +87,12 @@ public sealed partial class RunCore
             _traffic += region.Outbox.Traffic;
         }
 
-        foreach (IRunReader reader in _commitsEvents ? _readers : [])
+        if (_commitsEvents)
         {
-            reader.OnWindow(_window, World);
+            foreach (IRunReader reader in _readers)
+            {
+                reader.OnWindow(_window, World);
+            }
         }
 
         Progress.Advance(_window.End, _events, _window.Number);
@@ -271,7 +278,11 @@ public sealed partial class RunCore
     private void Fail(RunFailure failure)
     {
         // All failures of a run lie in its last window; the earliest is reported.
-        _failure = _failure is null || failure.Time < _failure.Time ? failure : _failure;
+        if (_failure is null || failure.Time < _failure.Time)
+        {
+            _failure = failure;
+        }
+
         _ended = true;
     }
 

@@ -86,7 +86,11 @@ public sealed partial class RunCore
             first = SimTime.Min(first, envelope.Time);
         }
 
-        Array.ForEach(earliest, writer.Write);
+        foreach (SimTime time in earliest)
+        {
+            writer.Write(time);
+        }
+
         FieldCodec<IReadOnlyList<Envelope>>.Write(
             writer, [.. Pending.Where(envelope => isShared[RegionOf(envelope.Receiver)]).Order()]);
     }
@@ -147,8 +151,16 @@ public sealed partial class RunCore
         var state = new StateWriter { PieceBytes = StateWriter.UsualPieceBytes };
         Capture(state);
         _ended = true;
-        _cells.ForEach(static cell => cell.Release());
-        Array.ForEach(_regions, static region => region.ForgetRemoteState());
+        foreach (AgentCell cell in _cells)
+        {
+            cell.Release();
+        }
+
+        foreach (RegionCore region in _regions)
+        {
+            region.ForgetRemoteState();
+        }
+
         RunCore whole = Restore(Simulation, _regions.Length, StateReader.Of(state.Content));
         whole.Recorder = Recorder;
         return whole;
@@ -206,7 +218,10 @@ public sealed partial class RunCore
         writer.Write(_cells.Count);
         DividedState.Nest(writer, head => CaptureHead(_readers, head));
         DividedState.Nest(writer, CaptureBodies);
-        Array.ForEach(_regions, region => region.WritePart(writer));
+        foreach (RegionCore region in _regions)
+        {
+            region.WritePart(writer);
+        }
     }
 
     private void CaptureCells(StateWriter writer)

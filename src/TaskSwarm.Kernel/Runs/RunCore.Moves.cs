@@ -12,7 +12,11 @@ public sealed partial class RunCore
     /// <exception cref="InvalidOperationException">Other processes carry some of the regions.</exception>
     public void Repartition(int regions)
     {
-        Guard.ThrowIf(!IsWhole, "The regions of a distributed run are the same in every process.");
+        if (!IsWhole)
+        {
+            throw new InvalidOperationException("The regions of a distributed run are the same in every process.");
+        }
+
         RegionCore[] before = _regions;
         _regions = CreateRegions(regions, before);
         Strips.Even(this).CopyTo(_regionOf, 0);
@@ -21,8 +25,15 @@ public sealed partial class RunCore
             _regionOf[spawned] = RegionFor(spawned - first, _cells.Count - first, _regions.Length);
         }
 
-        Array.ForEach(before, region => region.EndWindow(_window.Start));
-        Array.ForEach(before, static region => region.MoveEvents());
+        foreach (RegionCore region in before)
+        {
+            region.EndWindow(_window.Start);
+        }
+
+        foreach (RegionCore region in before)
+        {
+            region.MoveEvents();
+        }
     }
 
     /// <summary>Gives agents to other processes, and tells these where all local bodies are. Every process calls it
@@ -33,7 +44,11 @@ public sealed partial class RunCore
     {
         AgentCell[] own = [.. _cells.Where(cell => IsLocal(cell.Id))];
         RegionCore[] here = [.. _here.Select(region => _regions[region])];
-        Array.ForEach(_regions, region => region.Settle(here));
+        foreach (RegionCore region in _regions)
+        {
+            region.Settle(here);
+        }
+
         placement?.CopyTo(_regionOf, 0);
         Envelope[] moved = [.. here.SelectMany(static region => region.MoveEvents())];
         AgentCell[] leaving = [.. own.Where(cell => !IsLocal(cell.Id))];
@@ -45,7 +60,10 @@ public sealed partial class RunCore
                 moved.Where(envelope => regions.Contains(RegionOf(envelope.Receiver))));
         }
 
-        Array.ForEach(leaving, static cell => cell.Release());
+        foreach (AgentCell cell in leaving)
+        {
+            cell.Release();
+        }
     }
 
     internal void TakeOver(StateReader reader)

@@ -171,7 +171,8 @@ public sealed partial class RunCore
             return false;
         }
 
-        (_previous, _isOpen) = (_window, true);
+        _previous = _window;
+        _isOpen = true;
         var end = SimTime.Min(start + Simulation.WindowLength, Simulation.End + new SimDuration(1));
         _window = window = new Window(_window.Number + 1, start, end);
         Observer?.OnOpen(window);
@@ -355,7 +356,11 @@ public sealed partial class RunCore
     public RunResult Finish(bool interrupted)
     {
         interrupted |= Unanswered is not null;
-        _window = interrupted && _isOpen ? _previous : _window;
+        if (interrupted && _isOpen)
+        {
+            _window = _previous;
+        }
+
         bool early = interrupted || _ended || NextEvent == SimTime.Never;
         SimTime end = early ? SimTime.Min(_window.End, Simulation.End) : Simulation.End;
         if (!interrupted)
@@ -376,9 +381,16 @@ public sealed partial class RunCore
         ReportTraffic(metrics);
         metrics.Set("kernel.lookahead.seconds", Simulation.Network.Lookahead.Seconds);
         metrics.Set("kernel.events.per.window", _window.Number == 0 ? 0 : (double)_events / _window.Number);
-        RunOutcome outcome = _failure is not null ? RunOutcome.Failed
-            : interrupted ? RunOutcome.Interrupted
-            : RunOutcome.Completed;
+        RunOutcome outcome = RunOutcome.Completed;
+        if (_failure is not null)
+        {
+            outcome = RunOutcome.Failed;
+        }
+        else if (interrupted)
+        {
+            outcome = RunOutcome.Interrupted;
+        }
+
         return new RunResult
         {
             Simulation = Simulation,
@@ -469,7 +481,11 @@ public sealed partial class RunCore
 
     private void PlanStart()
     {
-        _cells.ForEach(cell => Tell(cell.Id, SimTime.Zero, KernelCommand.Start.Instance));
+        foreach (AgentCell cell in _cells)
+        {
+            Tell(cell.Id, SimTime.Zero, KernelCommand.Start.Instance);
+        }
+
         for (int i = 0; i < Simulation.Faults.Count; i++)
         {
             foreach (PlannedCommand planned in PlannedCommand.Of(Simulation.Faults[i], i))

@@ -106,9 +106,12 @@ internal sealed class StateTransfer(RunCore parent, RunCore branch)
     {
         AgentCell? down = branch.Cells.Where((_, i) => After.Agents[i].IsLeader)
             .FirstOrDefault(static leader => leader.Status != AgentStatus.Up);
-        Guard.ThrowIf(
-            down is not null,
-            $"{down?.Name} is down then, so nobody could plan anew; fork before its crash or after its return");
+        if (down is not null)
+        {
+            throw new InvalidOperationException(
+                $"{down?.Name} is down then, so nobody could plan anew; fork before its crash or after its return");
+        }
+
         branch.RemovePending(e => e.Payload switch
         {
             AcceptProposal accept => revision.Tasks.Contains(accept.Task.Id.Number),
@@ -130,9 +133,20 @@ internal sealed class StateTransfer(RunCore parent, RunCore branch)
 
     private void RequireSameAgents()
     {
-        string remedy = After.Forks?.Lists.Agents is not string list ? "a fork keeps the same agents"
-            : AddsAgents && After.PeerWorld is not null ? "peers know each other from the start, so none can be added"
-            : $"a fork adds agents with {list}[]=value and removes them with retired[]=name";
+        string remedy;
+        if (After.Forks?.Lists.Agents is not string list)
+        {
+            remedy = "a fork keeps the same agents";
+        }
+        else if (AddsAgents && After.PeerWorld is not null)
+        {
+            remedy = "peers know each other from the start, so none can be added";
+        }
+        else
+        {
+            remedy = $"a fork adds agents with {list}[]=value and removes them with retired[]=name";
+        }
+
         if (branch.Cells.Count < parent.Cells.Count
             || (AddsAgents && After is not { Forks: not null, PeerWorld: null }))
         {
@@ -194,7 +208,8 @@ internal sealed class StateTransfer(RunCore parent, RunCore branch)
     {
         ReadOnlySequence<byte> state = StateOf(parent, own);
         var reader = StateReader.Of(state);
-        (reader.LeavesOutStrategy, reader.AddsAgents) = (IsOtherStrategy, AddsAgents);
+        reader.LeavesOutStrategy = IsOtherStrategy;
+        reader.AddsAgents = AddsAgents;
         branch.RestoreFrom(reader, changed);
         return (HashOf(state), reader.AtEnd);
     }

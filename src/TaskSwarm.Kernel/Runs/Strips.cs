@@ -21,7 +21,8 @@ internal static class Strips
         int[] regions = new int[run.Simulation.Agents.Count];
         (int Squad, double Place, int Agent)[] line = shares.Length > 1 ? LineUp(run) : [];
         double total = shares.Sum();
-        (int region, double passed) = (0, shares[0]);
+        int region = 0;
+        double passed = shares[0];
         for (int from = 0, to = 0; from < line.Length; from = to)
         {
             while (to < line.Length && line[to].Squad == line[from].Squad)

@@ -54,8 +54,15 @@ internal sealed class Succession(Simulation simulation, WorldView world)
     {
         // Agents on the same sides of all cuts reach the same others, so one of them is tried.
         LinkCut[] cuts = [.. Lasting(now, now)];
-        string SidesOf(AgentId agent) => string.Concat(
-            cuts.Select(cut => cut.SideA.Contains(agent) ? 'a' : cut.SideB?.Contains(agent) == true ? 'b' : '-'));
+        string SidesOf(AgentId agent) => string.Concat(cuts.Select(cut =>
+        {
+            if (cut.SideA.Contains(agent))
+            {
+                return 'a';
+            }
+
+            return cut.SideB?.Contains(agent) == true ? 'b' : '-';
+        }));
         return InOrder(leader, isOwnUp).Where(agent => !IsSilent(agent, now, now)).DistinctBy(SidesOf)
             .Where(agent => Reach(leader, agent, now, now) > 0).Select(static agent => (AgentId?)agent)
             .FirstOrDefault();

@@ -216,7 +216,8 @@ public sealed class TaskLedger : IRunMonitor
     {
         if (IsOfFork && known is { IsFinal: false } && (known.Release, known.Due) != (announced.Release, announced.Due))
         {
-            (known.Release, known.Due) = (announced.Release, announced.Due);
+            known.Release = announced.Release;
+            known.Due = announced.Due;
         }
         else if (!_tasks.TryAdd(announced.Task.Number, new TaskRecord(
             announced.Task, announced.TaskName, announced.Release, announced.Due, record.Time)))
@@ -240,7 +241,9 @@ public sealed class TaskLedger : IRunMonitor
                 NoteAwarder(task.Id, record.Agent);
                 break;
             case TaskStarted started when HasRivals && started.Attempt <= task.Attempts:
-                (task.State, task.Holder, task.StartedAt) = (TaskState.Started, record.Agent, at);
+                task.State = TaskState.Started;
+                task.Holder = record.Agent;
+                task.StartedAt = at;
                 break;
             case TaskStarted started when started.Attempt < task.Attempts || task.State == TaskState.Announced:
                 _overtaken++;
@@ -306,8 +309,12 @@ public sealed class TaskLedger : IRunMonitor
         }
     }
 
-    private static void End(TaskRecord task, TaskState state, SimTime at, string? reason) =>
-        (task.State, task.EndedAt, task.Reason) = (state, at, reason ?? task.Reason);
+    private static void End(TaskRecord task, TaskState state, SimTime at, string? reason)
+    {
+        task.State = state;
+        task.EndedAt = at;
+        task.Reason = reason ?? task.Reason;
+    }
 
     private void Forbid(in EventRecord record, TaskRecord task, TaskEvent step) =>
         Add(record, task.Name, $"{step} while it was {task.State} (award {task.Attempts})");
@@ -319,8 +326,14 @@ public sealed class TaskLedger : IRunMonitor
 /// <summary>The ledger's record of one task.</summary>
 public sealed class TaskRecord
 {
-    internal TaskRecord(TaskId id, string name, SimTime release, SimTime due, SimTime announced) =>
-        (Id, Name, Release, Due, AnnouncedAt) = (id, name, release, due, announced);
+    internal TaskRecord(TaskId id, string name, SimTime release, SimTime due, SimTime announced)
+    {
+        Id = id;
+        Name = name;
+        Release = release;
+        Due = due;
+        AnnouncedAt = announced;
+    }
 
     /// <summary>Its number.</summary>
     public TaskId Id { get; }
@@ -421,7 +434,8 @@ internal static class TaskMetrics
             .Where(span => span.Until < SimTime.Never).Select(span => (span.Until - span.From).Seconds)
             .ToDistribution().Report(metrics, name);
 
-        TaskRecord[] tasks = [.. ledger.Tasks], done = Array.FindAll(tasks, t => t.State == TaskState.Done);
+        TaskRecord[] tasks = [.. ledger.Tasks];
+        TaskRecord[] done = Array.FindAll(tasks, t => t.State == TaskState.Done);
         ReportSpans("tasks.negotiation.seconds", tasks.Select(t => (t.AnnouncedAt, t.FirstAwardAt)));
         ReportSpans("tasks.waiting.seconds", tasks.Select(t => (t.Release, t.StartedAt)));
         ReportSpans("tasks.response.seconds", done.Select(t => (t.Release, t.EndedAt)));

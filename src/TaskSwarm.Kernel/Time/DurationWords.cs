@@ -10,8 +10,16 @@ internal static class DurationWords
     public static string InWords(this SimDuration duration)
     {
         long minutes = (long)Math.Ceiling(duration.Seconds / 60);
-        return duration.Seconds < 120 ? Invariant($"{duration.Seconds:0.###} s")
-            : minutes < 120 ? Invariant($"{minutes} min")
-            : Invariant($"{minutes / 60} h") + (minutes % 60 == 0 ? "" : Invariant($" {minutes % 60:00} min"));
+        if (duration.Seconds < 120)
+        {
+            return Invariant($"{duration.Seconds:0.###} s");
+        }
+
+        if (minutes < 120)
+        {
+            return Invariant($"{minutes} min");
+        }
+
+        return Invariant($"{minutes / 60} h") + (minutes % 60 == 0 ? "" : Invariant($" {minutes % 60:00} min"));
     }
 }

@@ -96,7 +96,12 @@ public readonly record struct SimDuration(long Micros) : IComparable<SimDuration
     {
         long sum = unchecked(a + b);
         bool wrapped = ((a ^ sum) & (b ^ sum)) < 0;
-        return wrapped ? (a < 0 ? -MaxMicros : MaxMicros) : Math.Max(-MaxMicros, Math.Min(sum, MaxMicros));
+        if (wrapped)
+        {
+            return a < 0 ? -MaxMicros : MaxMicros;
+        }
+
+        return Math.Max(-MaxMicros, Math.Min(sum, MaxMicros));
     }
 
     /// <summary>A difference of microseconds, saturated at <see cref="Longest"/> either way.</summary>
@@ -126,7 +131,8 @@ public readonly record struct SimDuration(long Micros) : IComparable<SimDuration
     public static SimDuration operator *(SimDuration a, long factor)
     {
         long high = Math.BigMul(a.Micros, factor, out long low);
-        long product = high == low >> 63 ? low : high < 0 ? long.MinValue : long.MaxValue;
+        long saturated = high < 0 ? long.MinValue : long.MaxValue;
+        long product = high == low >> 63 ? low : saturated;
         return new SimDuration(Math.Clamp(product, -Longest.Micros, Longest.Micros));
     }
 

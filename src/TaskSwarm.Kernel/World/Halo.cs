@@ -26,7 +26,8 @@ internal sealed class Halo(Predicate<AgentId> isLocal, Func<BodyTable> fetch)
     {
         Area seen = _area.Value;
         double by = margin * Math.Max(0, Math.Min(seen.Width, seen.Height));
-        (_area, _isFixed) = (new(new Area(seen.Left - by, seen.Right + by, seen.Bottom - by, seen.Top + by)), true);
+        _area = new(new Area(seen.Left - by, seen.Right + by, seen.Bottom - by, seen.Top + by));
+        _isFixed = true;
         return _area.Value;
     }
 
@@ -43,7 +44,11 @@ internal sealed class Halo(Predicate<AgentId> isLocal, Func<BodyTable> fetch)
 
         lock (_lock)
         {
-            _area = _isFixed ? _area : new(_area.Value.With(at, radius));
+            if (!_isFixed)
+            {
+                _area = new(_area.Value.With(at, radius));
+            }
+
             return !_isFixed;
         }
     }

@@ -114,7 +114,9 @@ public sealed class PointTree
         }
 
         Span<Node> nodes = _nodes.AsSpan(tree.From..tree.To);
-        (Vec3 low, Vec3 high, int lowest) = (nodes[0].At, nodes[0].At, int.MaxValue);
+        Vec3 low = nodes[0].At;
+        Vec3 high = nodes[0].At;
+        int lowest = int.MaxValue;
         foreach (ref Node node in nodes)
         {
             low = new Vec3(Math.Min(low.X, node.At.X), Math.Min(low.Y, node.At.Y), Math.Min(low.Z, node.At.Z));
@@ -126,14 +128,30 @@ public sealed class PointTree
         Vec3 size = high - low;
         for (int i = 0; i < nodes.Length; i++)
         {
-            keys[i] = low == high ? nodes[i].Index
-                : size.X >= size.Y && size.X >= size.Z ? nodes[i].At.X
-                : size.Y >= size.Z ? nodes[i].At.Y : nodes[i].At.Z;
+            if (low == high)
+            {
+                keys[i] = nodes[i].Index;
+            }
+            else if (size.X >= size.Y && size.X >= size.Z)
+            {
+                keys[i] = nodes[i].At.X;
+            }
+            else if (size.Y >= size.Z)
+            {
+                keys[i] = nodes[i].At.Y;
+            }
+            else
+            {
+                keys[i] = nodes[i].At.Z;
+            }
         }
 
         keys.AsSpan(0, nodes.Length).Sort(nodes);
         ref Node root = ref _nodes[tree.Root];
-        (root.Low, root.High, root.LowestIndex, root.Shown) = (low, high, lowest, nodes.Length);
+        root.Low = low;
+        root.High = high;
+        root.LowestIndex = lowest;
+        root.Shown = nodes.Length;
         _nodeOf[root.Index] = tree.Root;
         Build(tree.Left, keys);
         Build(tree.Right, keys);

@@ -84,7 +84,9 @@ internal sealed class SpatialGrid(WorldView world, WorldSpec spec)
     /// <summary>Finds the positions within the radius in adjacent cells of one row.</summary>
     private void Compare(Vec3 at, double radius, int firstCell, int lastCell)
     {
-        (int first, int end, int count) = (_starts[firstCell], _starts[lastCell + 1], _hitCount);
+        int first = _starts[firstCell];
+        int end = _starts[lastCell + 1];
+        int count = _hitCount;
         if (_hits.Length < count + end - first + FewNeighbours)
         {
             Array.Resize(ref _hits, 2 * (count + end - first + FewNeighbours));
@@ -104,7 +106,8 @@ internal sealed class SpatialGrid(WorldView world, WorldSpec spec)
                 .ExtractMostSignificantBits() & ~(~0u << Math.Min(end - i, Vector256<double>.Count));
 
             // No branch depends on who is near, which nothing predicts.
-            Span<long> keys = _keys.AsSpan(i, Vector256<double>.Count), hits = _hits;
+            Span<long> keys = _keys.AsSpan(i, Vector256<double>.Count);
+            Span<long> hits = _hits;
             for (int lane = 0; lane < Vector256<double>.Count; lane++)
             {
                 hits[count] = keys[lane];
@@ -158,7 +161,10 @@ internal sealed class SpatialGrid(WorldView world, WorldSpec spec)
 
     private (double MinX, double MaxX, double MinY, double MaxY, int Present) Extent()
     {
-        double minX = double.MaxValue, maxX = double.MinValue, minY = double.MaxValue, maxY = double.MinValue;
+        double minX = double.MaxValue;
+        double maxX = double.MinValue;
+        double minY = double.MaxValue;
+        double maxY = double.MinValue;
         int present = 0;
         ReadOnlySpan<Body> bodies = world.Table.Bodies;
         for (int i = 0; i < bodies.Length; i++)
@@ -221,7 +227,9 @@ internal sealed class SpatialGrid(WorldView world, WorldSpec spec)
         {
             _keys = new long[places];
             _velocities = new Vec3[places];
-            (_x, _y, _z) = (new double[places], new double[places], new double[places]);
+            _x = new double[places];
+            _y = new double[places];
+            _z = new double[places];
         }
 
         if (_cellOf.Length < world.Table.Bodies.Length)

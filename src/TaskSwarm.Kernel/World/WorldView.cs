@@ -37,9 +37,20 @@ public sealed class WorldView
     public bool HasBody(AgentId agent) => Table.IsPresent(agent.Index);
 
     /// <summary>An agent's body; the origin at rest if it has none.</summary>
-    public Body BodyOf(AgentId agent) => !HasBody(agent) ? default
-        : Table.Halo?.Knows(agent, Table.Bodies[agent.Index].Position) == false ? Table.Halo.Whole.Bodies[agent.Index]
-        : Table.Bodies[agent.Index];
+    public Body BodyOf(AgentId agent)
+    {
+        if (!HasBody(agent))
+        {
+            return default;
+        }
+
+        if (Table.Halo?.Knows(agent, Table.Bodies[agent.Index].Position) == false)
+        {
+            return Table.Halo.Whole.Bodies[agent.Index];
+        }
+
+        return Table.Bodies[agent.Index];
+    }
 
     /// <summary>Whether an agent has left the run for good, as FIPA's agent management system (SC00023) would answer.
     /// An agent in repair has not left.</summary>
@@ -67,7 +78,11 @@ public sealed class WorldView
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(radius);
         if (Table.Halo?.Covers(at, radius) == false)
         {
-            _whole = _whole?.Table == Table.Halo.Whole ? _whole : new WorldView(_spec, Table.Halo.Whole);
+            if (_whole?.Table != Table.Halo.Whole)
+            {
+                _whole = new WorldView(_spec, Table.Halo.Whole);
+            }
+
             _whole.Neighbours(at, radius, except, found);
             return;
         }
@@ -76,7 +91,8 @@ public sealed class WorldView
         {
             // Results depend on the published bodies alone and are sorted by number, so the cell size does not matter.
             _grid.Fill(radius);
-            (_indexed, Table.IsSensed) = (Table.Version, true);
+            _indexed = Table.Version;
+            Table.IsSensed = true;
         }
 
         _grid.Collect(at, radius, except.Index, found);
@@ -103,7 +119,11 @@ public sealed class WorldView
             return Math.IEEERemainder(d, period);
         }
 
-        d = d > half ? d - period : d;
+        if (d > half)
+        {
+            d = d - period;
+        }
+
         return d < -half ? d + period : d;
     }
 }

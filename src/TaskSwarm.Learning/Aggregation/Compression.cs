@@ -48,7 +48,8 @@ public sealed class Quantisation
 
             // The highest level plus a draw close to 1 may be rounded up to the level above.
             ulong level = (ulong)(Math.Clamp((int)rounded, -levels, levels) + levels);
-            (int word, int shift) = ((int)(at / 64), (int)(at % 64));
+            int word = (int)(at / 64);
+            int shift = (int)(at % 64);
             words[word] |= level << shift;
             if (shift + _bits > 64)
             {
@@ -90,7 +91,8 @@ public sealed record QuantisedVector(int Bits, int Length, float Scale, Immutabl
         long at = 0;
         for (int i = 0; i < values.Length; i++, at += Bits)
         {
-            (int word, int shift) = ((int)(at / 64), (int)(at % 64));
+            int word = (int)(at / 64);
+            int shift = (int)(at % 64);
             ulong held = Words[word] >> shift;
             if (shift + Bits > 64)
             {

@@ -88,7 +88,11 @@ internal static class PairDistances
             for (int j = 0; j < i; j++)
             {
                 double distance = distances[(i * count) + j];
-                distance = double.IsNaN(distance) ? double.PositiveInfinity : distance;
+                if (double.IsNaN(distance))
+                {
+                    distance = double.PositiveInfinity;
+                }
+
                 distances[(i * count) + j] = distance;
                 distances[(j * count) + i] = distance;
             }

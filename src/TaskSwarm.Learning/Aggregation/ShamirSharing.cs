@@ -50,7 +50,9 @@ internal static class ShamirSharing
         SeedShare[] used = [.. shares.Take(threshold)];
         int[] points = Array.ConvertAll(used, s => s.Point);
         CheckPoints(points);
-        (ulong low, ulong middle, ulong high) = (0, 0, 0);
+        ulong low = 0;
+        ulong middle = 0;
+        ulong high = 0;
         for (int i = 0; i < used.Length; i++)
         {
             ulong weight = WeightAtZero(points, i);
@@ -137,7 +139,11 @@ internal static class PrimeField
         ulong result = 1;
         for (; exponent > 0; exponent >>= 1)
         {
-            result = (exponent & 1) == 1 ? Multiply(result, x) : result;
+            if ((exponent & 1) == 1)
+            {
+                result = Multiply(result, x);
+            }
+
             x = Multiply(x, x);
         }
 

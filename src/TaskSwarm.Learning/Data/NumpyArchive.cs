@@ -128,9 +128,12 @@ public static partial class NumpyArchive
 
         public static NumpyArray Read(string name, byte[] file)
         {
-            int head = file.Length > 12 && file[0] == 0x93 && Encoding.ASCII.GetString(file, 1, 5) == "NUMPY"
-                ? file[6] == 1 ? 10 : 12
-                : throw new InvalidDataException($"{name} is not a NumPy array");
+            if (file.Length <= 12 || file[0] != 0x93 || Encoding.ASCII.GetString(file, 1, 5) != "NUMPY")
+            {
+                throw new InvalidDataException($"{name} is not a NumPy array");
+            }
+
+            int head = file[6] == 1 ? 10 : 12;
             long length = head == 10
                 ? BinaryPrimitives.ReadUInt16LittleEndian(file.AsSpan(8))
                 : BinaryPrimitives.ReadUInt32LittleEndian(file.AsSpan(8));

@@ -10,7 +10,11 @@ public sealed class ConfusionTable
 {
     private readonly float[] _rates;
 
-    private ConfusionTable(float[] rates, int classes) => (_rates, Classes) = (rates, classes);
+    private ConfusionTable(float[] rates, int classes)
+    {
+        _rates = rates;
+        Classes = classes;
+    }
 
     /// <summary>Number of classes.</summary>
     public int Classes { get; }

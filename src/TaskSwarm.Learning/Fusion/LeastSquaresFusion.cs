@@ -171,9 +171,12 @@ internal static class SimplexLeastSquares
         // Both propagate NaN.
         double scale = Math.Max(
             Math.Abs(TensorPrimitives.MaxMagnitude(gram)), Math.Abs(TensorPrimitives.MaxMagnitude(moments)));
-        return double.IsFinite(scale)
-            ? scale == 0 ? 1 : scale
-            : throw new ArgumentException("G and c must be finite.", nameof(gram));
+        if (double.IsFinite(scale))
+        {
+            return scale == 0 ? 1 : scale;
+        }
+
+        throw new ArgumentException("G and c must be finite.", nameof(gram));
     }
 }
 

@@ -142,9 +142,15 @@ internal sealed class SimplexActiveSet(double[] gram, double[] moments, double s
     }
 
     /// <summary>The gradient of the first share minus that of another.</summary>
-    private double Fall(int share) => _newcomer < 0
-        ? _gradient[_passive[0]] - _gradient[share]
-        : share == _newcomer ? _level - _gradient[share] : 0;
+    private double Fall(int share)
+    {
+        if (_newcomer < 0)
+        {
+            return _gradient[_passive[0]] - _gradient[share];
+        }
+
+        return share == _newcomer ? _level - _gradient[share] : 0;
+    }
 
     /// <summary>
     /// Eliminates the first share of the set, which is 1 minus the others. For the others the matrix is that of

@@ -57,7 +57,10 @@ public sealed record Evaluation(int Right, int Count, double Loss)
         int best = 0;
         for (int i = 1; i < values.Length; i++)
         {
-            best = values[i] > values[best] ? i : best;
+            if (values[i] > values[best])
+            {
+                best = i;
+            }
         }
 
         return best;

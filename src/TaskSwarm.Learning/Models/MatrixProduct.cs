@@ -54,8 +54,20 @@ public static class MatrixProduct
         }
     }
 
-    private static int WidthAt(int left) =>
-        left >= TileColumns ? TileColumns : left >= Lane ? Lane : left >= Half ? Half : left;
+    private static int WidthAt(int left)
+    {
+        if (left >= TileColumns)
+        {
+            return TileColumns;
+        }
+
+        if (left >= Lane)
+        {
+            return Lane;
+        }
+
+        return left >= Half ? Half : left;
+    }
 
     private static void Tile(
         int width, float alpha, MatrixView a, MatrixView b, float beta, MatrixView c, int row, int rows, int column)
@@ -100,11 +112,26 @@ public static class MatrixProduct
         nint row = strides.ARow;
         nint step = strides.AColumn;
         nint down = strides.BRow;
-        Vector512<float> s00 = default, s01 = default, s02 = default, s03 = default;
-        Vector512<float> s10 = default, s11 = default, s12 = default, s13 = default;
-        Vector512<float> s20 = default, s21 = default, s22 = default, s23 = default;
-        Vector512<float> s30 = default, s31 = default, s32 = default, s33 = default;
-        Vector512<float> s40 = default, s41 = default, s42 = default, s43 = default;
+        Vector512<float> s00 = default;
+        Vector512<float> s01 = default;
+        Vector512<float> s02 = default;
+        Vector512<float> s03 = default;
+        Vector512<float> s10 = default;
+        Vector512<float> s11 = default;
+        Vector512<float> s12 = default;
+        Vector512<float> s13 = default;
+        Vector512<float> s20 = default;
+        Vector512<float> s21 = default;
+        Vector512<float> s22 = default;
+        Vector512<float> s23 = default;
+        Vector512<float> s30 = default;
+        Vector512<float> s31 = default;
+        Vector512<float> s32 = default;
+        Vector512<float> s33 = default;
+        Vector512<float> s40 = default;
+        Vector512<float> s41 = default;
+        Vector512<float> s42 = default;
+        Vector512<float> s43 = default;
         for (nint k = strides.Depth; k > 0; k--)
         {
             var b0 = Vector512.LoadUnsafe(ref b);
@@ -112,20 +139,30 @@ public static class MatrixProduct
             var b2 = Vector512.LoadUnsafe(ref b, 2 * Lane);
             var b3 = Vector512.LoadUnsafe(ref b, 3 * Lane);
             var x = Vector512.Create(a);
-            (s00, s01) = (Fused(x, b0, s00), Fused(x, b1, s01));
-            (s02, s03) = (Fused(x, b2, s02), Fused(x, b3, s03));
+            s00 = Fused(x, b0, s00);
+            s01 = Fused(x, b1, s01);
+            s02 = Fused(x, b2, s02);
+            s03 = Fused(x, b3, s03);
             x = Vector512.Create(Unsafe.Add(ref a, row));
-            (s10, s11) = (Fused(x, b0, s10), Fused(x, b1, s11));
-            (s12, s13) = (Fused(x, b2, s12), Fused(x, b3, s13));
+            s10 = Fused(x, b0, s10);
+            s11 = Fused(x, b1, s11);
+            s12 = Fused(x, b2, s12);
+            s13 = Fused(x, b3, s13);
             x = Vector512.Create(Unsafe.Add(ref a, 2 * row));
-            (s20, s21) = (Fused(x, b0, s20), Fused(x, b1, s21));
-            (s22, s23) = (Fused(x, b2, s22), Fused(x, b3, s23));
+            s20 = Fused(x, b0, s20);
+            s21 = Fused(x, b1, s21);
+            s22 = Fused(x, b2, s22);
+            s23 = Fused(x, b3, s23);
             x = Vector512.Create(Unsafe.Add(ref a, 3 * row));
-            (s30, s31) = (Fused(x, b0, s30), Fused(x, b1, s31));
-            (s32, s33) = (Fused(x, b2, s32), Fused(x, b3, s33));
+            s30 = Fused(x, b0, s30);
+            s31 = Fused(x, b1, s31);
+            s32 = Fused(x, b2, s32);
+            s33 = Fused(x, b3, s33);
             x = Vector512.Create(Unsafe.Add(ref a, 4 * row));
-            (s40, s41) = (Fused(x, b0, s40), Fused(x, b1, s41));
-            (s42, s43) = (Fused(x, b2, s42), Fused(x, b3, s43));
+            s40 = Fused(x, b0, s40);
+            s41 = Fused(x, b1, s41);
+            s42 = Fused(x, b2, s42);
+            s43 = Fused(x, b3, s43);
             a = ref Unsafe.Add(ref a, step);
             b = ref Unsafe.Add(ref b, down);
         }
@@ -141,7 +178,10 @@ public static class MatrixProduct
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private static void OneByFour(float alpha, ref float a, ref float b, float beta, ref float c, in Strides strides)
     {
-        Vector512<float> s0 = default, s1 = default, s2 = default, s3 = default;
+        Vector512<float> s0 = default;
+        Vector512<float> s1 = default;
+        Vector512<float> s2 = default;
+        Vector512<float> s3 = default;
         for (nint k = strides.Depth; k > 0; k--)
         {
             var x = Vector512.Create(a);
@@ -159,7 +199,11 @@ public static class MatrixProduct
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private static void FiveByOne(float alpha, ref float a, ref float b, float beta, ref float c, in Strides strides)
     {
-        Vector512<float> s0 = default, s1 = default, s2 = default, s3 = default, s4 = default;
+        Vector512<float> s0 = default;
+        Vector512<float> s1 = default;
+        Vector512<float> s2 = default;
+        Vector512<float> s3 = default;
+        Vector512<float> s4 = default;
         nint row = strides.ARow;
         for (nint k = strides.Depth; k > 0; k--)
         {
@@ -222,7 +266,11 @@ public static class MatrixProduct
         int width, int rows, float alpha, ref float a, ref float b, float beta, ref float c, in Strides strides)
     {
         nint row = rows == 1 ? 0 : strides.ARow;
-        Vector256<float> s0 = default, s1 = default, s2 = default, s3 = default, s4 = default;
+        Vector256<float> s0 = default;
+        Vector256<float> s1 = default;
+        Vector256<float> s2 = default;
+        Vector256<float> s3 = default;
+        Vector256<float> s4 = default;
         nint whole = Math.Max(0, strides.Depth - ((Half - width + strides.BRow - 1) / strides.BRow));
         for (nint k = 0; k < strides.Depth; k++)
         {

@@ -23,13 +23,25 @@ internal static class TrainingAdvice
     }
 
     /// <summary>What to change, as a clause. Users write the prefix before <c>rate</c> and <c>epochs</c>.</summary>
-    public static string Cure(LabelledImages images, double rate, bool hasDiverged, string prefix) =>
-        LargestInput(images) is > LargeInput and var largest
-            ? Invariant($"scale the inputs, which reach {largest:0}, to a mean of 0 and a deviation of 1")
-        : hasDiverged || rate > 3 * UsualRate
-            ? Invariant($"try a lower {prefix}rate, such as {Math.Min(UsualRate, rate / 10):G2}")
-        : rate <= UsualRate / 10 ? Invariant($"try a higher {prefix}rate, such as {UsualRate}")
-        : $"try more {prefix}epochs or wider hidden layers, and check the labels";
+    public static string Cure(LabelledImages images, double rate, bool hasDiverged, string prefix)
+    {
+        if (LargestInput(images) is > LargeInput and var largest)
+        {
+            return Invariant($"scale the inputs, which reach {largest:0}, to a mean of 0 and a deviation of 1");
+        }
+
+        if (hasDiverged || rate > 3 * UsualRate)
+        {
+            return Invariant($"try a lower {prefix}rate, such as {Math.Min(UsualRate, rate / 10):G2}");
+        }
+
+        if (rate <= UsualRate / 10)
+        {
+            return Invariant($"try a higher {prefix}rate, such as {UsualRate}");
+        }
+
+        return $"try more {prefix}epochs or wider hidden layers, and check the labels";
+    }
 
     private static double LargestInput(LabelledImages images)
     {

@@ -52,15 +52,20 @@ internal static class ExternalWeights
         // The entries of external_data say where the numbers are; all other fields stay.
         var place = tensor.Repeated(13).GroupBy(part => part[1].Text).ToDictionary(g => g.Key, g => g.Last()[2].Text);
         string file = place.GetValueOrDefault("location", "");
-        Reject.DataIf(
-            file.Length == 0 || Path.IsPathRooted(file) || file.Split('/', '\\').Contains(".."),
-            $"it keeps weights in \"{file}\", which is not in its own folder");
+        if (file.Length == 0 || Path.IsPathRooted(file) || file.Split('/', '\\').Contains(".."))
+        {
+            throw new InvalidDataException($"it keeps weights in \"{file}\", which is not in its own folder");
+        }
+
         byte[] bytes = files.GetOrAdd(file, name => ReadWeights(name, read));
         long offset = NumberIn(place, "offset", 0);
         long length = NumberIn(place, "length", bytes.Length - offset);
-        Reject.DataIf(
-            offset < 0 || length < 0 || offset > bytes.Length - length,
-            $"it keeps weights at {offset} to {offset + length} of {file}, which has {bytes.Length} bytes");
+        if (offset < 0 || length < 0 || offset > bytes.Length - length)
+        {
+            throw new InvalidDataException(
+                $"it keeps weights at {offset} to {offset + length} of {file}, which has {bytes.Length} bytes");
+        }
+
         return tensor.Fields.Where(part => part.Field is not (13 or 14))
             .Aggregate(new ProtoWriter(), (whole, part) => whole.AddRaw(part.Raw))
             .Add(9, bytes.AsSpan((int)offset, (int)length));

@@ -23,7 +23,10 @@ internal sealed class ImageAdapter
     /// <summary>Creates a conversion between two sizes; from three colours to one and back, no others.</summary>
     public ImageAdapter(ImageSize from, ImageSize to, bool coloursFirst, OnnxSettings settings)
     {
-        (From, To, _coloursFirst, _white) = (from, to, coloursFirst, (float)settings.White);
+        From = from;
+        To = to;
+        _coloursFirst = coloursFirst;
+        _white = (float)settings.White;
         _mean = PerColour(settings.Mean, "mean", 0);
         _deviation = PerColour(settings.Deviation, "deviation", 1);
         _rows = [.. Enumerable.Range(0, to.Height).Select(row => Tap.Of(row, from.Height, to.Height))];
@@ -54,9 +57,20 @@ internal sealed class ImageAdapter
             ReadOnlySpan<float> colours = scaled.AsSpan(at * From.Colours, From.Colours);
             for (int c = 0; c < To.Colours; c++)
             {
-                float value = From.Colours == To.Colours ? colours[c]
-                    : From.Colours == 1 ? colours[0]
-                    : (0.299f * colours[0]) + (0.587f * colours[1]) + (0.114f * colours[2]);
+                float value;
+                if (From.Colours == To.Colours)
+                {
+                    value = colours[c];
+                }
+                else if (From.Colours == 1)
+                {
+                    value = colours[0];
+                }
+                else
+                {
+                    value = (0.299f * colours[0]) + (0.587f * colours[1]) + (0.114f * colours[2]);
+                }
+
                 to[_coloursFirst ? (c * pixels) + at : (at * To.Colours) + c] =
                     ((value * _white) - _mean[c]) / _deviation[c];
             }

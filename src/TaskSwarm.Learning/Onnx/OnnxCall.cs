@@ -182,11 +182,19 @@ internal sealed class OnnxCall : IDisposable
                     or TensorElementType.Float16),
         ];
         string described = string.Join(", ", OnnxTensorInfo.Describe(session.OutputNames, session.OutputMetadata));
-        return wanted is null && useful.Length > 0 ? useful[0]
-            : wanted is not null && useful.Contains(wanted) ? wanted
-            : throw new InvalidDataException(
-                $"its outputs are {described}, and "
-                + (wanted is null ? "one" : wanted) + " must be float[batch, classes] (with skl2onnx: zipmap=False)");
+        if (wanted is null && useful.Length > 0)
+        {
+            return useful[0];
+        }
+
+        if (wanted is not null && useful.Contains(wanted))
+        {
+            return wanted;
+        }
+
+        throw new InvalidDataException(
+            $"its outputs are {described}, and "
+            + (wanted is null ? "one" : wanted) + " must be float[batch, classes] (with skl2onnx: zipmap=False)");
     }
 
     private void Fill(ReadOnlySpan<float> example, int window, Span<float> to)
@@ -240,7 +248,10 @@ internal sealed class OnnxCall : IDisposable
         }
         finally
         {
-            values.ForEach(value => value.Dispose());
+            foreach (OrtValue value in values)
+            {
+                value.Dispose();
+            }
         }
     }
 

@@ -76,7 +76,8 @@ public static class OnnxFile
             int inputs = shape.Sizes[layer];
             int units = shape.Sizes[layer + 1];
             bool isLast = layer == shape.Layers - 1;
-            (string w, string b) = ($"weights{layer}", $"biases{layer}");
+            string w = $"weights{layer}";
+            string b = $"biases{layer}";
             string to = isLast && !isSoftmax ? output : $"sums{layer}";
             weights.Add(new OnnxTensor(w, [inputs, units], parameters.AsMemory()[shape.Weights(layer)]));
             weights.Add(new OnnxTensor(b, [units], parameters.AsMemory()[shape.Biases(layer)]));

@@ -38,10 +38,20 @@ internal sealed record OnnxInput(OnnxTensorInfo Tensor, IReadOnlyList<int> Sizes
             throw new InvalidDataException($"its input is {tensor}, and only images with colours have a size");
         }
 
-        OnnxInput input = settings.Window is { } window
-            ? OfWindows(tensor, sizes, window + settings.Overlap, settings)
-            : coloursFirst is { } first ? OfImages(tensor, sizes, first, example, settings)
-            : OfNumbers(tensor, sizes, example, settings);
+        OnnxInput input;
+        if (settings.Window is { } window)
+        {
+            input = OfWindows(tensor, sizes, window + settings.Overlap, settings);
+        }
+        else if (coloursFirst is { } first)
+        {
+            input = OfImages(tensor, sizes, first, example, settings);
+        }
+        else
+        {
+            input = OfNumbers(tensor, sizes, example, settings);
+        }
+
         return input.Numbers <= MaxNumbers ? input : throw new InvalidDataException(
             $"its input is {tensor}, and an example would have {input.Numbers} numbers, of at most {MaxNumbers}");
     }

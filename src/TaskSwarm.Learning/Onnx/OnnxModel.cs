@@ -22,7 +22,9 @@ public sealed class OnnxModel : IClassifier, IDisposable
 
     private OnnxModel(OnnxCall call, OnnxFacts facts, OnnxSettings settings, string sha256)
     {
-        (_call, Facts, Sha256) = (call, facts, sha256);
+        _call = call;
+        Facts = facts;
+        Sha256 = sha256;
         Output = settings.Output
             ?? (facts.LastOperator is "Softmax" or "Sigmoid" ? OnnxOutput.Probabilities : OnnxOutput.Logits);
         Inputs = call.Numbers;

@@ -64,9 +64,9 @@ internal sealed record OnnxTensorInfo(string Name, TensorElementType Type, int[]
 
     private static string Describe(TensorElementType type, int[] sizes, string[] symbols)
     {
-        IEnumerable<string> texts = sizes.Select((size, i) => size >= 0
-            ? size.ToString(CultureInfo.InvariantCulture)
-            : symbols[i] is { Length: > 0 } symbol ? symbol : "?");
+        string SymbolAt(int i) => symbols[i] is { Length: > 0 } symbol ? symbol : "?";
+        IEnumerable<string> texts =
+            sizes.Select((size, i) => size >= 0 ? size.ToString(CultureInfo.InvariantCulture) : SymbolAt(i));
         return $"{type.ToString().ToLowerInvariant()}[{string.Join(", ", texts)}]";
     }
 }

@@ -50,7 +50,10 @@ public static class ActionChoice
         int best = -1;
         for (int action = 0; action < scores.Length; action++)
         {
-            best = IsIn(allowed, action) && (best < 0 || scores[action] > scores[best]) ? action : best;
+            if (IsIn(allowed, action) && (best < 0 || scores[action] > scores[best]))
+            {
+                best = action;
+            }
         }
 
         return best;
@@ -103,7 +106,10 @@ public static class ActionChoice
         float highest = float.NegativeInfinity;
         for (int action = 0; action < scores.Length; action++)
         {
-            highest = IsIn(allowed, action) ? Math.Max(highest, scores[action]) : highest;
+            if (IsIn(allowed, action))
+            {
+                highest = Math.Max(highest, scores[action]);
+            }
         }
 
         float sum = 0;

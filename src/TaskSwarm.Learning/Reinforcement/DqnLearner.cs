@@ -33,7 +33,8 @@ public sealed class DqnLearner : IValueLearner
     /// <param name="first">The initial parameters; not changed.</param>
     public DqnLearner(DqnSettings settings, PerceptronShape shape, ReadOnlySpan<float> first)
     {
-        (_settings, Shape) = (settings, shape);
+        _settings = settings;
+        Shape = shape;
         _parameters = first.ToArray();
         _target = first.ToArray();
         _optimizer = new RmsProp(_parameters.Length, settings.SquareDecay);
@@ -60,7 +61,8 @@ public sealed class DqnLearner : IValueLearner
     public double TakeLoss()
     {
         double mean = _losses == 0 ? 0 : _loss / _losses;
-        (_loss, _losses) = (0, 0);
+        _loss = 0;
+        _losses = 0;
         return mean;
     }
 

@@ -58,8 +58,11 @@ public sealed class PpoPolicy
     /// <param name="settings">The hyperparameters.</param>
     /// <param name="shape">The layers: observation, hidden units, actions.</param>
     /// <param name="first">The initial parameters; see <see cref="Draw"/>. Not changed.</param>
-    public PpoPolicy(PpoSettings settings, PerceptronShape shape, ReadOnlySpan<float> first) =>
-        (_settings, _network) = (settings, new TrainedNetwork(shape, first.ToArray(), settings.Batch));
+    public PpoPolicy(PpoSettings settings, PerceptronShape shape, ReadOnlySpan<float> first)
+    {
+        _settings = settings;
+        _network = new TrainedNetwork(shape, first.ToArray(), settings.Batch);
+    }
 
     /// <summary>The parameters.</summary>
     public ReadOnlySpan<float> Parameters => _network.Parameters;
@@ -153,7 +156,8 @@ public sealed class PpoCritic
     public PpoCritic(PpoSettings settings, PerceptronShape policy, RandomStream random)
     {
         var shape = new PerceptronShape([.. policy.Sizes.SkipLast(1), 1]);
-        (_settings, _network) = (settings, new TrainedNetwork(shape, Perceptron.Draw(shape, random), settings.Batch));
+        _settings = settings;
+        _network = new TrainedNetwork(shape, Perceptron.Draw(shape, random), settings.Batch);
     }
 
     /// <summary>Estimates the value of all observations, and from them the advantages and returns.</summary>
@@ -267,7 +271,9 @@ public sealed class PpoBatch(int inputs)
         {
             Steps = new TrajectoryStep[Rows];
             Observations = new float[Rows * inputs];
-            (Values, Advantages, Returns) = (new float[Rows], new float[Rows], new float[Rows]);
+            Values = new float[Rows];
+            Advantages = new float[Rows];
+            Returns = new float[Rows];
         }
 
         _parts.Clear();

@@ -32,7 +32,8 @@ public sealed class QTableLearner(QTableSettings settings, int actions) : IValue
     public double TakeLoss()
     {
         double mean = _losses == 0 ? 0 : _loss / _losses;
-        (_loss, _losses) = (0, 0);
+        _loss = 0;
+        _losses = 0;
         return mean;
     }
 

@@ -28,15 +28,19 @@ internal sealed record PlanDifference(
             return null;
         }
 
-        (Day one, Day other) = (Read(archive, first), Read(archive, second));
+        Day one = Read(archive, first);
+        Day other = Read(archive, second);
         IEnumerable<OrderChange> orders =
             from name in other.Orders.Keys.Union(one.Orders.Keys)
             let was = one.Orders.GetValueOrDefault(name)
             let now = other.Orders.GetValueOrDefault(name)
             where now is null || now != was
-            let change = now is null ? (other.Orders.ContainsKey(name) ? "unserved" : "gone")
-                : was is null ? (one.Orders.ContainsKey(name) ? "now served" : "new")
-                : was.Vehicle != now.Vehicle ? "moved" : "rescheduled"
+            let change = (was, now) switch
+            {
+                (_, null) => other.Orders.ContainsKey(name) ? "unserved" : "gone",
+                (null, _) => one.Orders.ContainsKey(name) ? "now served" : "new",
+                _ => was.Vehicle != now.Vehicle ? "moved" : "rescheduled",
+            }
             orderby Array.IndexOf(Changes, change)
             select new OrderChange(name, change, was, now);
         IEnumerable<VehicleChange> vehicles =
@@ -44,9 +48,14 @@ internal sealed record PlanDifference(
             let was = one.Drives.GetValueOrDefault(name)
             let now = other.Drives.GetValueOrDefault(name)
             where now != was
-            select new VehicleChange(name, now is not bool drives ? "dropped"
-                : was is null ? (drives ? "added" : "added, but not used")
-                : drives ? "now used" : "no longer used");
+            select new VehicleChange(name, (was, now) switch
+            {
+                (_, null) => "dropped",
+                (null, true) => "added",
+                (null, false) => "added, but not used",
+                (_, true) => "now used",
+                (_, false) => "no longer used",
+            });
         return new(one.Totals, other.Totals, [.. orders], [.. vehicles]);
     }
 
@@ -56,9 +65,17 @@ internal sealed record PlanDifference(
             $"  {name,-15}{Number(was, format),12} -> {Number(now, format)}"
             + (Math.Abs(now - was) < 0.005 ? "" : $" ({(now > was ? "+" : "")}{Number(now - was, format)})");
         int width = Orders.Select(o => o.Order.Length).DefaultIfEmpty().Max();
-        string Line(OrderChange o) => ($"  {o.Order.PadRight(width)}  "
-            + (o.First is null ? $"{o.Second}" : o.Second is null ? $"was {o.First}" : $"{o.First} -> {o.Second}"))
-            .TrimEnd();
+        string Line(OrderChange o)
+        {
+            string change = o switch
+            {
+                { First: null } => $"{o.Second}",
+                { Second: null } => $"was {o.First}",
+                _ => $"{o.First} -> {o.Second}",
+            };
+            return $"  {o.Order.PadRight(width)}  {change}".TrimEnd();
+        }
+
         return
         [
             Verdict(), Total("orders served", First.Served, Second.Served),
@@ -84,9 +101,24 @@ internal sealed record PlanDifference(
         string has = string.Join(", ", flaws.Where(f => f.Was + f.Now > 0)
             .Select(f => $"{Readable.Of(f.Now, f.What)} (before: {Readable.Count(f.Was)})"));
         string by = Number(Math.Abs(First.Cost - Second.Cost), "N2");
-        string price = by == "0.00" ? "costs the same as"
-            : Second.Cost > First.Cost ? $"costs {by} more than"
-            : Saving is null || flaws.Any(f => f.Now > f.Was) ? $"costs {by} less than" : $"saves {by} over";
+        string price;
+        if (by == "0.00")
+        {
+            price = "costs the same as";
+        }
+        else if (Second.Cost > First.Cost)
+        {
+            price = $"costs {by} more than";
+        }
+        else if (Saving is null || flaws.Any(f => f.Now > f.Was))
+        {
+            price = $"costs {by} less than";
+        }
+        else
+        {
+            price = $"saves {by} over";
+        }
+
         return $"{Second.Run} {(has == "" ? "" : $"has {has}, and ")}{price} {First.Run}"
             + (Saving is null ? ", but not for the same orders" : "");
     }
@@ -94,7 +126,8 @@ internal sealed record PlanDifference(
     private static Day Read(RunArchive archive, PersistedRun run)
     {
         var history = new StoredHistory(archive, run);
-        (RunFacts facts, RouteSheet sheet) = (history.Facts, RouteSheet.Of(history));
+        RunFacts facts = history.Facts;
+        RouteSheet sheet = RouteSheet.Of(history);
         string Minute(RouteStop stop) =>
             sheet.Clock.TextOf(stop.Began + SimDuration.FromSeconds(-(sheet.Clock.SecondsOf(stop.Began) % 60)));
         (string Vehicle, RouteStop Stop)[] stops = [.. sheet.Routes.Tours

@@ -19,7 +19,12 @@ internal sealed class EventComparison(RunFacts first, RunFacts second)
     /// <summary>Adds the events of a window of the first run (0) or the second (1).</summary>
     public void Add(int run, WindowRecord window)
     {
-        foreach (EventRecord record in Difference is null ? window.Events : [])
+        if (Difference is not null)
+        {
+            return;
+        }
+
+        foreach (EventRecord record in window.Events)
         {
             _events[run].Enqueue((window.Window.Number, record));
         }
@@ -31,23 +36,41 @@ internal sealed class EventComparison(RunFacts first, RunFacts second)
     {
         while (Difference is null && _events[0].Count > 0 && _events[1].Count > 0)
         {
-            (long Window, EventRecord Record) one = _events[0].Dequeue(), other = _events[1].Dequeue();
+            (long Window, EventRecord Record) one = _events[0].Dequeue();
+            (long Window, EventRecord Record) other = _events[1].Dequeue();
             Difference = AreEqual(one.Record, other.Record) ? null : Differ(one, other);
         }
 
         bool IsUnmatched(int run) => _events[run].Count > 0 && _events[run].Peek().Record.Time < next[1 - run];
 
-        Difference ??= IsUnmatched(0) ? Differ(_events[0].Peek(), null)
-            : IsUnmatched(1) ? Differ(null, _events[1].Peek())
-            : null;
+        if (IsUnmatched(0))
+        {
+            Difference ??= Differ(_events[0].Peek(), null);
+        }
+        else if (IsUnmatched(1))
+        {
+            Difference ??= Differ(null, _events[1].Peek());
+        }
     }
 
     private EventDifference Differ((long Window, EventRecord Record)? one, (long Window, EventRecord Record)? other)
     {
         // 0 for two events of the same agent at the same time: they are compared with each other.
-        int order = one is null ? 1 : other is null ? -1
-            : (one.Value.Record.Time, one.Value.Record.Agent).CompareTo(
+        int order;
+        if (one is null)
+        {
+            order = 1;
+        }
+        else if (other is null)
+        {
+            order = -1;
+        }
+        else
+        {
+            order = (one.Value.Record.Time, one.Value.Record.Agent).CompareTo(
                 (other.Value.Record.Time, other.Value.Record.Agent));
+        }
+
         EventRecord earlier = order <= 0 ? one!.Value.Record : other!.Value.Record;
         return new EventDifference(
             earlier.Time, earlier.Agent,
@@ -57,7 +80,8 @@ internal sealed class EventComparison(RunFacts first, RunFacts second)
 
     private IEnumerable<FieldDifference> Fields(DomainEvent one, DomainEvent other)
     {
-        (EventText here, EventText there) = (new EventText(first), new EventText(second));
+        var here = new EventText(first);
+        var there = new EventText(second);
         return FormerRecord.NameOf(one) != FormerRecord.NameOf(other) ? [] : RecordProperty.Of(one)
             .Select(p => new FieldDifference(
                 p.Name, here.ValueOf(p.Value(one)), there.ValueOf(RecordProperty.Find(other, p.Name))))
@@ -112,12 +136,22 @@ internal sealed class TrajectoryComparison(RunFacts first, RunFacts second)
         }
     }
 
-    public IEnumerable<TrajectoryDifference> Differences() =>
-        from agent in _inFirst.Union(_inSecond).Order()
-        let only = !_inSecond.Contains(agent) ? first : !_inFirst.Contains(agent) ? second : null
-        where only is not null || _apart.ContainsKey(agent)
-        select only is null ? _apart[agent]
-            : new TrajectoryDifference(only.NameOf(agent), SimTime.Never, double.NaN, SimTime.Never, only.Name);
+    public IEnumerable<TrajectoryDifference> Differences()
+    {
+        foreach (AgentId agent in _inFirst.Union(_inSecond).Order())
+        {
+            if (!_inFirst.Contains(agent) || !_inSecond.Contains(agent))
+            {
+                RunFacts only = _inFirst.Contains(agent) ? first : second;
+                yield return new TrajectoryDifference(
+                    only.NameOf(agent), SimTime.Never, double.NaN, SimTime.Never, only.Name);
+            }
+            else if (_apart.TryGetValue(agent, out TrajectoryDifference? apart))
+            {
+                yield return apart;
+            }
+        }
+    }
 
     private void Compare(WindowRecord one, WindowRecord other)
     {

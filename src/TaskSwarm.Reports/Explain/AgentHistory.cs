@@ -116,7 +116,11 @@ internal sealed class AgentHistory(RunFacts facts, RunTimes times, AgentId agent
         Cause lost = asked.Aggregate(Cause.Other, (before, e) => AddExchange(history, name, e) ?? before);
 
         AwardRecord[] won = [.. history.Awards.Where(a => a.Winner == agent)];
-        Array.ForEach(won, award => AddAward(history, name, award));
+        foreach (AwardRecord award in won)
+        {
+            AddAward(history, name, award);
+        }
+
         return new AgentPart(
             asked.Length > 0, asked.Any(e => e.Answer is { IsBid: true }), won.Length > 0,
             asked.Length > 0 && won.Length == 0 ? lost : Cause.None);
@@ -173,14 +177,25 @@ internal sealed class AgentHistory(RunFacts facts, RunTimes times, AgentId agent
             return null;
         }
 
-        (string winner, string won) = (facts.NameOf(award.Winner), Number(award.Cost));
-        (bool isAuction, double own) = (exchange.Round.Market.Length > 0, exchange.Answer!.Cost);
-        Diagnosis why = !isAuction && own < award.Cost
-            ? new(Cause.Plan, $"does not get {name}: it goes to {winner} at {won}, though {Number(own)} is less; "
-                + $"it was decided together with others")
-            : isAuction || exchange.Rejection is RejectionReason.Outbid or null
-                ? new(Cause.Outbid, $"loses {name} to {winner}: {Number(own)} against {won}")
-                : new(Cause.Other, $"does not get {name}: no bid was taken in that round");
+        string winner = facts.NameOf(award.Winner);
+        string won = Number(award.Cost);
+        bool isAuction = exchange.Round.Market.Length > 0;
+        double own = exchange.Answer!.Cost;
+        Diagnosis why;
+        if (!isAuction && own < award.Cost)
+        {
+            why = new(Cause.Plan, $"does not get {name}: it goes to {winner} at {won}, though {Number(own)} is less; "
+                + $"it was decided together with others");
+        }
+        else if (isAuction || exchange.Rejection is RejectionReason.Outbid or null)
+        {
+            why = new(Cause.Outbid, $"loses {name} to {winner}: {Number(own)} against {won}");
+        }
+        else
+        {
+            why = new(Cause.Other, $"does not get {name}: no bid was taken in that round");
+        }
+
         _timeline.Add(award.At, EntryKind.Defeat, agent, why.Clause);
         return why.Cause;
     }

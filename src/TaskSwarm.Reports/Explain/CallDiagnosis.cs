@@ -23,19 +23,40 @@ internal sealed class CallDiagnosis(RunFacts facts, Outages outages)
                 .GroupBy(e => e.Agent).OrderBy(g => g.Key).Select(g => g.MaxBy(Progress)!),
         ];
         AgentId[] heard = [.. furthest.Where(e => e.Counts).Select(e => e.Agent)];
-        return furthest.Length == 0 ? Uncalled(task, reason)
-            : heard.Length > 0 ? new Diagnosis(Cause.Other, $"the bids of {Names(facts, heard)} did not suffice")
-            : Lost(furthest) ?? Refused(furthest)
-                ?? new Diagnosis(Cause.Other, reason is null ? (Sentence)$"nobody answered" : $"{reason}");
+        if (furthest.Length == 0)
+        {
+            return Uncalled(task, reason);
+        }
+
+        if (heard.Length > 0)
+        {
+            return new Diagnosis(Cause.Other, $"the bids of {Names(facts, heard)} did not suffice");
+        }
+
+        return Lost(furthest) ?? Refused(furthest)
+            ?? new Diagnosis(Cause.Other, reason is null ? (Sentence)$"nobody answered" : $"{reason}");
     }
 
     /// <summary>Ranks exchanges: bid in time, late bid, lost bid, refusal, lost refusal, no reply.</summary>
-    private static int Progress(Exchange exchange) =>
-        exchange.Counts ? 5
-        : exchange.Answer is { IsBid: true } ? (exchange.IsLate ? 4 : 3)
-        : exchange.Answer is not null && !exchange.Answered.IsLost ? 2
-        : exchange.Answer is not null ? 1
-        : 0;
+    private static int Progress(Exchange exchange)
+    {
+        if (exchange.Counts)
+        {
+            return 5;
+        }
+
+        if (exchange.Answer is { IsBid: true })
+        {
+            return exchange.IsLate ? 4 : 3;
+        }
+
+        if (exchange.Answer is not null && !exchange.Answered.IsLost)
+        {
+            return 2;
+        }
+
+        return exchange.Answer is not null ? 1 : 0;
+    }
 
     /// <summary>Agents whose bid or call was lost, or whose bid was late, could have taken the task.</summary>
     private Diagnosis? Lost(Exchange[] furthest)
@@ -77,9 +98,16 @@ internal sealed class CallDiagnosis(RunFacts facts, Outages outages)
         Sentence detail = first.UnmetConstraint is { } unmet
             ? (Sentence)$"{new Quote(unmet.Detail)}"
             : $"says: {(Reason)first.Refusal!}";
-        string all = refusers.Length == furthest.Length
-            ? refusers.Length == 1 ? "the only one called" : "all that were called"
-            : $"{refusers.Length} of {furthest.Length} called";
+        string all;
+        if (refusers.Length == furthest.Length)
+        {
+            all = refusers.Length == 1 ? "the only one called" : "all that were called";
+        }
+        else
+        {
+            all = $"{refusers.Length} of {furthest.Length} called";
+        }
+
         return new Diagnosis(
             max.Key, $"{all} refused: {Describe(max.Key)}; {facts.NameOf(refusers[0].Agent)} {detail}");
     }

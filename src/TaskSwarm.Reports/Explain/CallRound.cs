@@ -84,7 +84,8 @@ internal sealed record Exchange(CallRound Round, AgentId Agent)
     {
         if (record.IsSent)
         {
-            (Answer, Answered) = (answer, new Passage());
+            Answer = answer;
+            Answered = new Passage();
         }
 
         Answered.Add(record);
@@ -104,9 +105,18 @@ internal sealed record Reply(double Cost, int Together, BidTerms? Terms, string?
     /// <summary>Whether the agent does not bid because other agents' scores are higher.</summary>
     public bool IsOutbid { get; init; }
 
-    public Cause Cause => UnmetConstraint is { Obstacle: not Obstacle.Other } shortfall
-        ? CallDiagnosis.CauseOf(shortfall.Obstacle)
-        : IsOutbid ? Cause.Outbid : Cause.Other;
+    public Cause Cause
+    {
+        get
+        {
+            if (UnmetConstraint is { Obstacle: not Obstacle.Other } shortfall)
+            {
+                return CallDiagnosis.CauseOf(shortfall.Obstacle);
+            }
+
+            return IsOutbid ? Cause.Outbid : Cause.Other;
+        }
+    }
 
     public bool IsBid => Refusal is null;
 }

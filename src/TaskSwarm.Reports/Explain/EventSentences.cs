@@ -96,15 +96,27 @@ internal sealed class EventSentences(RunFacts facts, TaskLedger? ledger = null)
             return $"{Word(agent)} {Write(text, PlainWord)}";
         }
 
-        return (e as IExplainedEvent)?.Explain() is EventExplanation told ? About(agent, told.Text, told.Task, null)
-            : (e as INotableEvent)?.Note is EventNote note ? About(agent, note.Text, note.Task, note.Other)
-            : $"{Word(agent)} {Report(e)}";
+        if ((e as IExplainedEvent)?.Explain() is EventExplanation told)
+        {
+            return About(agent, told.Text, told.Task, null);
+        }
+
+        if ((e as INotableEvent)?.Note is EventNote note)
+        {
+            return About(agent, note.Text, note.Task, note.Other);
+        }
+
+        return $"{Word(agent)} {Report(e)}";
     }
 
     /// <summary>Explanations and notes stand in the history of their task, and so call it "it".</summary>
     private string About(AgentId agent, string text, TaskId? task, AgentId? other)
     {
-        task = task is TaskId own && IsOwn(own, agent) ? null : task;
+        if (task is TaskId own && IsOwn(own, agent))
+        {
+            task = null;
+        }
+
         string? named = task is null ? null : RecordedText.Naming(text, Word(task));
         object[] aside = [.. new object?[] { named is null ? task : null, other }.OfType<object>()];
         return RecordedText.InPlainWords($"{Word(agent)} {named ?? text}", "it")

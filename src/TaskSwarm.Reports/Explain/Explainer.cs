@@ -33,7 +33,8 @@ internal sealed class Explainer
     public Explainer(
         IRunHistory run, IEnumerable<TaskId> tasks, IEnumerable<AgentId> agents, string? name = null)
     {
-        (_facts, _tasks) = (run.Facts, [.. tasks]);
+        _facts = run.Facts;
+        _tasks = [.. tasks];
         _account = new RunAccount(_facts.Simulation.Facts);
         _times = new RunTimes(_facts, _account);
         _agents = agents.ToDictionary(a => a, a => new AgentHistory(_facts, _times, a));
@@ -58,11 +59,17 @@ internal sealed class Explainer
     {
         var explainer = new Explainer(
             run, run.Facts.Simulation.Facts?.Find(task) is TaskId known ? [known] : [], [], task);
-        return explainer._tasks.Count > 0
-            ? explainer.Explain(explainer._tasks.First(), task)
-            : run.Facts.Simulation.Facts?.Find(task + "/1") is not null
-            ? Unknown(run.Facts, "explains a job by its tasks, such as", task + "/1")
-            : Unknown(run.Facts, "has no announced task", task);
+        if (explainer._tasks.Count > 0)
+        {
+            return explainer.Explain(explainer._tasks.First(), task);
+        }
+
+        if (run.Facts.Simulation.Facts?.Find(task + "/1") is not null)
+        {
+            return Unknown(run.Facts, "explains a job by its tasks, such as", task + "/1");
+        }
+
+        return Unknown(run.Facts, "has no announced task", task);
     }
 
     public static Explanation Agent(IRunHistory run, string agent)
@@ -255,10 +262,21 @@ internal static class LedgerExplainer
         }
 
         bool isLate = task.EndedAt > task.Due;
-        string time = isLate ? $"{task.EndedAt - task.Due} late"
-            : facts.Metrics.GetValueOrDefault(LateTasks.Metric) > 0
-                ? $"{task.EndedAt - task.Release} after its release; only events tell if it kept its limits on the way"
-            : InTime(task.EndedAt, task.Release, task.Due);
+        string time;
+        if (isLate)
+        {
+            time = $"{task.EndedAt - task.Due} late";
+        }
+        else if (facts.Metrics.GetValueOrDefault(LateTasks.Metric) > 0)
+        {
+            time = $"{task.EndedAt - task.Release} after its release; "
+                + "only events tell if it kept its limits on the way";
+        }
+        else
+        {
+            time = InTime(task.EndedAt, task.Release, task.Due);
+        }
+
         return new Conclusion(
             isLate ? ExplanationOutcome.Late : ExplanationOutcome.Done, Cause.None,
             $"{task.Name} was done by {facts.NameOf(task.Holder)} at {task.EndedAt}, {time}{again}.");

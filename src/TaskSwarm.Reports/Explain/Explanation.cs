@@ -133,6 +133,11 @@ internal sealed class Timeline
         _entries.Add(new HistoryEntry(at, kind, agent, text) { Refusal = refusal });
 
     /// <summary>Adds a step that may not have been reached: its time is then <see cref="SimTime.Never"/>.</summary>
-    public void AddIfReached(SimTime at, EntryKind kind, AgentId agent, Sentence text) =>
-        _entries.AddRange(at < SimTime.Never ? [new HistoryEntry(at, kind, agent, text)] : []);
+    public void AddIfReached(SimTime at, EntryKind kind, AgentId agent, Sentence text)
+    {
+        if (at < SimTime.Never)
+        {
+            _entries.Add(new HistoryEntry(at, kind, agent, text));
+        }
+    }
 }

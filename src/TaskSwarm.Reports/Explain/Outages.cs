@@ -31,8 +31,16 @@ internal sealed record Outage(SimTime From, DomainEvent Start)
 
     public Sentence Describe(RunFacts facts)
     {
-        Sentence end = Successor is AgentId next ? $"is succeeded by {facts.NameOf(next)} at {Until}"
-            : Until < SimTime.Never ? (Sentence)$"is down until {Until}" : $"does not come back";
+        Sentence end = $"does not come back";
+        if (Successor is AgentId next)
+        {
+            end = $"is succeeded by {facts.NameOf(next)} at {Until}";
+        }
+        else if (Until < SimTime.Never)
+        {
+            end = (Sentence)$"is down until {Until}";
+        }
+
         string what = Start switch
         {
             _ when IsVacancy => "stops leading",

@@ -23,8 +23,11 @@ internal sealed record QueueWait(
         TimeSpent[] wait = [.. time.Counted.Where(part => part.From >= award.At && part.Until <= award.StartedAt)];
         SimTime turn = wait.LastOrDefault(part => part.Use == TimeUse.Busy).Until;
         long needed = Math.Max(time.Of(TimeUse.Work).Micros, task.Spec is { Duration: { } work } ? work.Micros : 0);
-        (List<TaskId> ahead, SimTime chance) = ([], SimTime.Never);
-        (long open, long busy, long closed) = (0, 0, 0);
+        List<TaskId> ahead = [];
+        SimTime chance = SimTime.Never;
+        long open = 0;
+        long busy = 0;
+        long closed = 0;
         foreach (TimeSpent part in wait)
         {
             long length = (part.Until - part.From).Micros;
@@ -51,7 +54,11 @@ internal sealed record QueueWait(
                 continue;
             }
 
-            chance = chance == SimTime.Never && length >= needed ? part.From + new SimDuration(needed) : chance;
+            if (chance == SimTime.Never && length >= needed)
+            {
+                chance = part.From + new SimDuration(needed);
+            }
+
             needed -= length;
         }
 

@@ -53,7 +53,8 @@ internal sealed partial class TaskLife
                 Spec = accept.Task;
                 if (Find(accept.Attempt, participant) is AwardRecord accepted)
                 {
-                    (accepted.Initiator, accepted.IsDirect) = (initiator, accept.Round == 0);
+                    accepted.Initiator = initiator;
+                    accepted.IsDirect = accept.Round == 0;
                     accepted.Message.Add(record);
                 }
 
@@ -80,10 +81,13 @@ internal sealed partial class TaskLife
         }
 
         AuctionOffer[] bids = [.. talk.Offers.Where(o => o.Task == Id).OrderBy(o => o.Value / o.Together)];
-        round.With(participant).OnAnswer(record,
-            bids is [var best, ..] ? new Reply(best.Value, best.Together, best.Terms)
-            : talk.HighestWins ? Refusal(record, "does not claim it") with { IsOutbid = true }
-            : Refusal(record, "does not bid for it"));
+        Reply reply = bids switch
+        {
+            [var best, ..] => new Reply(best.Value, best.Together, best.Terms),
+            _ when talk.HighestWins => Refusal(record, "does not claim it") with { IsOutbid = true },
+            _ => Refusal(record, "does not bid for it"),
+        };
+        round.With(participant).OnAnswer(record, reply);
     }
 
     /// <summary>A refusal, with the scenario's constraint if the agent has named none.</summary>

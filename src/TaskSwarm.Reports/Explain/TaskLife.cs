@@ -89,11 +89,14 @@ internal sealed partial class TaskLife(TaskId id, IScenarioFacts? scenario)
         {
             case TaskAnnounced changed when Name is not null:
                 // A fork has changed its times; whoever holds it keeps it.
-                (Release, Due) = (changed.Release, changed.Due);
+                Release = changed.Release;
+                Due = changed.Due;
                 break;
             case TaskAnnounced announced:
-                (Name, Release, Due, AnnouncedAt) =
-                    (announced.TaskName, announced.Release, announced.Due, record.Time);
+                Name = announced.TaskName;
+                Release = announced.Release;
+                Due = announced.Due;
+                AnnouncedAt = record.Time;
                 Change(record.Time, TaskChangeKind.Announced);
                 break;
             case TaskAwarded or TaskReannounced when End is not null:
@@ -122,7 +125,8 @@ internal sealed partial class TaskLife(TaskId id, IScenarioFacts? scenario)
                 break;
             default:
                 CloseAward(record.Time, null);
-                (End, EndedAt) = (step, (step as TaskCompleted)?.CompletedAt ?? record.Time);
+                End = step;
+                EndedAt = (step as TaskCompleted)?.CompletedAt ?? record.Time;
                 Changes.Add(step switch
                 {
                     TaskCompleted completed => new(
@@ -140,7 +144,10 @@ internal sealed partial class TaskLife(TaskId id, IScenarioFacts? scenario)
     public void OnNote(EventExplanation told)
     {
         Parts = Math.Max(Parts, told.Parts);
-        LateAtStop = told.Late > LateAtStop ? told.Late : LateAtStop;
+        if (told.Late > LateAtStop)
+        {
+            LateAtStop = told.Late;
+        }
     }
 
     /// <summary>Notes that the work of an agent has missed the task's service level.</summary>
@@ -159,7 +166,8 @@ internal sealed partial class TaskLife(TaskId id, IScenarioFacts? scenario)
     {
         if (LastAward is AwardRecord last && last.OverAt == SimTime.Never)
         {
-            (last.OverAt, last.Reason) = (at, reason);
+            last.OverAt = at;
+            last.Reason = reason;
         }
     }
 }

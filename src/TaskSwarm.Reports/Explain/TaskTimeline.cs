@@ -64,9 +64,16 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
     {
         AgentId[] called = [.. round.Exchanges.Where(e => e.Call.SentAt < SimTime.Never).Select(e => e.Agent)];
         Sentence? until = If(round.ReplyBy < SimTime.Never, $", answers until {round.ReplyBy}");
-        string what = round.Market.Length > 0
-            ? $" ({round.Market} {round.Number})"
-            : round.Number > 1 ? $" (round {round.Number})" : "";
+        string what = "";
+        if (round.Market.Length > 0)
+        {
+            what = $" ({round.Market} {round.Number})";
+        }
+        else if (round.Number > 1)
+        {
+            what = $" (round {round.Number})";
+        }
+
         _timeline.Add(round.At, EntryKind.Call, round.Initiator, called.Length == 0
             ? (Sentence)$"{facts.NameOf(round.Initiator)} has nobody to call{what}"
             : $"{facts.NameOf(round.Initiator)} calls {Names(facts, called)} for bids{what}{until}");
@@ -107,7 +114,16 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
             .Where(e => e.Answer is { IsBid: false }).GroupBy(e => Refusal(e.Answer!)))
         {
             AgentId[] agents = [.. refusals.Select(e => e.Agent)];
-            string verb = round.Market.Length > 0 ? "" : agents.Length > 1 ? " refuse" : " refuses";
+            string verb = " refuses";
+            if (round.Market.Length > 0)
+            {
+                verb = "";
+            }
+            else if (agents.Length > 1)
+            {
+                verb = " refuse";
+            }
+
             _timeline.Add(refusals.Max(e => e.Answered.SentAt), EntryKind.Refusal, agents[0],
                 $"{Names(facts, agents)}{verb}: {refusals.Key}");
             foreach (Exchange lost in refusals.Where(e => e.Answered.IsLost).Take(MaxNames))
@@ -130,9 +146,20 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
         CallRound? round = task.RoundOf(award);
         string name = facts.NameOf(award.Winner);
         AwardRecord? before = task.Awards.TakeWhile(a => a != award).LastOrDefault();
-        string what = award.IsDirect && before is { Reason: null, GivenUp: null }
-            ? $"passed on from {facts.NameOf(before.Winner)} to {name}"
-            : award.IsDirect ? $"assigned to {name}" : $"assigned to {name} for {Number(award.Cost)}";
+        string what;
+        if (award.IsDirect && before is { Reason: null, GivenUp: null })
+        {
+            what = $"passed on from {facts.NameOf(before.Winner)} to {name}";
+        }
+        else if (award.IsDirect)
+        {
+            what = $"assigned to {name}";
+        }
+        else
+        {
+            what = $"assigned to {name} for {Number(award.Cost)}";
+        }
+
         string by = award.IsByInterim ? $" by the interim leader {facts.NameOf(award.Initiator)}" : "";
         _timeline.Add(award.At, EntryKind.Award, award.Winner, $"{what}{by}{Margin(award, round)}");
         AddDefeats(award, round);
@@ -167,9 +194,16 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
             return "";
         }
 
-        string place = rank == 1
-            ? bids.Count == 1 ? ": the only bid" : $": the best of {Readable.Of(bids.Count, "bid")}"
-            : $": bid number {rank} of {bids.Count}; whoever bid better got something else or could not be taken";
+        string place;
+        if (rank == 1)
+        {
+            place = bids.Count == 1 ? ": the only bid" : $": the best of {Readable.Of(bids.Count, "bid")}";
+        }
+        else
+        {
+            place = $": bid number {rank} of {bids.Count}; whoever bid better got something else or could not be taken";
+        }
+
         if (rank > 1 || bids.Count == 1)
         {
             return place;

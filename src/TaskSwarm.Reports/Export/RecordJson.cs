@@ -25,7 +25,8 @@ internal sealed class RecordJson(RunFacts facts)
         // A call for proposals is one object sent to many agents: reuse its text.
         if (!ReferenceEquals(record, _last))
         {
-            (_last, _lastText) = (record, new JsonObject(FieldsOf(record)).ToJsonString(PlainJson.Compact));
+            _lastText = new JsonObject(FieldsOf(record)).ToJsonString(PlainJson.Compact);
+            _last = record;
         }
 
         return _lastText;

@@ -143,10 +143,13 @@ internal sealed class ParquetRowWriter(DataField[] fields, ParquetWriter writer)
         for (int column = 0; column < fields.Length; column++)
         {
             Type type = fields[column].ClrType;
-            await (type == typeof(double) ? WriteNumbersAsync<double>(group, column, cancellation)
-                : type == typeof(int) ? WriteNumbersAsync<int>(group, column, cancellation)
-                : type == typeof(long) ? WriteNumbersAsync<long>(group, column, cancellation)
-                : group.WriteAsync(fields[column], _rows.Select(row => (string?)row[column]).ToArray()!));
+            await (Type.GetTypeCode(type) switch
+            {
+                TypeCode.Double => WriteNumbersAsync<double>(group, column, cancellation),
+                TypeCode.Int32 => WriteNumbersAsync<int>(group, column, cancellation),
+                TypeCode.Int64 => WriteNumbersAsync<long>(group, column, cancellation),
+                _ => group.WriteAsync(fields[column], _rows.Select(row => (string?)row[column]).ToArray()!),
+            });
         }
 
         group.CompleteValidate();

@@ -127,9 +127,15 @@ internal sealed class ExportedRun(RunFacts facts, TaskLedger? ledger)
 
     public string NameOf(AgentId agent) => facts.NameOf(agent);
 
-    public string? NameOf(TaskId? task) => task is not { } id ? null
-        : ledger is null ? _announced.GetValueOrDefault(id)
-        : ledger.Find(id)?.Name;
+    public string? NameOf(TaskId? task)
+    {
+        if (task is not { } id)
+        {
+            return null;
+        }
+
+        return ledger is null ? _announced.GetValueOrDefault(id) : ledger.Find(id)?.Name;
+    }
 
     public string? SquadOf(AgentId agent) => facts.Simulation.Agents.ElementAtOrDefault(agent.Index)?.Squad;
 
@@ -219,8 +225,16 @@ internal sealed class ExportFolder(ExportRequest request, RunRecord run, Cancell
         cancellation.ThrowIfCancellationRequested();
         ExportedFile[] files = [.. ExportTables.All.Where(table => _drafts.ContainsKey(table.Name))
             .Select(table => new ExportedFile(table, PathOf(table.Name), _drafts[table.Name].Rows))];
-        Array.ForEach([.. Earlier().Except(files.Select(file => file.Path))], File.Delete);
-        Array.ForEach(files, file => File.Move(_drafts[file.Table.Name].Stream.Name, file.Path, overwrite: true));
+        foreach (string path in Earlier().Except(files.Select(file => file.Path)).ToArray())
+        {
+            File.Delete(path);
+        }
+
+        foreach (ExportedFile file in files)
+        {
+            File.Move(_drafts[file.Table.Name].Stream.Name, file.Path, overwrite: true);
+        }
+
         _isNew = false;
         return files;
     }

@@ -177,8 +177,13 @@ internal sealed class TracedWork(RunAccount account, ExportedRun run, TraceTrack
     private void WriteOutage(AgentId agent, Outage outage, SimTime end) =>
         WriteSlice(agent, "down", outage.From, end, run.JsonOf(outage.Start));
 
-    private void End(Func<Attempt, bool> which, SimTime at, string result) =>
-        _begun.Where(which).OrderBy(a => a.Task).ToList().ForEach(a => End(a, at, result, SimDuration.Zero));
+    private void End(Func<Attempt, bool> which, SimTime at, string result)
+    {
+        foreach (Attempt a in _begun.Where(which).OrderBy(a => a.Task))
+        {
+            End(a, at, result, SimDuration.Zero);
+        }
+    }
 
     private void End(Attempt attempt, SimTime at, string result, SimDuration late)
     {

@@ -70,7 +70,8 @@ internal sealed class TraceWriter(Stream output, SimTime from, SimTime to) : IDi
     {
         if (sent >= from && received <= to)
         {
-            (string, string) category = ("cat", "\"message\""), id = ("id", $"{++_flows}");
+            (string, string) category = ("cat", "\"message\"");
+            (string, string) id = ("id", $"{++_flows}");
             Write("s", sender, name, sent, category, id);
             // "bp" binds the arrow to the slice around its end; without it, to the next one.
             Write("f", receiver, name, received, category, id, ("bp", "\"e\""));

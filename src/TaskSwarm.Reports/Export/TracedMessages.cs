@@ -33,7 +33,8 @@ internal sealed class TracedMessages(
         foreach (MessageRecord[] all in Adjacent(window.Messages, (a, b) => a.Time == b.Time && a.Agent == b.Agent)
             .Reverse())
         {
-            (SimTime at, AgentId agent) = (all[0].Time, all[0].Agent);
+            SimTime at = all[0].Time;
+            AgentId agent = all[0].Agent;
             var until = SimTime.Min(at + _shownLength, next.GetValueOrDefault(agent.Index, window.Window.End));
             next[agent.Index] = at;
             string names = string.Join(", ", all.Select(m => FormerRecord.NameOf(m.Message)).Distinct());

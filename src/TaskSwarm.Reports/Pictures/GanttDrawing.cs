@@ -18,7 +18,11 @@ internal static class GanttDrawing
 
     public static int Draw(Plot plot, GanttPanel panel, ActivityColours colours, LocalClock? clock)
     {
-        clock = panel.ShowsDurations ? null : clock;
+        if (panel.ShowsDurations)
+        {
+            clock = null;
+        }
+
         var time = TimeAxis.Of(panel.Bars.SelectMany(b => (double[])[b.FromSeconds, b.ToSeconds])
             .Concat(panel.Moments.Select(m => m.Seconds)), clock);
         int rows = Math.Max(1, panel.Rows.Count);
@@ -46,7 +50,8 @@ internal static class GanttDrawing
 
     private static void DrawBar(Plot plot, GanttBar bar, ActivityLook look, TimeAxis time, int rowHeight)
     {
-        double from = time.Scale(bar.FromSeconds), to = time.Scale(bar.ToSeconds);
+        double from = time.Scale(bar.FromSeconds);
+        double to = time.Scale(bar.ToSeconds);
         double half = Math.Min(0.38, ThickestBar / 2.0 / rowHeight);
         ScottPlot.Plottables.Rectangle box = plot.Add.Rectangle(from, to, bar.Row - half, bar.Row + half);
         (box.FillColor, box.FillHatch, box.FillHatchColor) = FillOf(look);
@@ -63,8 +68,12 @@ internal static class GanttDrawing
             bool isLight = look.Pattern == ActivityPattern.Hatched || luma > 125;
             text.LabelPixelPadding = new PixelPadding(2, 2, 0, 2);
             text.LabelFontColor = isLight ? Colors.Black : Colors.White;
-            text.LabelBackgroundColor = look.Pattern == ActivityPattern.Solid ? Colors.Transparent
-                : look.Pattern == ActivityPattern.Hatched ? Colors.White : box.FillColor;
+            text.LabelBackgroundColor = look.Pattern switch
+            {
+                ActivityPattern.Solid => Colors.Transparent,
+                ActivityPattern.Hatched => Colors.White,
+                _ => box.FillColor,
+            };
             text.LabelAlignment = Alignment.MiddleCenter;
         }
     }

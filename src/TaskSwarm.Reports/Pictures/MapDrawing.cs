@@ -74,7 +74,8 @@ internal static class MapDrawing
         // Draw overlapping tracks thinner and half transparent, so that their density is visible.
         bool many = tracks > ManyTracks;
         line.Color = track.IsRoad ? line.Color : line.Color.WithAlpha(many ? 0.35 : 0.85);
-        line.LineWidth = track.IsRoad ? 4 : many ? 1 : 1.6f;
+        float trackWidth = many ? 1 : 1.6f;
+        line.LineWidth = track.IsRoad ? 4 : trackWidth;
         line.LinePattern = track.IsRoad || many ? LinePattern.Solid : line.LinePattern;
     }
 
@@ -109,7 +110,8 @@ internal static class MapDrawing
 
         // The tighter axis determines the scale; the other one shows more of the surroundings.
         double scale = Math.Max(span.X / DataWidth, span.Y / height);
-        double halfX = scale * DataWidth / 2, halfY = scale * height / 2;
+        double halfX = scale * DataWidth / 2;
+        double halfY = scale * height / 2;
         plot.Axes.SetLimits(
             (centre.X - halfX) / unit, (centre.X + halfX) / unit, (centre.Y - halfY) / unit, (centre.Y + halfY) / unit);
         return height;

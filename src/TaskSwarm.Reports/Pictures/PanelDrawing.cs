@@ -106,7 +106,8 @@ internal static class PanelDrawing
         text.LabelFontSize = 11;
         text.LabelFontColor = Palette.Ink;
         text.LabelAlignment = alignment;
-        (text.OffsetX, text.OffsetY) = (right, down);
+        text.OffsetX = right;
+        text.OffsetY = down;
         return text;
     }
 

@@ -25,7 +25,11 @@ internal sealed class StreetDrawing(Scene scene, double unit) : IPlottable
             using var path = new SKPath();
             using var pen = new SKPaint { IsAntialias = true, IsStroke = true, StrokeJoin = SKStrokeJoin.Round };
             (pen.Color, pen.StrokeWidth) = Pens[(int)alike.Key];
-            alike.ToList().ForEach(points => path.AddPoly(points, close: false));
+            foreach (SKPoint[] points in alike)
+            {
+                path.AddPoly(points, close: false);
+            }
+
             canvas.DrawPath(path, pen);
         }
     }

@@ -17,7 +17,8 @@ internal static class SeriesDrawing
         }
 
         double[] values = [.. panel.Series.SelectMany(s => s.Values).Where(double.IsFinite)];
-        double low = values.Append(0).Min(), high = values.Append(low).Max();
+        double low = values.Append(0).Min();
+        double high = values.Append(low).Max();
         high = high > low ? high : low + 1;
         double heads = time.LevelsOf(panel.Moments) * LabelHeight;
 
@@ -135,7 +136,12 @@ internal sealed class TimeAxis(double fromSeconds, double toSeconds)
     {
         double least = (To - From) * _unit.Seconds / MaxTicks;
         double step = Steps.FirstOrDefault(s => s >= least, Day * Math.Ceiling(least / Day));
-        string format = step < 1 ? "HH:mm:ss.fff" : step < 60 ? "HH:mm:ss" : "HH:mm";
+        string format = step switch
+        {
+            < 1 => "HH:mm:ss.fff",
+            < 60 => "HH:mm:ss",
+            _ => "HH:mm",
+        };
         string LabelOf(double seconds) =>
             clock.TextOf(seconds, format) is not "00:00" and var time ? time : clock.DayOf(seconds);
         return clock.Ticks(From * _unit.Seconds, To * _unit.Seconds, step).Select(at => (at, LabelOf(at)));
@@ -176,7 +182,11 @@ internal sealed class TimeAxis(double fromSeconds, double toSeconds)
             // Labels near the right edge are drawn to the left of their line.
             double start = x + width > DataWidth ? x - width : x;
             int level = Array.FindIndex(free, f => f <= start);
-            level = level < 0 ? Levels - 1 : level;
+            if (level < 0)
+            {
+                level = Levels - 1;
+            }
+
             free[level] = start + width + 8;
             yield return (moment, level, start < x);
         }

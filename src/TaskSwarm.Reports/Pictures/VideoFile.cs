@@ -23,11 +23,21 @@ internal static class VideoFile
     };
 
     /// <summary>Why no video can be written to a path; null if one can.</summary>
-    public static string? Objection(string path) =>
-        !Formats.ContainsKey(Path.GetExtension(path)) ? "expected a name that ends in .mp4, .webm or .gif"
-        : !IsInstalled() ? $"videos need {Encoder}, which was not found; install it with 'apt install ffmpeg', "
-            + "'brew install ffmpeg' or 'winget install ffmpeg'"
-        : null;
+    public static string? Objection(string path)
+    {
+        if (!Formats.ContainsKey(Path.GetExtension(path)))
+        {
+            return "expected a name that ends in .mp4, .webm or .gif";
+        }
+
+        if (!IsInstalled())
+        {
+            return $"videos need {Encoder}, which was not found; install it with 'apt install ffmpeg', "
+                + "'brew install ffmpeg' or 'winget install ffmpeg'";
+        }
+
+        return null;
+    }
 
     /// <summary>Draws a run into a video of so many seconds; the extension selects the format.</summary>
     /// <exception cref="IOException">The video could not be encoded or written.</exception>

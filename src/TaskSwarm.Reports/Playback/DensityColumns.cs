@@ -11,7 +11,8 @@ internal static class DensityColumns
     /// <summary>Writes grids of at most a number of cells.</summary>
     public static PlaybackDensity Write(PlaybackFile file, PlaybackBuilder run, PlaybackStage stage, int cells)
     {
-        (SimTime[] frames, PlaybackGrid grid) = (FramesOf(run), stage.Grid);
+        SimTime[] frames = FramesOf(run);
+        PlaybackGrid grid = stage.Grid;
         double aspect = Math.Clamp(grid.Size.X / grid.Size.Y, 1.0 / cells, cells);
         int width = Math.Clamp((int)Math.Sqrt(cells * aspect), 1, cells);
         int height = Math.Max(1, cells / width);
@@ -49,7 +50,8 @@ internal static class DensityColumns
             next++;
         }
 
-        (Keyframe from, Keyframe to) = (path[Math.Max(0, next - 1)], path[Math.Min(next, path.Count - 1)]);
+        Keyframe from = path[Math.Max(0, next - 1)];
+        Keyframe to = path[Math.Min(next, path.Count - 1)];
         double part = (at - from.At).Micros / (double)Math.Max(1, (to.At - from.At).Micros);
         return from.Position + ((to.Position - from.Position) * part);
     }

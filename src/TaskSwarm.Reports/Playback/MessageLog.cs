@@ -95,7 +95,13 @@ internal sealed class MessageLog(NetworkModel network)
         return [.. taken.OrderBy(m => m.Sent).ThenBy(m => m.From)];
     }
 
-    private void SetLostAside(SimTime now) => Array.ForEach(_open.Lost(now, forget: true), _lost.Add);
+    private void SetLostAside(SimTime now)
+    {
+        foreach (MatchedMessage entry in _open.Lost(now, forget: true))
+        {
+            _lost.Add(entry);
+        }
+    }
 
     private byte KindOf(INegotiationMessage message) => (byte)_kinds.Of(message is DataTransfer data
         ? data.Content

@@ -38,7 +38,8 @@ internal sealed class MessageMatcher(NetworkModel network)
     /// <summary>The message that a receipt belongs to; null if it is unknown.</summary>
     public MatchedMessage? Receive(in MessageRecord record)
     {
-        (Key key, SimTime at) = (Key.Of(record), record.Time);
+        Key key = Key.Of(record);
+        SimTime at = record.Time;
         MatchedMessage? message = _open.GetValueOrDefault(key)?.FindLast(m => m.Sent + network.Lookahead <= at);
         message?.Received = at;
         Forget(key, m => ReferenceEquals(m, message));
@@ -54,9 +55,12 @@ internal sealed class MessageMatcher(NetworkModel network)
             .. _open.Values.SelectMany(sent => sent).Where(IsLost)
                 .OrderBy(m => m.Sent).ThenBy(m => m.From).ThenBy(m => m.To).ThenBy(m => m.Task),
         ];
-        foreach (Key key in forget ? _open.Keys.ToArray() : [])
+        if (forget)
         {
-            Forget(key, IsLost);
+            foreach (Key key in _open.Keys.ToArray())
+            {
+                Forget(key, IsLost);
+            }
         }
 
         return lost;

@@ -43,9 +43,12 @@ internal sealed class MetricCurves(Simulation simulation)
             _replay.OnEvent(record);
         }
 
-        foreach (MessageRecord message in NeedMessages ? window.Messages : [])
+        if (NeedMessages)
         {
-            _replay.OnMessage(message);
+            foreach (MessageRecord message in window.Messages)
+            {
+                _replay.OnMessage(message);
+            }
         }
 
         foreach (BodySample body in window.Bodies)
@@ -82,7 +85,11 @@ internal sealed class MetricCurves(Simulation simulation)
         PlaybackFile file, PlaybackClock clock, (SimTime At, IReadOnlyDictionary<string, double> Metrics) last,
         int limit)
     {
-        last = last.Metrics.Count == 0 ? (_now, _replay.Report().Values) : last;
+        if (last.Metrics.Count == 0)
+        {
+            last = (_now, _replay.Report().Values);
+        }
+
         (SimTime At, IReadOnlyDictionary<string, double> Metrics)[] points =
             [.. _points.Where(p => p.At < last.At), last];
         file.Add(Times, points.Select(p => clock.Of(p.At)));

@@ -30,7 +30,8 @@ internal sealed class MomentLog(RunAccount account)
 
     public void OnEvent(in EventRecord record)
     {
-        (SimTime at, int agent) = (record.Time, record.Agent.Index);
+        SimTime at = record.Time;
+        int agent = record.Agent.Index;
         TimelineMark? mark = record.Event switch
         {
             TaskAwarded awarded => new(at, "award", awarded.Winner.Index, awarded.Task, ""),

@@ -87,7 +87,11 @@ internal sealed class MovementLog
         if (scene?.CornersOf?.Invoke(record) is { } corners)
         {
             // A way that a breakdown has ended is recorded after the repair.
-            arrival = _crashes.GetValueOrDefault(record.Agent) is var crash && crash > departure ? crash : arrival;
+            if (_crashes.GetValueOrDefault(record.Agent) is var crash && crash > departure)
+            {
+                arrival = crash;
+            }
+
             foreach ((double share, Vec3 at) in corners)
             {
                 path.Add(new(departure + new SimDuration((long)(share * (arrival - departure).Micros)), at, true));
@@ -147,13 +151,22 @@ internal sealed class MovementLog
     private static bool IsUnexplained(in Keyframe from, in Keyframe to) =>
         !from.IsDeparture && from.Position != to.Position;
 
-    private void ReadSamples(int agent, List<Keyframe> path) => _groups.ForEach(group =>
+    private void ReadSamples(int agent, List<Keyframe> path)
     {
-        if (Array.BinarySearch(group.Agents, agent) is >= 0 and int i)
+        foreach ((int[] agents, List<(SimTime At, Vector3[] Places)> samples) in _groups)
         {
-            group.Samples.ForEach(s => path.Add(new(s.At, new Vec3(s.Places[i].X, s.Places[i].Y, s.Places[i].Z))));
+            int i = Array.BinarySearch(agents, agent);
+            if (i < 0)
+            {
+                continue;
+            }
+
+            foreach ((SimTime at, Vector3[] places) in samples)
+            {
+                path.Add(new Keyframe(at, new Vec3(places[i].X, places[i].Y, places[i].Z)));
+            }
         }
-    });
+    }
 
     /// <summary>Keeps the memory of a long run within bounds, at the cost of details that cannot be seen.</summary>
     private void Simplify()

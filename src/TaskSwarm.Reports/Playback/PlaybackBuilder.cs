@@ -122,7 +122,10 @@ internal sealed class PlaybackBuilder
         if (Instants is not null && (Instants is [] || Instants[^1] != tick))
         {
             Instants.Add(tick);
-            Instants = Instants.Count > MaxInstants ? null : Instants;
+            if (Instants.Count > MaxInstants)
+            {
+                Instants = null;
+            }
         }
     }
 }

@@ -35,7 +35,8 @@ internal sealed class PlaybackFile
     /// <summary>Adds the column <c>NAME.first</c>: where each group begins among the rows, which it returns.</summary>
     public List<T> AddGroups<T>(string name, IEnumerable<IEnumerable<T>> groups)
     {
-        (List<uint> first, List<T> rows) = ([0], []);
+        List<uint> first = [0];
+        List<T> rows = [];
         foreach (IEnumerable<T> group in groups)
         {
             rows.AddRange(group);
@@ -87,12 +88,35 @@ internal sealed class PlaybackFile
 
     private static int Aligned(int length) => (length + Alignment - 1) / Alignment * Alignment;
 
-    private static string TypeOf<T>() => typeof(T) == typeof(byte) ? "u8"
-        : typeof(T) == typeof(ushort) ? "u16"
-        : typeof(T) == typeof(uint) ? "u32"
-        : typeof(T) == typeof(int) ? "i32"
-        : typeof(T) == typeof(float) ? "f32"
-        : throw new NotSupportedException($"A playback has no columns of {typeof(T).Name}.");
+    private static string TypeOf<T>()
+    {
+        if (typeof(T) == typeof(byte))
+        {
+            return "u8";
+        }
+
+        if (typeof(T) == typeof(ushort))
+        {
+            return "u16";
+        }
+
+        if (typeof(T) == typeof(uint))
+        {
+            return "u32";
+        }
+
+        if (typeof(T) == typeof(int))
+        {
+            return "i32";
+        }
+
+        if (typeof(T) == typeof(float))
+        {
+            return "f32";
+        }
+
+        throw new NotSupportedException($"A playback has no columns of {typeof(T).Name}.");
+    }
 }
 
 /// <summary>The header of a playback; its fields are those of <c>Header</c> in <c>playback.ts</c>.</summary>

@@ -26,7 +26,8 @@ internal sealed class PlaybackStage
     /// <summary>Sets the stage for a run so far, whose bars are ordered by agent and start.</summary>
     public PlaybackStage(PlaybackBuilder run, WorkBar[] bars)
     {
-        (_run, _bars) = (run, bars);
+        _run = run;
+        _bars = bars;
         _world = new WorldView(run.Simulation.World);
         _places = run.Scene.Agents.DistinctBy(a => a.Agent).ToDictionary(a => a.Agent.Index);
         Extent taken = run.Tasks.Extent.With(run.Movement.Extent.Corners)
@@ -127,7 +128,8 @@ internal sealed class PlaybackStage
     {
         for (; _nextBar < _bars.Length && _bars[_nextBar].Agent <= agent; _nextBar++)
         {
-            (WorkBar bar, Keyframe last) = (_bars[_nextBar], _path[^1]);
+            WorkBar bar = _bars[_nextBar];
+            Keyframe last = _path[^1];
             if (bar.Agent == agent && bar.To > last.At && _run.Tasks.Places.TryGetValue(bar.Task, out TaskPlace place))
             {
                 yield return (bar, place, last, SimTime.Max(bar.From, last.At));
@@ -140,7 +142,8 @@ internal sealed class PlaybackStage
     {
         for (int i = _path.Count - 1; i > 0; i--)
         {
-            (Keyframe from, Keyframe to) = (_path[i - 1], _path[i]);
+            Keyframe from = _path[i - 1];
+            Keyframe to = _path[i];
             Vec3 way = _world.Displacement(from.Position, to.Position);
             if ((to.Position - from.Position - way).LengthSquared > 1e-6 * way.LengthSquared + 1e-6)
             {

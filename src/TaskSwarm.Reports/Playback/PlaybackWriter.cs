@@ -53,7 +53,8 @@ internal sealed class PlaybackWriter(PlaybackBuilder run, RunFacts facts, Playba
         }
 
         WriteTasks(stage);
-        WordTable momentKinds = new(byte.MaxValue), texts = new(int.MaxValue, "");
+        WordTable momentKinds = new(byte.MaxValue);
+        WordTable texts = new(int.MaxValue, "");
         WriteMoments(momentKinds, texts);
         WriteMessages();
         if (run.Instants is { } instants && instants.Count <= limits.Instants)
@@ -95,8 +96,10 @@ internal sealed class PlaybackWriter(PlaybackBuilder run, RunFacts facts, Playba
     /// the run waits long for that, as one does that counts from midnight.</summary>
     private double Begin()
     {
-        const double LongWait = 0.05, Lead = 0.02;
-        (double first, double end) = (_bars.Select(bar => bar.From).Append(_firstMove).Min().Seconds, now.Seconds);
+        const double LongWait = 0.05;
+        const double Lead = 0.02;
+        double first = _bars.Select(bar => bar.From).Append(_firstMove).Min().Seconds;
+        double end = now.Seconds;
         return first < end && first > LongWait * end ? Math.Floor(first - (Lead * (end - first))) : 0;
     }
 

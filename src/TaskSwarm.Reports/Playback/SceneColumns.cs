@@ -68,7 +68,8 @@ internal static class SceneColumns
         IReadOnlyList<IReadOnlyList<Vec3>> lines, PlaybackGrid grid, int points)
     {
         double size = Math.Max(grid.Size.X, grid.Size.Y);
-        (Vec3 low, Vec3 high) = (grid.Min - new Vec3(size, size, 0), grid.Min + grid.Size + new Vec3(size, size, 0));
+        Vec3 low = grid.Min - new Vec3(size, size, 0);
+        Vec3 high = grid.Min + grid.Size + new Vec3(size, size, 0);
         var kept = new List<IReadOnlyList<Vec3>>();
         foreach ((IReadOnlyList<Vec3> line, _) in lines.Select(line => (line, Box: Extent.Empty.With(line)))
             .Where(l => l.Box.Max.X >= low.X && l.Box.Max.Y >= low.Y && l.Box.Min.X <= high.X && l.Box.Min.Y <= high.Y)

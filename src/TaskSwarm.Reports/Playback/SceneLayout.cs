@@ -84,7 +84,10 @@ internal sealed class SceneLayout
             if (seen.Add(at.Agent))
             {
                 yield return at;
-                neighbours[at.Agent].Reverse().ToList().ForEach(next => open.Push((next, at.Agent, at.Depth + 1)));
+                foreach (int next in neighbours[at.Agent].Reverse())
+                {
+                    open.Push((next, at.Agent, at.Depth + 1));
+                }
             }
         }
     }
@@ -111,19 +114,24 @@ internal sealed class SceneLayout
                select (one, members, columns, (members.Length + columns - 1) / columns),
         ];
         double width = Math.Sqrt(Aspect * boxes.Sum(b => (b.Columns + (3 * Border)) * (b.Rows + (3 * Border))));
-        (double x, double y, double height) = (0, 0, 0);
+        double x = 0;
+        double y = 0;
+        double height = 0;
         foreach ((AgentGroup group, int[] members, int columns, int rows) in boxes)
         {
             if (x > 0 && x + columns > width)
             {
-                (x, y, height) = (0, y - height - Border, 0);
+                x = 0;
+                y = y - height - Border;
+                height = 0;
             }
 
             var low = new Vec3(x, y - rows - (2 * Border), 0);
             var high = new Vec3(x + columns + (2 * Border), y, 0);
             Areas.Add(new SceneArea(group.Name, AreaForm.Box, low, high));
             FillGrid(members, (double)columns / rows, new Vec3(x + Border, y - Border - 0.5, 0), rows);
-            (x, height) = (high.X + Border, Math.Max(height, y - low.Y));
+            x = high.X + Border;
+            height = Math.Max(height, y - low.Y);
         }
     }
 

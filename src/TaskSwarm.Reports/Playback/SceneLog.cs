@@ -18,7 +18,11 @@ internal sealed class SceneLog : ISceneChanges
 
     public SceneLog(Scene scene, PlaybackClock clock)
     {
-        (_lights, _absences, Work, _speeds, _signals) = (new(clock), new(clock), new(clock), new(clock), new(clock));
+        _lights = new(clock);
+        _absences = new(clock);
+        Work = new(clock);
+        _speeds = new(clock);
+        _signals = new(clock);
         _firstLanes = scene.Roads.Select(road => road.Lanes).PrefixSums();
 
         _reader = scene.CreateReader?.Invoke();

@@ -24,7 +24,8 @@ internal static class StatusColumns
         Change[][] changes = [.. ChangesOf(run, bars.ToLookup(bar => bar.Agent))];
         Row[][] RowsWith(uint step) => Array.ConvertAll(changes, own => RowsOf(own, step).ToArray());
 
-        (Row[][] byAgent, uint end) = (RowsWith(1), run.Clock.Of(run.Now));
+        Row[][] byAgent = RowsWith(1);
+        uint end = run.Clock.Of(run.Now);
         for (uint step = 1 + (end / Pixels); byAgent.Sum(own => own.Length) > limit && step <= end; step *= 2)
         {
             byAgent = RowsWith(step);
@@ -65,13 +66,31 @@ internal static class StatusColumns
     /// <summary>Changes within <paramref name="step"/> ticks become one.</summary>
     private static IEnumerable<Row> RowsOf(Change[] changes, uint step)
     {
-        (int busy, int down, int held, int gone) = (0, 0, 0, 0);
+        int busy = 0;
+        int down = 0;
+        int held = 0;
+        int gone = 0;
         Row before = default;
         foreach ((int i, Change change) in changes.Index())
         {
-            (busy, down, held, gone) = (busy + change.Busy, down + change.Down, held + change.Held, gone + change.Gone);
-            PlaybackStatus status = gone > 0 ? PlaybackStatus.Gone : down > 0 ? PlaybackStatus.Down
-                : busy > 0 ? PlaybackStatus.Busy : PlaybackStatus.Idle;
+            busy += change.Busy;
+            down += change.Down;
+            held += change.Held;
+            gone += change.Gone;
+            PlaybackStatus status = PlaybackStatus.Idle;
+            if (gone > 0)
+            {
+                status = PlaybackStatus.Gone;
+            }
+            else if (down > 0)
+            {
+                status = PlaybackStatus.Down;
+            }
+            else if (busy > 0)
+            {
+                status = PlaybackStatus.Busy;
+            }
+
             Row now = (change.At, status, (ushort)Math.Clamp(held, 0, ushort.MaxValue));
             bool endsStep = i == changes.Length - 1 || changes[i + 1].At / step != change.At / step;
             if (endsStep && (now.Status, now.Held) != (before.Status, before.Held))

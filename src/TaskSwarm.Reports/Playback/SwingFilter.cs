@@ -14,7 +14,9 @@ internal static class SwingFilter
     public static List<int> Corners(List<(double Time, Vec3 At)> path, Vec3 tolerance, bool keepsRest = true)
     {
         List<int> corners = [];
-        (int start, Vec3 least, Vec3 most) = (-1, default, default);
+        int start = -1;
+        Vec3 least = default;
+        Vec3 most = default;
         for (int i = 0; i < path.Count; i++)
         {
             if (i == 0 || path[i].Time == path[i - 1].Time)
@@ -25,8 +27,10 @@ internal static class SwingFilter
             }
 
             BeginAt(Allows(SlopeTo(i)) ? start : i - 1);
-            (Vec3 slope, Vec3 swing) = (SlopeTo(i), tolerance / (path[i].Time - path[start].Time));
-            (Vec3 low, Vec3 high) = (slope - swing, slope + swing);
+            Vec3 slope = SlopeTo(i);
+            Vec3 swing = tolerance / (path[i].Time - path[start].Time);
+            Vec3 low = slope - swing;
+            Vec3 high = slope + swing;
             least = new Vec3(Math.Max(least.X, low.X), Math.Max(least.Y, low.Y), Math.Max(least.Z, low.Z));
             most = new Vec3(Math.Min(most.X, high.X), Math.Min(most.Y, high.Y), Math.Min(most.Z, high.Z));
         }

@@ -46,7 +46,10 @@ internal sealed class TaskLayers(int count, (int Before, int After)[] edges)
         int[] depth = new int[_y.Length];
         foreach (int vertex in TopologicalOrder.Of(depth.Length, v => [.. _after[v]]))
         {
-            _after[vertex].ToList().ForEach(after => depth[after] = Math.Max(depth[after], depth[vertex] + 1));
+            foreach (int after in _after[vertex])
+            {
+                depth[after] = Math.Max(depth[after], depth[vertex] + 1);
+            }
         }
 
         ILookup<int, int> layers = Enumerable.Range(0, depth.Length).ToLookup(v => depth[v]);
@@ -103,7 +106,9 @@ internal sealed class TaskLayers(int count, (int Before, int After)[] edges)
 
     private IEnumerable<TaskPlace> Places(int[] tasks)
     {
-        double low = _y.Min(), height = Math.Max(1, _y.Max() - low), width = Math.Max(1, _columns.Count - 1);
+        double low = _y.Min();
+        double height = Math.Max(1, _y.Max() - low);
+        double width = Math.Max(1, _columns.Count - 1);
         // The first task is at the top, where a reader begins.
         return from column in _columns.Index()
                from vertex in column.Item

@@ -13,7 +13,11 @@ internal sealed class Thinned<T>(int max)
 
     public Thinned<T> AddRange(IEnumerable<T> entries)
     {
-        entries.ToList().ForEach(Add);
+        foreach (T entry in entries)
+        {
+            Add(entry);
+        }
+
         return this;
     }
 

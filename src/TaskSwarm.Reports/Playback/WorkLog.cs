@@ -37,9 +37,12 @@ internal sealed class WorkLog(RunAccount account)
         {
             byte kind = (byte)_kinds.Of(work.Activity);
             SimTime until = work.Until ?? record.Time;
-            foreach (AgentId agent in until > work.From ? work.Agents ?? [record.Agent] : [])
+            if (until > work.From)
             {
-                _stated.Add(new WorkBar(agent.Index, work.From, until, work.Task?.Number ?? -1, kind));
+                foreach (AgentId agent in work.Agents ?? [record.Agent])
+                {
+                    _stated.Add(new WorkBar(agent.Index, work.From, until, work.Task?.Number ?? -1, kind));
+                }
             }
         }
     }

@@ -11,9 +11,26 @@ internal static class DataSetLists
 
     /// <summary>The same scenario with these lists; null if a problem was reported. Only the first is, as the other
     /// lists would repeat it.</summary>
-    public static MapNode? Read(MapNode root, IReadOnlyList<IScenarioImporter> importers, Problems problems) =>
-        root.Entries.Aggregate((MapNode?)root, (read, entry) => read is null || NameIn(entry) is not { } name ? read
-            : ListOf(entry.Key, name, importers, problems) is { } list ? read.With(entry.Key, list) : null);
+    public static MapNode? Read(MapNode root, IReadOnlyList<IScenarioImporter> importers, Problems problems)
+    {
+        MapNode read = root;
+        foreach (MapEntry entry in root.Entries)
+        {
+            if (NameIn(entry) is not { } name)
+            {
+                continue;
+            }
+
+            if (ListOf(entry.Key, name, importers, problems) is not { } list)
+            {
+                return null;
+            }
+
+            read = read.With(entry.Key, list);
+        }
+
+        return read;
+    }
 
     private static ScalarNode? NameIn(MapEntry entry) =>
         entry.Value is MapNode { Entries: [{ Key: Key, Value: ScalarNode { Kind: ScalarKind.Text } name }] }

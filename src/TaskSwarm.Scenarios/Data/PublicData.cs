@@ -68,9 +68,16 @@ internal sealed record PublicData(
     /// <param name="others">Receives the files that have its name but another content.</param>
     public byte[]? FindIn(string place, ICollection<string>? others = null)
     {
-        IEnumerable<string> files = File.Exists(place) ? [place]
-            : Directory.Exists(place) ? Directory.EnumerateFiles(place, "*", Everywhere).Where(MayHoldIt)
-            : [];
+        IEnumerable<string> files = [];
+        if (File.Exists(place))
+        {
+            files = [place];
+        }
+        else if (Directory.Exists(place))
+        {
+            files = Directory.EnumerateFiles(place, "*", Everywhere).Where(MayHoldIt);
+        }
+
         foreach (string file in files)
         {
             if (InstanceFile.ReadBytes(file, out _, MaxBytes) is { } bytes && Extract(bytes) is { } content)

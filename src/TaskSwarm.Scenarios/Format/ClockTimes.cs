@@ -215,10 +215,23 @@ internal sealed partial class ClockTimes(
     /// scenario's day.</summary>
     private ListNode Window(SourcePlace place, ScalarNode from, TimeSpan first, ScalarNode to, TimeSpan last)
     {
-        last = last < first ? last + OneDay : last;
-        (first, last) = SinceStart(last) < SimDuration.Zero ? (first + OneDay, last + OneDay) : (first, last);
-        (SimDuration begin, SimDuration end) = (SinceStart(first), SinceStart(last));
-        begin = begin < SimDuration.Zero ? SimDuration.Zero : begin;
+        if (last < first)
+        {
+            last = last + OneDay;
+        }
+
+        if (SinceStart(last) < SimDuration.Zero)
+        {
+            (first, last) = (first + OneDay, last + OneDay);
+        }
+
+        SimDuration begin = SinceStart(first);
+        SimDuration end = SinceStart(last);
+        if (begin < SimDuration.Zero)
+        {
+            begin = SimDuration.Zero;
+        }
+
         return new ListNode(place, [from.WithTime(begin), to.WithTime(end)]);
     }
 

@@ -33,13 +33,33 @@ internal sealed class CompanionFiles(string scenario, IDictionary<string, string
         }
 
         // Kinds ask for stored parts of files by names that are no paths, so this is no reason to end the loading.
-        error = Admits?.Invoke(path) == false ? Refusal(path)
-            : IsEmptyOrPipe(path) ? new(new(path, 0, 0), "file", "an empty file, a pipe or a device", "a regular file")
-            : null;
+        if (Admits?.Invoke(path) == false)
+        {
+            error = Refusal(path);
+        }
+        else if (IsEmptyOrPipe(path))
+        {
+            error = new(new(path, 0, 0), "file", "an empty file, a pipe or a device", "a regular file");
+        }
+        else
+        {
+            error = null;
+        }
 
-        string? text = error is not null ? null
-            : DataSetAt(path) is { } content ? TextBytes.Decode(content)
-            : InstanceFile.ReadText(Resolve(path), notes, out error, most);
+        string? text;
+        if (error is not null)
+        {
+            text = null;
+        }
+        else if (DataSetAt(path) is { } content)
+        {
+            text = TextBytes.Decode(content);
+        }
+        else
+        {
+            text = InstanceFile.ReadText(Resolve(path), notes, out error, most);
+        }
+
         if (text is not null)
         {
             known.Add(path, text);

@@ -34,9 +34,16 @@ internal static class EarthPlaces
 
         HashSet<GeoPoint> remote = [.. StrayPlaces.Find(places, problems)];
         GeoPoint[] usual = [.. places.Select(place => place.Value).Except(remote)];
-        GeoPoint? origin = root.Find(OriginKey)?.Value is { } written
-            ? PointOf(written) ?? Refuse(written, NodePath.Root.Field(OriginKey), problems)
-            : usual.Length > 0 ? MiddleOf(usual) : null;
+        GeoPoint? origin = null;
+        if (root.Find(OriginKey)?.Value is { } written)
+        {
+            origin = PointOf(written) ?? Refuse(written, NodePath.Root.Field(OriginKey), problems);
+        }
+        else if (usual.Length > 0)
+        {
+            origin = MiddleOf(usual);
+        }
+
         if (origin is not { } zero)
         {
             return root;
@@ -128,7 +135,8 @@ internal static class EarthPlaces
             Math.Round(Math.IEEERemainder((degrees.Min() + degrees.Max()) / 2, 360), 2);
 
         // Places on both sides of the 180th meridian lie together if longitudes are counted from 0 to 360.
-        double[] signed = [.. places.Select(p => p.Longitude)], east = [.. signed.Select(x => x < 0 ? x + 360 : x)];
+        double[] signed = [.. places.Select(p => p.Longitude)];
+        double[] east = [.. signed.Select(x => x < 0 ? x + 360 : x)];
         bool isAcross = signed.Max() - signed.Min() > 180 && east.Max() - east.Min() < 180;
         return new GeoPoint(Middle(places.Select(p => p.Latitude)), Middle(isAcross ? east : signed));
     }

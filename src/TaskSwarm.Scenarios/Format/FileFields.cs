@@ -22,7 +22,11 @@ public sealed class NamedFile
 {
     private readonly FileFields _fields;
 
-    internal NamedFile(FileFields fields, Located<string> name) => (_fields, Name) = (fields, name);
+    internal NamedFile(FileFields fields, Located<string> name)
+    {
+        _fields = fields;
+        Name = name;
+    }
 
     /// <summary>The name as the scenario has it.</summary>
     public Located<string> Name { get; }
@@ -86,11 +90,20 @@ internal sealed record FileFields(MapNode Root, CompanionFiles Companions, Probl
             Root, (node, field) => Replace(node, field.Path.Split('.'), NodePath.Root, field));
 
         // A stored run with more could not be read again.
-        Problems.RefuseIf(read.Weight > Math.Max(Root.Weight, ScenarioLimits.Nodes), new Problem(
-            Root.Place, "", "more values than the limit in the files that it names",
-            Invariant($"at most {ScenarioLimits.Nodes}")));
+        if (read.Weight > Math.Max(Root.Weight, ScenarioLimits.Nodes))
+        {
+            Problems.Add(
+                new Problem(
+                    Root.Place, "", "more values than the limit in the files that it names",
+                    Invariant($"at most {ScenarioLimits.Nodes}")));
+        }
 
-        return Problems.Count > before ? null : Map is null ? read : EarthPlaces.WithOrigin(read, Map);
+        if (Problems.Count > before)
+        {
+            return null;
+        }
+
+        return Map is null ? read : EarthPlaces.WithOrigin(read, Map);
     }
 
     public byte[]? ReadBytes(Located<string> path, int most)

@@ -38,7 +38,8 @@ internal static class ForkEdits
 
     private static MapNode Keep(MapNode before, MapNode after, string list, string removed)
     {
-        List<SourceNode> items = [.. after.ItemsOf(list)], gone = [.. after.ItemsOf(removed)];
+        List<SourceNode> items = [.. after.ItemsOf(list)];
+        List<SourceNode> gone = [.. after.ItemsOf(removed)];
         bool isEdited = false;
         foreach ((int i, SourceNode old) in before.ItemsOf(list).Take(items.Count).Index())
         {
@@ -51,7 +52,8 @@ internal static class ForkEdits
             if (items[i] is ScalarNode { Kind: ScalarKind.Null } none)
             {
                 gone.AddRange(NumberedNames.Of(name, count).Select(each => new ScalarNode(none.Place, each, true)));
-                (items[i], isEdited) = (old, true);
+                items[i] = old;
+                isEdited = true;
             }
             else if (removed == Retired && items[i] is MapNode group && CountOf(group) is int wanted
                 && group.Find("count")!.Value.Place is { Line: 0 } place)

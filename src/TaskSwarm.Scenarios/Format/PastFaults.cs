@@ -37,9 +37,15 @@ internal static class PastFaults
 
     /// <summary>A crash is one instant, whatever its repair takes; others last until their end, if they have one.
     /// </summary>
-    private static SimTime? EndOf(MapNode fault, SimTime at) => fault.Find("crash") is not null
-        ? at
-        : TimeOf(fault, "for") is { } length ? at + (length - SimTime.Zero) : null;
+    private static SimTime? EndOf(MapNode fault, SimTime at)
+    {
+        if (fault.Find("crash") is not null)
+        {
+            return at;
+        }
+
+        return TimeOf(fault, "for") is { } length ? at + (length - SimTime.Zero) : null;
+    }
 
     private static SimTime? TimeOf(MapNode fault, string field) =>
         fault.Find(field)?.Value is ScalarNode value && value.AsTime() is { } time ? SimTime.Zero + time : null;

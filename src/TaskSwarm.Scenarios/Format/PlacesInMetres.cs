@@ -53,10 +53,20 @@ internal sealed class PlacesInMetres
         }
     }
 
-    private IEnumerable<Suspect> Wrong(GeoPoint? origin) => _suspects.Count == 0 ? []
-        : origin is { } near ? _suspects.Where(s => IsNear(s.At, near))
-        : ExtentOf(_places) is > 0 and <= Tiny || IsTownWithOutliers() ? _suspects
-        : [];
+    private IEnumerable<Suspect> Wrong(GeoPoint? origin)
+    {
+        if (_suspects.Count == 0)
+        {
+            return [];
+        }
+
+        if (origin is { } near)
+        {
+            return _suspects.Where(s => IsNear(s.At, near));
+        }
+
+        return ExtentOf(_places) is > 0 and <= Tiny || IsTownWithOutliers() ? _suspects : [];
+    }
 
     /// <summary>The first place that may be degrees; null if none is likely to be. [0, 0] says nothing, since geocoders
     /// give it for an address that they do not find.</summary>

@@ -203,7 +203,11 @@ internal static class QuantityShape
         Quantity quantity, string number, Func<string, Unit, T?> scale, string? min, string? above, string? max)
         where T : struct, INumber<T>
     {
-        (min, above) = (min ?? above) is null ? (quantity.Min, quantity.Above) : (min, above);
+        if ((min ?? above) is null)
+        {
+            (min, above) = (quantity.Min, quantity.Above);
+        }
+
         var range = new ValueRange<T>(BoundOf(above ?? min), BoundOf(max ?? quantity.Max), above is not null);
         string sign = range.Min is { } low && !T.IsNegative(low.Value) ? "" : "-?";
         string pattern = $@"{sign}{number}\s*(?:{quantity.UnitPattern})";
@@ -215,9 +219,16 @@ internal static class QuantityShape
         JsonObject Schema()
         {
             JsonObject withUnit = ScalarShapes.SchemaOf("string", ("pattern", ScalarShapes.ForSchema(pattern)));
-            JsonObject? bare = quantity.AllowsBare ? range.Schema("number")
-                : range.Admit(T.Zero) is not null ? ScalarShapes.SchemaOf("number", ("minimum", 0), ("maximum", 0))
-                : null;
+            JsonObject? bare = null;
+            if (quantity.AllowsBare)
+            {
+                bare = range.Schema("number");
+            }
+            else if (range.Admit(T.Zero) is not null)
+            {
+                bare = ScalarShapes.SchemaOf("number", ("minimum", 0), ("maximum", 0));
+            }
+
             return bare is null ? withUnit : CompositeShapes.AnyOf(withUnit, bare);
         }
 

@@ -48,9 +48,12 @@ internal sealed class Field(
         }
         Problems own = reason is null ? problems : new Problems();
         bool isGood = shape.TryReadAny(source, path, own, out value);
-        foreach (Problem problem in reason is null ? [] : own.InOrder())
+        if (reason is not null)
         {
-            problems.Add(problem with { Hint = problem.Hint ?? reason });
+            foreach (Problem problem in own.InOrder())
+            {
+                problems.Add(problem with { Hint = problem.Hint ?? reason });
+            }
         }
         return isGood;
     }
@@ -128,19 +131,37 @@ internal sealed class SectionFields(ConstructorInfo constructor, string what, Se
 
     /// <summary>The same section, with another shape, default and description for a field that depends on more than its
     /// type.</summary>
-    public SectionFields With(string key, Shape shape, string? or, string? description = null) =>
-        new(constructor, what, [.. members.Select(member =>
-            member.Group is { } group ? member with { Group = group.With(key, shape, or, description) }
-            : member.Field!.Name == key ? member with { Field = member.Field.With(shape, or, description) }
-            : member)]);
+    public SectionFields With(string key, Shape shape, string? or, string? description = null)
+    {
+        return new SectionFields(constructor, what, [.. members.Select(Changed)]);
+
+        Member Changed(Member member)
+        {
+            if (member.Group is { } group)
+            {
+                return member with { Group = group.With(key, shape, or, description) };
+            }
+
+            return member.Field!.Name == key
+                ? member with { Field = member.Field.With(shape, or, description) }
+                : member;
+        }
+    }
 
     public string KeyOf(string member) => All.First(known => known.Name == member).Field!.Name;
 
     public Shape<T> ToShape<T>() =>
         new ValueShape<T>(Expected, Schema, at => Read<T>(at, null)) { Empty = place => new MapNode(place, []) };
 
-    public T? Read<T>(ShapeInput at, string? ignoredKey) => at.Node is not MapNode map ? at.Refuse<T>()
-        : TryRead(map, at.Path, at.Problems, key => key == ignoredKey, out object? made) ? (T)made : default;
+    public T? Read<T>(ShapeInput at, string? ignoredKey)
+    {
+        if (at.Node is not MapNode map)
+        {
+            return at.Refuse<T>();
+        }
+
+        return TryRead(map, at.Path, at.Problems, key => key == ignoredKey, out object? made) ? (T)made : default;
+    }
 
     public JsonObject Schema() => ScalarShapes.SchemaOf(
         "object",
@@ -251,11 +272,22 @@ internal static class VariantShape
         };
 
         // A missing word is refused like an empty one.
-        SectionFields? Choose(ShapeInput at) => at.Node is not MapNode map ? at.Refuse<SectionFields>()
-            : key is not null ? at.Field(key, map.Find(key)?.Value ?? new ScalarNode(map.Place, "", false)).As(choice)
-            : sections.Where((_, i) => map.Find(words[i]) is not null).FirstOrDefault()
+        SectionFields? Choose(ShapeInput at)
+        {
+            if (at.Node is not MapNode map)
+            {
+                return at.Refuse<SectionFields>();
+            }
+
+            if (key is not null)
+            {
+                return at.Field(key, map.Find(key)?.Value ?? new ScalarNode(map.Place, "", false)).As(choice);
+            }
+
+            return sections.Where((_, i) => map.Find(words[i]) is not null).FirstOrDefault()
                 ?? at.Refuse<SectionFields>(map.Entries.Take(KeysCompared)
                     .Select(entry => Suggestion.DidYouMean(entry.Key, words)).FirstOrDefault(hint => hint is not null));
+        }
     }
 
     private static string OwnKeyOf(SectionFields section, IReadOnlyList<SectionFields> all)

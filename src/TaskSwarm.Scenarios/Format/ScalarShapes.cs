@@ -20,8 +20,16 @@ internal static class ScalarShapes
         string expected, Func<JsonObject> schema, Func<ScalarNode, object?> parse,
         Func<ScalarNode, string?>? hint = null)
     {
-        T? Read(ShapeInput at) => at.Node is not ScalarNode scalar ? at.Refuse<T>()
-            : parse(scalar) is T value ? value : at.Refuse<T>(hint?.Invoke(scalar));
+        T? Read(ShapeInput at)
+        {
+            if (at.Node is not ScalarNode scalar)
+            {
+                return at.Refuse<T>();
+            }
+
+            return parse(scalar) is T value ? value : at.Refuse<T>(hint?.Invoke(scalar));
+        }
+
         return new ValueShape<T>(expected, schema, Read) { Note = expected };
     }
 
@@ -63,10 +71,23 @@ internal static class ScalarShapes
     public static Shape<long> WholeNumber(ValueRange<long> range) => Of<long>(
         range.Min is { } only && only == range.Max ? $"the number {only.Text}" : "a whole number" + range.Words,
         () => range.Schema("integer"),
-        scalar => scalar.Kind != ScalarKind.Number ? null
-            : long.TryParse(scalar.Text, CultureInfo.InvariantCulture, out long whole) ? range.Admit(whole)
-            : Math.Abs(scalar.Number) <= ExactUpTo && double.IsInteger(scalar.Number) ? range.Admit((long)scalar.Number)
-            : null);
+        scalar => WholeNumberIn(scalar) is long whole ? range.Admit(whole) : null);
+
+    /// <summary>Also reads forms such as <c>1e6</c>, as far as they are exact.</summary>
+    private static long? WholeNumberIn(ScalarNode scalar)
+    {
+        if (scalar.Kind != ScalarKind.Number)
+        {
+            return null;
+        }
+
+        if (long.TryParse(scalar.Text, CultureInfo.InvariantCulture, out long whole))
+        {
+            return whole;
+        }
+
+        return Math.Abs(scalar.Number) <= ExactUpTo && double.IsInteger(scalar.Number) ? (long)scalar.Number : null;
+    }
 
     /// <summary>A finite number without a unit. Adding 0.0 converts -0.0 to 0.0, so that it prints and hashes like
     /// zero.</summary>

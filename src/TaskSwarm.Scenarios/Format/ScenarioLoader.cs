@@ -183,7 +183,9 @@ public sealed partial class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, S
             root = filled;
         }
 
-        (RunCalendar? calendar, MapProjection? projection, SimTime? midnight) = (null, null, null);
+        RunCalendar? calendar = null;
+        MapProjection? projection = null;
+        SimTime? midnight = null;
         if (root is MapNode written)
         {
             root = ClockTimes.Read(written, () => PlanningOf(written), problems, out calendar, out midnight);
@@ -211,7 +213,11 @@ public sealed partial class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, S
         Simulation? simulation =
             built is null ? null : built.Simulation with { Calendar = calendar, Map = projection, Midnight = midnight };
         Simulation? readable = problems.Count == 0 ? simulation : null;
-        setting.Lacks.ForEach(problems.Add);
+        foreach (Problem problem in setting.Lacks)
+        {
+            problems.Add(problem);
+        }
+
         return simulation is not null && problems.Count == 0
             ? new ScenarioResult(simulation, [], 0, resolved, ResolvedScenario.Hash(resolved))
             {
@@ -232,9 +238,12 @@ public sealed partial class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, S
         {
             var fork = new NewFork(before, after, at);
             limits.Check(fork);
-            fork.Refusals.ForEach(refusal => problems.Add(
-                new SourcePlace("fork", 0, 0), refusal.Path, $"a change at {at}", $"none, because {refusal.Reason}",
-                "run the scenario anew with --set"));
+            foreach ((string Path, string Reason) refusal in fork.Refusals)
+            {
+                problems.Add(
+                    new SourcePlace("fork", 0, 0), refusal.Path, $"a change at {at}", $"none, because {refusal.Reason}",
+                    "run the scenario anew with --set");
+            }
         }
     }
 

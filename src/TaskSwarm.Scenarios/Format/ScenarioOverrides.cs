@@ -150,7 +150,11 @@ internal static partial class OverrideApplier
         string[] steps = StepPattern().Matches(path).Select(match => match.Value).ToArray();
         SourceNode changed = Replace(root, steps, NodePath.Root, value, problems) ?? root;
         bool isTooDeep = changed.Height > ScenarioLimits.Depth;
-        problems.RefuseIf(isTooDeep, YamlReader.TooDeep(source.Start).Problem with { Path = path });
+        if (isTooDeep)
+        {
+            problems.Add(YamlReader.TooDeep(source.Start).Problem with { Path = path });
+        }
+
         return isTooDeep ? root : changed;
     }
 

@@ -32,13 +32,19 @@ public abstract partial class ScenarioReading
     /// <param name="options">The kind's timeouts.</param>
     internal PeerSettings? PeersOf(AgentId leader, IReadOnlyList<string> names, ContractNetOptions options)
     {
-        (Strategy strategy, StrategyCatalog strategies) = (Allocation.Strategy, Strategies);
+        Strategy strategy = Allocation.Strategy;
+        StrategyCatalog strategies = Strategies;
         bool isConsensus = strategy.Family == StrategyFamily.Consensus;
-        string? objection =
-            !isConsensus && strategy.Name != "contract-net"
-                ? $"{strategy.Name} needs a centre; peers can use contract-net or cbba"
-            : names.Count > MaxPeers ? Invariant($"there can be at most {MaxPeers} peers, not {names.Count}")
-            : null;
+        string? objection = null;
+        if (!isConsensus && strategy.Name != "contract-net")
+        {
+            objection = $"{strategy.Name} needs a centre; peers can use contract-net or cbba";
+        }
+        else if (names.Count > MaxPeers)
+        {
+            objection = Invariant($"there can be at most {MaxPeers} peers, not {names.Count}");
+        }
+
         if (objection is not null)
         {
             RefusePeers(objection);
@@ -73,9 +79,10 @@ public abstract partial class ScenarioReading
     {
         Simulation simulation = Combine(agents);
         Fault[] faults = [.. simulation.Faults.Where(fault => VictimOf(fault) != world)];
-        this.NoteIf(
-            faults.Length < simulation.Faults.Count,
-            $"peers have no {agents[world.Index].Name}, so its faults have no effect");
+        if (faults.Length < simulation.Faults.Count)
+        {
+            this.Note($"peers have no {agents[world.Index].Name}, so its faults have no effect");
+        }
 
         AgentBlueprint[] members = [.. simulation.Agents];
         members[world.Index] = members[world.Index] with { Name = WorldName, Squad = WorldName, IsEnvironment = true };

@@ -283,7 +283,16 @@ public abstract partial class ScenarioReading
         bool areUnique = true;
         foreach ((Located<string> group, IEnumerable<string> names) in groups)
         {
-            if (names.Where(name => !taken.Add(name)).ToArray() is [string twice, ..])
+            string? twice = null;
+            foreach (string name in names)
+            {
+                if (!taken.Add(name))
+                {
+                    twice ??= name;
+                }
+            }
+
+            if (twice is not null)
             {
                 Problem(group.Problem(
                     $"two agents called \"{twice}\"", "unique names",
@@ -331,15 +340,25 @@ public abstract partial class ScenarioReading
 
     private Simulation Combine(IReadOnlyList<AgentBlueprint> agents)
     {
-        this.RefuseIf(agents.Count > ScenarioLimits.Agents, new Problem(
-            Place, "", Invariant($"{agents.Count} agents"), Invariant($"at most {ScenarioLimits.Agents}")));
+        if (agents.Count > ScenarioLimits.Agents)
+        {
+            this.Problem(
+                new Problem(
+                    Place, "", Invariant($"{agents.Count} agents"), Invariant($"at most {ScenarioLimits.Agents}")));
+        }
 
         string?[] names = [.. agents.Select(agent => agent.IsEnvironment ? null : agent.Name)];
         if (!RequireUniqueNames([(new("", Place, ""), names.OfType<string>())]))
         {
             // With the first agent of each name, the other sections can still be checked.
             var seen = new HashSet<string?>(StringComparer.Ordinal);
-            names = [.. names.Select(name => seen.Add(name) ? name : null)];
+            List<string?> firsts = [];
+            foreach (string? name in names)
+            {
+                firsts.Add(seen.Add(name) ? name : null);
+            }
+
+            names = [.. firsts];
         }
 
         var roster = new Roster(names, _problems);
@@ -417,9 +436,13 @@ public abstract partial class ScenarioReading
     private void CheckTimeForBids()
     {
         // A call and a bid each take the latency.
-        this.RefuseIf(_allocation.ReplyWithin.Value < Link.Latency * 2, _allocation.ReplyWithin.Problem(
-            _allocation.ReplyWithin.Value.ToString(), $"at least {Link.Latency * 2}, twice the network's latency",
-            "every bid would come late"));
+        if (_allocation.ReplyWithin.Value < Link.Latency * 2)
+        {
+            this.Problem(_allocation.ReplyWithin.Problem(
+                _allocation.ReplyWithin.Value.ToString(), $"at least {Link.Latency * 2}, twice the network's latency",
+                "every bid would come late"));
+        }
+
         if ((Link.Latency * 2) + Link.Jitter > _allocation.ReplyWithin.Value)
         {
             Note($"with a jitter of {Link.Jitter}, most bids come after allocation.replyWithin; "

@@ -159,28 +159,36 @@ internal static class TypeShapes
 
     /// <summary>The shape of a type that defines its own, has variants, or is a record.</summary>
     public static Shape<T> Of<T>() => (Shape<T>)Known.GetOrAdd(typeof(T), static type =>
-        typeof(IShaped<>).MakeGenericType(type) is var shaped && shaped.IsAssignableFrom(type)
-            ? (Shape)type.GetProperty(nameof(IShaped<>.Shaped))!.GetValue(null)!
-        : type.GetCustomAttribute<VariantsAttribute>() is { } variants ? VariantShape.Of<T>(variants)
-        : Shape.Fields<T>());
+    {
+        if (typeof(IShaped<>).MakeGenericType(type).IsAssignableFrom(type))
+        {
+            return (Shape)type.GetProperty(nameof(IShaped<>.Shaped))!.GetValue(null)!;
+        }
+
+        return type.GetCustomAttribute<VariantsAttribute>() is { } variants
+            ? VariantShape.Of<T>(variants)
+            : Shape.Fields<T>();
+    });
 
     /// <summary>The shape of a field, or of a type within it.</summary>
     /// <param name="type">Its type.</param>
     /// <param name="field">The declaration of the field.</param>
     /// <param name="isItem">Whether it is a list item, to which the field's limits on length do not apply.</param>
-    public static Shape Of(Type type, FieldAttribute field, bool isItem = false) =>
-        field.ShapeOf(type)
-        ?? (Nullable.GetUnderlyingType(type) is { } value ? Of(value, field)
-            : type.IsGenericType ? OfGeneric(type, field, isItem)
-            : type.IsEnum ? Call(nameof(Words), type)
-            : type == typeof(bool) ? Shape.Truth()
-            : type == typeof(string) ? Shape.Text()
-            : type == typeof(int) ? Whole(field, int.MaxValue).Select(number => (int)number)
-            : type == typeof(long) ? Count(field)
-            : type == typeof(double) ? Number(field)
-            : type == typeof(Vec3) ? PlaceShape.Of((Shape<double>)Of(typeof(double), field), field)
-            : type == typeof(SimDuration) ? Shape.Duration(Written(field.Min), Written(field.Above), Written(field.Max))
-            : Call(nameof(Of), type));
+    public static Shape Of(Type type, FieldAttribute field, bool isItem = false) => field.ShapeOf(type) ?? type switch
+    {
+        _ when Nullable.GetUnderlyingType(type) is { } value => Of(value, field),
+        { IsGenericType: true } => OfGeneric(type, field, isItem),
+        { IsEnum: true } => Call(nameof(Words), type),
+        _ when type == typeof(bool) => Shape.Truth(),
+        _ when type == typeof(string) => Shape.Text(),
+        _ when type == typeof(int) => Whole(field, int.MaxValue).Select(number => (int)number),
+        _ when type == typeof(long) => Count(field),
+        _ when type == typeof(double) => Number(field),
+        _ when type == typeof(Vec3) => PlaceShape.Of((Shape<double>)Of(typeof(double), field), field),
+        _ when type == typeof(SimDuration) =>
+            Shape.Duration(Written(field.Min), Written(field.Above), Written(field.Max)),
+        _ => Call(nameof(Of), type),
+    };
 
     /// <summary>A bound or default as text in a file.</summary>
     public static string TextOf(object value) => value switch
@@ -192,7 +200,8 @@ internal static class TypeShapes
 
     private static Shape OfGeneric(Type type, FieldAttribute field, bool isItem)
     {
-        (Type definition, Type item) = (type.GetGenericTypeDefinition(), type.GetGenericArguments()[0]);
+        Type definition = type.GetGenericTypeDefinition();
+        Type item = type.GetGenericArguments()[0];
         if (definition == typeof(Located<>))
         {
             return Call(nameof(Located), item, Of(item, field, isItem));

@@ -206,10 +206,20 @@ internal sealed class NodePath(NodePath? parent, string? key, int index)
 
     /// <summary>The path in the notation of users: <c>faults[2].at</c>.</summary>
     /// <remarks><see cref="ScenarioLimits.Depth"/> limits the length of the chain, and so the recursion.</remarks>
-    public override string ToString() => parent is null ? ""
-        : key is null ? Invariant($"{parent}[{index}]")
-        : parent.ToString() is [_, ..] outer ? $"{outer}.{key}"
-        : key;
+    public override string ToString()
+    {
+        if (parent is null)
+        {
+            return "";
+        }
+
+        if (key is null)
+        {
+            return Invariant($"{parent}[{index}]");
+        }
+
+        return parent.ToString() is [_, ..] outer ? $"{outer}.{key}" : key;
+    }
 }
 
 /// <summary>A text with its origin, a file or a command-line option. Locations include line and column only with

@@ -34,19 +34,36 @@ internal static class StrayPlaces
 
         // Where all starts disagree with most stops, either table may be the wrong one.
         bool isEither = starts.Length > 0 && starts.All(p => IsSwapped(p.Value));
-        centre = isEither ? starts[0] : centre;
+        if (isEither)
+        {
+            centre = starts[0];
+        }
+
         var squares = known.CountBy(p => SquareOf(p.Value, 0, 0)).ToDictionary();
         int Around(GeoPoint p) =>
             Enumerable.Range(0, 9).Sum(i => squares.GetValueOrDefault(SquareOf(p, (i / 3) - 1, (i % 3) - 1)));
-        string? FaultOf(GeoPoint p) =>
-            p == default && Away(p) > Near ? "0, 0 is what geocoders give for an unknown address; correct the place"
-            : IsSwapped(p)
-                ? $"latitude and longitude seem swapped{(isEither ? ", here or in " + centre.Path : "")}: "
+        string? FaultOf(GeoPoint p)
+        {
+            if (p == default && Away(p) > Near)
+            {
+                return "0, 0 is what geocoders give for an unknown address; correct the place";
+            }
+
+            if (IsSwapped(p))
+            {
+                return $"latitude and longitude seem swapped{(isEither ? ", here or in " + centre.Path : "")}: "
                     + Invariant($"{Text(p)} is {Away(p):N0} km from {Text(centre.Value)}; exchange the ")
-                    + (isEither ? "columns, as in --column lat=lon --column lon=lat" : "numbers")
-            : known.Length > 2 && Away(p) > reach && Around(p) <= (Away(p) > Remote ? 1 + (known.Length / 10) : 1)
-                ? Invariant($"{Text(p)} is far from the other places, {Away(p):N0} km from their middle; check it")
-            : null;
+                    + (isEither ? "columns, as in --column lat=lon --column lon=lat" : "numbers");
+            }
+
+            if (known.Length > 2 && Away(p) > reach && Around(p) <= (Away(p) > Remote ? 1 + (known.Length / 10) : 1))
+            {
+                return Invariant(
+                    $"{Text(p)} is far from the other places, {Away(p):N0} km from their middle; check it");
+            }
+
+            return null;
+        }
 
         problems.Warn(all.Select(p => new Located<string?>(FaultOf(p.Value), p.Place, p.Path)));
         return all.Select(p => p.Value).Where(p => Away(p) > Remote && FaultOf(p) is not null);

@@ -40,7 +40,11 @@ internal static class TableSections
                 [.. layouts.Where(l => l.Section == section), new(section, [], ToFields) { KeepsOthers = true }];
             if (choices.Open(path, known[0], errors, notes) is not { } rows)
             {
-                errors.ForEach(problems.Add);
+                foreach (Problem problem in errors)
+                {
+                    problems.Add(problem);
+                }
+
                 return new ListNode(map.Place, []);
             }
 
@@ -50,8 +54,16 @@ internal static class TableSections
             errors.AddRange(choices.Unused());
             TableItem[] items = [.. errors.Count > 0 ? read : layout.Gather(read, errors)];
             notes.AddRange(NotesOf(read).Select(note => $"{table.Text}: {note}"));
-            read.ForEach(row => row.Record.Remove(NotesKey));
-            errors.ForEach(problems.Add);
+            foreach (TableItem row in read)
+            {
+                row.Record.Remove(NotesKey);
+            }
+
+            foreach (Problem problem in errors)
+            {
+                problems.Add(problem);
+            }
+
             JsonNode? fields = schema.Value?["properties"]?[section]?["items"];
             return new ListNode(map.Place, [.. items.Select(item => ToNode(item.Record, item.Place, fields))]);
         });

@@ -9,8 +9,11 @@ public sealed class Topology : IShaped<Topology>
     private readonly Func<int, Links>? _shape;
     private readonly IReadOnlyList<IReadOnlyList<Located<string>>> _pairs;
 
-    private Topology(Func<int, Links>? shape, IReadOnlyList<IReadOnlyList<Located<string>>>? pairs = null) =>
-        (_shape, _pairs) = (shape, pairs ?? []);
+    private Topology(Func<int, Links>? shape, IReadOnlyList<IReadOnlyList<Located<string>>>? pairs = null)
+    {
+        _shape = shape;
+        _pairs = pairs ?? [];
+    }
 
     /// <summary>The complete graph.</summary>
     public static Topology Complete { get; } = new(null);

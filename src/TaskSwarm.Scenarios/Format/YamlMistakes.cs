@@ -54,13 +54,19 @@ internal static partial class YamlMistakes
             return null;
         }
 
-        return before is ScalarNode whole && AreOneNumber(whole, key)
-            ? new Problem(
+        if (before is ScalarNode whole && AreOneNumber(whole, key))
+        {
+            return new Problem(
                 whole.Place, path.ToString(), $"\"{whole.Text},{ScalarNode.Shorten(key.Text)}\"",
-                "a point before decimals", $"write {whole.Text}.{ScalarNode.Shorten(key.Text)}")
-            : TightColon().IsMatch(key.Text)
-                ? new Problem(key.Place, path.ToString(), key.Describe(), SpaceAfterColon, Spaced(key.Text))
-                : null;
+                "a point before decimals", $"write {whole.Text}.{ScalarNode.Shorten(key.Text)}");
+        }
+
+        if (TightColon().IsMatch(key.Text))
+        {
+            return new Problem(key.Place, path.ToString(), key.Describe(), SpaceAfterColon, Spaced(key.Text));
+        }
+
+        return null;
     }
 
     /// <summary>Two items of a list that look like one number with a decimal comma, as in <c>[0,5h, 2h]</c>: the first
@@ -74,7 +80,8 @@ internal static partial class YamlMistakes
             if (items[i - 1] is ScalarNode whole && items[i] is ScalarNode rest && AreOneNumber(whole, rest)
                 && (rest.Kind == ScalarKind.Text || (hasSpaces ??= HasSpaces(items))))
             {
-                (string a, string b) = (whole.Text, ScalarNode.Shorten(rest.Text));
+                string a = whole.Text;
+                string b = ScalarNode.Shorten(rest.Text);
                 return (whole, $"{a},{b} is read as two items; write {a}.{b} for one, or {a}, {b} for two");
             }
         }
@@ -83,10 +90,20 @@ internal static partial class YamlMistakes
     }
 
     /// <summary>Advice for a text that was refused and looks like a typo; null if it does not.</summary>
-    public static string? HintFor(SourceNode refused) => refused is not ScalarNode { IsQuoted: false } scalar ? null
-        : DecimalComma().IsMatch(scalar.Text) ? $"write decimals with a point: {scalar.Text.Replace(',', '.')}"
-        : TightColon().IsMatch(scalar.Text) ? Spaced(scalar.Text)
-        : null;
+    public static string? HintFor(SourceNode refused)
+    {
+        if (refused is not ScalarNode { IsQuoted: false } scalar)
+        {
+            return null;
+        }
+
+        if (DecimalComma().IsMatch(scalar.Text))
+        {
+            return $"write decimals with a point: {scalar.Text.Replace(',', '.')}";
+        }
+
+        return TightColon().IsMatch(scalar.Text) ? Spaced(scalar.Text) : null;
+    }
 
     private static Problem? InLine(SourceText source, int number, string line)
     {

@@ -169,7 +169,11 @@ internal sealed class YamlReader(SourceText source, Problems problems, Func<stri
             string name = key is ScalarNode named ? named.Text : "?";
             NodePath valuePath = path.Field(ScalarNode.Shorten(name));
             SourceNode value = ReadNode(valuePath, depth + 1);
-            _kind = depth == 1 && name == "kind" ? (value as ScalarNode)?.Text : _kind;
+            if (depth == 1 && name == "kind")
+            {
+                _kind = (value as ScalarNode)?.Text;
+            }
+
             if (key is not ScalarNode scalar)
             {
                 problems.Add(key.Place, path.ToString(), $"{key.Describe()} as a key", "a name as a key");
@@ -194,9 +198,12 @@ internal sealed class YamlReader(SourceText source, Problems problems, Func<stri
             }
         }
         // Own keys take precedence over merged ones, and earlier merged maps over later (YAML merge key, 2005 draft).
-        foreach (MapEntry entry in merged.SelectMany(map => map.Entries).Where(entry => own.TryAdd(entry.Key, entry)))
+        foreach (MapEntry entry in merged.SelectMany(map => map.Entries))
         {
-            CountNode(place);
+            if (own.TryAdd(entry.Key, entry))
+            {
+                CountNode(place);
+            }
         }
         return new MapNode(place, [.. own.Values]);
     }

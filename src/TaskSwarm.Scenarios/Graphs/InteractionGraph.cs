@@ -27,7 +27,8 @@ public sealed class InteractionGraph
         }
 
         // The edges are in order, so the neighbours are too.
-        ILookup<int, int> lower = Edges.ToLookup(e => e.B, e => e.A), higher = Edges.ToLookup(e => e.A, e => e.B);
+        ILookup<int, int> lower = Edges.ToLookup(e => e.B, e => e.A);
+        ILookup<int, int> higher = Edges.ToLookup(e => e.A, e => e.B);
         _neighbours = [.. Enumerable.Range(0, count).Select(vertex => lower[vertex].Concat(higher[vertex]).ToArray())];
     }
 

@@ -25,10 +25,15 @@ internal sealed partial class CellFormat(string code, bool isFrom1904)
     /// <summary>The formats of cells among the elements of a workbook's styles.</summary>
     public static IEnumerable<CellFormat> AllIn(IEnumerable<XmlReader> styles, bool isFrom1904)
     {
-        (Dictionary<int, CellFormat> formats, string list) = ([], "");
+        Dictionary<int, CellFormat> formats = [];
+        string list = "";
         foreach (XmlReader xml in styles)
         {
-            list = xml.Depth == 1 ? xml.LocalName : list;
+            if (xml.Depth == 1)
+            {
+                list = xml.LocalName;
+            }
+
             if (xml.Depth == 2 && list is "numFmts" or "cellXfs")
             {
                 int id = XmlConvert.ToInt32(xml["numFmtId"] ?? "0");

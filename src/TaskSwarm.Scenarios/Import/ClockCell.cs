@@ -25,8 +25,12 @@ public static partial class ClockCell
             "P" => (Part(1) % 12) + 12,
             _ => Part(1),
         };
-        return !clock.Success ? null
-            : Part(3) > 0 ? Invariant($"{hour:00}:{Part(2):00}:{Part(3):00}") : Invariant($"{hour:00}:{Part(2):00}");
+        if (!clock.Success)
+        {
+            return null;
+        }
+
+        return Part(3) > 0 ? Invariant($"{hour:00}:{Part(2):00}:{Part(3):00}") : Invariant($"{hour:00}:{Part(2):00}");
     }
 
     /// <summary>A last day without a time lasts to its end.</summary>
@@ -46,8 +50,12 @@ public static partial class ClockCell
         if (!IsCertain(begin) && Clock().Match(end).Groups[4].Value is [_] half)
         {
             // 2-4 pm begins in the afternoon, 9-5 pm and 10-2 am in the other half of the day.
-            string? same = Read($"{from} {half}m"), other = Read(from + (half is "p" or "P" ? " am" : " pm"));
-            from = string.CompareOrdinal(from, "13") > 0 ? from : string.CompareOrdinal(same, to) < 0 ? same! : other!;
+            string? same = Read($"{from} {half}m");
+            string? other = Read(from + (half is "p" or "P" ? " am" : " pm"));
+            if (string.CompareOrdinal(from, "13") <= 0)
+            {
+                from = string.CompareOrdinal(same, to) < 0 ? same! : other!;
+            }
         }
 
         return string.CompareOrdinal(from, to) <= 0 || string.CompareOrdinal(from, "13") > 0 || IsCertain(end)
@@ -86,7 +94,8 @@ public static partial class ClockCell
     /// spreadsheets.</summary>
     internal static string? InUnit(string number, string unit)
     {
-        double value = ColumnReader.Decimal(number) ?? 0, size = Quantity.SizeOf(unit, "s") ?? 0;
+        double value = ColumnReader.Decimal(number) ?? 0;
+        double size = Quantity.SizeOf(unit, "s") ?? 0;
 
         // 0.3333 of a day is eight o'clock.
         return (long)(size >= 3600 ? Math.Round(value * size / 60) * 60 : Math.Round(value * size)) switch
@@ -105,10 +114,18 @@ public static partial class ClockCell
     public static string? Duration(string text)
     {
         ArgumentNullException.ThrowIfNull(text);
-        text = text.StartsWith("PT", StringComparison.Ordinal) ? text[2..].ToLowerInvariant() : text;
+        if (text.StartsWith("PT", StringComparison.Ordinal))
+        {
+            text = text[2..].ToLowerInvariant();
+        }
+
         string plain = Minutes().Replace(text, "min").Replace(" ", "", StringComparison.Ordinal);
-        return ClockTimes.ClockOf(text) is { } length ? Invariant($"{length.TotalSeconds}s")
-            : TimeText.Parse(plain) is { Micros: >= 0 } ? plain : null;
+        if (ClockTimes.ClockOf(text) is { } length)
+        {
+            return Invariant($"{length.TotalSeconds}s");
+        }
+
+        return TimeText.Parse(plain) is { Micros: >= 0 } ? plain : null;
     }
 
     /// <summary>The instant that a number stands for: seconds or, where these would end after the year 5000, the

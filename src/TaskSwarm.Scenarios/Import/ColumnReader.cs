@@ -159,7 +159,8 @@ internal sealed partial class ColumnReader(TableReading table, int place, TableC
     /// <summary>The same, but reports what is wrong.</summary>
     public JsonNode? Read(TableRow row)
     {
-        (_expected, _answers) = (null, []);
+        _expected = null;
+        _answers = [];
         JsonNode? value = Peek(row);
         if (value is null && _answers.Length > 0)
         {
@@ -220,7 +221,12 @@ internal sealed partial class ColumnReader(TableReading table, int place, TableC
         }
 
         bool isText = column.IsKey || column is { Form: CellForm.Text or CellForm.Any, Notation: null };
-        return !isText && Nothing().IsMatch(cell) ? "" : cell is ['\'', <= '9', ..] ? cell.Trim('\'') : cell;
+        if (!isText && Nothing().IsMatch(cell))
+        {
+            return "";
+        }
+
+        return cell is ['\'', <= '9', ..] ? cell.Trim('\'') : cell;
     }
 
     /// <summary>Warns of a number that is read as it always was, although another reading is as likely.</summary>
@@ -239,12 +245,27 @@ internal sealed partial class ColumnReader(TableReading table, int place, TableC
         }
     }
 
-    private bool? Either(int form) => how.Contains(Forms[form]) ? true : how.Contains(Forms[form + 1]) ? false : null;
+    private bool? Either(int form)
+    {
+        if (how.Contains(Forms[form]))
+        {
+            return true;
+        }
+
+        return how.Contains(Forms[form + 1]) ? false : null;
+    }
 
     /// <summary>In a column of numbers, a repeated mark separates thousands; elsewhere it may be a telephone's.
     /// </summary>
-    private static bool? DecimalCommaIn(string number) =>
-        number.Count('.') > 1 ? true : number.Count(',') > 1 ? false : WritingHabits.DecimalCommaIn(number);
+    private static bool? DecimalCommaIn(string number)
+    {
+        if (number.Count('.') > 1)
+        {
+            return true;
+        }
+
+        return number.Count(',') > 1 ? false : WritingHabits.DecimalCommaIn(number);
+    }
 
     private string[] Numbers() => [.. Cells.Select(cell => Split(cell).Number)];
 
@@ -379,11 +400,20 @@ internal sealed partial class ColumnReader(TableReading table, int place, TableC
     };
 
     // The parser would take today for a date that is left out.
-    private JsonNode? Date(string text, string format, string expected) =>
-        HasYear().IsMatch(text) && Habits.Date(text) is { } at ? at.ToString(format, CultureInfo.InvariantCulture)
-        : WritingHabits.IsDateInAnyOrder(text) && Habits.HasDayFirst is null
-            ? Not("a date whose day and month cannot be confused, such as 2024-05-10", Forms[2..4])
-            : Not(expected);
+    private JsonNode? Date(string text, string format, string expected)
+    {
+        if (HasYear().IsMatch(text) && Habits.Date(text) is { } at)
+        {
+            return at.ToString(format, CultureInfo.InvariantCulture);
+        }
+
+        if (WritingHabits.IsDateInAnyOrder(text) && Habits.HasDayFirst is null)
+        {
+            return Not("a date whose day and month cannot be confused, such as 2024-05-10", Forms[2..4]);
+        }
+
+        return Not(expected);
+    }
 
     /// <summary>Offers the likeliest unit first: the last if the numbers are large.</summary>
     private JsonNode? AskUnitOfTime(string[] usual, double large)
@@ -424,7 +454,12 @@ internal sealed partial class ColumnReader(TableReading table, int place, TableC
 
     private JsonNode? Not(string expected, params string[] answers)
     {
-        (_expected, _answers) = (expected, answers is [] ? _answers : Array.ConvertAll(answers, With));
+        _expected = expected;
+        if (answers is not [])
+        {
+            _answers = Array.ConvertAll(answers, With);
+        }
+
         return null;
     }
 

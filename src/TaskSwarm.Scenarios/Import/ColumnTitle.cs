@@ -29,7 +29,11 @@ internal sealed partial class ColumnTitle
     {
         _words = Fold(Spaced(ScalarNode.Shorten(text))).Split('_');
         IsInUtc = _words is [_, .., "utc" or "gmt"];
-        _words = IsInUtc ? _words[..^1] : _words;
+        if (IsInUtc)
+        {
+            _words = _words[..^1];
+        }
+
         _words = Array.ConvertAll(_words, word => word is "maximum" or "maximale" or "maximales" ? "max" : word);
         _unitAt = Enumerable.Range(0, _words.Length).TakeLast(2)
             .FirstOrDefault(at => Quantity.Of(string.Join('_', _words[at..])) is not null, _words.Length);
@@ -72,8 +76,9 @@ internal sealed partial class ColumnTitle
             from name in new[] { string.Concat(_words[first..]), string.Concat(_words[first..end]) }
             from known in names[name]
             where known.Mark switch { '*' => fits, '?' => first == 0, _ => true }
-            select ((Likeness, int)?)(known.Mark == '?' ? Likeness.Vague : first > 0 ? Likeness.Among : Likeness.Whole,
-                (2 * known.Rank) + (fits ? 0 : 1))).Min();
+            let likeness = first > 0 ? Likeness.Among : Likeness.Whole
+            let rank = (2 * known.Rank) + (fits ? 0 : 1)
+            select ((Likeness, int)?)(known.Mark == '?' ? Likeness.Vague : likeness, rank)).Min();
     }
 
     [GeneratedRegex(@"(?<=\p{Ll})(?=\p{Lu})")]

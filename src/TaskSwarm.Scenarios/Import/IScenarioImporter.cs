@@ -53,9 +53,20 @@ public interface IScenarioImporter
         string? otherText = error is null && other is not null
             ? InstanceFile.ReadText(other, notes, out error, MaxFileBytes)
             : null;
-        ImportResult result = error is not null ? new ImportResult(null, [error])
-            : otherText is null ? Import(text!, path)
-            : Import(text!, path, otherText, other!);
+        ImportResult result;
+        if (error is not null)
+        {
+            result = new ImportResult(null, [error]);
+        }
+        else if (otherText is null)
+        {
+            result = Import(text!, path);
+        }
+        else
+        {
+            result = Import(text!, path, otherText, other!);
+        }
+
         return result with { Notes = [.. notes, .. result.Notes] };
     }
 }

@@ -28,7 +28,16 @@ public sealed record InstanceChoice(int Index, string Name, string Source)
         string file, IReadOnlyList<ListedInstance> instances, string? wanted, out ImportResult? refusal)
     {
         ArgumentNullException.ThrowIfNull(instances);
-        int index = wanted is not null ? IndexOf(instances, wanted) : instances.Count == 1 ? 0 : -1;
+        int index = -1;
+        if (wanted is not null)
+        {
+            index = IndexOf(instances, wanted);
+        }
+        else if (instances.Count == 1)
+        {
+            index = 0;
+        }
+
         if (index < 0 || index >= instances.Count)
         {
             refusal = Refusal(file, instances, wanted);

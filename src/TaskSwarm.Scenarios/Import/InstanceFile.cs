@@ -39,7 +39,8 @@ public static class InstanceFile
     private static byte[]? Read(string path, string what, int most, bool unzips, out Problem? error)
     {
         ArgumentNullException.ThrowIfNull(path);
-        string found, expected;
+        string found;
+        string expected;
         try
         {
             if (PackedFile.ReadAll(path, most, unzips) is { } bytes)
@@ -48,7 +49,8 @@ public static class InstanceFile
                 return bytes;
             }
 
-            (found, expected) = ("more", Invariant($"at most {most} bytes of text"));
+            found = "more";
+            expected = Invariant($"at most {most} bytes of text");
             FileFormat? format = FileFormat.OfFile(path) is { Importer: not null } instance
                 ? instance
                 : FileFormat.OfBinary(PackedFile.HeadOrNothing(path, 1 << 16));

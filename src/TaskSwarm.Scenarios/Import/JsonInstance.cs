@@ -73,10 +73,15 @@ public sealed partial class JsonInstance(string file)
     internal static JsonPart Read(string file, string text, string expected = "a complete JSON object", int line = 1) =>
         new JsonInstance(file) { Throws = true, FirstLine = line }.Open(text, expected)!.Value;
 
-    internal JsonPart? OpenObject(string text) =>
-        Open(text, "a complete JSON object") is not { } root ? null
-        : root.IsObject ? root
-        : root.Instead<JsonPart?>(null, "one object", "JSON that is not an object");
+    internal JsonPart? OpenObject(string text)
+    {
+        if (Open(text, "a complete JSON object") is not { } root)
+        {
+            return null;
+        }
+
+        return root.IsObject ? root : root.Instead<JsonPart?>(null, "one object", "JSON that is not an object");
+    }
 
     internal JsonPart[] OpenList(string text, int atMost) => Open(text, "a complete JSON list")?.List(atMost) ?? [];
 
@@ -98,7 +103,8 @@ public sealed partial class JsonInstance(string file)
 
     internal string PathOf(JsonElement value)
     {
-        (string path, int offset) = ("", OffsetOf(value));
+        string path = "";
+        int offset = OffsetOf(value);
         for (JsonElement at = _root; OffsetOf(at) < offset;)
         {
             (object step, at) = (at.ValueKind == JsonValueKind.Array
@@ -118,7 +124,8 @@ public sealed partial class JsonInstance(string file)
 
     private JsonPart? Open(string text, string expected)
     {
-        (_root, _counted) = (default, default);
+        _root = default;
+        _counted = default;
         _bytes = Encoding.UTF8.GetBytes(HalfCharacter().Replace(text.TrimStart('\uFEFF'), @"\uFFFD"));
         try
         {

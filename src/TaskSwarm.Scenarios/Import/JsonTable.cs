@@ -33,12 +33,23 @@ internal sealed class JsonTable(string path)
 
         JsonPart root = JsonInstance.Read(path, TextBytes.Decode(bytes, path, notes), Expected);
         (string Key, JsonPart Value)[] lists = [.. root.Members.Where(member => member.Value[0].IsObject)];
-        (string key, JsonPart list) = wanted is not null && lists is not [] ? Named(path, root, wanted)
-            : lists is []
-            ? ("", root.Members.Select(m => m.Value).FirstOrDefault(value => value.IsList && !value[0].Exists, root))
-            : lists.MaxBy(l => l.Key == "features"
+        string key = "";
+        JsonPart list;
+        if (lists is [])
+        {
+            list = root.Members.Select(m => m.Value).FirstOrDefault(value => value.IsList && !value[0].Exists, root);
+        }
+        else if (wanted is not null)
+        {
+            (key, list) = Named(path, root, wanted);
+        }
+        else
+        {
+            (key, list) = lists.MaxBy(l => l.Key == "features"
                 ? int.MaxValue
                 : fit(new JsonTable(path).RowsOf(l.Value.Items.Take(TextTable.TitleRows))));
+        }
+
         if (lists.Length > 1 && wanted is null)
         {
             notes.Add($"{Path.GetFileName(path)}: read the list {InstanceText.Quoted(key)}; --sheet reads another");
@@ -78,14 +89,17 @@ internal sealed class JsonTable(string path)
             AllowTrailingCommas = true,
             CommentHandling = JsonCommentHandling.Skip,
         });
-        (int documents, int items, int depthOfItems) = (0, 0, -1);
+        int documents = 0;
+        int items = 0;
+        int depthOfItems = -1;
         try
         {
             for (int tokens = 0; reader.Read(); tokens++)
             {
                 if (reader is { TokenType: JsonTokenType.StartArray, CurrentDepth: <= 1 })
                 {
-                    (items, depthOfItems) = (0, reader.CurrentDepth + 1);
+                    items = 0;
+                    depthOfItems = reader.CurrentDepth + 1;
                 }
                 else if (reader.TokenType == JsonTokenType.StartObject)
                 {
@@ -142,17 +156,32 @@ internal sealed class JsonTable(string path)
             return;
         }
 
-        _cells[name.Length == 0 ? "value" : name] = part.Text
-            ?? (part.IsList ? YamlOf(part) : part.Exists ? TableFile.CellOf(part.Value.GetRawText()) : "");
+        _cells[name.Length == 0 ? "value" : name] = part switch
+        {
+            { Text: string text } => text,
+            { IsList: true } => YamlOf(part),
+            { Exists: true } => TableFile.CellOf(part.Value.GetRawText()),
+            _ => "",
+        };
         if (_cells.Count > MaxKeys)
         {
             throw new InputException(path, "more different keys", Invariant($"at most {MaxKeys}"));
         }
     }
 
-    private static string YamlOf(JsonPart part) =>
-        part.IsList ? ImportText.List(part.Items.Select(YamlOf))
-        : part.IsObject
-            ? $"{{ {string.Join(", ", part.Members.Select(m => $"{TableImport.ToYaml(m.Key)}: {YamlOf(m.Value)}"))} }}"
-            : TableImport.ToYaml(JsonValue.Create(part.Value));
+    private static string YamlOf(JsonPart part)
+    {
+        if (part.IsList)
+        {
+            return ImportText.List(part.Items.Select(YamlOf));
+        }
+
+        if (part.IsObject)
+        {
+            IEnumerable<string> fields = part.Members.Select(m => $"{TableImport.ToYaml(m.Key)}: {YamlOf(m.Value)}");
+            return $"{{ {string.Join(", ", fields)} }}";
+        }
+
+        return TableImport.ToYaml(JsonValue.Create(part.Value));
+    }
 }

@@ -50,12 +50,32 @@ internal static partial class OtherRows
         foreach (TableRow row in rows)
         {
             // Where the columns are a kind's fields, a task may well be called sum.
-            string? what = row.Cells.SequenceEqual(table.Table.Names) ? "the header again"
-                : readers.Find(reader => reader.Skips(row)) is { } lacking ? $"no {lacking.Column.Key}"
-                : table.Layout.KeepsOthers && !hasPlaces ? null
-                : KindOf(row, [.. row.Cells.Where(cell => cell != "")]);
-            taken.AddRange(what is null ? [] : [(row.Line, what)]);
-            kept.AddRange(what is null ? [row] : []);
+            string? what;
+            if (row.Cells.SequenceEqual(table.Table.Names))
+            {
+                what = "the header again";
+            }
+            else if (readers.Find(reader => reader.Skips(row)) is { } lacking)
+            {
+                what = $"no {lacking.Column.Key}";
+            }
+            else if (table.Layout.KeepsOthers && !hasPlaces)
+            {
+                what = null;
+            }
+            else
+            {
+                what = KindOf(row, [.. row.Cells.Where(cell => cell != "")]);
+            }
+
+            if (what is not null)
+            {
+                taken.Add((row.Line, what));
+            }
+            else
+            {
+                kept.Add(row);
+            }
         }
 
         rows.Clear();

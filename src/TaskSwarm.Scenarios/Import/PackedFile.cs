@@ -19,9 +19,12 @@ public static class PackedFile
         try
         {
             using ZipArchive? zip = IsZip(path) && new FileInfo(path).Length > 0 ? ZipFile.OpenRead(path) : null;
-            return zip is not null && FilesOf(zip) is [var only] ? only.Name
-                : path.EndsWith(Gzip, StringComparison.OrdinalIgnoreCase) ? path[..^Gzip.Length]
-                : path;
+            if (zip is not null && FilesOf(zip) is [var only])
+            {
+                return only.Name;
+            }
+
+            return path.EndsWith(Gzip, StringComparison.OrdinalIgnoreCase) ? path[..^Gzip.Length] : path;
         }
         catch (Exception e) when (IsUnreadable(e))
         {
@@ -45,9 +48,8 @@ public static class PackedFile
         ArgumentNullException.ThrowIfNull(read);
         using FileStream file = File.OpenRead(path);
         using ZipArchive? zip = IsZip(path) ? Unpacking("zip", () => new ZipArchive(file)) : null;
-        using Stream content = zip is not null ? Unpacking("zip", OnlyFileOf(zip).Open)
-            : IsGzip(file) ? new GZipStream(file, CompressionMode.Decompress)
-            : file;
+        Stream Unzipped() => IsGzip(file) ? new GZipStream(file, CompressionMode.Decompress) : file;
+        using Stream content = zip is not null ? Unpacking("zip", OnlyFileOf(zip).Open) : Unzipped();
         return read(content);
     }
 
@@ -188,9 +190,12 @@ public static class PackedFile
         }
 
         using var content = new MemoryStream((int)known);
-        return !TryCopy(file, content, max) ? null
-            : content.Length == content.Capacity ? content.GetBuffer()
-            : content.ToArray();
+        if (!TryCopy(file, content, max))
+        {
+            return null;
+        }
+
+        return content.Length == content.Capacity ? content.GetBuffer() : content.ToArray();
     }
 
     /// <summary>Copies a stream; false as soon as it has too many bytes.</summary>

@@ -60,7 +60,16 @@ internal sealed class TableChoices
             return null;
         }
 
-        string option = Place is not null ? "sheet: " : Tables.Count > 0 ? $"--sheet {layout.Section}=" : "--sheet ";
+        string option = "--sheet ";
+        if (Place is not null)
+        {
+            option = "sheet: ";
+        }
+        else if (Tables.Count > 0)
+        {
+            option = $"--sheet {layout.Section}=";
+        }
+
         notes.AddRange(said.Select(note => note.Replace("--sheet ", option, StringComparison.Ordinal)));
         return table;
     }

@@ -61,10 +61,16 @@ internal static class TableFile
                 throw new InputException([format.InsteadOf("a table as CSV, .xlsx, JSON or GeoJSON", path)]);
             }
 
-            RawRow[]? rows =
-                format is not null || IsWorkbook(path) ? Workbook.Read(path, bytes, notes ?? [], sheet, FitOf)
-                : start is ['{' or '[', ..] ? JsonTable.Read(path, bytes, notes ?? [], sheet, FitOf)
-                : null;
+            RawRow[]? rows = null;
+            if (format is not null || IsWorkbook(path))
+            {
+                rows = Workbook.Read(path, bytes, notes ?? [], sheet, FitOf);
+            }
+            else if (start is ['{' or '[', ..])
+            {
+                rows = JsonTable.Read(path, bytes, notes ?? [], sheet, FitOf);
+            }
+
             if (rows is not null)
             {
                 return TextTable.OpenAny(path, () => rows, problems);

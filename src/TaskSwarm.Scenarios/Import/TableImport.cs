@@ -56,7 +56,11 @@ public static partial class TableImport
             }
         }
 
-        errors.ForEach(problems.Add);
+        foreach (Problem problem in errors)
+        {
+            problems.Add(problem);
+        }
+
         return records;
     }
 

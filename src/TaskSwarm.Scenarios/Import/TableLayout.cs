@@ -51,11 +51,22 @@ public sealed record TableLayout(
     internal bool IsCalled(string word) => word == "" || word == Section || word == Numbered + "s";
 
     /// <summary>The column that a user means by its key or one of its names, which may follow the table's.</summary>
-    internal TableColumn? ColumnOf(string key) => key.Split('.', 2) is [var table, var rest] && IsCalled(table)
-        ? ColumnOf(rest)
-        : key == "" ? null : Columns.FirstOrDefault(column => column.Key == key)
+    internal TableColumn? ColumnOf(string key)
+    {
+        if (key.Split('.', 2) is [var table, var rest] && IsCalled(table))
+        {
+            return ColumnOf(rest);
+        }
+
+        if (key == "")
+        {
+            return null;
+        }
+
+        return Columns.FirstOrDefault(column => column.Key == key)
             ?? Columns.FirstOrDefault(column => new ColumnTitle(key, "", "").Match(column, []) is not null)
             ?? (KeepsOthers ? TableSections.FieldColumn(key) : null);
+    }
 }
 
 /// <summary>An item of a list, and the row that it comes from.</summary>

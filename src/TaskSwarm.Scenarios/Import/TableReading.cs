@@ -22,20 +22,29 @@ internal sealed partial class TableReading
     /// <param name="choices">What the user has said; null where there is no way to say anything.</param>
     public TableReading(TextTable table, TableLayout layout, TableChoices? choices)
     {
-        (Table, Layout, _choices, Rows) = (table, layout, choices, [.. table.Rows]);
+        Table = table;
+        Layout = layout;
+        _choices = choices;
+        Rows = [.. table.Rows];
         choices?.Tables.Add(this);
         _unitColumns = OtherRows.JoinUnits(table, Rows);
         TableRow? units = OtherRows.TakeUnits(Rows);
-        _skipped.AddRange(units is { } row ? [(row.Line, "units")] : []);
+        if (units is { } row)
+        {
+            _skipped.Add((row.Line, "units"));
+        }
+
         Titles = [.. table.Names.Select((name, place) => new ColumnTitle(name, units?.Cells[place] ?? "",
             Rows.Select(r => r.Cells[place]).FirstOrDefault(cell => cell != "", "")))];
         _clockUnit = new(() => ClockCell.UnitOf([.. _readers.Where(reader => reader.HasOpenClocks)
             .SelectMany(reader => reader.Cells).SelectMany(ClockCell.NumbersIn)]));
-        choices?.Columns.RemoveAll(choice => Choose(choice.Key, choice.Value));
         foreach (Likeness likeness in Enum.GetValues<Likeness>())
         {
-            layout.Columns.Where(c => !_chosen.Contains(c.Key) && this[c.Key] is null).ToList()
-                .ForEach(column => Find(column, likeness));
+            TableColumn[] open = [.. layout.Columns.Where(c => !_chosen.Contains(c.Key) && this[c.Key] is null)];
+            foreach (TableColumn column in open)
+            {
+                Find(column, likeness);
+            }
         }
 
         RequireColumns();
@@ -106,13 +115,18 @@ internal sealed partial class TableReading
             notes.Add(note);
         }
 
-        return Table.HasProblems ? [] : [.. Rows.Select((row, i) =>
+        if (Table.HasProblems)
         {
-            if (Layout.Numbered is { } noun)
-            {
-                values[i]["name"] ??= Invariant($"{noun}-{i + 1}");
-            }
+            return [];
+        }
 
+        for (int i = 0; Layout.Numbered is { } noun && i < values.Length; i++)
+        {
+            values[i]["name"] ??= Invariant($"{noun}-{i + 1}");
+        }
+
+        return [.. Rows.Select((row, i) =>
+        {
             return new TableItem(Table.PlaceOf(row.Line), Layout.ToRecord(values[i]));
         })];
     }
@@ -124,7 +138,10 @@ internal sealed partial class TableReading
         {
             if (reader.Column.Form == CellForm.Words && values[reader.Column.Key] is JsonArray words)
             {
-                reader.Read(row)?.AsArray().ToList().ForEach(word => words.Add(word!.DeepClone()));
+                foreach (JsonNode? word in reader.Read(row)?.AsArray() ?? [])
+                {
+                    words.Add(word!.DeepClone());
+                }
             }
             else if (reader.Read(row) is { } value && (values[reader.Column.Key] = value) is not null
                 && reader.Column.IsKey && value.ToString() is var key && !keys.TryAdd(key, row.Line))
@@ -159,7 +176,11 @@ internal sealed partial class TableReading
         // Each skill may have a column of its own.
         _readers.RemoveAll(reader => reader.Column.Key == column.Key && (column.Form != CellForm.Words || length == 0));
         string[] how = length < parts.Length ? ColonOutsideTimes().Split(string.Join(':', parts[length..])) : [];
-        _readers.AddRange(length == 0 ? [] : [new ColumnReader(this, place, column, how)]);
+        if (length != 0)
+        {
+            _readers.Add(new ColumnReader(this, place, column, how));
+        }
+
         return true;
     }
 
@@ -230,7 +251,10 @@ internal sealed partial class TableReading
         string[] others = [.. Layout.Places.SelectMany(keys => keys).Except(way)];
         _readers.RemoveAll(reader => others.Contains(reader.Column.Key) || (way.Contains(reader.Column.Key)
             && !way.All(Has) && Titles[reader.Place].Match(reader.Column, []) is (Likeness.Vague, _)));
-        _readers.FindAll(reader => _chosen.Contains(reader.Column.Key)).ForEach(reader => reader.CheckChoice());
+        foreach (ColumnReader reader in _readers.FindAll(reader => _chosen.Contains(reader.Column.Key)))
+        {
+            reader.CheckChoice();
+        }
 
         Queue<int> degrees = new(Free.Where(AreDegrees).OrderBy(place => Table.Names[place].ToUpperInvariant() is var t
             && (t.Contains("LAT", StringComparison.Ordinal) || t.EndsWith('Y')) ? 0 : 1));

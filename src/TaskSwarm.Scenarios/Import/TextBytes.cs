@@ -102,16 +102,20 @@ public static class TextBytes
 
         // Files begin with mostly Latin letters and digits, whose high byte is zero.
         int pairs = Math.Min(bytes.Length, HeadLength) / 2;
-        (int first, int second) = (0, 0);
+        int first = 0;
+        int second = 0;
         for (int i = 0; i < pairs; i++)
         {
             first += bytes[2 * i] == 0 ? 1 : 0;
             second += bytes[(2 * i) + 1] == 0 ? 1 : 0;
         }
 
-        return first == 0 && 2 * second > pairs ? Encoding.Unicode
-            : second == 0 && 2 * first > pairs ? Encoding.BigEndianUnicode
-            : null;
+        if (first == 0 && 2 * second > pairs)
+        {
+            return Encoding.Unicode;
+        }
+
+        return second == 0 && 2 * first > pairs ? Encoding.BigEndianUnicode : null;
     }
 
     private static Encoding EncodingOf(ReadOnlySpan<byte> bytes) =>

@@ -30,9 +30,14 @@ public sealed class TextTable
     private TextTable(
         string file, Func<IEnumerable<RawRow>> rows, int titles, int[] places, string[] names, List<Problem> problems)
     {
-        (_file, _rows, _titles) = (file, rows, titles);
-        (_places, _names, _problems) = (places, names, problems);
-        (_serialDates, _pointsInThousands) = (new bool?[places.Length], new bool?[places.Length]);
+        _file = file;
+        _rows = rows;
+        _titles = titles;
+        _places = places;
+        _names = names;
+        _problems = problems;
+        _serialDates = new bool?[places.Length];
+        _pointsInThousands = new bool?[places.Length];
         _width = rows().ElementAt(titles - 1).Cells.Length;
     }
 
@@ -102,7 +107,11 @@ public sealed class TextTable
             && rows.Zip(rows.Skip(1), (row, next) => row.Cells.Length > 1 && row.Cells.Length == next.Cells.Length
                 && row.Cells.All(c => HasText(c) && !c.Contains(',', StringComparison.Ordinal))).Contains(true);
         string separator = CsvText.SeparatorOf(text);
-        separator = separator == "," ? CsvText.Separators.Skip(1).FirstOrDefault(SplitsHeader, ",") : separator;
+        if (separator == ",")
+        {
+            separator = CsvText.Separators.Skip(1).FirstOrDefault(SplitsHeader, ",");
+        }
+
         if (unnamed.Count == 0 || text.AsSpan().TrimStart() is not [(>= '0' and <= '9') or '-' or '+' or '.', ..])
         {
             TextTable? table = OpenAny(file, () => CsvText.Rows(text, separator), problems);
@@ -163,10 +172,20 @@ public sealed class TextTable
 
     /// <summary>The number in a cell; null if it is invalid or ambiguous. Other cells are read only to resolve an
     /// ambiguity.</summary>
-    internal double? NumberIn(string cell, bool isWhole) =>
-        long.TryParse(cell, NumberStyles.None, CultureInfo.InvariantCulture, out long digits) ? digits
-        : cell is [_, _, _, _, '-', _, _, '-', ..] ? null
-        : (HasMarks(cell) ? NumberHabits : NoHabits).Number(cell, isWhole);
+    internal double? NumberIn(string cell, bool isWhole)
+    {
+        if (long.TryParse(cell, NumberStyles.None, CultureInfo.InvariantCulture, out long digits))
+        {
+            return digits;
+        }
+
+        if (cell is [_, _, _, _, '-', _, _, '-', ..])
+        {
+            return null;
+        }
+
+        return (HasMarks(cell) ? NumberHabits : NoHabits).Number(cell, isWhole);
+    }
 
     /// <summary>The integer in a cell of a column of integers; null if it is invalid. If no cell shows the decimal
     /// separator, a value such as <c>2.396</c> means that the column has points as thousands separators.</summary>

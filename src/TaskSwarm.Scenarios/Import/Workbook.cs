@@ -68,7 +68,10 @@ internal sealed class Workbook(string path, ZipArchive zip)
     /// <summary>The value in a cell or a shared text, without phonetic aids; null for a formula without one.</summary>
     public string? ValueIn(XmlReader xml)
     {
-        (int depth, bool isValue, bool isPhonetic, bool isFormula) = (xml.Depth, false, false, false);
+        int depth = xml.Depth;
+        bool isValue = false;
+        bool isPhonetic = false;
+        bool isFormula = false;
         _text.Clear();
         for (bool isOpen = !xml.IsEmptyElement; isOpen && xml.Read() && xml.Depth > depth;)
         {
@@ -153,7 +156,8 @@ internal sealed class Workbook(string path, ZipArchive zip)
         string main = LinksOf("").Find(link => link.Type == "officeDocument").Part ?? "xl/workbook.xml";
         List<(string? Id, string? Type, string? Part)> links = LinksOf(main);
         string PartOf(string type) => links.Find(link => link.Type == type).Part ?? $"xl/{type}.xml";
-        (List<Sheet> sheets, bool isFrom1904) = ([], false);
+        List<Sheet> sheets = [];
+        bool isFrom1904 = false;
         foreach (XmlReader xml in Elements(main))
         {
             isFrom1904 |= xml["date1904"] is "1" or "true";

@@ -45,7 +45,8 @@ internal sealed class Worksheet(Workbook book)
     /// <summary>Row and column of a name such as <c>B7</c>, both from 1.</summary>
     private static (int Line, int Column) PlaceOf(string name)
     {
-        (int letters, int column) = (0, 0);
+        int letters = 0;
+        int column = 0;
         for (; letters < name.Length && char.IsAsciiLetter(name[letters]); letters++)
         {
             column = (26 * column) + char.ToUpperInvariant(name[letters]) - 'A' + 1;
@@ -56,7 +57,9 @@ internal sealed class Worksheet(Workbook book)
 
     private RawRow[] Rows(IEnumerable<XmlReader> elements)
     {
-        (int line, int column, int cells) = (0, 0, 0);
+        int line = 0;
+        int column = 0;
+        int cells = 0;
         foreach (XmlReader xml in elements)
         {
             if (xml.LocalName == "c")
@@ -70,7 +73,8 @@ internal sealed class Worksheet(Workbook book)
             }
             else if (xml.LocalName == "row")
             {
-                (line, column) = (xml["r"] is { } number ? XmlConvert.ToInt32(number) : line + 1, 0);
+                line = xml["r"] is { } number ? XmlConvert.ToInt32(number) : line + 1;
+                column = 0;
                 _ = xml["hidden"] is "1" or "true" && _hidden.Add(line);
             }
             else if (xml.LocalName == "mergeCell" && xml["ref"]?.Split(':') is [var from, var to])
@@ -83,7 +87,11 @@ internal sealed class Worksheet(Workbook book)
         RawRow[] rows = [.. _rows.Select(row =>
         {
             string[] texts = Array.ConvertAll(columns, _ => "");
-            row.Cells.ForEach(cell => texts[Array.BinarySearch(columns, cell.Column)] = cell.Text);
+            foreach ((int Column, string Text) cell in row.Cells)
+            {
+                texts[Array.BinarySearch(columns, cell.Column)] = cell.Text;
+            }
+
             return new RawRow(row.Line, texts);
         })];
         return Unmerged(rows, columns);
@@ -102,7 +110,8 @@ internal sealed class Worksheet(Workbook book)
 
     private string TextIn(XmlReader cell)
     {
-        (string? type, string? style) = (cell["t"], cell["s"]);
+        string? type = cell["t"];
+        string? style = cell["s"];
         return (type, book.ValueIn(cell)) switch
         {
             ("str", null) or (_, "") => "",
@@ -130,7 +139,8 @@ internal sealed class Worksheet(Workbook book)
         string?[] groups = new string?[columns.Length];
         foreach (((int top, int left), (int bottom, int right)) in _merged)
         {
-            (int row, int column) = (Array.BinarySearch(lines, top), Array.BinarySearch(columns, left));
+            int row = Array.BinarySearch(lines, top);
+            int column = Array.BinarySearch(columns, left);
             if (row < 0 || column < 0)
             {
                 continue;
@@ -154,7 +164,8 @@ internal sealed class Worksheet(Workbook book)
             return rows;
         }
 
-        (string[] above, string[] names) = (rows[header - 1].Cells, rows[header].Cells);
+        string[] above = rows[header - 1].Cells;
+        string[] names = rows[header].Cells;
         string NameOf(string name, int column) => (groups[column] ?? above[column]) switch
         {
             var group when name.Length == 0 || name == group => above[column],

@@ -54,7 +54,11 @@ internal sealed partial record WritingHabits(bool? HasDecimalComma, bool? HasDay
             return null;
         }
 
-        text = GroupedBySpaces().IsMatch(text) ? string.Concat(text.Split(' ', '\'', '’')) : text;
+        if (GroupedBySpaces().IsMatch(text))
+        {
+            text = string.Concat(text.Split(' ', '\'', '’'));
+        }
+
         (char thousands, char decimals) = HasDecimalComma == true ? ('.', ',') : (',', '.');
         string plain = text.Contains(thousands, StringComparison.Ordinal) && Grouped(thousands).IsMatch(text)
             ? text.Replace($"{thousands}", "", StringComparison.Ordinal)
@@ -93,16 +97,35 @@ internal sealed partial record WritingHabits(bool? HasDecimalComma, bool? HasDay
     ];
 
     /// <summary>Whether a number has a decimal comma; null if it does not show it.</summary>
-    public static bool? DecimalCommaIn(string cell) =>
-        DecimalComma().IsMatch(cell) ? true
-        : DecimalPoint().IsMatch(cell) ? false
-        : null;
+    public static bool? DecimalCommaIn(string cell)
+    {
+        if (DecimalComma().IsMatch(cell))
+        {
+            return true;
+        }
 
-    private static bool? DayFirstIn(string cell) => ShortDate().Match(cell) is not { Success: true } date ? null
-        : date.Value.Contains('.', StringComparison.Ordinal) ? true
-        : int.Parse(date.Groups[1].ValueSpan, CultureInfo.InvariantCulture) > 12 ? true
-        : int.Parse(date.Groups[2].ValueSpan, CultureInfo.InvariantCulture) > 12 ? false
-        : null;
+        return DecimalPoint().IsMatch(cell) ? false : null;
+    }
+
+    private static bool? DayFirstIn(string cell)
+    {
+        if (ShortDate().Match(cell) is not { Success: true } date)
+        {
+            return null;
+        }
+
+        if (date.Value.Contains('.', StringComparison.Ordinal))
+        {
+            return true;
+        }
+
+        if (int.Parse(date.Groups[1].ValueSpan, CultureInfo.InvariantCulture) > 12)
+        {
+            return true;
+        }
+
+        return int.Parse(date.Groups[2].ValueSpan, CultureInfo.InvariantCulture) > 12 ? false : null;
+    }
 
     /// <summary>A comma before other than three digits, or after a point: <c>32,7</c>, <c>1.374,50</c>.</summary>
     [GeneratedRegex(@"^-?(\d+,(\d{1,2}|\d{4,})|(0|\d{4,}|\d{1,3}([. ]\d{3})+),\d+)$")]

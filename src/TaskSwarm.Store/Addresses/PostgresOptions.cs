@@ -178,7 +178,8 @@ internal sealed partial class PostgresOptions
     {
         if (root == "system")
         {
-            (Settings.RootCertificate, Settings.SslMode) = (null, SslMode.VerifyFull);
+            Settings.RootCertificate = null;
+            Settings.SslMode = SslMode.VerifyFull;
         }
         else if (Settings.SslMode == SslMode.Require)
         {
@@ -214,18 +215,40 @@ internal sealed partial class PostgresOptions
             : Endpoint(host, ports[ports.Length > 1 ? i : 0]))];
     }
 
-    private static (string Host, int Port) Endpoint(string host, string port) => (
-        host.Length == 0 ? LocalServer()
-            : host[0] != '[' && Uri.CheckHostName(host) == UriHostNameType.IPv6 ? $"[{host}]"
-            : host,
-        port.Length == 0 ? NpgsqlConnection.DefaultPort
-            : ushort.TryParse(port, CultureInfo.InvariantCulture, out ushort number) && number > 0 ? number
-            : throw Wrong("has a wrong port; give a number from 1 to 65535"));
+    private static (string Host, int Port) Endpoint(string host, string port) => (HostOf(host), PortOf(port));
+
+    private static string HostOf(string host)
+    {
+        if (host.Length == 0)
+        {
+            return LocalServer();
+        }
+
+        return host[0] != '[' && Uri.CheckHostName(host) == UriHostNameType.IPv6 ? $"[{host}]" : host;
+    }
+
+    private static int PortOf(string port)
+    {
+        if (port.Length == 0)
+        {
+            return NpgsqlConnection.DefaultPort;
+        }
+
+        return ushort.TryParse(port, CultureInfo.InvariantCulture, out ushort number) && number > 0
+            ? number
+            : throw Wrong("has a wrong port; give a number from 1 to 65535");
+    }
 
     /// <summary>Where the packages of Linux distributions, or else PostgreSQL's own builds, put the socket.</summary>
-    private static string LocalServer() => OperatingSystem.IsWindows() ? "localhost"
-        : Directory.Exists("/var/run/postgresql") ? "/var/run/postgresql"
-        : "/tmp";
+    private static string LocalServer()
+    {
+        if (OperatingSystem.IsWindows())
+        {
+            return "localhost";
+        }
+
+        return Directory.Exists("/var/run/postgresql") ? "/var/run/postgresql" : "/tmp";
+    }
 
     /// <summary>libpq's variables that Npgsql does not read.</summary>
     private static (string Name, string Value)[] Defaults() =>
@@ -234,8 +257,15 @@ internal sealed partial class PostgresOptions
     private static string? Variable(string name) =>
         Environment.GetEnvironmentVariable(name) is { Length: > 0 } value ? value : null;
 
-    private static string Flag(string value, string on, string off) =>
-        value == on ? "true" : value == off ? "false" : throw new FormatException();
+    private static string Flag(string value, string on, string off)
+    {
+        if (value == on)
+        {
+            return "true";
+        }
+
+        return value == off ? "false" : throw new FormatException();
+    }
 
     private static StoreException Wrong(string what) => new($"The store's PostgreSQL address {what}.");
 

@@ -15,11 +15,20 @@ internal static partial class PostgresText
 
     /// <summary>The options in order; null if the text is no address of PostgreSQL.</summary>
     /// <exception cref="StoreException">The address is malformed.</exception>
-    public static List<Option>? Split(string text) =>
-        UriParts().Match(text) is { Success: true } uri ? OfUri(uri)
-        : NpgsqlList().IsMatch(text) ? OfNpgsql(text)
-        : LibpqList().IsMatch(text) ? OfLibpq(text)
-        : null;
+    public static List<Option>? Split(string text)
+    {
+        if (UriParts().Match(text) is { Success: true } uri)
+        {
+            return OfUri(uri);
+        }
+
+        if (NpgsqlList().IsMatch(text))
+        {
+            return OfNpgsql(text);
+        }
+
+        return LibpqList().IsMatch(text) ? OfLibpq(text) : null;
+    }
 
     /// <summary>A value without the backslashes by which libpq escapes characters.</summary>
     public static string Unescape(string value) => Escaped().Replace(value, "$1");

@@ -57,11 +57,16 @@ internal static partial class SettingsFile
     }
 
     /// <summary>A value without quotes and comment; null if its quote is not closed.</summary>
-    private static string? ValueOf(string text) =>
-        // Older versions took comments and single quotes for part of a file's name, and stored runs there.
-        File.Exists(text.StartsWith("sqlite:", StringComparison.OrdinalIgnoreCase) ? text["sqlite:".Length..] : text)
-            ? text
-            : Value().Match(text) is { Success: true } match ? match.Groups["value"].Value : null;
+    private static string? ValueOf(string text)
+    {
+        const string Scheme = "sqlite:";
+        if (File.Exists(text.StartsWith(Scheme, StringComparison.OrdinalIgnoreCase) ? text[Scheme.Length..] : text))
+        {
+            return text;
+        }
+
+        return Value().Match(text) is { Success: true } match ? match.Groups["value"].Value : null;
+    }
 
     [GeneratedRegex("^(#|//|;)")]
     private static partial Regex CommentLine();

@@ -30,8 +30,15 @@ internal abstract partial class Database
     protected abstract IReadOnlyList<string> Migrations { get; }
 
     /// <summary>The schema version. Another program may have migrated the store since it was opened.</summary>
-    public async Task<long> VersionAsync(Session session) =>
-        _version = _version == SchemaVersion ? _version : await ReadVersionAsync(session);
+    public async Task<long> VersionAsync(Session session)
+    {
+        if (_version != SchemaVersion)
+        {
+            _version = await ReadVersionAsync(session);
+        }
+
+        return _version;
+    }
 
     /// <summary>Migrates an older schema to this program's version, in one transaction. Called before the first write
     /// that needs it, so that a store which is only read stays usable for older programs.</summary>

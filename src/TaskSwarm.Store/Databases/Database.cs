@@ -93,7 +93,8 @@ internal abstract partial class Database(StoreAddress address, StoreOptions opti
     /// <param name="request">The request; it may block its thread, as SQLite does.</param>
     public async Task<T> WatchAsync<T>(string during, Func<Task<T>> request)
     {
-        (long since, int late) = (Options.Clock.GetTimestamp(), 0);
+        long since = Options.Clock.GetTimestamp();
+        int late = 0;
         using var silence = new CancellationTokenSource(Silence, Options.Clock);
         T answer;
         try

@@ -30,8 +30,10 @@ internal static class RetryPolicy
     public static async Task<T> AttemptAsync<T>(
         this Database database, string during, Func<bool, Task<T>> attempt, CancellationToken stop)
     {
-        (TimeProvider clock, TimeSpan timeout) = (database.Options.Clock, database.Options.RetryTimeout);
-        (long since, string? reported) = (0, null);
+        TimeProvider clock = database.Options.Clock;
+        TimeSpan timeout = database.Options.RetryTimeout;
+        long since = 0;
+        string? reported = null;
         for (int failures = 0; ; failures++)
         {
             try
@@ -47,7 +49,11 @@ internal static class RetryPolicy
             catch (Exception e) when (DatabaseError.IsFailure(e))
             {
                 database.ForgetFailedHosts();
-                since = failures == 0 ? clock.GetTimestamp() : since;
+                if (failures == 0)
+                {
+                    since = clock.GetTimestamp();
+                }
+
                 (DatabaseErrorKind kind, string words) = database.Explain(e);
                 TimeSpan pause = PauseAfter(kind, failures + 1, clock.GetElapsedTime(since), timeout)
                     ?? throw database.Translate(e, during);

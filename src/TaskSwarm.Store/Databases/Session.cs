@@ -82,11 +82,13 @@ internal sealed record Statement(Session Session, string Text, (string Name, obj
         }
 
         using DbCommand command = connection.CreateCommand();
-        (command.CommandText, command.CommandTimeout) = (Text, IsUnlimited ? 0 : command.CommandTimeout);
+        command.CommandText = Text;
+        command.CommandTimeout = IsUnlimited ? 0 : command.CommandTimeout;
         foreach ((string name, object? value) in Parameters)
         {
             DbParameter parameter = command.CreateParameter();
-            (parameter.ParameterName, parameter.Value) = (name, value ?? DBNull.Value);
+            parameter.ParameterName = name;
+            parameter.Value = value ?? DBNull.Value;
             command.Parameters.Add(parameter);
         }
 

@@ -193,13 +193,22 @@ internal sealed class SqliteDatabase(StoreAddress address, StoreOptions options)
     /// A connection for reading without any write: by default SQLite would create a log and its index beside
     /// the file, with permissions that prevent other users from writing later.
     /// </summary>
-    private SqliteConnection ConnectReadOnly() => Connect(
-        !SqliteFiles.HasLog(_path)
-            ? $"file:{Uri.EscapeDataString(_path).Replace("%2F", "/", StringComparison.Ordinal)}?immutable=1"
-        : File.Exists(_path + "-shm") ? _path
-        : throw new StoreException($"{Address} is read-only, and its last changes are still in {_path}-wal, which "
-            + "cannot be read without write access. Copy both files to a writable folder, and give that address."),
-        SqliteOpenMode.ReadOnly);
+    private SqliteConnection ConnectReadOnly()
+    {
+        if (!SqliteFiles.HasLog(_path))
+        {
+            string escaped = Uri.EscapeDataString(_path).Replace("%2F", "/", StringComparison.Ordinal);
+            return Connect($"file:{escaped}?immutable=1", SqliteOpenMode.ReadOnly);
+        }
+
+        if (!File.Exists(_path + "-shm"))
+        {
+            throw new StoreException($"{Address} is read-only, and its last changes are still in {_path}-wal, which "
+                + "cannot be read without write access. Copy both files to a writable folder, and give that address.");
+        }
+
+        return Connect(_path, SqliteOpenMode.ReadOnly);
+    }
 
     private (long Length, DateTime Written) Stamp() =>
         new FileInfo(_path) is { Exists: true } file ? (file.Length, file.LastWriteTimeUtc) : default;

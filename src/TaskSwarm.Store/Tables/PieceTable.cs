@@ -48,7 +48,8 @@ internal static class PieceTable
     public static async Task<ReadOnlySequence<byte>> ReadAsync(
         Session session, string run, PieceList value, bool withContent = true)
     {
-        (Segment? first, Segment? last) = (null, null);
+        Segment? first = null;
+        Segment? last = null;
         for (PieceList? list = value; list is not null; list = PieceList.In(list.Following))
         {
             var sum = new Checksum(PieceList.Purpose);

@@ -43,9 +43,16 @@ internal static class RunIds
                 .OrderBy(n => n.Distance).ThenBy(n => n.Id, StringComparer.Ordinal)
                 .Take(3).Select(n => n.Id),
         ];
-        string hint = near.Length > 0 ? $"Did you mean {string.Join(" or ", near)}?"
-            : ids.Count == 0 ? "The store holds no runs."
-            : "List the runs to see their ids.";
+        string hint = "List the runs to see their ids.";
+        if (near.Length > 0)
+        {
+            hint = $"Did you mean {string.Join(" or ", near)}?";
+        }
+        else if (ids.Count == 0)
+        {
+            hint = "The store holds no runs.";
+        }
+
         return new RunNotFoundException($"There is no run '{text}' in {address}. {hint}");
     }
 

@@ -48,10 +48,22 @@ internal static partial class RunTable
                 .TextsAsync();
         }
 
-        return ids.Contains(text) ? text
-            : ids.Count == 1 ? ids[0]
-            : ids.Count > 1 ? throw RunIds.Ambiguous(text, ids, session.Database.Address)
-            : throw RunIds.NotFound(text, await IdsAsync(session, ""), session.Database.Address);
+        if (ids.Contains(text))
+        {
+            return text;
+        }
+
+        if (ids.Count == 1)
+        {
+            return ids[0];
+        }
+
+        if (ids.Count > 1)
+        {
+            throw RunIds.Ambiguous(text, ids, session.Database.Address);
+        }
+
+        throw RunIds.NotFound(text, await IdsAsync(session, ""), session.Database.Address);
     }
 
     /// <summary>All rows, unordered. Damaged rows are reported separately.</summary>

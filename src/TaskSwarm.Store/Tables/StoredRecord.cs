@@ -153,11 +153,25 @@ internal sealed class StoreSerializer(ExtendedActorSystem system) : SerializerWi
 
     public override byte[] ToBinary(object obj) => (obj as StoredRecord)?.Bytes ?? [(byte)(RunState)obj];
 
-    public override object FromBinary(byte[] bytes, string manifest) =>
-        manifest == EpochRecord.EpochFormat.Manifest ? new EpochRecord(bytes)
-        : manifest == SnapshotRecord.SnapshotFormat.Manifest ? new SnapshotRecord(bytes)
-        : manifest == State && bytes is [byte state] ? (RunState)state
-        : throw new InvalidDataException(Columns.Differ);
+    public override object FromBinary(byte[] bytes, string manifest)
+    {
+        if (manifest == EpochRecord.EpochFormat.Manifest)
+        {
+            return new EpochRecord(bytes);
+        }
+
+        if (manifest == SnapshotRecord.SnapshotFormat.Manifest)
+        {
+            return new SnapshotRecord(bytes);
+        }
+
+        if (manifest == State && bytes is [byte state])
+        {
+            return (RunState)state;
+        }
+
+        throw new InvalidDataException(Columns.Differ);
+    }
 }
 
 /// <summary>

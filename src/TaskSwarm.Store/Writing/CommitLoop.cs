@@ -28,8 +28,12 @@ internal sealed class CommitLoop
 
     public CommitLoop(Database database, ClaimedRun run, RunJournal journal, CancellationToken closing)
     {
-        (_database, _run, _journal) = (database, run, journal);
-        (_head, _committed, _snapshots) = (run.Head, run.Record.Epochs, [.. run.Snapshots.Select(s => s.Sequence)]);
+        _database = database;
+        _run = run;
+        _journal = journal;
+        _head = run.Head;
+        _committed = run.Record.Epochs;
+        _snapshots = [.. run.Snapshots.Select(s => s.Sequence)];
         _queue = Channel.CreateBounded<Func<CancellationToken, Task>>(Math.Max(1, database.Options.Buffer));
         Ended = Task.Run(() => RunAsync(closing), CancellationToken.None);
     }
@@ -115,9 +119,19 @@ internal sealed class CommitLoop
         await stop.CancelAsync();
         await writing.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         _journal.Dispose();
-        StoreException? failure = writing.IsCompletedSuccessfully ? null
-            : !closing.IsCancellationRequested && first.Exception?.InnerException is Exception e ? await GiveUpAsync(e)
-            : new StoreException($"The store {_database.Address} was closed {_run.During}.");
+        StoreException? failure;
+        if (writing.IsCompletedSuccessfully)
+        {
+            failure = null;
+        }
+        else if (!closing.IsCancellationRequested && first.Exception?.InnerException is Exception e)
+        {
+            failure = await GiveUpAsync(e);
+        }
+        else
+        {
+            failure = new StoreException($"The store {_database.Address} was closed {_run.During}.");
+        }
 
         // Whoever learns of the failure may resume the run at once.
         _run.Owner.Leave();

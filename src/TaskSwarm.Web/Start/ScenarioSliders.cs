@@ -69,7 +69,8 @@ internal static partial class ScenarioSliders
 
     private static Slider Count(string path, string label, int own)
     {
-        int max = Math.Max(2 * own, own + 4), stride = Math.Max(1, max / CountSteps);
+        int max = Math.Max(2 * own, own + 4);
+        int stride = Math.Max(1, max / CountSteps);
         IEnumerable<int> counts = Enumerable.Range(1, max).Where(count => (count - own) % stride == 0);
         return new Slider(
             path, label, [.. counts.Select(n => new SliderStep(Text(n), n == own ? [] : [$"{path}={Text(n)}"]))]);

@@ -108,8 +108,13 @@ public abstract partial class ProcessAgent : Agent, IInitiatorHost, IRestorable
 
     IReadOnlyList<AgentId> IInitiatorHost.ParticipantsFor(AgentContext context, TaskSpec task) => _bidders[task.Id];
 
-    void IInitiatorHost.OnAwarded(AgentContext context, TaskSpec task, Bid winner) =>
-        Winner = _awaited is Step.Award award && award.Task.Id == task.Id ? winner : Winner;
+    void IInitiatorHost.OnAwarded(AgentContext context, TaskSpec task, Bid winner)
+    {
+        if (_awaited is Step.Award award && award.Task.Id == task.Id)
+        {
+            Winner = winner;
+        }
+    }
 
     void IInitiatorHost.OnClosed(AgentContext context, TaskSpec task, TaskState final)
     {
@@ -169,7 +174,9 @@ public abstract partial class ProcessAgent : Agent, IInitiatorHost, IRestorable
                 step = service with { Request = service.Request with { Ticket = ++_ticket } };
                 break;
             case Step.Award award:
-                (_awaited, Winner, _bidders[award.Task.Id]) = (step, null, award.Bidders);
+                _awaited = step;
+                Winner = null;
+                _bidders[award.Task.Id] = award.Bidders;
                 _contracts.Announce(Context, award.Task);
                 break;
         }
@@ -198,7 +205,8 @@ public abstract partial class ProcessAgent : Agent, IInitiatorHost, IRestorable
     {
         if (_awaited is Step.Service service && service.Request.Ticket == answer.Ticket)
         {
-            (_awaited, Message) = (null, answer.Item ?? Message);
+            _awaited = null;
+            Message = answer.Item ?? Message;
             if (service.IsPlace)
             {
                 _places.Add(service.Stock);

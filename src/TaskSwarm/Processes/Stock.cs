@@ -36,7 +36,11 @@ public sealed class Stock : Agent
     /// </summary>
     private readonly Dictionary<AgentId, (long Ticket, StockAnswer? Answer)> _last = [];
 
-    internal Stock(double capacity, double level) => (_capacity, Level) = (capacity, level);
+    internal Stock(double capacity, double level)
+    {
+        _capacity = capacity;
+        Level = level;
+    }
 
     /// <summary>Free places, items, or the amount that is there.</summary>
     public double Level { get; private set; }

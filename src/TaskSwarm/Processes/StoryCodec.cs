@@ -89,7 +89,20 @@ internal sealed class StoryCodec
             int known = variable.FieldType.IsValueType || value is string
                 ? -1
                 : _known.FindIndex(other => ReferenceEquals(other, value));
-            int mark = value is null ? Nothing : known >= 0 ? known : IsGenerated(value) ? Generated : Value;
+            int mark = Value;
+            if (value is null)
+            {
+                mark = Nothing;
+            }
+            else if (known >= 0)
+            {
+                mark = known;
+            }
+            else if (IsGenerated(value))
+            {
+                mark = Generated;
+            }
+
             writer.Write(mark);
             if (mark == Generated)
             {
@@ -121,8 +134,16 @@ internal sealed class StoryCodec
 
     private string Refusal(FieldInfo variable)
     {
-        static string? Written(string name) =>
-            name[0] != '<' ? name : name[1] == '>' ? null : name[1..name.IndexOf('>', StringComparison.Ordinal)];
+        static string? Written(string name)
+        {
+            if (name[0] != '<')
+            {
+                return name;
+            }
+
+            return name[1] == '>' ? null : name[1..name.IndexOf('>', StringComparison.Ordinal)];
+        }
+
         string story = $"{_classes[^1].Name}.{Written(variable.DeclaringType!.Name) ?? "Life"}";
         return Written(variable.Name) is string name
             ? $"{story} holds the variable {name} across a step, which a snapshot cannot keep: make it a field, "

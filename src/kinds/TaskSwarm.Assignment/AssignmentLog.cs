@@ -40,7 +40,16 @@ internal sealed class AssignmentLog(CrewLog log, PairTable written, bool isProfi
         }
 
         AllocationObjective weights = _plan.Whole.Objective;
-        double? reached = weights.Cost > 0 ? sum : weights.Worth > 0 ? metrics.Find("crew.worth") ?? double.NaN : null;
+        double? reached = null;
+        if (weights.Cost > 0)
+        {
+            reached = sum;
+        }
+        else if (weights.Worth > 0)
+        {
+            reached = metrics.Find("crew.worth") ?? double.NaN;
+        }
+
         log.ReportGap(metrics, best, reached, isHigherBetter: weights.Worth > 0 || isProfit);
     }
 

@@ -140,16 +140,33 @@ internal sealed class AssignmentPlans(ScenarioReading<AssignmentSections> scenar
     /// <summary>Due times come first. The makespan says little about tasks that arrive one by one.</summary>
     private AllocationObjective DefaultObjective()
     {
-        (bool hasDue, bool decays) = (_tasks.Any(t => t.DueToEnd() is not null), _tasks.Any(t => t.Decay > 0));
+        bool hasDue = _tasks.Any(t => t.DueToEnd() is not null);
+        bool decays = _tasks.Any(t => t.Decay > 0);
         IReadOnlyList<TaskDeclaration> listed = scenario.Sections.Tasks;
         bool hasArrivals = listed.Take(scenario.CountAtStart(nameof(AssignmentSections.Tasks), listed.Count))
             .Any(t => t.Known > SimDuration.Zero);
         double time = hasDue ? 0.01 : 1;
-        return _tasks.Any(t => t.Cost is not null) ? new AllocationObjective { Cost = 1, Tardiness = hasDue ? 100 : 0 }
-            : decays && hasDue ? new AllocationObjective { Worth = 1, Tardiness = 100 }
-            : decays ? new AllocationObjective { Worth = 1, Unplaced = 0 }
-            : hasArrivals ? new AllocationObjective { Tardiness = hasDue ? 1 : 0, Response = time }
-            : new AllocationObjective { Tardiness = hasDue ? 1 : 0, Makespan = time };
+        if (_tasks.Any(t => t.Cost is not null))
+        {
+            return new AllocationObjective { Cost = 1, Tardiness = hasDue ? 100 : 0 };
+        }
+
+        if (decays && hasDue)
+        {
+            return new AllocationObjective { Worth = 1, Tardiness = 100 };
+        }
+
+        if (decays)
+        {
+            return new AllocationObjective { Worth = 1, Unplaced = 0 };
+        }
+
+        if (hasArrivals)
+        {
+            return new AllocationObjective { Tardiness = hasDue ? 1 : 0, Response = time };
+        }
+
+        return new AllocationObjective { Tardiness = hasDue ? 1 : 0, Makespan = time };
     }
 
     // A list of the wrong length has been reported; the plan built with this substitute never runs.

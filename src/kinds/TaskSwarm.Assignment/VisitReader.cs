@@ -45,7 +45,11 @@ internal sealed class VisitReader(CrewLog log, IReadOnlyList<TaskDeclaration> de
         {
             AllocationTask task = _whole.Tasks[work.Task];
             var closes = SimTime.Min(task.LatestStart, SimTime.Min(task.Due, task.Deadline));
-            closes = declared[work.Task].ArriveBy is { } by ? SimTime.Min(closes, log.Plan.Opening + by) : closes;
+            if (declared[work.Task].ArriveBy is { } by)
+            {
+                closes = SimTime.Min(closes, log.Plan.Opening + by);
+            }
+
             Add(new RouteStop(RouteStopKind.Visit, task.Place ?? stops[^1].Place, work.Start, work.Start, work.End)
             {
                 Order = Orders[work.Task],

@@ -95,7 +95,10 @@ internal sealed record CacheBid(int Content, double Saving, IReadOnlyList<int> V
             if (!store.Wants(lot) && store.SizeOf(lot) <= store.Storage)
             {
                 CacheBid bid = Of(lot, store, wanted, valueOf(lot));
-                best = bid.Saving > (best?.Saving ?? 0) ? bid : best;
+                if (bid.Saving > (best?.Saving ?? 0))
+                {
+                    best = bid;
+                }
             }
         }
 

@@ -159,7 +159,12 @@ internal sealed class DeliveryInterval
     {
         long[] sorted = [.. _waits.Order()];
         long rank = Math.Clamp((long)Math.Ceiling(share * Answered) - 1, 0, Math.Max(0, Answered - 1));
-        return Answered == 0 ? double.NaN : rank < Hits ? 0 : sorted[rank - Hits] / 1e6;
+        if (Answered == 0)
+        {
+            return double.NaN;
+        }
+
+        return rank < Hits ? 0 : sorted[rank - Hits] / 1e6;
     }
 }
 
@@ -265,7 +270,11 @@ internal sealed class DeliveryMonitor(DeliveryPlan plan) : IRunMonitor
 
     private void Clear(int cache)
     {
-        Array.ForEach(OpenOf(cache), request => _open.Remove(request));
+        foreach ((int Cache, long Number) request in OpenOf(cache))
+        {
+            _open.Remove(request);
+        }
+
         _held.ExceptWith(HeldBy(cache));
         _counted.Remove(cache);
     }

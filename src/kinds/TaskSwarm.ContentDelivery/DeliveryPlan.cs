@@ -57,7 +57,8 @@ internal sealed class DeliveryPlan(
     private static ImmutableArray<int> DrawSizes(ContentSection contents, ulong seed)
     {
         var random = new RandomStream(seed, "collaboration", "sizes");
-        (int least, int range) = ((int)contents.Size.From, (int)(contents.Size.To - contents.Size.From));
+        int least = (int)contents.Size.From;
+        int range = (int)(contents.Size.To - contents.Size.From);
         return [.. Enumerable.Range(0, contents.Count).Select(_ => least + (int)(random.NextDouble() * range))];
     }
 

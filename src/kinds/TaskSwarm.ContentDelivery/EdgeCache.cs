@@ -53,14 +53,19 @@ internal sealed class EdgeCache(DeliveryPlan plan, int number) : Agent
             context.Emit(new ContentEvicted(content));
         }
 
-        _near = HasNewNeighbours ? new NeighbourCaches(plan, number, context.Now) : _near;
+        if (HasNewNeighbours)
+        {
+            _near = new NeighbourCaches(plan, number, context.Now);
+        }
+
         _version++;
         Report(context);
     }
 
     public override void OnStart(AgentContext context)
     {
-        (_born, _version) = (context.Now, context.Now.Micros);
+        _born = context.Now;
+        _version = context.Now.Micros;
         context.Emit(new CacheBegan());
         context.Schedule(plan.Options.Heartbeat, new HeartbeatTimer());
         AwaitRequest(context);
@@ -74,7 +79,9 @@ internal sealed class EdgeCache(DeliveryPlan plan, int number) : Agent
         _store = new ContentStore(plan.Sizes, plan.Options.Storage);
         _demand = new DemandEstimator(plan.Sizes.Length);
         _near = new NeighbourCaches(plan, number, context.Now);
-        (_requests, _firstHit, _hits) = (0, 0, 0);
+        _requests = 0;
+        _firstHit = 0;
+        _hits = 0;
         OnStart(context);
         Report(context);
     }
@@ -148,7 +155,11 @@ internal sealed class EdgeCache(DeliveryPlan plan, int number) : Agent
         if (_store.Holds(content))
         {
             _store.Use(content);
-            _firstHit = _hits == 0 ? _requests : _firstHit;
+            if (_hits == 0)
+            {
+                _firstHit = _requests;
+            }
+
             _hits++;
             return;
         }
@@ -358,7 +369,8 @@ internal sealed class ContentFetch
 
     public void Ask(int source, SimTime now)
     {
-        (Source, Asked) = (source, now);
+        Source = source;
+        Asked = now;
         Tries++;
     }
 }

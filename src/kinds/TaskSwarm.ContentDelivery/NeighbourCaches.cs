@@ -22,7 +22,8 @@ internal sealed class NeighbourCaches
 
     public NeighbourCaches(DeliveryPlan plan, int self, SimTime now)
     {
-        (_plan, _self) = (plan, self);
+        _plan = plan;
+        _self = self;
         _known = plan.Graph.Neighbours(self).ToDictionary(n => n, _ => new CacheSummary());
         _watch = new PeerWatch(plan.FailureTimeout);
         foreach (int neighbour in plan.Graph.Neighbours(self))

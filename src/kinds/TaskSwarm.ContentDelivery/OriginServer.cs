@@ -178,7 +178,8 @@ internal sealed class OriginServer(DeliveryPlan plan) : Agent
         }
 
         _auction++;
-        (_round, _awards) = (0, 0);
+        _round = 0;
+        _awards = 0;
         _replaced.UnionWith(_failed);
         _failed.Clear();
         _lots.Clear();

@@ -32,9 +32,14 @@ public sealed record ForagingSections(
     [Field("training settings for the strategy learned", Default = "{}")] LearningSection Learning)
     : ICheckedSection
 {
-    internal FieldRules Rules => new(
-        Size, Players, Foods, Sight ?? Size,
-        Coop ? LoadLevels.Highest : Levels == HighestLevel.Sum ? LoadLevels.Any : LoadLevels.Lower, Penalty);
+    internal FieldRules Rules
+    {
+        get
+        {
+            LoadLevels usual = Levels == HighestLevel.Sum ? LoadLevels.Any : LoadLevels.Lower;
+            return new FieldRules(Size, Players, Foods, Sight ?? Size, Coop ? LoadLevels.Highest : usual, Penalty);
+        }
+    }
 
     /// <inheritdoc/>
     public void Check(SectionProblems problems)

@@ -66,7 +66,12 @@ internal static class FleetPlanner
             places[start] = new Queue<Vec3>(found);
         }
 
-        Vec3[] all = [.. starts.Select(start => places[start].Dequeue())];
+        var all = new Vec3[starts.Length];
+        for (int drone = 0; drone < all.Length; drone++)
+        {
+            all[drone] = places[starts[drone]].Dequeue();
+        }
+
         if (places.Count > 1 && ProximityPairs.SmallestDistance(all) is var least
             && least < 2 * scenario.Sections.Control.Collision)
         {

@@ -10,7 +10,8 @@ internal sealed class FlightForkLimitsAttribute : ForkLimitsAttribute
 {
     public override void Check(NewFork fork)
     {
-        (FormationFlightSections before, FormationFlightSections after) = (Of(fork.Before), Of(fork.After));
+        FormationFlightSections before = Of(fork.Before);
+        FormationFlightSections after = Of(fork.After);
         fork.RefuseIf(before.Ground.At != after.Ground.At, "ground.at", "the station is set up at the start");
         fork.RefuseIf(
             !before.Pads.Select(pad => pad.At?.Value).SequenceEqual(after.Pads.Select(pad => pad.At?.Value)),
@@ -20,7 +21,8 @@ internal sealed class FlightForkLimitsAttribute : ForkLimitsAttribute
             fork.RefuseIf(
                 was.Model.Battery != type.Model.Battery,
                 "drones.battery", "batteries are fitted and charged at the start");
-            (StartSection first, StartSection start) = (was.Start, type.Start);
+            StartSection first = was.Start;
+            StartSection start = type.Start;
             fork.RefuseIf(
                 first with { Pads = start.Pads } != start || !(first.Pads ?? []).SequenceEqual(start.Pads ?? []),
                 "drones.start", "the drones are put on their pads at the start");

@@ -26,8 +26,9 @@ internal static class FlightPlanner
     public static FlightPlan? Plan(ScenarioReading<FormationFlightSections> scenario)
     {
         FormationFlightSections sections = scenario.Sections;
-        (DronesSection drones, ControlSection control, FlockingParameters flock) =
-            (sections.Drones, sections.Control, sections.Flock);
+        DronesSection drones = sections.Drones;
+        ControlSection control = sections.Control;
+        FlockingParameters flock = sections.Flock;
         IReadOnlyList<TimedPath>? show = drones.Paths is { } file ? ShowOf(scenario, file) : null;
         IReadOnlyList<Vec3>? pads = drones.Paths is null
             ? FleetPlanner.Starts(scenario)
@@ -88,7 +89,11 @@ internal static class FlightPlanner
             Findings = show is null ? []
                 : new ShowCheck(plan, show, scenario.States("drones", "maxClimb")).Findings(),
         };
-        plan.Findings.ToList().ForEach(scenario.Note);
+        foreach (string sentence in plan.Findings)
+        {
+            scenario.Note(sentence);
+        }
+
         PreflightCheck.Run(scenario, plan);
         PadPlanner.Check(scenario, plan);
         return plan;
@@ -105,9 +110,11 @@ internal static class FlightPlanner
                 "leave out drones.count"));
         }
 
-        scenario.RefuseIf(
-            scenario.Sections.Control.Law != ControlLaw.VirtualStructure,
-            file.Problem("a show", "none with a control.law", "each drone follows its own path"));
+        if (scenario.Sections.Control.Law != ControlLaw.VirtualStructure)
+        {
+            scenario.Problem(file.Problem("a show", "none with a control.law", "each drone follows its own path"));
+        }
+
         return paths;
     }
 
@@ -137,12 +144,19 @@ internal static class FlightPlanner
 
         // A gain exactly at the limit is accepted, whichever way the eigenvalue is rounded.
         double excess = (control.Gain.Value / limit) - 1;
-        scenario.RefuseIf(excess > 1e-12, control.Gain.Problem(
-            Invariant($"{control.Gain.Value}"),
-            Invariant($"less than 2 / (tick x largest eigenvalue) = {limit:0.###}"),
-            "a larger gain does not converge"));
-        scenario.NoteIf(
-            excess is > -1e-12 and <= 1e-12, "control.gain is at the stability limit, so the drones may never agree");
+        if (excess > 1e-12)
+        {
+            scenario.Problem(control.Gain.Problem(
+                Invariant($"{control.Gain.Value}"),
+                Invariant($"less than 2 / (tick x largest eigenvalue) = {limit:0.###}"),
+                "a larger gain does not converge"));
+        }
+
+        if (excess is > -1e-12 and <= 1e-12)
+        {
+            scenario.Note("control.gain is at the stability limit, so the drones may never agree");
+        }
+
         return graph;
     }
 }

@@ -122,8 +122,15 @@ internal sealed record StartSection(
     private const int MaxTries = 1000;
 
     /// <summary>The start positions, or null when the square is too small for the count.</summary>
-    public IReadOnlyList<Vec3>? Places(int count, ulong seed) =>
-        Pads is not null ? [.. Pads.Take(count)] : Scatter > 0 ? Scattered(count, seed) : Grid(count);
+    public IReadOnlyList<Vec3>? Places(int count, ulong seed)
+    {
+        if (Pads is not null)
+        {
+            return [.. Pads.Take(count)];
+        }
+
+        return Scatter > 0 ? Scattered(count, seed) : Grid(count);
+    }
 
     private Vec3[] Grid(int count)
     {
@@ -140,7 +147,8 @@ internal sealed record StartSection(
     {
         var random = new RandomStream(seed, "scenario", "start");
         var blocked = new HashSet<(long X, long Y)>();
-        (long first, long last) = (CellOf(-Scatter / 2), CellOf(Scatter / 2));
+        long first = CellOf(-Scatter / 2);
+        long last = CellOf(Scatter / 2);
         double clear = (last - first + 1.0) * (last - first + 1.0);
         var places = new List<Vec3>(count);
         for (int tries = 0; places.Count < count; tries++)
@@ -153,7 +161,8 @@ internal sealed record StartSection(
             var offset = new Vec3(
                 random.NextUniform(-Scatter / 2, Scatter / 2), random.NextUniform(-Scatter / 2, Scatter / 2), 0);
             // At most one drone per cell, with the eight neighbouring cells empty, guarantees the spacing.
-            (long x, long y) = (CellOf(offset.X), CellOf(offset.Y));
+            long x = CellOf(offset.X);
+            long y = CellOf(offset.Y);
             if (!blocked.Contains((x, y)))
             {
                 places.Add(At + offset);
@@ -275,5 +284,9 @@ internal enum SlotCall
 internal sealed class PlaceAttribute : FieldAttribute
 {
     public PlaceAttribute(string description)
-        : base(description) => (Min, Max) = ("-1000km", "1000km");
+        : base(description)
+    {
+        Min = "-1000km";
+        Max = "1000km";
+    }
 }

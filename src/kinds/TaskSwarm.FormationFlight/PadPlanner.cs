@@ -39,10 +39,16 @@ internal static class PadPlanner
                 where taken.Nearest(spot).First().Distance >= spacing && plan.Airspace.IsFree(spot)
                     && plan.Airspace.IsClear(at, spot)
                 select spot).Take(starts.Length));
-            string? fault = at.Z != 0 ? "off the ground" : PreflightCheck.Obstruction(plan, at)
-                ?? (free.Count < starts.Length ? Invariant($"with room for {free.Count} drones")
-                : plan.RadioRange > 0 && free.Max(plan.Station.DistanceTo) > plan.RadioRange ? "beyond network.range"
-                : null);
+            string? fault = at.Z != 0 ? "off the ground" : PreflightCheck.Obstruction(plan, at);
+            if (free.Count < starts.Length)
+            {
+                fault ??= Invariant($"with room for {free.Count} drones");
+            }
+            else if (plan.RadioRange > 0 && free.Max(plan.Station.DistanceTo) > plan.RadioRange)
+            {
+                fault ??= "beyond network.range";
+            }
+
             if (fault is not null)
             {
                 scenario.Problem(written.Problem(
@@ -51,7 +57,13 @@ internal static class PadPlanner
             }
 
             double apron = spacing * Math.Sqrt(starts.Length);
-            pads.Add(new BatteryPad(pad, [.. starts.Select(own => own.DistanceTo(at) < apron ? own : free.Dequeue())]));
+            List<Vec3> spots = [];
+            foreach (Vec3 own in starts)
+            {
+                spots.Add(own.DistanceTo(at) < apron ? own : free.Dequeue());
+            }
+
+            pads.Add(new BatteryPad(pad, [.. spots]));
         }
 
         return pads;
@@ -80,7 +92,8 @@ internal static class PadPlanner
     /// <summary>Samples of a leg that too few drones can work at. The last drone of a type stands for it.</summary>
     private static IEnumerable<Vec3> OutOfRange(FlightPlan plan, MissionLeg leg)
     {
-        const int Steps = 4, MaxSamples = 1000;
+        const int Steps = 4;
+        const int MaxSamples = 1000;
         (IEnumerable<(Vec3 From, Vec3 To)> lines, int needed, double stay) = leg switch
         {
             SearchLeg search => (search.Strips, 1, search.Search.Inspect.Seconds),

@@ -91,7 +91,8 @@ internal sealed class DeclaredFleet(ScenarioReading<LogisticsSections> scenario)
         LoadVector capacity = group.Capacity is { } limits
             ? LoadOf(limits)
             : new LoadVector(Boundless, Boundless, Boundless, Boundless);
-        (ITravelModel? roads, ulong skills) = (travel.For(group), _skills.Of(group.Skills));
+        ITravelModel? roads = travel.For(group);
+        ulong skills = _skills.Of(group.Skills);
         return [.. group.Make(depot, capacity, _days, end).Select(v => v with { Roads = roads, Skills = skills })];
     }
 
@@ -123,7 +124,8 @@ internal sealed class DeclaredFleet(ScenarioReading<LogisticsSections> scenario)
     private TransportRequest RequestOf(
         RequestDeclaration declared, int id, LoadVector load, Vec3 depot, Vec3[] starts, Vec3[] ends)
     {
-        (int first, int second) = ((2 * id) + 1, (2 * id) + 2);
+        int first = (2 * id) + 1;
+        int second = (2 * id) + 2;
         ServiceSite? pickup = declared.Pickup?.ToSite(_days, first);
         ServiceSite? delivery = declared.Delivery?.ToSite(_days, second);
         bool isOneStop = declared.IsVisit || (delivery is null

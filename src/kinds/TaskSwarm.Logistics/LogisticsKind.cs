@@ -188,7 +188,11 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
     {
         LoadUnits units = new(scenario.Sections.Instance is null ? DeclaredFleet.Dimensions(scenario.Sections) : []);
         var faults = new RouteFaults(plan.Skills, units);
-        plan = scenario.Sections.FromPlan is null ? plan : new PlanInput(scenario, plan, faults).Read();
+        if (scenario.Sections.FromPlan is not null)
+        {
+            plan = new PlanInput(scenario, plan, faults).Read();
+        }
+
         bool isAsIs = plan.Kept is { IsAsIs: true };
         scenario.ObjectiveText = isAsIs ? null : ObjectiveOf(plan, scenario.IsByAwardRule || scenario.HasPeers);
         if (plan.Terms.Balance > 0 && (scenario.HasPeers || plan.Terms is { Kept.Count: > 0, MovePrice: null }
@@ -265,8 +269,22 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
     {
         int first = scenario.CountAtStart(nameof(LogisticsSections.Requests), found.Requests.Count);
         long bids = found.Fleet.Count * found.Requests.Take(first).LongCount(r => r.ReleaseMicros == 0);
-        return scenario.Sections.Districts > 1 ? int.MaxValue : bids > MaxFirstBids ? MaxInOneDepot
-            : found.Fleet.CountBy(v => v.Depot).All(d => d.Value <= MaxInOneDepot) ? MaxWithoutDirectory : int.MaxValue;
+        if (scenario.Sections.Districts > 1)
+        {
+            return int.MaxValue;
+        }
+
+        if (bids > MaxFirstBids)
+        {
+            return MaxInOneDepot;
+        }
+
+        if (found.Fleet.CountBy(v => v.Depot).All(d => d.Value <= MaxInOneDepot))
+        {
+            return MaxWithoutDirectory;
+        }
+
+        return int.MaxValue;
     }
 
     private static long FirstDueOf(TransportRequest request) =>
@@ -275,10 +293,15 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
     private static bool HasWindow(TransportRequest request) => FirstDueOf(request) < TimeWindow.Latest;
 
     /// <summary>Null where nothing but a batch rule decides, which need not look at the cost.</summary>
-    private static string? ObjectiveOf(FleetPlan plan, bool isByBids) =>
-        !isByBids && plan.Router is null && plan.Reauction.Rounds == 0 ? null
-        : plan.Requests.Any(HasWindow) ? "cost within the time windows"
-        : "cost";
+    private static string? ObjectiveOf(FleetPlan plan, bool isByBids)
+    {
+        if (!isByBids && plan.Router is null && plan.Reauction.Rounds == 0)
+        {
+            return null;
+        }
+
+        return plan.Requests.Any(HasWindow) ? "cost within the time windows" : "cost";
+    }
 
     private static IRouter? RouterOf(ScenarioReading scenario, LogisticsInput found)
     {

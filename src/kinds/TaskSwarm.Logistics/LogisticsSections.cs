@@ -58,25 +58,41 @@ internal sealed record LogisticsSections(
 {
     public void Check(SectionProblems problems)
     {
-        problems.RefuseIf(
-            Matrix is not null && Travel?.Usual.Matrix is not null, nameof(Matrix),
-            "a second matrix beside travel.matrix", "one of both");
-        problems.RefuseIf(
-            Travel?.Streets is not null && (Matrix ?? Travel.Usual.Matrix) is not null, nameof(Travel),
-            "a matrix beside streets", "one of both", "an entry of travel.profiles can have a matrix");
-        problems.RefuseIf(
-            Instance is not null && (Travel, Matrix, Chargers, Days) is not (null, null, null, 1), nameof(Instance),
-            "an instance beside travel, matrix, chargers or days", "sections of its own for these",
-            "taskswarm import writes them");
+        if (Matrix is not null && Travel?.Usual.Matrix is not null)
+        {
+            problems.Add(nameof(Matrix), "a second matrix beside travel.matrix", "one of both");
+        }
+
+        if (Travel?.Streets is not null && (Matrix ?? Travel.Usual.Matrix) is not null)
+        {
+            problems.Add(
+                nameof(Travel),
+                "a matrix beside streets",
+                "one of both",
+                "an entry of travel.profiles can have a matrix");
+        }
+
+        if (Instance is not null && (Travel, Matrix, Chargers, Days) is not (null, null, null, 1))
+        {
+            problems.Add(
+                nameof(Instance),
+                "an instance beside travel, matrix, chargers or days",
+                "sections of its own for these",
+                "taskswarm import writes them");
+        }
+
         foreach ((string name, object? section) in new (string, object?)[]
             { (nameof(Depots), Depots), (nameof(Vehicles), Vehicles), (nameof(Requests), Requests) })
         {
-            problems.RefuseIf(
-                Instance is not null && section is not null, name, "a section beside instance",
-                "either an instance or sections of its own");
-            problems.RefuseIf(
-                Instance is null && section is null, name, "no " + name.ToLowerInvariant(),
-                "depots, vehicles and requests, or an instance");
+            if (Instance is not null && section is not null)
+            {
+                problems.Add(name, "a section beside instance", "either an instance or sections of its own");
+            }
+
+            if (Instance is null && section is null)
+            {
+                problems.Add(name, "no " + name.ToLowerInvariant(), "depots, vehicles and requests, or an instance");
+            }
         }
     }
 }

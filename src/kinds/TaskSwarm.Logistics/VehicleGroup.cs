@@ -93,6 +93,7 @@ internal sealed record VehicleGroup(
     public IEnumerable<VehicleSpec> Make(Vec3 depot, LoadVector capacity, WorkingDays days, Vec3? end) =>
         from name in NumberedNames.Of(Name.Value, Count)
         from day in Enumerable.Range(0, ShiftsOn(days))
+        let elsewhere = end == depot ? null : end
         select new VehicleSpec(
             ShiftsOn(days) == 1 ? name : Invariant($"{name}/day-{day + 1}"),
             depot,
@@ -105,7 +106,7 @@ internal sealed record VehicleGroup(
             FixedCost: (long)Math.Round(FixedCost * CostScale * 1_000_000),
             Turnaround.Micros)
         {
-            End = IsOpenEnded ? depot : end == depot ? null : end,
+            End = IsOpenEnded ? depot : elsewhere,
             IsOpenEnded = IsOpenEnded,
             HasOpenStart = HasOpenStart,
             Duty = DutyOn(days, day),

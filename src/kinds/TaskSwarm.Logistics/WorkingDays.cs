@@ -30,11 +30,21 @@ internal sealed class WorkingDays(ScenarioReading<LogisticsSections> scenario)
 
     /// <summary>A time as route sheets have it: a date, a clock that may go on from 24:00, or the seconds of the day.
     /// Microseconds; null for other text.</summary>
-    public long? InstantOf(string text) => ClockTimes.StartOf(text) is { } date
-        ? scenario.Calendar?.Until(date).Micros ?? InstantOf(date.TimeOfDay.TotalSeconds)
-        : text.Split(':') is { Length: 2 or 3 } parts && parts.All(part => ColumnReader.Decimal(part) >= 0)
-            ? InstantOf(parts.Zip([3600, 60, 1], (part, seconds) => ColumnReader.Decimal(part)!.Value * seconds).Sum())
-        : text.EndsWith('s') ? Start + TimeText.Parse(text)?.Micros : null;
+    public long? InstantOf(string text)
+    {
+        if (ClockTimes.StartOf(text) is { } date)
+        {
+            return scenario.Calendar?.Until(date).Micros ?? InstantOf(date.TimeOfDay.TotalSeconds);
+        }
+
+        if (text.Split(':') is { Length: 2 or 3 } parts && parts.All(part => ColumnReader.Decimal(part) >= 0))
+        {
+            return InstantOf(
+                parts.Zip([3600, 60, 1], (part, seconds) => ColumnReader.Decimal(part)!.Value * seconds).Sum());
+        }
+
+        return text.EndsWith('s') ? Start + TimeText.Parse(text)?.Micros : null;
+    }
 
     /// <summary>Seconds since midnight or, if there are that many, since 1970.</summary>
     public long InstantOf(double seconds)

@@ -46,9 +46,16 @@ internal sealed class MachinePark(ScenarioReading<ManufacturingSections> scenari
     /// <summary>The machines by type, in the order of the file.</summary>
     public IReadOnlyList<AgentGroup> Groups()
     {
-        int machine = 0;
-        AgentId[] IdsOf(MachineGroup group) => [.. group.Names.Select(_ => new AgentId(++machine))];
-        return [.. Declared.Machines.Select(group => new AgentGroup(group.Name.Value, IdsOf(group)))];
+        List<AgentGroup> groups = [];
+        int first = 1;
+        foreach (MachineGroup group in Declared.Machines)
+        {
+            AgentId[] ids = [.. Enumerable.Range(first, group.Names.Count()).Select(index => new AgentId(index))];
+            groups.Add(new AgentGroup(group.Name.Value, ids));
+            first += ids.Length;
+        }
+
+        return groups;
     }
 
     public IEnumerable<int> Find(IReadOnlyList<Located<string>> patterns)

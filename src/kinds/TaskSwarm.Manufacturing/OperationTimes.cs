@@ -18,7 +18,8 @@ internal sealed class OperationTimes
 
     public OperationTimes(IReadOnlyList<OperationDeclaration> operations, MachinePark park)
     {
-        (_operations, _speeds) = (operations, park.Speeds);
+        _operations = operations;
+        _speeds = park.Speeds;
         var found = new Dictionary<string, int[]>(StringComparer.Ordinal);
         List<int>[] namedBy = [.. _speeds.Select(_ => new List<int>())];
         int[] MachinesOf(Located<string> pattern)
@@ -26,7 +27,10 @@ internal sealed class OperationTimes
             if (!found.TryGetValue(pattern.Value, out int[]? machines))
             {
                 found[pattern.Value] = machines = [.. park.Find([pattern])];
-                Array.ForEach(machines, machine => namedBy[machine].Add(found.Count));
+                foreach (int machine in machines)
+                {
+                    namedBy[machine].Add(found.Count);
+                }
             }
 
             return machines;
@@ -72,7 +76,9 @@ internal sealed class SetupTimes
         IReadOnlyList<SetupDeclaration> setups = scenario.Sections.Setups;
         int machines = park.Names.Length;
         string[] names = setups.Count == 0 ? [] : [.. families.Distinct()];
-        (_micros, _families, _familyOf) = (new long[machines][], names.Length, CrewReading.TypesOf(families));
+        _micros = new long[machines][];
+        _families = names.Length;
+        _familyOf = CrewReading.TypesOf(families);
         List<int>[] own = [.. Enumerable.Range(0, machines).Select(_ => new List<int>())];
         for (int s = 0; s < setups.Count; s++)
         {

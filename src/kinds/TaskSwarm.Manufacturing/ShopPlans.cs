@@ -107,11 +107,14 @@ internal sealed class ShopPlans(ScenarioReading<ManufacturingSections> scenario)
         var seen = new HashSet<string>(StringComparer.Ordinal);
         IEnumerable<Located<string>> names = _declared.Jobs.Select(j => j.Name)
             .Concat(_declared.Products.Select(p => p.Name));
-        if (names.FirstOrDefault(name => !seen.Add(name.Value)) is { Value: not null } twice)
+        foreach (Located<string> name in names)
         {
-            scenario.Problem(twice.Problem(
-                $"\"{twice.Value}\" a second time", "a name that no other job or product has"));
-            return false;
+            if (!seen.Add(name.Value))
+            {
+                scenario.Problem(name.Problem(
+                    $"\"{name.Value}\" a second time", "a name that no other job or product has"));
+                return false;
+            }
         }
 
         ShopJob[] declared =

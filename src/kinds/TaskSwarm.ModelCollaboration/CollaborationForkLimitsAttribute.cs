@@ -18,7 +18,8 @@ internal sealed class CollaborationForkLimitsAttribute : ForkLimitsAttribute
     {
         (ScenarioReading<CollaborationSections> before, ScenarioReading<CollaborationSections> after) =
             fork.Readings<ScenarioReading<CollaborationSections>>();
-        (ProtocolSection old, ProtocolSection now) = (before.Sections.Collaboration, after.Sections.Collaboration);
+        ProtocolSection old = before.Sections.Collaboration;
+        ProtocolSection now = after.Sections.Collaboration;
         void Keep(string path, Func<ProtocolSection, object?> value, string reason) =>
             fork.RefuseIf(old.GetType() == now.GetType() && !Equals(value(old), value(now)), path, reason);
 

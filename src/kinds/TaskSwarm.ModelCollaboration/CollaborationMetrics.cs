@@ -118,7 +118,8 @@ internal sealed class EarlyStopping(double target, int rounds)
     {
         if (accuracy > _best)
         {
-            (_best, _bestRound) = (accuracy, round);
+            _best = accuracy;
+            _bestRound = round;
         }
 
         if (accuracy < target && round < rounds)

@@ -115,7 +115,12 @@ internal sealed record PerceptronSection(
 internal sealed class LayersAttribute : FieldAttribute
 {
     public LayersAttribute(string description)
-        : base(description) => (Min, Max, MaxItems) = (1, 100_000, 20);
+        : base(description)
+    {
+        Min = 1;
+        Max = 100_000;
+        MaxItems = 20;
+    }
 }
 
 /// <summary>The training fields of a member, common to all protocols.</summary>

@@ -38,7 +38,11 @@ internal sealed class LabelledTable(string file, List<Problem> problems, Action<
         int rows = 0;
         foreach (TableRow row in table.Rows)
         {
-            Array.ForEach(columns, column => column.Add(row));
+            foreach (Column column in columns)
+            {
+                column.Add(row);
+            }
+
             rows++;
         }
 
@@ -62,23 +66,31 @@ internal sealed class LabelledTable(string file, List<Problem> problems, Action<
             note($"{file}: {column.Name}: {string.Join(", ", column.Slips.Select(s => $"{s.Key} is {s.Value}"))}");
         }
 
-        foreach (IGrouping<string, Column> alike in columns.Where(c => c != label).GroupBy(c =>
-            c.Width == 0 ? "left out" : !c.IsNumeric ? "categories"
-            : (scales ? "standardised numbers" : "numbers") + (c.Count < rows ? ", with the mean in gaps" : "")))
+        string Treatment(Column column) => column switch
+        {
+            { Width: 0 } => "left out",
+            { IsNumeric: false } => "categories",
+            _ => (scales ? "standardised numbers" : "numbers") + (column.Count < rows ? ", with the mean in gaps" : ""),
+        };
+        foreach (IGrouping<string, Column> alike in columns.Where(c => c != label).GroupBy(Treatment))
         {
             note($"{file}: {alike.Key}: {string.Join(", ", alike.Take(12).Select(c => c.Name))}"
                 + (alike.Count() > 12 ? Invariant($" and {alike.Count() - 12} more") : ""));
         }
 
         long size = (long)rows * inputs.Sum(c => c.Width);
-        return size is 0 or > MaxNumbers ? Refuse(Invariant($"{size} numbers to learn from"), $"1 to {MaxNumbers}")
-            : problems.Count > 0 ? null
-            : Split(table, label, inputs, scales);
+        if (size is 0 or > MaxNumbers)
+        {
+            return Refuse(Invariant($"{size} numbers to learn from"), $"1 to {MaxNumbers}");
+        }
+
+        return problems.Count > 0 ? null : Split(table, label, inputs, scales);
     }
 
     private DataSet? Split(TextTable table, Column label, Column[] inputs, bool scales)
     {
-        (List<float> Numbers, List<byte> Classes) training = ([], []), testing = ([], []);
+        (List<float> Numbers, List<byte> Classes) training = ([], []);
+        (List<float> Numbers, List<byte> Classes) testing = ([], []);
         int[] seen = new int[MaxClasses];
         List<int> skipped = [];
         foreach (TableRow row in table.Rows)
@@ -92,7 +104,10 @@ internal sealed class LabelledTable(string file, List<Problem> problems, Action<
             int own = label.IndexIn(row);
             (List<float> numbers, List<byte> classes) = ++seen[own] % TestEvery == 2 ? testing : training;
             classes.Add((byte)own);
-            Array.ForEach(inputs, input => input.Write(row, numbers, scales));
+            foreach (Column input in inputs)
+            {
+                input.Write(row, numbers, scales);
+            }
         }
 
         note(Invariant($"{file}: {training.Classes.Count} rows to learn from, {testing.Classes.Count} for tests")
@@ -141,10 +156,24 @@ internal sealed class LabelledTable(string file, List<Problem> problems, Action<
             && _values.Values.All(value => double.IsInteger(value.Number ?? 0));
 
         /// <summary>Its number of inputs. An id has none: in a sorted table it would give the class away.</summary>
-        public int Width => Key.Split('_') is [.., "id"] or ["index" or "no" or "nr" or "row"] or ["unnamed", _]
-            || name.EndsWith("Id", StringComparison.Ordinal) || _counter.Steps > Math.Max(8, 0.9 * Count) ? 0
-            : IsNumeric ? 1
-            : _values.Count <= Math.Min(MaxCategories, Count / 2) ? Values.Length : 0;
+        public int Width
+        {
+            get
+            {
+                if (Key.Split('_') is [.., "id"] or ["index" or "no" or "nr" or "row"] or ["unnamed", _]
+                    || name.EndsWith("Id", StringComparison.Ordinal) || _counter.Steps > Math.Max(8, 0.9 * Count))
+                {
+                    return 0;
+                }
+
+                if (IsNumeric)
+                {
+                    return 1;
+                }
+
+                return _values.Count <= Math.Min(MaxCategories, Count / 2) ? Values.Length : 0;
+            }
+        }
 
         public void Add(TableRow row)
         {
@@ -192,7 +221,8 @@ internal sealed class LabelledTable(string file, List<Problem> problems, Action<
         /// <summary>Prices and shares count without their signs, which also hide their marks from the table.</summary>
         private double? NumberIn(TableRow row)
         {
-            string cell = row.Cells[place], digits = string.Concat(cell.Split('$', '£', '€', '¥', '%')).Trim();
+            string cell = row.Cells[place];
+            string digits = string.Concat(cell.Split('$', '£', '€', '¥', '%')).Trim();
             bool? comma = digits == cell ? null
                 : WritingHabits.DecimalCommaIn(digits) ?? (cell.AsSpan().ContainsAny("$£¥") ? false : null);
             double? number = comma is null ? row.Table.NumberIn(digits, isWhole: false)

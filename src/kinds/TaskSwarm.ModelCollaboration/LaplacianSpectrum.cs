@@ -51,10 +51,12 @@ internal readonly record struct LaplacianSpectrum(double Second, double Largest)
     /// x as the matrix minus x has negative pivots.</summary>
     private static double Eigenvalue(List<(double Diagonal, double Left)> rows, int rank)
     {
-        (double low, double high) = (0, rows.Max(r => r.Diagonal) + (2 * rows.Max(r => r.Left)));
+        double low = 0;
+        double high = rows.Max(r => r.Diagonal) + (2 * rows.Max(r => r.Left));
         for (double x = high / 2; x > low && x < high; x = (low + high) / 2)
         {
-            (double pivot, int below) = (1, 0);
+            double pivot = 1;
+            int below = 0;
             foreach ((double diagonal, double left) in rows)
             {
                 pivot = diagonal - x - (left * left / pivot);

@@ -142,7 +142,8 @@ internal record PeerPlan : ModelPlan
     public PeerPlan(ModelPlan common, InteractionGraph graph, SgdSettings settings)
         : base(common)
     {
-        (Graph, Settings) = (graph, settings);
+        Graph = graph;
+        Settings = settings;
         Training = WithFlippedLabels(common);
         Initial = ImmutableCollectionsMarshal.AsImmutableArray(
             Perceptron.Draw(Shape, new RandomStream(Seed, "collaboration", "model")));

@@ -55,9 +55,17 @@ internal sealed class ModelPlanBuilder(ScenarioReading<CollaborationSections> sc
         Located<string> source = _data.File ?? _data.Source;
         try
         {
-            return _data.File is null ? DataSets.Open(source.Value)
-                : TableImport.IsTable(source.Value) ? OpenTable(source.Value)
-                : NumpyArchive.Read(scenario.ReadBytes(source.Value, NumpyArchive.ReadFile));
+            if (_data.File is null)
+            {
+                return DataSets.Open(source.Value);
+            }
+
+            if (TableImport.IsTable(source.Value))
+            {
+                return OpenTable(source.Value);
+            }
+
+            return NumpyArchive.Read(scenario.ReadBytes(source.Value, NumpyArchive.ReadFile));
         }
         catch (InvalidDataException error)
         {
@@ -79,7 +87,11 @@ internal sealed class ModelPlanBuilder(ScenarioReading<CollaborationSections> sc
         List<Problem> problems = [];
         DataSet? data = new LabelledTable(file, problems, scenario.Note).Read(
             scenario.ReadBytes(file, NumpyArchive.ReadFile), _data.Label, _sections.Members.All(m => m.Onnx is null));
-        problems.ForEach(scenario.Problem);
+        foreach (Problem problem in problems)
+        {
+            scenario.Problem(problem);
+        }
+
         return data;
     }
 

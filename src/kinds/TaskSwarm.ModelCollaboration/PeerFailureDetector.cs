@@ -24,7 +24,12 @@ internal sealed class PeerFailureDetector(PeerPlan plan, int number, SimDuration
     public void Begin(SimTime now)
     {
         Incarnation = now;
-        foreach (int neighbour in timeout == default ? [] : plan.Graph.Neighbours(number))
+        if (timeout == default)
+        {
+            return;
+        }
+
+        foreach (int neighbour in plan.Graph.Neighbours(number))
         {
             _watch.Watch(plan.Members[neighbour], now);
         }

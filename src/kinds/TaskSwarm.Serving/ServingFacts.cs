@@ -45,7 +45,8 @@ internal sealed class ServingFacts(ServingPlan plan, SimTime end) : IScenarioFac
 
         StreamSection level = plan.StreamOf(request);
         int further = Math.Max(1, request.Output - 1);
-        (SimDuration wait, SimDuration rest) = (answer.FirstToken - release, answer.End - answer.FirstToken);
+        SimDuration wait = answer.FirstToken - release;
+        SimDuration rest = answer.End - answer.FirstToken;
         long waited = Math.Max(0, (wait - level.FirstToken).Micros);
         long slowed = Math.Max(0, (rest - (level.PerToken * further)).Micros);
         if (waited + slowed == 0)
@@ -56,8 +57,12 @@ internal sealed class ServingFacts(ServingPlan plan, SimTime end) : IScenarioFac
         var each = new SimDuration((rest.Micros + further - 1) / further);
         string first = $"its first token came after {wait} (limit {level.FirstToken})";
         string others = $"it took {each} per token (limit {level.PerToken})";
-        return new MissedLevel(
-            new SimDuration(waited + slowed), slowed == 0 ? first : waited == 0 ? others : $"{others}, and {first}",
-            waited > 0 ? answer.FirstToken : null);
+        string what = (waited, slowed) switch
+        {
+            (_, 0) => first,
+            (0, _) => others,
+            _ => $"{others}, and {first}",
+        };
+        return new MissedLevel(new SimDuration(waited + slowed), what, waited > 0 ? answer.FirstToken : null);
     }
 }

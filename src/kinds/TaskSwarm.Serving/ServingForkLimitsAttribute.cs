@@ -27,7 +27,8 @@ internal sealed class ServingForkLimitsAttribute : ForkLimitsAttribute
             return;
         }
 
-        (ServingPlan before, ServingPlan after) = (PlanOf(fork.Before), PlanOf(fork.After));
+        ServingPlan before = PlanOf(fork.Before);
+        ServingPlan after = PlanOf(fork.After);
         if (before.Requests.FirstOrDefault(request => IsMoved(request, after, fork)) is { } moved)
         {
             fork.Refusals.Add((

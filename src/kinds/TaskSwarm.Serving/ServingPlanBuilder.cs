@@ -133,13 +133,16 @@ internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenar
     private bool HasTwice(string section, IEnumerable<string> names)
     {
         var known = new HashSet<string>(StringComparer.Ordinal);
-        string? twice = names.FirstOrDefault(name => !known.Add(name));
-        if (twice is not null)
+        foreach (string name in names)
         {
-            scenario.Problem(section, $"two called \"{twice}\"", "unique names");
+            if (!known.Add(name))
+            {
+                scenario.Problem(section, $"two called \"{name}\"", "unique names");
+                return true;
+            }
         }
 
-        return twice is not null;
+        return false;
     }
 
     private InstancePlan? PlanOf(InstanceSection section)
@@ -192,9 +195,11 @@ internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenar
         SimDuration begin = SimDuration.Zero;
         do
         {
-            drawn = ends.Count % LateAnswers.Repetitions == 0
-                ? DrawRequests(ends.Count / LateAnswers.Repetitions, longest)
-                : drawn;
+            if (ends.Count % LateAnswers.Repetitions == 0)
+            {
+                drawn = DrawRequests(ends.Count / LateAnswers.Repetitions, longest);
+            }
+
             if (drawn is null)
             {
                 return null;
@@ -266,7 +271,8 @@ internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenar
     private bool AreTooMany(int draw, int longest)
     {
         StreamSection[] streams = [.. _sections.Requests.Where(s => s.Arrivals is not null)];
-        (long requests, long segments) = (streams.Sum(s => (long)s.Arrivals!.Count), 0);
+        long requests = streams.Sum(s => (long)s.Arrivals!.Count);
+        long segments = 0;
         using IEnumerator<int> lengths = streams.Where(s => s.Arrivals!.Turns > 1)
             .SelectMany(s => ArrivalGenerator.Lengths(s.Arrivals!, longest, RandomOf(s, draw))).GetEnumerator();
         while (requests <= RequestReader.MaxDrawn && lengths.MoveNext())

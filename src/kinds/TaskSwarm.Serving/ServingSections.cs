@@ -32,12 +32,20 @@ internal sealed record ServingSections(
             [(nameof(Models), Models.Count), (nameof(Instances), Instances.Count), (nameof(Requests), Requests.Count)];
         foreach ((string member, int count) in lists)
         {
-            problems.RefuseIf(
-                Outcomes is null && count == 0, member, "nothing", "a list of at least one item",
-                "only a scenario with outcomes needs none");
-            problems.RefuseIf(
-                Outcomes is not null && count > 0, member, "a list beside outcomes", "only one of them",
-                "the models of a team are in its table, or in outcomes.models");
+            if (Outcomes is null && count == 0)
+            {
+                problems.Add(
+                    member, "nothing", "a list of at least one item", "only a scenario with outcomes needs none");
+            }
+
+            if (Outcomes is not null && count > 0)
+            {
+                problems.Add(
+                    member,
+                    "a list beside outcomes",
+                    "only one of them",
+                    "the models of a team are in its table, or in outcomes.models");
+            }
         }
     }
 }
@@ -76,7 +84,10 @@ internal sealed record ModelSection(
                 return quality;
             }
 
-            ofAny = key == AnyTask ? quality : ofAny;
+            if (key == AnyTask)
+            {
+                ofAny = quality;
+            }
         }
 
         return ofAny;

@@ -10,7 +10,8 @@ internal sealed class TrafficForkLimitsAttribute : ForkLimitsAttribute
 {
     public override void Check(NewFork fork)
     {
-        (TrafficPlan before, TrafficPlan after) = (PlanOf(fork.Before), PlanOf(fork.After));
+        TrafficPlan before = PlanOf(fork.Before);
+        TrafficPlan after = PlanOf(fork.After);
         fork.KeepFirstPolicy<TrafficSections>(s => s.Learning);
         fork.RefuseIf(
             !SignalsOf(before).SequenceEqual(SignalsOf(after)), "crossings",

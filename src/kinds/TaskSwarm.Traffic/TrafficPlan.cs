@@ -56,9 +56,18 @@ internal sealed record TrafficPlan(
     public required SimTime End { get; init; }
 
     /// <summary>Seconds between two reports to the controllers of signals; null if they decide nothing.</summary>
-    public int? ReportEvery => Control == SignalMethod.FixedTime ? null
-        : Control == SignalMethod.MaxPressure ? (int)Signals.Every.Seconds
-        : 1;
+    public int? ReportEvery
+    {
+        get
+        {
+            if (Control == SignalMethod.FixedTime)
+            {
+                return null;
+            }
+
+            return Control == SignalMethod.MaxPressure ? (int)Signals.Every.Seconds : 1;
+        }
+    }
 
     public bool IsClosed(Road road, int lane, int second) => IncidentsAt[road.SectionCrossing.Number].Any(
         i => i is Incident.ClosedLane closed && closed.Road == road && closed.Lane == lane && closed.IsOn(second));

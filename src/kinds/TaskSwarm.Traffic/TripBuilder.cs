@@ -71,9 +71,18 @@ internal sealed class TripBuilder(
             .. scenario.Sections.Vehicles.Select(stream => stream.Name).DistinctBy(name => name.Value)
                 .Select(name => (name, numbered.GetValueOrDefault(name.Value, []))),
         ];
-        return scenario.RequireUniqueNames(groups)
-            ? [.. trips.OrderBy(trip => trip.Start).Select(trip => trip with { Name = numbered[trip.Name].Dequeue() })]
-            : null;
+        if (!scenario.RequireUniqueNames(groups))
+        {
+            return null;
+        }
+
+        List<PlannedTrip> named = [];
+        foreach (PlannedTrip trip in trips.OrderBy(trip => trip.Start))
+        {
+            named.Add(trip with { Name = numbered[trip.Name].Dequeue() });
+        }
+
+        return [.. named];
     }
 
     /// <summary>The seconds in which the vehicles of a stream start.</summary>
@@ -97,7 +106,8 @@ internal sealed class TripBuilder(
     {
         if (stream is { From: { } from, To: { } to })
         {
-            (int start, int end) = (names.JunctionOf(from), names.JunctionOf(to));
+            int start = names.JunctionOf(from);
+            int end = names.JunctionOf(to);
             return start < 0 || end < 0 ? [] : Checked(from, WaysFrom(start).GetValueOrDefault(to.Value, []));
         }
 
@@ -143,8 +153,12 @@ internal sealed class TripBuilder(
 
     private ImmutableArray<int> Checked(Located<string> place, ImmutableArray<int> way)
     {
-        scenario.RefuseIf(way.IsEmpty, place.Problem(
-            $"no way at \"{place.Value}\"", "roads that are connected", "lanes must serve the turns"));
+        if (way.IsEmpty)
+        {
+            scenario.Problem(place.Problem(
+                $"no way at \"{place.Value}\"", "roads that are connected", "lanes must serve the turns"));
+        }
+
         return way;
     }
 }

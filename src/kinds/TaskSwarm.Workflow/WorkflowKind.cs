@@ -75,9 +75,12 @@ public sealed class WorkflowKind : IScenarioKind<WorkflowSections>
     Simulation? IScenarioKind<WorkflowSections>.Build(ScenarioReading<WorkflowSections> scenario)
     {
         ArgumentNullException.ThrowIfNull(scenario);
-        scenario.NoteIf(
-            scenario.Link.BitsPerSecond > 0,
-            "network.bandwidth limits the messages of agents; the data of tasks moves at the bandwidth of the units");
+        if (scenario.Link.BitsPerSecond > 0)
+        {
+            scenario.Note("network.bandwidth limits the messages of agents; "
+                + "the data of tasks moves at the bandwidth of the units");
+        }
+
         var plans = new WorkflowPlans(scenario);
         return plans.Make() is { } plan
             ? CrewAgents.Simulate(scenario, plan, (log, faults) => new WorkflowLog(

@@ -166,6 +166,10 @@ internal sealed class ScaleAttribute : FieldAttribute
     public ScaleAttribute()
         : base("range of a uniformly drawn factor on the work of all tasks of a job")
     {
-        (Min, Max, MinItems, MaxItems, Default) = (0.001, 1000, 2, 2, "[1, 1]");
+        Min = 0.001;
+        Max = 1000;
+        MinItems = 2;
+        MaxItems = 2;
+        Default = "[1, 1]";
     }
 }

@@ -64,7 +64,8 @@ internal sealed class Accrual(ContractNetOptions options)
             _common = _common.With(isLong, CommonMemory);
         }
 
-        (peer.SentAt, peer.IsBeating) = (sentAt, isBeating);
+        peer.SentAt = sentAt;
+        peer.IsBeating = isBeating;
     }
 
     /// <summary>Counts the answers to a call. Programs keep the timing that they were written for.</summary>

@@ -42,7 +42,8 @@ internal sealed class Awards(
     /// <inheritdoc cref="ContractNetInitiator.Transfer"/>
     public void Transfer(AgentContext context, OpenTask task, Bid winner, Reason? reason)
     {
-        (AgentId earlier, int attempt) = (task.Holder, task.Attempt);
+        AgentId earlier = task.Holder;
+        int attempt = task.Attempt;
         task.Round = Direct;
         HandTo(context, task, winner);
         KeepWatching(context);
@@ -142,7 +143,8 @@ internal sealed class Awards(
     {
         End(context, open);
         tasks.SetState(open, TaskState.Awarded);
-        (open.Holder, open.IsPutOff) = (winner.Bidder, false);
+        open.Holder = winner.Bidder;
+        open.IsPutOff = false;
         open.HeardAt = LeaseStart(open, context.Now);
         groups?.BeginAward(open, context.Now);
 

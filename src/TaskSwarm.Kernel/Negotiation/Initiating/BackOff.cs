@@ -29,7 +29,8 @@ internal sealed class BackOff(ContractNetOptions options, IInitiatorHost host, T
     /// <summary>Sets the timer for the next announcement.</summary>
     public Outcome PutOff(AgentContext context, OpenTask open, Reason reason)
     {
-        (open.IsPutOff, open.PutOffFor) = (true, reason);
+        open.IsPutOff = true;
+        open.PutOffFor = reason;
         RetryAfter(context, open, PauseOf(context, open));
         return new Outcome.PutOff(open.Task, reason);
     }

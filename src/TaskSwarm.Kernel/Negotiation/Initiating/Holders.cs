@@ -164,7 +164,8 @@ internal sealed class Holders(
         {
             if (FindAward(conversation, holder, attempt) is OpenTask open)
             {
-                (open.HeardAt, open.UnconfirmedSince) = (trusted, SimTime.Never);
+                open.HeardAt = trusted;
+                open.UnconfirmedSince = SimTime.Never;
                 confirmed.Add((conversation, attempt));
             }
             else
@@ -207,7 +208,11 @@ internal sealed class Holders(
         groups?.NoteFailure(failed);
         context.Emit(new FailureDetected(failed));
         yield return new Outcome.Suspected(failed);
-        Array.ForEach(lost, open => open.LostBy = failed);
+        foreach (OpenTask open in lost)
+        {
+            open.LostBy = failed;
+        }
+
         foreach (OpenTask open in lost)
         {
             if (tasks.Find(open.Task.Id) is not null && open.Holder == failed

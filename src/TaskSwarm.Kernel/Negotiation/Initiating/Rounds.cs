@@ -24,7 +24,9 @@ internal sealed class Rounds(
     public Outcome? Announce(AgentContext context, OpenTask open, bool waits = false)
     {
         open.Announcement++;
-        (open.Round, open.IsPutOff, open.Ceiling) = (0, false, double.PositiveInfinity);
+        open.Round = 0;
+        open.IsPutOff = false;
+        open.Ceiling = double.PositiveInfinity;
         tasks.SetCalling(open, false);
         open.Bids.Clear();
         return !waits && host.CallsAtOnce(context, open.Task) ? Call(context, open) : null;
@@ -114,10 +116,15 @@ internal sealed class Rounds(
     public IEnumerable<Outcome> Decide(AgentContext context, OpenTask open) =>
         batch is null ? Outcome.Of(DecideAlone(context, open)) : DecideBatch(context, batch);
 
-    private IEnumerable<Outcome> AfterAnswer(AgentContext context, OpenTask open, AgentId bidder) =>
-        groups is not null && peers.IsSuspected(bidder) ? WelcomeBack(context, open, bidder)
-        : open.Awaited.Count == 0 ? Decide(context, open)
-        : [];
+    private IEnumerable<Outcome> AfterAnswer(AgentContext context, OpenTask open, AgentId bidder)
+    {
+        if (groups is not null && peers.IsSuspected(bidder))
+        {
+            return WelcomeBack(context, open, bidder);
+        }
+
+        return open.Awaited.Count == 0 ? Decide(context, open) : [];
+    }
 
     /// <summary>A directory names an agent last that was considered failed; its answer shows that it is up.</summary>
     private IEnumerable<Outcome> WelcomeBack(AgentContext context, OpenTask open, AgentId bidder)
@@ -125,9 +132,12 @@ internal sealed class Rounds(
         peers.Hear(bidder, context.Now);
         yield return new Outcome.Back(bidder);
         backOff.Hurry(context);
-        foreach (Outcome outcome in open.Awaited.Count == 0 ? Decide(context, open) : [])
+        if (open.Awaited.Count == 0)
         {
-            yield return outcome;
+            foreach (Outcome outcome in Decide(context, open))
+            {
+                yield return outcome;
+            }
         }
     }
 
@@ -135,7 +145,11 @@ internal sealed class Rounds(
     {
         open.Called.Clear();
         open.Called.AddRange(group);
-        LastCallAt = open.Called.Count > 0 ? context.Now : LastCallAt;
+        if (open.Called.Count > 0)
+        {
+            LastCallAt = context.Now;
+        }
+
         return NextRound(context, open, double.PositiveInfinity);
     }
 
@@ -157,7 +171,8 @@ internal sealed class Rounds(
         tasks.SetCalling(open, true);
         open.Awaited.Clear();
         open.Awaited.UnionWith(open.Called);
-        (open.RefusalsOfRound, open.ReplyBy) = (0, context.Now + options.ReplyWithin);
+        open.RefusalsOfRound = 0;
+        open.ReplyBy = context.Now + options.ReplyWithin;
         if (open.Called.Count == 0)
         {
             return DecideAlone(context, open);
@@ -199,7 +214,11 @@ internal sealed class Rounds(
         }
 
         // Without a ceiling it is a new call, to which all may answer.
-        LastCallAt = double.IsPositiveInfinity(ceiling) ? context.Now : LastCallAt;
+        if (double.IsPositiveInfinity(ceiling))
+        {
+            LastCallAt = context.Now;
+        }
+
         open.Ceiling = ceiling;
         open.ForgetAnswers();
         return NextRound(context, open, ceiling);

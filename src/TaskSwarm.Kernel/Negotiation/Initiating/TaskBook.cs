@@ -52,7 +52,8 @@ internal sealed class TaskBook
 
     public void SetState(OpenTask open, TaskState state)
     {
-        (open.State, open.AskedBack) = (state, null);
+        open.State = state;
+        open.AskedBack = null;
         _ = state == TaskState.Announced
             ? _unawarded?.Add(open.Task.Id.Number)
             : _unawarded?.Remove(open.Task.Id.Number);

@@ -28,10 +28,12 @@ internal sealed class RiskMap
 
     public RiskMap(RouteSheet sheet)
     {
-        (_sheet, _stops) = (sheet, [.. sheet.Routes.Tours.SelectMany(tour => tour.Stops)]);
+        _sheet = sheet;
+        _stops = [.. sheet.Routes.Tours.SelectMany(tour => tour.Stops)];
         Vec3[] all =
             [.. _stops.SelectMany(stop => stop.Way.Append(stop.Place)), .. sheet.Undone.Select(u => u.Order.Delivery)];
-        Vec3 low = new(all.Min(p => p.X), all.Min(p => p.Y), 0), high = new(all.Max(p => p.X), all.Max(p => p.Y), 0);
+        Vec3 low = new(all.Min(p => p.X), all.Min(p => p.Y), 0);
+        Vec3 high = new(all.Max(p => p.X), all.Max(p => p.Y), 0);
         _centre = 0.5 * (low + high);
         _scale =
             Math.Min((Width - (2 * Border)) / (1 + high.X - low.X), (Height - (2 * Border)) / (1 + high.Y - low.Y));

@@ -27,7 +27,8 @@ internal static class RouteMap
             new { vehicle = tour.Vehicle, tour = tour.Tour, km = LengthOf(tour) }));
         IEnumerable<object> points = RouteTable.RowsOf(sheet).Where(row => row.Finding is null).Select(row => Feature(
             "Point", PositionOf(map, row.Place), table.CellsOf(row, time => sheet.Clock.TextOf(time))));
-        (string type, IEnumerable<object> features) = ("FeatureCollection", lines.Concat(points));
+        string type = "FeatureCollection";
+        IEnumerable<object> features = lines.Concat(points);
         object all = sheet.Simulation.Scene().Credit is { } attribution
             ? new { type, attribution, features }
             : new { type, features };

@@ -37,7 +37,8 @@ internal static class RouteSolution
         RouteStop[] stops = [.. tour.Stops];
         for (int k = 1; k < stops.Length; k++)
         {
-            (RouteStop before, RouteStop stop) = (stops[k - 1], stops[k]);
+            RouteStop before = stops[k - 1];
+            RouteStop stop = stops[k];
             if (stop.Kind == RouteStopKind.End)
             {
                 stops[k] = stop with { Aboard = before.Aboard };
@@ -75,7 +76,8 @@ internal static class RouteSolution
         double metres = 0;
         foreach (RouteStop stop in tour.Stops)
         {
-            (driving, metres) = (driving + stop.Driving, metres + stop.Metres);
+            driving += stop.Driving;
+            metres += stop.Metres;
             yield return Object(
             [
                 .. Stop(sheet, TypeOf(stop), stop.Order, stop.Label, stop.Place),

@@ -88,9 +88,17 @@ internal static class RouteTable
     public static IEnumerable<RouteRow> StopsOf(IEnumerable<DrivenTour> tours)
     {
         double metres = 0;
-        return [.. from tour in tours
-            from stop in tour.Stops.Index()
-            select new RouteRow(tour, stop.Index, stop.Item, metres += stop.Item.Metres, null)];
+        List<RouteRow> rows = [];
+        foreach (DrivenTour tour in tours)
+        {
+            foreach ((int index, RouteStop stop) in tour.Stops.Index())
+            {
+                metres += stop.Metres;
+                rows.Add(new RouteRow(tour, index, stop, metres, null));
+            }
+        }
+
+        return rows;
     }
 
     public static double? Kilometres(double? metres) => metres is double m ? Math.Round(m / 1000, MetreDigits) : null;

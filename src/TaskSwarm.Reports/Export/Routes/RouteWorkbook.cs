@@ -51,7 +51,8 @@ internal static class RouteWorkbook
         var format = new DynamicExcelColumn(column.Name);
         if (column.Type == typeof(SimTime) && hasDates)
         {
-            (format.Format, format.Width) = (TimeFormat, TimeWidth);
+            format.Format = TimeFormat;
+            format.Width = TimeWidth;
         }
         else if (column.Type == typeof(SimTime) || column.Type == typeof(string))
         {

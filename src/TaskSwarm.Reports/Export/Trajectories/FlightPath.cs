@@ -69,7 +69,9 @@ internal sealed class FlightPath(string name)
             return Body.At(_bodies[Math.Max(i, 0)].Position);
         }
 
-        (Body from, Body to, double span) = (_bodies[i], _bodies[i + 1], _times[i + 1] - _times[i]);
+        Body from = _bodies[i];
+        Body to = _bodies[i + 1];
+        double span = _times[i + 1] - _times[i];
         double t = seconds - _times[i];
         if (span > Gap * Step)
         {

@@ -40,13 +40,21 @@ internal sealed record TrajectoryFormat(
     public IReadOnlyList<string> Check(TrajectorySet set, string path)
     {
         double steps = Math.Ceiling(set.Millis / 1000.0 * set.Rate);
-        string? objection = NeedsDegrees && set.Map is null
-            ? $"{Name} needs latitudes and longitudes, and the scenario has no origin; use --origin LAT,LON."
-            : IsOfAgent(path) && set.Agents.Count > 1
-                ? Invariant($"{Name} writes one file for each of the {set.Agents.Count} agents; use a folder or .zip.")
-            : steps * set.Agents.Count > MaxPoints
-                ? Invariant($"The export exceeds {MaxPoints:0} points; lower --rate, or use --from and --to.")
-            : null;
+        string? objection = null;
+        if (NeedsDegrees && set.Map is null)
+        {
+            objection = $"{Name} needs latitudes and longitudes, and the scenario has no origin; use --origin LAT,LON.";
+        }
+        else if (IsOfAgent(path) && set.Agents.Count > 1)
+        {
+            objection = Invariant(
+                $"{Name} writes one file for each of the {set.Agents.Count} agents; use a folder or .zip.");
+        }
+        else if (steps * set.Agents.Count > MaxPoints)
+        {
+            objection = Invariant($"The export exceeds {MaxPoints:0} points; lower --rate, or use --from and --to.");
+        }
+
         string?[] notes =
         [
             !HasLights && set.Agents.Any(agent => agent.HasLights) ? $"Lights are omitted: {Name} has none." : null,

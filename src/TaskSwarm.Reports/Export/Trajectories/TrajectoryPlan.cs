@@ -98,7 +98,8 @@ internal sealed class TrajectoryPlan(MapProjection map, double fastest)
             return;
         }
 
-        (Vec3 start, Vec3 end) = (points[0].Body.Position, points[^1].Body.Position);
+        Vec3 start = points[0].Body.Position;
+        Vec3 end = points[^1].Body.Position;
         bool lands = Math.Abs(end.Z) < Tolerance || (end.Z < 0 && points[^1].Body.Velocity == Vec3.Zero);
         bool IsClear(TrajectoryPoint point, Vec3 pad) => point.Body.Position - pad is var away
             && (away.Z >= Math.Min(SafeHeight, top - Tolerance) || away.Length > 2 * SafeHeight);
@@ -116,7 +117,8 @@ internal sealed class TrajectoryPlan(MapProjection map, double fastest)
         _at = start with { Z = 0 };
         double share = above.Z / (above.Z + above.DistanceTo(entry));
         FlyTo(Takeoff, above, double.Lerp(_seconds, points[first].Seconds, share), 0);
-        List<TrajectoryPoint> clear = points[first..(last + 1)], way = keepsAll ? clear : SwingFilter
+        List<TrajectoryPoint> clear = points[first..(last + 1)];
+        List<TrajectoryPoint> way = keepsAll ? clear : SwingFilter
             .Corners(clear.ConvertAll(p => (p.Seconds, p.Body.Position)), new Vec3(Tolerance, Tolerance, Tolerance))
             .ConvertAll(i => clear[i]);
         for (int i = 0; i < way.Count; i++)

@@ -104,9 +104,11 @@ internal sealed class AgentDrawing(PlaybackReader run, Camera camera)
     /// all.</summary>
     private void WriteBeside(Frame frame, SKPoint at, string name, int held, SKColor colour)
     {
-        const float Away = 13, Height = 17;
+        const float Away = 13;
+        const float Height = 17;
         string count = held > 0 ? $"  {held}" : "";
-        float wide = Small.MeasureText(name), width = wide + Small.MeasureText(count);
+        float wide = Small.MeasureText(name);
+        float width = wide + Small.MeasureText(count);
         foreach ((float x, float y) in (ReadOnlySpan<(float, float)>)
         [
             (Away, 5), (-Away - width, 5), (-width / 2, -Away), (-width / 2, Away + 10),
@@ -125,7 +127,16 @@ internal sealed class AgentDrawing(PlaybackReader run, Camera camera)
 
     private SKColor ColourOf(int agent, double tick)
     {
-        int number = run.Header.Squads.Count > 1 ? _squads[agent] : run.Header.AgentCount <= MaxNames ? agent : 0;
+        int number = 0;
+        if (run.Header.Squads.Count > 1)
+        {
+            number = _squads[agent];
+        }
+        else if (run.Header.AgentCount <= MaxNames)
+        {
+            number = agent;
+        }
+
         return run.HasLights ? run.LightAt(agent, tick) ?? Faint : Colours[number % Colours.Length];
     }
 }

@@ -15,7 +15,8 @@ internal static class AreaOutlines
     /// equator and a meridian.</summary>
     public static IEnumerable<(SKPoint3 From, SKPoint3 To)> Of(PlaybackArea area, bool isVolume)
     {
-        (double[] low, double[] high) = (area.Low, area.High);
+        double[] low = area.Low;
+        double[] high = area.High;
         double Across(int axis, double share) => (low[axis] + high[axis] + (share * (high[axis] - low[axis]))) / 2;
         (double Cos, double Sin)[] circle = [.. Enumerable.Range(0, CornersOfCircle)
             .Select(i => (double.CosPi(2.0 * i / CornersOfCircle), double.SinPi(2.0 * i / CornersOfCircle)))];
@@ -26,17 +27,23 @@ internal static class AreaOutlines
             _ => [.. circle.Select(p => new[] { Across(0, p.Cos), Across(1, p.Sin) })],
         };
         SKPoint3[] At(double height) => [.. outline.Select(corner => Point(corner[0], corner[1], height))];
-        return !isVolume || high[2] <= low[2] ? Ring(At(low[2]))
-            : area.Form == "sphere" ?
-            [
+        if (!isVolume || high[2] <= low[2])
+        {
+            return Ring(At(low[2]));
+        }
+
+        if (area.Form == "sphere")
+        {
+            return [
                 .. Ring(At(Across(2, 0))),
                 .. Ring([.. circle.Select(p => Point(Across(0, p.Cos), Across(1, 0), Across(2, p.Sin)))]),
-            ]
-            :
-            [
-                .. Ring(At(low[2])), .. Ring(At(high[2])),
-                .. At(low[2]).Zip(At(high[2])).Where((_, i) => i % Math.Max(1, outline.Length / Posts) == 0),
             ];
+        }
+
+        return [
+            .. Ring(At(low[2])), .. Ring(At(high[2])),
+            .. At(low[2]).Zip(At(high[2])).Where((_, i) => i % Math.Max(1, outline.Length / Posts) == 0),
+        ];
     }
 
     private static SKPoint3 Point(double x, double y, double z) => new((float)x, (float)y, (float)z);

@@ -16,16 +16,20 @@ internal sealed class Camera
     public Camera(PlaybackHeader header, SKRect area)
     {
         _isVolume = header.Space == "volume";
-        (double[] min, double[] max) = (header.Box.Min, header.Box.Max);
+        double[] min = header.Box.Min;
+        double[] max = header.Box.Max;
         SKPoint[] corners =
         [
             .. Enumerable.Range(0, 8).Select(i => Flat(new SKPoint3(
                 (float)((i & 1) == 0 ? min[0] : max[0]), (float)((i & 2) == 0 ? min[1] : max[1]),
                 (float)((i & 4) == 0 ? min[2] : max[2])))),
         ];
-        float left = corners.Min(c => c.X), right = corners.Max(c => c.X);
-        float low = corners.Min(c => c.Y), high = corners.Max(c => c.Y);
-        float width = Math.Max(right - left, 1e-6f), height = Math.Max(high - low, 1e-6f);
+        float left = corners.Min(c => c.X);
+        float right = corners.Max(c => c.X);
+        float low = corners.Min(c => c.Y);
+        float high = corners.Max(c => c.Y);
+        float width = Math.Max(right - left, 1e-6f);
+        float height = Math.Max(high - low, 1e-6f);
         Scale = Math.Min(area.Width / width, area.Height / height);
 
         // A graph has no scale, so it may fill the picture.
@@ -55,7 +59,10 @@ internal sealed class Camera
     /// <summary>A parallel projection; a volume is turned by 20 degrees and seen from 35 degrees above.</summary>
     private SKPoint Flat(SKPoint3 at)
     {
-        const float Cos = 0.940f, Sin = 0.342f, Up = 0.819f, Depth = 0.574f;
+        const float Cos = 0.940f;
+        const float Sin = 0.342f;
+        const float Up = 0.819f;
+        const float Depth = 0.574f;
         return !_isVolume ? new SKPoint(at.X, at.Y)
             : new SKPoint((at.X * Cos) + (at.Y * Sin), (((at.Y * Cos) - (at.X * Sin)) * Depth) + (at.Z * Up));
     }
@@ -64,7 +71,12 @@ internal sealed class Camera
     {
         double size = Math.Max(max[0] - min[0], max[1] - min[1]) / Lines;
         double power = Math.Pow(10, Math.Floor(Math.Log10(Math.Max(size, 1e-9))));
-        double step = power * (size / power < 2 ? 2 : size / power < 5 ? 5 : 10);
+        double step = (size / power) switch
+        {
+            < 2 => 2 * power,
+            < 5 => 5 * power,
+            _ => 10 * power,
+        };
         SKPoint At(double x, double y) => Show(new SKPoint3((float)x, (float)y, (float)Math.Min(0, min[2])));
         IEnumerable<double> Along(int axis) =>
             Enumerable.InfiniteSequence(Math.Ceiling(min[axis] / step) * step, step).TakeWhile(at => at <= max[axis]);

@@ -54,7 +54,8 @@ internal sealed class Frame(SKCanvas canvas, double tick, double ticksPerSecond,
 
     private SKPaint Paint(SKColor colour, float? stroke)
     {
-        (_paint.Color, _paint.StrokeWidth) = (colour, stroke ?? 0);
+        _paint.Color = colour;
+        _paint.StrokeWidth = stroke ?? 0;
         _paint.Style = stroke is null ? SKPaintStyle.Fill : SKPaintStyle.Stroke;
         return _paint;
     }

@@ -63,8 +63,10 @@ internal sealed class FrameDrawing(PlaybackReader run, double length)
     /// <summary>The moments that are incidents; others, such as awards, are too many.</summary>
     internal static IEnumerable<Incident> IncidentsOf(PlaybackReader run)
     {
-        (uint[] times, byte[] kinds) = (run.Column<uint>("moment.time"), run.Column<byte>("moment.kind"));
-        (int[] agents, int[] tasks) = (run.Column<int>("moment.agent"), run.Column<int>("moment.task"));
+        uint[] times = run.Column<uint>("moment.time");
+        byte[] kinds = run.Column<byte>("moment.kind");
+        int[] agents = run.Column<int>("moment.agent");
+        int[] tasks = run.Column<int>("moment.task");
         uint[] texts = run.Column<uint>("moment.text");
         return from i in Enumerable.Range(0, times.Length)
                let kind = run.Header.MomentKinds[kinds[i]]
@@ -120,7 +122,9 @@ internal sealed class FrameDrawing(PlaybackReader run, double length)
 
     private void DrawTimeBar(Frame frame, double part)
     {
-        (float left, float right, float y) = (Margin, VideoFile.Width - Margin, VideoFile.Height - 20);
+        float left = Margin;
+        float right = VideoFile.Width - Margin;
+        float y = VideoFile.Height - 20;
         frame.Rectangle(new SKRect(left, y, right, y + 4), Grid);
         frame.Rectangle(new SKRect(left, y, left + ((right - left) * (float)part), y + 4), Faint);
         foreach (Incident incident in _incidents)
@@ -145,9 +149,17 @@ internal sealed class FrameDrawing(PlaybackReader run, double length)
         }
 
         var time = TimeSpan.FromSeconds(seconds);
-        return _header.End < 120 ? string.Create(CultureInfo.InvariantCulture, $"{seconds:0.0} s")
-            : _header.End < 86_400 ? time.ToString(@"h\:mm\:ss", CultureInfo.InvariantCulture)
-            : string.Create(CultureInfo.InvariantCulture, $"day {time.Days + 1}, {time:hh\\:mm}");
+        if (_header.End < 120)
+        {
+            return string.Create(CultureInfo.InvariantCulture, $"{seconds:0.0} s");
+        }
+
+        if (_header.End < 86_400)
+        {
+            return time.ToString(@"h\:mm\:ss", CultureInfo.InvariantCulture);
+        }
+
+        return string.Create(CultureInfo.InvariantCulture, $"day {time.Days + 1}, {time:hh\\:mm}");
     }
 
     /// <summary>A fault, a loss or a recovery.</summary>

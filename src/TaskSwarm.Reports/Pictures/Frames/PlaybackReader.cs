@@ -20,10 +20,16 @@ internal sealed class PlaybackReader
         Header = JsonSerializer.Deserialize<PlaybackHeader>(
             PlaybackFile.HeaderOf(file).Span, JsonSerializerOptions.Web)!;
         Rows RowsOf(string name) => new(Column<uint>($"{name}.first"), Column<uint>($"{name}.time"));
-        (_path, _status, _change) = (RowsOf("path"), RowsOf("status"), RowsOf("change"));
-        (_light, _absence) = (RowsOf("light"), RowsOf("absent"));
-        (_pathX, _pathY, _pathZ) = (Column<ushort>("path.x"), Column<ushort>("path.y"), Column<ushort>("path.z"));
-        (_statusValue, _statusHeld) = (Column<byte>("status.value"), Column<ushort>("status.held"));
+        _path = RowsOf("path");
+        _status = RowsOf("status");
+        _change = RowsOf("change");
+        _light = RowsOf("light");
+        _absence = RowsOf("absent");
+        _pathX = Column<ushort>("path.x");
+        _pathY = Column<ushort>("path.y");
+        _pathZ = Column<ushort>("path.z");
+        _statusValue = Column<byte>("status.value");
+        _statusHeld = Column<ushort>("status.held");
         _changeKind = Column<byte>("change.kind");
         _lightRgb = Column<int>("light.rgb");
         _absent = Column<int>("absent.value");
@@ -94,7 +100,8 @@ internal sealed class PlaybackReader
     /// <summary>The last index whose value is at most a limit; the one before the first if there is none.</summary>
     public static int LastUpTo(uint[] values, int from, int to, double max)
     {
-        (int low, int high) = (from, to);
+        int low = from;
+        int high = to;
         while (low < high)
         {
             int middle = (low + high) / 2;

@@ -28,9 +28,12 @@ internal sealed class WorldDrawing(PlaybackReader run, Camera camera)
 
     public void DrawGround(Frame frame)
     {
-        foreach ((SKPoint from, SKPoint to) in Backdrop is null ? camera.Ground : [])
+        if (Backdrop is null)
         {
-            frame.Line(from, to, Grid, 1);
+            foreach ((SKPoint from, SKPoint to) in camera.Ground)
+            {
+                frame.Line(from, to, Grid, 1);
+            }
         }
 
         foreach (PlaybackArea area in run.Header.Areas.Where(area => area.HoldsAt(frame.Tick * run.Header.Tick)))
@@ -59,7 +62,8 @@ internal sealed class WorldDrawing(PlaybackReader run, Camera camera)
 
     private SKBitmap DrawLines()
     {
-        (uint[] first, double[] min) = (run.Column<uint>("outline.first"), run.Header.Box.Min);
+        uint[] first = run.Column<uint>("outline.first");
+        double[] min = run.Header.Box.Min;
         var corner = new SKPoint3((float)min[0], (float)min[1], 0);
         SKPoint[] points = [.. run.Column<float>("outline.x").Zip(
             run.Column<float>("outline.y"), (x, y) => camera.Show(corner + new SKPoint3(x, y, 0)))];
@@ -73,7 +77,12 @@ internal sealed class WorldDrawing(PlaybackReader run, Camera camera)
 
     public void DrawTasks(Frame frame)
     {
-        float size = _tasks.Length <= 100 ? 6 : _tasks.Length <= 1000 ? 4 : 2.5f;
+        float size = _tasks.Length switch
+        {
+            <= 100 => 6,
+            <= 1000 => 4,
+            _ => 2.5f,
+        };
         for (int task = 0; task < _tasks.Length; task++)
         {
             if (_tasks[task] is not var (at, end))

@@ -137,7 +137,11 @@ internal sealed class FaultPlan(Roster roster, SimTime end, Problems problems)
     public (SimTime From, SimTime Until) Span(Located<SimDuration> at, SimDuration? length)
     {
         SimTime from = SimTime.Zero + at.Value;
-        problems.RefuseIf(from > end, at.Problem(at.Value.ToString(), $"a time up to the end of the run at {end}"));
+        if (from > end)
+        {
+            problems.Add(at.Problem(at.Value.ToString(), $"a time up to the end of the run at {end}"));
+        }
+
         return (from, length is { } time ? from + time : SimTime.Never);
     }
 
@@ -157,8 +161,12 @@ internal sealed class FaultPlan(Roster roster, SimTime end, Problems problems)
     {
         foreach ((Located<string> name, AgentId id) in names.SelectMany(n => Find([n]), (n, id) => (n, id)))
         {
-            problems.RefuseIf(!_withRate.Add(id), name.Problem(
-                $"\"{name.Value}\", which has a failure rate already", "one failure rate an agent"));
+            if (!_withRate.Add(id))
+            {
+                problems.Add(
+                    name.Problem($"\"{name.Value}\", which has a failure rate already", "one failure rate an agent"));
+            }
+
             Faults.Add(new Fault.RandomCrashes(id, mtbf, mttr));
         }
     }

@@ -152,11 +152,14 @@ internal static class NetworkPlan
                 LinkSpec spec = section.Base;
                 for (int link = 0; link < section.Links.Count; link++)
                 {
-                    ((bool IsFrom, bool IsTo) a, (bool IsFrom, bool IsTo) b) =
-                        (sides[sender][link], sides[receiver][link]);
+                    (bool IsFrom, bool IsTo) a = sides[sender][link];
+                    (bool IsFrom, bool IsTo) b = sides[receiver][link];
                     bool isOnWay = a.IsFrom && b.IsTo;
                     bool isOnWayBack = !section.Links[link].OneWay && a.IsTo && b.IsFrom;
-                    spec = isOnWay || isOnWayBack ? section.Links[link].Change(spec) : spec;
+                    if (isOnWay || isOnWayBack)
+                    {
+                        spec = section.Links[link].Change(spec);
+                    }
                 }
                 matrix[(sender * sides.Count) + receiver] = spec;
             }

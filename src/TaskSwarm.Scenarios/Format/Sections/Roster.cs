@@ -41,10 +41,21 @@ public sealed class Roster
         var found = new SortedSet<int>();
         foreach (Located<string> pattern in patterns)
         {
-            int[] matches = pattern.Value.AsSpan().ContainsAny('*', '?')
-                ? [.. Enumerable.Range(0, _names.Count)
-                    .Where(i => _names[i] is { } name && Matches(pattern.Value, name))]
-                : _indexes.TryGetValue(pattern.Value, out int index) ? [index] : Renumbered(pattern.Value);
+            int[] matches;
+            if (pattern.Value.AsSpan().ContainsAny('*', '?'))
+            {
+                matches = [.. Enumerable.Range(0, _names.Count)
+                    .Where(i => _names[i] is { } name && Matches(pattern.Value, name))];
+            }
+            else if (_indexes.TryGetValue(pattern.Value, out int index))
+            {
+                matches = [index];
+            }
+            else
+            {
+                matches = Renumbered(pattern.Value);
+            }
+
             found.UnionWith(matches);
             if (matches.Length == 0)
             {

@@ -69,8 +69,11 @@ internal sealed class SquadPlan(IReadOnlyList<SquadDeclaration> declared, Proble
         foreach (SquadDeclaration squad in declared)
         {
             parents[squad.Name.Value] = squad.Parent?.Value;
-            problems.RefuseIf(!seen.Add(squad.Name.Value), squad.Name.Problem(
-                $"\"{squad.Name.Value}\", the name of another squad", "a unique name for every squad"));
+            if (!seen.Add(squad.Name.Value))
+            {
+                problems.Add(squad.Name.Problem(
+                    $"\"{squad.Name.Value}\", the name of another squad", "a unique name for every squad"));
+            }
         }
         foreach (Located<string> parent in
             declared.Select(squad => squad.Parent).OfType<Located<string>>().TakeWhile(_ => !problems.IsFull))

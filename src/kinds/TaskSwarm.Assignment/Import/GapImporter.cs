@@ -129,7 +129,16 @@ internal sealed class GapImporter(string? instance = null) : IScenarioImporter
         double[] numbers = new double[problem.Length - 2];
         for (int i = 0; i < numbers.Length && !lines.IsHopeless; i++)
         {
-            string field = i < problem.Pairs ? "cost" : i < 2 * problem.Pairs ? "need" : "capacity";
+            string field = "capacity";
+            if (i < problem.Pairs)
+            {
+                field = "cost";
+            }
+            else if (i < 2 * problem.Pairs)
+            {
+                field = "need";
+            }
+
             numbers[i] = lines.Number(words[problem.Start + 2 + i], field, 0, InstanceLimits.MaxNumber) ?? 0;
         }
 

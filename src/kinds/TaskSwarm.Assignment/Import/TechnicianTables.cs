@@ -110,7 +110,8 @@ internal static class TechnicianTables
 
     private static JsonObject ToRecord(JsonObject row, bool isAgent)
     {
-        string[]? windows = ((string?)(row["arrival"] ?? row["window"]))?.Split(';'), window = windows?[0].Split('-');
+        string[]? windows = ((string?)(row["arrival"] ?? row["window"]))?.Split(';');
+        string[]? window = windows?[0].Split('-');
         if (windows is [_, _, ..])
         {
             TableSections.Note(row, $"only the first window counts; {AsFleet} all");
@@ -119,15 +120,25 @@ internal static class TechnicianTables
         row[window is [_] || row["arrival"] is not null ? "arriveBy" : "due"] ??= window?[^1];
         if (row["due.isArrival"] is not null)
         {
-            (row["arriveBy"], row["due"]) = ((string?)row["due"], null);
+            row["arriveBy"] = (string?)row["due"];
+            row["due"] = null;
         }
 
         string? date = (string?)row["date"];
         string? Dated(string? time, string otherwise) => date is null || time?.Length > date.Length ? time
             : $"{date} {(time is null or "24:00" ? otherwise : time)}";
 
-        (row["at"], row["home"]) = (UsualColumns.PlaceIn(row, ""), UsualColumns.PlaceIn(row, "home."));
-        row["speed"] = row["speed"] is { } speed ? Invariant($"{(double)speed}km/h") : isAgent ? UsualSpeed : null;
+        row["at"] = UsualColumns.PlaceIn(row, "");
+        row["home"] = UsualColumns.PlaceIn(row, "home.");
+        if (row["speed"] is { } speed)
+        {
+            row["speed"] = Invariant($"{(double)speed}km/h");
+        }
+        else
+        {
+            row["speed"] = isAgent ? UsualSpeed : null;
+        }
+
         row["release"] = Dated((string?)row["release"] ?? window?[0], "00:00");
         foreach (string end in (string[])["due", "arriveBy"])
         {
@@ -136,9 +147,15 @@ internal static class TechnicianTables
         }
 
         row["deadline"] = row["deadline"] is { } deadline ? Dated((string?)deadline, "23:59:59") : null;
-        row.Where(pair => pair.Value is null || pair.Key.Contains('.', StringComparison.Ordinal)
-            || pair.Key is "lat" or "lon" or "x" or "y" or "window" or "arrival" or "date")
-            .ToList().ForEach(pair => row.Remove(pair.Key));
+        foreach ((string key, JsonNode? value) in row.ToArray())
+        {
+            if (value is null || key.Contains('.', StringComparison.Ordinal)
+                || key is "lat" or "lon" or "x" or "y" or "window" or "arrival" or "date")
+            {
+                row.Remove(key);
+            }
+        }
+
         return TableSections.ToFields(row);
     }
 }

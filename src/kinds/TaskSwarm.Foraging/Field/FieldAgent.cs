@@ -128,7 +128,9 @@ internal sealed class FieldAgent(ForagingPlan plan, int number) : Agent
     private void Begin(AgentContext context)
     {
         _state.Reset(context.Stream(Pieces));
-        (_loads, _collected, _return) = (_state.Loads.Count, 0, 0);
+        _loads = _state.Loads.Count;
+        _collected = 0;
+        _return = 0;
     }
 
     private void Ask(AgentContext context, float reward)

@@ -163,7 +163,8 @@ internal sealed class FieldState(FieldRules rules)
         for (int other = 0; other < _players.Length; other++)
         {
             // As in the original, the window of another player begins at the corner, not at the player itself.
-            (int row, int column) = (_players[other].Row - top, _players[other].Column - left);
+            int row = _players[other].Row - top;
+            int column = _players[other].Column - left;
             if (other != player
                 && (rules.IsWholeSeen || (row >= 0 && row <= 2 * reach && column >= 0 && column <= 2 * reach)))
             {

@@ -30,7 +30,8 @@ internal sealed class BiddingPlayer : PlayerStrategy, IParticipantHost
 
     public BiddingPlayer(ForagingPlan plan, ContractNetOptions options, IAwardRule rule, int field, int player)
     {
-        (_plan, _field) = (plan, field);
+        _plan = plan;
+        _field = field;
         _around = new PlayerView(plan.Rules);
         _participant = new ContractNetParticipant(options, this);
         _auctioneer = player == 0 ? new LoadAuctioneer(plan, options, rule, field, _around) : null;
@@ -61,7 +62,10 @@ internal sealed class BiddingPlayer : PlayerStrategy, IParticipantHost
     {
         if (message is HelpWanted wanted)
         {
-            _target = wanted.Episode == _episode && _target is null ? wanted.Load : _target;
+            if (wanted.Episode == _episode && _target is null)
+            {
+                _target = wanted.Load;
+            }
         }
         else if (!_participant.OnMessage(context, sender, message))
         {

@@ -21,7 +21,10 @@ internal sealed class GreedyPlayer(FieldRules rules) : PlayerStrategy
         foreach (Piece load in _around.Loads)
         {
             int steps = StepsTo(load);
-            (nearest, least) = steps < least ? (load, steps) : (nearest, least);
+            if (steps < least)
+            {
+                (nearest, least) = (load, steps);
+            }
         }
 
         return nearest is { } target ? _around.GoTo(target, context.Random) : PlayerView.Wander(context.Random);

@@ -22,7 +22,9 @@ internal sealed class LoadAuctioneer : IInitiatorHost
     public LoadAuctioneer(
         ForagingPlan plan, ContractNetOptions options, IAwardRule rule, int field, PlayerView around)
     {
-        (_plan, _field, _around) = (plan, field, around);
+        _plan = plan;
+        _field = field;
+        _around = around;
         Initiator = new ContractNetInitiator(options, rule, this);
     }
 
@@ -55,7 +57,10 @@ internal sealed class LoadAuctioneer : IInitiatorHost
             }
 
             (double, int, int) team = (steps, System.Numerics.BitOperations.PopCount((uint)members), members);
-            best = levels >= load.Level && team.CompareTo(best) < 0 ? team : best;
+            if (levels >= load.Level && team.CompareTo(best) < 0)
+            {
+                best = team;
+            }
         }
 
         if (best.Members == 0)
@@ -128,8 +133,11 @@ internal sealed class LoadAuctioneer : IInitiatorHost
     private int LevelOf(AgentId player)
     {
         int number = player.Index - _plan.PlayerAt(_field, 0).Index;
-        return number == 0 ? _around.Self.Level
-            : number <= _around.Others.Count ? _around.Others[number - 1].Level
-            : 0;
+        if (number == 0)
+        {
+            return _around.Self.Level;
+        }
+
+        return number <= _around.Others.Count ? _around.Others[number - 1].Level : 0;
     }
 }

@@ -24,11 +24,18 @@ internal sealed class OptimalPlayer(FieldRules rules, int player) : PlayerStrate
     public static string? Objection(FieldRules rules)
     {
         double states = StableMath.Pow(rules.Size * rules.Size, rules.Players) * StableMath.Pow(2, rules.Loads);
-        return !rules.IsWholeSeen
-            ? "the exact search needs players who see the whole field"
-            : states > MaxStates
-            ? Invariant($"the field has {states:0.#e+0} joint states, and the exact search takes up to {MaxStates:N0}")
-            : null;
+        if (!rules.IsWholeSeen)
+        {
+            return "the exact search needs players who see the whole field";
+        }
+
+        if (states > MaxStates)
+        {
+            return Invariant(
+                $"the field has {states:0.#e+0} joint states, and the exact search takes up to {MaxStates:N0}");
+        }
+
+        return null;
     }
 
     public override PlayerAction Act(AgentContext context, in FieldSeen seen)

@@ -52,7 +52,9 @@ internal sealed class PlayerAgent(ForagingPlan plan, int field, PlayerStrategy s
             bool isNew = seen.Episode != _episode;
             Vec3 from = isNew ? to : plan.PlaceOf(field, _row, _column);
             context.Emit(new PlayerMoved(from, to, context.Now + new SimDuration(isNew ? 0 : plan.Step.Micros / 2)));
-            (_row, _column, _episode) = (seen.Row, seen.Column, seen.Episode);
+            _row = seen.Row;
+            _column = seen.Column;
+            _episode = seen.Episode;
         }
     }
 }

@@ -30,7 +30,8 @@ internal sealed class PlayerView(FieldRules rules)
     {
         Percept percept = seen.Percept;
         Piece self = percept[rules.Loads];
-        (int top, int left) = (seen.Row - self.Row, seen.Column - self.Column);
+        int top = seen.Row - self.Row;
+        int left = seen.Column - self.Column;
         Piece Absolute(Piece piece) => new(piece.Row + top, piece.Column + left, piece.Level);
         Self = Absolute(self);
         Loads.Clear();
@@ -67,10 +68,15 @@ internal sealed class PlayerView(FieldRules rules)
         {
             Piece cell = Self.After(move);
             int steps = cell.IsInside(rules.Size) ? _steps[IndexOf(cell)] : Far;
-            equal = steps < least ? 1 : steps == least ? equal + 1 : equal;
+            if (steps <= least)
+            {
+                equal = steps < least ? 1 : equal + 1;
+            }
+
             if (steps < least || (steps == least && steps != Far && random.NextInt(equal) == 0))
             {
-                (best, least) = (move, steps);
+                best = move;
+                least = steps;
             }
         }
 

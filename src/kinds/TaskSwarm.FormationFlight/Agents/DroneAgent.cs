@@ -38,7 +38,8 @@ internal sealed class DroneAgent : Agent, IParticipantHost
 
     public DroneAgent(FlightPlan plan, ContractNetOptions options, int number)
     {
-        (_plan, _number) = (plan.For(number), number);
+        _plan = plan.For(number);
+        _number = number;
         _body = new DroneBody(_plan);
         _pilot = new DronePilot(_plan, number);
         _battery = new BatteryKeeper(_plan, number);
@@ -66,11 +67,23 @@ internal sealed class DroneAgent : Agent, IParticipantHost
     private Vec3 Pad => _plan.Pads[_number];
 
     /// <summary>Where it has to land whatever the mission says; null if it follows the mission.</summary>
-    private LandingPlace? ForcedLanding =>
-        _isEmergency || (_plan.IsFlock && _withdrawal != Withdrawal.None) ? LandingPlace.Here
-        : _isLinkLost && _plan.Control.WithoutStation == WithoutStation.Land ? LandingPlace.Here
-        : _withdrawal != Withdrawal.None || _isLinkLost ? LandingPlace.Home
-        : null;
+    private LandingPlace? ForcedLanding
+    {
+        get
+        {
+            if (_isEmergency || (_plan.IsFlock && _withdrawal != Withdrawal.None))
+            {
+                return LandingPlace.Here;
+            }
+
+            if (_isLinkLost && _plan.Control.WithoutStation == WithoutStation.Land)
+            {
+                return LandingPlace.Here;
+            }
+
+            return _withdrawal != Withdrawal.None || _isLinkLost ? LandingPlace.Home : null;
+        }
+    }
 
     public override void OnStart(AgentContext context)
     {
@@ -95,7 +108,8 @@ internal sealed class DroneAgent : Agent, IParticipantHost
     {
         if (sender == _plan.Ground)
         {
-            (_heardGround, _isLinkLost) = (context.Now, false);
+            _heardGround = context.Now;
+            _isLinkLost = false;
         }
 
         switch (message)
@@ -287,7 +301,8 @@ internal sealed class DroneAgent : Agent, IParticipantHost
 
     private void CheckBattery(AgentContext context)
     {
-        (Vec3 position, double joules) = (_body.Estimate.Position, _body.State.EnergyJoules);
+        Vec3 position = _body.Estimate.Position;
+        double joules = _body.State.EnergyJoules;
         bool isTooWindy = EnergyBudget.IsTooWindy(_plan);
         _isEmergency |= isTooWindy || (_body.IsAirborne && !_pilot.Lander.IsDescending
             && joules < EnergyBudget.ForEmergency(_plan, position));
@@ -360,7 +375,11 @@ internal sealed class DroneAgent : Agent, IParticipantHost
                 : new DroneWithdrew(why.Text()));
         }
 
-        _withdrawal = _withdrawal == Withdrawal.None || why == Withdrawal.Fall ? why : _withdrawal;
+        if (_withdrawal == Withdrawal.None || why == Withdrawal.Fall)
+        {
+            _withdrawal = why;
+        }
+
         Finish(context, why.Text());
     }
 

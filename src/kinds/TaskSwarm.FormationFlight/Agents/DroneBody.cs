@@ -150,7 +150,8 @@ internal sealed class DroneBody(FlightPlan plan)
             : Vec3.Zero;
         Vec3 wind = plan.Wind.At(State.Position, context.Now.Seconds);
         _wind += (wind - _wind) * Math.Min(1, seconds / (WindSeconds + (seconds / 2)));
-        (double speed, double height) = (State.Velocity.Length, State.Position.Z);
+        double speed = State.Velocity.Length;
+        double height = State.Position.Z;
         State = DroneDynamics.Step(plan.Model, State, thrust, wind, seconds, Terrain);
 
         // Ground that is higher than the drone was is the side of a plateau.

@@ -21,8 +21,12 @@ internal sealed record FlightPlan
     public IReadOnlyList<DroneType> Types
     {
         get;
-        init => (field, TopSpeed, LongestBraking) =
-            (value, value.Max(t => t.Model.MaxSpeed), value.Max(t => t.Model.MaxSpeed / t.Model.Braking));
+        init
+        {
+            field = value;
+            TopSpeed = value.Max(t => t.Model.MaxSpeed);
+            LongestBraking = value.Max(t => t.Model.MaxSpeed / t.Model.Braking);
+        }
     } = [];
 
     /// <summary>Maximum speed of the fastest type, m/s.</summary>

@@ -186,7 +186,8 @@ internal sealed class Surroundings(FlightPlan plan)
     /// <summary>The smallest distance to a drone in the air since the last call, m; -1 if none was sensed.</summary>
     public double TakeClosest()
     {
-        (double closest, _closest) = (_closest, double.PositiveInfinity);
+        double closest = _closest;
+        _closest = double.PositiveInfinity;
         return double.IsFinite(closest) ? closest : -1;
     }
 
@@ -294,7 +295,8 @@ internal sealed class Surroundings(FlightPlan plan)
         }
 
         Vec3 stop = SeparationGuard.StoppingPoint(self, braking);
-        (Vec3 low, Vec3 high) = (VectorMath.Min(self.Position, stop), VectorMath.Max(self.Position, stop));
+        Vec3 low = VectorMath.Min(self.Position, stop);
+        Vec3 high = VectorMath.Max(self.Position, stop);
         _hazards.Clear();
         for (int i = 0; i < plan.Airspace.Hazards.Count; i++)
         {

@@ -63,7 +63,9 @@ internal sealed class SeparationAudit(FlightPlan plan) : RunAudit
     /// <summary>The closest approach that is too close, the latest instant included.</summary>
     private (double Metres, AuditFinding? Finding) Closest()
     {
-        (double metres, int one, int other) = (Math.Min(_closest, _least - Rounding), -1, -1);
+        double metres = Math.Min(_closest, _least - Rounding);
+        int one = -1;
+        int other = -1;
         ProximityPairs.ForEach(_places, Math.Max(0, metres), (a, b, distance) =>
             (metres, one, other) = distance < metres ? (distance, a, b) : (metres, one, other));
         return one < 0 ? (_closest, _finding) : (metres, new AuditFinding(

@@ -38,7 +38,8 @@ internal sealed class TrackAudit(FlightPlan plan) : RunAudit
         if (record.Event is not DroneSampled sample)
         {
             // The drone says so itself, which fails the run.
-            (track.Breach, track.NextCheck) = (null, double.PositiveInfinity);
+            track.Breach = null;
+            track.NextCheck = double.PositiveInfinity;
             return;
         }
 
@@ -80,15 +81,19 @@ internal sealed class TrackAudit(FlightPlan plan) : RunAudit
         double below = (fence.Ceiling ?? double.MaxValue) - place.Z;
         double within = fence.Area is null ? double.MaxValue : DepthIn(fence.Area, place);
         double clear = fence.KeepOut.Count == 0 ? double.MaxValue : -fence.KeepOut.Max(zone => DepthIn(zone, place));
-        return clear < Math.Min(below, within) ? (clear, "inside a no-fly zone")
-            : within < below ? (within, "beyond the fence")
-            : (below, "above the ceiling");
+        if (clear < Math.Min(below, within))
+        {
+            return (clear, "inside a no-fly zone");
+        }
+
+        return within < below ? (within, "beyond the fence") : (below, "above the ceiling");
     }
 
     /// <summary>Level distance from the nearest side of a polygon, m; negative outside.</summary>
     private static double DepthIn(IReadOnlyList<Vec3> corners, Vec3 place)
     {
-        (double nearest, bool isInside) = (double.MaxValue, false);
+        double nearest = double.MaxValue;
+        bool isInside = false;
         Vec3 from = VectorMath.Horizontal(corners[^1] - place);
         for (int i = 0; i < corners.Count; i++)
         {

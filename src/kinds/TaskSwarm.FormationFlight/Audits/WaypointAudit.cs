@@ -42,7 +42,9 @@ internal sealed class WaypointAudit(FlightPlan plan) : RunAudit
                 Follow(record.Agent, record.Time, sample);
                 break;
             case LegBegan began:
-                (_leg, _isEndAdmitted, _instant) = (began.Leg, false, SimTime.Never);
+                _leg = began.Leg;
+                _isEndAdmitted = false;
+                _instant = SimTime.Never;
                 _firstHolders = [.. Enumerable.Repeat(AgentId.None, began.Slots)];
                 _places.Clear();
                 _reaches.Clear();
@@ -72,7 +74,11 @@ internal sealed class WaypointAudit(FlightPlan plan) : RunAudit
     {
         const double AfterAllOthers = 1e9;
         ref AgentId first = ref _firstHolders[sample.Slot];
-        first = first == AgentId.None ? drone : first;
+        if (first == AgentId.None)
+        {
+            first = drone;
+        }
+
         double rank = _offsets[sample.Slot] + (first == drone ? 0 : AfterAllOthers);
         if (now != _instant)
         {
@@ -86,7 +92,9 @@ internal sealed class WaypointAudit(FlightPlan plan) : RunAudit
 
         double unseen =
             Math.Max(sample.Velocity.Length, RouteOf(_leg)?.Fastest.Value ?? 0) * plan.Control.Sample.Seconds;
-        (_instant, _rank, _places[^1]) = (now, rank, sample.Position);
+        _instant = now;
+        _rank = rank;
+        _places[^1] = sample.Position;
         _reaches[^1] = _offsets[sample.Slot] + (3 * (plan.Control.Tolerance + plan.Gps.Noise)) + unseen;
     }
 

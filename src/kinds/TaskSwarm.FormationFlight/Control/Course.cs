@@ -50,10 +50,19 @@ internal readonly record struct SpeedProfile(double Length, double Entry, double
             return (seconds < 0 ? 0 : Length, 0);
         }
 
-        (double rising, double falling) = (Entry + (Acceleration * seconds), Exit + (Acceleration * left));
-        return rising < Peak ? ((Entry + rising) / 2 * seconds, rising)
-            : falling < Peak ? (Length - ((Exit + falling) / 2 * left), falling)
-            : ((Peak * seconds) - LostFrom(Entry), Peak);
+        double rising = Entry + (Acceleration * seconds);
+        double falling = Exit + (Acceleration * left);
+        if (rising < Peak)
+        {
+            return ((Entry + rising) / 2 * seconds, rising);
+        }
+
+        if (falling < Peak)
+        {
+            return (Length - ((Exit + falling) / 2 * left), falling);
+        }
+
+        return ((Peak * seconds) - LostFrom(Entry), Peak);
     }
 
     /// <summary>By how much the ramp between a speed and the peak falls short of flying at the peak, m.</summary>
@@ -122,7 +131,8 @@ internal sealed class Course
         Line line = _lines[Sorted.LastUpTo(_lines, seconds, static l => l.Begins)];
         (double distance, double speed) = line.Profile.At(seconds - line.Begins);
         int at = Sorted.LastUpTo(_turns, seconds, static t => t.At);
-        (Turning from, Turning to) = (_turns[at], _turns[Math.Min(at + 1, _turns.Count - 1)]);
+        Turning from = _turns[at];
+        Turning to = _turns[Math.Min(at + 1, _turns.Count - 1)];
         double since = seconds - from.At;
         double rate = to.At > from.At ? from.Rate + ((to.Rate - from.Rate) * since / (to.At - from.At)) : 0;
         double angle = from.Angle + ((from.Rate + rate) / 2 * since);

@@ -129,5 +129,10 @@ internal sealed record CustomPlan(
 internal sealed class SpacingAttribute : FieldAttribute
 {
     public SpacingAttribute()
-        : base("distance between neighbours") => (Above, Max, Default) = ("0m", "10km", "8m");
+        : base("distance between neighbours")
+    {
+        Above = "0m";
+        Max = "10km";
+        Default = "8m";
+    }
 }

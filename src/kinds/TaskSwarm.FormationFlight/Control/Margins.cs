@@ -36,7 +36,12 @@ internal static class Margins
     /// room.</summary>
     public static GuardParameters GuardOf(ScenarioReading scenario, FlightPlan plan, IReadOnlyList<MissionLeg> legs)
     {
-        const double UsualDownwash = 1.5, Margin = 1.03, Comfort = 1.35, Room = 0.97, PadShare = 0.6, LeastShare = 0.75;
+        const double UsualDownwash = 1.5;
+        const double Margin = 1.03;
+        const double Comfort = 1.35;
+        const double Room = 0.97;
+        const double PadShare = 0.6;
+        const double LeastShare = 0.75;
         double asked = plan.Control.Separation;
         Formation[] shapes = [.. legs.OfType<FormationLeg>().Select(leg => leg.Shape.With(leg.Slots)).Distinct()];
         double Spacing(double downwash) => shapes

@@ -49,11 +49,21 @@ internal sealed class PathPlanner(Airspace airspace, Vec3 from, Vec3 to, bool is
     ];
 
     /// <summary>The corners of a way, without its start and with its goal; null if there is none.</summary>
-    public static List<Vec3>? Find(Airspace airspace, Vec3 from, Vec3 to) =>
-        airspace.IsClear(from, to) ? [to]
-        : (airspace.Covering(from) ?? airspace.Covering(to)) is not null ? null
-        : new PathPlanner(airspace, from, to, isTight: false).Search()
+    public static List<Vec3>? Find(Airspace airspace, Vec3 from, Vec3 to)
+    {
+        if (airspace.IsClear(from, to))
+        {
+            return [to];
+        }
+
+        if ((airspace.Covering(from) ?? airspace.Covering(to)) is not null)
+        {
+            return null;
+        }
+
+        return new PathPlanner(airspace, from, to, isTight: false).Search()
             ?? new PathPlanner(airspace, from, to, isTight: true).Search();
+    }
 
     /// <summary>Length of the way between two places, m; infinite if there is none.</summary>
     public static double Length(Airspace airspace, Vec3 from, Vec3 to) => Length(from, Find(airspace, from, to));
@@ -63,7 +73,8 @@ internal sealed class PathPlanner(Airspace airspace, Vec3 from, Vec3 to, bool is
         double length = 0;
         foreach (Vec3 corner in way ?? [])
         {
-            (length, from) = (length + from.DistanceTo(corner), corner);
+            length += from.DistanceTo(corner);
+            from = corner;
         }
 
         return way is null ? double.PositiveInfinity : length;
@@ -71,7 +82,11 @@ internal sealed class PathPlanner(Airspace airspace, Vec3 from, Vec3 to, bool is
 
     private List<Vec3>? Search()
     {
-        _nodes.AddRange(isTight ? Levels.SelectMany(z => new[] { from, to }.Select(at => at with { Z = z })) : []);
+        if (isTight)
+        {
+            _nodes.AddRange(Levels.SelectMany(z => new[] { from, to }.Select(at => at with { Z = z })));
+        }
+
         for (List<Vec3>? way = [to]; way is not null || _adjoining.Count > 0; way = Shortest())
         {
             Hazard[] hit = [.. way?.Prepend(from).Zip(way, airspace.Blocking).SelectMany(some => some) ?? []];
@@ -80,7 +95,11 @@ internal sealed class PathPlanner(Airspace airspace, Vec3 from, Vec3 to, bool is
                 return way;
             }
 
-            Array.ForEach(hit, Meet);
+            foreach (Hazard first in hit)
+            {
+                Meet(first);
+            }
+
             for (int most = Adjoining + (way is null ? 2 * _met.Count : 0); _met.Count < most && _adjoining.Count > 0;)
             {
                 Meet(_adjoining.Dequeue());
@@ -93,7 +112,14 @@ internal sealed class PathPlanner(Airspace airspace, Vec3 from, Vec3 to, bool is
     /// <summary>Adds a hazard to the graph; with a side of a polygon, all its sides.</summary>
     private void Meet(Hazard first)
     {
-        foreach (Hazard hazard in _known.Contains(first) ? [] : (first.Sides ?? [first]).Where(_known.Add).ToArray())
+        if (_known.Contains(first))
+        {
+            return;
+        }
+
+        Hazard[] unknown = [.. (first.Sides ?? [first]).Distinct().Where(side => !_known.Contains(side))];
+        _known.UnionWith(unknown);
+        foreach (Hazard hazard in unknown)
         {
             _met.Add(hazard);
             foreach (Vec3 node in isTight
@@ -120,7 +146,8 @@ internal sealed class PathPlanner(Airspace airspace, Vec3 from, Vec3 to, bool is
 
     private IEnumerable<Vec3> NodesOf(Hazard hazard)
     {
-        (double margin, double ceiling) = (Room(hazard), airspace.Ceiling);
+        double margin = Room(hazard);
+        double ceiling = airspace.Ceiling;
         (Vec3 low, Vec3 high) = hazard.Solid.Bounds;
         IReadOnlyList<Vec3> outline = hazard.Solid.Outline(margin);
 
@@ -146,7 +173,8 @@ internal sealed class PathPlanner(Airspace airspace, Vec3 from, Vec3 to, bool is
     /// </summary>
     private bool IsBlocked(Vec3 here, Vec3 there)
     {
-        (Vec3 low, Vec3 high) = (VectorMath.Min(here, there), VectorMath.Max(here, there));
+        Vec3 low = VectorMath.Min(here, there);
+        Vec3 high = VectorMath.Max(here, there);
         for (int k = 1; k <= _met.Count; k++)
         {
             int i = (_lastBlocker + (k % 2 == 0 ? k / 2 : _met.Count - (k / 2))) % _met.Count;
@@ -163,7 +191,8 @@ internal sealed class PathPlanner(Airspace airspace, Vec3 from, Vec3 to, bool is
     /// <summary>A* from the first node to the second; ties go to the lower node.</summary>
     private List<Vec3>? Shortest()
     {
-        (List<Vec3> nodes, double weight) = (_nodes, _nodes.Count > ManyNodes ? Weight : 1);
+        List<Vec3> nodes = _nodes;
+        double weight = _nodes.Count > ManyNodes ? Weight : 1;
         double[] length = [0, .. Enumerable.Repeat(double.PositiveInfinity, nodes.Count - 1)];
         int[] before = new int[nodes.Count];
         bool[] isDone = new bool[nodes.Count];
@@ -172,11 +201,13 @@ internal sealed class PathPlanner(Airspace airspace, Vec3 from, Vec3 to, bool is
         {
             for (int next = 1; next < nodes.Count && !isDone[at]; next++)
             {
-                (Vec3 here, Vec3 there) = (nodes[at], nodes[next]);
+                Vec3 here = nodes[at];
+                Vec3 there = nodes[next];
                 double through = length[at] + here.DistanceTo(there);
                 if (through < length[next] && !isDone[next] && IsTangent(at, next) && !IsBlocked(here, there))
                 {
-                    (length[next], before[next]) = (through, at);
+                    length[next] = through;
+                    before[next] = at;
                     open.Enqueue(next, (through + (weight * there.DistanceTo(to)), next));
                 }
             }

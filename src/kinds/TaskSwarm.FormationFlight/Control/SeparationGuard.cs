@@ -75,7 +75,8 @@ internal sealed class SeparationGuard(double brakingSeconds, double tickSeconds,
     /// <summary>Begins a tick without limits.</summary>
     public void Begin(Body self)
     {
-        (_self, _reach) = (self, self.Velocity.Length + Math.Max(topSpeed, Lever * most));
+        _self = self;
+        _reach = self.Velocity.Length + Math.Max(topSpeed, Lever * most);
         _limits.Clear();
     }
 
@@ -119,7 +120,11 @@ internal sealed class SeparationGuard(double brakingSeconds, double tickSeconds,
     {
         Vec3 stop = StoppingPoint(_self with { Position = position }, brakingSeconds);
         Vec3 closest = hazard.Solid.NearestOn(position, stop);
-        closest = hazard.Solid.Distance(closest) < Airspace.Touching ? position : closest;
+        if (hazard.Solid.Distance(closest) < Airspace.Touching)
+        {
+            closest = position;
+        }
+
         Vec3 surface = hazard.Solid.Nearest(closest);
         Vec3 normal = (closest - surface).Normalized();
         Add(normal, normal.Dot(stop - surface) - hazard.Clearance);
@@ -147,8 +152,12 @@ internal sealed class SeparationGuard(double brakingSeconds, double tickSeconds,
         double share = ShareWithin(moved, Lever * most);
         foreach (Limit limit in _limits)
         {
-            (double speed, double least) = (limit.Away.Dot(moved), Math.Min(0, limit.Least) - Slack);
-            share = speed < least ? Math.Min(share, least / speed) : share;
+            double speed = limit.Away.Dot(moved);
+            double least = Math.Min(0, limit.Least) - Slack;
+            if (speed < least)
+            {
+                share = Math.Min(share, least / speed);
+            }
         }
 
         return (((moved * share) - _self.Velocity) / Lever).ClampLength(most);

@@ -32,7 +32,8 @@ internal static class SlotMatching
                 {
                     if ((from[i].At - from[j].At).Dot(to[i].At - to[j].At) < -Gain)
                     {
-                        (to[i], to[j], isImproved) = (to[j], to[i], true);
+                        (to[i], to[j]) = (to[j], to[i]);
+                        isImproved = true;
                     }
                 }
             }
@@ -56,11 +57,23 @@ internal static class SlotMatching
             return;
         }
 
-        (Vec3 a, Vec3 b) = (Extent(from), Extent(to));
+        Vec3 a = Extent(from);
+        Vec3 b = Extent(to);
         var both = new Vec3(a.X * b.X, a.Y * b.Y, a.Z * b.Z);
-        Vec3 axis = both.X >= both.Y && both.X >= both.Z ? new Vec3(1, 1e-6, 1e-9)
-            : both.Y >= both.Z ? new Vec3(1e-6, 1, 1e-9)
-            : new Vec3(1e-6, 1e-9, 1);
+        Vec3 axis;
+        if (both.X >= both.Y && both.X >= both.Z)
+        {
+            axis = new Vec3(1, 1e-6, 1e-9);
+        }
+        else if (both.Y >= both.Z)
+        {
+            axis = new Vec3(1e-6, 1, 1e-9);
+        }
+        else
+        {
+            axis = new Vec3(1e-6, 1e-9, 1);
+        }
+
         int Compare(Item x, Item y) => (x.At.Dot(axis), x.Index).CompareTo((y.At.Dot(axis), y.Index));
         from.Sort(Compare);
         to.Sort(Compare);
@@ -71,10 +84,12 @@ internal static class SlotMatching
 
     private static Vec3 Extent(Span<Item> items)
     {
-        (Vec3 low, Vec3 high) = (items[0].At, items[0].At);
+        Vec3 low = items[0].At;
+        Vec3 high = items[0].At;
         foreach (Item item in items)
         {
-            (low, high) = (VectorMath.Min(low, item.At), VectorMath.Max(high, item.At));
+            low = VectorMath.Min(low, item.At);
+            high = VectorMath.Max(high, item.At);
         }
 
         return high - low;

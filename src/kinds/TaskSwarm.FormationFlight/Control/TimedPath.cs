@@ -43,7 +43,8 @@ internal static class Sorted
     /// <summary>Index of the last item whose key is at most <paramref name="value"/>; 0 if there is none.</summary>
     public static int LastUpTo<T>(IReadOnlyList<T> ascending, double value, Func<T, double> key)
     {
-        (int low, int high) = (0, ascending.Count - 1);
+        int low = 0;
+        int high = ascending.Count - 1;
         while (low < high)
         {
             int middle = (low + high + 1) / 2;

@@ -97,13 +97,17 @@ internal sealed class Fleet(FlightPlan plan, Predicate<AgentId> isUnheard)
 
     public void Note(AgentId drone, StatusReport report) => _reports[drone.Index] = report;
 
-    public void Note(AgentId drone, PadReport report) =>
-        (_reports[drone.Index], _padReports[drone]) = (report.Status, report);
+    public void Note(AgentId drone, PadReport report)
+    {
+        _reports[drone.Index] = report.Status;
+        _padReports[drone] = report;
+    }
 
     public void Assign(TaskId task, AgentId drone)
     {
         Release(task);
-        (_holders[task], _isBusy[drone.Index]) = (drone, true);
+        _holders[task] = drone;
+        _isBusy[drone.Index] = true;
     }
 
     public void Release(TaskId task)

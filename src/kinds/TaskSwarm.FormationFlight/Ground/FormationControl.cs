@@ -83,10 +83,14 @@ internal sealed class FormationControl(FlightPlan plan, Fleet fleet, ContractNet
         _leg = leg.Number;
         _slots = Math.Min(fleet.Free.Count(), Leg.Slots);
         _arrived = [.. Enumerable.Repeat(AgentId.None, _slots)];
-        (_isReady, _began) = (false, context.Now);
-        (_vacantSince, _stood, _holdFrom) = (SimTime.Never, SimTime.Never, SimTime.Never);
+        _isReady = false;
+        _began = context.Now;
+        _vacantSince = SimTime.Never;
+        _stood = SimTime.Never;
+        _holdFrom = SimTime.Never;
         _departure = Leg.Route.OnTheWay ? context.Now + Notice : SimTime.Never;
-        (Halt, _haltedAt) = (default, SimTime.Never);
+        Halt = default;
+        _haltedAt = SimTime.Never;
         _flown.Clear();
         if (plan.HasPads && _leg > 0 && fleet.Free.Count(drone => fleet.ReportOf(drone)?.IsAirborne == true) < _slots)
         {
@@ -120,7 +124,8 @@ internal sealed class FormationControl(FlightPlan plan, Fleet fleet, ContractNet
         if (plan.HasPads && slot < _slots && !IsHalted && (lastHolder != AgentId.None || fleet.Away > 0))
         {
             // A detour that outlasts a battery would be begun again for ever.
-            (double back, double here) = (RoomBefore(_flown.GetValueOrDefault(task.Id.Number)), FlownAt(context.Now));
+            double back = RoomBefore(_flown.GetValueOrDefault(task.Id.Number));
+            double here = FlownAt(context.Now);
             bool repeats = back < Halt.Seconds + FrameHalt.Loss && here > back + MaxStallSeconds && !HasRoomAt(here);
             Stop(context.Now, repeats ? here : back);
         }
@@ -162,7 +167,8 @@ internal sealed class FormationControl(FlightPlan plan, Fleet fleet, ContractNet
         int[] missing = [.. Slots.Where(slot => !HasArrived(slot))];
         if (!_isReady && (missing.Length == 0 || context.Now - _began >= Leg.Route.FormWithin))
         {
-            (_isReady, _departure) = (true, SimTime.Min(_departure, context.Now + Notice));
+            _isReady = true;
+            _departure = SimTime.Min(_departure, context.Now + Notice);
             context.Emit(new FormationReady(_leg, missing.Length == 0));
         }
 
@@ -184,8 +190,12 @@ internal sealed class FormationControl(FlightPlan plan, Fleet fleet, ContractNet
     private double RoomBefore(double flown) => Enumerable.Range(0, (int)Math.Max(0, (flown - Halt.Seconds) / 2))
         .Select(back => flown - back).FirstOrDefault(HasRoomAt, flown);
 
-    private void Stop(SimTime now, double flown) =>
-        (Halt, _haltedAt, _departure) = (new FrameHalt(Math.Max(Halt.Seconds, flown)), now, SimTime.Never);
+    private void Stop(SimTime now, double flown)
+    {
+        Halt = new FrameHalt(Math.Max(Halt.Seconds, flown));
+        _haltedAt = now;
+        _departure = SimTime.Never;
+    }
 
     /// <summary>A drone that has fallen behind on a detour would cut the next corner, so the frame waits there.
     /// </summary>
@@ -214,15 +224,23 @@ internal sealed class FormationControl(FlightPlan plan, Fleet fleet, ContractNet
             SimDuration waited = context.Now - _haltedAt;
             context.Emit(new FormationResumed(waited.Seconds));
             _departure = context.Now + Notice + SimDuration.FromSeconds(FrameHalt.Loss - Halt.Seconds);
-            _holdFrom = _holdFrom < SimTime.Never ? _holdFrom + waited : _holdFrom;
-            (_haltedAt, _stood) = (SimTime.Never, SimTime.Never);
+            if (_holdFrom < SimTime.Never)
+            {
+                _holdFrom = _holdFrom + waited;
+            }
+
+            _haltedAt = SimTime.Never;
+            _stood = SimTime.Never;
         }
 
         Relieve(context, Slots.Except(missing).Select(HolderOf), vacant);
         bool canFill = context.Now >= _leaversHeard && fleet.Free.Count() >= vacant;
-        foreach (TaskSpec task in canFill ? contracts.WaitingTasks.ToArray() : [])
+        if (canFill)
         {
-            contracts.CallFor(context, task.Id);
+            foreach (TaskSpec task in contracts.WaitingTasks.ToArray())
+            {
+                contracts.CallFor(context, task.Id);
+            }
         }
 
         return IsHalted;
@@ -259,7 +277,11 @@ internal sealed class FormationControl(FlightPlan plan, Fleet fleet, ContractNet
     {
         // Without any holder all drones are unheard, and nothing is known of their progress.
         bool waits = missing.Length == 0 || Slots.All(slot => HolderOf(slot) == AgentId.None);
-        _stood = waits ? context.Now : _stood;
+        if (waits)
+        {
+            _stood = context.Now;
+        }
+
         double stalled = _progress.StalledFor(context.Now, waits ? null : missing.Sum(slot => ErrorOf(slot) ?? 1e6));
         bool isOverdue = Leg.Route.ArriveWithin is SimDuration within
             ? context.Now - _stood > within

@@ -194,7 +194,8 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
 
         if (!_isClosing && Control.Proceed(context))
         {
-            (_isClosing, _released) = (true, _plan.Legs[_leg].FirstTask + _plan.Legs[_leg].Tasks);
+            _isClosing = true;
+            _released = _plan.Legs[_leg].FirstTask + _plan.Legs[_leg].Tasks;
             context.Emit(new LegEnded(_leg));
         }
 
@@ -216,7 +217,8 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
         bool isOver = _isGivenUp || _leg == _plan.Legs.Count - 1;
         if (isOver && !_fleet.HasReturning)
         {
-            context.FinishRun("the mission is " + (_isGivenUp ? "given up" : _hasFailedTasks ? "over" : "flown"));
+            string end = _hasFailedTasks ? "over" : "flown";
+            context.FinishRun("the mission is " + (_isGivenUp ? "given up" : end));
         }
 
         int wanted = _plan.LegAt(_leg + 1) switch
@@ -230,7 +232,8 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
             return [];
         }
 
-        (_leg, _isClosing) = (_leg + 1, false);
+        _leg++;
+        _isClosing = false;
         return Control.Begin(context, _plan.Legs[_leg]);
     }
 
@@ -238,7 +241,8 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
     {
         string reason = _fleet.MainWithdrawal;
         context.Emit(new MissionGivenUp(_isClosing ? _leg + 1 : _leg, reason));
-        (_isGivenUp, _isClosing) = (true, true);
+        _isGivenUp = true;
+        _isClosing = true;
         foreach (TaskSpec task in _contracts.OpenTasks.Where(task => task.Id.Number >= _released).ToArray())
         {
             _contracts.Abandon(context, task.Id, reason);
@@ -249,7 +253,11 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
     {
         MissionState state = MissionState.None with { Version = ++_version, Leg = _leg, Released = _released };
         bool isFormation = _plan.LegAt(_leg) is FormationLeg;
-        state = isFormation ? _formation.Describe(state) : state;
+        if (isFormation)
+        {
+            state = _formation.Describe(state);
+        }
+
         bool hasReserve = isFormation && !_isClosing && _formation.IsManned;
         int rank = 0;
         foreach (AgentId drone in _plan.Drones)

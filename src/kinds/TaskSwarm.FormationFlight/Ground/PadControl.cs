@@ -28,7 +28,8 @@ internal sealed class PadControl(FlightPlan plan, Fleet fleet)
 
         foreach (AgentId drone in plan.Drones.Where(fleet.IsAway).OrderBy(drone => fleet.PadReportOf(drone)!.Bid!.Made))
         {
-            (PadBid bid, int? landedOn) = (fleet.PadReportOf(drone)!.Bid!, fleet.PadReportOf(drone)!.LandedOn);
+            PadBid bid = fleet.PadReportOf(drone)!.Bid!;
+            int? landedOn = fleet.PadReportOf(drone)!.LandedOn;
             PadAward? known = AwardOf(drone)?.Bid == bid.Made ? AwardOf(drone) : null;
             int pad = landedOn ?? known?.Pad ?? bid.Offers.MinBy(offer => offer.CostAfter(WaitAt(offer.Pad))).Pad;
             if (known?.Pad == pad && known.Until < SimTime.Never)

@@ -36,7 +36,8 @@ internal sealed class SearchControl(FlightPlan plan, Fleet fleet, ContractNetIni
 
     public IReadOnlyList<TaskSpec> Begin(AgentContext context, MissionLeg leg)
     {
-        (_leg, _idleSince) = (leg.Number, SimTime.Never);
+        _leg = leg.Number;
+        _idleSince = SimTime.Never;
         context.Emit(new LegBegan(_leg, leg.Name, 0));
         return [.. Leg.StripTasks(context.Now)];
     }
@@ -54,11 +55,20 @@ internal sealed class SearchControl(FlightPlan plan, Fleet fleet, ContractNetIni
         bool hasSensors = plan.Drones.Any(drone => Leg.Detection[drone.Index] > 0 && fleet.MaySearch(drone));
         foreach (TaskSpec task in contracts.WaitingTasks.ToArray())
         {
-            string? why = _failures.GetValueOrDefault(task.Id) >= MaxFailures ? Searcher.Unreachable
-                : !hasSensors && Leg.IsStrip(task.Id) ? "no drone with a sensor is left"
-                : _beyond.ContainsKey(task.Id)
-                    && !plan.Drones.Any(d => CanDo(d, task.Id) && fleet.MaySearch(d)) ? PadRange.Beyond
-                : null;
+            string? why = null;
+            if (_failures.GetValueOrDefault(task.Id) >= MaxFailures)
+            {
+                why = Searcher.Unreachable;
+            }
+            else if (!hasSensors && Leg.IsStrip(task.Id))
+            {
+                why = "no drone with a sensor is left";
+            }
+            else if (_beyond.ContainsKey(task.Id) && !plan.Drones.Any(d => CanDo(d, task.Id) && fleet.MaySearch(d)))
+            {
+                why = PadRange.Beyond;
+            }
+
             if (why is not null)
             {
                 contracts.Abandon(context, task.Id, why);

@@ -35,7 +35,9 @@ internal sealed class SlotAssignment(FlightPlan plan, Fleet fleet)
     /// and to the places in reserve. They can set off at <paramref name="from"/>.</summary>
     public void Begin(FormationLeg leg, int slots, SimTime from)
     {
-        (_matched, _calls, Transit) = ([], new int[slots], null);
+        _matched = [];
+        _calls = new int[slots];
+        Transit = null;
         if (plan.Call == SlotCall.All)
         {
             return;

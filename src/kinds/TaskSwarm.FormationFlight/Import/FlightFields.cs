@@ -39,7 +39,11 @@ internal static class FlightFields
         }
         catch (InputException e)
         {
-            e.Problems.ToList().ForEach(named.Problem);
+            foreach (Problem problem in e.Problems)
+            {
+                named.Problem(problem);
+            }
+
             return null;
         }
     }
@@ -56,11 +60,19 @@ internal static class FlightFields
             var map = FlightMap.Read(file, site);
             named.Map = site.Map;
             string part = written[(mark + 1)..];
-            return !isPart ? take(file, map)
-                : map.Names.Contains(part) ? take(file, map.Named(part))
-                : throw new InputException([named.Name.Problem(
-                    $"no {InstanceText.Quoted(part)} in {file.Name}", "the name of a path, polygon or point",
-                    Suggestion.DidYouMean(part, map.Names) ?? $"it has {NamesOf(map.Names)}")]);
+            if (!isPart)
+            {
+                return take(file, map);
+            }
+
+            if (map.Names.Contains(part))
+            {
+                return take(file, map.Named(part));
+            }
+
+            throw new InputException([named.Name.Problem(
+                $"no {InstanceText.Quoted(part)} in {file.Name}", "the name of a path, polygon or point",
+                Suggestion.DidYouMean(part, map.Names) ?? $"it has {NamesOf(map.Names)}")]);
         });
     }
 
@@ -74,12 +86,25 @@ internal static class FlightFields
 
     private static JsonArray Waypoints(FlightFile file, FlightMap map, JsonNode height)
     {
-        IReadOnlyList<Vec3> places = map.Waypoints is [_, ..] way ? way
-            : map.Zones is [var zone, ..]
-                ? [.. zone.Corners.Append(zone.Corners[0]).Select(c => c with { Z = double.NaN })]
-            : throw file.Error(0, "waypoints", "no place to fly to", "a mission, a path, points or a polygon");
-        file.NoteIf(
-            places.Any(place => double.IsNaN(place.Z)), "places without a height are flown at that of mission.at");
+        IReadOnlyList<Vec3> places;
+        if (map.Waypoints is [_, ..] way)
+        {
+            places = way;
+        }
+        else if (map.Zones is [var zone, ..])
+        {
+            places = [.. zone.Corners.Append(zone.Corners[0]).Select(c => c with { Z = double.NaN })];
+        }
+        else
+        {
+            throw file.Error(0, "waypoints", "no place to fly to", "a mission, a path, points or a polygon");
+        }
+
+        if (places.Any(place => double.IsNaN(place.Z)))
+        {
+            file.Note("places without a height are flown at that of mission.at");
+        }
+
         if (map.Stops.Any(s => s.Speed is not null) || map.Routes.Any(r => r.Hold > 0 || r.End != RouteEnd.FlyOn))
         {
             file.Note("took only its places; import makes legs of its speeds, waits and landings too");
@@ -97,17 +122,36 @@ internal static class FlightFields
         map.Home is { } home ? [home] : PointsOf(file, map).Select(pad => map.IsInMetres ? pad : pad with { Z = 0 }),
         0);
 
-    private static IReadOnlyList<Vec3> PointsOf(FlightFile file, FlightMap map) =>
-        map.Points.Count > 0 ? [.. map.Points.Select(point => point.At)]
-        : map.Waypoints is [_, ..] way ? way
-        : throw file.Error(0, "points", "no point", "a table of places, or a map with points");
+    private static IReadOnlyList<Vec3> PointsOf(FlightFile file, FlightMap map)
+    {
+        if (map.Points.Count > 0)
+        {
+            return [.. map.Points.Select(point => point.At)];
+        }
+
+        if (map.Waypoints is [_, ..] way)
+        {
+            return way;
+        }
+
+        throw file.Error(0, "points", "no point", "a table of places, or a map with points");
+    }
 
     /// <summary>The polygons of a map; without any, its only path or its points make one.</summary>
-    private static IReadOnlyList<MapZone> ZonesOf(FlightFile file, FlightMap map) =>
-        map.Zones.Count > 0 ? map.Zones
-        : map.Home is null && map.Routes.Count <= 1 && MapZone.CornersOf(map.Waypoints) is { Count: >= 3 } corners
-            ? [new MapZone("", ZoneRole.Area, corners)]
-            : throw file.Error(0, "polygon", "none", "a polygon, a geofence, or a table of at least 3 corners");
+    private static IReadOnlyList<MapZone> ZonesOf(FlightFile file, FlightMap map)
+    {
+        if (map.Zones.Count > 0)
+        {
+            return map.Zones;
+        }
+
+        if (map.Home is null && map.Routes.Count <= 1 && MapZone.CornersOf(map.Waypoints) is { Count: >= 3 } corners)
+        {
+            return [new MapZone("", ZoneRole.Area, corners)];
+        }
+
+        throw file.Error(0, "polygon", "none", "a polygon, a geofence, or a table of at least 3 corners");
+    }
 
     private static MapFence FenceOf(FlightFile file, FlightMap map) => MapFence.Of(file, ZonesOf(file, map), map.Home);
 
@@ -129,13 +173,22 @@ internal static class FlightFields
     private static JsonArray KeepOut(FlightFile file, FlightMap map)
     {
         IReadOnlyList<MapZone> zones = ZonesOf(file, map);
-        ZoneRole role = zones.Any(zone => zone.Role == ZoneRole.Exclusion && !zone.IsHole) ? ZoneRole.Exclusion
-            : zones.Any(zone => zone.Role == ZoneRole.Area) ? ZoneRole.Area
-            : ZoneRole.Exclusion;
+        ZoneRole role = ZoneRole.Exclusion;
+        if (zones.Any(zone => zone.Role == ZoneRole.Exclusion && !zone.IsHole))
+        {
+            role = ZoneRole.Exclusion;
+        }
+        else if (zones.Any(zone => zone.Role == ZoneRole.Area))
+        {
+            role = ZoneRole.Area;
+        }
+
         MapZone[] taken = [.. zones.Where(zone => zone.Role == role)];
-        file.NoteIf(
-            taken.Length < zones.Count,
-            $"keeps out of {taken.Length} of its {FlightFile.Count(zones.Count, "polygon")}");
+        if (taken.Length < zones.Count)
+        {
+            file.Note($"keeps out of {taken.Length} of its {FlightFile.Count(zones.Count, "polygon")}");
+        }
+
         return PlaceJson.Polygons(taken);
     }
 

@@ -57,11 +57,9 @@ internal sealed class FlightFile(string name, byte[] bytes, Action<string> note)
     public static string Count(int count, string thing) => Invariant($"{count} {thing}{(count == 1 ? "" : "s")}");
 
     /// <summary>Adds a note on what was left out or guessed.</summary>
-    public void Note(string sentence) => NoteIf(true, sentence);
-
-    public void NoteIf(bool isSo, string sentence)
+    public void Note(string sentence)
     {
-        if (isSo && _said.Add(sentence))
+        if (_said.Add(sentence))
         {
             note($"{Path.GetFileName(Path.TrimEndingDirectorySeparator(name))}: {sentence}");
         }
@@ -70,9 +68,15 @@ internal sealed class FlightFile(string name, byte[] bytes, Action<string> note)
     /// <summary>The rows of the file as a table.</summary>
     public (int Line, JsonObject Values)[] Table(TableLayout layout)
     {
-        (List<Problem> problems, List<string> notes, Dictionary<string, SourcePlace> rows) = ([], [], []);
+        List<Problem> problems = [];
+        List<string> notes = [];
+        Dictionary<string, SourcePlace> rows = [];
         IReadOnlyList<JsonObject> records = TableImport.Read(name, bytes, layout, problems, notes, rows);
-        notes.ForEach(note);
+        foreach (string line in notes)
+        {
+            note(line);
+        }
+
         return problems.Count > 0
             ? throw new InputException(problems)
             : [.. records.Select((record, i) => (rows[Invariant($"{layout.Section}[{i}]")].Line, record))];

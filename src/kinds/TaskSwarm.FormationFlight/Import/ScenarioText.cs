@@ -76,7 +76,10 @@ internal sealed class ScenarioText
         if (fence?.ToJson() is { Count: > 0 } fields)
         {
             Line($"fence:");
-            fields.ToList().ForEach(field => Field("  " + field.Key, field.Value!));
+            foreach (KeyValuePair<string, JsonNode?> field in fields)
+            {
+                Field("  " + field.Key, field.Value!);
+            }
         }
     }
 

@@ -48,7 +48,8 @@ internal static class FlightMetrics
         var all = new Distribution();
         var standing = new Distribution();
         var order = new Distribution();
-        (bool stood, int leg) = (false, -1);
+        bool stood = false;
+        int leg = -1;
         foreach (FlightInstant instant in reader.Instants.Where(i => i.Holders > 0))
         {
             stood = instant.Leg == leg && stood;
@@ -112,7 +113,8 @@ internal static class FlightMetrics
         (double Seconds, double ShapeError)[] series = reader.Instants.Where(i => i.Holders == i.Slots && i.Slots > 0)
             .Select(i => (i.At.Seconds, i.ShapeError)).ToArray();
         var theory = new ConsensusTheory(plan.Graph!);
-        (double gain, double tick) = (plan.Control.Gain.Value, plan.Control.Tick.Value.Seconds);
+        double gain = plan.Control.Gain.Value;
+        double tick = plan.Control.Tick.Value.Seconds;
         double expected = gain * theory.Lambda2;
         double measured = DecayFit.Rate(series, FitFrom, FitTo);
         metrics.Set("consensus.lambda2", theory.Lambda2);

@@ -98,7 +98,8 @@ internal sealed class FlightReader(FlightPlan plan)
                 _failures.Add(new Mark("crash", _last[record.Agent.Index].Position, MarkKind.Failure));
                 break;
             case LegBegan began:
-                (_leg, _slots) = (began.Leg, began.Slots);
+                _leg = began.Leg;
+                _slots = began.Slots;
                 _legs.Add((began.Leg, record.Time));
                 _moments.Add(new Moment(record.Time.Seconds, began.Formation));
                 break;
@@ -228,7 +229,11 @@ internal sealed class FlightReader(FlightPlan plan)
 
         DroneSampled[] flying =
             [.. _open.Select(o => o.Sample).Where(s => plan.Airspace.Terrain.HeightOf(s.Position) > 0)];
-        _lastFlying = flying.Length > 0 ? flying : _lastFlying;
+        if (flying.Length > 0)
+        {
+            _lastFlying = flying;
+        }
+
         FlockSnapshot snapshot = FlockMeasures.Measure(
             [.. flying.Select(s => s.Position)], [.. flying.Select(s => s.Velocity)], plan.Flock, plan.Arena,
             plan.Control.Collision);

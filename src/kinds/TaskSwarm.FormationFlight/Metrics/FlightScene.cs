@@ -67,15 +67,22 @@ internal static class FlightScene
     {
         if (plan.Arena is { Centre: var centre, Side: var side })
         {
-            (Vec3 middle, Vec3 half) = (centre with { Z = plan.Flock.Height }, new Vec3(side / 2, side / 2, 0));
+            Vec3 middle = centre with { Z = plan.Flock.Height };
+            var half = new Vec3(side / 2, side / 2, 0);
             yield return new SceneArea("walls", AreaForm.Box, middle - half, middle + half) { IsWalled = true };
         }
     }
 
-    private static SceneArea AreaOf(SolidObstacle obstacle) => new(
-        obstacle.Name,
-        obstacle is SphereObstacle ? AreaForm.Sphere : obstacle is CylinderObstacle ? AreaForm.Cylinder : AreaForm.Box,
-        obstacle.Bounds.Low, obstacle.Bounds.High, IsObstacle: true);
+    private static SceneArea AreaOf(SolidObstacle obstacle)
+    {
+        AreaForm form = obstacle switch
+        {
+            SphereObstacle => AreaForm.Sphere,
+            CylinderObstacle => AreaForm.Cylinder,
+            _ => AreaForm.Box,
+        };
+        return new SceneArea(obstacle.Name, form, obstacle.Bounds.Low, obstacle.Bounds.High, IsObstacle: true);
+    }
 
     /// <summary>Drones in the air are busy, also between two slots and on their way home.</summary>
     private sealed class Flying(Terrain terrain) : ISceneReader

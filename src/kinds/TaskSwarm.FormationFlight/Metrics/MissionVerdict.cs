@@ -84,7 +84,10 @@ internal sealed class MissionVerdict(FlightPlan plan)
         switch (record.Event)
         {
             case DroneSampled sample:
-                _closest = sample.Closest >= 0 ? Math.Min(_closest, sample.Closest) : _closest;
+                if (sample.Closest >= 0)
+                {
+                    _closest = Math.Min(_closest, sample.Closest);
+                }
                 break;
             case DroneFell fell:
                 Count(_fallen, fell.Cause);
@@ -137,7 +140,8 @@ internal sealed class MissionVerdict(FlightPlan plan)
     {
         if ((before.Control.Separation, before.Ideal) != (plan.Control.Separation, plan.Ideal))
         {
-            (_formerNearMiss, _closest) = (NearMiss(before), double.PositiveInfinity);
+            _formerNearMiss = NearMiss(before);
+            _closest = double.PositiveInfinity;
         }
     }
 

@@ -66,7 +66,10 @@ internal static class ProximityPairs
             tree.Within(positions[i], smallest, near);
             foreach (int other in near)
             {
-                smallest = other == i ? smallest : Math.Min(smallest, positions[i].DistanceTo(positions[other]));
+                if (other != i)
+                {
+                    smallest = Math.Min(smallest, positions[i].DistanceTo(positions[other]));
+                }
             }
         }
 
@@ -94,7 +97,8 @@ internal static class ProximityPairs
         {
             for (double edge = keys[from]; to < items.Length && keys[to] - edge <= Widened(radius); to++)
             {
-                (items[to].Band, keys[to]) = (band, items[to].Along);
+                items[to].Band = band;
+                keys[to] = items[to].Along;
             }
 
             Array.Sort(keys, items, from, to - from);

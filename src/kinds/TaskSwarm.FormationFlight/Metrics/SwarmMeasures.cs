@@ -86,12 +86,15 @@ internal static class FlockMeasures
             return drone;
         }
 
-        (int colliding, double smallest) = (0, double.PositiveInfinity);
+        int colliding = 0;
+        double smallest = double.PositiveInfinity;
         ProximityPairs.ForEach(positions, range, (a, b, distance) =>
         {
-            (a, b) = (Root(a), Root(b));
+            a = Root(a);
+            b = Root(b);
             parent[Math.Max(a, b)] = Math.Min(a, b);
-            (colliding, smallest) = (colliding + (distance < collisionDistance ? 1 : 0), Math.Min(smallest, distance));
+            colliding += distance < collisionDistance ? 1 : 0;
+            smallest = Math.Min(smallest, distance);
         });
         int[] component = new int[parent.Length];
         for (int drone = 0, next = 0; drone < parent.Length; drone++)
@@ -115,7 +118,8 @@ internal static class FlockMeasures
             sums[component[i]] += directions[i];
         }
 
-        (double total, int counted) = (0.0, 0);
+        double total = 0.0;
+        int counted = 0;
         for (int i = 0; i < directions.Length; i++)
         {
             int others = sizes[component[i]] - 1;

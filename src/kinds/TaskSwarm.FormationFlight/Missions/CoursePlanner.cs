@@ -24,10 +24,13 @@ internal sealed class CoursePlanner(FlightPlan plan, LegSection leg, int slots)
     public FormationLeg Plan(FormationCache shape, Reference start)
     {
         bool avoids = !plan.Ideal && (plan.Control.Separation > 0 || plan.Airspace.Fence is not null);
-        (List<Course.Step> frame, List<Course.Step> flown, List<Detour> detours) = ([], [], []);
+        List<Course.Step> frame = [];
+        List<Course.Step> flown = [];
+        List<Detour> detours = [];
         for (int i = 0; i < leg.Waypoints.Count; i++)
         {
-            (Vec3 from, Vec3 to) = (i == 0 ? start.Origin : leg.Waypoints[i - 1], leg.Waypoints[i]);
+            Vec3 from = i == 0 ? start.Origin : leg.Waypoints[i - 1];
+            Vec3 to = leg.Waypoints[i];
             List<Vec3>? way = avoids ? Dodge(from, to, leg.SpeedTo(i)) : [to];
 
             // A drone chases its slot, so it may enter a pocket or pass on the far side: four times the least detour.
@@ -55,7 +58,8 @@ internal sealed class CoursePlanner(FlightPlan plan, LegSection leg, int slots)
             return [to];
         }
 
-        (Vec3 clear, Vec3 blocked) = (from, to);
+        Vec3 clear = from;
+        Vec3 blocked = to;
         while (clear.DistanceTo(blocked) > 1)
         {
             Vec3 middle = (clear + blocked) * 0.5;

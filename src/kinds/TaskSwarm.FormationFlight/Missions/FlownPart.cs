@@ -45,21 +45,56 @@ internal sealed record FlownPart(int Begun, int Ended, IReadOnlyList<int> Found,
         && (old.Heading, old.Hold, old.FormWithin, old.ArriveWithin, old.OnTheWay, old.Light)
             == (now.Heading, now.Hold, now.FormWithin, now.ArriveWithin, now.OnTheWay, now.Light);
 
-    private string? ChangeOf(FormationLeg old, FormationLeg now, bool isOver) =>
-        old.Tasks != now.Tasks || (!isOver && old.Slots != now.Slots) ? "changes the number of slots in"
-        : old.Course.At(0).Origin.DistanceTo(now.Course.At(0).Origin) > Rounding ? "moves the start of"
-        : isOver ? (IsSame(old.Route, now.Route) ? null : "changes")
-        : IsSameSoFar(old.Course, now.Course) ? null
-        : "changes the way or the speed (which wind and the drones' limits bound) flown so far in";
+    private string? ChangeOf(FormationLeg old, FormationLeg now, bool isOver)
+    {
+        if (old.Tasks != now.Tasks || (!isOver && old.Slots != now.Slots))
+        {
+            return "changes the number of slots in";
+        }
+
+        if (old.Course.At(0).Origin.DistanceTo(now.Course.At(0).Origin) > Rounding)
+        {
+            return "moves the start of";
+        }
+
+        if (isOver)
+        {
+            return IsSame(old.Route, now.Route) ? null : "changes";
+        }
+
+        if (IsSameSoFar(old.Course, now.Course))
+        {
+            return null;
+        }
+
+        return "changes the way or the speed (which wind and the drones' limits bound) flown so far in";
+    }
 
     private string? ChangeOf(SearchLeg old, SearchLeg now, bool isOver)
     {
-        (IReadOnlyList<Vec3> known, IReadOnlyList<Vec3> targets) = (old.Search.Targets, now.Search.Targets);
-        return !old.Strips.SequenceEqual(now.Strips) ? "changes the strips of"
-            : isOver && !known.SequenceEqual(targets) ? "changes the targets of"
-            : Found.Any(t => t >= targets.Count || targets[t] != known[t]) ? "moves or removes a target found in"
-            : (isOver || Found.Count > 0) && old.Search.Call != now.Search.Call ? "changes the calls to the finds of"
-            : null;
+        IReadOnlyList<Vec3> known = old.Search.Targets;
+        IReadOnlyList<Vec3> targets = now.Search.Targets;
+        if (!old.Strips.SequenceEqual(now.Strips))
+        {
+            return "changes the strips of";
+        }
+
+        if (isOver && !known.SequenceEqual(targets))
+        {
+            return "changes the targets of";
+        }
+
+        if (Found.Any(t => t >= targets.Count || targets[t] != known[t]))
+        {
+            return "moves or removes a target found in";
+        }
+
+        if ((isOver || Found.Count > 0) && old.Search.Call != now.Search.Call)
+        {
+            return "changes the calls to the finds of";
+        }
+
+        return null;
     }
 
     /// <summary>A frame's place follows from the time since its departure, so on another course it would jump.

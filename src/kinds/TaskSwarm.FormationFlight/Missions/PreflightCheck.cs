@@ -24,7 +24,11 @@ internal static class PreflightCheck
         {
             // Older versions flew such missions, and their runs must still open.
             Problem[] wrong = [.. WrongWaypoints(scenario, plan, leg).Take(MaxNamed)];
-            Array.ForEach(wrong.Length > 0 ? wrong : [.. WrongSlots(plan, leg).Take(MaxNamed)], scenario.Lack);
+            foreach (Problem problem in wrong.Length > 0 ? wrong : [.. WrongSlots(plan, leg).Take(MaxNamed)])
+            {
+                scenario.Lack(problem);
+            }
+
             NoteSlots(scenario, plan, leg);
         }
 
@@ -72,14 +76,31 @@ internal static class PreflightCheck
         model.TopAirspeed * Math.Sqrt(1 - (model.Braking / model.LevelAcceleration));
 
     /// <summary>Why no drone can be at a place, as a clause; null if one can.</summary>
-    public static string? Obstruction(FlightPlan plan, Vec3 place) =>
-        plan.Airspace.Terrain.HeightOf(place) is < -Airspace.Touching and var height
-            ? Invariant($"{-height:0.#} m under the ground")
-        : place.Z - plan.Airspace.Fence?.Ceiling is > 0 and var above ? Invariant($"{above:0.##} m above the ceiling")
-        : plan.Airspace.Covering(place) is not { } hazard ? null
-        : hazard.Sides is null ? $"inside {hazard.Solid.Name}"
-        : Invariant($"{hazard.Sides.Min(side => side.Solid.Distance(place)):0.#} m ")
+    public static string? Obstruction(FlightPlan plan, Vec3 place)
+    {
+        if (plan.Airspace.Terrain.HeightOf(place) is < -Airspace.Touching and var height)
+        {
+            return Invariant($"{-height:0.#} m under the ground");
+        }
+
+        if (place.Z - plan.Airspace.Fence?.Ceiling is > 0 and var above)
+        {
+            return Invariant($"{above:0.##} m above the ceiling");
+        }
+
+        if (plan.Airspace.Covering(place) is not { } hazard)
+        {
+            return null;
+        }
+
+        if (hazard.Sides is null)
+        {
+            return $"inside {hazard.Solid.Name}";
+        }
+
+        return Invariant($"{hazard.Sides.Min(side => side.Solid.Distance(place)):0.#} m ")
             + $"{(hazard.Solid.Name == Airspace.FenceName ? "beyond" : "inside")} {hazard.Solid.Name}";
+    }
 
     public static IEnumerable<Vec3> Places(FlightPlan plan) => plan.Legs.SelectMany(leg => leg switch
     {
@@ -92,7 +113,8 @@ internal static class PreflightCheck
     /// both sides of one, so a waypoint in an obstacle is only noted.</summary>
     private static IEnumerable<Problem> WrongWaypoints(ScenarioReading scenario, FlightPlan plan, FormationLeg leg)
     {
-        (Airspace airspace, Located<string> entry) = (plan.Airspace, leg.Route.Formation!.Value);
+        Airspace airspace = plan.Airspace;
+        Located<string> entry = leg.Route.Formation!.Value;
         Vec3 innermost = leg.Shape.With(leg.Slots).Offsets.MinBy(offset => offset.Length);
         int noted = 0;
         foreach ((int i, Vec3 waypoint) in leg.Route.Waypoints.Index())
@@ -100,7 +122,8 @@ internal static class PreflightCheck
             // A ring may surround a zone, with its waypoint in the middle.
             Vec3 Slot() => leg.Course.At(leg.Course.Lines.Where(line => line.From == waypoint)
                 .Select(line => line.Begins).FirstOrDefault(leg.Course.Seconds)).Place(innermost);
-            (string name, string? why) = (leg.Route.NameOf(i, leg.Number), Obstruction(plan, waypoint));
+            string name = leg.Route.NameOf(i, leg.Number);
+            string? why = Obstruction(plan, waypoint);
             string path = Invariant($"{entry.Path[..(entry.Path.LastIndexOf('.') + 1)]}waypoints[{i}]");
             if ((airspace.Terrain.HeightOf(waypoint) < 0 || airspace.Fence?.Allows(waypoint) == false)
                 && why is not null && Obstruction(plan, Slot()) is not null)

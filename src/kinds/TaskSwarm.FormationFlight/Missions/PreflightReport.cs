@@ -80,7 +80,9 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb)
             Add("warning", $"the mission leads below the launch point; took the ground to be level at {floor} m");
         }
 
-        (double speed, double climb, double descent) = (0, 0, 0);
+        double speed = 0;
+        double climb = 0;
+        double descent = 0;
         foreach (Vec3 v in plan.Legs.SelectMany(leg => leg switch
         {
             FormationLeg flown => flown.Course.Lines.Select(line => line.Direction * line.Profile.Peak),
@@ -89,7 +91,9 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb)
             _ => [],
         }))
         {
-            (speed, climb, descent) = (Math.Max(speed, v.Length), Math.Max(climb, v.Z), Math.Max(descent, -v.Z));
+            speed = Math.Max(speed, v.Length);
+            climb = Math.Max(climb, v.Z);
+            descent = Math.Max(descent, -v.Z);
         }
 
         (string Topic, double Value, double Limit)[] rates =
@@ -197,7 +201,8 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb)
     /// <summary>From the work to the nearest pad and back, on average, J.</summary>
     private double RoundTrip(FlightPlan own, int drone)
     {
-        (PadRange range, Vec3[] places) = (new PadRange(own, drone), [.. PreflightCheck.Places(plan)]);
+        var range = new PadRange(own, drone);
+        Vec3[] places = [.. PreflightCheck.Places(plan)];
         return places.Where((_, i) => i % (1 + (2 * (places.Length / 40))) == 0).Average(place => range.ForReturn(place)
             + EnergyBudget.ForWay(own, range.Spot(range.Nearest(place)), place, own.CruiseSpeed))
             - (own.Model.Battery * own.Model.Reserve);
@@ -207,7 +212,8 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb)
     /// </summary>
     private (double Joules, double Metres) NeedOf(FlightPlan own, int drone)
     {
-        (double joules, double metres) = (0, 0);
+        double joules = 0;
+        double metres = 0;
         foreach ((MissionLeg leg, Vec3 from, Vec3 to) in Approaches(plan.Pads[drone]))
         {
             metres += PathPlanner.Length(from, PathPlanner.Find(plan.Airspace, from, to) ?? [to])

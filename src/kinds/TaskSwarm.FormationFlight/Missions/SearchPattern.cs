@@ -20,7 +20,8 @@ internal static class SearchPattern
         (Vec3 start, Vec3 end) = SideOf(search.Area, plan);
         Vec3 along = VectorMath.DirectionOr(end - start, new Vec3(1, 0, 0));
         Vec3[] corners = [.. search.Area.Select(corner => VectorMath.TurnBack(corner, along))];
-        (double low, double high) = (corners.Min(c => c.Y), corners.Max(c => c.Y));
+        double low = corners.Min(c => c.Y);
+        double high = corners.Max(c => c.Y);
         double rows = Math.Ceiling(((high - low) / (search.Swath * (1 - search.Overlap))) - 1e-9);
         List<(Vec3 From, Vec3 To)> strips = [];
         for (int row = 0; row < rows && rows <= MaxStrips; row++)

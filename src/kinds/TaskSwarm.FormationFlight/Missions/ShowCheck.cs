@@ -36,10 +36,15 @@ internal sealed class ShowCheck(FlightPlan plan, IReadOnlyList<TimedPath> paths,
         double least = double.PositiveInfinity;
         foreach ((_, Vec3[] now, Vec3[] steps) in Instants())
         {
-            least = double.IsFinite(least) ? least : ProximityPairs.SmallestDistance([.. now.Where(at => at.Z > 0)]);
-            least = double.IsFinite(least)
-                ? Encounters(now, steps, least, v => v).Select(pair => pair.Least).Append(least).Min()
-                : least;
+            if (!double.IsFinite(least))
+            {
+                least = ProximityPairs.SmallestDistance([.. now.Where(at => at.Z > 0)]);
+            }
+
+            if (double.IsFinite(least))
+            {
+                least = Encounters(now, steps, least, v => v).Select(pair => pair.Least).Append(least).Min();
+            }
         }
 
         return least;
@@ -67,12 +72,16 @@ internal sealed class ShowCheck(FlightPlan plan, IReadOnlyList<TimedPath> paths,
         Vec3[] now, Vec3[] steps, double reach, Func<Vec3, Vec3> flatten)
     {
         double wider = reach + (2 * steps.Max(step => step.Length));
-        foreach ((int a, int b, _) in reach > 0 ? ProximityPairs.Within(now, wider) : [])
+        if (reach > 0)
         {
-            Vec3 apart = flatten(now[a] - now[b]);
-            if (now[a].Z > 0 && now[b].Z > 0)
+            foreach ((int a, int b, _) in ProximityPairs.Within(now, wider))
             {
-                yield return (a, b, VectorMath.NearestOnSegment(apart, apart + flatten(steps[a] - steps[b])).Length);
+                Vec3 apart = flatten(now[a] - now[b]);
+                if (now[a].Z > 0 && now[b].Z > 0)
+                {
+                    Vec3 apartAfter = apart + flatten(steps[a] - steps[b]);
+                    yield return (a, b, VectorMath.NearestOnSegment(apart, apartAfter).Length);
+                }
             }
         }
     }

@@ -118,7 +118,8 @@ internal static class DroneDynamics
         Vec3 position = state.Position + ((state.Velocity + velocity) * (0.5 * seconds));
         if (terrain.HeightOf(position) <= 0)
         {
-            (position, velocity) = (terrain.Below(position), Vec3.Zero);
+            position = terrain.Below(position);
+            velocity = Vec3.Zero;
         }
 
         double watts = PowerModel.Watts(model, thrust, state.Velocity - wind);

@@ -155,9 +155,11 @@ internal sealed record FenceWall(Vec3 From, Vec3 To, Vec3 Next) : SolidObstacle
     /// <summary>Only the outside of the bend at its end; the other sides add the rest of the polygon's.</summary>
     public override IReadOnlyList<Vec3> Outline(double margin = 0)
     {
-        (Vec3 along, Vec3 on) = ((To - From).Normalized(), (Next - To).Normalized());
+        Vec3 along = (To - From).Normalized();
+        Vec3 on = (Next - To).Normalized();
         double outwards = VectorMath.RightOf(along).Dot(on) < 0 ? margin : -margin;
-        (Vec3 first, Vec3 second) = (VectorMath.RightOf(along) * outwards, VectorMath.RightOf(on) * outwards);
+        Vec3 first = VectorMath.RightOf(along) * outwards;
+        Vec3 second = VectorMath.RightOf(on) * outwards;
         return along.Dot(on) > 0
             ? [To + ((first + second) / (1 + along.Dot(on)))]
             : [To + first + (along * margin), To + second - (on * margin)];

@@ -49,7 +49,10 @@ internal sealed class WindField(Vec3 mean, double gust, double scale, double per
         Vec3 sum = Vec3.Zero;
         for (int corner = 0; corner < 16; corner++)
         {
-            (int bx, int by, int bz, int bw) = (corner & 1, (corner >> 1) & 1, (corner >> 2) & 1, corner >> 3);
+            int bx = corner & 1;
+            int by = (corner >> 1) & 1;
+            int bz = (corner >> 2) & 1;
+            int bw = corner >> 3;
             double weight = Share(fx, bx) * Share(fy, by) * Share(fz, bz) * Share(fw, bw);
             sum += Lattice(x + bx, y + by, z + bz, w + bw, seed) * weight;
         }

@@ -52,24 +52,37 @@ internal sealed class BatteryKeeper(FlightPlan plan, int number)
     /// <summary>Why it cannot begin a task now; null if it can.</summary>
     public BidDecision? Refusal(SimTime now, DroneBody body, TaskSpec task)
     {
-        (Vec3 position, double joules) = (body.Estimate.Position, body.State.EnergyJoules);
+        Vec3 position = body.Estimate.Position;
+        double joules = body.State.EnergyJoules;
 
         // On a used battery, the way to a task pays only for work that lasts as long.
         double worthwhile = IsFull(body) ? 0 : task.Locations.Min(position.DistanceTo) / plan.CruiseSpeed;
         if (!IsAway && joules >= NeedFor(task)(position) + EnergyBudget.ForHover(plan, worthwhile))
         {
-            (_busy, _wanted) = (now, null);
+            _busy = now;
+            _wanted = null;
             return null;
         }
 
         bool isBeyond = !IsAway && PadsFor(body, NeedFor(task)) is [];
-        _wanted = IsAway || isBeyond ? _wanted : task;
+        if (!IsAway && !isBeyond)
+        {
+            _wanted = task;
+        }
+
         return BidDecision.Refuse(
             isBeyond ? PadRange.Beyond : Leaves,
             new UnmetConstraint(Obstacle.Range, "could not fly it and get to a pad"));
     }
 
-    public void Resume() => (_pad, _bid, _award, _wanted, _landed) = (null, null, null, null, SimTime.Never);
+    public void Resume()
+    {
+        _pad = null;
+        _bid = null;
+        _award = null;
+        _wanted = null;
+        _landed = SimTime.Never;
+    }
 
     /// <summary>Goes for a fresh battery, with which it could come back here.</summary>
     public void Leave(SimTime now, DroneBody body) => _ = IsAway
@@ -84,7 +97,11 @@ internal sealed class BatteryKeeper(FlightPlan plan, int number)
         {
             bool turns = _landed == SimTime.Never
                 && body.State.EnergyJoules >= Enough * _range.ForPad(body.Estimate.Position, award.Pad);
-            (_award, _pad) = (award, turns ? award.Pad : _pad);
+            _award = award;
+            if (turns)
+            {
+                _pad = award.Pad;
+            }
         }
     }
 
@@ -107,7 +124,9 @@ internal sealed class BatteryKeeper(FlightPlan plan, int number)
             context.Emit(new BatteryRenewed(
                 award.Pad, plan.BatteryPads[award.Pad].Section.Swap is not null, Math.Round(waited, 1)));
             body.Recharge();
-            (_bid, _award, _landed) = (null, null, SimTime.Never);
+            _bid = null;
+            _award = null;
+            _landed = SimTime.Never;
         }
     }
 
@@ -124,7 +143,11 @@ internal sealed class BatteryKeeper(FlightPlan plan, int number)
         }
 
         _secondsLeft = (body.State.EnergyJoules - known.Joules) / EnergyBudget.ForHover(plan, 1);
-        (_busy, _pad) = isBusy && !IsAway ? (now, null) : (_busy, _pad);
+        if (isBusy && !IsAway)
+        {
+            (_busy, _pad) = (now, null);
+        }
+
         double idle = (now - _busy - (plan.TalkTime * 2)).Seconds;
         bool flies = body.IsAirborne && _pad is null;
         if (_wanted is { } task && idle > AwardSeconds)
@@ -145,7 +168,8 @@ internal sealed class BatteryKeeper(FlightPlan plan, int number)
     /// is its last, it must be able to reach a pad afterwards.</summary>
     public void Land(SimTime now, DroneBody body, Lander lander, LandingPlace place, bool isLast)
     {
-        (Vec3 position, Vec3 home) = (body.Estimate.Position, plan.Pads[number]);
+        Vec3 position = body.Estimate.Position;
+        Vec3 home = plan.Pads[number];
         double onward = isLast ? 0 : _range.ForReturn(home) - (plan.Model.Battery * plan.Model.Reserve);
         double Need(Vec3 from) => EnergyBudget.ForHome(plan, from, home) + onward;
         bool getsThere = place == LandingPlace.Here ? !(IsAway && body.IsAirborne)
@@ -157,7 +181,8 @@ internal sealed class BatteryKeeper(FlightPlan plan, int number)
         }
         else if (!IsAway && !TryBid(now, body, Need))
         {
-            (_pad, IsCutOff) = (_range.Nearest(position), true);
+            _pad = _range.Nearest(position);
+            IsCutOff = true;
         }
     }
 
@@ -177,7 +202,8 @@ internal sealed class BatteryKeeper(FlightPlan plan, int number)
 
     private bool TryBid(SimTime now, DroneBody body, Func<Vec3, double> need)
     {
-        (double full, double watts) = (plan.Model.Battery, EnergyBudget.ForHover(plan, 1));
+        double full = plan.Model.Battery;
+        double watts = EnergyBudget.ForHover(plan, 1);
         PadOffer[] offers =
         [
             .. from pad in PadsFor(body, need)
@@ -189,7 +215,8 @@ internal sealed class BatteryKeeper(FlightPlan plan, int number)
         _wanted = null;
         if (offers.Length > 0)
         {
-            (_bid, _pad) = (new PadBid(now, [.. offers]), offers.MinBy(offer => offer.CostAfter(0)).Pad);
+            _bid = new PadBid(now, [.. offers]);
+            _pad = offers.MinBy(offer => offer.CostAfter(0)).Pad;
         }
 
         return offers.Length > 0;

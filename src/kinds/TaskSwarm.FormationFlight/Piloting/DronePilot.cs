@@ -50,7 +50,8 @@ internal sealed class DronePilot(FlightPlan plan, int number) : ITrack
     {
         if (mission.Version > _mission.Version)
         {
-            (_mission, Formation.Halt) = (mission, halt);
+            _mission = mission;
+            Formation.Halt = halt;
             Formation.Hear(mission);
         }
     }
@@ -88,16 +89,33 @@ internal sealed class DronePilot(FlightPlan plan, int number) : ITrack
     /// mission, and the way to a <paramref name="pad"/> both.</summary>
     public Setpoint? Steer(AgentContext context, DroneBody body, LandingPlace? forced, Vec3? pad)
     {
-        (Vec3? hover, _hover) = (_hover, null);
+        Vec3? hover = _hover;
+        _hover = null;
         LandingPlace? planned = (Leg as LandingLeg)?.Place;
-        Lander.Aim(
-            pad is not null ? LandingPlace.Home : planned == LandingPlace.Here ? planned : forced ?? planned,
-            pad ?? plan.Pads[number], body);
-        Setpoint? setpoint = IsLanding ? Lander.Steer(context, body, _navigator)
-            : Show is not null ? Show.Steer(context, body)
-            : plan.IsFlock ? Flock(context, body)
-            : Search.IsBusy ? Search.Steer(context, body, _navigator)
-            : Formation.Steer(context, body, _navigator);
+        LandingPlace? landing = planned == LandingPlace.Here ? planned : forced ?? planned;
+        Lander.Aim(pad is not null ? LandingPlace.Home : landing, pad ?? plan.Pads[number], body);
+        Setpoint? setpoint;
+        if (IsLanding)
+        {
+            setpoint = Lander.Steer(context, body, _navigator);
+        }
+        else if (Show is not null)
+        {
+            setpoint = Show.Steer(context, body);
+        }
+        else if (plan.IsFlock)
+        {
+            setpoint = Flock(context, body);
+        }
+        else if (Search.IsBusy)
+        {
+            setpoint = Search.Steer(context, body, _navigator);
+        }
+        else
+        {
+            setpoint = Formation.Steer(context, body, _navigator);
+        }
+
         if (plan.HasPads && !body.IsAirborne && setpoint?.Velocity.Length >= Lander.ClimbSpeed)
         {
             _climbsUntil = context.Now + SimDuration.FromSeconds(Lander.SafeHeight / Lander.ClimbSpeed);
@@ -143,11 +161,22 @@ internal sealed class DronePilot(FlightPlan plan, int number) : ITrack
     public void Sample(AgentContext context, DroneBody body)
     {
         double now = context.Now.Seconds;
-        (Vec3 target, int slot, int leg) = Show is not null ? (Show.At(now).Position, number, 0)
-            : Formation.SlotPlace(now) is Vec3 place ? (place, Formation.Slot, _mission.Leg)
-            : (body.State.Position, -1, -1);
+        (Vec3 target, int slot, int leg) = TargetAt(now, body);
         int light = body.FallCause is not null ? 0 : Show?.LightAt(now) ?? Formation.Light;
         body.Sample(context, target, slot, leg, light);
+    }
+
+    /// <summary>Where the drone should be; without a slot, where it is, and -1 for slot and leg.</summary>
+    private (Vec3 Place, int Slot, int Leg) TargetAt(double now, DroneBody body)
+    {
+        if (Show is not null)
+        {
+            return (Show.At(now).Position, number, 0);
+        }
+
+        return Formation.SlotPlace(now) is Vec3 place
+            ? (place, Formation.Slot, _mission.Leg)
+            : (body.State.Position, -1, -1);
     }
 
     private Setpoint Flock(AgentContext context, DroneBody body)

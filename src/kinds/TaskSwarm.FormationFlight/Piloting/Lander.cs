@@ -74,12 +74,15 @@ internal sealed class Lander(FlightPlan plan, int number) : ITrack
         if ((place != Place || home != Home) && place is not null)
         {
             Vec3 here = SeparationGuard.StoppingPoint(body.Estimate, plan.Ideal ? 0 : plan.BrakingSeconds);
-            (IsStranded, IsDescending, Home) = (false, IsDescending && home == Home, home);
+            IsStranded = false;
+            IsDescending = IsDescending && home == Home;
+            Home = home;
             _hops = plan.HasPads && place == LandingPlace.Home && !IsNear(home, body);
             Choose(place == LandingPlace.Home ? home : here, body.Estimate.Position);
         }
 
-        (Place, IsDescending) = (place, IsDescending && place is not null);
+        Place = place;
+        IsDescending = IsDescending && place is not null;
     }
 
     /// <summary>What to fly in this tick; null on the ground.</summary>
@@ -148,7 +151,9 @@ internal sealed class Lander(FlightPlan plan, int number) : ITrack
     /// <summary>A drone that holds a slot above the spot will not leave, so the way leads down beside it.</summary>
     private bool IsBypassing(AgentContext context, DroneBody body)
     {
-        const double Still = 0.3, BlockedSeconds = 3, Room = 1.3;
+        const double Still = 0.3;
+        const double BlockedSeconds = 3;
+        const double Room = 1.3;
         Vec3 position = body.Estimate.Position;
         if (_bypass is [var next, ..])
         {
@@ -168,7 +173,8 @@ internal sealed class Lander(FlightPlan plan, int number) : ITrack
             bool IsTaken(Vec3 shaft) => _others.Exists(drone => drone.Position.Z > _height
                 && VectorMath.Horizontal(drone.Position - shaft).Length < Room * guard.Comfort);
             Vec3 shaft = plan.Airspace.LandingSpot(_spot, IsTaken, 0);
-            (_blocked, _bypass) = (0, [shaft with { Z = position.Z }, shaft with { Z = _height }]);
+            _blocked = 0;
+            _bypass = [shaft with { Z = position.Z }, shaft with { Z = _height }];
             _progress.Reset();
         }
 
@@ -177,7 +183,9 @@ internal sealed class Lander(FlightPlan plan, int number) : ITrack
 
     private void Choose(Vec3 above, Vec3 position)
     {
-        (_spot, _blocked, _bypass) = (plan.Airspace.LandingSpot(above), 0, []);
+        _spot = plan.Airspace.LandingSpot(above);
+        _blocked = 0;
+        _bypass = [];
         bool isFar = VectorMath.Horizontal(_spot - position).Length > 3 * Near;
         _height = Math.Min(plan.Airspace.Ceiling, Math.Max(position.Z, _spot.Z + (isFar ? SafeHeight : 1)));
         while (_height > _spot.Z + 2 && IsRoofedBelow(_height))

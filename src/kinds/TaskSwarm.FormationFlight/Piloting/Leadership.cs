@@ -29,7 +29,10 @@ internal sealed class Leadership
     {
         if (state.Term > Term || (state.Term == Term && (sender <= Leader || Leader == AgentId.None)))
         {
-            (Term, Leader, Beacon, _heard) = (state.Term, sender, state, now);
+            Term = state.Term;
+            Leader = sender;
+            Beacon = state;
+            _heard = now;
         }
     }
 
@@ -41,12 +44,22 @@ internal sealed class Leadership
     public bool ShouldClaim(int slot, SimTime now, SimDuration timeout, SimDuration step) =>
         Term == 0 ? slot == 0 : now - _heard > timeout + (step * slot);
 
-    public void Claim(AgentId self, SimTime now) => (Term, Leader, Beacon, _heard) = (Term + 1, self, null, now);
+    public void Claim(AgentId self, SimTime now)
+    {
+        Term++;
+        Leader = self;
+        Beacon = null;
+        _heard = now;
+    }
 
     /// <summary>Gives up leadership and restarts the timeout: a restarted drone has missed beacons.</summary>
     public void StandDown(AgentId self, SimTime now)
     {
-        Leader = Leader == self ? AgentId.None : Leader;
+        if (Leader == self)
+        {
+            Leader = AgentId.None;
+        }
+
         _heard = now;
     }
 }

@@ -58,7 +58,11 @@ internal sealed class Navigator(FlightPlan plan)
     private double _yieldsUntil;
 
     /// <summary>Forgets the way, since there is another point to follow.</summary>
-    public void Reset() => (_way, _nextLook) = ([], SimTime.Zero);
+    public void Reset()
+    {
+        _way = [];
+        _nextLook = SimTime.Zero;
+    }
 
     /// <summary>Whether it has a way, and drones fly nearby, so that a delay says nothing against its goal.</summary>
     public bool IsInTraffic(DroneBody body) =>
@@ -77,7 +81,8 @@ internal sealed class Navigator(FlightPlan plan)
         AgentContext context, DroneBody body, ITrack track, double fastest = double.PositiveInfinity,
         Vec3? byLaw = null)
     {
-        (double now, double tick) = (context.Now.Seconds, plan.Tick.Seconds);
+        double now = context.Now.Seconds;
+        double tick = plan.Tick.Seconds;
         Vec3 position = body.Estimate.Position;
         if (plan.PlansWays && context.Now >= _nextLook)
         {
@@ -86,10 +91,9 @@ internal sealed class Navigator(FlightPlan plan)
 
         Body aim = track.At(now);
         Terrain terrain = plan.Airspace.Terrain;
-        double floor = terrain.LevelAt(position)
-            + (VectorMath.Horizontal(body.State.Velocity).Length > SlowestPace ? _lowest
-                : terrain.HeightOf(aim.Position) < Grounded ? double.NegativeInfinity
-                : Grounded / 2);
+        bool isTravelling = VectorMath.Horizontal(body.State.Velocity).Length > SlowestPace;
+        double lowestAtRest = terrain.HeightOf(aim.Position) < Grounded ? double.NegativeInfinity : Grounded / 2;
+        double floor = terrain.LevelAt(position) + (isTravelling ? _lowest : lowestAtRest);
         if (track is Searcher && aim.Velocity == Vec3.Zero && GiveWay(context, body) is Vec3 away)
         {
             return new Setpoint(away, Floor: floor);
@@ -116,26 +120,39 @@ internal sealed class Navigator(FlightPlan plan)
     /// error of its position.</summary>
     private Vec3 AboveGround(Vec3 position, Vec3 aim)
     {
-        const double Centred = 0.3, Approach = 2, Sink = 0.2;
+        const double Centred = 0.3;
+        const double Approach = 2;
+        const double Sink = 0.2;
         double above = Math.Min(Approach, VectorMath.Horizontal(aim - position).Length - Centred);
-        double level = plan.Airspace.Terrain.LevelAt(aim), height = aim.Z - level;
-        return height >= Grounded || plan.Ideal ? aim : aim with
+        double level = plan.Airspace.Terrain.LevelAt(aim);
+        double height = aim.Z - level;
+        if (height >= Grounded || plan.Ideal)
         {
-            Z = level + (above > 0 ? Math.Max(height, above) : height > Airspace.Touching ? height : -Sink),
-        };
+            return aim;
+        }
+
+        if (above > 0)
+        {
+            return aim with { Z = level + Math.Max(height, above) };
+        }
+
+        return aim with { Z = level + (height > Airspace.Touching ? height : -Sink) };
     }
 
     /// <summary>The margin for noise can span the ends of several strips, whose drones would keep each other from them
     /// for ever. So those with higher numbers back off for a while, at this velocity, m/s; else null.</summary>
     private Vec3? GiveWay(AgentContext context, DroneBody body)
     {
-        const double Next = 1.15, Room = 2, YieldSeconds = 8;
+        const double Next = 1.15;
+        const double Room = 2;
+        const double YieldSeconds = 8;
         if (body.Around.IsNoiseless || !body.IsAirborne || plan.Guard is not { } guard)
         {
             return null;
         }
 
-        (Vec3 away, bool isNext) = (Vec3.Zero, false);
+        Vec3 away = Vec3.Zero;
+        bool isNext = false;
         foreach (Contact other in body.Around.Drones)
         {
             Vec3 apart = guard.Flatten(body.Estimate.Position - other.Body.Position);
@@ -149,7 +166,8 @@ internal sealed class Navigator(FlightPlan plan)
         _crowded = Math.Max(0, _crowded + (plan.Tick.Seconds * (isNext ? 1 : -0.25)));
         if (_crowded > StalledSeconds)
         {
-            (_crowded, _yieldsUntil) = (0, context.Now.Seconds + YieldSeconds);
+            _crowded = 0;
+            _yieldsUntil = context.Now.Seconds + YieldSeconds;
         }
 
         away = away with { Z = Math.Max(0, away.Z) };
@@ -160,9 +178,11 @@ internal sealed class Navigator(FlightPlan plan)
 
     private void Look(SimTime now, Vec3 position, ITrack track)
     {
-        (_nextLook, _isCutOff) = (Ticks.After(now, LookEvery), false);
+        _nextLook = Ticks.After(now, LookEvery);
+        _isCutOff = false;
         Airspace airspace = plan.Airspace;
-        (Vec3 aim, Vec3 goal) = (track.At(now.Seconds).Position, track.At(now.Seconds + Ahead).Position);
+        Vec3 aim = track.At(now.Seconds).Position;
+        Vec3 goal = track.At(now.Seconds + Ahead).Position;
         if (airspace.IsClear(position, aim) && airspace.IsClear(aim, goal))
         {
             _way.Clear();
@@ -180,11 +200,18 @@ internal sealed class Navigator(FlightPlan plan)
         {
             _way = PathPlanner.Find(airspace, position, goal) ?? [];
             _isCutOff = _way.Count == 0;
-            _nextLook = _isCutOff ? now + LookAfterFailure : _nextLook;
+            if (_isCutOff)
+            {
+                _nextLook = now + LookAfterFailure;
+            }
         }
 
         // A halted frame waits for the drone, so arriving later frees no slot.
-        ahead = plan.HasPads && goal == aim ? Ahead : ahead;
+        if (plan.HasPads && goal == aim)
+        {
+            ahead = Ahead;
+        }
+
         _pace = Math.Min(plan.CruiseSpeed, Math.Max(SlowestPace, WayLeft(position) / ahead));
     }
 
@@ -210,7 +237,9 @@ internal sealed class Navigator(FlightPlan plan)
     /// <summary>The approach velocity, m/s, with a step aside while the guard holds the drone back.</summary>
     private Vec3 StepAside(AgentContext context, DroneBody body, Vec3 aimVelocity, Vec3 approach, double distance)
     {
-        const double RiseSeconds = 0.8, DecaySeconds = 1.5, Pressing = 1;
+        const double RiseSeconds = 0.8;
+        const double DecaySeconds = 1.5;
+        const double Pressing = 1;
         double tick = plan.Tick.Seconds;
         Vec3 ahead = approach.Normalized();
 
@@ -221,7 +250,8 @@ internal sealed class Navigator(FlightPlan plan)
         _urge = Math.Clamp(_urge + (isStalled ? tick / RiseSeconds : -tick / DecaySeconds), 0, 1);
         if (_urge <= 0)
         {
-            (_stalled, _escape) = (0, null);
+            _stalled = 0;
+            _escape = null;
             return approach;
         }
 

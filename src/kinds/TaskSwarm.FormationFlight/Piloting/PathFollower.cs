@@ -34,7 +34,8 @@ internal sealed class PathFollower(FlightPlan plan, TimedPath path) : ITrack
 
     public Setpoint Steer(AgentContext context, DroneBody body)
     {
-        (double now, double tick) = (context.Now.Seconds, plan.Tick.Seconds);
+        double now = context.Now.Seconds;
+        double tick = plan.Tick.Seconds;
         Body aim = At(now);
         if (!_hasLeft && aim.Position.DistanceTo(body.State.Position) > plan.Control.Tolerance)
         {

@@ -24,7 +24,8 @@ internal sealed class Progress
         _last = metres ?? 0;
         if (metres is null || metres < _least - Step)
         {
-            (_least, _since) = (metres ?? double.PositiveInfinity, now);
+            _least = metres ?? double.PositiveInfinity;
+            _since = now;
         }
 
         return (now - _since).Seconds;

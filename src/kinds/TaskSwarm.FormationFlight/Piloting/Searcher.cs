@@ -52,7 +52,8 @@ internal sealed class Searcher(FlightPlan plan, int number) : ITrack
     /// <summary>The end of a task that is nearer to a position, and the other one.</summary>
     public static (Vec3 Start, Vec3 End) EndsOf(TaskSpec task, Vec3 position)
     {
-        (Vec3 first, Vec3 last) = (task.Locations[0], task.Locations[^1]);
+        Vec3 first = task.Locations[0];
+        Vec3 last = task.Locations[^1];
         return position.DistanceTo(first) <= position.DistanceTo(last) ? (first, last) : (last, first);
     }
 
@@ -65,7 +66,10 @@ internal sealed class Searcher(FlightPlan plan, int number) : ITrack
 
     public void Take(TaskSpec task, Vec3 position)
     {
-        (_task, _stay, _began, Outcome) = (task.Id, task.Duration, SimTime.Never, null);
+        _task = task.Id;
+        _stay = task.Duration;
+        _began = SimTime.Never;
+        Outcome = null;
         (_from, _to) = EndsOf(task, position);
         double speed = EnergyBudget.SpeedAlong(plan, (_to - _from).Normalized(), Leg.Search.Speed);
         _profile = SpeedProfile.Of(_from.DistanceTo(_to), speed, 0.4 * plan.Model.Braking);

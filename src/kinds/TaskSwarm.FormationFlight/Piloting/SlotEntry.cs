@@ -33,14 +33,17 @@ internal sealed class SlotEntry(FlightPlan plan)
             && shape.SmallestSpacing() < Margins.RoomToPass * plan.Control.Separation && shape.HasInside;
         bool waits = _isTight && position.DistanceTo(frame.Place(shape.Offsets[slot])) > plan.Control.Tolerance
             && plan.Airspace.IsFree(frame.Place(shape.Widened(shape.Offsets[slot], Widening)));
-        (_entersAt, _above) = (waits ? double.PositiveInfinity : double.NegativeInfinity, 0);
+        _entersAt = waits ? double.PositiveInfinity : double.NegativeInfinity;
+        _above = 0;
     }
 
     /// <summary>The offset to fly to at a time, s.</summary>
     public Vec3 Offset(Formation shape, int slot, Reference frame, DroneBody body, double now)
     {
-        const double Centred = 0.3, Clear = 1.3;
-        (Vec3 own, Vec3 position) = (shape.Offsets[slot], body.Estimate.Position);
+        const double Centred = 0.3;
+        const double Clear = 1.3;
+        Vec3 own = shape.Offsets[slot];
+        Vec3 position = body.Estimate.Position;
         if (!_isTight || plan.Guard is not { } guard)
         {
             return own;
@@ -63,9 +66,15 @@ internal sealed class SlotEntry(FlightPlan plan)
 
         // A slot whose neighbours are taken is open only from straight above or below.
         Vec3 off = position - frame.Place(own);
-        _above = VectorMath.Horizontal(off).Length < Centred ? 0
-            : _above != 0 || off.Length < guard.Separation || !body.IsHeldBack ? _above
-            : Clear * guard.Downwash * (off.Z < -guard.Separation / 2 ? -1 : 1);
+        if (VectorMath.Horizontal(off).Length < Centred)
+        {
+            _above = 0;
+        }
+        else if (_above == 0 && off.Length >= guard.Separation && body.IsHeldBack)
+        {
+            _above = Clear * guard.Downwash * (off.Z < -guard.Separation / 2 ? -1 : 1);
+        }
+
         return own + (VectorMath.Up * _above);
     }
 
@@ -73,7 +82,8 @@ internal sealed class SlotEntry(FlightPlan plan)
         shape.InnerNeighbours(own).All(inner =>
         {
             double near = plan.Control.Separation / 4;
-            (Vec3 place, Vec3 wide) = (frame.Place(inner), frame.Place(shape.Widened(inner, Widening)));
+            Vec3 place = frame.Place(inner);
+            Vec3 wide = frame.Place(shape.Widened(inner, Widening));
             Vec3 begun = wide + (place - wide).ClampLength(1.5 * near);
             return heard.Exists(other =>
                 VectorMath.NearestOnSegment(place - other.Body.Position, begun - other.Body.Position).Length < near);

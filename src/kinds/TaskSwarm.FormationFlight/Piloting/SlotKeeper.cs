@@ -76,9 +76,18 @@ internal sealed class SlotKeeper(FlightPlan plan) : ITrack
     /// <summary>Where its slot is at a time, s; null without a slot on the current leg.</summary>
     public Vec3? SlotPlace(double seconds) => HasSlot ? FrameAt(seconds).Place(Shape.Offsets[Slot]) : null;
 
-    public void Take(int leg, int slot) => (_slotLeg, Slot, _gap) = (leg, slot, null);
+    public void Take(int leg, int slot)
+    {
+        _slotLeg = leg;
+        Slot = slot;
+        _gap = null;
+    }
 
-    public void Drop() => (Slot, _gap) = (-1, null);
+    public void Drop()
+    {
+        Slot = -1;
+        _gap = null;
+    }
 
     public void Restart(AgentContext context) => _lead.StandDown(context.Self, context.Now);
 
@@ -87,11 +96,15 @@ internal sealed class SlotKeeper(FlightPlan plan) : ITrack
         if (mission.Leg != _mission.Leg)
         {
             _heard.Clear();
-            (_offset, _gap) = (null, null);
+            _offset = null;
+            _gap = null;
         }
 
         _mission = mission;
-        Light = Leg is null || mission.Reserve >= 0 ? 0 : Light;
+        if (Leg is null || mission.Reserve >= 0)
+        {
+            Light = 0;
+        }
     }
 
     public void Hear(AgentId sender, LeaderState leader, SimTime now)
@@ -166,7 +179,8 @@ internal sealed class SlotKeeper(FlightPlan plan) : ITrack
             return null;
         }
 
-        (double now, Vec3 position) = (context.Now.Seconds, body.Estimate.Position);
+        double now = context.Now.Seconds;
+        Vec3 position = body.Estimate.Position;
         double transit = _mission.Transit is (SimTime from, SpeedProfile longest)
             ? (now - from.Seconds) / longest.Seconds
             : 1;
@@ -178,7 +192,8 @@ internal sealed class SlotKeeper(FlightPlan plan) : ITrack
                 _entry.Begin(Shape, Slot, frame, position);
             }
 
-            (_offset, Light) = (_entry.Offset(Shape, Slot, frame, body, now), leg.Route.Rgb ?? 0);
+            _offset = _entry.Offset(Shape, Slot, frame, body, now);
+            Light = leg.Route.Rgb ?? 0;
             Vec3 start = body.IsAirborne ? position : plan.Airspace.Terrain.Below(position);
             _gap ??= transit < 0.5 ? start - frame.Place(_offset.Value) : Vec3.Zero;
         }

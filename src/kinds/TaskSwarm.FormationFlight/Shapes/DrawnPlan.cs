@@ -95,7 +95,12 @@ internal sealed record PicturePlan(
 internal sealed class DrawnSpacingAttribute : FieldAttribute
 {
     public DrawnSpacingAttribute()
-        : base("distance between nearest slots; sets the size") => (Above, Max, Default) = ("0m", "1km", "6m");
+        : base("distance between nearest slots; sets the size")
+    {
+        Above = "0m";
+        Max = "1km";
+        Default = "6m";
+    }
 }
 
 [AttributeUsage(AttributeTargets.Parameter)]

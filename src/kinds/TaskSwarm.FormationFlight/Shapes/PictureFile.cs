@@ -18,11 +18,23 @@ internal static class PictureFile
     public static IReadOnlyList<Vec3[]> Read(FlightFile file)
     {
         bool isPng = PngPicture.Begins(file.Bytes);
-        IReadOnlyList<Vec3[]> drawn = isPng ? PngPicture.Read(file)
-            : file.Initial == '<' ? SvgPicture.Read(file)
-            : throw file.Error(0, "file", "neither SVG nor PNG", "a picture in one of these formats");
+        IReadOnlyList<Vec3[]> drawn;
+        if (isPng)
+        {
+            drawn = PngPicture.Read(file);
+        }
+        else if (file.Initial == '<')
+        {
+            drawn = SvgPicture.Read(file);
+        }
+        else
+        {
+            throw file.Error(0, "file", "neither SVG nor PNG", "a picture in one of these formats");
+        }
+
         Vec3[] all = [.. drawn.SelectMany(stroke => stroke).DefaultIfEmpty()];
-        (double left, double bottom) = (all.Min(p => p.X), all.Max(p => p.Y));
+        double left = all.Min(p => p.X);
+        double bottom = all.Max(p => p.Y);
         double side = Math.Max(all.Max(p => p.X) - left, bottom - all.Min(p => p.Y));
         if (side is not (> 0 and < 1e30) || !all.All(point => point.IsFinite))
         {
@@ -52,18 +64,24 @@ internal static class PictureFile
         var open = new Stack<(int From, int To)>([(0, line.Length - 1)]);
         for (int kept = 0; kept <= MaxPoints && open.TryPop(out (int From, int To) part);)
         {
-            (Vec3 from, Vec3 way) = (line[part.From], line[part.To] - line[part.From]);
-            (int farthest, double max) = (-1, tolerance);
+            Vec3 from = line[part.From];
+            Vec3 way = line[part.To] - line[part.From];
+            int farthest = -1;
+            double max = tolerance;
             for (int i = part.From + 1; i < part.To; i++)
             {
                 double share = way == Vec3.Zero ? 0 : Math.Clamp((line[i] - from).Dot(way) / way.LengthSquared, 0, 1);
                 double off = line[i].DistanceTo(from + (way * share));
-                (farthest, max) = off > max ? (i, off) : (farthest, max);
+                if (off > max)
+                {
+                    (farthest, max) = (i, off);
+                }
             }
 
             if (farthest >= 0)
             {
-                (isKept[farthest], kept) = (true, kept + 1);
+                isKept[farthest] = true;
+                kept++;
                 open.Push((part.From, farthest));
                 open.Push((farthest, part.To));
             }

@@ -83,15 +83,31 @@ internal static class PngPicture
     private static List<Vec3> Trace(bool[,] ink, bool[,] isTraced, int firstX, int firstY)
     {
         var outline = new List<Vec3>();
-        (int x, int y, int dx, int dy) = (firstX, firstY, 1, 0);
+        int x = firstX;
+        int y = firstY;
+        int dx = 1;
+        int dy = 0;
         do
         {
             // (dy, -dx) points to the left.
             isTraced[x, y] |= dx == 1;
             outline.Add(new Vec3(x + (dy / 2.0), y - (dx / 2.0), 0));
-            (x, y, dx, dy) = ink[x + dx + dy, y + dy - dx] ? (x + dx + dy, y + dy - dx, dy, -dx)
-                : ink[x + dx, y + dy] ? (x + dx, y + dy, dx, dy)
-                : (x, y, -dy, dx);
+            // Follows the outline: turns towards the ink if it can, else goes straight on, else turns away.
+            if (ink[x + dx + dy, y + dy - dx])
+            {
+                x += dx + dy;
+                y += dy - dx;
+                (dx, dy) = (dy, -dx);
+            }
+            else if (ink[x + dx, y + dy])
+            {
+                x += dx;
+                y += dy;
+            }
+            else
+            {
+                (dx, dy) = (-dy, dx);
+            }
         }
         while ((x, y, dx) != (firstX, firstY, 1));
         return outline;

@@ -82,7 +82,10 @@ internal sealed class Stippling
             }
         }
 
-        kept.ForEach(corner => Add(corner, isPinned: true));
+        foreach (Dot corner in kept)
+        {
+            Add(corner, isPinned: true);
+        }
     }
 
     private void Fill(int count)
@@ -152,7 +155,10 @@ internal sealed class Stippling
             {
                 foreach (Dot dot in dots)
                 {
-                    nearest = dot == except ? nearest : Math.Min(nearest, (dot.At - place).LengthSquared);
+                    if (dot != except)
+                    {
+                        nearest = Math.Min(nearest, (dot.At - place).LengthSquared);
+                    }
                 }
             }
         }
@@ -170,7 +176,9 @@ internal sealed class Stippling
     private void Move(Dot dot, StrokePart part, double along)
     {
         Neighbours(dot).Remove(dot);
-        (dot.Part, dot.Along, dot.At) = (part, Math.Clamp(along, 0, part.Length), part.At(along));
+        dot.Part = part;
+        dot.Along = Math.Clamp(along, 0, part.Length);
+        dot.At = part.At(along);
         Neighbours(dot).Add(dot);
     }
 

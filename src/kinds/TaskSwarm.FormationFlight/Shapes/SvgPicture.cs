@@ -25,9 +25,11 @@ internal sealed partial class SvgPicture(FlightFile file, XElement root)
     {
         var picture = new SvgPicture(file, file.Xml());
         picture.Draw(picture._root, Affine.Identity, 0);
-        file.NoteIf(
-            picture._root.Descendants().Any(element => element.Name.LocalName is "text" or "image"),
-            "left out its texts and images; in Inkscape, Path > Object to Path turns a text into outlines");
+        if (picture._root.Descendants().Any(element => element.Name.LocalName is "text" or "image"))
+        {
+            file.Note("left out its texts and images; in Inkscape, Path > Object to Path turns a text into outlines");
+        }
+
         return picture._strokes;
     }
 
@@ -119,8 +121,10 @@ internal sealed partial class SvgPicture(FlightFile file, XElement root)
 
     private static string? Rectangle(double x, double y, double width, double height, double rx, double ry)
     {
-        (rx, ry) = (Math.Min(rx, width / 2), Math.Min(ry, height / 2));
-        (double right, double bottom) = (x + width, y + height);
+        rx = Math.Min(rx, width / 2);
+        ry = Math.Min(ry, height / 2);
+        double right = x + width;
+        double bottom = y + height;
         string Corner(double toX, double toY) => Invariant($"A{rx} {ry} 0 0 1 {toX} {toY}");
         return width <= 0 || height <= 0 ? null : Invariant(
             $"M{x + rx} {y}H{right - rx}{Corner(right, y + ry)}V{bottom - ry}{Corner(right - rx, bottom)}")

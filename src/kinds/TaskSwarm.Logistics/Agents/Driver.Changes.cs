@@ -53,7 +53,8 @@ internal sealed partial class Driver
 
         AdvanceTo(context.Now.Micros);
         long pace = (long)Math.Ceiling(_spec.PaceNanos / context.SpeedFactor);
-        (VehicleSpec before, double factor) = (Route.Vehicle, _spec.TimeFactor / context.SpeedFactor);
+        VehicleSpec before = Route.Vehicle;
+        double factor = _spec.TimeFactor / context.SpeedFactor;
         Route.Retime(vehicle with { PaceNanos = Math.Max(1, pace), TimeFactor = factor });
         bidder.NextVersion();
         bool isByPace = factor == before.TimeFactor && CanTurnBefore(_odometer.Leg.To);
@@ -72,7 +73,9 @@ internal sealed partial class Driver
     /// <summary>Adds the work and the breaks until then to a start that follows the current leg and stop.</summary>
     public RouteStart WithBreaks(RouteStart start)
     {
-        (WorkClock clock, long time, long arrival) = (_clock, start.Time, IsCommitted ? _odometer.Arrival : start.Time);
+        WorkClock clock = _clock;
+        long time = start.Time;
+        long arrival = IsCommitted ? _odometer.Arrival : start.Time;
         if (Rule is not null && _odometer.IsMoving)
         {
             long stay = Goal?.ServiceMicros ?? time - arrival;
@@ -89,7 +92,8 @@ internal sealed partial class Driver
 
     private void PullOver(AgentContext context)
     {
-        (RoadLeg leg, long now) = (_odometer.Leg, context.Now.Micros);
+        RoadLeg leg = _odometer.Leg;
+        long now = context.Now.Micros;
         double done = plan.Traffic.DoneAt(leg, now);
         long left = Math.Max(1, (long)Math.Round(leg.FreeMicros * (1 - done)));
         bidder.AbandonRound();
@@ -114,9 +118,21 @@ internal sealed partial class Driver
     {
         EndLeg(context);
         BeginLeg(context, _mode, PositionAt(context.Now), _odometer.Leg.To, rest);
-        long time = IsReturning
-            ? _odometer.Arrival + (Route.Start.InDepot || _spec.HasOneTour ? _spec.TurnaroundAfter(UsedOnArrival) : 0)
-            : Current is { } stop ? RouteSteps.EndOfService(stop, _odometer.Arrival) : context.Now.Micros;
+        long time;
+        if (IsReturning)
+        {
+            bool turnsAround = Route.Start.InDepot || _spec.HasOneTour;
+            time = _odometer.Arrival + (turnsAround ? _spec.TurnaroundAfter(UsedOnArrival) : 0);
+        }
+        else if (Current is { } stop)
+        {
+            time = RouteSteps.EndOfService(stop, _odometer.Arrival);
+        }
+        else
+        {
+            time = context.Now.Micros;
+        }
+
         bidder.StartFrom(WithBreaks(Route.Start with { Time = time }));
     }
 

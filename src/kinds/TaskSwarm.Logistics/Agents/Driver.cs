@@ -202,7 +202,8 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
     /// <summary>Forgets the timers, which a crash has lost, and completes a pickup in progress.</summary>
     public void Interrupt(AgentContext context)
     {
-        (_wakeAt, _confirmBy) = (null, null);
+        _wakeAt = null;
+        _confirmBy = null;
         if (_mode == Mode.Serving && RouteSteps.TakesLoadAt(Current!.Value))
         {
             EndService(context);
@@ -279,7 +280,8 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
     /// <summary>Whether the driver has a break on tour, or waits for one; begins it when it is due.</summary>
     private bool IsResting(AgentContext context)
     {
-        (RouteStart start, long now) = (Route.Start, context.Now.Micros);
+        RouteStart start = Route.Start;
+        long now = context.Now.Micros;
         if (_spec.Duty?.Breaks is not { } breaks || start.InDepot || start.Duty is not { } log
             || (_isAtEnd && Route.Count == 0))
         {
@@ -366,7 +368,8 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
         Stop stop = NextStop;
         cargo.Carried = Steps.NextLoad;
         BeginLeg(context, Mode.Driving, Route.Start.Place, stop.Place);
-        (Current, _skipsStop) = (stop, false);
+        Current = stop;
+        _skipsStop = false;
         RouteStart after = WithBreaks(Steps.AfterServing(stop, _odometer.Leg, _odometer.Arrival));
         if (stop.Kind == StopKind.Charge)
         {
@@ -403,7 +406,8 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
 
     private void BeginLeg(AgentContext context, Mode mode, Vec3 from, Vec3 to, Trip? rest = null)
     {
-        (_mode, _isAtEnd) = (mode, false);
+        _mode = mode;
+        _isAtEnd = false;
         long departure = Rule?.Departure(_clock, context.Now.Micros) ?? context.Now.Micros;
         Trip trip = rest ?? Actual(from, to, Route.Vehicle.TripAt(from, to, departure));
         departure = trip.Micros > 0 ? departure : context.Now.Micros;
@@ -454,7 +458,9 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
     private void Arrive(AgentContext context)
     {
         EndLeg(context);
-        (_mode, _arrived, WorkClock clock) = (Mode.Waiting, context.Now.Micros, _clock);
+        _mode = Mode.Waiting;
+        _arrived = context.Now.Micros;
+        WorkClock clock = _clock;
         long begin = Goal is not { } stop ? _arrived
             : Rule?.Serve(ref clock, stop.Site, _arrived, stop.ServiceMicros) ?? BeginAtDoor(context, stop);
         RestUntil(context, begin);
@@ -516,7 +522,15 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
         // A load that is fetched from a broken-down vehicle has no node and no window there.
         TransportRequest asked = plan.Requests[stop.Request.Id];
         ServiceSite? site = stop.Kind == StopKind.Pickup ? asked.Pickup : asked.Delivery;
-        site = site?.Place != stop.Place ? null : plan.Day is null ? site : DrawnDay.InShift(site, _spec);
+        if (site?.Place != stop.Place)
+        {
+            site = null;
+        }
+        else if (plan.Day is not null)
+        {
+            site = DrawnDay.InShift(site, _spec);
+        }
+
         context.Emit(new StopServed(
             asked.Id, stop.Kind, site?.Node ?? -1, stop.Place, new SimTime(_arrived), new SimTime(_began),
             Math.Max(0, _began - site?.Window.Due ?? 0)));
@@ -529,7 +543,11 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
         cargo.Carried = Route.Start.Load;
     }
 
-    private void LeaveStop() => (_mode, Current) = (Mode.Idle, null);
+    private void LeaveStop()
+    {
+        _mode = Mode.Idle;
+        Current = null;
+    }
 
     private void DriveHome(AgentContext context)
     {

@@ -47,7 +47,8 @@ internal partial class FleetDispatcher
         }
 
         AnnounceFrom(context, _planned);
-        (_planned, _strategy) = (_plan.Requests.Count, _plan.Strategy);
+        _planned = _plan.Requests.Count;
+        _strategy = _plan.Strategy;
         Settle(context);
     }
 
@@ -61,7 +62,11 @@ internal partial class FleetDispatcher
 
         int[] wanted = [.. _waiting.Where(id => !_plan.Cancelled.Contains(id))];
         _waiting.Clear();
-        Array.ForEach(wanted, _waiting.Enqueue);
+        foreach (int int32 in wanted)
+        {
+            _waiting.Enqueue(int32);
+        }
+
         foreach ((int id, bool hasBegun) in _revised)
         {
             TaskSpec task = FleetPlan.TaskOf(_plan.Requests[id], _plan.Day);
@@ -80,7 +85,11 @@ internal partial class FleetDispatcher
                 _kept.Remove(id);
 
                 // A load may lie in a vehicle that has broken down.
-                task = hasBegun ? task with { Locations = [.. old.Locations.SkipLast(1), task.Locations[^1]] } : task;
+                if (hasBegun)
+                {
+                    task = task with { Locations = [.. old.Locations.SkipLast(1), task.Locations[^1]] };
+                }
+
                 ContractNet.Revise(context, task, hasBegun);
             }
         }

@@ -39,7 +39,8 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
         _fleet = new FleetState(plan, ContractNet);
         _session = RouteSession.For(plan, _fleet, _waiting);
         _callsTogether = plan.Router is not null;
-        (_planned, _strategy) = (plan.Requests.Count, plan.Strategy);
+        _planned = plan.Requests.Count;
+        _strategy = plan.Strategy;
     }
 
     /// <summary>A dispatcher that decides all simultaneous calls as one batch: a vehicle wins at most one request of a
@@ -51,7 +52,8 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
         _fleet = new FleetState(plan, ContractNet);
         _session = RouteSession.For(plan, _fleet, _waiting);
         _callsTogether = true;
-        (_planned, _strategy) = (plan.Requests.Count, plan.Strategy);
+        _planned = plan.Requests.Count;
+        _strategy = plan.Strategy;
     }
 
     protected FleetPlan Plan => _plan;
@@ -301,10 +303,17 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
     public IMessage? TermsOf(AgentContext context, TaskSpec task, AgentId winner)
     {
         int waiting = _waiting.Count + _returned.Count;
-        return winner != AgentId.None && waiting > 0 && context.Now.Micros >= _plan.PlanningEndMicros
-                ? new MoreCalls(waiting)
-            : _replacing.Contains(task.Id.Number) ? PlacesOfOthers.Instance
-            : _withoutRoom.Contains(task.Id.Number) ? AdditionalTours.Instance : null;
+        if (winner != AgentId.None && waiting > 0 && context.Now.Micros >= _plan.PlanningEndMicros)
+        {
+            return new MoreCalls(waiting);
+        }
+
+        if (_replacing.Contains(task.Id.Number))
+        {
+            return PlacesOfOthers.Instance;
+        }
+
+        return _withoutRoom.Contains(task.Id.Number) ? AdditionalTours.Instance : null;
     }
 
     private bool HasLessImportant(TaskSpec task) => _plan.Requests.Any(r => r.Priority < task.Priority);

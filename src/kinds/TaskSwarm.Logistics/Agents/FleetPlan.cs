@@ -98,7 +98,20 @@ internal sealed record FleetPlan
     public static double Bearing(Vec3 way)
     {
         double sum = Math.Abs(way.X) + Math.Abs(way.Y);
-        double turn = sum == 0 ? 0 : way.X >= 0 ? way.Y / sum : 2 - (way.Y / sum);
+        double turn;
+        if (sum == 0)
+        {
+            turn = 0;
+        }
+        else if (way.X >= 0)
+        {
+            turn = way.Y / sum;
+        }
+        else
+        {
+            turn = 2 - (way.Y / sum);
+        }
+
         return turn < 0 ? turn + 4 : turn;
     }
 
@@ -120,7 +133,8 @@ internal sealed record FleetPlan
     public static TaskSpec TaskOf(TransportRequest request, DrawnDay? day = null)
     {
         ServiceSite delivery = request.Delivery;
-        (Vec3 to, long service) = (delivery.Place, day?.StayAt(request, isPickup: false) ?? delivery.ServiceMicros);
+        Vec3 to = delivery.Place;
+        long service = day?.StayAt(request, isPickup: false) ?? delivery.ServiceMicros;
         return new TaskSpec(new TaskId(request.Id), request.Name)
         {
             Demand = DemandOf(request.Load),

@@ -30,7 +30,8 @@ internal sealed class NearbyVehicles
 
     public NearbyVehicles(FleetPlan plan, FleetState fleet)
     {
-        (_plan, _fleet) = (plan, fleet);
+        _plan = plan;
+        _fleet = fleet;
         int[] firstTwins = AuctionState.FirstTwins(plan.Fleet);
         _twins = [.. Enumerable.Range(0, firstTwins.Length).GroupBy(v => firstTwins[v]).Select(g => g.ToArray())];
         _depots = new PointTree(_twins.Select(group => plan.Fleet[group[0]].Depot));

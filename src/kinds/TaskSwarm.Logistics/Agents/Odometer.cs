@@ -29,19 +29,34 @@ internal sealed class Odometer(Vec3 depot, VehicleSpec? vehicle = null)
 
     private long Duration => Arrival - Leg.DepartMicros;
 
-    public void BeginTour() => (Driven, Charged) = (0, 0);
+    public void BeginTour()
+    {
+        Driven = 0;
+        Charged = 0;
+    }
 
-    public void BeginLeg(RoadLeg leg, long arrival) => (Leg, Arrival, IsMoving) = (leg, arrival, true);
+    public void BeginLeg(RoadLeg leg, long arrival)
+    {
+        Leg = leg;
+        Arrival = arrival;
+        IsMoving = true;
+    }
 
     /// <summary>Puts the vehicle at a fraction of a leg that is about to be split: in jams its speed has not been
     /// constant.</summary>
-    public void PutAt(long now, double done) =>
-        Arrival = done > 0 ? Leg.DepartMicros + (long)Math.Round((now - Leg.DepartMicros) / done) : Arrival;
+    public void PutAt(long now, double done)
+    {
+        if (done > 0)
+        {
+            Arrival = Leg.DepartMicros + (long)Math.Round((now - Leg.DepartMicros) / done);
+        }
+    }
 
     /// <summary>Stops where the vehicle is at a time, which may be before the arrival.</summary>
     public LegDriven EndLeg(long now, int loadPermille)
     {
-        (_standing, IsMoving) = (PositionAt(now), false);
+        _standing = PositionAt(now);
+        IsMoving = false;
         Driven += LengthAt(now);
         return new LegDriven(Leg.From, _standing, new SimTime(Leg.DepartMicros), LengthAt(now), loadPermille);
     }
@@ -56,9 +71,15 @@ internal sealed class Odometer(Vec3 depot, VehicleSpec? vehicle = null)
     /// <summary>Length of the tour up to a time of the current leg, millimetres.</summary>
     public long DrivenAt(long now) => Driven + (IsMoving ? LengthAt(now) : 0);
 
-    public Vec3 PositionAt(long now) => !IsMoving ? _standing
-        : now >= Arrival ? Leg.To
-        : OnStreet(now)?.At ?? Leg.From + (ShareAt(now) * (Leg.To - Leg.From));
+    public Vec3 PositionAt(long now)
+    {
+        if (!IsMoving)
+        {
+            return _standing;
+        }
+
+        return now >= Arrival ? Leg.To : OnStreet(now)?.At ?? Leg.From + (ShareAt(now) * (Leg.To - Leg.From));
+    }
 
     public Body BodyAt(long now) => IsMoving && Duration > 0
         ? new Body(PositionAt(now), (Leg.To - Leg.From) * (1e6 / Duration))

@@ -48,7 +48,8 @@ internal sealed class Recovery(FleetPlan plan, VehicleSpec spec, VehicleBidder b
     public void Stand(AgentContext context, long lastFix)
     {
         driver.Interrupt(context);
-        (bool wasInDepot, DutyLog? duty) = (driver.IsInDepot, driver.Steps.DutyWithout(driver.Goal));
+        bool wasInDepot = driver.IsInDepot;
+        DutyLog? duty = driver.Steps.DutyWithout(driver.Goal);
         IEnumerable<Stop> stops = driver.Current is { } current ? Route.Stops.Prepend(current) : Route.Stops;
         Stop[] open = [.. stops.Where(s => cargo.Aboard.Contains(s.Request.Id) && s.Kind != StopKind.Pickup)];
         Stop[] home = driver.IsReturning ? [PlanInput.ReloadOf(spec)] : [];

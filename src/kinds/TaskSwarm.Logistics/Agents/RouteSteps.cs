@@ -16,7 +16,18 @@ internal sealed class RouteSteps(VehicleSpec spec, Route route)
     public LoadVector NextLoad => Start.InDepot ? route.InitialLoad : Start.Load;
 
     /// <summary>Where the current tour ends.</summary>
-    public Vec3 Home => EndsInDepot ? spec.Depot : spec.IsOpenEnded ? Start.Place : spec.LastPlace;
+    public Vec3 Home
+    {
+        get
+        {
+            if (EndsInDepot)
+            {
+                return spec.Depot;
+            }
+
+            return spec.IsOpenEnded ? Start.Place : spec.LastPlace;
+        }
+    }
 
     private RouteStart Start => route.Start;
 

@@ -42,7 +42,8 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IIn
 
     public VehicleAgent(FleetPlan plan, int index)
     {
-        (_plan, _spec) = (plan, plan.Fleet[index]);
+        _plan = plan;
+        _spec = plan.Fleet[index];
         _participant = new ContractNetParticipant(plan.ContractNet, this);
         _cargo = new Cargo(_participant);
         _bidder = new VehicleBidder(_spec) { Aboard = _cargo.Aboard, Kept = plan.Kept };
@@ -334,7 +335,8 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IIn
 
     private void AnswerCall(AgentContext context, AgentId dispatcher, RoundCall call)
     {
-        (long now, int wasOpen) = (context.Now.Micros, _bidder.OpenRound);
+        long now = context.Now.Micros;
+        int wasOpen = _bidder.OpenRound;
         if (wasOpen == 0)
         {
             _driver.AdvanceTo(now);

@@ -52,7 +52,8 @@ internal sealed class FleetAudit(FleetPlan plan, IReadOnlyList<Fault> faults) : 
         VehicleSpec van = plan.Fleet[index];
         Day day = _days.GetValueOrDefault(index) ?? (_days[index] = new Day { Place = van.Depot });
         (long, long?, long?) rates = (van.CostPerMillimetre, van.Duty?.CostPerSecond, van.Duty?.CostPerDrivingSecond);
-        (_isRepriced, day.Rates) = (_isRepriced || (day.Since is not null && rates != day.Rates), rates);
+        _isRepriced = _isRepriced || (day.Since is not null && rates != day.Rates);
+        day.Rates = rates;
         long now = record.Time.Micros;
         if (record.Event is StopServed or VehicleCharged or TourEnded)
         {
@@ -85,7 +86,9 @@ internal sealed class FleetAudit(FleetPlan plan, IReadOnlyList<Fault> faults) : 
                 break;
             case AgentCrashed crash:
                 day.Rests.Add((now, crash.UpAt.Micros));
-                (day.BrokeDown, day.IsLost, day.Delay) = (now, crash.UpAt == SimTime.Never, "a breakdown");
+                day.BrokeDown = now;
+                day.IsLost = crash.UpAt == SimTime.Never;
+                day.Delay = "a breakdown";
                 break;
         }
     }
@@ -135,19 +138,24 @@ internal sealed class FleetAudit(FleetPlan plan, IReadOnlyList<Fault> faults) : 
         if (day.Back is { } back && van.Duty?.BreakAfter is { } rule && van.TurnaroundMicros <= rule.Work)
         {
             // No event says when it was loaded: at once, unless a break had to come first.
-            long loading = van.TurnaroundMicros, rested = Math.Min(day.Stretch.Until + rule.Takes, now - loading);
+            long loading = van.TurnaroundMicros;
+            long rested = Math.Min(day.Stretch.Until + rule.Takes, now - loading);
             long from = back + van.TurnaroundAfter(day.Used) - day.Stretch.Since <= rule.Work ? back : rested;
             CheckStretch(van, day, from, from + loading);
         }
 
         day.Rests.Add((day.Busy, now));
-        (day.Since, day.Back, day.Busy, day.Used) = (day.Since ?? now, null, now, 0);
+        day.Since = day.Since ?? now;
+        day.Back = null;
+        day.Busy = now;
+        day.Used = 0;
         _cost += van.FixedCost;
     }
 
     private void Drive(VehicleSpec van, Day day, LegDriven leg, in EventRecord record)
     {
-        (long left, long now) = (leg.Departed.Micros, record.Time.Micros);
+        long left = leg.Departed.Micros;
+        long now = record.Time.Micros;
         if (day.Legs is [.., var (last, _)] && day.BrokeDown >= last.Departed.Micros && day.BrokeDown <= left)
         {
             CheckPace(van, day, record);
@@ -169,7 +177,9 @@ internal sealed class FleetAudit(FleetPlan plan, IReadOnlyList<Fault> faults) : 
             + (driving / 1e6 * (van.Duty?.CostPerDrivingSecond ?? 0));
         Work(van, day, leg.From, leg.Departed, now);
         _millimetres += leg.Millimetres;
-        (day.Place, day.Used, day.Driving) = (leg.To, day.Used + leg.Millimetres, day.Driving + driving);
+        day.Place = leg.To;
+        day.Used += leg.Millimetres;
+        day.Driving += driving;
         if (day.Used - van.RangeMillimetres is var beyond and > SlackMillimetres)
         {
             Find(Range, van.Name, Invariant($"drives {beyond / 1e6:0.###} km beyond its range"), record.Time);
@@ -222,8 +232,19 @@ internal sealed class FleetAudit(FleetPlan plan, IReadOnlyList<Fault> faults) : 
         double straight = leg.From.DistanceTo(leg.To) * van.DetourPermille;
         Trip right = van.Roads?.Between(van, van.Roads.Locate(leg.From), van.Roads.Locate(leg.To), leg.Departed.Micros)
             ?? new Trip((long)straight, (long)(straight * van.PaceNanos / 1000));
-        day.Delay ??= took > right.Micros + Slack ? "a slow drive" : plan.Day is null ? null : "the day's delays";
-        right = right.Exists ? plan.Day?.AtLeast(van, leg, right) ?? right : right;
+        if (took > right.Micros + Slack)
+        {
+            day.Delay ??= "a slow drive";
+        }
+        else if (plan.Day is not null)
+        {
+            day.Delay ??= "the day's delays";
+        }
+
+        if (right.Exists)
+        {
+            right = plan.Day?.AtLeast(van, leg, right) ?? right;
+        }
 
         // A matrix says nothing of the part of a road that is driven before a breakdown or a change of speed.
         if (van.Roads is { } roads && (roads.Locate(leg.From).Node < 0, roads.Locate(leg.To).Node < 0) is var (a, b)
@@ -237,9 +258,20 @@ internal sealed class FleetAudit(FleetPlan plan, IReadOnlyList<Fault> faults) : 
         if ((isShort || took + Slack < right.Micros)
             && !faults.OfType<Fault.SlowDown>().Any(f => f.Agent == agent && (f.Factor > 1 || van.Roads is not null)))
         {
-            string text = !right.Exists ? "drives where no road leads"
-                : isShort ? Invariant($"counts {leg.Millimetres / 1e6:0.###} km for {right.Millimetres / 1e6:0.###} km")
-                : $"takes {Span(took)} for a drive of {Span(right.Micros)}";
+            string text;
+            if (!right.Exists)
+            {
+                text = "drives where no road leads";
+            }
+            else if (isShort)
+            {
+                text = Invariant($"counts {leg.Millimetres / 1e6:0.###} km for {right.Millimetres / 1e6:0.###} km");
+            }
+            else
+            {
+                text = $"takes {Span(took)} for a drive of {Span(right.Micros)}";
+            }
+
             Find(Travel, van.Name, text, record.Time);
         }
     }
@@ -258,7 +290,9 @@ internal sealed class FleetAudit(FleetPlan plan, IReadOnlyList<Fault> faults) : 
         }
 
         _cost += (until - day.Busy) / 1e6 * (van.Duty?.CostPerSecond ?? 0);
-        (day.Place, day.Busy, day.Back) = (place, until, null);
+        day.Place = place;
+        day.Busy = until;
+        day.Back = null;
     }
 
     private IEnumerable<AuditFinding> Overruns(VehicleSpec van, Day day)

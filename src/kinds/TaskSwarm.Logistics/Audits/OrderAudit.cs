@@ -49,11 +49,17 @@ internal sealed class OrderAudit(FleetPlan plan, LoadUnits units) : RunAudit
         switch (record.Event)
         {
             case TourBegan:
-                (HoldOf(van).Left, HoldOf(van).Most) = (record.Time, LoadVector.Zero);
+                HoldOf(van).Left = record.Time;
+                HoldOf(van).Most = LoadVector.Zero;
                 break;
             case TourEnded:
-                HoldOf(van).Loads.ToList().ForEach(request => Unload(request, van));
-                (HoldOf(van).Picked, HoldOf(van).Door) = (LoadVector.Zero, null);
+                foreach (int request in HoldOf(van).Loads.ToList())
+                {
+                    Unload(request, van);
+                }
+
+                HoldOf(van).Picked = LoadVector.Zero;
+                HoldOf(van).Door = null;
                 break;
             case AgentCrashed when (uint)van < plan.Fleet.Count:
                 HoldOf(van).BrokeDown = record.Time;
@@ -90,7 +96,8 @@ internal sealed class OrderAudit(FleetPlan plan, LoadUnits units) : RunAudit
 
     private void Serve(int index, StopServed stop, SimTime ended)
     {
-        (VehicleSpec van, Hold hold) = (plan.Fleet[index], HoldOf(index));
+        VehicleSpec van = plan.Fleet[index];
+        Hold hold = HoldOf(index);
         TransportRequest order = plan.Requests[stop.Request];
         bool isPickup = stop.Kind == StopKind.Pickup;
 
@@ -98,7 +105,11 @@ internal sealed class OrderAudit(FleetPlan plan, LoadUnits units) : RunAudit
         if ((isPickup ? order.Pickup : order.Delivery) is { } site && site.Place.DistanceTo(stop.At) < 1e-3)
         {
             (isPickup ? _fetched : _served).Add(order.Id);
-            site = plan.Day is null ? site : DrawnDay.InShift(site, van);
+            if (plan.Day is not null)
+            {
+                site = DrawnDay.InShift(site, van);
+            }
+
             CheckTimes(order, site, stop, hold.BrokeDown >= stop.Began ? SimTime.Never : ended);
         }
 
@@ -118,7 +129,8 @@ internal sealed class OrderAudit(FleetPlan plan, LoadUnits units) : RunAudit
             Find(Skills, order.Name, $"is served by {van.Name}, which lacks {skills}", stop.Began);
         }
 
-        (Vec3? before, hold.Door) = (hold.Door, isPickup && stop.At == van.Depot ? null : stop.At);
+        Vec3? before = hold.Door;
+        hold.Door = isPickup && stop.At == van.Depot ? null : stop.At;
         bool counts = van.Duty is { CountsTasks: true }
             ? hold.Door is not null || order.Pickup is not null
             : hold.Door is not null && hold.Door != before;
@@ -132,7 +144,8 @@ internal sealed class OrderAudit(FleetPlan plan, LoadUnits units) : RunAudit
 
     private void CheckTimes(TransportRequest order, ServiceSite site, StopServed stop, SimTime ended)
     {
-        long began = stop.Began.Micros, late = Math.Max(0, began - site.Window.Due);
+        long began = stop.Began.Micros;
+        long late = Math.Max(0, began - site.Window.Due);
         long opens = site.Windows?.FirstOrDefault(window => began <= window.Due).Ready ?? site.Window.Ready;
         _late += late > 0 ? 1 : 0;
         if (stop.Began < _changed)
@@ -158,7 +171,8 @@ internal sealed class OrderAudit(FleetPlan plan, LoadUnits units) : RunAudit
 
     private void Carry(int index, TransportRequest order, StopServed stop)
     {
-        (VehicleSpec van, Hold hold) = (plan.Fleet[index], HoldOf(index));
+        VehicleSpec van = plan.Fleet[index];
+        Hold hold = HoldOf(index);
         LoadVector before = hold.Most;
         if (stop.Kind == StopKind.DropOff)
         {

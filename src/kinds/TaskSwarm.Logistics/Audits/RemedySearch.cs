@@ -128,7 +128,8 @@ internal sealed class RemedySearch(FleetPlan plan, LoadUnits units)
 
     private static string? RemedyOf(Limit limit, Route[] routes)
     {
-        (string? remedy, long least) = (null, limit.MaxSteps + 1);
+        string? remedy = null;
+        long least = limit.MaxSteps + 1;
         foreach (Route route in routes)
         {
             if (least > 1 && limit.FitsWith(route, least - 1))

@@ -67,7 +67,8 @@ internal sealed class DrawnDay(VariationSection section, FleetPlan plan, long st
 
     public Trip Vary(VehicleSpec van, Vec3 from, Vec3 to, Trip trip)
     {
-        (long date, (long east, long north)) = ((van.Shift.Ready - start) / DayMicros, section.AreaOf(to));
+        long date = (van.Shift.Ready - start) / DayMicros;
+        (long east, long north) = section.AreaOf(to);
         double factor = DayFactor(date) * Factor(section.AreaJam, Stream("area", date, east, north))
             * Factor(section.Travel, Stream("trip", date, (long)from.X, (long)from.Y, (long)to.X, (long)to.Y));
         return trip.Exists ? trip with { Micros = (long)(trip.Micros * factor) } : trip;

@@ -35,7 +35,9 @@ internal sealed class SlackPlanner : ISlackPlanner
 
     public SlackPlanner(ScenarioReading<LogisticsSections> scenario, FleetPlan plan, Simulation usual, double chance)
     {
-        (_scenario, _plan, _chance) = (scenario, plan, chance);
+        _scenario = scenario;
+        _plan = plan;
+        _chance = chance;
         _random = new RandomStream(usual.Seed, FleetDirectory.DispatcherName, "slack");
         var run = new RunCore(usual, regions: 1);
         while (run.NextEvent.Micros < scenario.Sections.Planning.Micros && run.TryOpenWindow(out Window window))

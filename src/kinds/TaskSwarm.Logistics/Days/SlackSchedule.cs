@@ -39,14 +39,18 @@ internal sealed class SlackSchedule
 
     public SlackSchedule(FleetPlan plan, VariationSection days, VehicleState[] usual, double chance)
     {
-        (_plan, _days, Caution) = (plan, days, [.. plan.Requests.Select(_ => 1.0)]);
-        (_z, _zBeforeGap) = (Spread.NormalQuantile(chance), Spread.NormalQuantile(1 - ((1 - chance) / 3)));
+        _plan = plan;
+        _days = days;
+        Caution = [.. plan.Requests.Select(_ => 1.0)];
+        _z = Spread.NormalQuantile(chance);
+        _zBeforeGap = Spread.NormalQuantile(1 - ((1 - chance) / 3));
         _numbers = plan.Fleet.Index().ToDictionary(van => van.Item.Name, van => van.Index);
 
         // The chance that two trips of half a usual route lead into one area.
         double together = Math.Min(1, 2 * usual.Sum(van => van.Stops.CountBy(s => days.AreaOf(s.Place))
             .Sum(area => (double)area.Value * area.Value)) / (1 + usual.Sum(van => van.Stops.Count * van.Stops.Count)));
-        double area = days.AreaJam * days.AreaJam, skew = days.Distribution == FactorDistribution.Normal ? 0 : 3;
+        double area = days.AreaJam * days.AreaJam;
+        double skew = days.Distribution == FactorDistribution.Normal ? 0 : 3;
         double common = Math.Sqrt((days.DayJam * days.DayJam) + (together * area));
 
         // Plans must also hold at their planned times, so a mean below these gains nothing.
@@ -65,8 +69,10 @@ internal sealed class SlackSchedule
     /// <summary>The price of missing slack, and the wages beyond those of a working time.</summary>
     public double Price(SearchRoute route, long worked)
     {
-        (_route, _breaks) = (route, route.Vehicle.Spec.Duty?.Breaks ?? []);
-        (_least, _wages) = (double.MaxValue, route.Vehicle.Wage * worked);
+        _route = route;
+        _breaks = route.Vehicle.Spec.Duty?.Breaks ?? [];
+        _least = double.MaxValue;
+        _wages = route.Vehicle.Wage * worked;
         Walk(1, new DaySoFar { Now = new(route.Vehicle.Start.Time), First = 1, Since = double.MaxValue });
         return Math.Max(0, _least - _wages);
     }
@@ -118,22 +124,27 @@ internal sealed class SlackSchedule
         day.Now =
             halt == 1 ? day.Now.NotBefore(rest.EndFrom(0), _z) : day.Now.NotBefore(rest.Window.Ready, _z) + length;
         day.Latest = Math.Min(day.Latest, rest.Window.Due - day.Direct.Mean);
-        (day.Direct, day.Breaks) = (day.Direct + length, day.Breaks + 1);
+        day.Direct += length;
+        day.Breaks++;
         return day;
     }
 
     private void Visit(int halt, ref DaySoFar day)
     {
-        (Node node, DutyRules? rules) = (_route.NodeAt(halt), _route.Vehicle.Spec.Duty);
+        Node node = _route.NodeAt(halt);
+        DutyRules? rules = _route.Vehicle.Spec.Duty;
         Spread trip = TripTo(halt, ref day);
         if (halt == day.First)
         {
-            (day.Earliest, day.Latest, day.Direct) = (day.Now.Mean, double.MaxValue, default);
+            day.Earliest = day.Now.Mean;
+            day.Latest = double.MaxValue;
+            day.Direct = default;
             var release = Spread.Rare(Math.Min(1, _days.LateOrders * _route.Count), 2.0 * _days.LateBy.Micros);
             trip += release with { Mean = 0 };
         }
 
-        (day.Now, day.Direct) = (day.Now + trip, day.Direct + trip);
+        day.Now += trip;
+        day.Direct += trip;
         var stay = new Spread(_route.Halts[halt].Stay);
         if (node.Stop.Kind == StopKind.Reload)
         {
@@ -141,10 +152,12 @@ internal sealed class SlackSchedule
         }
         else
         {
-            long due = DueAt(node, day.Now.Mean), begin = node.BeginAt((long)day.Now.Mean);
+            long due = DueAt(node, day.Now.Mean);
+            long begin = node.BeginAt((long)day.Now.Mean);
             if (due < TimeWindow.Latest)
             {
-                (double z, double caution) = (due < node.Due ? _zBeforeGap : _z, Caution[node.Stop.Request.Id]);
+                double z = due < node.Due ? _zBeforeGap : _z;
+                double caution = Caution[node.Stop.Request.Id];
                 double missing = day.Now.Mean + (caution * day.Now.Margin(z)) - due;
                 day.Missing += missing <= 0 ? 0 : Minute + missing + (Broken * Math.Max(0, day.Now.Mean - due));
 
@@ -159,12 +172,17 @@ internal sealed class SlackSchedule
             // Where time costs nothing, a later departure would only add risk.
             bool isFree =
                 day.Direct.Mean > 0 && rules is null or { CostPerSecond: 0, MaxDutyMicros: DutyRules.Unlimited };
-            day.Latest = isFree ? Math.Min(day.Latest, day.Now.Mean - day.Direct.Mean) : day.Latest;
+            if (isFree)
+            {
+                day.Latest = Math.Min(day.Latest, day.Now.Mean - day.Direct.Mean);
+            }
+
             stay += _service.Times(node.Service) + new Spread(-node.Service)
                 + Spread.Rare(node.Stop.Kind == StopKind.Pickup ? 0 : _days.NotAtHome, _days.NotAtHomeDelay.Micros);
         }
 
-        (day.Now, day.Direct) = (day.Now + stay, day.Direct + stay);
+        day.Now += stay;
+        day.Direct += stay;
     }
 
     /// <summary>The end of the window in which a vehicle that arrives at a time is served.</summary>
@@ -184,12 +202,15 @@ internal sealed class SlackSchedule
     /// <summary>The way to a halt, with rush hours, jams, charging, the breaks of a rule, and breakdowns.</summary>
     private Spread TripTo(int halt, ref DaySoFar day)
     {
-        (VehicleSpec van, long now, long time) = (_route.Vehicle.Spec, (long)day.Now.Mean, _route.Halts[halt].Time);
-        (long stay, long pause) = (_route.Halts[halt].Stay, 0);
+        VehicleSpec van = _route.Vehicle.Spec;
+        long now = (long)day.Now.Mean;
+        long time = _route.Halts[halt].Time;
+        long stay = _route.Halts[halt].Stay;
+        long pause = 0;
         if (time > 0 && (_route.Vehicle.Whole is not null || _plan.Traffic.Jams.Count > 0))
         {
-            (Vec3 from, Vec3 to) =
-                (halt == 1 ? van.Depot : _route.NodeAt(halt - 1).Stop.Place, _route.NodeAt(halt).Stop.Place);
+            Vec3 from = halt == 1 ? van.Depot : _route.NodeAt(halt - 1).Stop.Place;
+            Vec3 to = _route.NodeAt(halt).Stop.Place;
             Trip trip = van.TripAt(from, to, now);
             time = _plan.Traffic.Arrival(new(_numbers[van.Name], from, to, trip.Millimetres, now, trip.Micros)) - now;
         }
@@ -203,7 +224,8 @@ internal sealed class SlackSchedule
 
         if (van.Duty?.BreakAfter is { } rule)
         {
-            (ServiceSite site, long arrival) = (_route.NodeAt(halt).Stop.Site, rule.Drive(ref day.Clock, now, time));
+            ServiceSite site = _route.NodeAt(halt).Stop.Site;
+            long arrival = rule.Drive(ref day.Clock, now, time);
             pause += rule.Serve(ref day.Clock, site, arrival, stay) - site.BeginAt(arrival) + arrival - now - time;
         }
 
@@ -216,13 +238,20 @@ internal sealed class SlackSchedule
         double departure = Math.Max(day.Earliest, Math.Min(day.Latest, day.Now.Mean - day.Direct.Mean));
         Spread back = (day.Direct + new Spread(departure)).NotBefore(day.Now.Mean, _z);
         _trial?.Departures[day.First] = (long)departure;
-        (day.Since, day.Worked) = (Math.Min(day.Since, departure), day.Worked + day.Now.Mean - departure);
-        (day.Now, day.First) = (back.Margin(_z) > day.Now.Margin(_z) ? back : day.Now, halt + 1);
+        day.Since = Math.Min(day.Since, departure);
+        day.Worked = day.Worked + day.Now.Mean - departure;
+        if (back.Margin(_z) > day.Now.Margin(_z))
+        {
+            day.Now = back;
+        }
+
+        day.First = halt + 1;
     }
 
     private void Finish(in DaySoFar day)
     {
-        (VehicleSpec van, double end) = (_route.Vehicle.Spec, day.Now.Mean);
+        VehicleSpec van = _route.Vehicle.Spec;
+        double end = day.Now.Mean;
         double tooEarly = Math.Max(0, end - day.Since - van.Duty?.MaxDutyMicros ?? 0);
         double beyond = Math.Max(0, end - van.Shift.Due) + tooEarly
             + (day.Breaks < _breaks.Count ? Math.Max(0, end - _breaks[day.Breaks].Window.Due) : 0);
@@ -232,7 +261,11 @@ internal sealed class SlackSchedule
         {
             // The longest duty is a rule, and slack only a wish.
             _trial?.Departures[1] = (long)(day.Since + tooEarly);
-            (_least, _chosen) = (price, _trial is { } trial ? ([.. trial.Departures], [.. trial.Breaks]) : _chosen);
+            _least = price;
+            if (_trial is { } trial)
+            {
+                _chosen = ([.. trial.Departures], [.. trial.Breaks]);
+            }
         }
     }
 

@@ -25,7 +25,8 @@ internal readonly record struct Spread(double Mean, double Variance = 0, double 
     /// and Fisher 1937). The expansion overshoots for rare, long delays, so its correction is limited.</summary>
     public double Margin(double z)
     {
-        double variance = Variance + (Common * Common), normal = z * Math.Sqrt(variance);
+        double variance = Variance + (Common * Common);
+        double normal = z * Math.Sqrt(variance);
         return normal + Math.Min(normal / 2, Math.Max(0, (z * z) - 1) * Third / ((6 * variance) + 1));
     }
 

@@ -44,7 +44,8 @@ internal sealed class DistrictDispatcher : FleetDispatcher, IInitiatorHost, IDel
 
     public bool PassesOn(AgentContext context, TaskSpec task, Bid winner)
     {
-        int vehicle = FleetDirectory.IndexOf(winner.Bidder), district = Map.OfVehicle[vehicle];
+        int vehicle = FleetDirectory.IndexOf(winner.Bidder);
+        int district = Map.OfVehicle[vehicle];
         _reach.Remove(task.Id.Number);
         if (district == Plan.District)
         {
@@ -131,7 +132,8 @@ internal sealed class DistrictDispatcher : FleetDispatcher, IInitiatorHost, IDel
             switch (news)
             {
                 case Handover(var task, var announcements, var attempts, var carrier, var award):
-                    (_passed[task.Id.Number], _reach[task.Id.Number]) = (Plan.District, 0);
+                    _passed[task.Id.Number] = Plan.District;
+                    _reach[task.Id.Number] = 0;
                     ContractNet.Adopt(task, announcements, attempts);
                     AwaitCall(task.Id);
                     Fleet.RecordLoads(carrier, carrier == AuctionState.Nobody ? [] : [new(task.Id.Number, award)]);
@@ -187,7 +189,8 @@ internal sealed class DistrictDispatcher : FleetDispatcher, IInitiatorHost, IDel
     /// </summary>
     private void GiveBack(AgentContext context, AgentId carrier, LoadAboard load)
     {
-        (TaskId task, int vehicle) = (new TaskId(load.Request), FleetDirectory.IndexOf(carrier));
+        var task = new TaskId(load.Request);
+        int vehicle = FleetDirectory.IndexOf(carrier);
         if (!ContractNet.Knows(task) || Plan.Commands(vehicle) || IsNegotiating(context))
         {
             return;

@@ -24,13 +24,32 @@ internal sealed record DistrictMap(int[] OfVehicle, int[] OfRequest, Vec3[] Cent
     public static FleetPlan Apply(ScenarioReading<LogisticsSections> scenario, FleetPlan plan)
     {
         int count = scenario.Sections.Districts;
-        (string Found, string Expected)? conflict =
-            count > plan.Fleet.Count ? ($"a fleet of {plan.Fleet.Count}", "a vehicle for each district")
-            : scenario.HasPeers ? ("peers", "either dispatchers or peers")
-            : plan.Router is not null ? ($"the strategy {plan.Strategy}", "one with bids, such as contract-net")
-            : plan.ContractNet.Directory is not null ? ("allocation.directory", "only one of them")
-            : scenario.Sections.FromPlan is not null ? ("fromPlan", "only one of them")
-            : plan.Terms.Balance > 0 ? ("balance", "only one of them") : null;
+        (string Found, string Expected)? conflict = null;
+        if (count > plan.Fleet.Count)
+        {
+            conflict = ($"a fleet of {plan.Fleet.Count}", "a vehicle for each district");
+        }
+        else if (scenario.HasPeers)
+        {
+            conflict = ("peers", "either dispatchers or peers");
+        }
+        else if (plan.Router is not null)
+        {
+            conflict = ($"the strategy {plan.Strategy}", "one with bids, such as contract-net");
+        }
+        else if (plan.ContractNet.Directory is not null)
+        {
+            conflict = ("allocation.directory", "only one of them");
+        }
+        else if (scenario.Sections.FromPlan is not null)
+        {
+            conflict = ("fromPlan", "only one of them");
+        }
+        else if (plan.Terms.Balance > 0)
+        {
+            conflict = ("balance", "only one of them");
+        }
+
         if (count > 1 && conflict is var (found, expected))
         {
             scenario.Problem(nameof(LogisticsSections.Districts), $"{count} districts with {found}", expected);
@@ -46,7 +65,8 @@ internal sealed record DistrictMap(int[] OfVehicle, int[] OfRequest, Vec3[] Cent
     {
         var map = new DistrictMap(new int[plan.Fleet.Count], new int[plan.Requests.Count], new Vec3[count]);
         int[][] sites = SitesOf(plan.Fleet, count);
-        int[] shares = [.. sites.Select(_ => 1)], twins = AuctionState.FirstTwins(plan.Fleet);
+        int[] shares = [.. sites.Select(_ => 1)];
+        int[] twins = AuctionState.FirstTwins(plan.Fleet);
         for (int given = sites.Length; given < count; given++)
         {
             shares[sites.Index().MaxBy(site => (double)site.Item.Length / shares[site.Index]).Index]++;
@@ -61,11 +81,18 @@ internal sealed record DistrictMap(int[] OfVehicle, int[] OfRequest, Vec3[] Cent
         foreach ((int site, int[] vehicles) in sites.Index())
         {
             // Each type of vehicle is dealt out evenly, in blocks of consecutive names.
-            (int first, int turn, Vec3 depot) = (shares[..site].Sum(), 0, plan.Fleet[vehicles[0]].Depot);
-            foreach ((int vehicle, int sector) in vehicles.GroupBy(v => twins[v])
-                .SelectMany(type => type.Zip(type.Select(_ => turn++ % shares[site]).Order())))
+            int first = shares[..site].Sum();
+            int turn = 0;
+            Vec3 depot = plan.Fleet[vehicles[0]].Depot;
+            foreach (IGrouping<int, int> type in vehicles.GroupBy(v => twins[v]))
             {
-                (map.OfVehicle[vehicle], map.Centres[first + sector]) = (first + sector, depot);
+                int[] sectors = [.. Enumerable.Range(turn, type.Count()).Select(t => t % shares[site]).Order()];
+                turn += sectors.Length;
+                foreach ((int vehicle, int sector) in type.Zip(sectors))
+                {
+                    map.OfVehicle[vehicle] = first + sector;
+                    map.Centres[first + sector] = depot;
+                }
             }
 
             TransportRequest[] left = [.. near[site].OrderBy(r => FleetPlan.Bearing(r.Delivery.Place - depot))];
@@ -73,7 +100,11 @@ internal sealed record DistrictMap(int[] OfVehicle, int[] OfRequest, Vec3[] Cent
             {
                 long share = (long)left.Length * sector.Count() / vehicles.Count(v => map.OfVehicle[v] >= sector.Key);
                 int taken = WholeLoads(left, (int)share, plan.Fleet[sector.First()].Capacity);
-                Array.ForEach(left[..taken], request => map.OfRequest[request.Id] = sector.Key);
+                foreach (TransportRequest request in left[..taken])
+                {
+                    map.OfRequest[request.Id] = sector.Key;
+                }
+
                 left = left[taken..];
             }
         }
@@ -94,7 +125,13 @@ internal sealed record DistrictMap(int[] OfVehicle, int[] OfRequest, Vec3[] Cent
     {
         const double Slack = 0.1;
         LoadVector sum = LoadVector.Zero;
-        double[] loads = [0, .. requests.Select(request => (sum += request.Load).ShareOf(capacity))];
+        double[] loads = new double[requests.Length + 1];
+        for (int i = 0; i < requests.Length; i++)
+        {
+            sum += requests[i].Load;
+            loads[i + 1] = sum.ShareOf(capacity);
+        }
+
         int whole = Array.FindLastIndex(loads, load => load <= Math.Round(loads[share]) - Slack);
         return share < requests.Length && Math.Abs(whole - share) <= share / 8 ? whole : share;
     }

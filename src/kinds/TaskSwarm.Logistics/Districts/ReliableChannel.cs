@@ -21,8 +21,13 @@ internal sealed class ReliableChannel(SimDuration timeout)
         Transmit(context, new RepeatTag(to, before.Total + 1, 0));
     }
 
-    public void OnRestart(AgentContext context) =>
-        _unacknowledged.ToList().ForEach(open => Transmit(context, new RepeatTag(open.Key, open.Value.Total, 0)));
+    public void OnRestart(AgentContext context)
+    {
+        foreach (KeyValuePair<AgentId, Batch> open in _unacknowledged.ToList())
+        {
+            Transmit(context, new RepeatTag(open.Key, open.Value.Total, 0));
+        }
+    }
 
     /// <summary>Handles its own messages and timers, and returns what has newly arrived.</summary>
     public IEnumerable<IMessage> Receive(AgentContext context, AgentId sender, IMessage message)

@@ -33,7 +33,11 @@ internal sealed class FleetForkLimitsAttribute : ForkLimitsAttribute
 
         (ITravelModel?, ITravelModel?)[] roads =
             [.. PlanOf(fork.Before).Fleet.Zip(PlanOf(fork.After).Fleet, (a, b) => (a.Roads, b.Roads)).Distinct()];
-        Array.ForEach(roads, pair => CheckStreets(fork, StreetTravel.Of(pair.Item1), StreetTravel.Of(pair.Item2)));
+        foreach ((ITravelModel?, ITravelModel?) pair in roads)
+        {
+            CheckStreets(fork, StreetTravel.Of(pair.Item1), StreetTravel.Of(pair.Item2));
+        }
+
         string? moved = new MatrixPlaces(after).MovedSince(new MatrixPlaces(before))
             .Where(place => roads.Any(pair => pair is (RoadTimes old, RoadTimes now) && now.Misplaces(place.At, old)))
             .Select(place => place.Name).FirstOrDefault();
@@ -46,7 +50,8 @@ internal sealed class FleetForkLimitsAttribute : ForkLimitsAttribute
     /// <summary>The ways of earlier legs must still be found.</summary>
     private static void CheckStreets(NewFork fork, StreetTravel? before, StreetTravel? after)
     {
-        StreetClosure[] old = before?.Closures ?? [], now = after?.Closures ?? [];
+        StreetClosure[] old = before?.Closures ?? [];
+        StreetClosure[] now = after?.Closures ?? [];
         fork.RefuseIf(
             before?.Table.NetworkKey != after?.Table.NetworkKey, "travel",
             "vehicles keep their streets, profiles and speeds by class; change speedFactor or travel.hours");

@@ -54,9 +54,12 @@ internal sealed class FleetRevision(FleetPlan before, FleetPlan after, ForkPoint
     {
         SortedSet<int> requests = [.. Enumerable.Range(0, before.Requests.Count).Where(IsChanged)];
         SortedSet<int> vehicles = [.. Enumerable.Range(0, after.Fleet.Count).Where(IsOtherVehicle)];
-        Guard.ThrowIf(
-            after.Districts is not null && requests.Count > 0,
-            "with districts it can add requests, but not change or cancel them; run the scenario anew with --set");
+        if (after.Districts is not null && requests.Count > 0)
+        {
+            throw new InvalidOperationException(
+                "with districts it can add requests, but not change or cancel them; run the scenario anew with --set");
+        }
+
         foreach (int vehicle in vehicles.Where(vehicle => vehicle < _vehicles.Length))
         {
             CheckVehicle(vehicle);
@@ -137,7 +140,8 @@ internal sealed class FleetRevision(FleetPlan before, FleetPlan after, ForkPoint
             return true;
         }
 
-        (VehicleSpec old, VehicleSpec now) = (before.Fleet[vehicle], after.Fleet[vehicle]);
+        VehicleSpec old = before.Fleet[vehicle];
+        VehicleSpec now = after.Fleet[vehicle];
         bool hasSameRoads = _sameRoads.GetOrAdd((old.Roads, now.Roads), _ => RoadTimes.AreSame(old.Roads, now.Roads));
         return !hasSameRoads || old with { Roads = now.Roads } != now || RestOf(vehicle) is not null
             || before.Retired.Contains(vehicle) != after.Retired.Contains(vehicle);
@@ -145,7 +149,8 @@ internal sealed class FleetRevision(FleetPlan before, FleetPlan after, ForkPoint
 
     private void CheckRequest(int id)
     {
-        (TransportRequest old, TransportRequest now) = (before.Requests[id], after.Requests[id]);
+        TransportRequest old = before.Requests[id];
+        TransportRequest now = after.Requests[id];
         bool isRemoved = after.Cancelled.Contains(id);
         bool isOtherLoad = (old.Load, old.IsCollected, old.Priority) != (now.Load, now.IsCollected, now.Priority)
             || old.TakenBack != now.TakenBack
@@ -177,7 +182,8 @@ internal sealed class FleetRevision(FleetPlan before, FleetPlan after, ForkPoint
 
     private void CheckVehicle(int vehicle)
     {
-        (VehicleSpec old, VehicleSpec now) = (before.Fleet[vehicle], after.Fleet[vehicle]);
+        VehicleSpec old = before.Fleet[vehicle];
+        VehicleSpec now = after.Fleet[vehicle];
         if (old.Depot != now.Depot)
         {
             throw new InvalidOperationException(
@@ -193,7 +199,8 @@ internal sealed class FleetRevision(FleetPlan before, FleetPlan after, ForkPoint
         ForkPoint.RefuseIf(
             now.Shift.Due < old.Shift.Due && now.Shift.Due < (_vehicles[vehicle].IsBack ? duty?.Back : fork.At.Micros),
             $"ends the shift of {old.Name} before work that it has done");
-        IReadOnlyList<DriverBreak> had = old.Duty?.Breaks ?? [], breaks = now.Duty?.Breaks ?? [];
+        IReadOnlyList<DriverBreak> had = old.Duty?.Breaks ?? [];
+        IReadOnlyList<DriverBreak> breaks = now.Duty?.Breaks ?? [];
         ForkPoint.RefuseIf(
             had.Where((rest, b) => rest != breaks.ElementAtOrDefault(b) && _vehicles[vehicle].Refit.HasRested(b)).Any()
             || breaks.Except(had).Any(rest => rest.Window.Due < fork.At.Micros),

@@ -27,11 +27,13 @@ internal sealed record LegRest(long At, double Done, double UsualMicros)
     /// <summary>The time for the rest in the rush hours of a plan, without jams.</summary>
     public long FreeMicros(RoadLeg leg, FleetPlan plan, double slowdown)
     {
-        (double time, double left) = (At, UsualMicros * slowdown);
+        double time = At;
+        double left = UsualMicros * slowdown;
         foreach ((_, double until, double speed) in SpeedsOn(leg, plan))
         {
             double spent = Math.Max(0, Math.Min(until - time, left / speed));
-            (time, left) = (time + spent, left - (spent * speed));
+            time += spent;
+            left -= spent * speed;
         }
 
         return (long)Math.Round(time) - At;

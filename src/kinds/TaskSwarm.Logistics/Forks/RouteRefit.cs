@@ -37,33 +37,62 @@ internal sealed class RouteRefit(FleetPlan plan, int index, VehicleBidder bidder
     /// <summary>What the vehicle would lack under a changed plan to end its tour, even late; null if nothing.</summary>
     public string? Objection(FleetPlan changed, DutyLog? duty, long now)
     {
-        (VehicleSpec old, VehicleSpec spec) = (plan.Fleet[index], changed.Fleet[index]);
+        VehicleSpec old = plan.Fleet[index];
+        VehicleSpec spec = changed.Fleet[index];
         TransportRequest[] aboard = [.. cargo.Aboard.Select(id => changed.Requests[id])];
         Stop[] stops = [.. Ahead.Where(IsAboard)];
         bool isHomeward = driver.IsReturning || (driver.IsBack && !driver.IsInDepot);
         Vec3? charger = driver.Goal is { Kind: StopKind.Charge } charge ? charge.Place : null;
         LoadVector load = aboard.Aggregate(cargo.TakenBack, (sum, request) => sum + request.Load);
         Vec3? door = driver.PositionAt(new SimTime(now));
-        return !load.FitsIn(spec.Capacity) ? "less capacity than it has aboard"
-            : duty is not null && old.Duty?.BreakAfter != spec.Duty?.BreakAfter
-                ? "with another breakAfter than the one with which it has set out"
-            : old.Capacity != spec.Capacity && !stops.All(stop => (load += stop.Change).FitsIn(spec.Capacity))
-                ? "less capacity than it needs for what it takes back"
-            : Array.Find(aboard, request => !spec.IsSkilledFor(request)) is { } needy
-                ? $"without a skill for {needy.Name}, which it has aboard"
-            : spec.Duty?.MaxStops != old.Duty?.MaxStops
-                && duty?.Stops + stops.Sum(stop => spec.StopsFor(stop, ref door)) > spec.Duty?.MaxStops
-                ? "fewer stops than it has served or has loads aboard for"
-            : charger is not null
-                && (old.ChargeMicros, old.RangeMillimetres) != (spec.ChargeMicros, spec.RangeMillimetres)
-                ? "with another range or chargeTime for the charging stop for which it has set out"
-            : charger is { } at && at != spec.Depot && spec.Roads?.Chargers.Any(c => c.Place == at) != true
-                ? "without the charger for which it has set out"
-            : !IsInRange(changed, stops, now) && IsInRange(plan, stops, now)
-                ? "too little range for the tour that it is on"
-            : isHomeward && (old.End, old.IsOpenEnded) != (spec.End, spec.IsOpenEnded)
-                ? "with another end than the one for which it has set out"
-            : null;
+        if (!load.FitsIn(spec.Capacity))
+        {
+            return "less capacity than it has aboard";
+        }
+
+        if (duty is not null && old.Duty?.BreakAfter != spec.Duty?.BreakAfter)
+        {
+            return "with another breakAfter than the one with which it has set out";
+        }
+
+        if (old.Capacity != spec.Capacity && !stops.All(stop => (load += stop.Change).FitsIn(spec.Capacity)))
+        {
+            return "less capacity than it needs for what it takes back";
+        }
+
+        if (Array.Find(aboard, request => !spec.IsSkilledFor(request)) is { } needy)
+        {
+            return $"without a skill for {needy.Name}, which it has aboard";
+        }
+
+        if (spec.Duty?.MaxStops != old.Duty?.MaxStops
+            && duty?.Stops + stops.Sum(stop => spec.StopsFor(stop, ref door)) > spec.Duty?.MaxStops)
+        {
+            return "fewer stops than it has served or has loads aboard for";
+        }
+
+        if (charger is not null
+            && (old.ChargeMicros, old.RangeMillimetres) != (spec.ChargeMicros, spec.RangeMillimetres))
+        {
+            return "with another range or chargeTime for the charging stop for which it has set out";
+        }
+
+        if (charger is { } at && at != spec.Depot && spec.Roads?.Chargers.Any(c => c.Place == at) != true)
+        {
+            return "without the charger for which it has set out";
+        }
+
+        if (!IsInRange(changed, stops, now) && IsInRange(plan, stops, now))
+        {
+            return "too little range for the tour that it is on";
+        }
+
+        if (isHomeward && (old.End, old.IsOpenEnded) != (spec.End, spec.IsOpenEnded))
+        {
+            return "with another end than the one for which it has set out";
+        }
+
+        return null;
     }
 
     /// <summary>Notes what a fork changes. A vehicle that is broken down follows when it is repaired.</summary>
@@ -72,7 +101,8 @@ internal sealed class RouteRefit(FleetPlan plan, int index, VehicleBidder bidder
         _rest = rest ?? _rest;
         bidder.LeaveSession();
         _changed.UnionWith(cargo.Awarded.Concat(cargo.Aboard).Where(requests.Contains));
-        (IsDue, _isOtherVehicle) = (true, _isOtherVehicle || isOtherVehicle);
+        IsDue = true;
+        _isOtherVehicle = _isOtherVehicle || isOtherVehicle;
         if (Route.Start.Duty is null && duty is not null && plan.Fleet[index].Duty is not null)
         {
             int stops = duty.Stops + (driver.Goal is null ? 0 : 1);
@@ -121,7 +151,9 @@ internal sealed class RouteRefit(FleetPlan plan, int index, VehicleBidder bidder
         bidder.NextVersion();
         cargo.Fail(context, [.. cargo.Awarded.Where(id => !bidder.Has(id) && !IsCommitted(id))], Revision.Changed);
         _changed.Clear();
-        (IsDue, _isOtherVehicle, _rest) = (false, false, null);
+        IsDue = false;
+        _isOtherVehicle = false;
+        _rest = null;
     }
 
     private static Stop Renewed(Stop stop, FleetPlan under) =>

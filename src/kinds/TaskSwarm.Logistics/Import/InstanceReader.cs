@@ -21,12 +21,22 @@ internal static class InstanceReader
     /// The name of the format of a text. CVRPLIB's have named sections; those of Li and Lim begin with a number, and
     /// their nodes have more columns than Solomon's.
     /// </summary>
-    public static string FormatOf(string text) =>
-        text.Contains(VrplibReader.Coordinates, StringComparison.Ordinal)
-        || text.Contains("EDGE_WEIGHT_TYPE", StringComparison.Ordinal) ? "vrplib"
-        : InstanceText.Split("", text[..Math.Min(text.Length, HeadLength)]).Rows is [[var first, ..], ..] rows
-            && InstanceText.IsNumber(first) && !rows.Take(2).Any(SolomonReader.IsNode) ? "li-lim"
-        : "solomon";
+    public static string FormatOf(string text)
+    {
+        if (text.Contains(VrplibReader.Coordinates, StringComparison.Ordinal)
+            || text.Contains("EDGE_WEIGHT_TYPE", StringComparison.Ordinal))
+        {
+            return "vrplib";
+        }
+
+        if (InstanceText.Split("", text[..Math.Min(text.Length, HeadLength)]).Rows is [[var first, ..], ..] rows
+            && InstanceText.IsNumber(first) && !rows.Take(2).Any(SolomonReader.IsNode))
+        {
+            return "li-lim";
+        }
+
+        return "solomon";
+    }
 }
 
 /// <summary>The instance, or null and all errors in the order of the file.</summary>

@@ -106,7 +106,8 @@ internal static partial class OrderCells
         }
 
         var day = DateTime.Parse(date, CultureInfo.InvariantCulture);
-        DateTime begin = day + Clock(from), end = day.AddDays(Clock(to) < Clock(from) ? 1 : 0) + Clock(to);
+        DateTime begin = day + Clock(from);
+        DateTime end = day.AddDays(Clock(to) < Clock(from) ? 1 : 0) + Clock(to);
         return new JsonArray(Invariant($"{begin:yyyy-MM-dd HH:mm}"), Invariant($"{end:yyyy-MM-dd HH:mm}"));
     }
 

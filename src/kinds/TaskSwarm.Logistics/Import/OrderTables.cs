@@ -201,7 +201,12 @@ internal static class OrderTables
 
     private static TableColumn Hours(string key, params string[] names) => new(key, CellForm.Time, names)
     {
-        BareUnit = median => median is >= 1 and <= 24 ? "h" : median is > 60 and <= 1440 ? "min" : null,
+        BareUnit = median => median switch
+        {
+            >= 1 and <= 24 => "h",
+            > 60 and <= 1440 => "min",
+            _ => null,
+        },
     };
 
     private static TableColumn Depot(string key, params string[] names) => new(key, CellForm.Text, names)
@@ -328,7 +333,8 @@ internal static class OrderTables
         JsonObject pickup = SiteOf(row, "pickup.", row["pickup.window"] ?? Between(row, "pickup."));
         if (pickup["at"] is not null)
         {
-            (request["pickup"], request["delivery"]) = (pickup, site);
+            request["pickup"] = pickup;
+            request["delivery"] = site;
             return request;
         }
 
@@ -341,7 +347,20 @@ internal static class OrderTables
     {
         var site = new JsonObject { ["at"] = PlaceIn(row, key) };
         string? date = (string?)(row[key + "date"] ?? row["date"]);
-        JsonArray open = periods is JsonArray { Count: > 0 } some ? some : date is null ? [] : new("00:00-24:00");
+        JsonArray open;
+        if (periods is JsonArray { Count: > 0 } some)
+        {
+            open = some;
+        }
+        else if (date is null)
+        {
+            open = [];
+        }
+        else
+        {
+            open = new("00:00-24:00");
+        }
+
         JsonNode[] windows = [.. open.Select(period => OrderCells.OnDate(period!, date))];
         if (windows.Length > 0)
         {

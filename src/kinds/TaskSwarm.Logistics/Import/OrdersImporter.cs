@@ -25,7 +25,9 @@ internal sealed class OrdersImporter : ITableImporter
 
     public ImportResult ImportFile(string path, string? other, TableChoices choices)
     {
-        (List<Problem> problems, List<string> notes, Dictionary<string, SourcePlace> rows) = ([], [], []);
+        List<Problem> problems = [];
+        List<string> notes = [];
+        Dictionary<string, SourcePlace> rows = [];
         var result = new ImportResult(null, problems) { Notes = notes, Rows = rows, Choices = choices };
         List<TableItem> orders = Read(path, OrderTables.Orders);
         List<TableItem> vehicles =
@@ -36,7 +38,11 @@ internal sealed class OrdersImporter : ITableImporter
                 new SourcePlace(path, 0, 0), "", "orders without vehicles", "a table of vehicles: --vehicles FILE"));
         }
 
-        problems.AddRange(choices.Tables.Count < 2 ? [] : choices.Unused());
+        if (choices.Tables.Count >= 2)
+        {
+            problems.AddRange(choices.Unused());
+        }
+
         var scenario = new FleetScenario();
         if (choices.Streets is { } streets)
         {
@@ -71,11 +77,14 @@ internal sealed class OrdersImporter : ITableImporter
             return items;
         }
 
-        void Add(List<TableItem> items, TableLayout layout, List<JsonObject> records) => items.ForEach(item =>
+        void Add(List<TableItem> items, TableLayout layout, List<JsonObject> records)
         {
-            rows[Invariant($"{layout.Section}[{records.Count}]")] = item.Place;
-            records.Add(layout.ToRecord(item.Record));
-        });
+            foreach (TableItem item in items)
+            {
+                rows[Invariant($"{layout.Section}[{records.Count}]")] = item.Place;
+                records.Add(layout.ToRecord(item.Record));
+            }
+        }
     }
 
     private static string Write(string path, string other, FleetScenario scenario, bool haveSpeeds, List<string> notes)
@@ -116,7 +125,10 @@ internal sealed class OrdersImporter : ITableImporter
             .Distinct())
         {
             JsonObject[] open = [.. scenario.Vehicles.Where(v => v["capacity"]?[load] is null)];
-            Array.ForEach(open, vehicle => vehicle["capacity"]?.AsObject().Add(load, Unlimited));
+            foreach (JsonObject vehicle in open)
+            {
+                vehicle["capacity"]?.AsObject().Add(load, Unlimited);
+            }
 
             // TableLoads has warned of a load that no vehicle limits.
             if (open.Length > 0 && open.Length < scenario.Vehicles.Count)

@@ -23,7 +23,11 @@ internal sealed class RoutingImporter(
         InstanceReadResult result = read(text, file);
         if (result.Instance is { } instance)
         {
-            instance = instance.FreeTours is { } t ? instance with { Vehicles = t, LimitsTours = true } : instance;
+            if (instance.FreeTours is { } t)
+            {
+                instance = instance with { Vehicles = t, LimitsTours = true };
+            }
+
             return new ImportResult(Write(instance, file), [])
             {
                 Notes = [.. result.Notes.Concat(SecondTours(instance)).Select(note => $"{file}: {note}")],

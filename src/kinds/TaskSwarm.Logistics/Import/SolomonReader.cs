@@ -94,7 +94,12 @@ internal static partial class SolomonReader
             && lines.Rows.Count - head.Count <= 101)
         {
             string set = match.Groups["set"].Value.ToUpperInvariant();
-            int capacity = set[^1] == '1' ? 200 : set == "C2" ? 700 : 1000;
+            int capacity = set switch
+            {
+                [.., '1'] => 200,
+                "C2" => 700,
+                _ => 1000,
+            };
             notes.Add(Invariant($"no vehicles are stated; took 25 of capacity {capacity}, as in Solomon's set {set}"));
             return (25, capacity);
         }

@@ -21,7 +21,11 @@ internal sealed partial class TableDepots(
     /// without a place of their own come first, since the loads lie there.</summary>
     public void Add(List<TableItem> orders, List<TableItem> vehicles)
     {
-        choices.Depots.ForEach(AddChosen);
+        foreach ((string Key, string Value) depot in choices.Depots)
+        {
+            AddChosen(depot);
+        }
+
         HashSet<string> chosen = new(_places.Keys, _places.Comparer);
         bool areAllPlaced = vehicles.TrueForAll(vehicle => StartOf(vehicle) is not null);
         foreach (TableItem vehicle in vehicles.Where(v => NameOf(v) is not null && StartOf(v) is not null))
@@ -35,7 +39,8 @@ internal sealed partial class TableDepots(
         flags.WarnOfUnread();
         foreach (TableItem vehicle in vehicles.OrderBy(vehicle => StartOf(vehicle) is not null))
         {
-            (string? name, JsonNode? start) = (NameOf(vehicle), StartOf(vehicle));
+            string? name = NameOf(vehicle);
+            JsonNode? start = StartOf(vehicle);
             if (JsonNode.DeepEquals(vehicle.Record["end"], vehicle.Record[Depot] ?? start))
             {
                 vehicle.Record.Remove("end");
@@ -48,7 +53,11 @@ internal sealed partial class TableDepots(
             name = isMoved || isAtDepot
                 ? Named(name ?? Depot, orders, isMoved ? "" : null)
                 : scenario.DepotAt(start!, scenario.Depots.Count == 0 ? Depot : $"start of {vehicle.Record["name"]}");
-            Array.ForEach([.. UsualColumns.Places.SelectMany(keys => keys)], key => vehicle.Record.Remove(key));
+            foreach (string key in UsualColumns.Places.SelectMany(keys => keys))
+            {
+                vehicle.Record.Remove(key);
+            }
+
             vehicle.Record[Depot] = name;
             rows.TryAdd($"depots.{name}", start is null && chosen.Count > 0 ? new("--depot", 0, 0) : vehicle.Place);
         }
@@ -85,7 +94,11 @@ internal sealed partial class TableDepots(
             && depot.Text.Split(',').Select(ColumnReader.Decimal).ToArray() is [{ } east, { } north]
             ? new JsonArray(east * x.Column.SizeOf(x.Unit), north * x.Column.SizeOf(x.Unit))
             : PlaceCell.Read(depot.Text) ?? PlaceCell.Read(depot.Text.Replace(",", ", ", StringComparison.Ordinal));
-        problems.AddRange(place is null ? [Refusal(depot.Text, "a place such as 48.15,11.55")] : []);
+        if (place is null)
+        {
+            problems.Add(Refusal(depot.Text, "a place such as 48.15,11.55"));
+        }
+
         _places[depot.Name] = place ?? new JsonObject();
     }
 

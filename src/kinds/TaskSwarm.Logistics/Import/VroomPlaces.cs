@@ -74,13 +74,15 @@ internal sealed class VroomPlaces
                 return Math.Max(0, (way * way) - (shown * shown));
             }
 
-            int from = rows.MaxBy(row => Squared(0, row)), to = rows.MaxBy(row => Squared(from, row));
+            int from = rows.MaxBy(row => Squared(0, row));
+            int to = rows.MaxBy(row => Squared(from, row));
             double length = Math.Max(1, Math.Sqrt(Squared(from, to)));
             return [.. rows.Select(row => Math.Clamp(
                 (Squared(from, row) + Squared(from, to) - Squared(to, row)) / (2 * length), -length, 2 * length))];
         }
 
-        double[] east = Axis(null), north = Axis(east);
+        double[] east = Axis(null);
+        double[] north = Axis(east);
         return [.. rows.Select(row => new JsonArray(
             Invariant($"{Math.Round(east[row]) + (row % 1000 / 1e3):0.###}m"),
             Invariant($"{Math.Round(north[row]) + (row / 1000 / 1e3):0.###}m")))];

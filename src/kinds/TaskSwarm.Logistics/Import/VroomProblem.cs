@@ -41,7 +41,8 @@ internal sealed class VroomProblem
 
     public VroomProblem(JsonMatrices json, string file)
     {
-        (_root, _file) = (json.Root, file);
+        _root = json.Root;
+        _file = file;
         JsonPart[] parts =
         [
             .. Items("vehicles"), .. Items("jobs"),
@@ -76,9 +77,21 @@ internal sealed class VroomProblem
         }
 
         NoteOtherKeys(_root, "vehicles jobs shipments matrices matrix");
-        _root["matrices"].Members.ToList().ForEach(profile => NoteOtherKeys(profile.Value, "durations distances"));
-        string[] map = _places.IsDrawn ? ["the problem has no coordinates: its map is drawn from the travel times"]
-            : _places.Rows is null ? [OrderTables.AssumptionAt(RoadSpeed)] : [];
+        foreach ((string Key, JsonPart Value) profile in _root["matrices"].Members)
+        {
+            NoteOtherKeys(profile.Value, "durations distances");
+        }
+
+        string[] map = [];
+        if (_places.IsDrawn)
+        {
+            map = ["the problem has no coordinates: its map is drawn from the travel times"];
+        }
+        else if (_places.Rows is null)
+        {
+            map = [OrderTables.AssumptionAt(RoadSpeed)];
+        }
+
         return new ImportResult(_scenario.ToYaml(_file), []) { Notes = [.. _notes.Values, .. map], Files = [path] };
     }
 
@@ -104,7 +117,9 @@ internal sealed class VroomProblem
 
     private JsonObject VehicleOf(JsonPart vehicle)
     {
-        (long id, JsonPart costs, JsonPart profile) = (IdOf(vehicle, "vehicle"), vehicle["costs"], vehicle["profile"]);
+        long id = IdOf(vehicle, "vehicle");
+        JsonPart costs = vehicle["costs"];
+        JsonPart profile = vehicle["profile"];
         NoteOtherKeys(vehicle, VehicleKeys);
         NoteOtherKeys(costs, "fixed per_hour per_km");
         bool hasProfile = profile.Exists && _root["matrices"].Exists;
@@ -170,8 +185,10 @@ internal sealed class VroomProblem
             Amounts(amounts) is var load && load.Any(amount => (double?)amount.Value > 0) ? load : null;
         bool hasOwn = job["delivery"].Exists || job["pickup"].Exists;
         Note(hasOwn && job["amount"].Exists, job, "left out an amount beside a delivery or pickup, as VROOM does");
-        JsonObject? brought = Some(job[hasOwn ? "delivery" : "amount"]), fetched = Some(job["pickup"]);
-        JsonObject site = SiteOf(job, "job", JobKeys), made = RequestOf("job-" + site["id"], job, brought ?? fetched);
+        JsonObject? brought = Some(job[hasOwn ? "delivery" : "amount"]);
+        JsonObject? fetched = Some(job["pickup"]);
+        JsonObject site = SiteOf(job, "job", JobKeys);
+        JsonObject made = RequestOf("job-" + site["id"], job, brought ?? fetched);
         Set(made, "depot", brought is null ? null : "any");
         Set(made, "takeBack", brought is null ? null : fetched);
         made[brought is null && fetched is not null ? "pickup" : "delivery"] = site;
@@ -181,9 +198,11 @@ internal sealed class VroomProblem
     private JsonObject ShipmentOf(JsonPart shipment)
     {
         NoteOtherKeys(shipment, "pickup delivery amount skills priority");
-        JsonObject from = SiteOf(shipment["pickup"], "pickup"), to = SiteOf(shipment["delivery"], "delivery");
+        JsonObject from = SiteOf(shipment["pickup"], "pickup");
+        JsonObject to = SiteOf(shipment["delivery"], "delivery");
         JsonObject made = RequestOf($"shipment-{from["id"]}-{to["id"]}", shipment, Amounts(shipment["amount"]));
-        (made["pickup"], made["delivery"]) = (from, to);
+        made["pickup"] = from;
+        made["delivery"] = to;
         return made;
     }
 
@@ -283,6 +302,13 @@ internal sealed class VroomProblem
 
     private static string Clock(double seconds) => Invariant($"{(int)seconds / 3600:00}:{(int)seconds / 60 % 60:00}");
 
-    private static string Seconds(double seconds) => seconds % 3600 == 0 ? Invariant($"{seconds / 3600:0}h")
-        : seconds % 60 == 0 ? Invariant($"{seconds / 60:0}min") : Invariant($"{seconds:0.###}s");
+    private static string Seconds(double seconds)
+    {
+        if (seconds % 3600 == 0)
+        {
+            return Invariant($"{seconds / 3600:0}h");
+        }
+
+        return seconds % 60 == 0 ? Invariant($"{seconds / 60:0}min") : Invariant($"{seconds:0.###}s");
+    }
 }

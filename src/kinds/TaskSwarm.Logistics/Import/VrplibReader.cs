@@ -51,7 +51,10 @@ internal sealed partial class VrplibReader
             string key = row[0].Text.Split(':')[0].ToUpperInvariant();
             string value = string.Join(' ', row.Select(word => word.Text))[key.Length..].Trim(':', ' ');
             part = new Part(row[0] with { Text = value });
-            LeaveOutIf(!_parts.TryAdd(key, part) && key is not "COMMENT", "a second " + InstanceText.Quoted(key));
+            if (!_parts.TryAdd(key, part) && key is not "COMMENT")
+            {
+                _leftOut.Add("a second " + InstanceText.Quoted(key));
+            }
         }
     }
 
@@ -69,17 +72,28 @@ internal sealed partial class VrplibReader
 
     /// <summary>The weights in a file as minutes and kilometres; null if it is of another format.</summary>
     /// <exception cref="InvalidDataException">The instance is damaged, or has none.</exception>
-    public static MatrixFile? MatrixIn(string path) =>
-        new FileInfo(path).Length == 0
-        || InstanceReader.FormatOf(Encoding.UTF8.GetString(PackedFile.Head(path, 4096))) != "vrplib" ? null
-        : Read(InstanceFile.ReadText(path, [], out _, ScenarioLimits.FileBytes) ?? "", path).Instance?.Weights is { } w
-            ? new MatrixFile([new TravelMatrix("", w, w)]) { Seconds = 60, Metres = 1000 }
-            : throw new InvalidDataException("an instance without a whole EDGE_WEIGHT_SECTION");
+    public static MatrixFile? MatrixIn(string path)
+    {
+        if (new FileInfo(path).Length == 0
+            || InstanceReader.FormatOf(Encoding.UTF8.GetString(PackedFile.Head(path, 4096))) != "vrplib")
+        {
+            return null;
+        }
+
+        string text = InstanceFile.ReadText(path, [], out _, ScenarioLimits.FileBytes) ?? "";
+        if (Read(text, path).Instance?.Weights is { } weights)
+        {
+            return new MatrixFile([new TravelMatrix("", weights, weights)]) { Seconds = 60, Metres = 1000 };
+        }
+
+        throw new InvalidDataException("an instance without a whole EDGE_WEIGHT_SECTION");
+    }
 
     private RoutingInstance? Instance()
     {
         // The others differ in how they round, which scenarios do not.
-        string distances = TextOf("EDGE_WEIGHT_TYPE") ?? "EUC_2D", type = TextOf("TYPE") ?? "CVRP";
+        string distances = TextOf("EDGE_WEIGHT_TYPE") ?? "EUC_2D";
+        string type = TextOf("TYPE") ?? "CVRP";
         if (distances is not ("EXPLICIT" or "EUC_2D" or "EXACT_2D" or "FLOOR_2D" or "CEIL_2D"))
         {
             _lines.AddForFile("EDGE_WEIGHT_TYPE", InstanceText.Quoted(distances), "EUC_2D or EXPLICIT");
@@ -105,9 +119,21 @@ internal sealed partial class VrplibReader
         int depot = depots is [] ? 1 : _lines.Whole(depots[0], "depot", 1, depots.Length > 1 ? 1 : count) ?? 1;
         RoutingNode[] nodes = Nodes(count, weights is null, depot - 1);
         bool waits = nodes.Skip(1).Any(node => node.Release > nodes[0].Ready);
-        LeaveOutIf(waits && !reloads, "the limit of one tour (vehicles may come back for loads released later)");
-        LeaveOutIf(depots.Length > 1, "all depots but the first (they become customers)");
-        LeaveOutIf(!KnownType().IsMatch(type), $"the rules of TYPE {InstanceText.Quoted(type)}");
+        if (waits && !reloads)
+        {
+            _leftOut.Add("the limit of one tour (vehicles may come back for loads released later)");
+        }
+
+        if (depots.Length > 1)
+        {
+            _leftOut.Add("all depots but the first (they become customers)");
+        }
+
+        if (!KnownType().IsMatch(type))
+        {
+            _leftOut.Add($"the rules of TYPE {InstanceText.Quoted(type)}");
+        }
+
         return WithFleet(nodes, reloads) with { Weights = weights, Reloads = reloads || waits };
     }
 
@@ -121,12 +147,15 @@ internal sealed partial class VrplibReader
             ?? (key is not "CAPACITY" && NumberOf(key, 0) is { } all
                 ? [.. Enumerable.Repeat<double[]>([all], count)]
                 : null);
-        double[][]? sizes = Each("CAPACITY", MaxNumber), fees = Each("VEHICLES_FIXED_COST", 1e6);
+        double[][]? sizes = Each("CAPACITY", MaxNumber);
+        double[][]? fees = Each("VEHICLES_FIXED_COST", 1e6);
         double[][]? rates = Each("VEHICLES_UNIT_DISTANCE_COST", 1e6);
         string depot = Invariant($"{nodes[0].Number + 1}");
-        LeaveOutIf(
-            reloads && Rows("VEHICLES_RELOAD_DEPOT_SECTION").Count(r => r is [_, var at] && at.Text == depot) != count,
-            "which vehicles reload where (all do, in the depot)");
+        if (reloads && Rows("VEHICLES_RELOAD_DEPOT_SECTION").Count(r => r is [_, var at] && at.Text == depot) != count)
+        {
+            _leftOut.Add("which vehicles reload where (all do, in the depot)");
+        }
+
         bool isPlain = (sizes ?? fees ?? rates) is null && !reloads;
         return new RoutingInstance(name, RoutingFamily.DeliveryOnly, count, capacity, nodes)
         {
@@ -186,7 +215,10 @@ internal sealed partial class VrplibReader
         foreach (((int i, int j), InstanceToken word) in cells.Zip(Words(section)).TakeWhile(_ => !_lines.IsHopeless))
         {
             weights[i][j] = i == j ? 0 : (float)(_lines.Number(word, "weight", 0, LongEnough) ?? 0);
-            weights[j][i] = isListed(j, i) ? weights[j][i] : weights[i][j];
+            if (!isListed(j, i))
+            {
+                weights[j][i] = weights[i][j];
+            }
         }
 
         return weights;
@@ -205,7 +237,8 @@ internal sealed partial class VrplibReader
     /// large loads leave much room unused.</summary>
     private static int EnoughTours(RoutingNode[] nodes, double capacity)
     {
-        (int tours, double load) = (1, 0);
+        int tours = 1;
+        double load = 0;
         foreach (RoutingNode node in nodes.Skip(1))
         {
             (tours, load) = load + node.Demand > capacity ? (tours + 1, node.Demand) : (tours, load + node.Demand);
@@ -228,12 +261,14 @@ internal sealed partial class VrplibReader
                 Invariant($"{count}; is the file truncated?"));
         }
 
-        LeaveOutIf(rows.Any(row => row.Length > columns.Length + 1), $"further columns of '{section}'");
+        if (rows.Any(row => row.Length > columns.Length + 1))
+        {
+            _leftOut.Add($"further columns of '{section}'");
+        }
+
         return found != count ? null : [.. rows.Select(row => columns.Select(
             (name, c) => _lines.IsHopeless ? 0 : _lines.Number(row[c + 1], name, min, max) ?? 0).ToArray())];
     }
-
-    private void LeaveOutIf(bool isLeftOut, string what) => _leftOut.AddRange(isLeftOut ? [what] : []);
 
     private Part? Find(string key)
     {

@@ -222,10 +222,17 @@ internal sealed class VehicleWork(FleetPeers plan, int index) : PeerWork(plan, F
             TaskSpec served = task with { WindowEnd = end };
             TransportRequest request = Fleet.RequestOf(served);
             double late = LateCost * (end - task.WindowEnd).Seconds;
-            return (route.With(request) ?? route.WithTourFor(request)) is { } with ? new(served, with, late)
-                : route.InPlaceOfOthers(request, _vehicle.MayGiveUp) is { } instead
-                    ? new(served, instead, late + DisplacementCost)
-                : null;
+            if ((route.With(request) ?? route.WithTourFor(request)) is { } with)
+            {
+                return new(served, with, late);
+            }
+
+            if (route.InPlaceOfOthers(request, _vehicle.MayGiveUp) is { } instead)
+            {
+                return new(served, instead, late + DisplacementCost);
+            }
+
+            return null;
         }
 
         var latest = new SimTime(TimeWindow.Latest);

@@ -46,7 +46,8 @@ internal sealed record KeptPlan(
     /// order: all but a longest increasing subsequence.</summary>
     public long PriceOfMoves(Route route)
     {
-        (List<int> ends, int count) = ([], 0);
+        List<int> ends = [];
+        int count = 0;
         foreach ((TransportRequest request, StopKind kind, _) in route.Stops)
         {
             if (Terms.Kept.TryGetValue(request.Id, out Placement place) && place.Vehicle != route.Vehicle.Name)

@@ -32,7 +32,10 @@ internal sealed partial class PlanInput(ScenarioReading<LogisticsSections> scena
         }
         catch (InputException e)
         {
-            e.Problems.ToList().ForEach(scenario.Problem);
+            foreach (Problem problem in e.Problems)
+            {
+                scenario.Problem(problem);
+            }
         }
         catch (InvalidDataException e)
         {
@@ -58,8 +61,11 @@ internal sealed partial class PlanInput(ScenarioReading<LogisticsSections> scena
         };
         string[] others = [.. plan.Requests.ExceptBy(known.Select(e => e.Request.Id).Concat(plan.Cancelled), r => r.Id)
             .Select(request => request.Name)];
-        _warnings.OrderBy(w => w.Place.Line).Take(Problems.Limit).ToList()
-            .ForEach(w => scenario.Note($"{w.Place}: warning: {w.Text}"));
+        foreach ((SourcePlace Place, string Text) w in _warnings.OrderBy(w => w.Place.Line).Take(Problems.Limit))
+        {
+            scenario.Note($"{w.Place}: warning: {w.Text}");
+        }
+
         int count = routes.Sum(route => route.Stops.Count(s => s.Kind is not (StopKind.Pickup or StopKind.Reload)));
         scenario.Note(Invariant($"{_section.File.Value}: {count} of {plan.Requests.Count} orders taken over")
             + (others is [] ? "" : $"; not in the plan, and {Fate}: {string.Join(", ", others.Take(10))}")
@@ -107,7 +113,8 @@ internal sealed partial class PlanInput(ScenarioReading<LogisticsSections> scena
         HashSet<string> missed = [];
         foreach ((int position, PlanRow row) in rows.Index())
         {
-            (int v, int id) = (vehicles(row.Vehicle), orders(row.Order));
+            int v = vehicles(row.Vehicle);
+            int id = orders(row.Order);
             bool isGone = v < 0 || plan.Retired.Contains(v);
             if (isGone && missed.Add(row.Vehicle))
             {
@@ -161,13 +168,28 @@ internal sealed partial class PlanInput(ScenarioReading<LogisticsSections> scena
 
         if ((pickup is { Row.IsLoose: true } ? pickup : last) is { Row.IsLoose: true } loose)
         {
-            (pickup, last) = (null, loose with { Row = loose.Row with { What = "" } });
+            pickup = null;
+            last = loose with { Row = loose.Row with { What = "" } };
         }
 
-        string? fault = last is null ? "has no delivery"
-            : pickup is null ? (isInDepot || last.Row.What != PlanRow.Delivery ? null : "has no pickup")
-            : (pickup.Vehicle, pickup.Row.Tour) != (last.Vehicle, last.Row.Tour) ? "is picked up on another tour"
-            : pickup.Position > last.Position ? "is delivered before its pickup" : null;
+        string? fault = null;
+        if (last is null)
+        {
+            fault = "has no delivery";
+        }
+        else if (pickup is null)
+        {
+            fault = isInDepot || last.Row.What != PlanRow.Delivery ? null : "has no pickup";
+        }
+        else if ((pickup.Vehicle, pickup.Row.Tour) != (last.Vehicle, last.Row.Tour))
+        {
+            fault = "is picked up on another tour";
+        }
+        else if (pickup.Position > last.Position)
+        {
+            fault = "is delivered before its pickup";
+        }
+
         if (fault is not null)
         {
             Warn((last ?? all[0]).Row, $"{order.Name} {fault}; it is {Fate}");
@@ -216,7 +238,14 @@ internal sealed partial class PlanInput(ScenarioReading<LogisticsSections> scena
         // Our schedule knows no break on the road; the audit judges such a route as it is driven.
         bool isGood = RouteFaults.KeepsRules(route)
             || (_section.Timed == true && entries.Any(e => e.Row.Timing.RestsOnRoad));
-        (isGood ? [] : faults.Of(route)).ForEach(f => Warn(RowOf(f.Request), f.Text));
+        if (!isGood)
+        {
+            foreach ((int Request, string Text) f in faults.Of(route))
+            {
+                Warn(RowOf(f.Request), f.Text);
+            }
+        }
+
         return route;
     }
 

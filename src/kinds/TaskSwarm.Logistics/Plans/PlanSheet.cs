@@ -170,7 +170,10 @@ internal sealed class PlanSheet
             else if (above != "")
             {
                 rows[i] = row with { Vehicle = above };
-                filled.AddRange(row.Order == "" ? [] : [row.Cells.Line]);
+                if (row.Order != "")
+                {
+                    filled.Add(row.Cells.Line);
+                }
             }
         }
 

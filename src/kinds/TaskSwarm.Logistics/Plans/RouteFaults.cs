@@ -36,10 +36,17 @@ internal sealed class RouteFaults(IReadOnlyList<string> skills, LoadUnits units)
     /// <summary>Each broken rule as a clause, with the request at which it shows.</summary>
     public List<(int Request, string Text)> Of(Route route)
     {
-        (VehicleSpec van, bool wasFull) = (route.Vehicle, false);
+        VehicleSpec van = route.Vehicle;
+        bool wasFull = false;
         List<(int, string)> found = [];
-        void Add(bool isBroken, Stop stop, Func<string> text) =>
-            found.AddRange(isBroken ? [(stop.Request.Id, $"{van.Name} {text()}")] : []);
+        void Add(bool isBroken, Stop stop, Func<string> text)
+        {
+            if (isBroken)
+            {
+                found.Add((stop.Request.Id, $"{van.Name} {text()}"));
+            }
+        }
+
         bool IsMendedBy(VehicleSpec other) => new Route(other, route.Start, route.Stops).IsFeasible;
 
         Add(!HasRoads(route), route.Stops[0], () => "has no road to drive on");
@@ -47,7 +54,8 @@ internal sealed class RouteFaults(IReadOnlyList<string> skills, LoadUnits units)
         {
             LoadVector before = k == 0 ? route.InitialLoad : route.LoadAfter(k - 1);
             LoadVector load = before.FitsIn(van.Capacity) ? route.LoadAfter(k) : before;
-            (TransportRequest order, long late) = (stop.Request, route.BeginOf(k) - stop.Window.Due);
+            TransportRequest order = stop.Request;
+            long late = route.BeginOf(k) - stop.Window.Due;
             Add(!van.IsSkilledFor(order), stop, () => $"lacks {SkillTable.Missing(van, order, skills)}");
             Add(!wasFull && !load.FitsIn(van.Capacity), stop, () => $"has {units.Of(load - van.Capacity)} too much");
             Add(late > 0, stop, () => $"reaches {order.Name} {FleetAudit.Span(late)} late");
@@ -56,12 +64,18 @@ internal sealed class RouteFaults(IReadOnlyList<string> skills, LoadUnits units)
 
         long overtime = route.ReturnTime - van.Shift.Due;
         Add(overtime > 0, route.Stops[^1], () => $"is back {FleetAudit.Span(overtime)} after its shift");
-        Add(found.Count == 0 && !route.IsFeasible, route.Stops[^1], () =>
-            van.Duty is not { } duty || !IsMendedBy(van with { Duty = null }) ? "exceeds its range"
-            : IsMendedBy(van with { Duty = duty with { MaxStops = int.MaxValue } }) ? "makes too many stops"
-            : IsMendedBy(van with { Duty = duty with { MaxDrivingMicros = null } }) ? "exceeds its maxDriving"
-            : IsMendedBy(van with { Duty = duty with { MaxDutyMicros = DutyRules.Unlimited } }) ? "exceeds its maxDuty"
-            : "misses a break, or exceeds several limits of its duty");
+        Add(found.Count == 0 && !route.IsFeasible, route.Stops[^1], () => van.Duty switch
+        {
+            null => "exceeds its range",
+            _ when !IsMendedBy(van with { Duty = null }) => "exceeds its range",
+            var duty when IsMendedBy(van with { Duty = duty with { MaxStops = int.MaxValue } }) =>
+                "makes too many stops",
+            var duty when IsMendedBy(van with { Duty = duty with { MaxDrivingMicros = null } }) =>
+                "exceeds its maxDriving",
+            var duty when IsMendedBy(van with { Duty = duty with { MaxDutyMicros = DutyRules.Unlimited } }) =>
+                "exceeds its maxDuty",
+            _ => "misses a break, or exceeds several limits of its duty",
+        });
         return found;
     }
 }

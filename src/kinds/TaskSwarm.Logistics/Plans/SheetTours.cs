@@ -106,7 +106,11 @@ internal sealed class SheetTours
         {
             SheetRow row = rows[i];
             int own = tours.IndexOf(row.Tour);
-            current = row.What == "start" ? own : current;
+            if (row.What == "start")
+            {
+                current = own;
+            }
+
             bool isFree = row.Stop is not null && numbered[(row.Tour, row.Stop)].Count() == 1
                 && !ends[row.Tour].Any(end => end < row.Stop);
             placed[i] = own >= 0 && row.Stop is not null && (isFree || !placed[i].IsLoose)
@@ -127,7 +131,11 @@ internal sealed class SheetTours
         double above = double.NegativeInfinity;
         foreach (TourRow row in tour)
         {
-            above = row.Row.What == "end" ? above : row.Row.Stop ?? above;
+            if (row.Row.What != "end")
+            {
+                above = row.Row.Stop ?? above;
+            }
+
             double number = row.Row.What switch
             {
                 "start" => double.MinValue,

@@ -24,13 +24,15 @@ internal sealed class Acceptance(AuctionState state)
     /// <summary>Begins a session; during the day it has 0 planned rounds.</summary>
     public void BeginSession(int plannedRounds)
     {
-        (_plannedRounds, _best) = (plannedRounds, ([int.MaxValue], long.MaxValue));
+        _plannedRounds = plannedRounds;
+        _best = ([int.MaxValue], long.MaxValue);
         RememberIfBest();
     }
 
     public void BeginRound(int roundsDone, RandomStream random)
     {
-        (_openBefore, _limit) = (state.OpenPriorities, -1);
+        _openBefore = state.OpenPriorities;
+        _limit = -1;
         if (roundsDone < _plannedRounds)
         {
             double left = 1.0 - ((double)roundsDone / _plannedRounds);

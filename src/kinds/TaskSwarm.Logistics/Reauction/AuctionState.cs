@@ -52,7 +52,15 @@ internal sealed class AuctionState(IReadOnlyList<VehicleSpec> fleet) : IRestorab
     public static int[] FirstTwins(IReadOnlyList<VehicleSpec> fleet)
     {
         var first = new Dictionary<VehicleSpec, int>();
-        return [.. fleet.Select(v => v with { Name = "" }).Select((v, i) => first.TryAdd(v, i) ? i : first[v])];
+        int[] twins = new int[fleet.Count];
+        for (int vehicle = 0; vehicle < twins.Length; vehicle++)
+        {
+            VehicleSpec unnamed = fleet[vehicle] with { Name = "" };
+            first.TryAdd(unnamed, vehicle);
+            twins[vehicle] = first[unnamed];
+        }
+
+        return twins;
     }
 
     public bool Knows(int request) => _entries.ContainsKey(request);
@@ -119,10 +127,15 @@ internal sealed class AuctionState(IReadOnlyList<VehicleSpec> fleet) : IRestorab
     public void Begin(int[] vehicles)
     {
         _entries.Clear();
-        (_members, TotalCost, OpenCount) = (vehicles, 0, 0);
+        _members = vehicles;
+        TotalCost = 0;
+        OpenCount = 0;
         foreach (int v in _members)
         {
-            (_held[v], _cost[v], _version[v], _absent[v]) = (0, 0, 0, false);
+            _held[v] = 0;
+            _cost[v] = 0;
+            _version[v] = 0;
+            _absent[v] = false;
         }
     }
 
@@ -134,11 +147,13 @@ internal sealed class AuctionState(IReadOnlyList<VehicleSpec> fleet) : IRestorab
             Entry entry = _entries[quote.Request];
             if (entry.Version.Length == 0)
             {
-                (entry.Version, entry.Cost) = (new int[_members.Length], new long[_members.Length]);
+                entry.Version = new int[_members.Length];
+                entry.Cost = new long[_members.Length];
                 Array.Fill(entry.Version, Entry.NoQuote);
             }
 
-            (entry.Version[seat], entry.Cost[seat]) = (_version[vehicle], quote.Cost);
+            entry.Version[seat] = _version[vehicle];
+            entry.Cost[seat] = quote.Cost;
         }
     }
 

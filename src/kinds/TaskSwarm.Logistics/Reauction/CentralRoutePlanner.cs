@@ -52,7 +52,9 @@ internal sealed class CentralRoutePlanner : RoundInitiator
     public void Begin(IEnumerable<int> vehicles)
     {
         NextRound();
-        (_isRefused, IsKept, ReportedCost) = (false, false, 0);
+        _isRefused = false;
+        IsKept = false;
+        ReportedCost = 0;
         _reports.Clear();
         _routes.Clear();
         Holders.Clear();

@@ -37,13 +37,22 @@ internal sealed class ClusterAuction(AuctionState state, Vec3 depot)
     /// <summary>Begins a round in which some strings are asked for. A cluster includes the unassigned loads.</summary>
     public void Open(RoundKind kind, List<StringOfStops> strings)
     {
-        (Kind, _next, _hasStrangers) = (kind, 0, false);
+        Kind = kind;
+        _next = 0;
+        _hasStrangers = false;
         _excluded = kind == RoundKind.Fleet && strings is [var emptied] ? emptied.Vehicle : AuctionState.Nobody;
         _withdrawn.Clear();
         _cluster.Clear();
-        _cluster.AddRange(kind == RoundKind.Cluster ? state.Open.Select(state.Request) : []);
+        if (kind == RoundKind.Cluster)
+        {
+            _cluster.AddRange(state.Open.Select(state.Request));
+        }
+
         CostsBefore.Clear();
-        strings.ForEach(s => Touch(s.Vehicle));
+        foreach (StringOfStops s in strings)
+        {
+            Touch(s.Vehicle);
+        }
     }
 
     public void Withdraw(int vehicle, IReadOnlyList<int> requests)
@@ -127,14 +136,23 @@ internal sealed class ClusterAuction(AuctionState state, Vec3 depot)
     /// <summary>Gives each load back to the holder that it had before the round.</summary>
     public void Undo()
     {
-        _cluster.ForEach(request => state.Assign(request.Id, AuctionState.Nobody));
-        _withdrawn.ForEach(w => state.Assign(w.Request, w.Vehicle));
+        foreach (TransportRequest request in _cluster)
+        {
+            state.Assign(request.Id, AuctionState.Nobody);
+        }
+
+        foreach ((int Request, int Vehicle) w in _withdrawn)
+        {
+            state.Assign(w.Request, w.Vehicle);
+        }
     }
 
     private int BestBidder(int request, RandomStream random)
     {
         state.CollectBidders(_bidders);
-        (int winner, int passedOver, long lowest) = (AuctionState.Nobody, AuctionState.Nobody, Insertion.Impossible);
+        int winner = AuctionState.Nobody;
+        int passedOver = AuctionState.Nobody;
+        long lowest = Insertion.Impossible;
         AuctionState.Quotes quotes = state.QuotesOn(request);
         foreach (int vehicle in _bidders)
         {
@@ -149,7 +167,8 @@ internal sealed class ClusterAuction(AuctionState state, Vec3 depot)
                 continue;
             }
 
-            (winner, lowest) = (vehicle, quote);
+            winner = vehicle;
+            lowest = quote;
         }
 
         return winner == AuctionState.Nobody ? passedOver : winner;

@@ -60,7 +60,9 @@ internal sealed class ReauctionInitiator(AuctionState state, ReauctionOptions op
     /// are none, and no worse plan is kept.</summary>
     public void BeginPlanning(int rounds)
     {
-        (Rounds, Improvements, Swaps) = (0, 0, 0);
+        Rounds = 0;
+        Improvements = 0;
+        Swaps = 0;
         _selection.ForgetNeighbours();
         _acceptance.BeginSession(rounds);
     }
@@ -84,7 +86,11 @@ internal sealed class ReauctionInitiator(AuctionState state, ReauctionOptions op
         RoundKind kind = _selection.KindOf(Current.Round);
         List<StringOfStops> strings = _selection.Choose(kind, random);
         _auction.Open(kind, strings);
-        strings.ForEach(s => Call(s.Vehicle, new OfferLoads(Current, s.Request, s.Stops, _acceptance.Epoch)));
+        foreach (StringOfStops s in strings)
+        {
+            Call(s.Vehicle, new OfferLoads(Current, s.Request, s.Stops, _acceptance.Epoch));
+        }
+
         GoOn(random);
     }
 

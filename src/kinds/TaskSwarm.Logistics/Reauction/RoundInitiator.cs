@@ -29,7 +29,11 @@ internal abstract class RoundInitiator
     /// <summary>Numbers the next round after one of another initiator.</summary>
     public void GoOnAfter(RoundStep last) => Current = last;
 
-    public void WatchProgress() => (_watched, _repeats) = (Current, 0);
+    public void WatchProgress()
+    {
+        _watched = Current;
+        _repeats = 0;
+    }
 
     /// <summary>
     /// Detects lost messages or vehicles. If the step has not changed since the last check, its unanswered calls are

@@ -93,7 +93,8 @@ internal abstract class RouteSession(FleetPlan plan, FleetState fleet) : IAlloca
     public void OnRestart()
     {
         Rounds.Abort();
-        (IsOpen, _isWatching) = (false, false);
+        IsOpen = false;
+        _isWatching = false;
     }
 
     /// <summary>Sends the calls that are due; after the awards, on which they depend.</summary>
@@ -213,7 +214,11 @@ internal abstract class ReauctionSession(FleetPlan plan, FleetState fleet, IRead
         int[] members = [.. Members()];
         state.Begin(members);
         _holders.Clear();
-        Array.ForEach(members, vehicle => state.SetAway(vehicle, Fleet.IsAway(vehicle)));
+        foreach (int vehicle in members)
+        {
+            state.SetAway(vehicle, Fleet.IsAway(vehicle));
+        }
+
         foreach ((TransportRequest request, int holder) in Fleet.AssignableAmong(members))
         {
             _holders[request.Id] = holder;
@@ -404,7 +409,11 @@ internal sealed class CentralRouteSession(FleetPlan plan, FleetState fleet) : Ro
             : (now + (2 * DayThinkingReplies * reply),
                 Math.Min(DayEffort, step == 0 ? DayEffort : DayThinkingReplies * reply / step));
         List<TransportRequest> open = OpenRequests();
-        effort = _isRepeated ? Math.Min(effort, RepeatedEffort) : effort;
+        if (_isRepeated)
+        {
+            effort = Math.Min(effort, RepeatedEffort);
+        }
+
         if (_planner.Plan(Plan, open, from, effort, context.Stream(StreamPurposes.Market)) is { } made)
         {
             context.Emit(new RoutesPlanned(open.Count, made.Unplaced.Count, made.Effort, made.Cost));

@@ -76,8 +76,10 @@ internal sealed class TradeSession(FleetPlan plan, FleetState fleet, IReadOnlyCo
         bool trades = Trades(Plan, longest);
         bool isEarly = context.Now.Micros < Plan.PlanningEndMicros;
         _isTraded &= (changes & (AllocationChange.NewTasks | AllocationChange.Lost | AllocationChange.Back)) == 0;
-        (RoundStep last, int[] before) = (LastRound, _leftOut);
-        (_isTrading, _leftOut) = (trades && isEarly && !_isTraded, Unassigned);
+        RoundStep last = LastRound;
+        int[] before = _leftOut;
+        _isTrading = trades && isEarly && !_isTraded;
+        _leftOut = Unassigned;
         GoOnAfter(last);
         if (!_isTrading)
         {
@@ -93,7 +95,8 @@ internal sealed class TradeSession(FleetPlan plan, FleetState fleet, IReadOnlyCo
             _owners[request.Id] = (holder, holder);
         }
 
-        (_outcome, _idleRounds) = (new(0, 0, 0, 0, 0), 0);
+        _outcome = new(0, 0, 0, 0, 0);
+        _idleRounds = 0;
         Fleet.Called.Clear();
         _deals.Begin(Fleet.Available);
         return true;

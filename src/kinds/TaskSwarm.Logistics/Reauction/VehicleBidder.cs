@@ -126,7 +126,8 @@ internal sealed class VehicleBidder(VehicleSpec vehicle)
         if (OpenRound != 0)
         {
             GoBackTo(_undo!);
-            (OpenRound, _undo) = (0, null);
+            OpenRound = 0;
+            _undo = null;
         }
     }
 

@@ -35,7 +35,8 @@ internal static class RouteShortfall
     /// <summary>Whether roads lead from a vehicle's depot to the places of a request, and on to its end.</summary>
     public static bool HasRoads(VehicleSpec vehicle, TransportRequest request)
     {
-        (Vec3 from, Vec3 to) = (request.Pickup?.Place ?? vehicle.Depot, request.Delivery.Place);
+        Vec3 from = request.Pickup?.Place ?? vehicle.Depot;
+        Vec3 to = request.Delivery.Place;
         return vehicle.TripAt(vehicle.Depot, from, 0).Exists && vehicle.TripAt(from, to, 0).Exists
             && (vehicle.IsOpenEnded || vehicle.TripAt(to, vehicle.LastPlace, 0).Exists);
     }
@@ -74,7 +75,8 @@ internal static class RouteShortfall
         bool hasRange = vehicle.RangeMillimetres < VehicleSpec.Unlimited;
         if (hasRange && Relaxed(route, tireless) is var far && far.BestInsertion(request).IsFeasible)
         {
-            (double range, double tour) = (vehicle.RangeMillimetres / 1e6, LongestTour(far.With(request)!) / 1e6);
+            double range = vehicle.RangeMillimetres / 1e6;
+            double tour = LongestTour(far.With(request)!) / 1e6;
             return new UnmetConstraint(
                 Obstacle.Range, Invariant($"gets {range:0.#} km where its tour would be {tour:0.#} km"));
         }
@@ -87,13 +89,20 @@ internal static class RouteShortfall
         if (vehicle.Duty is { } duty && Fits(route, vehicle with { Duty = null }, request))
         {
             bool FitsWith(DutyRules rules) => Fits(route, vehicle with { Duty = rules }, request);
-            return duty.MaxStops < int.MaxValue
-                && !FitsWith(new DutyRules { MaxStops = duty.MaxStops, CountsTasks = duty.CountsTasks })
-                ? new UnmetConstraint(Obstacle.Room, Invariant($"has its {duty.MaxStops} stops of the shift"))
-                : new UnmetConstraint(Obstacle.Time, FitsWith(duty with { MaxDutyMicros = DutyRules.Unlimited })
-                    ? "would be on duty for too long"
-                    : FitsWith(duty with { MaxDrivingMicros = null }) ? "would drive for too long"
-                    : "would have no time for its break");
+            if (duty.MaxStops < int.MaxValue
+                && !FitsWith(new DutyRules { MaxStops = duty.MaxStops, CountsTasks = duty.CountsTasks }))
+            {
+                return new UnmetConstraint(Obstacle.Room, Invariant($"has its {duty.MaxStops} stops of the shift"));
+            }
+
+            if (FitsWith(duty with { MaxDutyMicros = DutyRules.Unlimited }))
+            {
+                return new UnmetConstraint(Obstacle.Time, "would be on duty for too long");
+            }
+
+            return FitsWith(duty with { MaxDrivingMicros = null })
+                ? new UnmetConstraint(Obstacle.Time, "would drive for too long")
+                : new UnmetConstraint(Obstacle.Time, "would have no time for its break");
         }
 
         return hasRange && Fits(route, tireless with { Capacity = Boundless }, request)
@@ -106,12 +115,16 @@ internal static class RouteShortfall
     /// <summary>Length of the longest tour of a route, millimetres.</summary>
     private static long LongestTour(Route route)
     {
-        long longest = 0, length = route.Start.Driven;
+        long longest = 0;
+        long length = route.Start.Driven;
         for (int k = 0; k <= route.Count; k++)
         {
             length += route.LegTo(k);
             longest = Math.Max(longest, length);
-            length = k < route.Count && route.Stops[k].Kind == StopKind.Reload ? 0 : length;
+            if (k < route.Count && route.Stops[k].Kind == StopKind.Reload)
+            {
+                length = 0;
+            }
         }
 
         return longest;

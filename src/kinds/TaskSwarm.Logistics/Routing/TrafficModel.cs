@@ -31,7 +31,9 @@ internal sealed class TrafficModel(IReadOnlyList<TrafficJam> jams)
 
     private static (double Time, double Done) Drive(List<TrafficJam> concerned, in RoadLeg leg, double until)
     {
-        (double time, double done, long free) = (leg.DepartMicros, 0.0, leg.FreeMicros);
+        double time = leg.DepartMicros;
+        double done = 0.0;
+        long free = leg.FreeMicros;
         while (done < 1 && time < until)
         {
             double factor = FactorAt(concerned, leg, time, done + Nudge);
@@ -45,7 +47,8 @@ internal sealed class TrafficModel(IReadOnlyList<TrafficJam> jams)
             }
             else
             {
-                (time, done) = (reachedAt, next);
+                time = reachedAt;
+                done = next;
             }
         }
 
@@ -66,7 +69,8 @@ internal sealed class TrafficModel(IReadOnlyList<TrafficJam> jams)
         double y = leg.From.Y + (done * (leg.To.Y - leg.From.Y));
         foreach (TrafficJam jam in jams)
         {
-            (double dx, double dy) = (x - (jam.Centre?.X ?? x), y - (jam.Centre?.Y ?? y));
+            double dx = x - (jam.Centre?.X ?? x);
+            double dy = y - (jam.Centre?.Y ?? y);
             bool isInside = jam.Centre is null || (dx * dx) + (dy * dy) <= jam.RadiusMetres * jam.RadiusMetres;
             if (isInside && time >= jam.FromMicros && time < jam.UntilMicros)
             {
@@ -77,15 +81,27 @@ internal sealed class TrafficModel(IReadOnlyList<TrafficJam> jams)
         return factor;
     }
 
-    private static double NextChange(List<TrafficJam> jams, double time) => jams.Min(jam =>
-        jam.FromMicros > time ? jam.FromMicros : jam.UntilMicros > time ? (double?)jam.UntilMicros : null)
-        ?? double.PositiveInfinity;
+    private static double NextChange(List<TrafficJam> jams, double time)
+    {
+        double next = double.PositiveInfinity;
+        foreach (TrafficJam jam in jams)
+        {
+            long change = jam.FromMicros > time ? jam.FromMicros : jam.UntilMicros;
+            if (change > time)
+            {
+                next = Math.Min(next, change);
+            }
+        }
+
+        return next;
+    }
 
     /// <summary>The next fraction of the leg at which a circle is entered or left, or 1.</summary>
     private static double NextCut(List<TrafficJam> jams, in RoadLeg leg, double done)
     {
         double next = 1.0;
-        (double dx, double dy) = (leg.To.X - leg.From.X, leg.To.Y - leg.From.Y);
+        double dx = leg.To.X - leg.From.X;
+        double dy = leg.To.Y - leg.From.Y;
         double a = (dx * dx) + (dy * dy);
         foreach (TrafficJam jam in jams)
         {
@@ -94,7 +110,8 @@ internal sealed class TrafficModel(IReadOnlyList<TrafficJam> jams)
                 continue;
             }
 
-            (double fx, double fy) = (leg.From.X - centre.X, leg.From.Y - centre.Y);
+            double fx = leg.From.X - centre.X;
+            double fy = leg.From.Y - centre.Y;
             double b = (fx * dx) + (fy * dy);
             double root = (b * b) - (a * ((fx * fx) + (fy * fy) - (jam.RadiusMetres * jam.RadiusMetres)));
             if (root <= 0)

@@ -129,7 +129,8 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
                 _transfers++;
                 break;
             case TaskAwarded when record.Time.Micros < plan.PlanningEndMicros:
-                (_calls, _lastCallMicros) = (_calls + 1, record.Time.Micros);
+                _calls++;
+                _lastCallMicros = record.Time.Micros;
                 break;
         }
     }
@@ -327,9 +328,21 @@ internal sealed class VehicleLog(VehicleSpec vehicle)
     public Vec3[][] PathsOf(VehicleSpec withRoads)
     {
         int leg = 0;
-        return [.. Tours.Select(tour => tour.Way.Zip(tour.Way.Skip(1))
-            .SelectMany(l => StreetTravel.PathOf(withRoads, l.First, l.Second, _legs?.ElementAtOrDefault(leg++) ?? 0))
-            .Prepend(tour.Way[0]).ToArray())];
+        List<Vec3[]> paths = [];
+        foreach (IReadOnlyList<Vec3> way in Tours.Select(tour => tour.Way))
+        {
+            List<Vec3> path = [way[0]];
+            for (int to = 1; to < way.Count; to++)
+            {
+                long millimetres = _legs?.ElementAtOrDefault(leg) ?? 0;
+                path.AddRange(StreetTravel.PathOf(withRoads, way[to - 1], way[to], millimetres));
+                leg++;
+            }
+
+            paths.Add([.. path]);
+        }
+
+        return [.. paths];
     }
 
     public void BreakDown(SimTime at) => _brokeDown = at;
@@ -337,7 +350,8 @@ internal sealed class VehicleLog(VehicleSpec vehicle)
     public void BeginTour(SimTime at)
     {
         Tours.Add(new Tour { Began = at, Way = { vehicle.Depot } });
-        (_busyUntil, _door) = (at, null);
+        _busyUntil = at;
+        _door = null;
     }
 
     public void Add(LegDriven leg, SimTime ended)
@@ -361,7 +375,8 @@ internal sealed class VehicleLog(VehicleSpec vehicle)
         }
 
         Stops.Add((stop.At, stop.Kind));
-        (Vec3? before, _door) = (_door, Stops[^1] == (vehicle.Depot, StopKind.Pickup) ? null : stop.At);
+        Vec3? before = _door;
+        _door = Stops[^1] == (vehicle.Depot, StopKind.Pickup) ? null : stop.At;
         _atSameDoor += _door is not null && _door == before && vehicle.Duty is not { CountsTasks: true } ? 1 : 0;
         Spend(stop.Began, ended, stop.LateMicros > 0 ? LateService : Service);
     }

@@ -74,8 +74,16 @@ internal sealed class RouteReader(FleetPlan plan, LogisticsSections sections, Wo
                     diary.Change(plan.Requests[stop.Request].TakenBack);
                 }
 
-                RouteStopKind kind = isPickup ? RouteStopKind.Pickup
-                    : stop.Kind == StopKind.Collection ? RouteStopKind.Visit : RouteStopKind.Delivery;
+                RouteStopKind kind = RouteStopKind.Delivery;
+                if (isPickup)
+                {
+                    kind = RouteStopKind.Pickup;
+                }
+                else if (stop.Kind == StopKind.Collection)
+                {
+                    kind = RouteStopKind.Visit;
+                }
+
                 bool isTakenOver = _formerCarriers.Remove(stop.Request, out int former) && isPickup;
                 diary.Serve(stop, record.Time, kind, isTakenOver ? plan.Fleet[former].Name : null);
                 break;
@@ -153,9 +161,12 @@ internal sealed class RouteReader(FleetPlan plan, LogisticsSections sections, Wo
             Driving = stop.Driving,
             Way = StreetTravel.Of(plan.Fleet[vehicle].Roads) is null ? [] : [.. stop.Legs.SelectMany(
                 leg => StreetTravel.PathOf(plan.Fleet[vehicle], leg.From, leg.To, leg.Millimetres)).SkipLast(1)],
-            Label = stop.Kind == RouteStopKind.Break ? BreakLabel(vehicle, (int)stop.Label.Id!)
-                : stop.Kind == RouteStopKind.Start ? new(null, _declared.ElementAtOrDefault(vehicle).Group?.Description)
-                : stop.Label,
+            Label = stop.Kind switch
+            {
+                RouteStopKind.Break => BreakLabel(vehicle, (int)stop.Label.Id!),
+                RouteStopKind.Start => new(null, _declared.ElementAtOrDefault(vehicle).Group?.Description),
+                _ => stop.Label,
+            },
             TakenFrom = stop.TakenFrom,
         };
         if (stop.Request == Nobody)
@@ -166,14 +177,19 @@ internal sealed class RouteReader(FleetPlan plan, LogisticsSections sections, Wo
         // A load that is fetched from a broken vehicle has no window there.
         TransportRequest asked = plan.Requests[stop.Request];
         ServiceSite? site = stop.Kind == RouteStopKind.Pickup && !asked.IsReturn ? asked.Pickup : asked.Delivery;
-        site = site?.Place == stop.Place ? site : null;
+        if (site?.Place != stop.Place)
+        {
+            site = null;
+        }
+
         TimeWindow window = site?.Windows?.LastOrDefault(w => w.Ready <= stop.Began.Micros, site.Window)
             ?? site?.Window ?? TimeWindow.Always;
         RouteOrder order = orders[stop.Request];
+        StopLabel label = site == asked.Delivery ? order.DeliveryLabel : order.PickupLabel;
         return way with
         {
             Order = order,
-            Label = site is null ? default : site == asked.Delivery ? order.DeliveryLabel : order.PickupLabel,
+            Label = site is null ? default : label,
             Setup = new SimDuration(Math.Clamp(
                 (stop.Served - stop.Began).Micros - (site?.ServiceMicros ?? 0), 0, site?.SetupMicros ?? 0)),
             Opens = window.Ready > 0 ? new SimTime(window.Ready) : null,
@@ -278,7 +294,8 @@ internal sealed class VehicleDiary(VehicleSpec vehicle)
                 Prepend(BreakBegan.ByRule, back, rules.BreakAfter.Takes);
             }
 
-            (rested, back) = (rested | had, tour[^1].Served.Micros);
+            rested |= had;
+            back = tour[^1].Served.Micros;
         }
 
         List<DiaryStop> last = tours[^1];
@@ -323,7 +340,9 @@ internal sealed class VehicleDiary(VehicleSpec vehicle)
         SimTime until = BrokeDown > leg.Departed ? SimTime.Min(BrokeDown, ended) : ended;
         _millimetres += leg.Millimetres;
         _driving += until - leg.Departed;
-        (_position, _reached, _legs) = (leg.To, ended, [.. _legs, leg]);
+        _position = leg.To;
+        _reached = ended;
+        _legs = [.. _legs, leg];
         _tours[^1][^1] = _tours[^1][^1] with { Left = _tours[^1][^1].Left ?? leg.Departed };
         if (vehicle.HasOpenStart && leg.From == vehicle.Depot)
         {
@@ -366,6 +385,8 @@ internal sealed class VehicleDiary(VehicleSpec vehicle)
     private void Add(DiaryStop stop)
     {
         _tours[^1].Add(WithWay(stop));
-        (_millimetres, _driving, _legs) = (0, default, []);
+        _millimetres = 0;
+        _driving = default;
+        _legs = [];
     }
 }

@@ -31,10 +31,17 @@ internal static partial class CsvMatrices
             {
                 bool hasEnds = OriginIn(head) is >= 0 and var from && Find(head, Destinations) is >= 0 and var to
                     && from != to;
-                return hasEnds && Find(head, Times, SecondsIn) >= 0 ? Pairs(text, separator, head, line)
-                    : hasEnds && head[0] != "" && Find(head, [.. Lengths, "cost", "km"]) > 0
-                    ? throw new InvalidDataException("pairs of places without a column of times, such as duration_min")
-                    : Square(text, separator, head, line, title);
+                if (hasEnds && Find(head, Times, SecondsIn) >= 0)
+                {
+                    return Pairs(text, separator, head, line);
+                }
+
+                if (hasEnds && head[0] != "" && Find(head, [.. Lengths, "cost", "km"]) > 0)
+                {
+                    throw new InvalidDataException("pairs of places without a column of times, such as duration_min");
+                }
+
+                return Square(text, separator, head, line, title);
             }
 
             title = string.Join(' ', [title, .. head]);
@@ -48,14 +55,22 @@ internal static partial class CsvMatrices
         // A matrix begins with the way from the first place to itself.
         bool hasNames = head[0].Length == 0 || head[0].Any(c => c is not ('0' or '.' or ','));
         List<float[]> rows = hasNames ? [] : [[.. head.Select((cell, n) => MatrixText.Number(cell, line, n + 1))]];
-        List<string> names = [], sample = [];
+        List<string> names = [];
+        List<string> sample = [];
         while (Next(text, separator, ref line) is { Length: > 0 } row && rows.Count <= head.Length)
         {
             int skipped = hasNames ? NameLength(row, separator) : 0;
-            names.AddRange(hasNames ? Cells(row[..skipped], separator).Take(1) : []);
+            if (hasNames)
+            {
+                names.AddRange(Cells(row[..skipped], separator).Take(1));
+            }
+
             rows.Add(MatrixText.Numbers(row[skipped..], (byte)separator, line));
             Mirror(rows, rows.Count - 1);
-            sample.AddRange(separator != ',' && sample.Count < Sampled ? Cells(row[skipped..], separator) : []);
+            if (separator != ',' && sample.Count < Sampled)
+            {
+                sample.AddRange(Cells(row[skipped..], separator));
+            }
         }
 
         // Spreadsheets save empty columns behind the last.
@@ -81,10 +96,16 @@ internal static partial class CsvMatrices
 
     private static MatrixFile Pairs(MatrixText text, char separator, string[] head, int line)
     {
-        (int from, int to, int profile) =
-            (OriginIn(head), Find(head, Destinations), Find(head, ["profile", "profil"]));
-        (int time, int length) = (Find(head, Times, SecondsIn), Find(head, Lengths, MetresIn));
-        length = length == time ? -1 : length;
+        int from = OriginIn(head);
+        int to = Find(head, Destinations);
+        int profile = Find(head, ["profile", "profil"]);
+        int time = Find(head, Times, SecondsIn);
+        int length = Find(head, Lengths, MetresIn);
+        if (length == time)
+        {
+            length = -1;
+        }
+
         double? unit = SecondsIn(head[time]);
         List<(string Time, string Length)> sample = [];
         OrderedDictionary<string, int> places = new(StringComparer.Ordinal);
@@ -99,7 +120,11 @@ internal static partial class CsvMatrices
             float Value(int column) => separator == ',' && Cell(column) is [.., ',', _, _, _]
                 ? throw new InvalidDataException(Invariant($"'{Cell(column)}' in row {line}: thousands or decimals"))
                 : MatrixText.Number(Cell(column), line, column + 1);
-            sample.AddRange(separator != ',' && sample.Count < Sampled ? [(Cell(time), Cell(length))] : []);
+            if (separator != ',' && sample.Count < Sampled)
+            {
+                sample.Add((Cell(time), Cell(length)));
+            }
+
             float taken = Cell(time).Contains(':', StringComparison.Ordinal)
                 ? (float)(ClockSeconds(Cell(time), head[time], line) / (unit ??= 1))
                 : Value(time);
@@ -178,13 +203,18 @@ internal static partial class CsvMatrices
         float[] row = matrix[from];
         for (int to = 0; to <= from && to < row.Length && from < matrix[to].Length; to++)
         {
-            (float there, float back) = (row[to], matrix[to][from]);
+            float there = row[to];
+            float back = matrix[to][from];
             if (there == MatrixText.Empty || back == MatrixText.Empty)
             {
-                row[to] = matrix[to][from] = from == to ? 0
-                    : there != back ? Math.Max(there, back)
-                    : throw new InvalidDataException(Invariant(
+                if (from != to && there == back)
+                {
+                    throw new InvalidDataException(Invariant(
                         $"no value between places {to + 1} and {from + 1}; write null where no road leads"));
+                }
+
+                row[to] = from == to ? 0 : Math.Max(there, back);
+                matrix[to][from] = row[to];
             }
         }
     }

@@ -58,7 +58,8 @@ internal sealed partial class JsonMatrices
                 : "JSON without \"durations\"");
         }
 
-        RoadPoint[] sources = PointsOf(Root["sources"]), destinations = PointsOf(Root["destinations"]);
+        RoadPoint[] sources = PointsOf(Root["sources"]);
+        RoadPoint[] destinations = PointsOf(Root["destinations"]);
         return destinations.Length > 0 && !sources.Select(s => s.At).SequenceEqual(destinations.Select(d => d.At))
             ? throw new InvalidDataException("other destinations than sources")
             : new MatrixFile(profiles) { Points = sources };
@@ -67,8 +68,8 @@ internal sealed partial class JsonMatrices
     private TravelMatrix? MatrixOf(string profile, JsonPart map)
     {
         float[][]? Marked(JsonPart mark) => _matrices.ElementAtOrDefault((int)(mark["number"].Optional ?? -1));
-        (float[][]? durations, float[][]? distances) =
-            (Marked(map["durations"].Or(map["matrix"]).Or(map)), Marked(map["distances"]));
+        float[][]? durations = Marked(map["durations"].Or(map["matrix"]).Or(map));
+        float[][]? distances = Marked(map["distances"]);
         return (durations ?? distances) is null ? null : new TravelMatrix(profile, durations, distances);
     }
 

@@ -121,11 +121,16 @@ internal sealed class MatrixPlaces
     /// <summary>The row whose point is as far from a place as the router has moved it; -1 if none is near.</summary>
     private static int Nearest(ReadOnlySpan<(Vec3 At, double Moved, int Row)> points, Vec3 place)
     {
-        (double least, int best) = (Tolerance, -1);
+        double least = Tolerance;
+        int best = -1;
         foreach ((Vec3 at, double moved, int row) in points)
         {
-            double distance = at.DistanceTo(place), error = Math.Min(distance, Math.Abs(distance - moved));
-            (least, best) = error < least ? (error, row) : (least, best);
+            double distance = at.DistanceTo(place);
+            double error = Math.Min(distance, Math.Abs(distance - moved));
+            if (error < least)
+            {
+                (least, best) = (error, row);
+            }
         }
 
         return best;

@@ -102,7 +102,8 @@ internal sealed class MatrixText : IDisposable
                 continue;
             }
 
-            int from = at, decimals = 0;
+            int from = at;
+            int decimals = 0;
             long digits = Digits(text, ref at, 0);
             int whole = at - from;
             if (at < text.Length && text[at] != separator && text[at] is (byte)'.' or (byte)',')
@@ -159,8 +160,10 @@ internal sealed class MatrixText : IDisposable
         // Digits become 0 to 9; adding 0x76 sets the high bit of every other byte.
         ulong word = BinaryPrimitives.ReadUInt64LittleEndian(text) ^ 0x3030303030303030;
         ulong others = (word | (word + 0x7676767676767676)) & 0x8080808080808080;
-        int whole = BitOperations.TrailingZeroCount(others) >> 3, length = whole;
-        (digits, decimals) = (0, 0);
+        int whole = BitOperations.TrailingZeroCount(others) >> 3;
+        int length = whole;
+        digits = 0;
+        decimals = 0;
         if (whole is 0 or sizeof(ulong))
         {
             return 0;
@@ -202,7 +205,8 @@ internal sealed class MatrixText : IDisposable
     private bool ReadMore()
     {
         _buffer.AsSpan(_start.._end).CopyTo(_buffer);
-        (_start, _end) = (0, _end - _start);
+        _end -= _start;
+        _start = 0;
         if (_end == _buffer.Length)
         {
             Array.Resize(

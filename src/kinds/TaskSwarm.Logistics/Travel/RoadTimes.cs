@@ -70,7 +70,8 @@ internal sealed class RoadTimes(
     /// <summary>The speeds on a leg in each period, as multiples of the usual one.</summary>
     public IEnumerable<(double From, double Until, double Speed)> SpeedsOn(RoadLeg leg)
     {
-        (int from, int to) = (Locate(leg.From).Node, Locate(leg.To).Node);
+        int from = Locate(leg.From).Node;
+        int to = Locate(leg.To).Node;
         double? Tenths(TravelPeriod period) =>
             from >= 0 && to >= 0 && period.Durations?.Tenths(from, to) is > 0 and var tenths ? tenths : null;
         return periods.Select((period, p) =>
@@ -81,10 +82,22 @@ internal sealed class RoadTimes(
     {
         if (from.Node < 0 || to.Node < 0)
         {
-            return vehicle.HasOpenStart && from.Place == vehicle.Depot ? default
-                : vehicle.HasOpenStart && to.Place == vehicle.Depot ? Trip.None
-                : Streets is null ? vehicle.StraightTrip(from.Place, to.Place)
-                : Streets.Ways(from.Place, to.Place) is [var way, ..] ? TripOn(way, vehicle) : Trip.None;
+            if (vehicle.HasOpenStart && from.Place == vehicle.Depot)
+            {
+                return default;
+            }
+
+            if (vehicle.HasOpenStart && to.Place == vehicle.Depot)
+            {
+                return Trip.None;
+            }
+
+            if (Streets is null)
+            {
+                return vehicle.StraightTrip(from.Place, to.Place);
+            }
+
+            return Streets.Ways(from.Place, to.Place) is [var way, ..] ? TripOn(way, vehicle) : Trip.None;
         }
 
         if (MicrosIn(periods[0], vehicle, from, to) is not { } micros)
@@ -112,14 +125,17 @@ internal sealed class RoadTimes(
         for (long left = 1, whole = 1; ; p += direction)
         {
             long next = (long)((MicrosIn(periods[p], vehicle, from, to) ?? usual) / periods[p].Factor);
-            (left, whole) = (left == whole ? next : (long)((((Int128)left * next) + whole - 1) / whole), next);
-            long end = time + (direction * left), border = Math.Clamp(end, _begins[p], _begins[p + 1]);
+            left = left == whole ? next : (long)((((Int128)left * next) + whole - 1) / whole);
+            whole = next;
+            long end = time + (direction * left);
+            long border = Math.Clamp(end, _begins[p], _begins[p + 1]);
             if (end == border)
             {
                 return end;
             }
 
-            (left, time) = (Math.Abs(end - border), border);
+            left = Math.Abs(end - border);
+            time = border;
         }
     }
 }
@@ -144,7 +160,13 @@ internal sealed class ScaledMatrix(float[][] values, double unit)
         && (a is null || a.Values.Zip(b!.Values).All(rows => rows.First.AsSpan().SequenceEqual(rows.Second)));
 
     /// <summary>Tenths of a second or metre; null where no road leads.</summary>
-    public long? Tenths(int from, int to) =>
-        from == to ? 0 : values[from][to] * unit * 10 is >= 0 and < Endless and var tenths ? (long)(tenths + 0.5)
-            : null;
+    public long? Tenths(int from, int to)
+    {
+        if (from == to)
+        {
+            return 0;
+        }
+
+        return values[from][to] * unit * 10 is >= 0 and < Endless and var tenths ? (long)(tenths + 0.5) : null;
+    }
 }

@@ -92,7 +92,10 @@ internal static class StoredMatrix
         void List<T>(T[] items, Action<T> write)
         {
             writer.Write(items.Length);
-            Array.ForEach(items, write);
+            foreach (T t in items)
+            {
+                write(t);
+            }
         }
 
         writer.Write(file.Count);
@@ -103,7 +106,12 @@ internal static class StoredMatrix
             List(matrix.Distances ?? [], writeRow);
         });
         List(file.Names, writer.Write);
-        List(file.Points, point => Array.ForEach([point.At.Latitude, point.At.Longitude, point.Moved], writer.Write));
+        List(file.Points, point =>
+        {
+            writer.Write(point.At.Latitude);
+            writer.Write(point.At.Longitude);
+            writer.Write(point.Moved);
+        });
         writer.Write(file.Seconds ?? 0);
         writer.Write(file.Metres ?? 0);
     }

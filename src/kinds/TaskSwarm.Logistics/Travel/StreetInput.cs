@@ -50,10 +50,14 @@ internal sealed class StreetInput(ScenarioReading<LogisticsSections> scenario, W
         StreetTable table;
         try
         {
-            table = _places.Length > StreetTable.MaxPlaces
-                ? throw new FileRefusedException(path.Problem(
-                    $"{_places.Length} places", $"at most {StreetTable.MaxPlaces} on streets", "divide the day"))
-                : Around(null) is var most && most.Spots[start] is not null ? most : Around(start);
+            if (_places.Length > StreetTable.MaxPlaces)
+            {
+                throw new FileRefusedException(path.Problem(
+                    $"{_places.Length} places", $"at most {StreetTable.MaxPlaces} on streets", "divide the day"));
+            }
+
+            StreetTable most = Around(null);
+            table = most.Spots[start] is not null ? most : Around(start);
         }
         catch (Exception e) when (e is InvalidDataException or IOException)
         {
@@ -82,12 +86,20 @@ internal sealed class StreetInput(ScenarioReading<LogisticsSections> scenario, W
     /// <summary>A street is blocked in the middle between each two junctions.</summary>
     private StreetClosure ClosureOf(ClosureDeclaration closed, StreetTable table, MapProjection plane)
     {
-        (StreetNetwork network, string? name) = (table.Network, closed.Street?.Value);
+        StreetNetwork network = table.Network;
+        string? name = closed.Street?.Value;
         bool IsMeant(OsmWay way) => way.Name != "" && way.Name.Equals(name, StringComparison.OrdinalIgnoreCase);
-        (int Edge, int Offset)[] blocks = closed.At is not { } at
-            ? [.. network.Edges.Index().Where(e => IsMeant(e.Item.Way)).Select(e => (e.Index, e.Item.Length / 2))]
-            : table.Snap(OsmPoint.Of(plane.ToEarth(at.Value))) is { Metres: <= ClosureMetres } spot
-                ? [(spot.Edge, spot.Offset)] : [];
+        (int Edge, int Offset)[] blocks = [];
+        if (closed.At is not { } at)
+        {
+            blocks =
+                [.. network.Edges.Index().Where(e => IsMeant(e.Item.Way)).Select(e => (e.Index, e.Item.Length / 2))];
+        }
+        else if (table.Snap(OsmPoint.Of(plane.ToEarth(at.Value))) is { Metres: <= ClosureMetres } spot)
+        {
+            blocks = [(spot.Edge, spot.Offset)];
+        }
+
         if (blocks is [] && network.Map.Ways.Any(IsMeant))
         {
             scenario.Note($"closing {name} changes no way by {network.Profile.Name}");
@@ -117,6 +129,9 @@ internal sealed record ClosureDeclaration(
     public void Check(SectionProblems problems)
     {
         During.Check(problems, nameof(During));
-        problems.RefuseIf(Street is null == At is null, nameof(Street), "both or none of street and at", "one of them");
+        if (Street is null == At is null)
+        {
+            problems.Add(nameof(Street), "both or none of street and at", "one of them");
+        }
     }
 }

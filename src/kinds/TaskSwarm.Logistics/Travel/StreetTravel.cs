@@ -91,11 +91,13 @@ internal sealed class StreetTravel(StreetTable table, MapProjection plane, Stree
 
         StreetSpot? Snap(Vec3 place) => OsmPoint.Of(plane.ToEarth(place)) is var point
             && Array.IndexOf(table.Places, point) is >= 0 and var row ? table.Spots[row] : table.Snap(point);
-        (StreetSpot? start, StreetSpot? goal) = (Snap(from), Snap(to));
+        StreetSpot? start = Snap(from);
+        StreetSpot? goal = Snap(to);
         StreetClosure[] binding = start is null || goal is null ? [] : Array.FindAll(closures, closure =>
             !closure.AdmitsVisitors || !(closure.Blocks.Contains(start.Edge) || closure.Blocks.Contains(goal.Edge))
             || table.Way(start, goal, closure.Blocks) is not []);
-        (List<StreetWay> ways, List<HashSet<StreetClosure>> avoided) = ([], [[]]);
+        List<StreetWay> ways = [];
+        List<HashSet<StreetClosure>> avoided = [[]];
         for (int i = 0; i < Math.Min(avoided.Count, MaxSearches) && start is not null && goal is not null; i++)
         {
             ILookup<int, int>? blocks = i == 0 ? null : avoided[i].SelectMany(closure => closure.Blocks)
@@ -127,7 +129,11 @@ internal sealed class StreetWay
         StreetNetwork network, MapProjection plane, StreetStretch[] stretches, StreetClosure[] closures, int rank)
     {
         List<StreetStep> sums = [default];
-        Array.ForEach(stretches, stretch => sums.Add(sums[^1].Then(network.Graph.StepOn(stretch), 0)));
+        foreach (StreetStretch stretch in stretches)
+        {
+            sums.Add(sums[^1].Then(network.Graph.StepOn(stretch), 0));
+        }
+
         Trip = new Trip(((sums[^1].Length + 5) / 10 * 100L) + rank, (sums[^1].Time + 50) / 100 * 100_000L);
         double Share(int i, double part) =>
             (sums[i].Time + (part * (sums[i + 1].Time - sums[i].Time))) / Math.Max(1, sums[^1].Time);

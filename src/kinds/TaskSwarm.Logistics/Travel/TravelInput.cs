@@ -189,7 +189,8 @@ internal sealed class TravelInput(ScenarioReading<LogisticsSections> scenario, W
 
     private MatrixFile? Read(Located<string> path)
     {
-        (MatrixFile? file, bool isStored) = (null, true);
+        MatrixFile? file = null;
+        bool isStored = true;
         try
         {
             // That the file was missing is stored too: the run must be repeated without it.
@@ -221,8 +222,12 @@ internal sealed class TravelInput(ScenarioReading<LogisticsSections> scenario, W
             e is IOException or InvalidDataException or UnauthorizedAccessException or ArgumentException
             or NotSupportedException or FormatException)
         {
-            string cause = e is InvalidDataException ? e.Message
-                : e is FileNotFoundException or DirectoryNotFoundException ? "no such file" : "it cannot be read";
+            string cause = e switch
+            {
+                InvalidDataException => e.Message,
+                FileNotFoundException or DirectoryNotFoundException => "no such file",
+                _ => "it cannot be read",
+            };
             scenario.Problem(path.Problem(
                 $"\"{path.Value}\" ({cause})", "a square table of travel times: JSON of OSRM or VROOM, or CSV"));
         }

@@ -29,9 +29,11 @@ internal sealed record TravelSection(
 {
     public void Check(SectionProblems problems)
     {
-        problems.RefuseIf(
-            Streets is null && (Speeds, LorryTonnes, LorryHeight, Closed) is not (null, null, null, null),
-            nameof(Streets), "no streets for speeds, lorries or closures", OsmFile.Expected);
+        if (Streets is null && (Speeds, LorryTonnes, LorryHeight, Closed) is not (null, null, null, null))
+        {
+            problems.Add(nameof(Streets), "no streets for speeds, lorries or closures", OsmFile.Expected);
+        }
+
         foreach (string name in Speeds?.Select(speed => speed.Key).Except(StreetProfile.Classes) ?? [])
         {
             problems.Add(nameof(Speeds), $"\"{name}\"", $"one of {string.Join(", ", StreetProfile.Classes)}");

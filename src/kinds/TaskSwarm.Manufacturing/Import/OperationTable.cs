@@ -69,9 +69,16 @@ internal static class OperationTable
     {
         string Any(string key) => table.Option(key, "COLUMN");
         bool isFirst = row == table.Rows[0];
-        string? missing = table["name"] is null ? "name"
-            : (table["each"] ?? table["rate"]) is not null && (table["takes"] ?? table["quantity"]) is null ? "quantity"
-            : null;
+        string? missing = null;
+        if (table["name"] is null)
+        {
+            missing = "name";
+        }
+        else if ((table["each"] ?? table["rate"]) is not null && (table["takes"] ?? table["quantity"]) is null)
+        {
+            missing = "quantity";
+        }
+
         if (table["rate"] is { } rate && (double?)values["rate"] > 0)
         {
             values["pace"] = Quantity.SizeOf(table.Titles[rate.Place].Unit, "s") / (double?)values["rate"];

@@ -52,12 +52,30 @@ internal static class ShopJson
         return convert(new ShopInstance(choice, stated ?? used.Max() + (used.Contains(0) ? 1 : 0), jobs));
     }
 
-    private static List<List<ShopOperation>> Jobs(JsonPart root) =>
-        root["jobs"].IsList ? EachStep(root["jobs"], step => Operation(Each(step, on => On(on, "processing")), step))
-        : root["data"].IsList ? OfRows(root["data"])
-        : root["operations"].IsList ? OfPrecedences(root)
-        : root[Durations].IsList ? OfMatrices(root)
-        : Refuse(root, "JSON of another form", $"a list named jobs, data, operations or {Durations}");
+    private static List<List<ShopOperation>> Jobs(JsonPart root)
+    {
+        if (root["jobs"].IsList)
+        {
+            return EachStep(root["jobs"], step => Operation(Each(step, on => On(on, "processing")), step));
+        }
+
+        if (root["data"].IsList)
+        {
+            return OfRows(root["data"]);
+        }
+
+        if (root["operations"].IsList)
+        {
+            return OfPrecedences(root);
+        }
+
+        if (root[Durations].IsList)
+        {
+            return OfMatrices(root);
+        }
+
+        return Refuse(root, "JSON of another form", $"a list named jobs, data, operations or {Durations}");
+    }
 
     private static List<List<ShopOperation>> OfRows(JsonPart rows) =>
     [
@@ -75,7 +93,8 @@ internal static class ShopJson
         var later = new HashSet<int>();
         foreach (JsonPart item in root["precedences"].List(MaxItems))
         {
-            int before = item["before"].Whole(0, MaxItems), after = item["after"].Whole(0, MaxItems);
+            int before = item["before"].Whole(0, MaxItems);
+            int after = item["after"].Whole(0, MaxItems);
             if (root.File.Problems.Count > 0)
             {
                 return [];

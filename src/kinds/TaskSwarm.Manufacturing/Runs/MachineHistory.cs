@@ -57,14 +57,22 @@ internal readonly record struct MachineSpan(int Machine, MachineState State, Sim
         SimTime at = SimTime.Zero;
         while (active.Count + coming.Count > 0)
         {
-            at = active.Count == 0 ? coming.Peek().From : at;
+            if (active.Count == 0)
+            {
+                at = coming.Peek().From;
+            }
+
             while (coming.TryPeek(out MachineSpan next) && next.From <= at)
             {
                 active.Add(coming.Dequeue());
             }
 
             SimTime until = active.Min(s => s.Until);
-            until = coming.TryPeek(out MachineSpan later) ? SimTime.Min(until, later.From) : until;
+            if (coming.TryPeek(out MachineSpan later))
+            {
+                until = SimTime.Min(until, later.From);
+            }
+
             MachineSpan shown = active.MinBy(s => s.Rank) with { From = at, Until = until };
             if (cut.Count > 0 && cut[^1] == shown with { From = cut[^1].From, Until = at })
             {

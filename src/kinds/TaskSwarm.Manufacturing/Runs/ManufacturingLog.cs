@@ -32,9 +32,12 @@ internal sealed class ManufacturingLog(CrewLog crew, IReadOnlyList<ShopJob> jobs
     {
         crew.Report(metrics);
         var flow = new Distribution();
-        (int late, long tardy, double weighted) = (0, 0, 0);
+        int late = 0;
+        long tardy = 0;
+        double weighted = 0;
         Dictionary<int, SimTime> ends = crew.Ends();
-        (int lastOperation, int wanted) = (-1, 0);
+        int lastOperation = -1;
+        int wanted = 0;
         foreach (ShopJob job in jobs)
         {
             lastOperation += job.Operations;
@@ -48,7 +51,8 @@ internal sealed class ManufacturingLog(CrewLog crew, IReadOnlyList<ShopJob> jobs
             SimTime until = isDone ? end : metrics.At;
             long over = Math.Max(0, (until - job.Due).Micros);
             late += crew.IsLate(lastOperation + 1 - job.Operations, job.Operations, job.Due, until) ? 1 : 0;
-            (tardy, weighted) = (tardy + over, weighted + (over / 1e6 * job.Routing.Weight));
+            tardy += over;
+            weighted += over / 1e6 * job.Routing.Weight;
             if (isDone)
             {
                 flow.Add((end - job.Release).Seconds);

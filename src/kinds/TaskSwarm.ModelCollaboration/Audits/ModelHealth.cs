@@ -54,10 +54,18 @@ internal sealed class ModelHealth(ModelPlan plan, double rate)
         };
     }
 
-    private string Cure(bool hasDiverged) =>
-        plan.Traits.Any(traits => traits.Poison is not null)
-            ? "poison is the likely cause; try aggregation: median in federated averaging, or trim in consensus"
-        : plan.Traits.All(traits => traits.Pretrained is not null)
-            ? "check that onnx.white, mean and deviation scale the inputs as in the models' training"
-        : TrainingAdvice.Cure(plan.Training, rate, hasDiverged, "collaboration.");
+    private string Cure(bool hasDiverged)
+    {
+        if (plan.Traits.Any(traits => traits.Poison is not null))
+        {
+            return "poison is the likely cause; try aggregation: median in federated averaging, or trim in consensus";
+        }
+
+        if (plan.Traits.All(traits => traits.Pretrained is not null))
+        {
+            return "check that onnx.white, mean and deviation scale the inputs as in the models' training";
+        }
+
+        return TrainingAdvice.Cure(plan.Training, rate, hasDiverged, "collaboration.");
+    }
 }

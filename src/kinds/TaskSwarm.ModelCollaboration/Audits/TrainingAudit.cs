@@ -62,7 +62,18 @@ internal sealed class TrainingAudit(ModelPlan plan, TrainingTerms terms)
     private int Due =>
         _changes >= terms.Changes && _lastEnded - _bestRound >= terms.Patience ? _lastEnded : terms.Rounds;
 
-    private double? Accuracy => _trained > 0 ? _accuracy : _finished.Count > 0 ? _finished.Values.Max() : null;
+    private double? Accuracy
+    {
+        get
+        {
+            if (_trained > 0)
+            {
+                return _accuracy;
+            }
+
+            return _finished.Count > 0 ? _finished.Values.Max() : null;
+        }
+    }
 
     private TrainingTerms Terms => terms;
 
@@ -94,7 +105,8 @@ internal sealed class TrainingAudit(ModelPlan plan, TrainingTerms terms)
                 End(fused.Round, fused.Members, fused.Accuracy, record.Time);
                 break;
             case TermsAdjusted or FusionRuleChanged:
-                (_changes, _bestRound) = (_changes + 1, _lastBegun);
+                _changes++;
+                _bestRound = _lastBegun;
                 break;
             case ModelMoved moved:
                 _steps = Math.Max(_steps, moved.Step);
@@ -136,16 +148,28 @@ internal sealed class TrainingAudit(ModelPlan plan, TrainingTerms terms)
             Find(Rounds, NameOf(began.Round), Invariant($"begins although all {terms.Rounds} are over"), now);
         }
 
-        (_open, _lastBegun, _began) = (began, began.Round, now);
+        _open = began;
+        _lastBegun = began.Round;
+        _began = now;
         _due = terms.Deadline is SimDuration deadline ? now + deadline : SimTime.Never;
     }
 
     private void End(int round, int answers, double accuracy, SimTime now)
     {
-        string? wrong = _open is null || _open.Round != round ? "ends without having begun"
-            : answers > _open.Members ? Invariant($"counts {answers} answers to {_open.Members} requests")
-            : now > _due ? $"ends {(now - _due).InWords()} after its deadline"
-            : null;
+        string? wrong = null;
+        if (_open is null || _open.Round != round)
+        {
+            wrong = "ends without having begun";
+        }
+        else if (answers > _open.Members)
+        {
+            wrong = Invariant($"counts {answers} answers to {_open.Members} requests");
+        }
+        else if (now > _due)
+        {
+            wrong = $"ends {(now - _due).InWords()} after its deadline";
+        }
+
         if (wrong is not null)
         {
             Find(Rounds, NameOf(round), wrong, now);
@@ -153,8 +177,14 @@ internal sealed class TrainingAudit(ModelPlan plan, TrainingTerms terms)
 
         _waited += answers < _open?.Members ? now - _began : SimDuration.Zero;
         _trained += answers >= terms.FewestAnswers ? 1 : 0;
-        (_open, _lastEnded, _ended, _accuracy) = (null, round, _ended + 1, accuracy);
-        (_best, _bestRound) = accuracy > _best ? (accuracy, round) : (_best, _bestRound);
+        _open = null;
+        _lastEnded = round;
+        _ended++;
+        _accuracy = accuracy;
+        if (accuracy > _best)
+        {
+            (_best, _bestRound) = (accuracy, round);
+        }
     }
 
     private IEnumerable<string> Omissions()

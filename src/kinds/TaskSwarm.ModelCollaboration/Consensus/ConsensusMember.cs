@@ -273,8 +273,13 @@ internal sealed class TopologyRepair(InteractionGraph graph, int self, int patie
         var through = new Queue<int>([self]);
         while (through.TryDequeue(out int at))
         {
-            foreach (int next in graph.Neighbours(at).Where(seen.Add))
+            foreach (int next in graph.Neighbours(at))
             {
+                if (!seen.Add(next))
+                {
+                    continue;
+                }
+
                 if (_lost.Contains(next))
                 {
                     through.Enqueue(next);

@@ -42,13 +42,19 @@ internal sealed record ConsensusSection(
             : 2 / LaplacianSpectrum.Of(plan.Graph, static (_, _) => 1).Largest;
 
         // A step that is exactly at the limit must not pass by a rounding error.
-        context.Scenario.RefuseIf(Step.Value >= limit * (1 - 1e-9), Step.Problem(
-            Invariant($"{Step.Value}"), Invariant($"less than 2 / largest eigenvalue = {limit:0.####}"),
-            "a larger step does not converge"));
+        if (Step.Value >= limit * (1 - 1e-9))
+        {
+            context.Scenario.Problem(Step.Problem(
+                Invariant($"{Step.Value}"), Invariant($"less than 2 / largest eigenvalue = {limit:0.####}"),
+                "a larger step does not converge"));
+        }
 
-        context.Scenario.RefuseIf(Every.Value <= plan.TalkTime, Every.Problem(
-            Every.Value.ToString(), $"more than the network's delay of up to {plan.TalkTime}",
-            "models that come after a step do not count in it"));
+        if (Every.Value <= plan.TalkTime)
+        {
+            context.Scenario.Problem(Every.Problem(
+                Every.Value.ToString(), $"more than the network's delay of up to {plan.TalkTime}",
+                "models that come after a step do not count in it"));
+        }
 
         // All members except stragglers have finished training by then.
         SimDuration longest = plan.Members.Select(

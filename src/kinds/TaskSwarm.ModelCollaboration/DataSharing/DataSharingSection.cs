@@ -66,7 +66,8 @@ internal sealed record SharingPlan : PeerPlan
     public SharingPlan(PeerPlan peers, DataSharingSection options, IReadOnlyList<RecordSchema> schemas)
         : base(peers)
     {
-        (Options, _schemas) = (options, schemas);
+        Options = options;
+        _schemas = schemas;
 
         // Shards are sorted by class, records are collected in random order.
         Shards = [.. Shards.Select((shard, i) => new RandomStream(Seed, "collection", $"{i}").Shuffled(shard))];

@@ -29,7 +29,8 @@ internal sealed class EdgeServer : Agent
 
     public EdgeServer(FederatedPlan plan, int edge)
     {
-        (_plan, _edge) = (plan, edge);
+        _plan = plan;
+        _edge = edge;
         _members = new ScatterGather(plan.MembersOf(edge, []), plan.Options.Round.Heartbeat, plan.TalkTime);
         _aggregator = new PlainAggregator(_members, plan.Options.Aggregation.Value);
         _heartbeats = new HeartbeatSender(plan.Options.Round.Heartbeat);
@@ -115,7 +116,10 @@ internal sealed class EdgeServer : Agent
         if (request.Round > _order)
         {
             _aggregator.Model = request.Parameters;
-            (_order, _rate, _done, _examples) = (request.Round, request.Rate, 0, 0);
+            _order = request.Round;
+            _rate = request.Rate;
+            _done = 0;
+            _examples = 0;
             _members.Recover(context);
             BeginRound(context);
         }

@@ -57,7 +57,8 @@ internal sealed class FederatedClient(FederatedPlan plan, int number) : Agent
         else if (request.Round > _round || sender != _server)
         {
             // Each server has its own round numbers.
-            (_server, _round) = (sender, request.Round);
+            _server = sender;
+            _round = request.Round;
             _trained = [];
             _secure?.Leave();
             Train(context, request);

@@ -63,8 +63,13 @@ internal sealed class FederatedLog(FederatedPlan plan) : IRunReader, IPlotSource
         _curve.Plot("Federated averaging", _adjustments);
 
     /// <summary>Size of a rejected update. With secure aggregation it is a late key, which no update follows.</summary>
-    private int BytesOfRefused(AgentId server) =>
-        plan.Options.Secure is not null ? 0
-        : plan.Edges.Count > 0 && server == plan.Server ? plan.ModelBytes
-        : plan.UpdateBytes;
+    private int BytesOfRefused(AgentId server)
+    {
+        if (plan.Options.Secure is not null)
+        {
+            return 0;
+        }
+
+        return plan.Edges.Count > 0 && server == plan.Server ? plan.ModelBytes : plan.UpdateBytes;
+    }
 }

@@ -32,10 +32,13 @@ internal sealed record FederatedSection(
 
     internal override TrainingTerms Terms => new(Training.Rate, Rounds, Round.Target)
     {
-        // Without edges left, the cloud waits for the members. Three steps of secure aggregation follow the training.
-        Deadline = Edges is { Value.Deadline: var ofCloud }
-            ? (ofCloud >= Round.Deadline ? ofCloud : null)
-            : Round.Deadline + ((Secure?.Value.Step ?? SimDuration.Zero) * 3),
+        Deadline = Edges switch
+        {
+            // Without edges left, the cloud waits for the members.
+            { Value.Deadline: var ofCloud } => ofCloud >= Round.Deadline ? ofCloud : null,
+            // Three steps of secure aggregation follow the training.
+            _ => Round.Deadline + ((Secure?.Value.Step ?? SimDuration.Zero) * 3),
+        },
         FewestAnswers = Math.Max(1, Aggregation.Value.Fewest),
         Patience = Adjust?.After,
         Changes = Adjust?.AtMost ?? 0,
@@ -158,10 +161,15 @@ internal record CompressionSection(int Bits = 0, double Top = 0) : IShaped<Compr
     public bool IsOfChanges => Bits > 0 || Top > 0;
 
     /// <summary>Encoded size of a number of parameters, bytes.</summary>
-    public int BytesOf(int parameters) =>
-        Bits > 0 ? QuantisedVector.SizeOf(Bits, parameters)
-        : Top > 0 ? SparseVector.SizeOf(new TopSparsification(Top).Sent(parameters))
-        : sizeof(float) * parameters;
+    public int BytesOf(int parameters)
+    {
+        if (Bits > 0)
+        {
+            return QuantisedVector.SizeOf(Bits, parameters);
+        }
+
+        return Top > 0 ? SparseVector.SizeOf(new TopSparsification(Top).Sent(parameters)) : sizeof(float) * parameters;
+    }
 }
 
 /// <summary>A compression other than none.</summary>

@@ -116,10 +116,12 @@ internal sealed class FederatedServer : Agent
     private (double Rate, double Share) Terms()
     {
         // The share applies to the members of an edge; the cloud asks all edges.
-        (double rate, double share) = (_plan.Options.Training.Rate, _plan.Edges.Count > 0 ? 1 : _plan.Options.Share);
+        double rate = _plan.Options.Training.Rate;
+        double share = _plan.Edges.Count > 0 ? 1 : _plan.Options.Share;
         for (int i = 0; i < _adjusted && _plan.Options.Adjust is { } rule; i++)
         {
-            (rate, share) = (rate * rule.Rate, Math.Min(1, share * rule.Share));
+            rate *= rule.Rate;
+            share = Math.Min(1, share * rule.Share);
         }
 
         return (rate, share);

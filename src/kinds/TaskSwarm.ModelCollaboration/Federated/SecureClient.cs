@@ -47,7 +47,9 @@ internal sealed class SecureClient(FixedPoint numbers, AgentId server, int membe
         }
 
         RandomStream random = context.Stream(Streams.Secrets);
-        (_round, _examples, _model) = (round, examples, model);
+        _round = round;
+        _examples = examples;
+        _model = model;
         _secrets = ClientSecrets.Draw(random);
         _dealing = random.NextUInt64();
         Advertise(context);
@@ -57,7 +59,12 @@ internal sealed class SecureClient(FixedPoint numbers, AgentId server, int membe
     public void Leave()
     {
         _keys.Clear();
-        (_round, _examples, _model, _secrets, _dealing, _threshold) = (0, 0, [], default, 0, 0);
+        _round = 0;
+        _examples = 0;
+        _model = [];
+        _secrets = default;
+        _dealing = 0;
+        _threshold = 0;
         _keeper = null;
         _leavesAt = Stays;
     }

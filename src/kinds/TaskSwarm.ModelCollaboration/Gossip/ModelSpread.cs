@@ -65,14 +65,17 @@ internal sealed class ModelSpread(InteractionGraph graph)
     private void CountAll()
     {
         _centre = Mean;
-        (_offsets, _squares, _loss) = (new double[_centre.Length], 0, 0);
+        _offsets = new double[_centre.Length];
+        _squares = 0;
+        _loss = 0;
         for (int member = 0; member < _models.Length; member++)
         {
             // Each edge is counted from both ends.
             Count(member, 1, 0.5);
         }
 
-        (_changes, _peak) = (0, _squares);
+        _changes = 0;
+        _peak = _squares;
     }
 
     /// <summary>Adds the terms of a member and those of its edges to the sums, each times a factor.</summary>

@@ -310,7 +310,8 @@ internal sealed class InferenceFrontEnd : IInitiatorHost
     private void Remember(AgentContext context, DistrustSection rule, int member, bool agrees)
     {
         (int agreed, int asked) = _record.GetValueOrDefault(member);
-        (agreed, asked) = (agreed + (agrees ? 1 : 0), asked + 1);
+        agreed += agrees ? 1 : 0;
+        asked++;
         _record[member] = (agreed, asked);
         if (member != _self && asked >= rule.After && agreed < rule.Below * asked && _distrusted.Add(member))
         {

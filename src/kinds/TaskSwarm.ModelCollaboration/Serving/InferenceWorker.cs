@@ -40,7 +40,11 @@ internal sealed class InferenceWorker : IParticipantHost
 
     private MemberGroup Traits => _plan.Traits[_self];
 
-    public void Learn(ImmutableArray<float> model, ConfusionTable table) => (_model, _table) = (model, table);
+    public void Learn(ImmutableArray<float> model, ConfusionTable table)
+    {
+        _model = model;
+        _table = table;
+    }
 
     /// <summary>Restores the timers after a restart of the agent.</summary>
     public void Resume(AgentContext context)
@@ -200,7 +204,8 @@ internal sealed class InferenceWorker : IParticipantHost
     {
         if (_current < 0 && _queue.Count > 0)
         {
-            (_current, _hasDroppedOut) = (_queue[0], false);
+            _current = _queue[0];
+            _hasDroppedOut = false;
             _queue.RemoveAt(0);
             Net.Start(context, new TaskId(_current));
             Infer(context);

@@ -142,7 +142,9 @@ internal sealed record EnsemblePlan : ModelPlan
         ModelPlan common, ServingSection options, ContractNetOptions net, LinkSpec link, MemberPanels? panels)
         : base(common)
     {
-        (Options, Net, Panels) = (options, net, panels);
+        Options = options;
+        Net = net;
+        Panels = panels;
         RepeatEvery = net.Heartbeat.Micros > 0 ? net.Heartbeat : net.ReplyWithin;
         TransferTime = link.BitsPerSecond > 0
             ? new SimDuration(options.CaseBytes * 8_000_000L / link.BitsPerSecond)

@@ -31,7 +31,8 @@ internal sealed class ShardTrainer : Agent, IParticipantHost
 
     public ShardTrainer(ShardPlan plan, int number)
     {
-        (_plan, _number) = (plan, number);
+        _plan = plan;
+        _number = number;
         _participant = new ContractNetParticipant(plan.ContractNet, this);
     }
 
@@ -50,7 +51,9 @@ internal sealed class ShardTrainer : Agent, IParticipantHost
     {
         _queue.Clear();
         _handedIn.Clear();
-        (_running, _trained, _runsUntil) = (null, [], context.Now);
+        _running = null;
+        _trained = [];
+        _runsUntil = context.Now;
         _participant.FailAll(context, ReasonCode.HolderCrashed);
         _participant.OnRestart(context);
         _participant.Register(context, _plan.Server);
@@ -79,11 +82,13 @@ internal sealed class ShardTrainer : Agent, IParticipantHost
         switch (tag)
         {
             case ShardTrainedTimer trained when _running == trained.Task:
-                (int round, int shard) = (_plan.RoundOf(trained.Task), _plan.ShardOf(trained.Task));
+                int round = _plan.RoundOf(trained.Task);
+                int shard = _plan.ShardOf(trained.Task);
                 _handedIn.Send(
                     context, trained.Task.Number, _plan.Server, new ShardModel(round, shard, _trained),
                     _plan.TimeoutFor(_plan.ModelBytes));
-                (_running, _trained) = (null, []);
+                _running = null;
+                _trained = [];
                 break;
             case ShardFetchTimer again:
                 Fetch(context, again.Task);
@@ -164,7 +169,8 @@ internal sealed class ShardTrainer : Agent, IParticipantHost
             return;
         }
 
-        (int round, int shard) = (_plan.RoundOf(task), _plan.ShardOf(task));
+        int round = _plan.RoundOf(task);
+        int shard = _plan.ShardOf(task);
         bool hasModel = round == _modelRound;
         context.Send(_plan.Server, new WorkWanted(round, shard, !hasModel, !_images.Contains(shard)));
         context.Schedule(_plan.TimeoutFor(BytesLacking(shard, hasModel)), new ShardFetchTimer(task));
@@ -174,7 +180,8 @@ internal sealed class ShardTrainer : Agent, IParticipantHost
     {
         if (work.Round > _modelRound && !work.Parameters.IsEmpty)
         {
-            (_model, _modelRound) = (work.Parameters, work.Round);
+            _model = work.Parameters;
+            _modelRound = work.Round;
         }
 
         if (work.ImageBytes > 0)
@@ -225,7 +232,8 @@ internal sealed class ShardTrainer : Agent, IParticipantHost
         if (_running == task)
         {
             context.Cancel(_timer);
-            (_running, _trained) = (null, []);
+            _running = null;
+            _trained = [];
         }
     }
 }

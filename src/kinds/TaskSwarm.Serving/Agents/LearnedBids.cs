@@ -179,7 +179,8 @@ internal sealed class LateAnswers
     public double EndEpisode()
     {
         double fewer = FewerThanUsual(_spans.Count);
-        (_compared, _earlier) = (0, (_earlier + 1) % Repetitions);
+        _compared = 0;
+        _earlier = (_earlier + 1) % Repetitions;
         if (_earlier == 0)
         {
             _spans.Clear();

@@ -38,7 +38,8 @@ internal sealed class ModelInstance : Agent, IParticipantHost
 
     public ModelInstance(ServingPlan plan, int index)
     {
-        (_plan, _self) = (plan, plan.Instances[index]);
+        _plan = plan;
+        _self = plan.Instances[index];
         _participant = new ContractNetParticipant(plan.Allocation.ContractNet, this);
         _time = StepTime.Of(_self.Constants);
         _engine = new InferenceEngine(_self.Limits, _time);
@@ -104,7 +105,8 @@ internal sealed class ModelInstance : Agent, IParticipantHost
 
     public override void OnRestart(AgentContext context, bool restored)
     {
-        (_wakeAt, _worksSince) = (SimTime.Never, null);
+        _wakeAt = SimTime.Never;
+        _worksSince = null;
         _engine.Reset();
         _participant.FailAll(context, ReasonCode.HolderCrashed);
         _participant.OnRestart(context);

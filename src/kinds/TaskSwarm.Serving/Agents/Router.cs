@@ -34,13 +34,16 @@ internal sealed class Router : Dispatcher, IInitiatorHost
     public Router(ServingPlan plan, IAwardRule rule, IAllocator? allocator, int place)
         : base(plan.Members, plan.Allocation.ContractNet, rule)
     {
-        (_plan, _place, _longest) = (plan, place, plan.LongestContext);
+        _plan = plan;
+        _place = place;
+        _longest = plan.LongestContext;
         _fleet = new FleetView(plan, place);
         _shortlist = new Shortlist(plan, _fleet);
         _bids = new OpenBids(_fleet);
         _outputs = [.. plan.Streams.Select(_ => ((long)plan.Routing.ExpectedOutput, 1L))];
         _routing = new CentralRouting(plan, allocator, _fleet, ContractNet, _outputs);
-        (_planned, _strategy) = (plan.Requests.Count, plan.Allocation.Strategy.Name);
+        _planned = plan.Requests.Count;
+        _strategy = plan.Allocation.Strategy.Name;
     }
 
     protected override IAllocationProtocol Protocol => _routing;
@@ -66,7 +69,8 @@ internal sealed class Router : Dispatcher, IInitiatorHost
         }
 
         Expect(_planned);
-        (_planned, _strategy) = (_plan.Requests.Count, _plan.Allocation.Strategy.Name);
+        _planned = _plan.Requests.Count;
+        _strategy = _plan.Allocation.Strategy.Name;
         WaitForRequest(context);
         Note(AllocationChange.NewTasks);
         if (!_routing.IsUsed)
@@ -322,7 +326,12 @@ internal sealed class Router : Dispatcher, IInitiatorHost
             ExcludeIfFailed(instance);
         }
 
-        foreach (TaskSpec task in isLoaded && !ContractNet.IsFailed(instance) ? ContractNet.OpenTasks : [])
+        if (!isLoaded || ContractNet.IsFailed(instance))
+        {
+            return;
+        }
+
+        foreach (TaskSpec task in ContractNet.OpenTasks)
         {
             if (ContractNet.IsPutOff(task.Id))
             {

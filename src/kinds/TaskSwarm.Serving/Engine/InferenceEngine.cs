@@ -76,7 +76,8 @@ internal sealed class InferenceEngine(EngineLimits limits, StepTime initial)
         _waiting.Add(sequence);
         if (!IsBusy)
         {
-            (_start, _startPicos) = (now, 0);
+            _start = now;
+            _startPicos = 0;
             Schedule();
             return;
         }
@@ -173,7 +174,8 @@ internal sealed class InferenceEngine(EngineLimits limits, StepTime initial)
             return _planned;
         }
 
-        (int over, int notOver) = (0, _planned);
+        int over = 0;
+        int notOver = _planned;
         while (notOver - over > 1)
         {
             int middle = (over + notOver) / 2;
@@ -186,7 +188,8 @@ internal sealed class InferenceEngine(EngineLimits limits, StepTime initial)
     private void FinishSteps(int steps)
     {
         long picos = _startPicos + Duration(steps);
-        (_start, _startPicos) = (_start + new SimDuration(picos / StepTime.PerMicro), picos % StepTime.PerMicro);
+        _start += new SimDuration(picos / StepTime.PerMicro);
+        _startPicos = picos % StepTime.PerMicro;
         foreach (Sequence sequence in _running)
         {
             int generated = sequence.IsDecoding ? steps : 0;
@@ -239,15 +242,19 @@ internal sealed class InferenceEngine(EngineLimits limits, StepTime initial)
             Admit(ref budget);
         }
 
-        (_tokens, _pairs) = (0, 0);
-        (long sum, int longest, int decoding) = (0, 0, 0);
+        _tokens = 0;
+        _pairs = 0;
+        long sum = 0;
+        int longest = 0;
+        int decoding = 0;
         foreach (Sequence sequence in _running)
         {
             _tokens += sequence.Scheduled;
             if (sequence.IsDecoding)
             {
-                (sum, longest, decoding) = (
-                    sum + sequence.Computed, Math.Max(longest, sequence.Computed), decoding + 1);
+                sum += sequence.Computed;
+                longest = Math.Max(longest, sequence.Computed);
+                decoding++;
             }
             else
             {
@@ -256,7 +263,18 @@ internal sealed class InferenceEngine(EngineLimits limits, StepTime initial)
         }
 
         _context = _time.ContextOf(sum, longest, decoding);
-        _planned = _running.Count == 0 ? 0 : _pairs > 0 ? 1 : StepsAlike();
+        if (_running.Count == 0)
+        {
+            _planned = 0;
+        }
+        else if (_pairs > 0)
+        {
+            _planned = 1;
+        }
+        else
+        {
+            _planned = StepsAlike();
+        }
     }
 
     /// <summary>Schedules the batch in order of admission. Without a free block, the sequence admitted last loses its
@@ -274,7 +292,8 @@ internal sealed class InferenceEngine(EngineLimits limits, StepTime initial)
                 Sequence last = _running[^1];
                 _running.RemoveAt(_running.Count - 1);
                 _cache.Release(last);
-                (last.IsDecoding, last.EarliestStep) = (false, _step + 1);
+                last.IsDecoding = false;
+                last.EarliestStep = _step + 1;
                 last.Preemptions++;
                 _waiting.Insert(0, last);
             }
@@ -324,7 +343,8 @@ internal sealed class InferenceEngine(EngineLimits limits, StepTime initial)
             steps = (int)Math.Min(steps, _waiting[0].EarliestStep - _step);
         }
 
-        (int fitting, int tooMany) = (1, steps + 1);
+        int fitting = 1;
+        int tooMany = steps + 1;
         while (tooMany - fitting > 1)
         {
             // Memory mostly suffices, so the whole plan is tried first.

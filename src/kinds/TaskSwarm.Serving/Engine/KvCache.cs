@@ -48,7 +48,8 @@ internal sealed class KvCache(int blocks)
 
         // One token at least is computed, since the next token follows from it.
         int found = Math.Min(tokens, sequence.Known - 1);
-        (sequence.Segments, sequence.SharedTokens) = (segments, tokens);
+        sequence.Segments = segments;
+        sequence.SharedTokens = tokens;
         sequence.Computed = found - (found % BlockTokens);
         Allocate(sequence, own);
         return true;
@@ -60,7 +61,8 @@ internal sealed class KvCache(int blocks)
     {
         _segments.Clear();
         _idle.Clear();
-        (Used, Idle) = (0, 0);
+        Used = 0;
+        Idle = 0;
     }
 
     /// <summary>Takes the blocks that a running sequence lacks for a number of tokens.</summary>
@@ -125,14 +127,19 @@ internal sealed class KvCache(int blocks)
             }
         }
 
-        (sequence.Blocks, sequence.Segments, sequence.SharedTokens, sequence.Computed) = (0, 0, 0, 0);
+        sequence.Blocks = 0;
+        sequence.Segments = 0;
+        sequence.SharedTokens = 0;
+        sequence.Computed = 0;
     }
 
     /// <summary>The cached prefix of a prompt: number of segments, their tokens, and those of their blocks that
     /// no sequence uses.</summary>
     private (int Segments, int Tokens, int Idle) Find(Request request)
     {
-        (int segments, int tokens, int idle) = (0, 0, 0);
+        int segments = 0;
+        int tokens = 0;
+        int idle = 0;
         foreach (PrefixSegment segment in request.Prefix)
         {
             if (!_segments.TryGetValue(segment.Id, out CachedSegment? cached))
@@ -140,7 +147,8 @@ internal sealed class KvCache(int blocks)
                 break;
             }
 
-            (segments, tokens) = (segments + 1, tokens + segment.Tokens);
+            segments++;
+            tokens += segment.Tokens;
             idle += cached.Users == 0 ? cached.Blocks : 0;
         }
 

@@ -66,7 +66,11 @@ internal sealed class InspectLog(string path, OutcomeRows rows, ICollection<stri
 
         // Other entries are those of graders.
         JsonElement usage = At(sample, "model_usage", model);
-        usage = usage.ValueKind == JsonValueKind.Object ? usage : At(sample, "output", "usage");
+        if (usage.ValueKind != JsonValueKind.Object)
+        {
+            usage = At(sample, "output", "usage");
+        }
+
         double working = AmountOf(At(sample, "working_time"));
         return new RecordedOutcome(
             hasFailed ? 0 : score ?? double.NaN, AmountOf(At(usage, "total_cost")),

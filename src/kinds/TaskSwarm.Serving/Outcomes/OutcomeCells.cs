@@ -104,7 +104,11 @@ internal sealed class OutcomeCells
         else if (double.IsNaN(input + output) || all > input + output)
         {
             // What a total has beyond both is reasoning, which costs as much as output.
-            input = double.IsNaN(input) ? all - output : input;
+            if (double.IsNaN(input))
+            {
+                input = all - output;
+            }
+
             output = all - input;
         }
 

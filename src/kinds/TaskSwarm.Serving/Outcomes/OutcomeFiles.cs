@@ -165,7 +165,11 @@ internal sealed class OutcomeFiles(ColumnChoices choices, ICollection<string> no
             var rows = new OutcomeRows(file, choices.Models);
             sheet.ReadInto(rows, keys, notes);
             ThrowIfAny(problems);
-            best = best is null || FlawsOf(rows) < FlawsOf(best) ? rows : best;
+            if (best is null || FlawsOf(rows) < FlawsOf(best))
+            {
+                best = rows;
+            }
+
             if (rows.Repeats == 0 && (rows.Models < 2 || rows.Tasks < rows.Pairs))
             {
                 break;

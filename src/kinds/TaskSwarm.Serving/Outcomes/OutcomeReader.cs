@@ -135,9 +135,12 @@ internal sealed class OutcomeReader(ScenarioReading scenario, OutcomesSection se
         }
 
         double rightFrom = section.RightFrom ?? UsualRightFrom;
-        scenario.NoteIf(
-            section.RightFrom is null && scores.Any(score => score is > 0 and < 1),
-            Invariant($"{File}: a score of {rightFrom} or more counts as right; outcomes.rightFrom changes that"));
+        if (section.RightFrom is null && scores.Any(score => score is > 0 and < 1))
+        {
+            scenario.Note(
+                Invariant($"{File}: a score of {rightFrom} or more counts as right; outcomes.rightFrom changes that"));
+        }
+
         foreach (ref RecordedOutcome outcome in table.Outcomes.AsSpan())
         {
             outcome = outcome with { Score = outcome.Score >= rightFrom ? 1 : 0 };
@@ -173,7 +176,11 @@ internal sealed class OutcomeReader(ScenarioReading scenario, OutcomesSection se
             }
         }
 
-        scenario.NoteIf(free.Count > 0, $"{File}: warning: all answers of {Some(free)} are recorded as free");
+        if (free.Count > 0)
+        {
+            scenario.Note($"{File}: warning: all answers of {Some(free)} are recorded as free");
+        }
+
         if (unpriced.Count > 0)
         {
             DoWithoutPrices(table, unpriced, list);
@@ -207,10 +214,16 @@ internal sealed class OutcomeReader(ScenarioReading scenario, OutcomesSection se
             }
         }
 
-        scenario.NoteIf(hasOwn, $"{File}: {model} keeps its recorded prices, not those of {section.Prices?.Value}");
-        scenario.NoteIf(
-            isByTotal && price.PerInput != price.PerOutput,
-            $"{File}: warning: {model} has only totals of tokens, which cost the mean of its input and output price");
+        if (hasOwn)
+        {
+            scenario.Note($"{File}: {model} keeps its recorded prices, not those of {section.Prices?.Value}");
+        }
+
+        if (isByTotal && price.PerInput != price.PerOutput)
+        {
+            scenario.Note($"{File}: warning: {model} has only totals of tokens, "
+                + "which cost the mean of its input and output price");
+        }
     }
 
     /// <summary>Gives answers without a price the model's mean.</summary>
@@ -228,9 +241,12 @@ internal sealed class OutcomeReader(ScenarioReading scenario, OutcomesSection se
             }
         }
 
-        scenario.NoteIf(
-            filled > 0 && !double.IsNaN(mean),
-            Invariant($"{File}: {filled} answers of {model} have no price, and cost its mean of {mean:G3} USD"));
+        if (filled > 0 && !double.IsNaN(mean))
+        {
+            scenario.Note(
+                Invariant($"{File}: {filled} answers of {model} have no price, and cost its mean of {mean:G3} USD"));
+        }
+
         return mean;
     }
 
@@ -249,9 +265,11 @@ internal sealed class OutcomeReader(ScenarioReading scenario, OutcomesSection se
             throw new InputException(File, $"no price for {Some(unpriced)}", "a price for each model", remedy);
         }
 
-        scenario.NoteIf(
-            unpriced.Count < table.Models.Length,
-            $"{File}: warning: no prices are used, since {Some(unpriced)} have none; {remedy}");
+        if (unpriced.Count < table.Models.Length)
+        {
+            scenario.Note($"{File}: warning: no prices are used, since {Some(unpriced)} have none; {remedy}");
+        }
+
         foreach (ref RecordedOutcome outcome in table.Outcomes.AsSpan())
         {
             outcome = outcome with { Usd = double.NaN };
@@ -272,13 +290,17 @@ internal sealed class OutcomeReader(ScenarioReading scenario, OutcomesSection se
 
             foreach (ref RecordedOutcome outcome in table.OutcomesOf(model))
             {
-                outcome = float.IsNaN(outcome.Seconds) ? outcome with { Seconds = mean } : outcome;
+                if (float.IsNaN(outcome.Seconds))
+                {
+                    outcome = outcome with { Seconds = mean };
+                }
             }
         }
 
         bool matters = section.Deadline is not null || section.WaitPrice > 0 || untimed.Count < table.Models.Length;
-        scenario.NoteIf(
-            untimed.Count > 0 && matters,
-            $"{File}: warning: no times are recorded for {Some(untimed)}, so 1 s is taken");
+        if (untimed.Count > 0 && matters)
+        {
+            scenario.Note($"{File}: warning: no times are recorded for {Some(untimed)}, so 1 s is taken");
+        }
     }
 }

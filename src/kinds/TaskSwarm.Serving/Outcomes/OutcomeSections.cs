@@ -38,9 +38,13 @@ internal sealed record OutcomesSection(
 {
     public bool IsChecked => Checked || Checker is not null;
 
-    public void Check(SectionProblems problems) => problems.RefuseIf(
-        IsChecked && Votes.Value > 1, nameof(Votes), "votes and a check", "one of them",
-        "a check tells more than a vote");
+    public void Check(SectionProblems problems)
+    {
+        if (IsChecked && Votes.Value > 1)
+        {
+            problems.Add(nameof(Votes), "votes and a check", "one of them", "a check tells more than a vote");
+        }
+    }
 }
 
 internal enum MissingPairs
@@ -112,9 +116,14 @@ internal sealed partial record LiveSection(
     /// <summary>Scenarios are stored, so they must hold no key. No message repeats what may be one.</summary>
     public void Check(SectionProblems problems)
     {
-        problems.RefuseIf(
-            KeyFrom is not null && !VariableName().IsMatch(KeyFrom), nameof(KeyFrom), "something else than a name",
-            "the name of an environment variable in capitals, not the key itself");
+        if (KeyFrom is not null && !VariableName().IsMatch(KeyFrom))
+        {
+            problems.Add(
+                nameof(KeyFrom),
+                "something else than a name",
+                "the name of an environment variable in capitals, not the key itself");
+        }
+
         if (Url is null)
         {
             return;
@@ -128,9 +137,10 @@ internal sealed partial record LiveSection(
             return;
         }
 
-        problems.RefuseIf(
-            KeyFrom is not null && url is { Scheme: "http", IsLoopback: false }, nameof(Url),
-            "http to another machine", "https, since the key would travel in the clear");
+        if (KeyFrom is not null && url is { Scheme: "http", IsLoopback: false })
+        {
+            problems.Add(nameof(Url), "http to another machine", "https, since the key would travel in the clear");
+        }
     }
 
     [GeneratedRegex(@"\A[A-Z_][A-Z0-9_]{0,63}\z")]

@@ -42,7 +42,11 @@ internal sealed class PriceList
             -1);
         int input = Find("input prompt");
         int output = Find("output completion out");
-        input = input < 0 && output >= 0 ? Find("in", output) : input;
+        if (input < 0 && output >= 0)
+        {
+            input = Find("in", output);
+        }
+
         int single = Find("price cost usd dollars per", input, output);
         if ((input < 0 || output < 0) && single < 0)
         {

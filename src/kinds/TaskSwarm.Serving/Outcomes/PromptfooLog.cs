@@ -95,7 +95,10 @@ internal sealed class PromptfooLog(string path, OutcomeRows rows, ICollection<st
         {
             // The latency of a cached answer is that of the cache, and its cost may be.
             seconds = double.NaN;
-            usd = usd == 0 ? double.NaN : usd;
+            if (usd == 0)
+            {
+                usd = double.NaN;
+            }
         }
 
         int ballot = AnswerText.BallotOf(At(response, "output").ToString());

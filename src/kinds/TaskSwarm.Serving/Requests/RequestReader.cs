@@ -50,7 +50,11 @@ internal sealed class RequestReader(ScenarioReading scenario, TraceSection secti
             Invariant($"less than {longest}, the longest context that an instance holds"))));
         if (_problems.Count > 0)
         {
-            _problems.ForEach(scenario.Problem);
+            foreach (Problem problem in _problems)
+            {
+                scenario.Problem(problem);
+            }
+
             return null;
         }
 

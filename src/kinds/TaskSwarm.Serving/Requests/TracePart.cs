@@ -46,7 +46,11 @@ internal sealed class TracePart(SimDuration from, SimDuration? length, int most,
             writer.Write7BitEncodedInt(request.Prompt);
             writer.Write7BitEncodedInt(request.Output);
             writer.Write7BitEncodedInt(request.Blocks?.Length ?? 0);
-            Array.ForEach(request.Blocks ?? [], writer.Write7BitEncodedInt64);
+            foreach (long int64 in request.Blocks ?? [])
+            {
+                writer.Write7BitEncodedInt64(int64);
+            }
+
             before = request;
         }
 
@@ -84,13 +88,17 @@ internal sealed class TracePart(SimDuration from, SimDuration? length, int most,
     private List<TracedRequest> Scan(IEnumerable<TracedRequest> requests, ref long? origin, out long earliest)
     {
         var taken = new List<TracedRequest>();
-        (earliest, long latest, long end) = (long.MaxValue, long.MinValue, length?.Micros ?? long.MaxValue);
-        (bool isInOrder, int beyond) = (true, 0);
+        earliest = long.MaxValue;
+        long latest = long.MinValue;
+        long end = length?.Micros ?? long.MaxValue;
+        bool isInOrder = true;
+        int beyond = 0;
         foreach (TracedRequest request in requests)
         {
             origin ??= request.Micros;
             isInOrder &= request.Micros >= latest;
-            (earliest, latest) = (Math.Min(earliest, request.Micros), request.Micros);
+            earliest = Math.Min(earliest, request.Micros);
+            latest = request.Micros;
             long at = request.Micros - origin.Value - from.Micros;
             if (at >= end || (isInOrder && taken.Count >= most))
             {

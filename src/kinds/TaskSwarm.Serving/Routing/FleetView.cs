@@ -43,7 +43,9 @@ internal sealed class FleetView(ServingPlan plan, int router)
             NoteUse(instance, report.SentAt);
         }
 
-        (known.Model, known.Load, known.SentAt) = (report.Model, report.Load, report.SentAt);
+        known.Model = report.Model;
+        known.Load = report.Load;
+        known.SentAt = report.SentAt;
         known.Since.RemoveAll(award => award.At + plan.TalkTime <= report.SentAt);
         Update(instance.Index);
     }

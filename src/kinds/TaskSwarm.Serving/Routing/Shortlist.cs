@@ -34,7 +34,20 @@ internal sealed class Shortlist(ServingPlan plan, FleetView fleet)
             bool takesAll = sort.Count <= (long)count * Draws;
             for (int i = 0; i < (takesAll ? sort.Count : count * Draws); i++)
             {
-                int instance = takesAll ? sort[i] : i == 0 ? sort.LeastLoaded : sort[random.NextInt(sort.Count)];
+                int instance;
+                if (takesAll)
+                {
+                    instance = sort[i];
+                }
+                else if (i == 0)
+                {
+                    instance = sort.LeastLoaded;
+                }
+                else
+                {
+                    instance = sort[random.NextInt(sort.Count)];
+                }
+
                 costs.Add((fleet.CostOf(context.Now, instance, request, output), instance));
             }
         }
@@ -67,7 +80,9 @@ internal sealed class Shortlist(ServingPlan plan, FleetView fleet)
 
         if (_tokens > plan.CacheTokens)
         {
-            (_formerHolders, _holders, _tokens) = (_holders, [], 0);
+            _formerHolders = _holders;
+            _holders = [];
+            _tokens = 0;
         }
     }
 

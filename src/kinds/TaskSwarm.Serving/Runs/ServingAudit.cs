@@ -107,7 +107,8 @@ internal sealed class ServingAudit(ServingSections written, ServingPlan plan) : 
             }
         }
 
-        (double seconds, double dollars) = (0, _dollars);
+        double seconds = 0;
+        double dollars = _dollars;
         for (int i = 0; i < _instances.Count; i++)
         {
             seconds += RentedSeconds(i, _last);

@@ -184,13 +184,16 @@ internal sealed class ServingLog(ServingPlan plan, string title) : IRunReader, I
 
     private void ReportInstances(MetricSet metrics)
     {
-        (double worked, double on, double joules) = (0, 0, _formerJoules);
+        double worked = 0;
+        double on = 0;
+        double joules = _formerJoules;
         for (int i = 0; i < _instances.Count; i++)
         {
             InstancePlan instance = plan.Instances[i];
             double its = _instances[i].OnUntil(_last).Seconds;
             double busy = _instances[i].Worked.Seconds;
-            (worked, on) = (worked + busy, on + its);
+            worked += busy;
+            on += its;
             joules += (busy * instance.Power) + (Math.Max(0, its - busy) * instance.IdlePower);
         }
 
@@ -223,7 +226,11 @@ internal sealed class InstanceRecord
 
     public SimDuration Worked { get; set; }
 
-    public void TurnOff(SimTime now) => (On, OnSince) = (OnUntil(now), null);
+    public void TurnOff(SimTime now)
+    {
+        On = OnUntil(now);
+        OnSince = null;
+    }
 
     public SimDuration OnUntil(SimTime now) => OnSince is SimTime since ? On + (now - since) : On;
 }

@@ -54,7 +54,8 @@ internal static class ServingPicture
             int instance = own.Key.Instance;
             string label = own.Key.IsLoading ? "loading" : plan.Models[plan.Instances[instance].Model].Name;
             InstanceSpan[] inOrder = [.. own.OrderBy(s => s.From)];
-            (double from, double until) = (inOrder[0].From.Seconds, Math.Min(end.Seconds, inOrder[0].Until.Seconds));
+            double from = inOrder[0].From.Seconds;
+            double until = Math.Min(end.Seconds, inOrder[0].Until.Seconds);
             foreach (InstanceSpan span in inOrder.Skip(1))
             {
                 if (span.From.Seconds - until > unseen)

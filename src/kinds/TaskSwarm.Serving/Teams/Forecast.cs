@@ -78,7 +78,11 @@ internal sealed class Forecast
         ];
         double doubt = trait == 0 ? 1 : given ?? DoubtOf(groups, residuals);
         _doubts[trait] = doubt;
-        _weights[0] = trait == 0 ? doubt : _weights[0];
+        if (trait == 0)
+        {
+            _weights[0] = doubt;
+        }
+
         foreach ((int group, int count, double sum) in groups)
         {
             _weights[group] = count + doubt;

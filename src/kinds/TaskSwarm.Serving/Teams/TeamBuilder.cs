@@ -98,9 +98,13 @@ internal sealed partial class TeamBuilder(ScenarioReading scenario, OutcomesSect
             }
         }
 
-        scenario.RefuseIf(members.Count == 0, section.Table.Problem(
-            "no outcomes of models", "a column called model and one called correct, or a column for each model",
-            "--set outcomes.columns.model=TITLE or --set 'outcomes.columns.models=[TITLE, TITLE]' names them"));
+        if (members.Count == 0)
+        {
+            scenario.Problem(section.Table.Problem(
+                "no outcomes of models", "a column called model and one called correct, or a column for each model",
+                "--set outcomes.columns.model=TITLE or --set 'outcomes.columns.models=[TITLE, TITLE]' names them"));
+        }
+
         return members.Count == 0 ? null : [.. members];
     }
 
@@ -206,9 +210,11 @@ internal sealed partial class TeamBuilder(ScenarioReading scenario, OutcomesSect
         string models = plan.Members.Count == 1 ? "1 model" : Invariant($"{plan.Members.Count} models");
         scenario.Note(Invariant($"{File}: {models} and {plan.Table.Tasks.Length} tasks{traits}; ")
             + Invariant($"they learn from {plan.Learnt.Length}"));
-        scenario.NoteIf(
-            plan.Table.Models.Length > 0 && plan.Learnt.Length < FewLearnt,
-            $"{File}: warning: with so few tasks to learn from, the team depends much on the seed");
+        if (plan.Table.Models.Length > 0 && plan.Learnt.Length < FewLearnt)
+        {
+            scenario.Note($"{File}: warning: with so few tasks to learn from, the team depends much on the seed");
+        }
+
         if (section.Budget?.Value is double budget && budget < plan.Curve!.Least * (1 - 1e-9))
         {
             scenario.Note($"warning: the budget is below the {ShareAndPrice.Dollars(plan.Curve.Least)} USD that the "
@@ -217,9 +223,11 @@ internal sealed partial class TeamBuilder(ScenarioReading scenario, OutcomesSect
 
         foreach (TeamMember member in plan.Members)
         {
-            scenario.NoteIf(
-                member.Live is { InputPrice: 0, OutputPrice: 0, KeyFrom: not null },
-                $"warning: {member.Name} has no inputPrice and outputPrice, so only --max-tokens limits it");
+            if (member.Live is { InputPrice: 0, OutputPrice: 0, KeyFrom: not null })
+            {
+                scenario.Note(
+                    $"warning: {member.Name} has no inputPrice and outputPrice, so only --max-tokens limits it");
+            }
         }
 
         scenario.WarnIfGiven(

@@ -48,7 +48,9 @@ internal sealed class DriverAgent(TrafficPlan plan, int number) : Agent
         }
 
         bool isMoved = _start != _trip.Start;
-        (_start, _given, _route) = (_trip.Start, _trip.Route, _trip.Route);
+        _start = _trip.Start;
+        _given = _trip.Route;
+        _route = _trip.Route;
         if (isMoved && !plan.IsTraining)
         {
             OnStart(context);
@@ -125,7 +127,8 @@ internal sealed class DriverAgent(TrafficPlan plan, int number) : Agent
             case TripEnded ended:
                 SimDuration travel = (ended.Second - _trip.Start).Seconds();
                 var free = SimDuration.FromSeconds((_free.Length > 0 ? _unhindered : FreeSeconds()).Sum());
-                (_free, _unhindered) = ([], []);
+                _free = [];
+                _unhindered = [];
                 context.Emit(new VehicleArrived(travel, travel - free, ended.Log));
                 context.Emit(new TaskCompleted(Trip, 1, context.Self, context.Now));
                 break;
@@ -209,7 +212,8 @@ internal sealed class DriverAgent(TrafficPlan plan, int number) : Agent
             return;
         }
 
-        (_free, _unhindered) = (FreeSeconds(), FreeSeconds());
+        _free = FreeSeconds();
+        _unhindered = FreeSeconds();
         context.Emit(new TaskAnnounced(Trip, _trip.Name, context.Now, SimTime.Never));
         context.Emit(new TaskAwarded(Trip, 1, context.Self, 0));
     }

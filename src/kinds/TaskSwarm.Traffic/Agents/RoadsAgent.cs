@@ -40,7 +40,8 @@ internal sealed class RoadsAgent : Agent
 
     public RoadsAgent(TrafficPlan plan, int crossing)
     {
-        (_plan, _section) = (plan, plan.Sections[crossing]);
+        _plan = plan;
+        _section = plan.Sections[crossing];
         _traffic = new SectionTraffic(_section);
         _meter = new TrafficMeter(_section);
         _log = new DriveLog(_meter);
@@ -176,7 +177,8 @@ internal sealed class RoadsAgent : Agent
 
     private void ShowPhase(AgentContext context)
     {
-        (int shown, bool isAlone) = (_lights.Shown, _lights.IsAlone);
+        int shown = _lights.Shown;
+        bool isAlone = _lights.IsAlone;
         _lights.Advance(_second);
         if (_lights.Shown != shown)
         {
@@ -195,7 +197,11 @@ internal sealed class RoadsAgent : Agent
     {
         int[] lanes = [.. _section.LanesTo(departure.Route[0], departure.Route.Length > 1 ? departure.Route[1] : -1)];
         int[] open = [.. lanes.Where(lane => !IsClosed(_section.Drivables[lane]))];
-        lanes = open.Length > 0 ? open : lanes;
+        if (open.Length > 0)
+        {
+            lanes = open;
+        }
+
         _traffic.Wait(
             new Car
             {

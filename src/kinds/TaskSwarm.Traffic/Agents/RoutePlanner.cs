@@ -55,7 +55,8 @@ internal sealed class BookingTable
 
     public void Add(AgentContext context, AgentId information, in RoadBooked booked)
     {
-        (int road, int now) = (booked.Road, (int)(context.Now.Seconds / 60));
+        int road = booked.Road;
+        int now = (int)(context.Now.Seconds / 60);
         _counts[(road, booked.Minute)] = _counts.GetValueOrDefault((road, booked.Minute)) + booked.Change;
         if (_told.TryGetValue(road, out SimTime last) && context.Now - last < ReportEvery)
         {

@@ -69,7 +69,9 @@ internal sealed class Car
     public void EndSecond()
     {
         Log = Log.Add(Speed, Next.Speed);
-        (Metres, Speed, GivesWayTo) = (Next.Metres, Next.Speed, Next.GivesWayTo);
+        Metres = Next.Metres;
+        Speed = Next.Speed;
+        GivesWayTo = Next.GivesWayTo;
     }
 
     /// <summary>Whether it can still stop before a point, or has passed it.</summary>

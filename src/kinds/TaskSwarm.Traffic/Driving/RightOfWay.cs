@@ -96,9 +96,17 @@ internal sealed class RightOfWay(SectionPlan plan)
     {
         int seconds = SecondsTo(car, turn, distance);
         int otherSeconds = SecondsTo(other, otherTurn, otherDistance);
-        return otherSeconds != seconds || turn < otherTurn ? otherSeconds > seconds
-            : car.EnteredCrossing != other.EnteredCrossing ? car.EnteredCrossing < other.EnteredCrossing
-            : distance != otherDistance ? distance < otherDistance : car.Number > other.Number;
+        if (otherSeconds != seconds || turn < otherTurn)
+        {
+            return otherSeconds > seconds;
+        }
+
+        if (car.EnteredCrossing != other.EnteredCrossing)
+        {
+            return car.EnteredCrossing < other.EnteredCrossing;
+        }
+
+        return distance != otherDistance ? distance < otherDistance : car.Number > other.Number;
     }
 
     private static int SecondsTo(Car car, Turn turn, double distance) => car.Type.SecondsTo(

@@ -53,8 +53,15 @@ internal sealed class SectionTraffic(SectionPlan plan)
 
     public void Clear()
     {
-        Array.ForEach(_cars, static cars => cars.Clear());
-        Array.ForEach(_outside, static cars => cars.Clear());
+        foreach (List<Car> cars in _cars)
+        {
+            cars.Clear();
+        }
+
+        foreach (Queue<Car> cars in _outside)
+        {
+            cars.Clear();
+        }
     }
 
     /// <summary>Lets a vehicle wait before a lane until there is room.</summary>
@@ -82,19 +89,30 @@ internal sealed class SectionTraffic(SectionPlan plan)
         }
 
         Car last = cars[0];
-        (last.Type, last.Number, last.CameBy, last.GivesWayTo) = (type, tail.Vehicle, tail.CameBy, null);
-        (last.Metres, last.Speed, last.EnteredCrossing) = (tail.Metres, tail.Speed, int.MaxValue);
+        last.Type = type;
+        last.Number = tail.Vehicle;
+        last.CameBy = tail.CameBy;
+        last.GivesWayTo = null;
+        last.Metres = tail.Metres;
+        last.Speed = tail.Speed;
+        last.EnteredCrossing = int.MaxValue;
     }
 
     /// <summary>The end of a lane, for the section before it.</summary>
     public LaneTail TailOf(int lane)
     {
         double length = plan.Drivables[lane].Length;
-        return Last(lane) is { } last
-            ? new LaneTail(_cars[lane].Count, last.Number, last.CameBy, last.Metres, last.Speed)
-            : length < ShortLane && LastBeyond(lane) is { } beyond
-                ? new LaneTail(0, beyond.Number, -1, length + beyond.Metres, beyond.Speed)
-                : LaneTail.None;
+        if (Last(lane) is { } last)
+        {
+            return new LaneTail(_cars[lane].Count, last.Number, last.CameBy, last.Metres, last.Speed);
+        }
+
+        if (length < ShortLane && LastBeyond(lane) is { } beyond)
+        {
+            return new LaneTail(0, beyond.Number, -1, length + beyond.Metres, beyond.Speed);
+        }
+
+        return LaneTail.None;
     }
 
     public bool IsClosed(int lane) => _cars[lane].Exists(static c => c.IsObstacle);
@@ -117,7 +135,10 @@ internal sealed class SectionTraffic(SectionPlan plan)
         Car? nearest = null;
         foreach (int path in plan.Drivables[lane].Paths)
         {
-            nearest = Last(path) is { } car && (nearest is null || car.Metres < nearest.Metres) ? car : nearest;
+            if (Last(path) is { } car && (nearest is null || car.Metres < nearest.Metres))
+            {
+                nearest = car;
+            }
         }
 
         return nearest;
@@ -205,8 +226,15 @@ internal sealed class SectionTraffic(SectionPlan plan)
         _moved.Insert(at, car);
     }
 
-    private int After(int place, Car car) =>
-        plan.Drivables[place].IsPath ? plan.Drivables[place].To : place < plan.Incoming ? car.Path : -1;
+    private int After(int place, Car car)
+    {
+        if (plan.Drivables[place].IsPath)
+        {
+            return plan.Drivables[place].To;
+        }
+
+        return place < plan.Incoming ? car.Path : -1;
+    }
 
     private (double Speed, Car? GivesWayTo) NextSpeed(Car car, Drivable on, Car? ahead, ReadOnlySpan<bool> isGreen)
     {
@@ -271,7 +299,8 @@ internal sealed class SectionTraffic(SectionPlan plan)
             {
                 if (Last(path) is { } other && way + other.Metres - other.Type.Length < gap)
                 {
-                    (nearest, gap) = (other, way + other.Metres - other.Type.Length);
+                    nearest = other;
+                    gap = way + other.Metres - other.Type.Length;
                 }
             }
 
@@ -316,7 +345,8 @@ internal sealed class SectionTraffic(SectionPlan plan)
             return;
         }
 
-        (car.CameBy, car.Path) = (car.Path, -1);
+        car.CameBy = car.Path;
+        car.Path = -1;
         car.Leg++;
         car.HasStopped = false;
         car.Since = new DriveStart(car.Next.Metres, log.Second);

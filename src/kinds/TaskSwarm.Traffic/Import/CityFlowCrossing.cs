@@ -118,8 +118,9 @@ internal sealed class CityFlowCrossing
             .. from.Phases.Select((phase, i) =>
             {
                 bool isClearing = IsClearing(greens, i, hasTimes && phase.Seconds <= Yellow);
+                double usualSeconds = isClearing ? Yellow : Green;
                 return new ProgramStep(
-                    SimDuration.FromSeconds(hasTimes ? phase.Seconds : isClearing ? Yellow : Green),
+                    SimDuration.FromSeconds(hasTimes ? phase.Seconds : usualSeconds),
                     [.. Movements.Select(m => greens[i].Contains(m.Number))], isClearing);
             }),
         ];

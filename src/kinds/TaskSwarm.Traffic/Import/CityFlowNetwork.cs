@@ -47,7 +47,11 @@ internal sealed class CityFlowNetwork
     {
         WriteSignals(yaml);
         yaml.Append("crossings:\n");
-        _crossings.ForEach(crossing => crossing.Write(yaml));
+        foreach (CityFlowCrossing crossing in _crossings)
+        {
+            crossing.Write(yaml);
+        }
+
         Junction[] exits = [.. _junctions.Values.Where(j => j.IsExit)];
         yaml.Append(exits.Length > 0 ? "exits:\n" : "");
         foreach (Junction exit in exits)
@@ -164,7 +168,8 @@ internal sealed class CityFlowNetwork
         var names = new ScenarioNames(file.Roads.Select(r => r.Id), "road", _notes);
         foreach (RoadnetRoad road in file.Roads)
         {
-            (Junction from, Junction to) = (_junctions[road.From.Id], _junctions[road.To.Id]);
+            Junction from = _junctions[road.From.Id];
+            Junction to = _junctions[road.To.Id];
             if (from.IsExit && to.IsExit)
             {
                 _notes.Add("left out roads between two exits", road.Id);
@@ -202,9 +207,12 @@ internal sealed class CityFlowNetwork
             _reached[from] = reached = [from];
             for (var open = new Stack<int>([from]); open.TryPop(out int road);)
             {
-                foreach (int next in _onwards[road].Where(reached.Add))
+                foreach (int next in _onwards[road])
                 {
-                    open.Push(next);
+                    if (reached.Add(next))
+                    {
+                        open.Push(next);
+                    }
                 }
             }
         }

@@ -22,7 +22,8 @@ internal sealed class FlowFile(RoadnetFile roadnet)
             + $"headway: {Value("headwayTime")}s";
 
         double Time(string key, double usual) => flow[key].Exists ? flow[key].Number(-LongestRun, LongestRun) : usual;
-        (double start, double end) = (Math.Max(0, Time("startTime", 0)), Time("endTime", Flow.Endless));
+        double start = Math.Max(0, Time("startTime", 0));
+        double end = Time("endTime", Flow.Endless);
         double interval = end != Flow.Endless && end <= start ? LongestRun : flow["interval"].Number(0.001, LongestRun);
         return new Flow(field, type, RouteOf(flow), start, end, interval);
     }

@@ -25,7 +25,11 @@ internal sealed class RoadnetFile
 
         JsonPart[] intersections = root["intersections"].List(MaxItems);
         JsonPart[] roads = root["roads"].List(MaxItems);
-        Array.ForEach(intersections, AddIntersection);
+        foreach (JsonPart part in intersections)
+        {
+            AddIntersection(part);
+        }
+
         for (int i = 0; i < roads.Length && Json.Problems.Count == 0; i++)
         {
             AddRoad(roads[i]);
@@ -98,7 +102,11 @@ internal sealed class RoadnetFile
     private void AddLinks(Intersection here, JsonPart item)
     {
         // CityFlow reads no links of a virtual intersection, so nothing in them is an error.
-        item = here.IsVirtual ? item with { File = new JsonInstance("") } : item;
+        if (here.IsVirtual)
+        {
+            item = item with { File = new JsonInstance("") };
+        }
+
         RoadLink?[] links = [.. item["roadLinks"].List(MaxItems).Select(link => LinkOf(here, link))];
         here.Links.AddRange(links.OfType<RoadLink>());
         if (here.IsVirtual || here.Links.Count == 0 || Json.Problems.Count > 0)
@@ -113,8 +121,10 @@ internal sealed class RoadnetFile
 
     private RoadLink? LinkOf(Intersection here, JsonPart item)
     {
-        (string start, string end) = (item["startRoad"].Word(), item["endRoad"].Word());
-        (RoadnetRoad? from, RoadnetRoad? to) = (RoadOf(start), RoadOf(end));
+        string start = item["startRoad"].Word();
+        string end = item["endRoad"].Word();
+        RoadnetRoad? from = RoadOf(start);
+        RoadnetRoad? to = RoadOf(end);
         if (from?.To != here || to?.From != here)
         {
             (string key, string id, string verb) =

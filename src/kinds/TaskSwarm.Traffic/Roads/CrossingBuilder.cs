@@ -15,9 +15,13 @@ internal sealed class CrossingBuilder(ScenarioReading<TrafficSections> scenario)
         TurnMovement?[] found = section?.Turns is [_, ..] turns
             ? [.. turns.Select((turn, i) => MovementOf(i, turn, junction, roads))]
             : [.. MovementRules.At(junction, roads)];
-        scenario.RefuseIf(
-            found.Length == 0, nameof(TrafficSections.Roads), $"no way through {junction.Name}",
-            "roads to it and from it, with lanes for their turns");
+        if (found.Length == 0)
+        {
+            scenario.Problem(
+                nameof(TrafficSections.Roads),
+                $"no way through {junction.Name}",
+                "roads to it and from it, with lanes for their turns");
+        }
 
         if (found.Length == 0 || found.Contains(null))
         {
@@ -46,24 +50,37 @@ internal sealed class CrossingBuilder(ScenarioReading<TrafficSections> scenario)
         {
             Road[] known = [.. roads.Where(road => end(road) == junction)];
             Road? found = Array.Find(known, road => road.Name == name.Value);
-            scenario.RefuseIf(found is null, name.Problem(
-                $"\"{name.Value}\"",
-                $"a road that {verb} at {junction.Name}: {string.Join(", ", known.Select(road => road.Name))}"));
+            if (found is null)
+            {
+                scenario.Problem(name.Problem(
+                    $"\"{name.Value}\"",
+                    $"a road that {verb} at {junction.Name}: {string.Join(", ", known.Select(road => road.Name))}"));
+            }
+
             return found;
         }
 
-        (Road? from, Road? to) = (Find(turn.From, r => r.To, "ends"), Find(turn.To, r => r.From, "begins"));
+        Road? from = Find(turn.From, r => r.To, "ends");
+        Road? to = Find(turn.To, r => r.From, "begins");
         if (from is null || to is null)
         {
             return null;
         }
 
         var movement = new TurnMovement(number, from, to, turn.Turn);
-        movement = turn.Lanes.Count == 0 ? movement : movement with { Lanes = [.. turn.Lanes.Select(l => l - 1)] };
+        if (turn.Lanes.Count != 0)
+        {
+            movement = movement with { Lanes = [.. turn.Lanes.Select(l => l - 1)] };
+        }
+
         bool hasLanes = !movement.Lanes.IsEmpty && movement.Lanes.Max() < from.Lanes.Count;
-        scenario.RefuseIf(!hasLanes, turn.From.Problem(
-            $"\"{from.Name}\" without a lane for this turn",
-            Invariant($"lanes, with numbers from 1 to {from.Lanes.Count}")));
+        if (!hasLanes)
+        {
+            scenario.Problem(turn.From.Problem(
+                $"\"{from.Name}\" without a lane for this turn",
+                Invariant($"lanes, with numbers from 1 to {from.Lanes.Count}")));
+        }
+
         return hasLanes ? movement : null;
     }
 

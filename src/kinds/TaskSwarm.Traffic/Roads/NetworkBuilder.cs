@@ -124,11 +124,20 @@ internal sealed class NetworkBuilder(ScenarioReading<TrafficSections> scenario)
     {
         string name = given ?? $"{from.Name}.{to.Name}";
         var road = new Road(_roads.Count, name, from, to, shape);
-        (string Found, string Expected)? problem = !_roadNumbers.TryAdd(name, _roads.Count)
-            ? ($"two called \"{name}\"", "names that differ")
-            : from.IsExit && to.IsExit ? ($"{name}, which has no crossing", "roads that begin or end at one")
-            : road.Length < 1 ? ($"{name}, of which {road.Length:0.#} m are between the stop lines", "at least 1 m")
-            : null;
+        (string Found, string Expected)? problem = null;
+        if (!_roadNumbers.TryAdd(name, _roads.Count))
+        {
+            problem = ($"two called \"{name}\"", "names that differ");
+        }
+        else if (from.IsExit && to.IsExit)
+        {
+            problem = ($"{name}, which has no crossing", "roads that begin or end at one");
+        }
+        else if (road.Length < 1)
+        {
+            problem = ($"{name}, of which {road.Length:0.#} m are between the stop lines", "at least 1 m");
+        }
+
         if (problem is var (found, expected))
         {
             scenario.Problem(nameof(_sections.Roads), found, expected);
@@ -168,9 +177,17 @@ internal static class MovementRules
     {
         double ahead = from.Dot(to);
         double left = (from.X * to.Y) - (from.Y * to.X);
-        return ahead > Math.Abs(left) ? Turn.Straight
-            : ahead < -0.98 ? null
-            : left > 0 ? Turn.Left : Turn.Right;
+        if (ahead > Math.Abs(left))
+        {
+            return Turn.Straight;
+        }
+
+        if (ahead < -0.98)
+        {
+            return null;
+        }
+
+        return left > 0 ? Turn.Left : Turn.Right;
     }
 }
 
@@ -220,6 +237,11 @@ internal static class UsualPhases
     private static double AngleOf(Vec3 heading)
     {
         double angle = StableMath.Atan2(heading.Y, heading.X) * 180 / Math.PI;
-        return angle >= 0 ? angle : angle > -30 ? 0 : angle + 360;
+        if (angle >= 0)
+        {
+            return angle;
+        }
+
+        return angle > -30 ? 0 : angle + 360;
     }
 }

@@ -145,7 +145,8 @@ internal sealed class SectionPlan
         {
             for (int b = a + 1; b < Drivables.Length; b++)
             {
-                (Drivable first, Drivable second) = (Drivables[a], Drivables[b]);
+                Drivable first = Drivables[a];
+                Drivable second = Drivables[b];
                 if (Polyline.Meet(first.Line, second.Line) is var (onFirst, onSecond))
                 {
                     first.Conflicts.Add(new ConflictPoint(

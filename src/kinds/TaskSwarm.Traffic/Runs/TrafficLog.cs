@@ -132,7 +132,12 @@ internal sealed class TrafficLog(TrafficPlan plan, string name) : IRunReader, IP
     private static int DirectionOf(Road road)
     {
         Vec3 heading = road.StartHeading;
-        return Math.Abs(heading.X) >= Math.Abs(heading.Y) ? (heading.X > 0 ? 0 : 2) : heading.Y > 0 ? 1 : 3;
+        if (Math.Abs(heading.X) >= Math.Abs(heading.Y))
+        {
+            return heading.X > 0 ? 0 : 2;
+        }
+
+        return heading.Y > 0 ? 1 : 3;
     }
 
     private void Count(TrafficCounted counted)

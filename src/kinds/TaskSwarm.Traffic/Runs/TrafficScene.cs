@@ -115,12 +115,25 @@ internal sealed class TrafficScene(TrafficPlan plan) : ISceneReader
             .SelectMany(m => m.Lanes, (m, lane) => (m, lane)).GroupBy(l => (l.m.From.Number, l.lane), l => l.m))
         {
             TurnMovement main = lane.MaxBy(m => m.Turn)!;
-            changes.SetSignal(
-                lane.Key.Road, lane.Key.Lane, at,
-                isDark ? SignalAspect.Dark
-                : crossing.StaysGreen(main, plan.Signals) ? SignalAspect.Green
-                : !crossing.Phases[green].IsGreen[main.Number] ? SignalAspect.Red
-                : shown == SignalLights.Yellow ? SignalAspect.Yellow : SignalAspect.Green);
+            SignalAspect aspect = SignalAspect.Green;
+            if (isDark)
+            {
+                aspect = SignalAspect.Dark;
+            }
+            else if (crossing.StaysGreen(main, plan.Signals))
+            {
+                aspect = SignalAspect.Green;
+            }
+            else if (!crossing.Phases[green].IsGreen[main.Number])
+            {
+                aspect = SignalAspect.Red;
+            }
+            else if (shown == SignalLights.Yellow)
+            {
+                aspect = SignalAspect.Yellow;
+            }
+
+            changes.SetSignal(lane.Key.Road, lane.Key.Lane, at, aspect);
         }
     }
 

@@ -80,8 +80,10 @@ internal sealed class LearnedControl(TrafficPlan plan, SectionPlan section) : Si
             }
 
             Span<float> seen = _observation.AsSpan(4 * i, 4);
-            (seen[0], seen[1], seen[2], seen[3]) =
-                (waiting / Scale, queued / Scale, behind / Scale, i == phase ? 1 : 0);
+            seen[0] = waiting / Scale;
+            seen[1] = queued / Scale;
+            seen[2] = behind / Scale;
+            seen[3] = i == phase ? 1 : 0;
         }
     }
 }

@@ -32,7 +32,10 @@ internal abstract class SignalControl(SectionPlan section)
         int best = 0;
         for (int i = 1; i < scores.Length; i++)
         {
-            best = scores[i] > scores[best] ? i : best;
+            if (scores[i] > scores[best])
+            {
+                best = i;
+            }
         }
 
         return best;

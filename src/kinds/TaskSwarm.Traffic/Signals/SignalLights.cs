@@ -45,10 +45,24 @@ internal sealed class SignalLights(SignalCrossing crossing, SignalSection signal
     /// <summary>Whether the lights are off: everybody may drive, and gives way.</summary>
     public bool IsDark { get; set; }
 
-    public ReadOnlySpan<bool> IsGreen =>
-        IsDark ? _greens[^1] : _step is null ? _greens[Shown + 1] : _step.IsGreen.AsSpan();
+    public ReadOnlySpan<bool> IsGreen
+    {
+        get
+        {
+            if (IsDark)
+            {
+                return _greens[^1];
+            }
 
-    public void Order(int phase, int second) => (_ordered, _lastOrder) = (phase, second);
+            return _step is null ? _greens[Shown + 1] : _step.IsGreen.AsSpan();
+        }
+    }
+
+    public void Order(int phase, int second)
+    {
+        _ordered = phase;
+        _lastOrder = second;
+    }
 
     public void Advance(int second)
     {
@@ -57,7 +71,8 @@ internal sealed class SignalLights(SignalCrossing crossing, SignalSection signal
         if ((timeout == 0 || IsAlone) && _program is not null)
         {
             (_step, _next) = _program.At(second);
-            (Shown, _yellowLeft) = (_step.IsClearing ? Yellow : _next, 0);
+            Shown = _step.IsClearing ? Yellow : _next;
+            _yellowLeft = 0;
             return;
         }
 
@@ -65,7 +80,8 @@ internal sealed class SignalLights(SignalCrossing crossing, SignalSection signal
         {
             int at = second % (_cycle * (_green + _yellow));
             Shown = at % (_green + _yellow) < _green ? at / (_green + _yellow) : Yellow;
-            (_next, _yellowLeft) = (at / (_green + _yellow), 0);
+            _next = at / (_green + _yellow);
+            _yellowLeft = 0;
             return;
         }
 
@@ -77,7 +93,9 @@ internal sealed class SignalLights(SignalCrossing crossing, SignalSection signal
 
         if (_yellowLeft == 0 && Shown != _ordered)
         {
-            (Shown, _next, _yellowLeft) = (Yellow, _ordered, _yellow);
+            Shown = Yellow;
+            _next = _ordered;
+            _yellowLeft = _yellow;
         }
     }
 }

@@ -38,7 +38,8 @@ internal sealed class WfRecord
     /// <summary>Reads a document; its problems go to the <see cref="JsonInstance"/>.</summary>
     public void Read(JsonPart root)
     {
-        JsonPart workflow = root["workflow"], specification = workflow["specification"];
+        JsonPart workflow = root["workflow"];
+        JsonPart specification = workflow["specification"];
         HasSpecification = specification.IsObject;
         JsonPart list = HasSpecification ? specification["tasks"] : workflow["jobs"].Or(workflow["tasks"]);
         if (HasSpecification && workflow["execution"].IsObject)
@@ -150,7 +151,11 @@ internal sealed class WfRecord
     private static Dictionary<string, double> NumbersById(JsonPart[] items, string field, double max)
     {
         var numbers = new Dictionary<string, double>(StringComparer.Ordinal);
-        Array.ForEach(items, item => numbers[item["id"].Word()] = item[field].Number(0, max));
+        foreach (JsonPart item in items)
+        {
+            numbers[item["id"].Word()] = item[field].Number(0, max);
+        }
+
         return numbers;
     }
 

@@ -36,14 +36,20 @@ internal sealed record FlightMap
         if (file.IsZip)
         {
             FlightFile[] maps = [.. file.Unzip(".wpml").Take(1), .. file.Unzip(".kml").Take(1)];
-            return maps is [var first, ..]
-                ? KmlFile.Read(first, site, maps.ElementAtOrDefault(1))
-                : file.Unzip(_ => true, FlightFile.MaxBytes) is [var only]
-                    && (!only.IsZip || TableFile.IsWorkbook(only.Name))
-                    ? Read(only, site)
-                    : throw file.Error(
-                        0, "file", FileFormat.OfBinary(file.Bytes)?.Name ?? "an archive without a .kml",
-                        "a KMZ file, or one file", "a show is drones.paths");
+            if (maps is [var first, ..])
+            {
+                return KmlFile.Read(first, site, maps.ElementAtOrDefault(1));
+            }
+
+            if (file.Unzip(_ => true, FlightFile.MaxBytes) is [var only]
+                && (!only.IsZip || TableFile.IsWorkbook(only.Name)))
+            {
+                return Read(only, site);
+            }
+
+            throw file.Error(
+                0, "file", FileFormat.OfBinary(file.Bytes)?.Name ?? "an archive without a .kml",
+                "a KMZ file, or one file", "a show is drones.paths");
         }
 
         return file.Initial switch

@@ -32,9 +32,12 @@ internal static class GeoJsonFile
         string name = properties["name"].Or(properties["Name"]).Text ?? "";
         return new(name, shape.Form, [.. shape.Positions.Select(PlaceOf)])
         {
-            Labels = properties["inclusion"].Truth is { } isInside
-                ? isInside ? "inclusion" : "exclusion"
-                : string.Join(' ', LabelKeys.Select(key => properties[key].Text)),
+            Labels = properties["inclusion"].Truth switch
+            {
+                true => "inclusion",
+                false => "exclusion",
+                null => string.Join(' ', LabelKeys.Select(key => properties[key].Text)),
+            },
             Ceiling = MapFeature.CeilingKeys.Select(key => properties[key].Optional).FirstOrDefault(h => h > 0),
         };
     }

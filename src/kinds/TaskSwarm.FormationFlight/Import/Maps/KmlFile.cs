@@ -21,10 +21,16 @@ internal static partial class KmlFile
             return Read(template, site);
         }
 
-        file.NoteIf(
-            Inside(root, "autoFlightSpeed").Any(),
-            "is a DJI mission without waylines: took only its shapes; save it as KMZ in DJI Pilot 2 for the rest");
-        file.NoteIf(Inside(root, "NetworkLink").Any(), "left out its network links");
+        if (Inside(root, "autoFlightSpeed").Any())
+        {
+            file.Note(
+                "is a DJI mission without waylines: took only its shapes; save it as KMZ in DJI Pilot 2 for the rest");
+        }
+
+        if (Inside(root, "NetworkLink").Any())
+        {
+            file.Note("left out its network links");
+        }
 
         // Looking for the name of a folder that has none passes all its placemarks.
         var folders = Inside(root, "Folder").ToDictionary(folder => folder, folder => Child(folder, "name") ?? "");
@@ -44,10 +50,23 @@ internal static partial class KmlFile
 
     private static IEnumerable<MapFeature> FeaturesOf(FlightFile file, XElement mark, string folder)
     {
-        (string name, Dictionary<XElement, string?> modes) = (Child(mark, "name") ?? "", []);
-        string? ModeOf(XElement at) => at == mark ? null
-            : modes.TryGetValue(at, out string? mode) ? mode
-            : modes[at] = Child(at, "altitudeMode") ?? ModeOf(at.Parent!);
+        string name = Child(mark, "name") ?? "";
+        Dictionary<XElement, string?> modes = [];
+        string? ModeOf(XElement at)
+        {
+            if (at == mark)
+            {
+                return null;
+            }
+
+            if (modes.TryGetValue(at, out string? mode))
+            {
+                return mode;
+            }
+
+            return modes[at] = Child(at, "altitudeMode") ?? ModeOf(at.Parent!);
+        }
+
         double? ceiling = mark.Descendants()
             .Where(e => e.Name.LocalName is "Data" or "SimpleData"
                 && MapFeature.CeilingKeys.Contains(e.Attribute("name")?.Value))

@@ -26,7 +26,8 @@ internal static class LitchiFile
 
     public static FlightMap Read(FlightFile file, MapSite site)
     {
-        (List<MissionItem> items, double? speed) = ([], null);
+        List<MissionItem> items = [];
+        double? speed = null;
         foreach ((int i, (int line, JsonObject row)) in file.Table(Layout).Index())
         {
             double? Code(string key) => (string?)row[key] is not { } text ? null
@@ -39,7 +40,10 @@ internal static class LitchiFile
                 expected => file.Error(line, "row", "a waypoint", expected));
             items.AddRange([waypoint.AtSpeed(i == 0 ? (double?)row["speed"] : speed), waypoint]);
             speed = (double?)row["speed"];
-            file.NoteIf(Actions.Any(n => Code("actiontype" + n) > StayFor), "left out actions other than waits");
+            if (Actions.Any(n => Code("actiontype" + n) > StayFor))
+            {
+                file.Note("left out actions other than waits");
+            }
         }
 
         file.Note("Litchi exports neither path mode nor finish action: the drone flies straight, returns and lands");

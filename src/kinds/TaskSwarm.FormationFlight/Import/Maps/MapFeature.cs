@@ -32,7 +32,11 @@ internal sealed partial record MapFeature(string Name, FeatureForm Form, IReadOn
         MapFeature[] all = [.. features.Select(f => f.Places.All(p => p.Height is 0 or double.NaN) ? f.Level() : f)];
         site.Anchor(origin, [.. all.SelectMany(f => (f.Form >= FeatureForm.Outline ? f.Level() : f).Places)]);
         MapZone[] zones = [.. all.Where(f => f.Form >= FeatureForm.Outline).Select(f => f.ToZone(site))];
-        file.NoteIf(zones.Any(zone => zone.Corners.Count < 3), "left out polygons with fewer than 3 corners");
+        if (zones.Any(zone => zone.Corners.Count < 3))
+        {
+            file.Note("left out polygons with fewer than 3 corners");
+        }
+
         return new FlightMap
         {
             Routes = [.. all.Where(f => f.Form == FeatureForm.Line)

@@ -16,9 +16,11 @@ internal sealed record MapFence(MapZone? Area, IReadOnlyList<MapZone> KeepOut)
             .ThenByDescending(zone => Math.Abs(zone.SignedArea))];
         MapZone[] inner = [.. allowed.Skip(1)
             .Where(zone => zone.Role == ZoneRole.Area && zone.Corners.Any(allowed[0].Contains))];
-        file.NoteIf(
-            inner.Length > 0,
-            $"took {FlightFile.Count(inner.Length, "polygon")} inside the fence for places to keep out of");
+        if (inner.Length > 0)
+        {
+            file.Note($"took {FlightFile.Count(inner.Length, "polygon")} inside the fence for places to keep out of");
+        }
+
         if (allowed.Length - inner.Length - 1 is > 0 and var others)
         {
             file.Note($"a fence has one area; left out {FlightFile.Count(others, "other polygon")}");

@@ -35,29 +35,59 @@ internal static class MapScenario
             throw file.Error(0, "file", FlightFile.Count(count, "place"), Invariant($"at most {MaxPlaces}"));
         }
 
-        string use = format is Offsets or Pads ? format
-            : map.Routes.Count + map.Zones.Count > 0 ? ""
-            : UseOf(file, map);
+        string use;
+        if (format is Offsets or Pads)
+        {
+            use = format;
+        }
+        else if (map.Routes.Count + map.Zones.Count > 0)
+        {
+            use = "";
+        }
+        else
+        {
+            use = UseOf(file, map);
+        }
+
         if (use is Offsets or Pads && map.Points.Count > 0)
         {
             return Formation(file, map, origin, use == Pads);
         }
 
-        return map.Routes.Count > 0 || (map.Points.Count > 0 && map.Zones.Count == 0) ? Mission(file, map, origin)
-            : map.Zones.Any(zone => zone.Role != ZoneRole.Exclusion) ? Search(file, map, origin)
-            : throw file.Error(
-                0, "file", "nothing to fly", "a mission with a waypoint, a path, points, or an area to search",
-                map.Zones.Count > 0 ? "name it as the fence of a scenario" : null);
+        if (map.Routes.Count > 0 || (map.Points.Count > 0 && map.Zones.Count == 0))
+        {
+            return Mission(file, map, origin);
+        }
+
+        if (map.Zones.Any(zone => zone.Role != ZoneRole.Exclusion))
+        {
+            return Search(file, map, origin);
+        }
+
+        throw file.Error(
+            0, "file", "nothing to fly", "a mission with a waypoint, a path, points, or an area to search",
+            map.Zones.Count > 0 ? "name it as the fence of a scenario" : null);
     }
 
     private static string UseOf(FlightFile file, FlightMap map)
     {
         string words = TableColumn.Fold(Path.GetFileName(file.Name) + " " + file.Lines.FirstOrDefault().Text);
         bool Has(params string[] some) => some.Any(word => words.Contains(word, StringComparison.Ordinal));
-        string use = map.IsInMetres && Has("offset", "slot", "formation", "ahead") ? Offsets
-            : Has("pad") || map.Points.All(point => point.At.Z == 0) ? Pads
-            : "waypoints";
-        file.NoteIf(map.Points.Count > 0, $"took its places for {use}; the formats {Offsets} and {Pads} say otherwise");
+        string use = "waypoints";
+        if (map.IsInMetres && Has("offset", "slot", "formation", "ahead"))
+        {
+            use = Offsets;
+        }
+        else if (Has("pad") || map.Points.All(point => point.At.Z == 0))
+        {
+            use = Pads;
+        }
+
+        if (map.Points.Count > 0)
+        {
+            file.Note($"took its places for {use}; the formats {Offsets} and {Pads} say otherwise");
+        }
+
         return use;
     }
 
@@ -110,9 +140,11 @@ internal static class MapScenario
         }
 
         MapZone[] zones = [.. map.Zones.Where(zone => zone.Role != ZoneRole.Area || map.Waypoints.All(zone.Contains))];
-        file.NoteIf(
-            zones.Length < map.Zones.Count,
-            $"left out {FlightFile.Count(map.Zones.Count - zones.Length, "polygon")} not named as a fence");
+        if (zones.Length < map.Zones.Count)
+        {
+            file.Note($"left out {FlightFile.Count(map.Zones.Count - zones.Length, "polygon")} not named as a fence");
+        }
+
         text.Fence(MapFence.Of(file, zones, home));
         return text.ToString();
     }
@@ -124,16 +156,26 @@ internal static class MapScenario
 
         // Maps write zero for no height, and are launched below their first place.
         bool HasHeight(MapStop s) => map.Home is not null || s.At.Z > 0 || (s.At.Z < 0 && routes[0].Stops[0].At.Z > 0);
-        file.NoteIf(routes.Any(route => route.Delay > 0), "left out waits on the ground");
-        file.NoteIf(
-            !map.Stops.All(HasHeight),
-            Invariant($"places without a height above the ground are flown at {MapSite.UsualHeight} m"));
-        file.NoteIf(
-            map.Stops.Skip(1).Any(stop => stop.Speed is null),
-            Invariant($"is flown at {UsualSpeed} m/s where it gives no speed"));
-        file.NoteIf(
-            map.Routes.Count > 0 && map.Points.Count > 0,
-            $"left out {FlightFile.Count(map.Points.Count, "point")} beside its paths");
+        if (routes.Any(route => route.Delay > 0))
+        {
+            file.Note("left out waits on the ground");
+        }
+
+        if (!map.Stops.All(HasHeight))
+        {
+            file.Note(Invariant($"places without a height above the ground are flown at {MapSite.UsualHeight} m"));
+        }
+
+        if (map.Stops.Skip(1).Any(stop => stop.Speed is null))
+        {
+            file.Note(Invariant($"is flown at {UsualSpeed} m/s where it gives no speed"));
+        }
+
+        if (map.Routes.Count > 0 && map.Points.Count > 0)
+        {
+            file.Note($"left out {FlightFile.Count(map.Points.Count, "point")} beside its paths");
+        }
+
         return routes.Select((route, i) => route with
         {
             Stops = [.. route.Stops.Select(s => HasHeight(s) ? s : new(s.At with { Z = MapSite.UsualHeight }))],
@@ -144,7 +186,8 @@ internal static class MapScenario
     /// <summary>The time of a flight that stops at every waypoint, s.</summary>
     private static double SecondsOf(MapRoute[] routes, Vec3 home)
     {
-        (Vec3 at, double seconds) = (home, 0);
+        Vec3 at = home;
+        double seconds = 0;
         foreach (MapRoute route in routes)
         {
             foreach ((Vec3 next, double speed) in route.Stops.Select(stop => (stop.At, stop.Flown)))
@@ -154,7 +197,12 @@ internal static class MapScenario
                 at = next;
             }
 
-            Vec3 end = route.End == RouteEnd.LandHome ? home : route.End == RouteEnd.LandHere ? at with { Z = 0 } : at;
+            Vec3 end = route.End switch
+            {
+                RouteEnd.LandHome => home,
+                RouteEnd.LandHere => at with { Z = 0 },
+                _ => at,
+            };
             seconds += route.Hold + 2 + (at.DistanceTo(end) / UsualSpeed) + (Math.Abs(at.Z - end.Z) / Descent);
             at = end;
         }

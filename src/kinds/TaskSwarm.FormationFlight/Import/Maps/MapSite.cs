@@ -69,7 +69,11 @@ internal sealed class MapSite(FlightFile file, MapProjection? map)
         Vec3 at = Map!.ToPlane(place.Point);
 
         // The origin is a home rounded to seven decimals, and the home is still to be at [0, 0].
-        at = at.Length < 0.01 ? Vec3.Zero : at;
+        if (at.Length < 0.01)
+        {
+            at = Vec3.Zero;
+        }
+
         return at.Length <= Farthest
             ? at with { Z = place.Datum == HeightDatum.Ground ? place.Height : place.Height - _ground }
             : throw file.Error(
@@ -80,7 +84,8 @@ internal sealed class MapSite(FlightFile file, MapProjection? map)
 
     private double GroundUnder(GeoPlace[] places, double? known)
     {
-        (double lowest, double highest) = (places.Min(p => p.Height), places.Max(p => p.Height));
+        double lowest = places.Min(p => p.Height);
+        double highest = places.Max(p => p.Height);
         bool isInDoubt = places[0].Datum == HeightDatum.Either;
         if (known is { } ground)
         {
@@ -90,9 +95,11 @@ internal sealed class MapSite(FlightFile file, MapProjection? map)
                 return 0;
             }
 
-            file.NoteIf(
-                isInDoubt && ground != 0,
-                Invariant($"took its altitudes to be above sea level, with the ground at {ground} m"));
+            if (isInDoubt && ground != 0)
+            {
+                file.Note(Invariant($"took its altitudes to be above sea level, with the ground at {ground} m"));
+            }
+
             return ground;
         }
 

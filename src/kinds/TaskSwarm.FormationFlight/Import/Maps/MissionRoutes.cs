@@ -97,9 +97,20 @@ internal sealed class MissionRoutes(FlightFile file, MapSite site, Vec3 home, do
         EndRoute(0, RouteEnd.FlyOn);
         string[] others = [.. items.Where(item => !Enum.IsDefined(item.Command))
             .Select(item => (int)item.Command).Distinct().Order().Select(number => Invariant($"{number}"))];
-        file.NoteIf(others.Length > 0, $"left out commands that move no drone: MAV_CMD {string.Join(", ", others)}");
-        file.NoteIf(items.Any(item => item.HasPlace && item.FollowsTerrain), "the terrain is taken to be flat");
-        items.Select(SimplificationOf).OfType<string>().ToList().ForEach(file.Note);
+        if (others.Length > 0)
+        {
+            file.Note($"left out commands that move no drone: MAV_CMD {string.Join(", ", others)}");
+        }
+
+        if (items.Any(item => item.HasPlace && item.FollowsTerrain))
+        {
+            file.Note("the terrain is taken to be flat");
+        }
+
+        foreach (string sentence in items.Select(SimplificationOf).OfType<string>())
+        {
+            file.Note(sentence);
+        }
     }
 
     private static string? SimplificationOf(MissionItem item) => (item.Command, item.Parameters) switch
@@ -155,7 +166,8 @@ internal sealed class MissionRoutes(FlightFile file, MapSite site, Vec3 home, do
             case MavCommand.ReturnToLaunch when _isFlying:
                 file.Note("returns to launch at the drone's cruising speed, whatever the autopilot's settings");
                 EndRoute(0, RouteEnd.LandHome);
-                (_at, _isFlying) = (_home, false);
+                _at = _home;
+                _isFlying = false;
                 break;
             case MavCommand.ChangeSpeed when first <= 1 && item.Parameters[1] is > 0 or MissionItem.UsualSpeed:
                 _speed = item.Parameters[1] > 0 ? item.Parameters[1] : _usualSpeed;
@@ -171,8 +183,11 @@ internal sealed class MissionRoutes(FlightFile file, MapSite site, Vec3 home, do
         GeoPlace place = item.HasDegrees ? item.Place : item.Place with { Point = site.Map!.Origin };
         Vec3 at = site.ToMetres(place);
         bool keepsHeight = double.IsNaN(at.Z) || (item.OnlyClimbs && at.Z < (_isFlying ? _at.Z : 0));
-        file.NoteIf(
-            !_isFlying && at.Z is not > 0, Invariant($"has no height for the take-off: took {MapSite.UsualHeight} m"));
+        if (!_isFlying && at.Z is not > 0)
+        {
+            file.Note(Invariant($"has no height for the take-off: took {MapSite.UsualHeight} m"));
+        }
+
         return (item.HasDegrees ? at : _at) with { Z = keepsHeight ? Height : at.Z };
     }
 
@@ -194,8 +209,16 @@ internal sealed class MissionRoutes(FlightFile file, MapSite site, Vec3 home, do
     /// <summary>Flies turns about a place, clockwise if the radius (m) is positive.</summary>
     private void Circle(Vec3 centre, double turns, double radius)
     {
-        file.NoteIf(radius == 0, "left out turns without a radius");
-        file.NoteIf(turns > MaxTurns, Invariant($"flies at most {MaxTurns} turns of a loiter"));
+        if (radius == 0)
+        {
+            file.Note("left out turns without a radius");
+        }
+
+        if (turns > MaxTurns)
+        {
+            file.Note(Invariant($"flies at most {MaxTurns} turns of a loiter"));
+        }
+
         Vec3[] ring = [.. Polygon.Inscribed(centre, Math.Abs(radius), CornersOfTurn)];
         int entry = Array.IndexOf(ring, ring.MinBy(_at.DistanceTo));
         for (int i = 0; i <= Math.Min(turns, MaxTurns) * CornersOfTurn; i++)
@@ -218,7 +241,8 @@ internal sealed class MissionRoutes(FlightFile file, MapSite site, Vec3 home, do
         if (_way.Count > 0)
         {
             _routes.Add(new MapRoute("", _way) { Delay = _delay, Hold = hold, End = end });
-            (_way, _delay) = ([], 0);
+            _way = [];
+            _delay = 0;
         }
         else if (_routes is [.., { End: RouteEnd.FlyOn } last])
         {

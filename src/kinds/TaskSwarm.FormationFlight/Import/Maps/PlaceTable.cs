@@ -58,13 +58,21 @@ internal static class PlaceTable
 
     private static Vec3[] FromDegrees(IReadOnlyList<JsonObject> records, MapSite site)
     {
+        static HeightDatum DatumOf(JsonObject record)
+        {
+            if (record["z"] is not null)
+            {
+                return HeightDatum.Ground;
+            }
+
+            return record["alt"] is not null ? HeightDatum.Either : HeightDatum.SeaLevel;
+        }
+
         GeoPlace[] places =
         [
             .. records.Select(record => new GeoPlace(
                 new GeoPoint(Number(record, "lat"), Number(record, "lon")), Number(record, "z", "alt", "amsl"),
-                record["z"] is not null ? HeightDatum.Ground
-                : record["alt"] is not null ? HeightDatum.Either
-                : HeightDatum.SeaLevel)),
+                DatumOf(record))),
         ];
         site.Anchor(null, places);
         return [.. places.Select(site.ToMetres)];

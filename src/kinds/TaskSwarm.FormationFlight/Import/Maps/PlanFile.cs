@@ -22,7 +22,11 @@ internal static class PlanFile
         GeoPlace? home = written.IsList && (written[0].Optional != 0 || written[1].Optional != 0)
             ? new GeoPlace(PointOf(written), written[2].Optional ?? double.NaN)
             : null;
-        file.NoteIf(root["rallyPoints"]["points"].Items.Any(), "left out the rally points");
+        if (root["rallyPoints"]["points"].Items.Any())
+        {
+            file.Note("left out the rally points");
+        }
+
         double? speed = mission[mission["vehicleType"].Optional == FixedWing ? "cruiseSpeed" : "hoverSpeed"].Optional;
         return MissionRoutes.Read(
             file, site, home,
@@ -83,7 +87,11 @@ internal static class PlanFile
         IEnumerable<double> heights = Enumerable.Range(0, layers).Select(layer => bottom + (step * (layer + 0.5)));
         MissionItem Over(Vec3 corner, double height) => At(scan, MavCommand.Waypoint, plane.ToEarth(corner), height);
         MissionItem[] entrance = scan["EntranceAltitude"].Optional is { } altitude ? [Over(round[0], altitude)] : [];
-        heights = scan["StartFromTop"].Truth == true ? heights.Reverse() : heights;
+        if (scan["StartFromTop"].Truth == true)
+        {
+            heights = heights.Reverse();
+        }
+
         return [.. entrance, .. heights.SelectMany(z => round.Append(round[0]).Select(at => Over(at, z))), .. entrance];
     }
 

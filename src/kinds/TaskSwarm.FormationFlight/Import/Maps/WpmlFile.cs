@@ -26,7 +26,8 @@ internal sealed class WpmlFile(FlightFile file, XElement root, XElement template
         foreach (IGrouping<XElement, XElement> line in WaypointsIn(root).GroupBy(mark => mark.Parent!))
         {
             (int frame, double ground) = DatumOf(line.Key, home);
-            (double? usual, double? height) = (Number(line.Key, "autoFlightSpeed"), Number(line.Key, "globalHeight"));
+            double? usual = Number(line.Key, "autoFlightSpeed");
+            double? height = Number(line.Key, "globalHeight");
             double? speed = Number(root, "globalTransitionalSpeed") ?? usual;
             foreach (XElement mark in line.OrderBy(mark => Number(mark, "index")))
             {
@@ -41,13 +42,20 @@ internal sealed class WpmlFile(FlightFile file, XElement root, XElement template
                 speed = !isUsual && Number(mark, "waypointSpeed") is > 0 and var own ? own : usual;
             }
 
-            file.NoteIf(waypoints.Count > line.Count(), "its waylines are flown one after another");
+            if (waypoints.Count > line.Count())
+            {
+                file.Note("its waylines are flown one after another");
+            }
         }
 
         Finish(waypoints[0], waypoints[^1]);
         string[] actions = [.. Inside(root, "actionActuatorFunc").Select(e => e.Value.Trim()).Except(["hover"])];
         file.Note("left out headings, turn modes (legs are straight) and the reaction to a lost link");
-        file.NoteIf(actions.Length > 0, $"left out the actions {string.Join(", ", actions)}");
+        if (actions.Length > 0)
+        {
+            file.Note($"left out the actions {string.Join(", ", actions)}");
+        }
+
         return MissionRoutes.Read(file, site, home is { } at ? new GeoPlace(at.Point) : null, _items, null);
     }
 
@@ -66,7 +74,11 @@ internal sealed class WpmlFile(FlightFile file, XElement root, XElement template
             return new GeoPlace(new GeoPoint(lat, lon), height.FirstOrDefault() ?? double.NaN);
         }
 
-        file.NoteIf(written != "", $"left out takeOffRefPoint {InstanceText.Quoted(written)}: not near the waypoints");
+        if (written != "")
+        {
+            file.Note($"left out takeOffRefPoint {InstanceText.Quoted(written)}: not near the waypoints");
+        }
+
         return null;
     }
 
@@ -89,7 +101,11 @@ internal sealed class WpmlFile(FlightFile file, XElement root, XElement template
                 file.Note(Invariant($"put the ground {planned:0.#} m below the first waypoint, as in its template"));
                 return (MissionItem.Relative, HeightOf(WaypointsIn(root).First(), null) - planned);
             case "WGS84" or "EGM96":
-                file.NoteIf(template == root, "the whole KMZ may have the launch point and its altitude");
+                if (template == root)
+                {
+                    file.Note("the whole KMZ may have the launch point and its altitude");
+                }
+
                 return (MissionItem.Global, 0);
             case var other:
                 throw file.Error(
@@ -122,9 +138,11 @@ internal sealed class WpmlFile(FlightFile file, XElement root, XElement template
             _items.Add(last.Climb(height));
         }
 
-        file.NoteIf(
-            action is not ("goHome" or "autoLand" or "gotoFirstWaypoint" or "noAction"),
-            "has no known finishAction: the drone returns and lands");
+        if (action is not ("goHome" or "autoLand" or "gotoFirstWaypoint" or "noAction"))
+        {
+            file.Note("has no known finishAction: the drone returns and lands");
+        }
+
         _items.AddRange(action switch
         {
             "noAction" => [],

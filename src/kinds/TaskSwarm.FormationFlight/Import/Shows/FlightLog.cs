@@ -28,9 +28,14 @@ internal static class FlightLog
     {
         double[] starts = [.. logs.Select(log => log.Path.Points[0].Seconds)];
         double? shared = starts.Min() > EarliestDate && starts.Max() - starts.Min() < SameFlight ? starts.Min() : null;
-        show.NoteIf(starts.Max() > 0, shared is null && logs.Length > 1
-            ? "its logs share no clock: the time of each counts from its first position"
-            : "time counts from its first position");
+        if (starts.Max() > 0)
+        {
+            show.Note(
+                shared is null && logs.Length > 1
+                    ? "its logs share no clock: the time of each counts from its first position"
+                    : "time counts from its first position");
+        }
+
         MapProjection? map = null;
         foreach ((ShowTable table, TimedPath path) in logs)
         {
@@ -39,12 +44,22 @@ internal static class FlightLog
             {
                 site.Anchor(reference, []);
                 map ??= site.Map!.ToPlane(reference.Point).Length < SameSite ? site.Map : new(reference.Point);
-                show.NoteIf(map != site.Map, "was recorded far from the origin, and is moved there");
-                shift = map.ToPlane(reference.Point) is { Length: > 0.01 } away ? away : shift;
+                if (map != site.Map)
+                {
+                    show.Note("was recorded far from the origin, and is moved there");
+                }
+
+                if (map.ToPlane(reference.Point) is { Length: > 0.01 } away)
+                {
+                    shift = away;
+                }
             }
             else
             {
-                show.NoteIf(logs.Length > 1, "logs without ref_lat and ref_lon count from the origin");
+                if (logs.Length > 1)
+                {
+                    show.Note("logs without ref_lat and ref_lon count from the origin");
+                }
             }
 
             double start = shared ?? path.Points[0].Seconds;
@@ -64,25 +79,43 @@ internal static class FlightLog
                 .Where(n => Math.Abs(n[0]) <= GeoPlace.MaxLatitude && Math.Abs(n[1]) <= 180 && n is not [0, 0, _])
                 .Select(n => new GeoPlace(new GeoPoint(n[0], n[1]), n[2])).Distinct(),
         ];
-        table.File.NoteIf(
-            all.Any(other => new MapProjection(all[0].Point).ToPlane(other.Point).Length > 1),
-            "its reference position moves; took the first");
+        if (all.Any(other => new MapProjection(all[0].Point).ToPlane(other.Point).Length > 1))
+        {
+            table.File.Note("its reference position moves; took the first");
+        }
+
         return all is [var first, ..] ? first : null;
     }
 
     /// <summary>Counts heights from the take-off, and holds the drone still while only its estimate moves.</summary>
     private static PathPoint[] Grounded(FlightFile file, PathPoint[] points)
     {
-        (double ground, double lowest) = (points[0].Position.Z, points.Min(p => p.Position.Z));
+        double ground = points[0].Position.Z;
+        double lowest = points.Min(p => p.Position.Z);
         double top = points.Max(p => p.Position.Z) - ground;
         bool startsAloft = ground > Drift
             ? lowest < ground - Drift || top < Drift
             : ground > Sink && (top < Sink || Math.Abs(points[^1].Position.Z) < Sink / 2);
-        ground = startsAloft ? 0 : ground;
-        file.NoteIf(startsAloft, "begins in the air; took z = 0 for the ground");
-        file.NoteIf(Math.Abs(ground) >= 0.05, Invariant($"took its first z, {-ground:0.##} m, for the ground"));
-        file.NoteIf(
-            lowest < ground - Sink, Invariant($"raised places up to {ground - lowest:0.#} m below the ground onto it"));
+        if (startsAloft)
+        {
+            ground = 0;
+        }
+
+        if (startsAloft)
+        {
+            file.Note("begins in the air; took z = 0 for the ground");
+        }
+
+        if (Math.Abs(ground) >= 0.05)
+        {
+            file.Note(Invariant($"took its first z, {-ground:0.##} m, for the ground"));
+        }
+
+        if (lowest < ground - Sink)
+        {
+            file.Note(Invariant($"raised places up to {ground - lowest:0.#} m below the ground onto it"));
+        }
+
         double[] heights = [.. points.Select(p => Math.Max(0, p.Position.Z - ground))];
         double aloft = Math.Min(Drift, heights.Max() / 4);
 

@@ -19,7 +19,10 @@ internal static class PlannedPaths
         show.Note("each plan is one drone; all start at once, round their corners, and avoid nothing");
         IEnumerable<Vec3> fence = plans[0].Zones.SelectMany(zone => zone.Corners);
         bool shareFence = plans.All(plan => plan.Zones.SelectMany(zone => zone.Corners).SequenceEqual(fence));
-        show.NoteIf(!shareFence, "left out the fences, since they differ; validate each plan by itself");
+        if (!shareFence)
+        {
+            show.Note("left out the fences, since they differ; validate each plan by itself");
+        }
 
         // A moving average limits the acceleration, and delays all drones alike.
         double fastest = plans.SelectMany(plan => plan.Stops).Select(stop => stop.Flown).Append(Acceleration).Max();
@@ -40,12 +43,23 @@ internal static class PlannedPaths
     {
         Vec3 home = plan.Home ?? throw file.Error(0, "mission", "no place", "a home or a waypoint");
         List<PathPoint> points = [new(0, home, 0)];
-        void Add(Vec3 at, double time) => points.AddRange(time > 0 ? [new(points[^1].Seconds + time, at, 0)] : []);
+        void Add(Vec3 at, double time)
+        {
+            if (time > 0)
+            {
+                points.Add(new(points[^1].Seconds + time, at, 0));
+            }
+        }
+
         void Fly(Vec3 to, double speed) => Add(to, points[^1].Position.DistanceTo(to) / speed);
         foreach (MapRoute route in plan.Routes)
         {
             Add(points[^1].Position, route.Delay);
-            route.Stops.ToList().ForEach(stop => Fly(stop.At, stop.Flown));
+            foreach (MapStop stop in route.Stops)
+            {
+                Fly(stop.At, stop.Flown);
+            }
+
             Vec3 last = points[^1].Position;
             Add(last, route.Hold);
             if (route.End != RouteEnd.FlyOn)

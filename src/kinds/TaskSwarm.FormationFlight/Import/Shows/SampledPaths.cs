@@ -36,10 +36,16 @@ internal static class SampledPaths
         int[] flags = [log.Find("xy_valid"), log.Find("z_valid")];
         bool IsValid((int Line, string[] Cells) row) => flags.All(flag => log.Optional(row, flag) != 0)
             && log.Place.All(axis => row.Cells.ElementAtOrDefault(axis.Column) is not ("nan" or "NaN" or ""));
-        (bool hasValid, int invalid) = (log.Rows.Any(IsValid), log.Rows.Count(row => !IsValid(row)));
-        log.File.NoteIf(invalid > 0, hasValid
-            ? $"left out {FlightFile.Count(invalid, "row")} without a valid position"
-            : "has no valid position (xy_valid, z_valid); took the invalid ones");
+        bool hasValid = log.Rows.Any(IsValid);
+        int invalid = log.Rows.Count(row => !IsValid(row));
+        if (invalid > 0)
+        {
+            log.File.Note(
+                hasValid
+                    ? $"left out {FlightFile.Count(invalid, "row")} without a valid position"
+                    : "has no valid position (xy_valid, z_valid); took the invalid ones");
+        }
+
         return log.Rows.Where(row => !hasValid || IsValid(row));
     }
 
@@ -60,7 +66,8 @@ internal static class SampledPaths
         int[] colour = [table.Find("red", "r"), table.Find("green", "g"), table.Find("blue", "b")];
         int drone = table.Find("drone", "agent", "name", "drone_id", "id");
         string own = Path.GetFileNameWithoutExtension(table.File.Name);
-        (bool isUlog, bool isLit) = (table.IsUlog, !colour.Contains(-1));
+        bool isUlog = table.IsUlog;
+        bool isLit = !colour.Contains(-1);
         var paths = new OrderedDictionary<string, List<PathPoint>>(StringComparer.Ordinal);
         foreach ((int Line, string[] Cells) row in isUlog ? ValidRows(table) : table.Rows)
         {

@@ -72,7 +72,10 @@ internal static partial class ShowFiles
         }
         catch (InputException e)
         {
-            e.Problems.ToList().ForEach(scenario.Problem);
+            foreach (Problem problem in e.Problems)
+            {
+                scenario.Problem(problem);
+            }
         }
 
         return null;
@@ -96,13 +99,20 @@ internal static partial class ShowFiles
         var budget = new PointBudget();
         if (tables.Length == 0)
         {
-            return plans.Length > 0 ? PlannedPaths.Read(file, plans, site, budget)
-                : FileFormat.OfBinary(file.Bytes) is { } other
-                    ? throw new InputException([other.InsteadOf("a show as CSV files", file.Name)])
-                : throw files.FirstOrDefault(file).Error(
-                    Math.Min(files.Length, 1), "show", files is [] ? "no CSV file" : "no table of times and places",
-                    "a CSV file for each drone with the columns ms,x,y,z,r,g,b, or with Crazyswarm's polynomials",
-                    "in Skybrush Studio export the show as CSV");
+            if (plans.Length > 0)
+            {
+                return PlannedPaths.Read(file, plans, site, budget);
+            }
+
+            if (FileFormat.OfBinary(file.Bytes) is { } other)
+            {
+                throw new InputException([other.InsteadOf("a show as CSV files", file.Name)]);
+            }
+
+            throw files.FirstOrDefault(file).Error(
+                Math.Min(files.Length, 1), "show", files is [] ? "no CSV file" : "no table of times and places",
+                "a CSV file for each drone with the columns ms,x,y,z,r,g,b, or with Crazyswarm's polynomials",
+                "in Skybrush Studio export the show as CSV");
         }
 
         string[] others = [.. files.Except(tables.Select(table => table.File)).Select(f => Path.GetFileName(f.Name))];

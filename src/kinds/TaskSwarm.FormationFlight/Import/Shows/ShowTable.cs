@@ -24,11 +24,27 @@ internal sealed class ShowTable
         string[] cells = TextTable.CellsOf(first, _separator);
         bool hasHeader = cells.Length > 0 && NumberIn(cells[0]) is null;
         _skipped = hasHeader ? titles + 1 : 0;
-        _names = hasHeader ? [.. cells.Select(TableColumn.Fold)]
-            : titles > 0 ? []
-            : cells.Length >= PolynomialColumns ? ["duration", "x_0"]
-            : cells.Length >= Usual.Length ? Usual
-            : Usual[..Math.Min(cells.Length, 4)];
+        if (hasHeader)
+        {
+            _names = [.. cells.Select(TableColumn.Fold)];
+        }
+        else if (titles > 0)
+        {
+            _names = [];
+        }
+        else if (cells.Length >= PolynomialColumns)
+        {
+            _names = ["duration", "x_0"];
+        }
+        else if (cells.Length >= Usual.Length)
+        {
+            _names = Usual;
+        }
+        else
+        {
+            _names = Usual[..Math.Min(cells.Length, 4)];
+        }
+
         (int column, double? micros) = Measured("us", "timestamp", "time", "t", "");
         Time = (column, 1e6 / micros ?? 0);
         Place = [.. "xyz".Select(axis => Measured("m", $"{axis}", $"p{axis}")).Select(c => (c.Column, c.Size ?? 1))];
