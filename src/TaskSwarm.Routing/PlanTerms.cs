@@ -1,3 +1,5 @@
+using TaskSwarm.Routing.Slack;
+
 namespace TaskSwarm.Routing;
 
 /// <summary>What a planner is to respect beside the vehicles' own rules and costs. Prices are in the unit of a route's
@@ -19,8 +21,11 @@ internal sealed record PlanTerms
     /// such requests move only to make room for others.</summary>
     public long? MovePrice { get; init; }
 
-    /// <summary>What a feasible route with a working time in microseconds costs more if days vary.</summary>
-    public Func<SearchRoute, long, double>? Risk { get; init; }
+    /// <summary>Prices the slack that a route lacks if days vary; null if they do not.</summary>
+    public SlackTerm? Slack { get; init; }
+
+    /// <summary>Whether a route's price is more than its vehicle's cost.</summary>
+    public bool HasPrices => Kept.Count > 0 || Balance > 0 || Slack is not null;
 
     /// <summary>Names of the vehicles whose routes neither gain nor lose a stop.</summary>
     public IReadOnlySet<string> PinnedVehicles { get; init; } = new SortedSet<string>(StringComparer.Ordinal);

@@ -14,8 +14,13 @@ internal interface ITermsRouter : IRouter
 /// distance from the optimum.</summary>
 internal sealed class RouteSearch(RoutingProblem problem, PlanTerms terms)
 {
-    /// <summary>The <see cref="Draft.Work"/> in a unit of effort, which takes one or two microseconds.</summary>
-    private const int WorkPerEffort = 50;
+    /// <summary>Each pass but the last gets one in so many parts of the work. These short passes look for a good
+    /// choice of vehicles and clusters, which the last one refines.</summary>
+    private const int ShortPassOneIn = 16;
+
+    /// <summary>The progress is shown at each hundredth of the work, and at least after this much, about a third of a
+    /// second.</summary>
+    private const long MaxWorkUnshown = 10_000_000;
 
     /// <summary>Whether the user is shown the best plan so far.</summary>
     public bool ShowsProgress { get; init; }
@@ -27,25 +32,32 @@ internal sealed class RouteSearch(RoutingProblem problem, PlanTerms terms)
     public RoutingPlan Run(double effort, RandomStream random)
     {
         var unplanned = problem.Requests.ToDictionary(request => request.Id);
-        Route[] routes = [.. problem.Vehicles.Select(vehicle => FeasiblePart(vehicle, unplanned))];
-        HashSet<int> stay = [.. routes.SelectMany(r => r.Stops.Where(s => IsBound(r, s))).Select(s => s.Request.Id)];
-        TransportRequest[] movable = [.. problem.Requests.Where(r => !stay.Contains(r.Id) && PinOf(r) is null)];
+        var routes = new Route[problem.Vehicles.Count];
+        for (int v = 0; v < routes.Length; v++)
+        {
+            routes[v] = FeasiblePart(problem.Vehicles[v], unplanned);
+        }
+
+        TransportRequest[] movable = MovableRequests(routes);
         long work = 0;
-        if (movable.Length > 0 && routes.Any(route => !terms.PinnedVehicles.Contains(route.Vehicle.Name)))
+        if (movable.Length > 0 && routes.Any(route => !IsPinned(route)))
         {
             var model = new RoutingModel(movable, routes, problem.Places(), terms);
             var annealing = new Annealing(model, random);
-            bool isKept = terms is { Kept.Count: > 0, MovePrice: null } && annealing.IsComplete
-                && !model.HasFreeRequests;
-            Anneal(model, annealing, isKept ? 0 : (long)(Math.Min(effort, problem.EffortLimit) * WorkPerEffort));
+
+            // Without a price for moves, a kept plan that has room for all requests has nothing to gain.
+            bool staysAsKept =
+                terms is { Kept.Count: > 0, MovePrice: null } && annealing.IsComplete && !model.HasFreeRequests;
+            double allowed = staysAsKept ? 0 : Math.Min(effort, problem.EffortLimit);
+            Anneal(model, annealing, (long)(allowed * SearchWork.PerEffort));
             routes = RoutesOf(model, annealing.Best);
             work = annealing.Work;
         }
 
-        int[] carriers = Complete(routes);
+        int[] carriers = PlaceTheRest(routes);
         return new RoutingPlan(
             [.. routes.Zip(problem.Vehicles, StopsOf)], carriers, routes.Sum(route => route.Cost),
-            work / WorkPerEffort);
+            work / SearchWork.PerEffort);
     }
 
     /// <summary>Loads aboard get their own windows back, which the search extends if they are late.</summary>
@@ -97,58 +109,73 @@ internal sealed class RouteSearch(RoutingProblem problem, PlanTerms terms)
         return route;
     }
 
-    /// <summary>The search knows no pickups of depot loads, which only a vehicle on tour makes.</summary>
-    private bool IsBound(Route route, Stop stop) => terms.PinnedVehicles.Contains(route.Vehicle.Name)
-        || stop is { Kind: StopKind.Pickup, Request.Pickup: null };
+    private bool IsPinned(Route route) => terms.PinnedVehicles.Contains(route.Vehicle.Name);
+
+    /// <summary>The search knows no pickups of depot loads, which only a vehicle on tour makes, so those stay too.
+    /// </summary>
+    private TransportRequest[] MovableRequests(Route[] routes)
+    {
+        HashSet<int> staying =
+        [
+            .. from route in routes
+               from stop in route.Stops
+               where IsPinned(route) || stop is { Kind: StopKind.Pickup, Request.Pickup: null }
+               select stop.Request.Id,
+        ];
+        return [.. problem.Requests.Where(request => !staying.Contains(request.Id) && PinOf(request) is null)];
+    }
 
     /// <summary>The vehicle of the problem to which a request is pinned.</summary>
-    private string? PinOf(TransportRequest request) => terms.Kept.GetValueOrDefault(request.Id) is { IsPinned: true } at
-        && problem.Vehicles.Any(vehicle => vehicle.Vehicle.Name == at.Vehicle) ? at.Vehicle : null;
+    private string? PinOf(TransportRequest request)
+    {
+        Placement kept = terms.Kept.GetValueOrDefault(request.Id);
+        bool isPinned = kept.IsPinned && problem.Vehicles.Any(vehicle => vehicle.Vehicle.Name == kept.Vehicle);
+        return isPinned ? kept.Vehicle : null;
+    }
 
     private void Anneal(RoutingModel model, Annealing annealing, long work)
     {
-        long shown = 0;
-        void Show()
-        {
-            if (ShowsProgress && annealing.Work >= shown)
-            {
-                shown += Math.Min(work / 100, 10_000_000);
-                Route[] best = RoutesOf(model, annealing.Best);
-                int placed = annealing.Best.Sum(nodes => nodes.Count(node => model.IsMovable(node) && node % 2 == 1));
-                PlanningProgress.Report(
-                    (double)annealing.Work / work, best.Sum(route => route.Cost / PlanTerms.Unit),
-                    model.Requests.Length - placed, () => best.Select(route => (route.Vehicle.Name, route.Stops)));
-            }
-        }
-
+        long showAt = 0;
         for (int pass = 1; pass <= Passes.Length; pass++)
         {
-            annealing.Run(pass == Passes.Length ? work : work / 16 * pass, Passes[pass - 1], Show);
+            long until = pass == Passes.Length ? work : work / ShortPassOneIn * pass;
+            annealing.Run(until, Passes[pass - 1], ShowProgress);
         }
 
         if (ShowsProgress)
         {
             PlanningProgress.Report(1, 0, 0, () => []);
         }
+
+        void ShowProgress()
+        {
+            if (!ShowsProgress || annealing.Work < showAt)
+            {
+                return;
+            }
+
+            showAt += Math.Min(work / 100, MaxWorkUnshown);
+            Route[] best = RoutesOf(model, annealing.Best);
+            int placed = annealing.Best.SelectMany(nodes => nodes).Where(model.IsMovable)
+                .DistinctBy(RoutingModel.RequestOf).Count();
+            PlanningProgress.Report(
+                (double)annealing.Work / work, best.Sum(route => route.Cost / PlanTerms.Unit),
+                model.Requests.Length - placed, () => best.Select(route => (route.Vehicle.Name, route.Stops)));
+        }
     }
 
     /// <summary>Offers each request that is still out to every route, at every position, and with any split of a tour.
     /// </summary>
-    /// <returns>The vehicle of each request.</returns>
-    private int[] Complete(Route[] routes)
+    /// <returns>The vehicle of each request; -1 for none.</returns>
+    private int[] PlaceTheRest(Route[] routes)
     {
-        int[] carriers = [.. problem.Requests.Select(r => Array.FindIndex(routes, route => route.IndexOf(r.Id) >= 0))];
-        foreach ((int r, TransportRequest request) in problem.Requests.Index().Where(r => carriers[r.Index] < 0)
-            .OrderByDescending(r => r.Item.Priority))
+        IReadOnlyList<TransportRequest> requests = problem.Requests;
+        int[] carriers = [.. requests.Select(r => Array.FindIndex(routes, route => route.IndexOf(r.Id) >= 0))];
+        int[] unplaced = [.. Enumerable.Range(0, requests.Count).Where(r => carriers[r] < 0)];
+        foreach (int r in unplaced.OrderByDescending(r => requests[r].Priority))
         {
             Interruption.ThrowIfRequested();
-            string? pin = PinOf(request);
-            (int vehicle, Route? longer) = routes.Index()
-                .Where(v => pin?.Equals(v.Item.Vehicle.Name, StringComparison.Ordinal)
-                    ?? !terms.PinnedVehicles.Contains(v.Item.Vehicle.Name))
-                .Select(v => (v.Index, Route: v.Item.With(request))).Where(v => v.Route is not null)
-                .OrderBy(v => v.Route!.Cost - routes[v.Index].Cost).FirstOrDefault();
-            if (longer is not null)
+            if (CheapestWith(requests[r], routes) is var (vehicle, longer))
             {
                 routes[vehicle] = longer;
                 carriers[r] = vehicle;
@@ -156,5 +183,23 @@ internal sealed class RouteSearch(RoutingProblem problem, PlanTerms terms)
         }
 
         return carriers;
+    }
+
+    private (int Vehicle, Route Route)? CheapestWith(TransportRequest request, Route[] routes)
+    {
+        string? pin = PinOf(request);
+        (int, Route)? best = null;
+        long lowest = long.MaxValue;
+        for (int v = 0; v < routes.Length; v++)
+        {
+            bool mayTake = pin is null ? !IsPinned(routes[v]) : routes[v].Vehicle.Name == pin;
+            if (mayTake && routes[v].With(request) is { } longer && longer.Cost - routes[v].Cost < lowest)
+            {
+                best = (v, longer);
+                lowest = longer.Cost - routes[v].Cost;
+            }
+        }
+
+        return best;
     }
 }

@@ -1,63 +1,70 @@
-using System.Runtime.CompilerServices;
 using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Routing.Schedules;
 using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Routing;
 
-/// <summary>A routing problem in the numbers that a search needs. Request r has the nodes 2r (its pickup, if any) and
-/// 2r + 1; the stops that cannot move follow.</summary>
+/// <summary>The place of a node in a kept plan: the index of its vehicle, and its rank in that route. A vehicle that is
+/// not in the problem has an index beyond the fleet.</summary>
+internal readonly record struct KeptPlace(int Vehicle, int Rank)
+{
+    public static KeptPlace None => new(-1, -1);
+
+    public bool Exists => Vehicle >= 0;
+}
+
+/// <summary>A routing problem in the numbers that a search needs. Each request that may move has two nodes, its pickup
+/// (unused if it has none) and its delivery; the stops that cannot move follow.</summary>
 internal sealed class RoutingModel
 {
     /// <summary>Stands for the vehicle's depot between two tours.</summary>
     public const int Reload = -1;
 
+    /// <summary>Enough to reach the few routes that a ruin needs, even if each has a hundred stops.</summary>
     private const int MaxNeighbours = 300;
+
+    /// <summary>Without a price, a move out of a kept plan costs so many times the dearest route: more than it can
+    /// save, so that a kept request moves only to make room.</summary>
+    private const double RoutesPerMove = 10;
 
     private readonly Dictionary<Vec3, int> _places;
     private readonly int[]?[] _neighbours;
-    private readonly bool[] _isOutside;
+    private readonly bool[] _locatesRequest;
 
     /// <summary>Numbers the requests that may move, and the vehicles' feasible routes.</summary>
     public RoutingModel(TransportRequest[] requests, Route[] routes, IReadOnlyList<Vec3> places, PlanTerms terms)
     {
         Requests = requests;
         Terms = terms;
-        _places = places.Index().ToDictionary(p => p.Item, p => p.Index);
-        var numbers = requests.Index().ToDictionary(r => r.Item.Id, r => r.Index);
-        var names = routes.Index().DistinctBy(r => r.Item.Vehicle.Name)
-            .ToDictionary(r => r.Item.Vehicle.Name, r => r.Index);
-        Node NodeOf(Stop stop) => terms.Kept.TryGetValue(stop.Request.Id, out Placement kept)
-            && stop.Kind != StopKind.Pickup
-                ? new(stop, _places[stop.Place], names.GetValueOrDefault(kept.Vehicle, routes.Length), kept.Rank)
-                : new(stop, _places[stop.Place]);
-        List<Node> nodes = [.. requests.SelectMany(StopsOf).Select(NodeOf)];
-        int Number(Stop stop)
-        {
-            if (numbers.TryGetValue(stop.Request.Id, out int request))
-            {
-                return (2 * request) + (stop.Kind == StopKind.Pickup ? 0 : 1);
-            }
-
-            nodes.Add(NodeOf(stop));
-            return nodes.Count - 1;
-        }
-
-        Start = [.. routes.Select(r => r.Stops.Select(s => s.Kind == StopKind.Reload ? Reload : Number(s)).ToArray())];
-        Nodes = [.. nodes];
-        _neighbours = new int[2 * requests.Length][];
+        _places = places.Index().ToDictionary(place => place.Item, place => place.Index);
+        List<Stop> stops = [.. requests.SelectMany(StopsOf)];
+        Start = NumberStops(routes, stops);
+        Nodes = [.. stops.Select(stop => new Node(stop, Locate(stop.Place)))];
+        KeptAt = KeptPlacesOf(stops, routes);
         Fleet = [.. VehiclesOf(routes, places)];
-        HashSet<int> depots = [.. Fleet.Select(v => v.Depot.Place)];
-        _isOutside = [.. Enumerable.Range(0, _neighbours.Length).Select(
-            node => node % 2 == 1 || (requests[node / 2].Pickup is not null && !depots.Contains(Nodes[node].Place)))];
-        MovePrice = terms.MovePrice ?? (10.0 * Math.Max(1, routes.Max(r => r.Cost)));
-        HasPriorities = requests.Any(r => r.Priority != requests[0].Priority);
+        MovePrice = terms.MovePrice ?? (RoutesPerMove * Math.Max(1, routes.Max(route => route.Cost)));
+        HasPriorities = requests.Any(request => request.Priority != requests[0].Priority);
+
+        HashSet<int> depots = [.. Fleet.Select(vehicle => vehicle.Depot.At.Node)];
+        _neighbours = new int[MovableNodes][];
+        _locatesRequest = new bool[MovableNodes];
+        for (int r = 0; r < requests.Length; r++)
+        {
+            int pickup = PickupOf(r);
+            _locatesRequest[pickup] = requests[r].Pickup is not null && !depots.Contains(Nodes[pickup].At.Node);
+            _locatesRequest[DeliveryOf(r)] = true;
+        }
     }
 
+    /// <summary>The requests that may move. The search knows them by their index here.</summary>
     public TransportRequest[] Requests { get; }
 
     public PlanTerms Terms { get; }
 
     public Node[] Nodes { get; }
+
+    /// <summary>By node; a request's place is that of its last stop.</summary>
+    public KeptPlace[] KeptAt { get; }
 
     public SearchVehicle[] Fleet { get; }
 
@@ -68,97 +75,116 @@ internal sealed class RoutingModel
 
     public bool HasPriorities { get; }
 
-    /// <summary>Whether some requests have no vehicle of the problem in a kept plan, so that they move for nothing.
+    public int MovableNodes => 2 * Requests.Length;
+
+    /// <summary>Whether several requests have no vehicle of the problem in a kept plan, so that they move for nothing.
     /// </summary>
-    public bool HasFreeRequests => Enumerable.Range(0, Requests.Length)
-        .Count(request => (uint)Nodes[(2 * request) + 1].KeptBy >= Fleet.Length) > 1;
+    public bool HasFreeRequests => Enumerable.Range(0, Requests.Length).Select(request => KeptAt[DeliveryOf(request)])
+        .Count(kept => !kept.Exists || kept.Vehicle >= Fleet.Length) > 1;
 
     /// <summary>The day beyond which <see cref="PlanTerms.Balance"/> is charged, hours.</summary>
     public double MeanHours { get; set; }
 
-    public DutySchedule Schedule { get; } = new();
+    /// <summary>Shared by all routes, so it holds the times of the route that was set last.</summary>
+    public RouteEvaluator Evaluator { get; } = new();
 
-    public bool IsMovable(int node) => (uint)node < 2 * Requests.Length;
+    public static int PickupOf(int request) => 2 * request;
+
+    /// <summary>The node of a request's delivery, or of its only stop.</summary>
+    public static int DeliveryOf(int request) => (2 * request) + 1;
+
+    /// <summary>The request of a movable node.</summary>
+    public static int RequestOf(int node) => node >> 1;
+
+    public bool IsMovable(int node) => (uint)node < (uint)MovableNodes;
 
     /// <summary>Whether a node says where its request is. Pickups in a depot do not: many requests have them.</summary>
-    public bool IsOutside(int node) => IsMovable(node) && _isOutside[node];
+    public bool LocatesRequest(int node) => IsMovable(node) && _locatesRequest[node];
 
     /// <summary>The nodes around a node, nearest first, beginning with itself.</summary>
-    public int[] Around(int node) => _neighbours[node] ??= Nearest(node);
+    public int[] NeighboursOf(int node) => _neighbours[node] ??= FindNeighbours(node);
 
     public Stop[] StopsOf(int vehicle, int[] nodes) =>
         Array.ConvertAll(nodes, node => (node == Reload ? Fleet[vehicle].Depot : Nodes[node]).Stop);
 
     private static Stop[] StopsOf(TransportRequest request) =>
-    [
-        new(request, StopKind.Pickup, request.Pickup ?? request.Delivery),
-        new(request, request.IsCollected ? StopKind.Collection
-            : request.Pickup is null ? StopKind.DropOff : StopKind.Delivery, request.Delivery),
-    ];
+        [new Stop(request, StopKind.Pickup, request.Pickup ?? request.Delivery), Tours.LastStopOf(request)];
 
-    private int[] Nearest(int node)
+    private Waypoint Locate(Vec3 place) => new(place, _places[place]);
+
+    /// <summary>The nodes of each route. The stops that cannot move are added to the list of all.</summary>
+    private int[][] NumberStops(Route[] routes, List<Stop> stops)
+    {
+        var indices = Requests.Index().ToDictionary(request => request.Item.Id, request => request.Index);
+        int[][] numbered = [.. routes.Select(route => new int[route.Count])];
+        for (int v = 0; v < routes.Length; v++)
+        {
+            foreach ((int k, Stop stop) in routes[v].Stops.Index())
+            {
+                if (stop.Kind == StopKind.Reload)
+                {
+                    numbered[v][k] = Reload;
+                }
+                else if (indices.TryGetValue(stop.Request.Id, out int request))
+                {
+                    numbered[v][k] = stop.Kind == StopKind.Pickup ? PickupOf(request) : DeliveryOf(request);
+                }
+                else
+                {
+                    numbered[v][k] = stops.Count;
+                    stops.Add(stop);
+                }
+            }
+        }
+
+        return numbered;
+    }
+
+    private KeptPlace[] KeptPlacesOf(List<Stop> stops, Route[] routes)
+    {
+        var vehicles = routes.Index().DistinctBy(route => route.Item.Vehicle.Name)
+            .ToDictionary(route => route.Item.Vehicle.Name, route => route.Index);
+        return [.. stops.Select(PlaceOf)];
+
+        KeptPlace PlaceOf(Stop stop) =>
+            stop.Kind != StopKind.Pickup && Terms.Kept.TryGetValue(stop.Request.Id, out Placement kept)
+                ? new KeptPlace(vehicles.GetValueOrDefault(kept.Vehicle, routes.Length), kept.Rank)
+                : KeptPlace.None;
+    }
+
+    private int[] FindNeighbours(int node)
     {
         TripTable trips = Fleet[0].Trips;
-        int row = Nodes[node].Place * trips.Size;
+        int from = Nodes[node].At.Node;
         return
         [
-            .. Enumerable.Range(0, _neighbours.Length).Where(IsOutside)
-                .OrderBy(other => other == node ? -1 : trips.Times[row + Nodes[other].Place]).Take(MaxNeighbours),
+            .. Enumerable.Range(0, MovableNodes).Where(LocatesRequest)
+                .OrderBy(other => other == node ? -1 : trips.Time(from, Nodes[other].At.Node)).Take(MaxNeighbours),
         ];
     }
 
     private IEnumerable<SearchVehicle> VehiclesOf(Route[] routes, IReadOnlyList<Vec3> places)
     {
         List<TripTable> tables = [];
-        Dictionary<(VehicleSpec, RouteStart), int> twins = [];
-        bool isPriced = Terms.Kept.Count > 0 || Terms.Balance > 0 || Terms.Risk is not null;
+        Dictionary<(VehicleSpec, RouteStart), int> types = [];
         foreach ((int index, Route route) in routes.Index())
         {
             VehicleSpec spec = route.Vehicle;
             if (tables.Find(table => table.Suits(spec)) is not { } trips)
             {
-                tables.Add(trips = new TripTable(spec, places));
+                trips = new TripTable(spec, places);
+                tables.Add(trips);
             }
 
-            (VehicleSpec, RouteStart) kind = (Terms.Kept.Count > 0 ? spec : spec with { Name = "" }, route.Start);
-            yield return new SearchVehicle(route, trips, _places, isPriced)
+            // A kept plan tells equal vehicles apart.
+            (VehicleSpec, RouteStart) type = (Terms.Kept.Count > 0 ? spec : spec with { Name = "" }, route.Start);
+            types.TryAdd(type, index);
+            yield return new SearchVehicle(route, trips, Locate, Terms)
             {
                 Index = index,
-                Twin = twins.TryAdd(kind, index) ? index : twins[kind],
+                Type = types[type],
                 IsPinned = Terms.PinnedVehicles.Contains(spec.Name),
             };
         }
     }
-}
-
-/// <summary>A stop, the number of its place, and its vehicle and rank in a kept plan (-1 without).</summary>
-internal sealed class Node(Stop stop, int place, int keptBy = -1, int rank = -1)
-{
-    public readonly Stop Stop = stop;
-    public readonly int Place = place;
-    public readonly int KeptBy = keptBy;
-    public readonly int Rank = rank;
-    public readonly long Ready = stop.Window.Ready;
-    public readonly long Due = stop.Window.Due;
-    public readonly long Service = stop.ServiceMicros;
-    public readonly long Setup = stop.Site.SetupMicros;
-    public readonly LoadVector Change = stop.Change;
-    public readonly LoadVector FromDepot = stop.Kind == StopKind.DropOff ? stop.Request.Load : default;
-
-    /// <summary>From the end of the first window to the start of the last; only then do the others matter.</summary>
-    private readonly long _gap = stop.Site.Windows is [var first, .., var last] ? last.Ready - first.Due : 0;
-    private readonly long _firstDue = stop.Site.Windows?[0].Due ?? 0;
-
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public long BeginAt(long arrival) => IsInGap(arrival) ? Stop.Site.BeginAt(arrival) : Math.Max(arrival, Ready);
-
-    /// <summary>The end of a stay; later than any shift if the arrival is too late.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public long DoneAt(long arrival, long stay) => arrival <= Due ? BeginAt(arrival) + stay : 2 * TimeWindow.Latest;
-
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public long LatestBegin(long bound) => IsInGap(bound) ? Stop.Site.LatestBegin(bound) : Math.Min(bound, Due);
-
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private bool IsInGap(long time) => (ulong)(time - _firstDue) < (ulong)_gap;
 }

@@ -1,107 +1,75 @@
 using System.Runtime.CompilerServices;
 using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Routing.Schedules;
 using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Routing;
 
-/// <summary>A vehicle in a search. An arc is an index into its <see cref="TripTable"/>.</summary>
-internal sealed class SearchVehicle
+/// <summary>A vehicle in a search, whose trips come from a table.</summary>
+internal sealed class SearchVehicle : RouteVehicle
 {
+    private const long NanosPerMicro = 1000;
+
+    /// <summary>Nanoseconds for each unit of <see cref="TripTable.Time"/>.</summary>
     private readonly long _pace;
 
-    public SearchVehicle(Route route, TripTable trips, Dictionary<Vec3, int> places, bool isPriced)
+    /// <param name="route">Its route before the search.</param>
+    /// <param name="trips">A table that suits it.</param>
+    /// <param name="locate">Gives a place its number in the table.</param>
+    /// <param name="terms">The terms of the search.</param>
+    public SearchVehicle(Route route, TripTable trips, Func<Vec3, Waypoint> locate, PlanTerms terms)
+        : base(
+            route.Vehicle, route.Start, locate(route.Start.Place), locate(route.Vehicle.Depot),
+            EndOf(route.Vehicle, trips, locate), hasTripsByHour: false)
     {
-        Spec = route.Vehicle;
-        Start = route.Start;
         Trips = trips;
-        Origin = places[route.Start.Place];
-        static Stop At(Vec3 place, long stay) =>
-            new(Tours.NoRequest, StopKind.Reload, new ServiceSite(place, TimeWindow.Always, stay));
-        Depot = new Node(At(Spec.Depot, Spec.TurnaroundMicros), places[Spec.Depot]);
-        End = new Node(At(Spec.LastPlace, 0), Spec.IsOpenEnded && HasRoads ? places.Count : places[Spec.LastPlace]);
-        _pace = HasRoads ? 1000 : Spec.PaceNanos;
-        PerWay = Spec.CostPerMillimetre;
-        PerTime = HasRoads ? (Spec.Duty?.CostPerDrivingSecond ?? 0) / 1e6 : 0;
-        Wage = (Spec.Duty?.CostPerSecond ?? 0) / 1e6;
-        Range = Spec.ChargeMicros > 0 ? VehicleSpec.Unlimited : Spec.RangeMillimetres;
-        Whole = Spec.Roads is { } roads && (roads.DependsOnTime || Spec.ChargeMicros > 0) ? route.Copy() : null;
-        HasOneBreak = Spec.Duty?.Breaks is [{ DurationMicros: > 0 }] && Start is { InDepot: true, Duty: null };
-        Break = HasOneBreak ? Spec.Duty!.Breaks![0] : default;
-        HasSchedule = (HasOneBreak && !isPriced ? Spec.Duty! with { Breaks = null } : Spec.Duty)
-            is { LeavesLate: true } or { MaxDrivingMicros: not null };
-        MaxStops = Spec.Duty?.MaxStops ?? int.MaxValue;
+        HasPrices = terms.HasPrices;
         Reloads = !Spec.HasOneTour;
-        HasExactEstimates = Whole is null && !HasSchedule && !isPriced && MaxStops == int.MaxValue;
+        _pace = HasRoads ? NanosPerMicro : Spec.PaceNanos;
+
+        // The prices of the terms depend on the working time, of which a break is a part.
+        NeedsEvaluator = !HasFixedTrips || !SegmentsKnowDuty || (HasOneBreak && HasPrices);
+        HasExactEstimates = !NeedsEvaluator && !HasPrices && !HasMaxStops;
     }
-
-    public VehicleSpec Spec { get; }
-
-    public RouteStart Start { get; }
 
     public TripTable Trips { get; }
 
     public int Index { get; init; }
 
     /// <summary>The first vehicle that equals it while both are idle.</summary>
-    public int Twin { get; init; }
+    public int Type { get; init; }
 
+    /// <summary>Whether its route neither gains nor loses a stop.</summary>
     public bool IsPinned { get; init; }
 
-    public int Origin { get; }
-
-    public Node Depot { get; }
-
-    public Node End { get; }
-
-    /// <summary>Cost of a millimetre.</summary>
-    public double PerWay { get; }
-
-    /// <summary>Cost of a microsecond of driving.</summary>
-    public double PerTime { get; }
-
-    /// <summary>Cost of a microsecond of work.</summary>
-    public double Wage { get; }
-
-    public long Range { get; }
-
-    public int MaxStops { get; }
-
+    /// <summary>Whether it may make several tours.</summary>
     public bool Reloads { get; }
 
-    /// <summary>Prices its routes where no table can: with chargers, or travel times by the hour.</summary>
-    public Route? Whole { get; }
+    /// <summary>See <see cref="PlanTerms.HasPrices"/>.</summary>
+    public bool HasPrices { get; }
 
-    /// <summary>Whether its day is ahead and has one <see cref="Break"/>, as most have.</summary>
-    public bool HasOneBreak { get; }
+    /// <summary>Whether segments alone cannot tell if its routes are feasible, or what they cost.</summary>
+    public bool NeedsEvaluator { get; }
 
-    public DriverBreak Break { get; }
-
-    /// <summary>Whether its working time has rules, which only a <see cref="DutySchedule"/> knows.</summary>
-    public bool HasSchedule { get; }
-
-    /// <summary>Whether the constant-time test of an insertion is exact, and not only a bound.</summary>
+    /// <summary>Whether segments judge and price an insertion exactly, and do not only bound it.</summary>
     public bool HasExactEstimates { get; }
 
-    public bool HasRoads => Spec.Roads is not null;
-
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public long Micros(int arc) => (long)((ulong)((Trips.Times[arc] * _pace) + 999) / 1000);
+    public Trip TripBetween(int from, int to)
+    {
+        ulong nanos = (ulong)(Trips.Time(from, to) * _pace);
+        return new Trip(Trips.Way(from, to), (long)((nanos + NanosPerMicro - 1) / NanosPerMicro));
+    }
 
+    /// <summary>The cost of a trip, without working out its time.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public double Cost(int arc) => (PerWay * Trips.Ways[arc]) + (PerTime * Trips.Times[arc]);
+    public double CostBetween(int from, int to) =>
+        (PerMillimetre * Trips.Way(from, to)) + (PerDrivingMicro * Trips.Time(from, to));
 
-    /// <summary>Earliest departure from a node after the break, which is taken before the node or at it.</summary>
-    /// <param name="node">The node.</param>
-    /// <param name="arrival">Earliest arrival after the break.</param>
-    /// <param name="stay">The time at the node.</param>
-    /// <param name="leave">Earliest departure without the break.</param>
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public long RestedAt(Node node, long arrival, long stay, long leave) => leave <= Break.Window.Due
-        ? Math.Min(Math.Max(leave, Break.Window.Ready) + Break.DurationMicros, node.DoneAt(arrival, stay))
-        : node.DoneAt(arrival, stay);
+    public override Waypoint WaypointOf(Node node) => Trips.Waypoints[node.At.Node];
 
-    /// <summary>Latest start of the break that lets it end by a time; negative if there is none.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public long LatestBreak(long end) =>
-        end - Break.DurationMicros < Break.Window.Ready ? -1 : Math.Min(end - Break.DurationMicros, Break.Window.Due);
+    private static Waypoint EndOf(VehicleSpec spec, TripTable trips, Func<Vec3, Waypoint> locate) =>
+        spec is { IsOpenEnded: true, Roads: not null }
+            ? new Waypoint(spec.LastPlace, trips.Nowhere)
+            : locate(spec.LastPlace);
 }

@@ -1,66 +1,106 @@
+using System.Runtime.CompilerServices;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Routing;
-using Halt = TaskSwarm.Routing.SearchRoute.Halt;
+using TaskSwarm.Kernel.Routing.Schedules;
 
 namespace TaskSwarm.Routing;
 
 /// <summary>Two vehicles exchange the rest of their days (2-opt*; Potvin and Rousseau, J. Operational Research Society
 /// 46, 1995). Strings are too short to move an afternoon or a whole tour.</summary>
-internal sealed class TailExchange(RoutingModel model, Draft draft, RandomStream random)
+internal sealed class TailExchange(RoutingModel model, Solution solution, RandomStream random)
 {
+    /// <summary>The exchanges that are built at most. Their estimates know only times, so some fail by the load.
+    /// </summary>
     private const int Trials = 3;
+
+    /// <summary>One in so many partners is any route. The others were ruined too, so they are near and have room.
+    /// </summary>
+    private const int AnyPartnerOneIn = 4;
+
+    /// <summary>Estimates are blurred by this share of the limit, so that the cheapest is not always tried.</summary>
+    private const double Blur = 0.3;
 
     private readonly List<int> _ownCuts = [];
     private readonly List<int> _otherCuts = [];
-    private readonly PriorityQueue<(int, int), double> _crossings = new();
+    private readonly PriorityQueue<(int Own, int Other), double> _exchanges = new();
 
     /// <summary>Crosses a ruined route with another, where that adds less than a cost.</summary>
     public void Try(double limit)
     {
-        if (draft.Changed.Count == 0)
+        if (solution.Replaced.Count == 0)
         {
             return;
         }
 
-        SearchRoute one = draft.Routes[draft.Changed[0].Vehicle.Index];
-        SearchRoute other = draft.Routes[draft.Changed.Count > 1 && random.NextInt(4) > 0
-            ? draft.Changed[^1].Vehicle.Index : draft.Bidders[random.NextInt(draft.Bidders.Count)]];
+        SearchRoute one = solution.Routes[solution.Replaced[0].Vehicle.Index];
+        SearchRoute other = solution.Routes[DrawPartner()];
         if (one == other || !one.Vehicle.Start.InDepot || !other.Vehicle.Start.InDepot)
         {
             return;
         }
 
+        FindExchanges(one, other, limit);
+        for (int trial = 0; trial < Trials && _exchanges.TryDequeue(out (int Own, int Other) cut, out _); trial++)
+        {
+            if (solution.TryExchangeTails(one, cut.Own, other, cut.Other))
+            {
+                return;
+            }
+        }
+    }
+
+    /// <summary>What it adds to go on with another route's tail; infinite if that would be late.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static double CostOfJoining(SearchRoute head, int i, SearchRoute tail, int j)
+    {
+        ref Halt from = ref head.Halts[i];
+        ref Halt to = ref tail.Halts[j + 1];
+        Trip trip = head.Vehicle.TripBetween(from.Place, to.Place);
+        return from.Head.Leave + trip.Duration <= to.Latest
+            ? head.Vehicle.CostOf(trip) - head.Halts[i + 1].Cost
+            : double.PositiveInfinity;
+    }
+
+    private int DrawPartner()
+    {
+        if (solution.Replaced.Count > 1 && random.NextInt(AnyPartnerOneIn) > 0)
+        {
+            return solution.Replaced[^1].Vehicle.Index;
+        }
+
+        return solution.DistinctVehicles[random.NextInt(solution.DistinctVehicles.Count)];
+    }
+
+    private void FindExchanges(SearchRoute one, SearchRoute other, double limit)
+    {
         FindCuts(one, other.Vehicle.Spec, _ownCuts);
         FindCuts(other, one.Vehicle.Spec, _otherCuts);
-        draft.Work += _ownCuts.Count * _otherCuts.Count / 8;
-        _crossings.Clear();
+        solution.Work += SearchWork.OfGlances(_ownCuts.Count * _otherCuts.Count);
+        _exchanges.Clear();
         foreach (int i in _ownCuts)
         {
             foreach (int j in _otherCuts)
             {
-                if (i + j > 0 && i + j < one.Count + other.Count
-                    && Link(one, i, other, j) + Link(other, j, one, i) is var cost && cost < limit)
+                // Exchanging everything, or nothing, changes no tour.
+                if (i + j == 0 || i + j == one.Count + other.Count)
                 {
-                    _crossings.Enqueue((i, j), cost + (0.3 * limit * random.NextDouble()));
+                    continue;
+                }
+
+                // Most pairs are too far apart in time for one of the two vehicles.
+                if (one.Halts[i].Head.Leave > other.Halts[j + 1].Latest
+                    || other.Halts[j].Head.Leave > one.Halts[i + 1].Latest)
+                {
+                    continue;
+                }
+
+                double cost = CostOfJoining(one, i, other, j) + CostOfJoining(other, j, one, i);
+                if (cost < limit)
+                {
+                    _exchanges.Enqueue((i, j), cost + (Blur * limit * random.NextDouble()));
                 }
             }
         }
-
-        for (int left = Trials; left > 0 && _crossings.TryDequeue(out (int I, int J) at, out _);)
-        {
-            left = draft.TryCross(one, at.I, other, at.J) ? 0 : left - 1;
-        }
-    }
-
-    /// <summary>What it adds to go on with another route; infinite if that would be late.</summary>
-    private static double Link(SearchRoute head, int i, SearchRoute tail, int j)
-    {
-        ref Halt from = ref head.Halts[i];
-        ref Halt to = ref tail.Halts[j + 1];
-        int arc = (from.Place * head.Vehicle.Trips.Size) + to.Place;
-        return from.Leave <= to.Latest && from.Leave + head.Vehicle.Micros(arc) <= to.Latest
-            ? head.Vehicle.Cost(arc) - head.Halts[i + 1].Cost
-            : double.PositiveInfinity;
     }
 
     /// <summary>The halts after which another vehicle may do the rest: no pickup is parted from its delivery.</summary>
@@ -68,16 +108,22 @@ internal sealed class TailExchange(RoutingModel model, Draft draft, RandomStream
     {
         cuts.Clear();
         cuts.Add(route.Count);
-        for (int k = route.Count - 1, aboard = 0; k >= 0; k--)
+        int aboard = 0;
+        for (int k = route.Count - 1; k >= 0; k--)
         {
             int node = route.Nodes[k];
-            Stop stop = route.NodeAt(k + 1).Stop;
+            Stop stop = route.Halts[k + 1].Node.Stop;
             if (node != RoutingModel.Reload && !(model.IsMovable(node) && taker.IsSkilledFor(stop.Request)))
             {
                 return;
             }
 
-            aboard += stop.Kind switch { StopKind.Delivery => 1, StopKind.Pickup => -1, _ => 0 };
+            aboard += stop.Kind switch
+            {
+                StopKind.Delivery => 1,
+                StopKind.Pickup => -1,
+                _ => 0,
+            };
             if (aboard == 0)
             {
                 cuts.Add(k);

@@ -1,70 +1,105 @@
+using System.Runtime.CompilerServices;
 using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Routing;
 
-/// <summary>The trips to a place from another and back, rounded.</summary>
-internal readonly record struct Spoke(float WayIn, float TimeIn, float WayOut, float TimeOut);
+/// <summary>The trips to a place from another and back, rounded to single precision.</summary>
+internal readonly record struct RoundTrip(float WayIn, float TimeIn, float WayOut, float TimeOut);
 
-/// <summary>The trips between all places, row by row. One more place, which is no way from any other, ends open
-/// routes.</summary>
+/// <summary>The trips between all places of a problem, for the vehicles that drive alike. One more place, which is no
+/// way from any other, ends open routes.</summary>
 internal sealed class TripTable
 {
     private const long HourMicros = 3_600_000_000;
 
-    /// <summary>The travel time where no road leads.</summary>
-    public static readonly long NoRoad = Trip.None.Micros;
+    /// <summary>Times by the hour are sampled so often, over so long a shift. The table then only chooses the
+    /// insertions that the evaluator tries.</summary>
+    private const int SampleEveryHours = 3;
+    private const int SampledHours = 12;
 
     private readonly VehicleSpec _vehicle;
-    private readonly Spoke[]?[] _spokes;
+    private readonly int _size;
+    private readonly long[] _ways;
+
+    /// <summary>Microseconds on roads. On straight lines they are the ways, so that all speeds share a table.</summary>
+    private readonly long[] _times;
+    private readonly RoundTrip[]?[] _roundTrips;
 
     public TripTable(VehicleSpec vehicle, IReadOnlyList<Vec3> places)
     {
         _vehicle = vehicle;
-        Size = places.Count + 1;
-        Ways = new long[Size * Size];
-        _spokes = new Spoke[Size][];
-        Times = vehicle.Roads is null ? Ways : new long[Size * Size];
-        Waypoint[] points = [.. places.Select(place => vehicle.Roads?.Locate(place) ?? new Waypoint(place, -1))];
-        for (int from = 0; from < points.Length; from++)
+        _size = places.Count + 1;
+        _ways = new long[_size * _size];
+        _times = vehicle.Roads is null ? _ways : new long[_size * _size];
+        _roundTrips = new RoundTrip[_size][];
+        Waypoints = [.. places.Select(place => vehicle.Roads?.Locate(place) ?? new Waypoint(place, -1))];
+        for (int from = 0; from < Waypoints.Length; from++)
         {
-            for (int to = 0, arc = from * Size; to < points.Length; to++, arc++)
+            for (int to = 0; to < Waypoints.Length; to++)
             {
-                Trip trip = Fastest(points[from], points[to]);
-                Times[arc] = trip.Micros;
-                Ways[arc] = trip.Millimetres;
+                Trip trip = Fastest(Waypoints[from], Waypoints[to]);
+                _times[(from * _size) + to] = trip.Micros;
+                _ways[(from * _size) + to] = trip.Millimetres;
             }
         }
     }
 
-    public int Size { get; }
+    /// <summary>The places as the vehicles' travel model knows them.</summary>
+    public Waypoint[] Waypoints { get; }
+
+    /// <summary>The place at which open routes end.</summary>
+    public int Nowhere => _size - 1;
 
     /// <summary>Millimetres.</summary>
-    public long[] Ways { get; }
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public long Way(int from, int to) => _ways[(from * _size) + to];
 
-    /// <summary>Microseconds on roads. On straight lines they are the ways, so that all speeds share a table.</summary>
-    public long[] Times { get; }
+    /// <summary>Microseconds on roads, and millimetres on straight lines.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public long Time(int from, int to) => _times[(from * _size) + to];
 
     /// <summary>A place's row and column side by side, so that a scan of the routes stays in the cache.</summary>
-    public Spoke[] SpokesOf(int place) => _spokes[place] ??= FindSpokes(place);
+    public RoundTrip[] RoundTripsTo(int place) => _roundTrips[place] ??= FindRoundTrips(place);
 
-    public bool Suits(VehicleSpec other) => other.Roads == _vehicle.Roads
-        && other.DetourPermille == _vehicle.DetourPermille
-        && (other.Roads is null || (other.PaceNanos == _vehicle.PaceNanos && other.TimeFactor == _vehicle.TimeFactor
-            && other.HasOpenStart == _vehicle.HasOpenStart && (!other.HasOpenStart || other.Depot == _vehicle.Depot)));
+    public bool Suits(VehicleSpec other)
+    {
+        if (other.Roads != _vehicle.Roads || other.DetourPermille != _vehicle.DetourPermille)
+        {
+            return false;
+        }
 
-    private Spoke[] FindSpokes(int place) =>
-    [
-        .. Enumerable.Range(0, Size).Select(other => (In: (other * Size) + place, Out: (place * Size) + other))
-            .Select(arc => new Spoke(Ways[arc.In], Times[arc.In], Ways[arc.Out], Times[arc.Out])),
-    ];
+        if (other.Roads is null)
+        {
+            return true;
+        }
 
-    /// <summary>Times by the hour are sampled: the table then only chooses the insertions to try.</summary>
+        bool isAsFast = other.PaceNanos == _vehicle.PaceNanos && other.TimeFactor == _vehicle.TimeFactor;
+        bool startsAlike = other.HasOpenStart == _vehicle.HasOpenStart
+            && (!other.HasOpenStart || other.Depot == _vehicle.Depot);
+        return isAsFast && startsAlike;
+    }
+
+    private RoundTrip[] FindRoundTrips(int place)
+    {
+        var trips = new RoundTrip[_size];
+        for (int other = 0; other < _size; other++)
+        {
+            trips[other] = new RoundTrip(Way(other, place), Time(other, place), Way(place, other), Time(place, other));
+        }
+
+        return trips;
+    }
+
     private Trip Fastest(in Waypoint from, in Waypoint to)
     {
-        ITravelModel? roads = _vehicle.Roads;
-        Trip fastest = roads?.Between(_vehicle, from, to, 0) ?? _vehicle.StraightTrip(from.Place, to.Place);
-        for (int hour = 0; roads is { DependsOnTime: true } && hour <= 12; hour += 3)
+        if (_vehicle.Roads is not { } roads)
+        {
+            return _vehicle.StraightTrip(from.Place, to.Place);
+        }
+
+        Trip fastest = roads.Between(_vehicle, from, to, 0);
+        for (int hour = 0; roads.DependsOnTime && hour <= SampledHours; hour += SampleEveryHours)
         {
             Trip trip = roads.Between(_vehicle, from, to, _vehicle.Shift.Ready + (hour * HourMicros));
             if (trip.Micros < fastest.Micros)

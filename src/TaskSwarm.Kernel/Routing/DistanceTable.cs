@@ -2,8 +2,8 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Kernel.Routing;
 
-/// <summary>The distances between places for one kind of vehicle, for searches that try very many
-/// insertions.</summary>
+/// <summary>The distances between places for one kind of vehicle, for searches that look up very many.
+/// </summary>
 public sealed class DistanceTable
 {
     private readonly Dictionary<Vec3, int> _numbers = [];

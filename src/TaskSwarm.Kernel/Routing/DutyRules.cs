@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Routing.Schedules;
+
 namespace TaskSwarm.Kernel.Routing;
 
 /// <summary>What the working time of a vehicle costs, and its limits. Working time lasts from leaving the depot to the
@@ -38,10 +40,15 @@ public sealed record DutyRules
 
     /// <summary>Whether the rules are the same, breaks included.</summary>
     public bool Equals(DutyRules? other) => other is not null
-        && (CostPerSecond, MaxStops, MaxDutyMicros) == (other.CostPerSecond, other.MaxStops, other.MaxDutyMicros)
-        && CountsTasks == other.CountsTasks && TakesAllBreaks == other.TakesAllBreaks
-        && MaxDrivingMicros == other.MaxDrivingMicros && BreakAfter == other.BreakAfter
-        && CostPerDrivingSecond == other.CostPerDrivingSecond && (Breaks ?? []).SequenceEqual(other.Breaks ?? []);
+        && CostPerSecond == other.CostPerSecond
+        && CostPerDrivingSecond == other.CostPerDrivingSecond
+        && MaxStops == other.MaxStops
+        && CountsTasks == other.CountsTasks
+        && MaxDutyMicros == other.MaxDutyMicros
+        && MaxDrivingMicros == other.MaxDrivingMicros
+        && TakesAllBreaks == other.TakesAllBreaks
+        && BreakAfter == other.BreakAfter
+        && (ReferenceEquals(Breaks, other.Breaks) || (Breaks ?? []).SequenceEqual(other.Breaks ?? []));
 
     /// <inheritdoc/>
     public override int GetHashCode() => unchecked((int)(CostPerSecond ^ MaxDutyMicros) ^ MaxStops);
@@ -54,11 +61,11 @@ public sealed record DutyRules
     {
         ulong rested = log?.Rested ?? 0;
         long free = log?.Back ?? 0;
-        for (int b = 0; b < (Breaks?.Count ?? 0); b++)
+        for (int number = 0; number < (Breaks?.Count ?? 0); number++)
         {
-            if ((rested >> b & 1) == 0 && Breaks![b].EndFrom(free) is var end && end <= now)
+            if (log?.HasHad(number) != true && Breaks![number].EndFrom(free) is long end && end <= now)
             {
-                rested |= 1UL << b;
+                rested |= 1UL << number;
                 free = end;
             }
         }
@@ -81,9 +88,13 @@ public sealed record DutyRules
 /// <param name="DurationMicros">How long it lasts, microseconds.</param>
 public readonly record struct DriverBreak(TimeWindow Window, long DurationMicros)
 {
-    /// <summary>Its earliest end if the driver is free from a time on; never if its window is over then.</summary>
-    internal long EndFrom(long free) =>
-        Math.Max(free, Window.Ready) is var begin && begin <= Window.Due ? begin + DurationMicros : long.MaxValue;
+    /// <summary>Its earliest end if the driver is free from a time on, both in microseconds; null if its window is over
+    /// then.</summary>
+    public long? EndFrom(long free)
+    {
+        Instant end = BreakWindow.Of(this).EndFrom(new Instant(free));
+        return end < Instant.Never ? end.Micros : null;
+    }
 }
 
 /// <summary>What a vehicle has done in its shift.</summary>
@@ -105,6 +116,9 @@ public sealed record DutyLog(long Since, long Left, int Stops)
     internal int AtDoor { get; init; }
 
     internal WorkClock Clock { get; init; }
+
+    /// <summary>Whether the driver has had a break, given by its index in <see cref="DutyRules.Breaks"/>.</summary>
+    internal bool HasHad(int number) => ((Rested >> number) & 1) == 1;
 }
 
 /// <summary>When the work since the last break began and ended, and the driving in it; microseconds.</summary>

@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel.Routing.Schedules;
 using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Kernel.Routing;
@@ -46,4 +47,8 @@ public readonly record struct Trip(long Millimetres, long Micros)
 
     /// <summary>Whether a road leads there.</summary>
     public bool Exists => Micros < Forever;
+
+    internal Distance Distance => new(Millimetres);
+
+    internal Duration Duration => new(Micros);
 }

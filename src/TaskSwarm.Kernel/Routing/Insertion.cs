@@ -15,30 +15,3 @@ public readonly record struct Insertion(long Cost, int PickupBefore, int Deliver
     /// <summary>Whether there is a feasible position.</summary>
     public bool IsFeasible => Cost != Impossible;
 }
-
-/// <summary>The search for the cheapest position of one request.</summary>
-internal struct InsertionSearch(TransportRequest request, long room)
-{
-    /// <summary>What is aboard on the way to the delivery.</summary>
-    public readonly LoadVector Load = request.IsCollected ? LoadVector.Zero : request.Load;
-    public readonly long Ready = request.Delivery.Window.Ready;
-    public readonly long Due = request.Delivery.Window.Due;
-    public readonly long Service = request.Delivery.ServiceMicros;
-    public readonly TransportRequest Request = request;
-    public ServiceSite? Pickup;
-    public bool IsDetailed;
-    public long Cost = long.MaxValue;
-
-    /// <summary>The first index in the tour from which there is room for what stays aboard.</summary>
-    public int FirstDelivery;
-    public long Room = room;
-    public long Extra = long.MaxValue;
-    public int PickupBefore = -1;
-    public int DeliveryBefore = -1;
-
-    /// <summary>Whether it makes no difference if a load is fetched before or after another at its place.</summary>
-    public static bool IsLoadedTogether(in Stop stop, ServiceSite pickup) =>
-        stop.Kind == StopKind.Pickup && stop.Site.Place == pickup.Place
-        && stop.Site.ServiceMicros == 0 && pickup.ServiceMicros == 0
-        && stop.Site.Window == TimeWindow.Always && pickup.Window == TimeWindow.Always;
-}

@@ -1,43 +1,28 @@
-using System.Runtime.InteropServices;
 using TaskSwarm.Kernel.Codec;
-using TaskSwarm.Kernel.World;
+using TaskSwarm.Kernel.Routing.Schedules;
 
 namespace TaskSwarm.Kernel.Routing;
 
 /// <summary>
 /// The open part of one vehicle's shift: an ordered list of stops from a start to the depot, with its schedule. A stop
 /// of kind <see cref="StopKind.Reload"/> in the depot separates two tours, each with its own load and range. Each
-/// stop has an earliest departure and a latest start of service that keeps the rest feasible (forward time slack;
-/// Savelsbergh, ORSA J. Computing 4, 1992), so one insertion is checked in constant time, and the cheapest one of a
-/// pickup and delivery pair (insertion heuristic; Solomon, Operations Research 35, 1987) in at most quadratic time.
+/// change computes the schedule anew, in time linear in the stops.
 /// </summary>
 /// <remarks>Times are whole microseconds, lengths whole millimetres, both rounded up: a feasible route stays feasible
 /// with exact arithmetic. Not safe for use by several threads.</remarks>
 public sealed partial class Route : IRestorable
 {
     private readonly List<Stop> _stops = [];
-    [Transient]
-    private readonly DistanceTable? _table;
+
+    /// <summary>Snapshots do not carry the travel model, so a restored vehicle gets this one back.</summary>
     [Transient]
     private readonly ITravelModel? _roads;
     [Transient]
-    private ServiceSite _origin = null!;
+    private readonly RouteEvaluator _schedule = new();
     [Transient]
-    private ServiceSite _depot = null!;
+    private readonly List<Node> _nodes = [];
     [Transient]
-    private ServiceSite _end = null!;
-    [Transient]
-    private RouteLeg[] _legs = new RouteLeg[16];
-    [Transient]
-    private LoadVector[] _room = new LoadVector[16];
-    [Transient]
-    private int _tours = 1;
-    [Transient]
-    private bool _hasWindows;
-    [Transient]
-    private DutyTimes _duty;
-    [Transient]
-    private RoadRoute? _onRoads;
+    private RouteVehicle _vehicle = null!;
 
     /// <summary>An empty route that starts in the vehicle's depot when its shift begins.</summary>
     public Route(VehicleSpec vehicle)
@@ -49,11 +34,9 @@ public sealed partial class Route : IRestorable
     /// <param name="vehicle">The vehicle.</param>
     /// <param name="start">Place, time and load from which it continues.</param>
     /// <param name="stops">The stops in order.</param>
-    /// <param name="table">Distances, if the sites of all requests are numbered by it; otherwise they are
-    /// measured.</param>
+    /// <param name="table">Has no effect: a route measures the same distances itself.</param>
     public Route(VehicleSpec vehicle, RouteStart start, IEnumerable<Stop> stops, DistanceTable? table = null)
     {
-        _table = table;
         _roads = vehicle.Roads;
         Vehicle = vehicle;
         Reset(start, stops);
@@ -89,38 +72,27 @@ public sealed partial class Route : IRestorable
     public bool IsIdle => _stops.Count == 0 && Start.InDepot;
 
     /// <summary>Load when the vehicle leaves its start: loads aboard and all drop-offs of the route.</summary>
-    public LoadVector InitialLoad => Vehicle.Capacity - _room[0];
+    public LoadVector InitialLoad => _schedule.InitialLoad;
 
     /// <summary>Earliest end of the last tour, microseconds.</summary>
-    public long ReturnTime => IsDetailed ? _duty.EndTime : _legs[Count].Leave + _legs[Count + 1].Time;
+    public long ReturnTime => _schedule.Return.Micros;
 
     /// <summary>Whether the current tour has no more stops: the vehicle returns to its depot next.</summary>
     public bool IsTourOver => _stops.Count == 0 || _stops[0].Kind == StopKind.Reload;
 
     /// <summary>When the vehicle leaves its start: at once, or, if its working time counts, as late as it can without
     /// being back later.</summary>
-    public long LeaveTime => IsDetailed ? _duty.LeaveTime : Start.Time;
+    public long LeaveTime => _schedule.Departure.Micros;
 
     /// <summary>The break that is due before the next leg: its number and start; null if there is none.</summary>
-    public (int Break, long At)? NextBreak => Vehicle.Duty?.Breaks is null ? null : _duty.NextBreak;
+    public (int Break, long At)? NextBreak => _schedule.Visits[0] is { HasBreak: true } next
+        ? (next.BreakNumber, next.Break.BeginFrom(_schedule.Departure).Micros)
+        : null;
 
     /// <summary>The charger to which the vehicle drives before its next stop, and the range that it gains there in
     /// millimetres; null if it drives on directly.</summary>
-    public (Stop Stop, long Gain)? NextCharge => _onRoads?.NextCharge;
-
-    /// <summary>The stops, for loops that cannot afford an interface call for each.</summary>
-    internal ReadOnlySpan<Stop> StopSpan => CollectionsMarshal.AsSpan(_stops);
-
-    /// <summary>Working time that is neither driving nor service, microseconds.</summary>
-    internal long Waited => _duty.Waited;
-
-    /// <summary>How much longer the vehicle may drive, microseconds.</summary>
-    internal long DrivingLeft => Vehicle.Duty?.MaxDrivingMicros - _duty.Driving ?? DutyRules.Unlimited;
-
-    /// <summary>Whether times are computed stop by stop.</summary>
-    private bool IsDetailed => _hasWindows || Vehicle.Duty is not null || Vehicle.Roads is not null;
-
-    private bool IsOverDuty => Vehicle.Duty is { } rules && (_duty.Duty > rules.MaxDutyMicros || DrivingLeft < 0);
+    public (Stop Stop, long Gain)? NextCharge =>
+        _schedule.Visits[0] is { Charge: { } gain } next ? (next.Node.Stop, gain.Millimetres) : null;
 
     /// <summary>The start state of a vehicle in its depot, at the given time or at the start of its shift if that is
     /// later.</summary>
@@ -128,17 +100,31 @@ public sealed partial class Route : IRestorable
         vehicle.Depot, Math.Max(nowMicros, vehicle.Shift.Ready), LoadVector.Zero, Driven: 0, InDepot: true);
 
     /// <summary>Earliest start of service at a stop, microseconds.</summary>
-    public long BeginOf(int index) => _legs[index + 1].Leave - _legs[index + 1].Service;
+    public long BeginOf(int index) => _schedule.Visits[_schedule.VisitOf(index)].Begin.Micros;
 
     /// <summary>Latest start of service at a stop that respects all later windows and the shift.</summary>
-    public long LatestOf(int index) => _legs[index + 1].Latest;
+    public long LatestOf(int index)
+    {
+        _schedule.FindLatest();
+        return _schedule.Visits[_schedule.VisitOf(index)].Latest.Micros;
+    }
 
     /// <summary>Load when the vehicle leaves a stop.</summary>
-    public LoadVector LoadAfter(int index) => Vehicle.Capacity - _room[index + 1];
+    public LoadVector LoadAfter(int index) => Vehicle.Capacity - Insertions.Segments.Halts[index + 1].Room;
 
     /// <summary>Distance from the previous stop (or the start) to a stop, millimetres; at index Count, to the end of
     /// the last tour.</summary>
-    public long LegTo(int index) => _legs[index + 1].Length;
+    public long LegTo(int index)
+    {
+        int first = index == 0 ? 0 : _schedule.VisitOf(index - 1) + 1;
+        long length = 0;
+        foreach (Visit visit in _schedule.Visits[first..(_schedule.VisitOf(index) + 1)])
+        {
+            length += visit.Trip.Millimetres;
+        }
+
+        return length;
+    }
 
     /// <summary>Index of the first stop of a request from <paramref name="from"/> on, or -1.</summary>
     public int IndexOf(int request, int from = 0)
@@ -155,32 +141,14 @@ public sealed partial class Route : IRestorable
     }
 
     /// <summary>An independent copy with the same start and stops.</summary>
-    public Route Copy() => new(Vehicle, Start, _stops, _table);
+    public Route Copy() => new(Vehicle, Start, _stops);
 
-    /// <summary>Becomes equal to another route with the same distances, without allocation.</summary>
+    /// <summary>Becomes equal to another route.</summary>
     public void CopyFrom(Route other)
     {
-        Grow(other.Count + 2);
-        CollectionsMarshal.SetCount(_stops, other.Count);
-        other.StopSpan.CopyTo(CollectionsMarshal.AsSpan(_stops));
-        Array.Copy(other._legs, _legs, other.Count + 2);
-        Array.Copy(other._room, _room, other.Count + 1);
         Vehicle = other.Vehicle;
-        _depot = other._depot;
-        _end = other._end;
-        Start = other.Start;
-        _origin = other._origin;
-        _tours = other._tours;
-        _hasWindows = other._hasWindows;
-        _duty = other._duty;
         Version = other.Version;
-        Length = other.Length;
-        Cost = other.Cost;
-        IsFeasible = other.IsFeasible;
-        if (Vehicle.Roads is not null)
-        {
-            (_onRoads ??= new RoadRoute(this)).CopyFrom(other._onRoads!);
-        }
+        Reset(other.Start, [.. other._stops]);
     }
 
     /// <summary>Replaces start and stops, for instance to restore an earlier plan.</summary>
@@ -188,7 +156,6 @@ public sealed partial class Route : IRestorable
     {
         _stops.Clear();
         _stops.AddRange(stops);
-        NoteTours();
         StartFrom(start);
     }
 
@@ -202,9 +169,13 @@ public sealed partial class Route : IRestorable
     /// <summary>Moves the start: the vehicle drove on, or time has passed.</summary>
     public void StartFrom(RouteStart start)
     {
+        if (_vehicle?.Spec.Roads != Vehicle.Roads)
+        {
+            _nodes.Clear();
+        }
+
         Start = start;
-        (_origin, _depot) = (SiteAt(start.Place), SiteAt(Vehicle.Depot));
-        _end = Vehicle.End is { } end ? SiteAt(end) : _depot;
+        _vehicle = new RouteVehicle(Vehicle, start);
         Reschedule();
     }
 
@@ -213,6 +184,7 @@ public sealed partial class Route : IRestorable
     {
         Stop first = _stops[0];
         _stops.RemoveAt(0);
+        _nodes.RemoveAt(0);
         StartFrom(after);
         return first;
     }
@@ -234,49 +206,22 @@ public sealed partial class Route : IRestorable
         Retime(Vehicle with
         {
             Shift = shift with { Due = Math.Max(shift.Due, ReturnTime) },
-            Duty = !IsOverDuty ? Vehicle.Duty : Vehicle.Duty! with
-            {
-                MaxDutyMicros = Math.Max(Vehicle.Duty.MaxDutyMicros, _duty.Duty),
-                MaxDrivingMicros = Vehicle.Duty.MaxDrivingMicros - Math.Min(0, DrivingLeft),
-            },
+            Duty = _schedule.KeepsLimits() ? Vehicle.Duty : _schedule.ExtendedLimits(),
         });
     }
 
     /// <summary>Index of the first late stop, Count if only the return is late or the duty too long, or -1.</summary>
-    public int FirstLate() => Enumerable.Range(0, Count).FirstOrDefault(
-        k => BeginOf(k) > _stops[k].Window.Due, ReturnTime > Vehicle.Shift.Due || IsOverDuty ? Count : -1);
-
-    /// <summary>Inserts a request at a position that <see cref="BestInsertion"/> returned for this unchanged
-    /// route.</summary>
-    public void Insert(TransportRequest request, Insertion at)
+    public int FirstLate()
     {
-        ArgumentNullException.ThrowIfNull(request);
-        if (!at.IsFeasible)
+        for (int k = 0; k < Count; k++)
         {
-            throw new ArgumentException($"Request [{request.Name}] has no feasible position here.", nameof(at));
+            if (BeginOf(k) > _stops[k].Window.Due)
+            {
+                return k;
+            }
         }
 
-        // The delivery first: its index refers to the stops before the pickup is inserted.
-        bool isLoadedInDepot = request.Pickup is null && LeavesDepotBefore(at.DeliveryBefore);
-        StopKind kind = StopKind.Delivery;
-        if (request.IsCollected)
-        {
-            kind = StopKind.Collection;
-        }
-        else if (isLoadedInDepot)
-        {
-            kind = StopKind.DropOff;
-        }
-
-        var delivery = new Stop(request, kind, request.Delivery);
-        _stops.Insert(at.DeliveryBefore, delivery);
-        if (delivery.Kind == StopKind.Delivery)
-        {
-            _stops.Insert(at.PickupBefore, PickupOf(request));
-        }
-
-        _hasWindows |= HasWindows(request);
-        Reschedule();
+        return ReturnTime <= Vehicle.Shift.Due && _schedule.KeepsLimits() ? -1 : Count;
     }
 
     /// <summary>Removes a request. Returns false if it has no stop here.</summary>
@@ -299,9 +244,10 @@ public sealed partial class Route : IRestorable
     /// <returns>Whether they were removed.</returns>
     public bool TryRemoveAll(Func<int, bool> isChosen)
     {
-        Stop[]? before = IsFeasible && IsDetailed ? [.. _stops] : null;
+        bool wasFeasible = IsFeasible;
+        Stop[] before = [.. _stops];
         RemoveAll(isChosen);
-        if (before is null || IsFeasible)
+        if (IsFeasible || !wasFeasible)
         {
             return true;
         }
@@ -310,164 +256,57 @@ public sealed partial class Route : IRestorable
         return false;
     }
 
-    /// <summary>Whether a tour ends and another begins at an index; false at <see cref="Count"/>.</summary>
-    internal bool IsReloadAt(int index) => _tours > 1 && index < Count && _stops[index].Kind == StopKind.Reload;
+    void IRestorable.OnRestored() => Retime(_roads is null ? Vehicle : Vehicle with { Roads = _roads });
 
-    private long Way(ServiceSite from, ServiceSite to) =>
-        _table is null ? Vehicle.Way(from.Place, to.Place) : _table.Way(from.Node, to.Node);
-
-    private ServiceSite SiteAt(Vec3 place) => new(place, TimeWindow.Always, 0, _table?.NumberOf(place) ?? -1);
-
-    void IRestorable.OnRestored()
-    {
-        if (_roads is not null)
-        {
-            Vehicle = Vehicle with { Roads = _roads };
-        }
-
-        NoteTours();
-        StartFrom(Start);
-    }
-
-    /// <summary>Notes whether there are several tours, which <see cref="Reschedule"/> counts, and stops with several
-    /// windows.</summary>
-    private void NoteTours()
-    {
-        _tours = _stops.Exists(static s => s.Kind == StopKind.Reload) ? 2 : 1;
-        _hasWindows = _stops.Exists(static s => s.Site.Windows is not null);
-    }
-
-    /// <summary>Recomputes the whole schedule: linear in the number of stops.</summary>
     private void Reschedule()
     {
-        if (_tours > 1)
-        {
-            _tours = Tours.DropEmpty(_stops, Start.InDepot);
-        }
+        Tours.DropEmpty(_stops, Start.InDepot);
+        UpdateNodes();
+        IsFeasible = Evaluate();
+        Length = _schedule.Length.Millimetres;
+        Cost = _schedule.Cost;
+        _hasSegments = false;
+    }
 
-        int n = _stops.Count;
-        Grow(n + 2);
-        ReadOnlySpan<Stop> stops = StopSpan;
-        LoadVector load = LoadAtStart(stops);
-        LoadVector capacity = Vehicle.Capacity;
-        _room[0] = capacity - load;
-        bool fits = _room[0].IsNonNegative;
-        bool isFeasible = true;
-        _legs[0].At = _table is null ? 0 : _origin.Node;
-        _legs[0].Leave = Start.Time;
-        Length = 0;
-        long driven = Start.Driven;
-        ServiceSite from = _origin;
-        for (int k = 1; k <= n; k++)
+    /// <summary>Most changes insert or remove a few stops, so the nodes of the others are used again.</summary>
+    private void UpdateNodes()
+    {
+        const int Lookahead = 8;
+        for (int k = 0; k < _stops.Count; k++)
         {
-            ref readonly Stop stop = ref stops[k - 1];
-            ServiceSite site = stop.Site;
-            long begin = Math.Max(Arrive(k, from, site), site.Window.Ready);
-            _legs[k].Leave = begin + site.ServiceMicros;
-            if (stop.Kind == StopKind.Reload)
+            int old = k;
+            int end = Math.Min(_nodes.Count, k + Lookahead);
+            while (old < end && !_nodes[old].IsOf(_stops[k]))
             {
-                // What is still aboard then has missed its delivery.
-                fits &= load == Tours.CollectedIn(stops[..(k - 1)], Start.Collected);
-                isFeasible &= driven + Length <= Vehicle.RangeMillimetres;
-                load = Tours.LoadFor(stops[k..]);
-                driven = -Length;
+                old++;
             }
 
-            load += stop.Change;
-            _room[k] = capacity - load;
-            isFeasible &= begin <= site.Window.Due;
-            fits &= load.IsNonNegative && _room[k].IsNonNegative;
-            from = site;
+            if (old < end)
+            {
+                _nodes.RemoveRange(k, old - k);
+            }
+            else
+            {
+                _nodes.Insert(k, _vehicle.NodeOf(_stops[k]));
+            }
         }
 
-        if (Vehicle.Roads is not null)
-        {
-            IsFeasible = ScheduleOnRoads() && fits;
-            return;
-        }
-
-        long end = Arrive(n + 1, from, _end);
-        if (IsIdle && Vehicle.End is not null)
-        {
-            // It leaves its depot only if it gets a stop.
-            Length = 0;
-            _legs[1].Length = 0;
-            _legs[1].Time = 0;
-            end = Start.Time;
-        }
-
-        isFeasible &= fits && end <= Vehicle.Shift.Due;
-        IsFeasible = isFeasible && driven + Length <= Vehicle.RangeMillimetres;
-        Cost = IsIdle ? 0 : ((Start.Driven + Length) * Vehicle.CostPerMillimetre) + (_tours * Vehicle.FixedCost);
-        long latest = _legs[n + 1].Latest = Vehicle.Shift.Due;
-        for (int k = n; k > 0; k--)
-        {
-            latest = Math.Min(stops[k - 1].Site.Window.Due, latest - _legs[k + 1].Time - _legs[k].Service);
-            _legs[k].Latest = latest;
-        }
-
-        if (IsDetailed)
-        {
-            Detail();
-        }
+        _nodes.RemoveRange(_stops.Count, _nodes.Count - _stops.Count);
     }
 
-    /// <summary>Replaces the lengths, times and cost of straight lines by those of roads.</summary>
-    /// <returns>Whether all limits but the capacity are respected.</returns>
-    private bool ScheduleOnRoads()
+    private bool Evaluate()
     {
-        _onRoads ??= new RoadRoute(this);
-        bool isFeasible = _onRoads.Schedule(_origin, _end, _legs, out _duty);
-        Length = _onRoads.Length;
-        Cost = IsIdle ? 0 : _onRoads.Cost + (Start.Driven * Vehicle.CostPerMillimetre) + (_tours * Vehicle.FixedCost);
-        return isFeasible && _duty.AllowsStops(Vehicle, 0);
-    }
-
-    /// <summary>Replaces the times of the schedule by exact ones, and adds the cost of working time.</summary>
-    private void Detail()
-    {
-        long busy = _legs[Count + 1].Time;
-        for (int k = 1; k <= Count; k++)
+        _schedule.Begin(_vehicle, _nodes.Count);
+        Node at = _vehicle.Origin;
+        Instant leave = _vehicle.StartTime;
+        foreach (Node node in _nodes)
         {
-            busy += _legs[k].Time + (IsReloadAt(k - 1) ? 0 : _legs[k].Service);
+            Trip trip = _vehicle.TripBetween(at, node, leave);
+            _schedule.Add(trip, node);
+            leave = node.BeginAt(leave + trip.Duration) + node.StayAfter(at);
+            at = node;
         }
 
-        DutySchedule schedule = ScheduleWith(null, -1, null, -1);
-        IsFeasible &= schedule.Compute(Vehicle, Start);
-        schedule.FindLatest(Vehicle.Shift.Due);
-        _duty = DutyTimes.Of(this, schedule, busy);
-        IsFeasible &= _duty.AllowsStops(Vehicle, 0);
-        Cost += Vehicle.Duty?.CostOf(_duty.Worked) ?? 0;
-        for (int k = 0; k < Count; k++)
-        {
-            _legs[k + 1].Leave = schedule.BeginOf(k) + _legs[k + 1].Service;
-            _legs[k + 1].Latest = schedule.LatestOf(k);
-        }
-    }
-
-    /// <summary>Sets the leg to a site; returns the arrival time.</summary>
-    private long Arrive(int index, ServiceSite from, ServiceSite to)
-    {
-        ref RouteLeg leg = ref _legs[index];
-        leg.At = _table is null ? index : to.Node;
-        leg.Length = Way(from, to);
-        leg.Time = Vehicle.TravelMicros(leg.Length);
-        leg.Ready = to.Window.Ready;
-        leg.Service = to.ServiceMicros;
-        Length += leg.Length;
-        return _legs[index - 1].Leave + leg.Time;
-    }
-
-    private LoadVector LoadAtStart(ReadOnlySpan<Stop> stops) =>
-        Start.InDepot ? Start.Load + Tours.LoadFor(stops) : Start.Load;
-
-    private void Grow(int size)
-    {
-        if (_legs.Length < size)
-        {
-            int capacity = Math.Max(size, 2 * _legs.Length);
-            Array.Resize(ref _legs, capacity);
-            Array.Resize(ref _room, capacity);
-        }
+        return _schedule.Evaluate(_vehicle.TripBetween(at, _vehicle.End, leave), isTrial: false);
     }
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Runtime.CompilerServices;
 using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Random;
@@ -105,6 +106,7 @@ public sealed record VehicleSpec(
     }
 
     /// <summary>Travel time for a distance at the vehicle's own speed, microseconds, rounded up.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public long TravelMicros(long millimetres) => ((millimetres * PaceNanos) + 999) / 1000;
 
     /// <summary>Its trip between two places if it leaves at a time, in microseconds.</summary>

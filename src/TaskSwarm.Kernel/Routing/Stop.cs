@@ -69,21 +69,3 @@ public readonly record struct RouteStart(Vec3 Place, long Time, LoadVector Load,
     /// rules.</summary>
     public DutyLog? Duty { get; init; }
 }
-
-/// <summary>A route's start (index 0), stop (from 1) or end (last), with the leg that leads there.</summary>
-internal struct RouteLeg
-{
-    /// <summary>Index into the distances to a site.</summary>
-    public int At;
-
-    public long Length;
-    public long Time;
-    public long Ready;
-    public long Service;
-
-    /// <summary>Earliest departure.</summary>
-    public long Leave;
-
-    /// <summary>Latest start of service that keeps the rest feasible.</summary>
-    public long Latest;
-}

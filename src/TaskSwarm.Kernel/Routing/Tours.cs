@@ -9,42 +9,25 @@ internal static class Tours
     public static readonly TransportRequest NoRequest = new(
         -1, "reload", LoadVector.Zero, null, new ServiceSite(Vec3.Zero, TimeWindow.Always, 0));
 
-    /// <summary>The loads that are put aboard in the depot for the tour that begins with the first of the
-    /// stops.</summary>
-    public static LoadVector LoadFor(ReadOnlySpan<Stop> stops)
+    /// <summary>The stop between two tours of a vehicle.</summary>
+    public static Stop ReloadOf(VehicleSpec vehicle) => ReloadAt(vehicle.Depot, vehicle.TurnaroundMicros);
+
+    public static Stop ReloadAt(Vec3 place, long stayMicros) =>
+        new(NoRequest, StopKind.Reload, new ServiceSite(place, TimeWindow.Always, stayMicros));
+
+    /// <summary>The stop that ends a request on a tour that begins in the depot.</summary>
+    public static Stop LastStopOf(TransportRequest request)
     {
-        LoadVector load = LoadVector.Zero;
-        for (int k = 0; k < stops.Length && stops[k].Kind != StopKind.Reload; k++)
+        if (request.IsCollected)
         {
-            if (stops[k].Kind == StopKind.DropOff)
-            {
-                load = load + stops[k].Request.Load;
-            }
+            return new Stop(request, StopKind.Collection, request.Delivery);
         }
 
-        return load;
-    }
-
-    /// <summary>The loads that are aboard for the depot when the tour of the last stop ends.</summary>
-    public static LoadVector CollectedIn(ReadOnlySpan<Stop> stops, in LoadVector atStart)
-    {
-        LoadVector load = LoadVector.Zero;
-        for (int k = stops.Length - 1; k >= 0; k--)
-        {
-            if (stops[k].Kind == StopKind.Reload)
-            {
-                return load;
-            }
-
-            load += stops[k].Collected;
-        }
-
-        return load + atStart;
+        return new Stop(request, request.Pickup is null ? StopKind.DropOff : StopKind.Delivery, request.Delivery);
     }
 
     /// <summary>Removes visits to the depot that no longer separate two tours.</summary>
-    /// <returns>The number of tours.</returns>
-    public static int DropEmpty(List<Stop> stops, bool startsInDepot)
+    public static void DropEmpty(List<Stop> stops, bool startsInDepot)
     {
         for (int k = stops.Count - 1; k >= 0; k--)
         {
@@ -54,7 +37,5 @@ internal static class Tours
                 stops.RemoveAt(k);
             }
         }
-
-        return 1 + stops.Count(static stop => stop.Kind == StopKind.Reload);
     }
 }

@@ -4,6 +4,7 @@ using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Logistics.Agents;
 using TaskSwarm.Routing;
+using TaskSwarm.Routing.Slack;
 using TaskSwarm.Scenarios.Format;
 using static System.FormattableString;
 
@@ -27,7 +28,7 @@ internal sealed class SlackPlanner : ISlackPlanner
 
     private readonly ScenarioReading<LogisticsSections> _scenario;
     private readonly FleetPlan _plan;
-    private readonly SlackSchedule _schedule;
+    private readonly SlackTerm _slack;
     private readonly RandomStream _random;
     private readonly double _chance;
     private readonly double _costOfOrder;
@@ -60,7 +61,8 @@ internal sealed class SlackPlanner : ISlackPlanner
         };
         Usual = SequentialHost.Run(run);
         _costOfOrder = Math.Max(1, Usual.Metrics.Values["cost.total"] * PlanTerms.Unit / plan.Requests.Count);
-        _schedule = new SlackSchedule(plan, scenario.Sections.Variation, vehicles, chance);
+        _slack = new SlackTerm(
+            new ExpectedDelays(plan, scenario.Sections.Variation, vehicles), chance, plan.Requests.Count);
     }
 
     public RunResult Usual { get; }
@@ -79,16 +81,16 @@ internal sealed class SlackPlanner : ISlackPlanner
         }
 
         PlanTerms terms =
-            _plan.Terms with { Risk = _schedule.Price, MovePrice = _plan.Terms.MovePrice ?? (long)_costOfOrder };
+            _plan.Terms with { Slack = _slack, MovePrice = _plan.Terms.MovePrice ?? (long)_costOfOrder };
         foreach ((double price, double effort, Cooling cooling) in isFirst ? Stages : Stages[^2..])
         {
-            _schedule.PriceOfMinute = price * _costOfOrder;
+            _slack.PriceOfMinute = price * _costOfOrder;
             _problem = With(Search(_problem, terms, effort, cooling).Routes);
         }
 
-        Route[] routes = [.. _problem.Vehicles.Select(van => new Route(van.Vehicle, van.Start, van.Stops))];
-        var draft = new Draft(new RoutingModel([], routes, _problem.Places(), PlanTerms.None), _random);
-        return [["vehicle", "what", "order", "departure"], .. draft.Routes.Where(r => !r.IsIdle).SelectMany(RowsOf)];
+        IEnumerable<string[]> rows =
+            _slack.TimesOf(_problem).SelectMany(route => RowsOf(route.Vehicle.Name, route.Stops));
+        return [["vehicle", "what", "order", "departure"], .. rows];
     }
 
     /// <summary>The effort is that for each order; small problems need less.</summary>
@@ -116,30 +118,28 @@ internal sealed class SlackPlanner : ISlackPlanner
             {
                 double found = Math.Max(0.1, Spread.NormalQuantile(missed[id].DefaultIfEmpty(_chance).Min()));
                 factor = Math.Clamp(Spread.NormalQuantile(_chance) / found, factor, 2);
-                _schedule.Caution[id] *= factor * factor;
+                _slack.Caution[id] *= factor * factor;
             }
         }
 
         return missed.Count > 0;
     }
 
-    private IEnumerable<string[]> RowsOf(SearchRoute route)
+    private IEnumerable<string[]> RowsOf(string van, TimedStop[] stops)
     {
-        (long?[] departures, int[] breaks) = _schedule.TimesOf(route);
-        string van = route.Vehicle.Spec.Name;
-        for (int k = 1; k <= route.Count; k++)
+        foreach ((Stop stop, long? departure, int breaks) in stops)
         {
-            if (departures[k] - _scenario.Sections.Planning.Micros is { } micros)
+            if (departure - _scenario.Sections.Planning.Micros is { } micros)
             {
                 yield return [van, "start", "", Invariant($"{(micros + 999_999) / 1_000_000}s")];
             }
 
-            for (int b = breaks[k - 1]; k > 1 && b < breaks[k]; b++)
+            for (int b = 0; b < breaks; b++)
             {
                 yield return [van, "break", "", ""];
             }
 
-            if (route.NodeAt(k).Stop is { Kind: not StopKind.Reload } stop)
+            if (stop.Kind != StopKind.Reload)
             {
                 yield return [van, stop.Kind == StopKind.Pickup ? "pickup" : "delivery", stop.Request.Name, ""];
             }

@@ -55,19 +55,25 @@ internal sealed class PlannedTimes(bool isBinding)
     /// and waits at the door. Where routes can change, a new stop may need an earlier start.</summary>
     public long DepartureOf(Route route, long own, bool isAsIs)
     {
-        StopTiming? timing = !AppliesTo(route) ? null : TimingOf(route, route.Stops[0]);
-        if (timing is null || !route.Start.InDepot)
+        if (!AppliesTo(route) || TimingOf(route, route.Stops[0]) is not { } timing)
         {
-            return timing is null ? own : route.Start.Time;
+            return own;
+        }
+
+        if (!route.Start.InDepot)
+        {
+            return route.Start.Time;
         }
 
         long planned =
             timing.Departure is { } at && (at < own - Rounding || (isAsIs && at > own + Rounding)) ? at : own;
-        long rested =
-            route.Start.Duty is { } log && !timing.RestsOnRoad && BreakBefore(route, route.Stops[0]) is { } due
-            ? route.Vehicle.Duty!.Breaks![due].EndFrom(log.Back)
-            : long.MaxValue;
-        return Math.Max(Math.Max(planned, route.Start.Time), rested < long.MaxValue ? rested : 0);
+        long departure = Math.Max(planned, route.Start.Time);
+        if (route.Start.Duty is not { } log || timing.RestsOnRoad || BreakBefore(route, route.Stops[0]) is not { } due)
+        {
+            return departure;
+        }
+
+        return Math.Max(departure, route.Vehicle.Duty!.Breaks![due].EndFrom(log.Back) ?? 0);
     }
 
     /// <summary>The break to take before the next leg. One on the road that cannot begin yet is left for the door,

@@ -1,4 +1,4 @@
-namespace TaskSwarm.Logistics.Days;
+namespace TaskSwarm.Routing.Slack;
 
 /// <summary>An uncertain instant, in microseconds: its mean, the variance and third cumulant of its independent delays,
 /// and the standard deviation of those that a jam causes together.</summary>

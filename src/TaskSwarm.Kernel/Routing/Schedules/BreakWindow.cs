@@ -1,0 +1,32 @@
+using System.Runtime.CompilerServices;
+
+namespace TaskSwarm.Kernel.Routing.Schedules;
+
+/// <summary>The rule of a <see cref="DriverBreak"/>: it begins within its window, at a stop or in the depot, and the
+/// driver waits for the window if need be. Evaluator, segments and slack all take it from here.</summary>
+internal readonly record struct BreakWindow(Instant Ready, Instant Due, Duration Takes)
+{
+    public static BreakWindow Of(DriverBreak rest) =>
+        new(new Instant(rest.Window.Ready), new Instant(rest.Window.Due), new Duration(rest.DurationMicros));
+
+    /// <summary>Its earliest end in the depot, before the first tour.</summary>
+    public Instant EndBeforeShift => EndFrom(default);
+
+    /// <summary>When a driver who is free from a time on begins it, even if that is too late.</summary>
+    public Instant BeginFrom(Instant free) => Instant.Max(free, Ready);
+
+    /// <summary>When a driver who is free from a time on has had it; never, if that is too late.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public Instant EndFrom(Instant free) => BeginFrom(free) <= Due ? BeginFrom(free) + Takes : Instant.Never;
+
+    /// <summary>By when a driver must be free to have had it by a time; too early, if that cannot be.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public Instant LatestBeginFor(Instant end) =>
+        end - Takes < Ready ? Instant.TooEarly : Instant.Min(end - Takes, Due);
+
+    /// <summary>By when the last tour must end if the break is to follow it.</summary>
+    /// <param name="shiftEnd">The end of the shift.</param>
+    /// <param name="isInShift">Whether it must then end within the shift; see
+    /// <see cref="DutyRules.TakesAllBreaks"/>.</param>
+    public Instant LatestReturn(Instant shiftEnd, bool isInShift) => isInShift ? LatestBeginFor(shiftEnd) : Due;
+}

@@ -1,0 +1,310 @@
+using System.Runtime.CompilerServices;
+
+namespace TaskSwarm.Kernel.Routing.Schedules;
+
+/// <summary>
+/// Finds the cheapest position of a request in a route (Solomon, Operations Research 35, 1987). Segments sort out the
+/// positions that cannot be feasible and estimate the others; the evaluator tries those, in the order of their
+/// estimates. A position is given by the halts after which the request's stops go.
+/// </summary>
+internal sealed class CheapestInsertion
+{
+    /// <summary>The feasible positions in a tour that are compared at least where estimates are no lower bounds.
+    /// </summary>
+    private const int FewestTrials = 4;
+
+    /// <summary>The positions in a tour that a vehicle which charges tries at most: each takes a search for chargers,
+    /// and where the shortest detours fail, longer ones seldom fit.</summary>
+    private const int MaxChargedTrials = 12;
+
+    private readonly RouteEvaluator _trial = new();
+    private readonly List<(long Estimate, int Pickup, int Delivery)> _untried = [];
+    private RouteVehicle _vehicle = null!;
+    private RouteEvaluator _current = null!;
+    private bool _estimatesAreExact;
+    private bool _estimatesAreBounds;
+    private Node? _pickup;
+    private Node _delivery = null!;
+    private Insertion _best;
+
+    /// <summary>On straight lines: the way between each halt and the delivery, measured at first use; else -1.
+    /// </summary>
+    private long[] _waysToDelivery = [];
+
+    public RouteSegments Segments { get; } = new();
+
+    private Halt[] Halts => Segments.Halts;
+
+    /// <summary>Prepares for the route that an evaluator has walked.</summary>
+    public void Prepare(RouteVehicle vehicle, RouteEvaluator current, List<Node> nodes)
+    {
+        _vehicle = vehicle;
+        _current = current;
+        _estimatesAreBounds = vehicle.HasFixedTrips;
+        _estimatesAreExact = vehicle.HasFixedTrips && vehicle.SegmentsKnowDuty && !vehicle.HasMaxStops
+            && vehicle.PerDrivingMicro == 0;
+        Segments.Begin(vehicle, nodes.Count);
+        foreach (Node node in nodes)
+        {
+            Segments.Add(TripAfter(Segments.Count, node), node);
+        }
+
+        Segments.Finish(TripAfter(Segments.Count, vehicle.End));
+    }
+
+    /// <summary>The cheapest feasible position of a request.</summary>
+    /// <param name="request">The request.</param>
+    /// <param name="pickup">Its pickup; for a load from the depot, the one that a vehicle on tour would make.</param>
+    public Insertion Find(TransportRequest request, Stop pickup)
+    {
+        _best = Insertion.None;
+        if (_waysToDelivery.Length < Halts.Length)
+        {
+            _waysToDelivery = new long[Halts.Length];
+        }
+
+        _waysToDelivery.AsSpan(0, Segments.Count + 2).Fill(-1);
+        for (int first = 0; first <= Segments.Count; first = Halts[first].LastOfTour + 1)
+        {
+            bool leavesDepot = first > 0 || _vehicle.Start.InDepot;
+            if (request.IsCollected || (request.Pickup is null && leavesDepot))
+            {
+                _pickup = null;
+                _delivery = _vehicle.NodeOf(Tours.LastStopOf(request));
+                ScanSingleStop(first);
+            }
+            else if (request.Pickup is not null || _vehicle.Spec.TurnaroundMicros == 0)
+            {
+                _pickup = _vehicle.NodeOf(pickup);
+                _delivery = _vehicle.NodeOf(new Stop(request, StopKind.Delivery, request.Delivery));
+                ScanPairs(first, _pickup);
+            }
+
+            TryPositions();
+        }
+
+        return _best;
+    }
+
+    /// <summary>Whether there is time for some nodes after a halt, even without a way to the depot.</summary>
+    public bool HasTimeFor(ReadOnlySpan<Node> nodes, int halt)
+    {
+        var detour = new Detour(Halts[halt]);
+        foreach (Node node in nodes)
+        {
+            if (!detour.Visit(_vehicle, TripTo(node, detour), node))
+            {
+                return false;
+            }
+        }
+
+        return detour.Rejoin(_vehicle, TripTo(Halts[halt + 1].Node, detour), Halts[halt + 1]);
+    }
+
+    /// <summary>A load from the depot is aboard from the start of the tour, so it must fit up to its stop.</summary>
+    private void ScanSingleStop(int first)
+    {
+        TransportRequest request = _delivery.Stop.Request;
+        LoadVector carried = _delivery.FromDepot;
+        int firstDelivery = Segments.FirstWithRoomFor(first, request.Kept);
+        for (int k = first; k <= Halts[first].LastOfTour && carried.FitsIn(Halts[k].Room); k++)
+        {
+            if (k >= firstDelivery && MayFollow(_delivery, k, Halts[k].Head) && MayBeCheaper(Distance.Zero, k))
+            {
+                Deliver(new Detour(Halts[k]), first, k, k);
+            }
+        }
+    }
+
+    private void ScanPairs(int first, Node pickup)
+    {
+        TransportRequest request = _delivery.Stop.Request;
+        int last = Halts[first].LastOfTour;
+        int firstDelivery = Segments.FirstWithRoomFor(first, request.Kept);
+        for (int i = first; i <= last && Halts[i].Head.Leave <= pickup.Due; i++)
+        {
+            if (MayFollow(pickup, i, Halts[i].Head) && request.Load.FitsIn(Halts[i].Room)
+                && !(i > first && Segments.IsLoadedTogether(i, pickup)))
+            {
+                ScanDeliveries(first, pickup, i, firstDelivery);
+            }
+
+            if (_estimatesAreBounds)
+            {
+                // A good position found early spares the trials of later ones.
+                TryPositions();
+            }
+        }
+    }
+
+    /// <summary>Tries the delivery after each halt from that of the pickup on, as long as the load fits aboard.
+    /// </summary>
+    private void ScanDeliveries(int first, Node pickup, int afterHalt, int firstDelivery)
+    {
+        var detour = new Detour(Halts[afterHalt]);
+        if (!detour.Visit(_vehicle, TripTo(pickup, detour), pickup)
+            || detour.Head.Leave > Halts[afterHalt + 1].Tail.LeaveRested)
+        {
+            return;
+        }
+
+        for (int k = afterHalt; detour.Head.Leave <= _delivery.Due && pickup.Change.FitsIn(Halts[k].Room); k++)
+        {
+            if (k >= firstDelivery && MayFollow(_delivery, k, detour.Head)
+                && (k == afterHalt || MayBeCheaper(detour.Distance, k)))
+            {
+                Deliver(detour, first, afterHalt, k);
+            }
+
+            if (k == Halts[first].LastOfTour)
+            {
+                return;
+            }
+
+            ref Halt next = ref Halts[k + 1];
+            Trip trip = k == afterHalt || _vehicle.HasTripsByHour ? TripTo(next.Node, detour) : next.Trip;
+            if (!detour.Rejoin(_vehicle, trip, next) || IsTooLong(detour.Distance))
+            {
+                return;
+            }
+        }
+    }
+
+    /// <summary>Whether a node could follow a head that ends after a halt if its trips took no time. That sorts out
+    /// most positions before a trip is measured.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private bool MayFollow(Node node, int halt, HeadSegment head) => head.Leave <= node.Due
+        && Instant.Max(head.Leave, node.Ready) + node.Service <= Halts[halt + 1].Tail.LeaveRested;
+
+    /// <summary>On straight lines a delivery never shortens a detour; on roads it can.</summary>
+    private bool IsTooLong(Distance extra) => !_vehicle.HasRoads && CostOf(extra) >= _best.Cost;
+
+    /// <summary>Whether a delivery between a halt and the next can be the cheapest, judged by its length alone.
+    /// </summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private bool MayBeCheaper(Distance extra, int halt) => _vehicle.HasRoads
+        || !IsTooLong(extra + WayToDelivery(halt) + WayToDelivery(halt + 1) - Halts[halt + 1].Trip.Distance);
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private Distance WayToDelivery(int halt)
+    {
+        if (_waysToDelivery[halt] < 0)
+        {
+            _waysToDelivery[halt] = _vehicle.Spec.Way(Halts[halt].Node.At.Place, _delivery.At.Place);
+        }
+
+        return new Distance(_waysToDelivery[halt]);
+    }
+
+    private void Deliver(Detour detour, int firstOfTour, int pickup, int delivery)
+    {
+        ref Halt next = ref Halts[delivery + 1];
+        if (!detour.Visit(_vehicle, TripTo(_delivery, detour), _delivery)
+            || !detour.Rejoin(_vehicle, TripTo(next.Node, detour), next)
+            || detour.Distance > Halts[firstOfTour].SpareRange)
+        {
+            return;
+        }
+
+        long estimate = CostOf(detour.Distance) + CostOfTime(detour);
+        if (_estimatesAreBounds && estimate >= _best.Cost)
+        {
+            return;
+        }
+
+        if (_estimatesAreExact)
+        {
+            _best = new Insertion(estimate, pickup, delivery);
+            return;
+        }
+
+        _untried.Add((estimate, pickup, delivery));
+    }
+
+    private long CostOf(Distance extra) =>
+        (extra.Millimetres * _vehicle.Spec.CostPerMillimetre) + (Segments.IsIdle ? _vehicle.Spec.FixedCost : 0);
+
+    /// <summary>At best, a detour first uses up the time that the driver waits anyway.</summary>
+    private long CostOfTime(in Detour detour)
+    {
+        if (_vehicle.Spec.Duty is not { } rules)
+        {
+            return 0;
+        }
+
+        Duration worked = detour.Busy;
+        if (worked > Duration.Zero)
+        {
+            worked = Duration.Max(Duration.Zero, worked - _current.Waited);
+        }
+
+        return rules.CostOf(worked.Micros, _vehicle.HasRoads ? detour.Driving.Micros : 0);
+    }
+
+    private void TryPositions()
+    {
+        if (_untried.Count == 0)
+        {
+            return;
+        }
+
+        int toCompare = _estimatesAreBounds ? 0 : FewestTrials;
+        int trialsLeft = _vehicle.Charges ? MaxChargedTrials : int.MaxValue;
+        _untried.Sort();
+        foreach ((long estimate, int pickup, int delivery) in _untried)
+        {
+            if (trialsLeft == 0 || (estimate >= _best.Cost && toCompare <= 0))
+            {
+                break;
+            }
+
+            trialsLeft--;
+            if (!IsFeasible(pickup, delivery))
+            {
+                continue;
+            }
+
+            toCompare--;
+            long cost = _trial.Cost - _current.Cost;
+            if (cost < _best.Cost)
+            {
+                _best = new Insertion(cost, pickup, delivery);
+            }
+        }
+
+        _untried.Clear();
+    }
+
+    private bool IsFeasible(int pickup, int delivery)
+    {
+        _trial.Begin(_vehicle, Segments.Count + 2);
+        for (int k = 0; ; k++)
+        {
+            Node at = Halts[k].Node;
+            if (k == pickup && _pickup is not null)
+            {
+                _trial.Add(_vehicle.TripBetween(at, _pickup, Halts[k].Head.Leave), _pickup);
+                at = _pickup;
+            }
+
+            if (k == delivery)
+            {
+                _trial.Add(_vehicle.TripBetween(at, _delivery, Halts[k].Head.Leave), _delivery);
+                at = _delivery;
+            }
+
+            ref Halt next = ref Halts[k + 1];
+            Trip trip = at == Halts[k].Node ? next.Trip : _vehicle.TripBetween(at, next.Node, Halts[k].Head.Leave);
+            if (k == Segments.Count)
+            {
+                return _trial.Evaluate(trip, isTrial: true);
+            }
+
+            _trial.Add(trip, next.Node);
+        }
+    }
+
+    private Trip TripAfter(int halt, Node to) => _vehicle.TripBetween(Halts[halt].Node, to, Halts[halt].Head.Leave);
+
+    private Trip TripTo(Node to, in Detour from) => _vehicle.TripBetween(from.Last, to, from.Head.Leave);
+}

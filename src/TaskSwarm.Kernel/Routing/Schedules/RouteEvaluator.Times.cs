@@ -1,0 +1,182 @@
+using System.Runtime.CompilerServices;
+
+namespace TaskSwarm.Kernel.Routing.Schedules;
+
+/// <content>The times of the visits, given the breaks that are placed so far.</content>
+internal sealed partial class RouteEvaluator
+{
+    private bool _isByHour;
+
+    /// <summary>The departure that is being tried.</summary>
+    private Instant _earliest;
+
+    /// <summary>When the breaks that the driver has in the depot are over.</summary>
+    private Instant _freeInDepot;
+
+    /// <summary>The rule by which breaks fall due; null without one, and while it is left out.</summary>
+    private BreakRule? _rule;
+
+    /// <summary>When the vehicle leaves its start.</summary>
+    public Instant Departure { get; private set; }
+
+    /// <summary>The earliest end of the last tour.</summary>
+    public Instant Return { get; private set; }
+
+    public Duration Driving { get; private set; }
+
+    /// <summary>The sum of the times from leaving the depot to the end of each tour; zero if no rule needs it.
+    /// </summary>
+    public Duration Worked { get; private set; }
+
+    /// <summary>From first leaving the depot to the end of the last tour; zero if no rule needs it.</summary>
+    public Duration OnDuty { get; private set; }
+
+    /// <summary>Sets <see cref="Visit.Latest"/> so that the last tour ends within the shift.</summary>
+    public void FindLatest() => FindLatest(_vehicle.ShiftEnd);
+
+    private void FindLatest(Instant end)
+    {
+        Instant leave = end;
+        for (int k = Last; k >= 0; k--)
+        {
+            ref Visit visit = ref _visits[k];
+            visit.Latest = visit.Node.LatestBegin(leave - visit.Stay);
+            leave = LatestFree(k);
+        }
+    }
+
+    /// <summary>The latest time to leave for a visit, or to begin the break before it.</summary>
+    private Instant LatestFree(int index)
+    {
+        ref Visit visit = ref _visits[index];
+        Instant leave = visit.Latest - visit.Trip.Duration;
+        if (_isByHour)
+        {
+            leave = new Instant(
+                Spec.Roads!.LatestDeparture(Spec, WaypointAt(index - 1), WaypointAt(index), visit.Latest.Micros));
+        }
+
+        return visit.HasBreak ? Instant.Min(leave - visit.Break.Takes, visit.Break.Due) : leave;
+    }
+
+    /// <summary>Finds the earliest times; false if a window is missed.</summary>
+    private bool Walk(bool keepsBreaks)
+    {
+        bool isInTime = true;
+        WorkClock clock = Start.Duty?.Clock ?? default;
+        Duration driving = Duration.Zero;
+        Departure = Instant.Max(_earliest, _freeInDepot);
+        Instant time = Departure;
+        for (int k = 0; k < _count; k++)
+        {
+            ref Visit visit = ref _visits[k];
+            visit.Free = time;
+            visit.Clock = clock;
+            if (!keepsBreaks)
+            {
+                visit.Break = default;
+            }
+
+            (Duration trip, visit.Arrival, visit.Begin) = Reach(k, time, ref clock);
+            isInTime &= IsInTime(visit, time, visit.Begin);
+            isInTime &= _rule is null || IsReload(k) || visit.Stay.Micros <= _rule.Work;
+            time = visit.Begin + visit.Stay;
+            driving += trip;
+        }
+
+        Return = time;
+        Driving = driving;
+        Worked = Duration.Zero;
+        OnDuty = Duration.Zero;
+        return isInTime;
+    }
+
+    /// <summary>Takes the breaks before a visit, drives there, and waits for its window.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private (Duration Trip, Instant Arrival, Instant Begin) Reach(int index, Instant free, ref WorkClock clock)
+    {
+        ref Visit visit = ref _visits[index];
+        Instant leave = visit.HasBreak ? visit.Break.BeginFrom(free) + visit.Break.Takes : free;
+        if (_rule is not null)
+        {
+            return ReachByRule(_rule, index, leave, ref clock);
+        }
+
+        Duration trip = _isByHour ? TripByHour(index, leave) : visit.Trip.Duration;
+        return (trip, leave + trip, visit.Node.BeginAt(leave + trip));
+    }
+
+    private (Duration Trip, Instant Arrival, Instant Begin) ReachByRule(
+        BreakRule rule, int index, Instant leave, ref WorkClock clock)
+    {
+        ref Visit visit = ref _visits[index];
+        var departure = new Instant(rule.Departure(clock, leave.Micros));
+        Duration trip = _isByHour ? TripByHour(index, departure) : visit.Trip.Duration;
+        long arrival = rule.Drive(ref clock, leave.Micros, trip.Micros);
+        long begin = rule.Serve(ref clock, visit.Node.Stop.Site, arrival, visit.Stay.Micros);
+        return (trip, new Instant(arrival), new Instant(begin));
+    }
+
+    private Duration TripByHour(int index, Instant departure) =>
+        Spec.Roads!.Between(Spec, WaypointAt(index - 1), WaypointAt(index), departure.Micros).Duration;
+
+    private static bool IsInTime(in Visit visit, Instant free, Instant begin) =>
+        begin <= visit.Node.Due && (!visit.HasBreak || visit.Break.EndFrom(free) < Instant.Never);
+
+    /// <summary>The end of the last tour if the driver is free for a visit only at a later time; never, if a window is
+    /// then missed.</summary>
+    private Instant ReturnIfFreeAt(int index, Instant free)
+    {
+        WorkClock clock = _visits[index].Clock;
+        for (int k = index; k < _count; k++)
+        {
+            ref Visit visit = ref _visits[k];
+            if (_rule is null && free == visit.Free)
+            {
+                // Waiting has taken up the delay.
+                return Return;
+            }
+
+            Instant begin = Reach(k, free, ref clock).Begin;
+            if (!IsInTime(visit, free, begin))
+            {
+                return Instant.Never;
+            }
+
+            free = begin + visit.Stay;
+        }
+
+        return free;
+    }
+
+    /// <summary>Lets each tour begin as late as it can without a later return, and sums the working time. Under a
+    /// <see cref="BreakRule"/> the tours stay where they are, since their breaks would move.</summary>
+    private void LeaveLate()
+    {
+        FindLatest(Return);
+        WorkClock clock = _visits[0].Clock;
+        if (Start.InDepot)
+        {
+            Departure = _rule is null
+                ? Instant.Max(Departure, LatestFree(0))
+                : new Instant(_rule.Departure(clock, Departure.Micros));
+        }
+
+        Instant time = Departure;
+        Instant tourBegin = !Start.InDepot && Start.Duty is { } tour ? new Instant(tour.Left) : Departure;
+        for (int k = 0; k < _count; k++)
+        {
+            (_, Instant arrival, Instant begin) = Reach(k, time, ref clock);
+            time = begin + _visits[k].Stay;
+            if (IsReload(k))
+            {
+                Worked += arrival - tourBegin;
+                time = _rule is null ? Instant.Max(time, LatestFree(k + 1)) : time;
+                tourBegin = time;
+            }
+        }
+
+        Worked += time - tourBegin;
+        OnDuty = time - (Start.Duty is { } shift ? new Instant(shift.Since) : Departure);
+    }
+}

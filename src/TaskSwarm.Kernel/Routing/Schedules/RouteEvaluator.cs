@@ -1,0 +1,287 @@
+namespace TaskSwarm.Kernel.Routing.Schedules;
+
+/// <summary>A node that a route visits, with the trip that leads there, and what the evaluator finds for it.</summary>
+internal struct Visit
+{
+    public Node Node;
+    public Trip Trip;
+
+    /// <summary>The range that the vehicle gains if this is a charger; null at all other nodes.</summary>
+    public Distance? Charge;
+
+    /// <summary>The time of set-up and service, or of the turnaround.</summary>
+    public Duration Stay;
+
+    /// <summary>When the visit before is over.</summary>
+    public Instant Free;
+    public Instant Arrival;
+    public Instant Begin;
+
+    /// <summary>The latest start of service; see <see cref="RouteEvaluator.FindLatest()"/>.</summary>
+    public Instant Latest;
+
+    /// <summary>The driver's work at <see cref="Free"/>, if breaks follow a <see cref="BreakRule"/>.</summary>
+    public WorkClock Clock;
+
+    /// <summary>The break before the trip, with its number among the driver's; it takes no time if there is none.
+    /// </summary>
+    public BreakWindow Break;
+    public int BreakNumber;
+
+    public readonly bool HasBreak => Break.Takes > Duration.Zero;
+}
+
+/// <summary>
+/// Walks a route, and is the truth about it: whether it keeps all rules, when what happens, and what it costs. Call
+/// <see cref="Begin"/>, <see cref="Add"/> for each stop, and <see cref="Evaluate(Trip, bool)"/>. It has three
+/// files: this one for load, range and cost, one for the times, and one for the rules of drivers.
+/// </summary>
+internal sealed partial class RouteEvaluator
+{
+    private RouteVehicle _vehicle = null!;
+    private Visit[] _visits = [];
+    private int _count;
+    private bool _isTrial;
+    private bool _isIdle;
+    private int _tours;
+    private Duration _busy;
+
+    /// <summary>The stops and chargers in order; the last visit is the end of the last tour.</summary>
+    public ReadOnlySpan<Visit> Visits => _visits.AsSpan(0, _count);
+
+    /// <summary>From the start to the end, the ways to chargers included.</summary>
+    public Distance Length { get; private set; }
+
+    /// <summary>The load with which the vehicle leaves its start.</summary>
+    public LoadVector InitialLoad { get; private set; }
+
+    /// <summary>The working time that is neither driving nor service.</summary>
+    public Duration Waited => Duration.Max(Duration.Zero, Worked - _busy);
+
+    /// <summary>The cost of all tours, of the part that is driven already, and of working and driving time.</summary>
+    public long Cost
+    {
+        get
+        {
+            if (_isIdle)
+            {
+                return 0;
+            }
+
+            long distance = (_vehicle.Start.Driven + Length.Millimetres) * Spec.CostPerMillimetre;
+            long time = Spec.Duty?.CostOf(Worked.Micros, _vehicle.HasRoads ? Driving.Micros : 0) ?? 0;
+            return distance + time + (_tours * Spec.FixedCost);
+        }
+    }
+
+    private VehicleSpec Spec => _vehicle.Spec;
+
+    private ref readonly RouteStart Start => ref _vehicle.Start;
+
+    private int Last => _count - 1;
+
+    public void Begin(RouteVehicle vehicle, int maxStops)
+    {
+        if (_visits.Length <= maxStops)
+        {
+            _visits = new Visit[maxStops + (maxStops / 2) + 2];
+        }
+
+        _vehicle = vehicle;
+        _count = 0;
+    }
+
+    public void Add(Trip trip, Node node)
+    {
+        ref Visit visit = ref _visits[_count];
+        visit.Node = node;
+        visit.Trip = trip;
+        visit.Charge = null;
+        _count++;
+    }
+
+    /// <summary>Adds the trip to the end, which an idle vehicle does not make, and walks the route.</summary>
+    /// <param name="tripToEnd">From the last stop.</param>
+    /// <param name="isTrial">Whether only a feasible route matters, and of that only its cost. Otherwise all times
+    /// are found, also those of a route that is late.</param>
+    /// <returns>Whether the route keeps all rules.</returns>
+    public bool Evaluate(Trip tripToEnd, bool isTrial)
+    {
+        _isTrial = isTrial;
+        _isIdle = _count == 0 && Start.InDepot;
+        Add(_isIdle ? default : tripToEnd, _vehicle.End);
+        bool fits = KeepsCapacity() & Stops().IsAllowed;
+        if (_isTrial && !fits)
+        {
+            return false;
+        }
+
+        bool isInTime = Drive(out _busy, out bool isInRange);
+        if (isInRange || !_vehicle.Charges || (_isTrial && !isInTime))
+        {
+            return fits && isInTime && isInRange;
+        }
+
+        return DriveWithChargers() && fits;
+    }
+
+    /// <summary>Evaluates the route of some segments.</summary>
+    public bool Evaluate(RouteVehicle vehicle, RouteSegments route, bool isTrial)
+    {
+        Begin(vehicle, route.Count);
+        foreach (ref Halt halt in route.Halts.AsSpan(1, route.Count))
+        {
+            Add(halt.Trip, halt.Node);
+        }
+
+        return Evaluate(route.Halts[route.Count + 1].Trip, isTrial);
+    }
+
+    /// <summary>The index in <see cref="Visits"/> of a stop, or of the end after the last stop.</summary>
+    public int VisitOf(int stop)
+    {
+        int index = stop;
+        for (int k = 0; _vehicle.Charges && k <= index; k++)
+        {
+            if (_visits[k].Charge is not null)
+            {
+                index++;
+            }
+        }
+
+        return index;
+    }
+
+    private bool IsReload(int index) => index < Last && _visits[index].Node.EndsTour;
+
+    private bool KeepsCapacity()
+    {
+        LoadVector capacity = Spec.Capacity;
+        LoadVector load = Start.InDepot ? Start.Load + LoadedInDepotFor(0) : Start.Load;
+        InitialLoad = load;
+        bool fits = load.FitsIn(capacity);
+        int first = 0;
+        for (int k = 0; k < Last; k++)
+        {
+            Node node = _visits[k].Node;
+            if (node.EndsTour)
+            {
+                // Any other load that is still aboard has missed its delivery.
+                fits &= load == CollectedIn(first, k);
+                first = k + 1;
+                load = LoadedInDepotFor(first);
+            }
+
+            load += node.Change;
+            fits &= load.IsNonNegative && load.FitsIn(capacity);
+        }
+
+        return fits;
+    }
+
+    private LoadVector LoadedInDepotFor(int firstOfTour)
+    {
+        LoadVector load = LoadVector.Zero;
+        for (int k = firstOfTour; !_visits[k].Node.EndsTour; k++)
+        {
+            load += _visits[k].Node.FromDepot;
+        }
+
+        return load;
+    }
+
+    /// <summary>What a tour brings back to the depot.</summary>
+    private LoadVector CollectedIn(int first, int reload)
+    {
+        LoadVector load = first == 0 ? Start.Collected : LoadVector.Zero;
+        for (int k = first; k < reload; k++)
+        {
+            load += _visits[k].Node.Stop.Collected;
+        }
+
+        return load;
+    }
+
+    /// <summary>Finds the length, the stays and the times; false if a road is missing or a time is not kept.</summary>
+    /// <param name="busy">The time of driving and of service, without turnarounds.</param>
+    /// <param name="isInRange">Whether the range lasts.</param>
+    private bool Drive(out Duration busy, out bool isInRange)
+    {
+        Node before = _vehicle.Origin;
+        Distance used = _vehicle.Used;
+        bool hasRoads = true;
+        Length = Distance.Zero;
+        busy = Duration.Zero;
+        isInRange = true;
+        _tours = 1;
+        for (int k = 0; k < _count; k++)
+        {
+            ref Visit visit = ref _visits[k];
+            Length += visit.Trip.Distance;
+            used += visit.Trip.Distance;
+            busy += visit.Trip.Duration;
+            hasRoads &= visit.Trip.Exists;
+            isInRange &= used <= _vehicle.Range;
+            if (IsReload(k))
+            {
+                visit.Stay = TurnaroundAt(visit.Node, used);
+                used = Distance.Zero;
+                _tours++;
+            }
+            else
+            {
+                visit.Stay = visit.Node.StayAfter(before);
+                busy += visit.Stay;
+                used -= visit.Charge ?? Distance.Zero;
+            }
+
+            before = visit.Node;
+        }
+
+        return (hasRoads || !_isTrial) && FindTimes() && hasRoads;
+    }
+
+    private Duration TurnaroundAt(Node depot, Distance used) => _vehicle.HasRoads
+        ? new Duration(Spec.TurnaroundAfter(Distance.Min(used, _vehicle.Range).Millimetres))
+        : depot.Service;
+
+    /// <summary>Adds chargers where the times without them leave slack.</summary>
+    private bool DriveWithChargers()
+    {
+        FindLatest();
+        Visit[] stops = [.. Visits];
+        Waypoint[] places = [.. Enumerable.Range(-1, _count + 1).Select(WaypointAt)];
+        if (DriveWith(ChargingPlan.AddChargers(_vehicle, stops, places, keepsTimes: true)))
+        {
+            return true;
+        }
+
+        // A vehicle that cannot be in time has to charge all the same.
+        return !_isTrial && DriveWith(ChargingPlan.AddChargers(_vehicle, stops, places, keepsTimes: false));
+    }
+
+    private bool DriveWith(List<Visit> visits)
+    {
+        Begin(_vehicle, visits.Count);
+        visits.CopyTo(_visits);
+        _count = visits.Count;
+        return Drive(out _, out bool isInRange) && isInRange;
+    }
+
+    /// <summary>Where a visit is on the roads; -1 stands for the start.</summary>
+    private Waypoint WaypointAt(int index)
+    {
+        if (index == Last && (_isIdle || _vehicle.IsOpenEnded))
+        {
+            index--;
+        }
+
+        if (index < 0)
+        {
+            return _vehicle.WaypointOf(_vehicle.Origin);
+        }
+
+        ref Visit visit = ref _visits[index];
+        return visit.Charge is null ? _vehicle.WaypointOf(visit.Node) : visit.Node.At;
+    }
+}

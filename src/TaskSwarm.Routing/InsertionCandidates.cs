@@ -1,0 +1,294 @@
+using System.Runtime.CompilerServices;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Routing.Schedules;
+
+namespace TaskSwarm.Routing;
+
+/// <summary>A position for a request.</summary>
+/// <param name="Estimate">A lower bound on what it costs.</param>
+/// <param name="Vehicle">The route's vehicle.</param>
+/// <param name="Pickup">The halt after which the pickup goes.</param>
+/// <param name="Delivery">The halt after which the delivery goes.</param>
+/// <param name="IsOwnTour">Whether the request gets a tour of its own there.</param>
+internal readonly record struct Position(double Estimate, int Vehicle, int Pickup, int Delivery, bool IsOwnTour);
+
+/// <summary>Collects the most promising positions of a request in several routes. Segments test each in constant time.
+/// This is the search's innermost loop.</summary>
+internal sealed class InsertionCandidates(RoutingModel model, RandomStream random)
+{
+    /// <summary>On average one in so many positions is overlooked (a blink), which varies the repairs of a ruin. It is
+    /// the rate of Christiaens and Vanden Berghe (2020).</summary>
+    private const int BlinkEvery = 100;
+
+    private Position[] _found = new Position[64];
+    private int _count;
+    private int _untilBlink = BlinkEvery;
+
+    // The request.
+    private Node _pickup = null!;
+    private Node _delivery = null!;
+    private KeptPlace _keptAt;
+    private int _maxInRoute;
+
+    /// <summary>What is aboard on the way to the delivery, and what stays aboard after it.</summary>
+    private LoadVector _carried;
+    private LoadVector _collected;
+
+    /// <summary>What a position may cost.</summary>
+    private double _limit;
+
+    // The route that is being scanned.
+    private SearchRoute _route = null!;
+    private int _firstOfRoute;
+
+    /// <summary>What any position in it costs more: for starting the vehicle, and for leaving a kept plan.</summary>
+    private double _surcharge;
+
+    /// <summary>What a position in it may cost without the surcharge.</summary>
+    private double _bound;
+
+    /// <summary>Begins with a request, for which some positions in each route that cost less than a limit are wanted.
+    /// </summary>
+    public void Begin(int request, double limit, int maxInRoute)
+    {
+        TransportRequest wanted = model.Requests[request];
+        _pickup = model.Nodes[RoutingModel.PickupOf(request)];
+        _delivery = model.Nodes[RoutingModel.DeliveryOf(request)];
+        _keptAt = model.KeptAt[RoutingModel.DeliveryOf(request)];
+        _carried = wanted.IsCollected ? LoadVector.Zero : wanted.Load;
+        _collected = wanted.Kept;
+        _count = 0;
+        _limit = limit;
+        _maxInRoute = maxInRoute;
+    }
+
+    public void Scan(SearchRoute route, bool addsTours)
+    {
+        SearchVehicle vehicle = route.Vehicle;
+        if (!vehicle.Spec.IsSkilledFor(_delivery.Stop.Request))
+        {
+            return;
+        }
+
+        _route = route;
+        _firstOfRoute = _count;
+        _surcharge = (route.IsIdle ? vehicle.Spec.FixedCost : 0)
+            + (_keptAt.Exists && _keptAt.Vehicle != vehicle.Index ? model.MovePrice : 0);
+        _bound = _limit - _surcharge;
+        Halt[] halts = route.Halts;
+        StopKind kind = _delivery.Stop.Kind;
+        for (int first = 0; first <= route.Count; first = halts[first].LastOfTour + 1)
+        {
+            bool leavesDepot = first > 0 || vehicle.Start.InDepot;
+            if (kind == StopKind.Delivery)
+            {
+                ScanPairs(first);
+            }
+            else if (_carried.FitsIn(halts[first].Room) && (leavesDepot || kind == StopKind.Collection))
+            {
+                ScanSingleStop(first);
+            }
+
+            if (addsTours && leavesDepot)
+            {
+                TryOwnTour(first);
+            }
+        }
+
+        if (addsTours)
+        {
+            TryOwnTour(route.Count);
+        }
+    }
+
+    /// <summary>Takes the position with the lowest estimate, if that is below a cost.</summary>
+    public bool TryTake(double below, out Position position)
+    {
+        int best = 0;
+        for (int k = 1; k < _count; k++)
+        {
+            if (_found[k].Estimate < _found[best].Estimate)
+            {
+                best = k;
+            }
+        }
+
+        position = _found[best];
+        _found[best] = position with { Estimate = double.PositiveInfinity };
+        return _count > 0 && position.Estimate < below;
+    }
+
+    /// <summary>Most positions are too dear, which single precision tells from one row of the table.</summary>
+    private void ScanSingleStop(int first)
+    {
+        SearchVehicle vehicle = _route.Vehicle;
+        Halt[] halts = _route.Halts;
+        RoundTrip[] trips = vehicle.Trips.RoundTripsTo(_delivery.At.Node);
+        float perWay = (float)vehicle.PerMillimetre;
+        float perTime = (float)vehicle.PerDrivingMicro;
+        Instant ready = _delivery.Ready;
+        Instant due = _delivery.Due;
+        LoadVector carried = _carried;
+        int firstDelivery = _route.FirstWithRoomFor(first, _collected);
+        int last = halts[first].LastOfTour;
+        for (int k = first; k <= last; k++)
+        {
+            ref Halt here = ref halts[k];
+            ref Halt next = ref halts[k + 1];
+            if (here.Head.Leave > due || !carried.FitsIn(here.Room))
+            {
+                return;
+            }
+
+            ref RoundTrip before = ref trips[here.Place];
+            ref RoundTrip after = ref trips[next.Place];
+            float cost = (perWay * (before.WayIn + after.WayOut)) + (perTime * (before.TimeIn + after.TimeOut));
+            if (cost - next.Cost < _bound && k >= firstDelivery
+                && Instant.Max(ready, here.Head.Leave) + _delivery.Service <= next.Latest + next.Stay)
+            {
+                TryDelivery(new Detour(here), k, k, halts[first].SpareRange);
+            }
+        }
+    }
+
+    private void ScanPairs(int first)
+    {
+        SearchVehicle vehicle = _route.Vehicle;
+        Halt[] halts = _route.Halts;
+        int place = _delivery.At.Node;
+        int firstDelivery = _route.FirstWithRoomFor(first, _collected);
+        int last = halts[first].LastOfTour;
+        for (int i = first; i <= last && halts[i].Head.Leave <= _pickup.Due; i++)
+        {
+            var detour = new Detour(halts[i]);
+            if ((i > first && _route.IsLoadedTogether(i, _pickup)) || !Visit(ref detour, _pickup))
+            {
+                continue;
+            }
+
+            for (int k = i; detour.Head.Leave <= _delivery.Due && _carried.FitsIn(halts[k].Room); k++)
+            {
+                ref Halt next = ref halts[k + 1];
+                double cost = vehicle.CostBetween(detour.Last.At.Node, place) + vehicle.CostBetween(place, next.Place);
+                if (detour.Cost + cost - next.Cost < _bound && k >= firstDelivery)
+                {
+                    TryDelivery(detour, i, k, halts[first].SpareRange);
+                }
+
+                Trip trip = k == i ? vehicle.TripBetween(_pickup.At.Node, next.Place) : next.Trip;
+                if (k == last || !detour.Rejoin(vehicle, trip, next) || detour.Cost >= _bound)
+                {
+                    break;
+                }
+            }
+        }
+    }
+
+    /// <summary>Kept out of the scans' loops, whose variables then stay in registers.</summary>
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private void TryDelivery(Detour detour, int pickup, int delivery, Distance spareRange)
+    {
+        if (Visit(ref detour, _delivery) && Rejoin(ref detour, delivery + 1) && detour.Distance <= spareRange)
+        {
+            Note(detour.Cost, detour.Busy, pickup, delivery, isOwnTour: false);
+        }
+    }
+
+    /// <summary>Tries a tour for the request alone, before the tour that begins at a halt or after the last.</summary>
+    private void TryOwnTour(int halt)
+    {
+        SearchVehicle vehicle = _route.Vehicle;
+
+        // The smallest unit of cost more lets a place in a tour win over an equally cheap tour of its own.
+        var detour = new Detour(_route.Halts[halt]) { Cost = vehicle.Spec.FixedCost + 1 };
+        LoadVector capacity = vehicle.Spec.Capacity;
+        if (detour.Cost >= _bound || !_carried.FitsIn(capacity) || !_collected.FitsIn(capacity))
+        {
+            return;
+        }
+
+        bool isLast = halt == _route.Count;
+        bool isInTime = (!isLast || Visit(ref detour, vehicle.Depot))
+            && (_delivery.Stop.Kind != StopKind.Delivery || Visit(ref detour, _pickup))
+            && Visit(ref detour, _delivery)
+            && (isLast || Visit(ref detour, vehicle.Depot))
+            && Rejoin(ref detour, halt + 1);
+        if (isInTime)
+        {
+            Note(detour.Cost, detour.Busy - vehicle.Depot.Service, halt, halt, isOwnTour: true);
+        }
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private bool Visit(ref Detour detour, Node node)
+    {
+        SearchVehicle vehicle = _route.Vehicle;
+        return detour.Visit(vehicle, vehicle.TripBetween(detour.Last.At.Node, node.At.Node), node);
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private bool Rejoin(ref Detour detour, int index)
+    {
+        SearchVehicle vehicle = _route.Vehicle;
+        ref Halt halt = ref _route.Halts[index];
+        return detour.Rejoin(vehicle, vehicle.TripBetween(detour.Last.At.Node, halt.Place), halt);
+    }
+
+    /// <summary>Keeps a feasible position if it is among the cheapest of its route, and tightens the bounds.</summary>
+    private void Note(double cost, Duration busy, int pickup, int delivery, bool isOwnTour)
+    {
+        // At best, the detour first uses up the time that the driver waits anyway.
+        cost += _route.Vehicle.PerWorkingMicro * Duration.Max(Duration.Zero, busy - _route.Waited).Micros;
+        if (cost >= _bound || Blinks())
+        {
+            return;
+        }
+
+        Keep(new Position(cost + _surcharge, _route.Vehicle.Index, pickup, delivery, isOwnTour));
+        if (_route.Vehicle.HasExactEstimates && !isOwnTour)
+        {
+            _limit = cost + _surcharge;
+            _bound = cost;
+        }
+        else if (_count - _firstOfRoute == _maxInRoute)
+        {
+            _bound = Math.Min(_bound, _found[_count - 1].Estimate - _surcharge);
+        }
+    }
+
+    private bool Blinks()
+    {
+        _untilBlink--;
+        if (_untilBlink > 0)
+        {
+            return false;
+        }
+
+        _untilBlink = 1 + random.NextInt(2 * BlinkEvery);
+        return true;
+    }
+
+    /// <summary>Sorts a position in among those of its route; if they are too many, the dearest gives way.</summary>
+    private void Keep(in Position position)
+    {
+        if (_count == _found.Length)
+        {
+            Array.Resize(ref _found, 2 * _count);
+        }
+
+        if (_count - _firstOfRoute < _maxInRoute)
+        {
+            _count++;
+        }
+
+        int k = _count - 1;
+        while (k > _firstOfRoute && _found[k - 1].Estimate > position.Estimate)
+        {
+            _found[k] = _found[k - 1];
+            k--;
+        }
+
+        _found[k] = position;
+    }
+}

@@ -1,0 +1,362 @@
+using System.Runtime.InteropServices;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Routing;
+using static TaskSwarm.Routing.RoutingModel;
+
+namespace TaskSwarm.Routing;
+
+/// <summary>The routes of a fleet during a search. They are feasible, and changes can be undone until they are
+/// accepted. A change builds a new route and keeps the old one, so undoing it only swaps them back.</summary>
+internal sealed class Solution
+{
+    public const int Nobody = -1;
+
+    /// <summary>A route that is too much for its new vehicle loses one in so many of its stops at a time.</summary>
+    private const int CutOneIn = 10;
+
+    private readonly RoutingModel _model;
+    private readonly InsertionCandidates _candidates;
+    private readonly Stack<SearchRoute> _pool = new();
+
+    /// <summary>The nodes of the route that is built next.</summary>
+    private readonly List<int> _nodes = [];
+    private readonly List<int> _distinctVehicles = [];
+    private readonly bool[] _typeHasIdle;
+
+    // What was accepted last.
+    private readonly List<SearchRoute> _replaced = [];
+    private readonly List<int> _absentBefore = [];
+    private readonly bool[] _isChanged;
+    private double _costBefore;
+
+    public Solution(RoutingModel model, RandomStream random)
+    {
+        _model = model;
+        _candidates = new InsertionCandidates(model, random);
+        VehicleOf = new int[model.Requests.Length];
+        Routes = [.. model.Fleet.Select(_ => new SearchRoute(model))];
+        _isChanged = new bool[Routes.Length];
+        _typeHasIdle = new bool[Routes.Length];
+        Load(model.Start);
+    }
+
+    public SearchRoute[] Routes { get; }
+
+    /// <summary>By request; <see cref="Nobody"/> for one that is absent or about to be inserted.</summary>
+    public int[] VehicleOf { get; }
+
+    /// <summary>The requests without a vehicle.</summary>
+    public List<int> Absent { get; } = [];
+
+    public double Cost { get; private set; }
+
+    /// <summary>The work so far; see <see cref="SearchWork"/>.</summary>
+    public long Work { get; set; }
+
+    /// <summary>The vehicles that have stops or are on tour, and one idle vehicle of each type; none that is pinned.
+    /// </summary>
+    public List<int> DistinctVehicles => _distinctVehicles.Count > 0 ? _distinctVehicles : FindDistinctVehicles();
+
+    /// <summary>The routes that have changed, as they were.</summary>
+    public IReadOnlyList<SearchRoute> Replaced => _replaced;
+
+    public bool IsChanged(int vehicle) => _isChanged[vehicle];
+
+    public int[][] Save() => Array.ConvertAll(Routes, route => route.Nodes.ToArray());
+
+    public void Load(int[][] plan)
+    {
+        Array.Fill(VehicleOf, Nobody);
+        for (int vehicle = 0; vehicle < plan.Length; vehicle++)
+        {
+            Routes[vehicle].Set(_model.Fleet[vehicle], plan[vehicle]);
+            AssignRequestsOf(Routes[vehicle]);
+        }
+
+        Absent.Clear();
+        Absent.AddRange(Enumerable.Range(0, VehicleOf.Length).Where(request => VehicleOf[request] == Nobody));
+        Cost = Routes.Sum(route => route.Cost);
+        _distinctVehicles.Clear();
+        Accept();
+    }
+
+    public void Accept()
+    {
+        foreach (SearchRoute route in _replaced)
+        {
+            _isChanged[route.Vehicle.Index] = false;
+            _pool.Push(route);
+        }
+
+        _replaced.Clear();
+        _absentBefore.Clear();
+        _absentBefore.AddRange(Absent);
+        _costBefore = Cost;
+    }
+
+    public void Undo()
+    {
+        foreach (SearchRoute route in _replaced)
+        {
+            Put(route);
+            AssignRequestsOf(route);
+            _isChanged[route.Vehicle.Index] = false;
+        }
+
+        _replaced.Clear();
+        Absent.Clear();
+        foreach (int request in _absentBefore)
+        {
+            VehicleOf[request] = Nobody;
+            Absent.Add(request);
+        }
+
+        Cost = _costBefore;
+    }
+
+    /// <summary>Takes the requests of some nodes out of a route, unless the rest would be infeasible: a road past a
+    /// stop can be slower than the one through it, and a break can need the stop.</summary>
+    public void Remove(int vehicle, ReadOnlySpan<int> nodes)
+    {
+        int absentBefore = Absent.Count;
+        foreach (int node in nodes)
+        {
+            if (_model.LocatesRequest(node) && VehicleOf[RequestOf(node)] != Nobody)
+            {
+                VehicleOf[RequestOf(node)] = Nobody;
+                Absent.Add(RequestOf(node));
+            }
+        }
+
+        _nodes.Clear();
+        foreach (int node in Routes[vehicle].Nodes)
+        {
+            if (!_model.IsMovable(node) || VehicleOf[RequestOf(node)] != Nobody)
+            {
+                _nodes.Add(node);
+            }
+        }
+
+        if (Build(vehicle) is { } rest)
+        {
+            Put(rest);
+            return;
+        }
+
+        AssignRequestsOf(Routes[vehicle]);
+        Absent.RemoveRange(absentBefore, Absent.Count - absentBefore);
+    }
+
+    /// <summary>Gives an idle vehicle the absent nodes of another's route, less those at one end that do not fit.
+    /// </summary>
+    public void HandOver(int[] nodes, int vehicle, bool keepsHead)
+    {
+        VehicleSpec spec = _model.Fleet[vehicle].Spec;
+        _nodes.Clear();
+        _nodes.AddRange(nodes.Where(node => node == Reload || spec.IsSkilledFor(_model.Requests[RequestOf(node)])));
+        SearchRoute? route = Build(vehicle);
+        while (route is null)
+        {
+            for (int cuts = _nodes.Count / CutOneIn; cuts >= 0; cuts--)
+            {
+                int request = RequestOf(keepsHead ? _nodes[^1] : _nodes[0]);
+                _nodes.RemoveAll(node => RequestOf(node) == request);
+            }
+
+            route = Build(vehicle);
+        }
+
+        Put(route);
+        AssignRequestsOf(route);
+        Absent.RemoveAll(request => VehicleOf[request] != Nobody);
+    }
+
+    /// <summary>Inserts a request where it costs least, trying positions in the order of their estimates.</summary>
+    /// <param name="request">A request that has no vehicle and is not listed as absent.</param>
+    /// <param name="limit">What the solution may cost afterwards.</param>
+    /// <param name="opensTours">Whether it may begin a tour.</param>
+    /// <param name="trials">How many positions in a route may be tried.</param>
+    public bool TryInsert(int request, double limit, bool opensTours, int trials)
+    {
+        double lowest = limit - Cost;
+        FindCandidates(request, lowest, opensTours, trials);
+        SearchRoute? best = null;
+
+        // Estimates are rounded, so only one that promises a whole unit of cost is worth a trial.
+        while (_candidates.TryTake(lowest - 1, out Position at))
+        {
+            double before = Routes[at.Vehicle].Cost;
+            SearchRoute? loser = BuildWith(request, at, tooMuch: before + lowest + 1);
+            if (loser is not null && loser.Cost - before < lowest)
+            {
+                lowest = loser.Cost - before;
+                (best, loser) = (loser, best);
+            }
+
+            if (loser is not null)
+            {
+                _pool.Push(loser);
+            }
+        }
+
+        if (best is null)
+        {
+            return false;
+        }
+
+        Put(best);
+        VehicleOf[request] = best.Vehicle.Index;
+        return true;
+    }
+
+    /// <summary>Lets two vehicles exchange all that follows a halt of each, if both can drive that.</summary>
+    public bool TryExchangeTails(SearchRoute one, int i, SearchRoute other, int j)
+    {
+        if (BuildJoined(one, i, other.Nodes[j..]) is not { } first)
+        {
+            return false;
+        }
+
+        if (BuildJoined(other, j, one.Nodes[i..]) is not { } second)
+        {
+            _pool.Push(first);
+            return false;
+        }
+
+        Put(first);
+        Put(second);
+        AssignRequestsOf(first);
+        AssignRequestsOf(second);
+        return true;
+    }
+
+    private void FindCandidates(int request, double limit, bool opensTours, int trials)
+    {
+        _candidates.Begin(request, limit, trials);
+        List<int> vehicles = DistinctVehicles;
+
+        // The routes that have just changed are near and have room, so they bound the scan of the others.
+        foreach (SearchRoute old in _replaced)
+        {
+            Scan(Routes[old.Vehicle.Index], request, opensTours);
+        }
+
+        foreach (int vehicle in vehicles)
+        {
+            if (!_isChanged[vehicle])
+            {
+                Scan(Routes[vehicle], request, opensTours);
+            }
+        }
+    }
+
+    private void Scan(SearchRoute route, int request, bool opensTours)
+    {
+        if (route.IsIdle && !opensTours)
+        {
+            return;
+        }
+
+        // An idle vehicle of the same type makes the same tour for the same cost, and sooner.
+        SearchVehicle vehicle = route.Vehicle;
+        bool addsTours = opensTours && !route.IsIdle && vehicle.Reloads
+            && (!_typeHasIdle[vehicle.Type] || vehicle.Spec.End is not null);
+        _candidates.Scan(route, addsTours);
+        Work += SearchWork.OfScan(route.Count, hasPickup: _model.Requests[request].Pickup is not null);
+    }
+
+    private SearchRoute? BuildJoined(SearchRoute head, int count, ReadOnlySpan<int> tail)
+    {
+        _nodes.Clear();
+        _nodes.AddRange(head.Nodes[..count]);
+        _nodes.AddRange(tail);
+        return Build(head.Vehicle.Index);
+    }
+
+    private SearchRoute? BuildWith(int request, Position at, double tooMuch)
+    {
+        _nodes.Clear();
+        _nodes.AddRange(Routes[at.Vehicle].Nodes);
+
+        // A tour of its own has its reload after it, or before it if it is the last.
+        int shift = at.IsOwnTour && at.Delivery == _nodes.Count ? 1 : 0;
+        if (at.IsOwnTour)
+        {
+            _nodes.Insert(at.Delivery, Reload);
+        }
+
+        _nodes.Insert(at.Delivery + shift, DeliveryOf(request));
+        if (_model.Requests[request].Pickup is not null)
+        {
+            _nodes.Insert(at.Pickup + shift, PickupOf(request));
+        }
+
+        return Build(at.Vehicle, tooMuch);
+    }
+
+    /// <summary>A vehicle's route over <see cref="_nodes"/>; null if it is not feasible.</summary>
+    private SearchRoute? Build(int index, double tooMuch = double.MaxValue)
+    {
+        SearchVehicle vehicle = _model.Fleet[index];
+        SearchRoute route = _pool.TryPop(out SearchRoute? spare) ? spare : new SearchRoute(_model);
+        Work += SearchWork.OfBuild(_nodes.Count, vehicle);
+        if (route.Set(vehicle, CollectionsMarshal.AsSpan(_nodes), tooMuch))
+        {
+            return route;
+        }
+
+        _pool.Push(route);
+        return null;
+    }
+
+    private void Put(SearchRoute route)
+    {
+        int vehicle = route.Vehicle.Index;
+        SearchRoute old = Routes[vehicle];
+        if (_isChanged[vehicle])
+        {
+            _pool.Push(old);
+        }
+        else
+        {
+            _replaced.Add(old);
+        }
+
+        if (old.IsIdle != route.IsIdle)
+        {
+            _distinctVehicles.Clear();
+        }
+
+        Routes[vehicle] = route;
+        _isChanged[vehicle] = true;
+        Cost += route.Cost - old.Cost;
+    }
+
+    private void AssignRequestsOf(SearchRoute route)
+    {
+        foreach (int node in route.Nodes)
+        {
+            if (_model.IsMovable(node))
+            {
+                VehicleOf[RequestOf(node)] = route.Vehicle.Index;
+            }
+        }
+    }
+
+    private List<int> FindDistinctVehicles()
+    {
+        Array.Clear(_typeHasIdle);
+        Work += SearchWork.OfGlances(Routes.Length);
+        foreach (SearchRoute route in Routes)
+        {
+            SearchVehicle vehicle = route.Vehicle;
+            if (!vehicle.IsPinned && !(route.IsIdle && _typeHasIdle[vehicle.Type]))
+            {
+                _typeHasIdle[vehicle.Type] |= route.IsIdle;
+                _distinctVehicles.Add(vehicle.Index);
+            }
+        }
+
+        return _distinctVehicles;
+    }
+}

@@ -1,0 +1,74 @@
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Logistics.Agents;
+using TaskSwarm.Logistics.Routing;
+using TaskSwarm.Routing.Slack;
+
+namespace TaskSwarm.Logistics.Days;
+
+/// <summary>The variation of a scenario's days, summed up for the estimate of slack.</summary>
+internal sealed class ExpectedDelays : IDelays
+{
+    /// <summary>The third cumulant of a lognormal factor around 1 is about so many times its variance squared.
+    /// </summary>
+    private const double LognormalSkew = 3;
+
+    private readonly TrafficModel _traffic;
+    private readonly VariationSection _days;
+    private readonly Dictionary<string, int> _numbers;
+
+    /// <param name="plan">The scenario.</param>
+    /// <param name="days">Its variation.</param>
+    /// <param name="usual">Its routes without slack.</param>
+    public ExpectedDelays(FleetPlan plan, VariationSection days, VehicleState[] usual)
+    {
+        _traffic = plan.Traffic;
+        _days = days;
+        _numbers = plan.Fleet.Index().ToDictionary(van => van.Item.Name, van => van.Index);
+
+        // The jam of an area delays trips into it together, and trips into different areas independently.
+        double together = ChanceOfOneArea(usual);
+        double area = days.AreaJam * days.AreaJam;
+        double common = Math.Sqrt((days.DayJam * days.DayJam) + (together * area));
+        Travel = Factor(days.TravelFactor, (days.Travel * days.Travel) + ((1 - together) * area), common);
+        Service = Factor(days.ServiceFactor, days.Service * days.Service, 0);
+        AtDoor = Spread.Rare(days.NotAtHome, days.NotAtHomeDelay.Micros);
+    }
+
+    public Spread Travel { get; }
+
+    public Spread Service { get; }
+
+    public Spread AtDoor { get; }
+
+    public bool HasJams => _traffic.Jams.Count > 0;
+
+    /// <summary>The vehicle waits for the latest of its late orders, which takes about twice the mean delay.</summary>
+    public Spread InDepot(int stops) => Spread.Rare(Math.Min(1, _days.LateOrders * stops), 2.0 * _days.LateBy.Micros);
+
+    public Spread Repairs(long work) => Spread.Rare(_days.Breakdowns * work / DrawnDay.UsualShift, _days.Repair.Micros);
+
+    public long InJams(VehicleSpec vehicle, Vec3 from, Vec3 to, Trip trip, long departure)
+    {
+        var leg = new RoadLeg(_numbers[vehicle.Name], from, to, trip.Millimetres, departure, trip.Micros);
+        return _traffic.Arrival(leg) - departure;
+    }
+
+    /// <summary>The chance that two trips of half a usual route lead into one area.</summary>
+    private double ChanceOfOneArea(VehicleState[] usual)
+    {
+        double pairsInOneArea = usual.Sum(
+            van => van.Stops.CountBy(stop => _days.AreaOf(stop.Place)).Sum(area => (double)area.Value * area.Value));
+        int pairs = usual.Sum(van => van.Stops.Count * van.Stops.Count);
+        return Math.Min(1, 2 * pairsInOneArea / (1 + pairs));
+    }
+
+    private Spread Factor(double mean, double variance, double jam)
+    {
+        double skew = _days.Distribution == FactorDistribution.Normal ? 0 : LognormalSkew;
+        var factor = new Spread(1, variance, skew * variance * variance, jam * (1 + (skew * jam / 4)));
+
+        // Plans must also hold at their planned times, so a mean below 1 gains nothing.
+        return factor.Times(Math.Max(1, mean));
+    }
+}
