@@ -1,18 +1,18 @@
 using TaskSwarm.Kernel.Forks;
-using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Policies;
 
-/// <summary>What a fork cannot change for agents that learn.</summary>
-internal static class LearningForks
+/// <summary>What a fork may change for agents that learn.</summary>
+internal class LearningForks(LearningSection learning) : ForkPolicy
 {
-    public static void KeepFirstPolicy<TSections>(this NewFork fork, Func<TSections, LearningSection> learning)
+    private string? File => learning.Policy?.Value;
+
+    public override IEnumerable<ForkLimit> LimitsBrokenSince(ForkPolicy parent, SimTime at)
     {
-        (ScenarioReading<TSections> before, ScenarioReading<TSections> after) =
-            fork.Readings<ScenarioReading<TSections>>();
-        fork.RefuseIf(
-            learning(after.Sections) is { Train: true } now
-                && now.Policy?.Value != learning(before.Sections).Policy?.Value,
-            "learning.policy", "a training reads its policy only at the start");
+        if (learning.Train && File != ((LearningForks)parent).File)
+        {
+            yield return new ForkLimit("learning.policy", "a training reads its policy only at the start");
+        }
     }
 }

@@ -1,6 +1,6 @@
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Forks;
 using TaskSwarm.Kernel.Negotiation;
-using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 
 namespace TaskSwarm.Crews.Agents;

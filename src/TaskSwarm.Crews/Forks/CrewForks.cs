@@ -2,26 +2,28 @@ using TaskSwarm.Crews.Agents;
 using TaskSwarm.Crews.Runs;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Forks;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Crews.Forks;
 
-internal sealed class CrewForks(CrewPlan plan) : IForkRules
+internal sealed class CrewForks(CrewPlan plan) : ForkPolicy
 {
-    public ForkLists Lists => plan.Lists!;
+    public override ForkLists Lists => plan.Lists!;
 
     private CrewPlan Plan => plan;
 
-    public Revision? Compare(ForkPoint fork) => new CrewRevision(
-        new CrewTasks(((CrewForks)fork.Parent.Simulation.Forks!).Plan), new CrewTasks(plan), fork).Make();
+    public override Revision? Compare(ForkPoint fork) => new CrewRevision(
+        new CrewTasks(((CrewForks)fork.ParentPolicy).Plan), new CrewTasks(plan), fork).Make();
 
-    public void Inform(IReadOnlyList<IRunReader> readers, IReadOnlyList<(SimTime Until, IForkRules Rules)> past)
+    public override void Inform(
+        IReadOnlyList<IRunReader> readers, IReadOnlyList<(SimTime Until, ForkPolicy Policy)> past)
     {
         foreach (CrewMonitor monitor in readers.OfType<CrewMonitor>())
         {
-            monitor.Log.Periods = new(plan, [.. past.Select(part => (part.Until, ((CrewForks)part.Rules).Plan))]);
+            monitor.Log.Periods = new(plan, [.. past.Select(part => (part.Until, ((CrewForks)part.Policy).Plan))]);
         }
     }
 }
@@ -55,10 +57,16 @@ internal sealed class CrewRevision(CrewTasks before, CrewTasks after, ForkPoint 
 
     public Revision? Make()
     {
-        ForkPoint.RefuseIf(
-            Old.Opening != New.Opening && SimTime.Min(Old.Opening, New.Opening) < fork.Now,
-            "moves the end of the planning");
-        ForkPoint.RefuseIf(Old.DispatcherPlace != New.DispatcherPlace, "moves the dispatcher from where it was set up");
+        if (Old.Opening != New.Opening && SimTime.Min(Old.Opening, New.Opening) < fork.Now)
+        {
+            throw ForkPoint.ChangeOfPast("moves the end of the planning");
+        }
+
+        if (Old.DispatcherPlace != New.DispatcherPlace)
+        {
+            throw ForkPoint.ChangeOfPast("moves the dispatcher from where it was set up");
+        }
+
         int[] announced = [.. Enumerable.Range(0, before.Count).Where(task => fork.Find(task) is not null)];
         int changes = Enumerable.Range(0, _workers.Length).Count(CheckAgent) + announced.Count(CheckTask);
         if (!CheckCalendar() && changes == 0 && New.Whole.Agents.Count == _workers.Length
@@ -82,8 +90,7 @@ internal sealed class CrewRevision(CrewTasks before, CrewTasks after, ForkPoint 
         });
     }
 
-    private static WorkerAgent[] WorkersOf(RunCore run) =>
-        [.. run.Cells.Select(Revision.WorkerOf).OfType<WorkerAgent>()];
+    private static WorkerAgent[] WorkersOf(RunCore run) => ForkPoint.AgentsOf<WorkerAgent>(run);
 
     private bool HasBegun(int task) => fork.Find(task)?.State >= TaskState.Started || Starting.Contains(task);
 
@@ -121,9 +128,12 @@ internal sealed class CrewRevision(CrewTasks before, CrewTasks after, ForkPoint 
             double BytesIn(CrewTasks tasks) => Old.AreInputsData ? input.Bytes : tasks[task].Inputs.Sum(i => i.Bytes);
             long old = Old.Whole.TransferMicros(sent.From, agent, BytesIn(before));
             long now = New.Whole.TransferMicros(sent.From, agent, BytesIn(after));
-            ForkPoint.RefuseIf(
-                old != now && Old.SharesLinks && sent.Since + new SimDuration(old) > fork.Now,
-                $"changes a shared link on which the input of {before.NameOf(task)} has its turn");
+            if (old != now && Old.SharesLinks && sent.Since + new SimDuration(old) > fork.Now)
+            {
+                throw ForkPoint.ChangeOfPast(
+                    $"changes a shared link on which the input of {before.NameOf(task)} has its turn");
+            }
+
             if (old != now)
             {
                 worker.Supplies.Retime(input.Task, fork.Now, old, now);
@@ -137,7 +147,11 @@ internal sealed class CrewRevision(CrewTasks before, CrewTasks after, ForkPoint 
         IEnumerable<PlannedAbsence> Past(CrewPlan plan) => plan.Absences
             .Where(away => away.From < fork.At && away.Agent < _workers.Length)
             .Select(away => away with { Until = SimTime.Min(away.Until, fork.At) });
-        ForkPoint.RefuseIf(!Past(Old).ToHashSet().SetEquals(Past(New)), "changes a maintenance before the fork");
+        if (!Past(Old).ToHashSet().SetEquals(Past(New)))
+        {
+            throw ForkPoint.ChangeOfPast("changes a maintenance before the fork");
+        }
+
         return !Old.Absences.SequenceEqual(New.Absences) || Old.Shifts?.Every != New.Shifts?.Every
             || !(Old.Shifts?.Open ?? []).SequenceEqual(New.Shifts?.Open ?? [])
             || Old.Pausing.Zip(New.Pausing).Any(pauses => pauses.First != pauses.Second);
@@ -155,17 +169,22 @@ internal sealed class CrewRevision(CrewTasks before, CrewTasks after, ForkPoint 
         }
 
         WorkerAgent worker = _workers[agent];
-        ForkPoint.RefuseIf(
-            !worker.IsWithin(now, fork.Now) && worker.IsWithin(old, fork.Now),
-            $"leaves {old.Name} less room than the tasks take that it has done or begun");
+        if (!worker.IsWithin(now, fork.Now) && worker.IsWithin(old, fork.Now))
+        {
+            throw ForkPoint.ChangeOfPast($"leaves {old.Name} less room than the tasks take that it has done or begun");
+        }
+
         bool isChanged = !HasSameRates(agent) || !AreSame(old.Skills, now.Skills)
             || old with { Skills = now.Skills, FreeFrom = now.FreeFrom } != now;
         foreach (Job job in worker.Jobs.Where(job => job.HasStart))
         {
             bool isUnable = !after.CanDo(agent, job.Task)
                 || Old.SkillsOf(old.Skills & before[job.Task].Skills).Except(New.SkillsOf(now.Skills)).Any();
-            ForkPoint.RefuseIf(
-                isUnable, $"leaves {old.Name} unable to do {before.NameOf(job.Task)}, which it has begun");
+            if (isUnable)
+            {
+                throw ForkPoint.ChangeOfPast(
+                    $"leaves {old.Name} unable to do {before.NameOf(job.Task)}, which it has begun");
+            }
         }
 
         return isChanged;
@@ -189,20 +208,30 @@ internal sealed class CrewRevision(CrewTasks before, CrewTasks after, ForkPoint 
         bool isOtherWork = IsOtherWork(task);
         if (HasBegun(task) && (isOther || (isOtherWork && !IsForOthers(whole)) || (isRemoved && !isOfOpenJob)))
         {
-            ForkPoint.Refuse(fork.Find(task)!, isRemoved);
+            throw ForkPoint.ChangeOfPast(fork.Find(task)!, isRemoved);
         }
 
-        ForkPoint.RefuseIf(
-            before.KnownFrom(whole) != after.KnownFrom(whole),
-            $"changes when {old.Name} became known, which has passed");
-        ForkPoint.RefuseIf(old.Release != now.Release && now.Release < fork.At, $"releases {old.Name} before the fork");
-        ForkPoint.RefuseIf(
-            after.IsTooLate(task, fork.At, fork.At)
-            && (old.Deadline, old.LatestStart) != (now.Deadline, now.LatestStart),
-            $"gives {old.Name} a deadline or latest start that has passed");
-        ForkPoint.RefuseIf(
-            hasOtherInputs && fork.Parent.Simulation.PeerWorld is not null,
-            $"changes what {old.Name} comes after, which the peers have been told");
+        if (before.KnownFrom(whole) != after.KnownFrom(whole))
+        {
+            throw ForkPoint.ChangeOfPast($"changes when {old.Name} became known, which has passed");
+        }
+
+        if (old.Release != now.Release && now.Release < fork.At)
+        {
+            throw ForkPoint.ChangeOfPast($"releases {old.Name} before the fork");
+        }
+
+        if (after.IsTooLate(task, fork.At, fork.At)
+            && (old.Deadline, old.LatestStart) != (now.Deadline, now.LatestStart))
+        {
+            throw ForkPoint.ChangeOfPast($"gives {old.Name} a deadline or latest start that has passed");
+        }
+
+        if (hasOtherInputs && fork.Parent.Simulation.PeerWorld is not null)
+        {
+            throw ForkPoint.ChangeOfPast($"changes what {old.Name} comes after, which the peers have been told");
+        }
+
         return isOther || isOtherWork || !old.Inputs.SequenceEqual(now.Inputs);
     }
 

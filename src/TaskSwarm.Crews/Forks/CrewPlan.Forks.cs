@@ -1,5 +1,5 @@
 using TaskSwarm.Kernel.Allocation;
-using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Forks;
 using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.Crews;

@@ -6,6 +6,7 @@ using TaskSwarm.Kernel.Audits;
 using TaskSwarm.Kernel.Elections;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Forks;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Monitors;
 using TaskSwarm.Kernel.Negotiation;
@@ -140,15 +141,15 @@ public sealed record Simulation
     /// <summary>Stands in for <see cref="IScenarioFacts.Unannounced"/> in a kind without facts.</summary>
     internal Func<Predicate<TaskId>, IEnumerable<TaskSpec>>? Unannounced { get; init; }
 
-    /// <summary>Null if forks of the kind keep their agents and the tasks that these know.</summary>
-    internal IForkRules? Forks { get; init; }
+    /// <summary>What forks may change; null if the kind has no rules of its own for them.</summary>
+    public ForkPolicy? Forks { get; init; }
 
     /// <summary>Null for a kind without routes.</summary>
     internal IVaryingDays? Days { get; init; }
 
     /// <summary>For a fork, the scenarios before this one, oldest first. Only readers may depend on them: the nodes of
     /// a cluster know the last scenario only.</summary>
-    internal IReadOnlyList<(SimTime Until, IForkRules Rules)> Past { get; init; } = [];
+    internal IReadOnlyList<(SimTime Until, ForkPolicy Policy)> Past { get; init; } = [];
 
     /// <summary>Describes the fixed parts of the run's animation. Called only when somebody watches.</summary>
     public Func<Scene> Scene { get; init; } = static () => new Scene();
@@ -173,12 +174,12 @@ public sealed record Simulation
 
     internal Simulation After(Simulation parent, SimTime at)
     {
-        if (Forks is null || parent.Forks is null || at == SimTime.Zero)
+        if (Forks?.Lists is null || parent.Forks?.GetType() != Forks.GetType() || at == SimTime.Zero)
         {
             return this;
         }
 
-        (SimTime, IForkRules)[] past = [.. parent.Past, (at, parent.Forks)];
+        (SimTime, ForkPolicy)[] past = [.. parent.Past, (at, parent.Forks)];
         return this with
         {
             Past = past,

@@ -19,6 +19,8 @@ internal sealed class StateTransfer(RunCore parent, RunCore branch)
 
     private Simulation After => branch.Simulation;
 
+    private ForkPolicy? Policy => After.Forks?.GetType() == Before.Forks?.GetType() ? After.Forks : null;
+
     private bool IsOtherStrategy => After.Strategy != Before.Strategy;
 
     private bool AddsAgents => branch.Cells.Count > parent.Cells.Count;
@@ -36,7 +38,7 @@ internal sealed class StateTransfer(RunCore parent, RunCore branch)
         RequireSameAgents();
         RequireSameTasks();
         var fork = new ForkPoint(parent, at);
-        Revision? revision = After.Forks?.Compare(fork);
+        Revision? revision = Policy?.Compare(fork);
         try
         {
             Transfer(isRevised: revision is not null);
@@ -47,11 +49,7 @@ internal sealed class StateTransfer(RunCore parent, RunCore branch)
                 $"the state of the agents does not fit the changed scenario ({e.Message.ReplaceLineEndings(" ")})", e);
         }
 
-        foreach ((IRunReader old, IRunReader changed) in CommonReaders(parent.Readers, branch.Readers))
-        {
-            (changed as IForkReader)?.TakeOver(old, fork);
-        }
-
+        Policy?.TakeOver(fork, branch.Readers);
         if (IsOtherStrategy || revision is not null)
         {
             branch.RemovePending(static e => e.Payload is IStrategyPart);
@@ -109,7 +107,7 @@ internal sealed class StateTransfer(RunCore parent, RunCore branch)
         if (down is not null)
         {
             throw new InvalidOperationException(
-                $"{down?.Name} is down then, so nobody could plan anew; fork before its crash or after its return");
+                $"{down.Name} is down then, so nobody could plan anew; fork before its crash or after its return");
         }
 
         branch.RemovePending(e => e.Payload switch
@@ -134,7 +132,7 @@ internal sealed class StateTransfer(RunCore parent, RunCore branch)
     private void RequireSameAgents()
     {
         string remedy;
-        if (After.Forks?.Lists.Agents is not string list)
+        if (After.Forks?.Lists?.Agents is not string list)
         {
             remedy = "a fork keeps the same agents";
         }
@@ -148,7 +146,7 @@ internal sealed class StateTransfer(RunCore parent, RunCore branch)
         }
 
         if (branch.Cells.Count < parent.Cells.Count
-            || (AddsAgents && After is not { Forks: not null, PeerWorld: null }))
+            || (AddsAgents && After is not { Forks.Lists: not null, PeerWorld: null }))
         {
             throw new InvalidOperationException(
                 $"it has {branch.Cells.Count} agents instead of {parent.Cells.Count}; {remedy}");

@@ -54,6 +54,10 @@ public class FieldAttribute(string description) : Attribute
     /// <summary>The hint of error messages without a better one, such as the reason for a bound.</summary>
     public string? Reason { get; init; }
 
+    /// <summary>Why a fork may not change the field, such as "orders are announced at the start"; null if it may. Set
+    /// it wherever agents read a value only when they start, since a fork would otherwise ignore the change.</summary>
+    public string? FixedAtStart { get; init; }
+
     /// <summary>The shape of values of a type, if it does not follow from the type; otherwise null. Called for the
     /// field's type first, then for types within it, such as list items.</summary>
     protected internal virtual Shape? ShapeOf(Type type) => null;

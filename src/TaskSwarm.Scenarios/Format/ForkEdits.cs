@@ -1,6 +1,6 @@
 using System.Globalization;
 using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Forks;
 
 namespace TaskSwarm.Scenarios.Format;
 

@@ -19,6 +19,9 @@ internal sealed class Field(
 
     public bool IsRequired => isRequired;
 
+    /// <inheritdoc cref="FieldAttribute.FixedAtStart"/>
+    public string? FixedAtStart { get; init; }
+
     /// <summary>The expected value, for messages.</summary>
     public string Expected => shape.Expected;
 
@@ -59,7 +62,10 @@ internal sealed class Field(
     }
 
     public Field With(Shape other, string? or, string? otherDescription) =>
-        new(name, otherDescription ?? description, other, isRequired && or is null, or, reason);
+        new(name, otherDescription ?? description, other, isRequired && or is null, or, reason)
+        {
+            FixedAtStart = FixedAtStart,
+        };
 
     private static SourceNode? ReadDefault(string name, Shape shape, string defaultText)
     {
@@ -109,6 +115,9 @@ internal sealed class SectionFields(ConstructorInfo constructor, string what, Se
         }
     }
 
+    /// <summary>The members of a record that has been read as a section; none for any other type.</summary>
+    public static IReadOnlyList<Member> MembersOf(Type type) => Known.GetValueOrDefault(type)?.Members ?? [];
+
     private static SectionFields Of(Type record, ConstructorInfo constructor)
     {
         var nullability = new NullabilityInfoContext();
@@ -126,6 +135,8 @@ internal sealed class SectionFields(ConstructorInfo constructor, string what, Se
         IEnumerable<Member> PropertiesOf(IEnumerable<PropertyInfo> declared) =>
             declared.Select(p => MemberOf(p, p.Name, p.PropertyType, nullability.Create(p))).OfType<Member>();
     }
+
+    private Member[] Members => members;
 
     private IEnumerable<Member> All => members.SelectMany(member => member.Group?.All ?? [member]);
 
@@ -236,7 +247,10 @@ internal sealed class SectionFields(ConstructorInfo constructor, string what, Se
         string key = field.Key ?? JsonNamingPolicy.CamelCase.ConvertName(name);
         try
         {
-            var read = new Field(key, field.Description, TypeShapes.Of(type, field), isRequired, or, field.Reason);
+            var read = new Field(key, field.Description, TypeShapes.Of(type, field), isRequired, or, field.Reason)
+            {
+                FixedAtStart = field.FixedAtStart,
+            };
             return new Member(name, declared as PropertyInfo, read, null);
         }
         catch (Exception e) when (e is ArgumentException or FormatException or InvalidOperationException)

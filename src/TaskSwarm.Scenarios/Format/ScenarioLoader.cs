@@ -230,20 +230,24 @@ public sealed partial class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, S
     private void CheckFork(
         SourceNode unchanged, BuiltScenario after, SimTime at, CompanionFiles named, Problems problems)
     {
-        Type reading = after.Reading.GetType();
-        if (reading.GenericTypeArguments[0].Assembly.GetCustomAttribute<ForkLimitsAttribute>() is { } limits
-            && Load(unchanged, ScenarioOverrides.None, new Problems(), named, [], out BuiltScenario? before)
-                .ProblemCount == 0
-            && before?.Reading.GetType() == reading)
+        ScenarioResult parent =
+            Load(unchanged, ScenarioOverrides.None, new Problems(), named, [], out BuiltScenario? before);
+        if (before is null || parent.ProblemCount > 0)
         {
-            var fork = new NewFork(before, after, at);
-            limits.Check(fork);
-            foreach ((string Path, string Reason) refusal in fork.Refusals)
-            {
-                problems.Add(
-                    new SourcePlace("fork", 0, 0), refusal.Path, $"a change at {at}", $"none, because {refusal.Reason}",
-                    "run the scenario anew with --set");
-            }
+            return;
+        }
+
+        IEnumerable<ForkLimit> broken = FixedFields.ChangedBetween(before.Sections, after.Sections, "");
+        if (after.Simulation.Forks is { } policy && before.Simulation.Forks?.GetType() == policy.GetType())
+        {
+            broken = broken.Concat(policy.LimitsBrokenSince(before.Simulation.Forks, at));
+        }
+
+        foreach ((string path, string reason) in broken)
+        {
+            problems.Add(
+                new SourcePlace("fork", 0, 0), path, $"a change at {at}", $"none, because {reason}",
+                "run the scenario anew with --set");
         }
     }
 
@@ -272,7 +276,7 @@ public sealed partial class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, S
             kind, known, found, problems, companions, setting, new UnusedFields(map, setting.Notes));
         ScenarioReading reading = ((IScenarioFields)read).ReadFrom(source);
         return kind.Build(reading) is { } simulation
-            ? new(reading, simulation with { MetricGoals = kind.MetricGoals, KeyFigures = kind.KeyFigures })
+            ? new(read, simulation with { MetricGoals = kind.MetricGoals, KeyFigures = kind.KeyFigures })
             : null;
     }
 
@@ -368,3 +372,6 @@ public static class ScenarioLimits
     /// <summary>Agents of one scenario.</summary>
     public const int Agents = 1_000_000;
 }
+
+/// <summary>The record of all fields of a scenario, and what its kind has built from it.</summary>
+internal sealed record BuiltScenario(object Sections, Simulation Simulation);

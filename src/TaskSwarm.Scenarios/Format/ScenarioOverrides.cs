@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Forks;
 using TaskSwarm.Kernel.Time;
 using static System.FormattableString;
 

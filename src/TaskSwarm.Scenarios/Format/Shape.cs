@@ -90,6 +90,12 @@ public abstract class Shape
     public static Shape<T> Form<T>(Shape<T>? scalar = null, Shape<T>? list = null, Shape<T>? map = null) =>
         CompositeShapes.Form(scalar, list, map);
 
+    /// <summary>A value that is written as a word or as a number, such as a priority.</summary>
+    public static Shape<T> WordOrNumber<T>(Shape<T> word, Shape<T> number) => new ValueShape<T>(
+        $"{word.Expected}, or {number.Expected}",
+        () => CompositeShapes.AnyOf(word.Schema(), number.Schema()),
+        at => at.As(at.Node is ScalarNode { Kind: ScalarKind.Number } ? number : word));
+
     /// <summary>A simulated duration, exact to the microsecond. Only 0 may be without a unit.</summary>
     public static Shape<SimDuration> Duration(string? min = null, string? above = null, string? max = null) =>
         Exact(Quantity.Time, min, above, max).Select(micros => new SimDuration(micros));

@@ -103,6 +103,7 @@ public sealed class ContentDeliveryKind : IScenarioKind
         return simulation with
         {
             CreateReaders = () => [new DeliveryLog(plan), new DeliveryMonitor(plan)],
+            Forks = new DeliveryForks(options.Placement),
             Scene = () => new Scene
             {
                 Space = SceneSpace.Graph,
@@ -112,9 +113,10 @@ public sealed class ContentDeliveryKind : IScenarioKind
         };
     }
 
-    internal static DeliverySections SectionsOf(object reading) => reading is ScenarioReading<FormerSections> former
-        ? former.Sections.Current
-        : ((ScenarioReading<DeliverySections>)reading).Sections;
+    private static DeliverySections SectionsOf(ScenarioReading reading) =>
+        reading is ScenarioReading<FormerSections> former
+            ? former.Sections.Current
+            : ((ScenarioReading<DeliverySections>)reading).Sections;
 
     private static bool IsValid(ScenarioReading scenario, DeliverySection options)
     {

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
@@ -118,7 +117,13 @@ internal sealed class DeliveryLog(DeliveryPlan plan) : IRunReader, IPlotSource
     {
         // The end of the run belongs to the last interval.
         long number = Math.Min(time.Micros / Span.Micros, Spans - 1);
-        return _spans.GetOrAdd(number, static _ => new DeliveryInterval());
+        if (!_spans.TryGetValue(number, out DeliveryInterval? interval))
+        {
+            interval = new DeliveryInterval();
+            _spans.Add(number, interval);
+        }
+
+        return interval;
     }
 }
 

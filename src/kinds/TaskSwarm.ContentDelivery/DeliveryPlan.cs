@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Random;
@@ -82,8 +81,14 @@ internal sealed class Popularity
     /// <summary>Draws the popularity; <paramref name="local"/> is the share of ranks specific to each cache.</summary>
     public Popularity(ContentSection terms, int caches, double local, DriftSection? drift, SimTime end, ulong seed)
     {
-        _cumulative = Enumerable.Range(1, terms.Count)
-            .Select(rank => StableMath.Pow(rank, -terms.Popularity)).PrefixSums()[1..];
+        _cumulative = new double[terms.Count];
+        double sum = 0;
+        for (int rank = 1; rank <= terms.Count; rank++)
+        {
+            sum += StableMath.Pow(rank, -terms.Popularity);
+            _cumulative[rank - 1] = sum;
+        }
+
         _everyMicros = drift?.Every.Micros ?? long.MaxValue;
         _contents = new int[Epochs(drift, end)][];
         int[] ranks = _contents[0] = [.. Enumerable.Range(0, terms.Count)];

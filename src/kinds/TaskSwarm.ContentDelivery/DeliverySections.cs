@@ -52,7 +52,10 @@ internal sealed record DeliverySection(
 /// <remarks>Measured Zipf exponents of web caches are 0.64 to 0.83 (Breslau et al., INFOCOM 1999).</remarks>
 [Section("the contents")]
 internal sealed record ContentSection(
-    [Field("number of contents", Min = 1, Max = 1_000_000, Default = 100)] int Count,
+    [Field(
+        "number of contents", Min = 1, Max = 1_000_000, Default = 100,
+        FixedAtStart = "caches have counted the demand for each content since the start")]
+    int Count,
     [Field("size of each content", Default = "1MB")] ContentSize Size,
     [Field(
         "exponent of Zipf's law: the content of rank r is asked for in proportion to 1 / r^exponent", Min = 0, Max = 10,

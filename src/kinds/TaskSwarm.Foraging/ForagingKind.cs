@@ -154,7 +154,7 @@ public sealed class ForagingKind : IScenarioKind<ForagingSections>
     };
 
     private static Simulation Assemble(
-        ScenarioReading scenario, ForagingPlan plan, string[] fields, string[] players)
+        ScenarioReading<ForagingSections> scenario, ForagingPlan plan, string[] fields, string[] players)
     {
         List<AgentBlueprint> agents = plan.Learning?.Learner is { } learner ? [learner] : [];
         foreach ((int field, string[] names) in players.Chunk(plan.Rules.Players).Index())
@@ -177,6 +177,7 @@ public sealed class ForagingKind : IScenarioKind<ForagingSections>
             CreateReaders = () => plan.Learning is { IsTraining: true } learning
                 ? [new ForagingLog(), new LearningLog(learning, scenario.Name)]
                 : [new ForagingLog()],
+            Forks = new LearningForks(scenario.Sections.Learning),
             Facts = isByBids ? new ForagingFacts(plan) : null,
             Scene = () => ForagingScene.Of(plan, scenario.Seed, fields, isByBids),
         };

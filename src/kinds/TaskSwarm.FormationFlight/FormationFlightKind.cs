@@ -126,6 +126,7 @@ public sealed class FormationFlightKind : IScenarioKind<FormationFlightSections>
             Briefing = () => new PreflightReport(plan, hasOwnClimb).Lines(),
             CreateReaders = () => [new FlightReader(plan)],
             CreateAudits = () => [new WaypointAudit(plan), new TrackAudit(plan), new SeparationAudit(plan)],
+            Forks = new FlightForks(scenario.Sections),
             Scene = () => hasStation ? FlightScene.Of(plan) : FlightScene.Of(plan) with { Agents = [] },
         };
     }

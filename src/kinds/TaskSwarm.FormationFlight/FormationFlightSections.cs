@@ -37,7 +37,9 @@ internal enum Sensing
 
 [Section("the ground station")]
 internal sealed record GroundSection(
-    [Place("position, for the radio range (default: among the pads)")] Vec3? At);
+    [Place(
+        "position, for the radio range (default: among the pads)", FixedAtStart = "the station is set up at the start")]
+    Vec3? At);
 
 /// <summary>The section <c>drones</c>: number, flight performance and start positions.</summary>
 [Section("the drones")]

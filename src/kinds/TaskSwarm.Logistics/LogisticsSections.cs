@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
@@ -53,7 +52,10 @@ internal sealed record LogisticsSections(
     [Field("routes to start from, which change as little as possible")] PlanSection? FromPlan,
     [Field("number of dispatchers, each with the vehicles of a depot or sector", Min = 1, Max = 1000, Default = 1)]
     int Districts,
-    [Field("how days differ from the plan, for robustness and --on-time", Default = "{}")] VariationSection Variation)
+    [Field(
+        "how days differ from the plan, for robustness and --on-time", Default = "{}",
+        FixedAtStart = "the day is drawn at the start")]
+    VariationSection Variation)
     : ICheckedSection
 {
     public void Check(SectionProblems problems)
@@ -145,20 +147,9 @@ internal sealed record RequestDeclaration(
 /// <summary>How important a request is: a word for -1 to 2, or a number up to 100.</summary>
 internal sealed record RequestPriority(int Level) : IShaped<RequestPriority>
 {
-    public static Shape<RequestPriority> Shaped { get; } = new WordOrNumber().Select(n => new RequestPriority((int)n));
-
-    private sealed class WordOrNumber : Shape<long>
-    {
-        private readonly Shape<long> _word = Choice<long>(("low", -1), ("normal", 0), ("high", 1), ("express", 2));
-        private readonly Shape<long> _number = WholeNumber(0, 100);
-
-        internal override string Expected => $"{_word.Expected}, or {_number.Expected}";
-
-        internal override JsonObject Schema() => new() { ["anyOf"] = new JsonArray(_word.Schema(), _number.Schema()) };
-
-        internal override bool TryRead(SourceNode node, NodePath path, Problems problems, out long value) =>
-            (node is ScalarNode { Kind: ScalarKind.Number } ? _number : _word).TryRead(node, path, problems, out value);
-    }
+    public static Shape<RequestPriority> Shaped { get; } = Shape.WordOrNumber(
+            Shape.Choice<long>(("low", -1), ("normal", 0), ("high", 1), ("express", 2)), Shape.WholeNumber(0, 100))
+        .Select(level => new RequestPriority((int)level));
 }
 
 [Section("a place of a request")]

@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using System.Numerics.Tensors;
 using System.Text.Json;
 using TaskSwarm.Crews;
-using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Learning.Data;
@@ -233,10 +232,18 @@ internal sealed record OnnxSection(
         var loaded = new List<MemberGroup>();
         foreach (MemberGroup group in groups)
         {
-            // Keyed by text, because records with lists are equal only if they share them.
-            OnnxModel? model = group.Onnx is { } named
-                ? opened.GetOrAdd(JsonSerializer.Serialize(named.Value), _ => Load(scenario, named, images))
-                : null;
+            OnnxModel? model = null;
+            if (group.Onnx is { } named)
+            {
+                // Keyed by text, because records with lists are equal only if they share them.
+                string key = JsonSerializer.Serialize(named.Value);
+                if (!opened.TryGetValue(key, out model))
+                {
+                    model = Load(scenario, named, images);
+                    opened.Add(key, model);
+                }
+            }
+
             loaded.Add(model is { Output: OnnxOutput.Features }
                 ? group with { Backbone = model }
                 : group with { Pretrained = model });

@@ -103,7 +103,17 @@ public sealed class ModelCollaborationKind : IScenarioKind<CollaborationSections
 
         Simulation? built = protocol.Build(new ProtocolContext(scenario, plan, [.. groups.SelectMany(g => g.Names)]));
         WarnOfUnusedFields(scenario, protocol);
-        return built is null ? null : built with { CreateAudits = () => [new TrainingAudit(plan, protocol.Terms)] };
+        if (built is null)
+        {
+            return null;
+        }
+
+        bool trainsOnRestart = built.Squads.Any(squad => !squad.Policy.FromCheckpoint);
+        return built with
+        {
+            CreateAudits = () => [new TrainingAudit(plan, protocol.Terms)],
+            Forks = new CollaborationForks(protocol, plan, trainsOnRestart),
+        };
     }
 
     private static void WarnOfUnusedFields(ScenarioReading scenario, ProtocolSection protocol)

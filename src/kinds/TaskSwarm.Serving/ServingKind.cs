@@ -161,7 +161,8 @@ public sealed class ServingKind : IScenarioKind<ServingSections>
     {
         if (scenario.Sections.Outcomes is OutcomesSection outcomes)
         {
-            return new TeamBuilder(scenario, outcomes).Build();
+            Simulation? team = new TeamBuilder(scenario, outcomes).Build();
+            return team is null ? null : team with { Forks = new ServingForks(scenario.Sections, null, team.End) };
         }
 
         // Requests take seconds, however rare they are.
@@ -185,9 +186,11 @@ public sealed class ServingKind : IScenarioKind<ServingSections>
                 new AgentBlueprint(name, () => new Router(plan, rule, Allocator(), place)) { IsLeader = true }),
             .. plan.Learning?.Learner is { } learner ? [learner] : Array.Empty<AgentBlueprint>(),
         ]);
+        SimTime end = plan.Episodes.Count > 0 ? plan.EarliestEnd + (scenario.End - SimTime.Zero) : simulation.End;
         return simulation with
         {
-            End = plan.Episodes.Count > 0 ? plan.EarliestEnd + (scenario.End - SimTime.Zero) : simulation.End,
+            End = end,
+            Forks = new ServingForks(scenario.Sections, plan, end),
             Facts = new ServingFacts(plan, scenario.End),
             CreateReaders = () => plan.Learning is { IsTraining: true } learning
                 ? [new LearningLog(learning, scenario.Name)]

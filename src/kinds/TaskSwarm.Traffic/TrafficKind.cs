@@ -140,6 +140,7 @@ public sealed class TrafficKind : IScenarioKind<TrafficSections>
                 ? SimTime.Zero + ((scenario.End - SimTime.Zero) * learning.Episodes) + learning.Closing
                 : simulation.End,
             Facts = new TrafficFacts(plan),
+            Forks = new TrafficForks(plan, scenario.Sections.Learning),
             CreateReaders = () => plan.Learning is { IsTraining: true } learning
                 ? [new LearningLog(learning, scenario.Name)]
                 : [new TrafficLog(plan, scenario.Name)],

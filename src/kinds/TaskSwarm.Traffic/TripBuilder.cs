@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Time;
@@ -140,14 +139,30 @@ internal sealed class TripBuilder(
     }
 
     /// <summary>The ways from a junction, by the names of all destinations that vehicles from there have.</summary>
-    private Dictionary<string, ImmutableArray<int>> WaysFrom(int start) =>
-        _fromJunctions.GetOrAdd(start, _ => Finder.FindAll(
-            network.RoadsAt[start].Where(r => r.From.Number == start).Select(r => r.Number),
-            _destinations[network.Junctions[start].Name].ToHashSet(StringComparer.Ordinal),
-            road => network.Roads[road].To.Name, FreeSeconds));
+    private Dictionary<string, ImmutableArray<int>> WaysFrom(int start)
+    {
+        if (!_fromJunctions.TryGetValue(start, out Dictionary<string, ImmutableArray<int>>? ways))
+        {
+            ways = Finder.FindAll(
+                network.RoadsAt[start].Where(r => r.From.Number == start).Select(r => r.Number),
+                _destinations[network.Junctions[start].Name].ToHashSet(StringComparer.Ordinal),
+                road => network.Roads[road].To.Name, FreeSeconds);
+            _fromJunctions.Add(start, ways);
+        }
 
-    private ImmutableArray<int> Way(int from, int to) =>
-        _known.GetOrAdd((from, to), _ => Finder.Find([from], road => road == to, FreeSeconds));
+        return ways;
+    }
+
+    private ImmutableArray<int> Way(int from, int to)
+    {
+        if (!_known.TryGetValue((from, to), out ImmutableArray<int> way))
+        {
+            way = Finder.Find([from], road => road == to, FreeSeconds);
+            _known.Add((from, to), way);
+        }
+
+        return way;
+    }
 
     private double FreeSeconds(int road, double at) => network.Roads[road].FreeSeconds;
 

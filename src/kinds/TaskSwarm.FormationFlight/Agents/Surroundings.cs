@@ -130,7 +130,6 @@ internal sealed class Surroundings(FlightPlan plan)
 
         Listener listener = ListenerOf(context);
         ReadOnlySpan<Neighbour> others = TrulyWithin(context, position, range);
-        plan.GpsErrors.ReadAhead(others);
         foreach (ref readonly Neighbour other in others)
         {
             if (other.Id != plan.Ground)

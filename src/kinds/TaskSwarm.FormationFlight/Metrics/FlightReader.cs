@@ -17,7 +17,7 @@ namespace TaskSwarm.FormationFlight.Metrics;
 /// Reads a flight from its committed events: groups samples into instants of the whole swarm, for metrics and plots.
 /// </summary>
 internal sealed class FlightReader(FlightPlan plan)
-    : IRunReader, IPlotSource, ITroubleSource, IAdviceSource, IForkReader
+    : IRunReader, IPlotSource, ITroubleSource, IAdviceSource
 {
     private const string ExactSensing =
         "sensing: exact is an ideal: each drone knew where the others truly were, whatever the network and the GPS. "
@@ -65,9 +65,9 @@ internal sealed class FlightReader(FlightPlan plan)
 
     public FlightPlan Plan => plan;
 
-    public void TakeOver(IRunReader before, ForkPoint fork)
+    /// <summary>Refuses a fork that changes what is flown, and settles the past by the plan before it.</summary>
+    public void TakeOver(FlightPlan old, ForkPoint fork)
     {
-        FlightPlan old = ((FlightReader)before).Plan;
         SimTime departure = fork.Parent.Cells[^1].Agent is GroundAgent ground ? ground.Departure : SimTime.Never;
         new FlownPart(_leg + 1, _verdict.LegsEnded, [.. _verdict.Found], departure, fork.Now).RequireSame(old, plan);
         _verdict.SettleSeparation(old);

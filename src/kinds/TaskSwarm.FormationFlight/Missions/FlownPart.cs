@@ -1,6 +1,6 @@
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Control;
-using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Forks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 using static System.FormattableString;
@@ -32,9 +32,12 @@ internal sealed record FlownPart(int Begun, int Ended, IReadOnlyList<int> Found,
                     old.Paths.Zip(now.Paths, IsSameSoFar).Contains(false) ? "changes the paths flown in" : null,
                 _ => "removes or replaces",
             };
-            ForkPoint.RefuseIf(
-                change is not null,
-                Invariant($"{change} leg {leg.Number + 1} ({leg.Name}), which is {(isOver ? "over" : "under way")}"));
+            if (change is not null)
+            {
+                string state = isOver ? "over" : "under way";
+                throw ForkPoint.ChangeOfPast(
+                    Invariant($"{change} leg {leg.Number + 1} ({leg.Name}), which is {state}"));
+            }
         }
     }
 

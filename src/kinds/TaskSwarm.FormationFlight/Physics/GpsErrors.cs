@@ -1,7 +1,6 @@
 using System.Runtime.CompilerServices;
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.Kernel.Random;
-using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 
@@ -24,18 +23,6 @@ internal sealed class GpsErrors(ulong seed, int drones)
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public Vec3 Of(FlightPlan plan, int drone, SimTime now) =>
         _latest[drone] is { } fix && fix.From <= now && now < fix.Until ? fix.Error : Advance(plan, drone, now);
-
-    /// <summary>Prefetches the errors of some drones, which lie anywhere in memory.</summary>
-    public void ReadAhead(ReadOnlySpan<Neighbour> others)
-    {
-        foreach (ref readonly Neighbour other in others)
-        {
-            if (other.Id.Index < _latest.Length)
-            {
-                ProcessorCache.ReadObject(_latest[other.Id.Index]);
-            }
-        }
-    }
 
     private Vec3 Advance(FlightPlan plan, int drone, SimTime now)
     {

@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel.Forks;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.Runs;
@@ -48,7 +49,7 @@ internal sealed class SlackPlanner : ISlackPlanner
 
         VehicleState[] vehicles =
         [
-            .. run.Cells.Select(Revision.WorkerOf).OfType<VehicleAgent>()
+            .. ForkPoint.AgentsOf<VehicleAgent>(run)
                 .Zip(plan.Fleet,
                     (agent, van) => new VehicleState(van, Route.StartInDepot(van, 0), [.. agent.Stops], []))
                 .Where((_, vehicle) => !plan.Retired.Contains(vehicle)),

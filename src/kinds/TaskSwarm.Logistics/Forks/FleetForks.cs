@@ -1,25 +1,71 @@
-using TaskSwarm.Kernel;
+using TaskSwarm.Kernel.Forks;
 using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Logistics.Agents;
 using TaskSwarm.Logistics.Runs;
 using TaskSwarm.Logistics.Travel;
+using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.Logistics.Forks;
 
-internal sealed class FleetForks(FleetPlan plan, LogisticsSections sections) : IForkRules
+/// <summary>What a fork may change for a fleet. <see cref="FleetRevision"/> checks it against the state of the run.
+/// </summary>
+internal sealed class FleetForks(FleetPlan plan, ScenarioReading<LogisticsSections> scenario) : ForkPolicy
 {
-    public ForkLists Lists { get; } = new("vehicles", "requests");
+    public override ForkLists Lists { get; } = new("vehicles", "requests");
 
     public FleetPlan Plan => plan;
 
-    private List<string> Dimensions => sections.Instance is null ? DeclaredFleet.Dimensions(sections) : [];
+    private ScenarioReading<LogisticsSections> Scenario => scenario;
 
-    public Revision? Compare(ForkPoint fork)
+    private LogisticsSections Sections => scenario.Sections;
+
+    private List<string> Dimensions => Sections.Instance is null ? DeclaredFleet.Dimensions(Sections) : [];
+
+    public override IEnumerable<ForkLimit> LimitsBrokenSince(ForkPolicy parent, SimTime at)
     {
-        var before = (FleetForks)fork.Parent.Simulation.Forks!;
+        var before = (FleetForks)parent;
+        if (before.Sections.FromPlan?.Values != Sections.FromPlan?.Values)
+        {
+            yield return new ForkLimit("fromPlan", "vehicles get their plan at the start");
+        }
+
+        bool hasOtherDistricts = before.Plan.Districts is { } districts
+            ? !districts.OfVehicle.SequenceEqual(plan.Districts?.OfVehicle ?? [])
+            : Sections.Districts > 1;
+        if (hasOtherDistricts)
+        {
+            yield return new ForkLimit("districts", "vehicles get their districts at the start");
+        }
+
+        if (before.Sections.Instance is not null || Sections.Instance is not null)
+        {
+            yield break;
+        }
+
+        (ITravelModel? Old, ITravelModel? Now)[] roads =
+            [.. before.Plan.Fleet.Zip(plan.Fleet, (old, now) => (old.Roads, now.Roads)).Distinct()];
+        foreach (ForkLimit limit in roads.SelectMany(pair => LimitsOfStreets(pair.Old, pair.Now, at)))
+        {
+            yield return limit;
+        }
+
+        string? moved = new MatrixPlaces(scenario).MovedSince(new MatrixPlaces(before.Scenario))
+            .Where(place => roads.Any(pair => pair is (RoadTimes old, RoadTimes now) && now.Misplaces(place.At, old)))
+            .Select(place => place.Name).FirstOrDefault();
+        if (moved is not null)
+        {
+            yield return new ForkLimit(
+                Sections.Matrix is null ? "travel" : "matrix",
+                $"it moves {moved}, whose row in the matrix is that of the old address; "
+                + "give a new matrix, or cancel a moved order and add a new one");
+        }
+    }
+
+    public override Revision? Compare(ForkPoint fork)
+    {
+        var before = (FleetForks)fork.ParentPolicy;
         if (plan.Requests.Count < before.Plan.Requests.Count)
         {
             throw new InvalidOperationException("it shortens the list of requests; remove one with cancelled[]=name");
@@ -31,179 +77,38 @@ internal sealed class FleetForks(FleetPlan plan, LogisticsSections sections) : I
                 $"it reorders the dimensions of loads; name them as before: {string.Join(", ", before.Dimensions)}");
     }
 
-    public void Inform(IReadOnlyList<IRunReader> readers, IReadOnlyList<(SimTime Until, IForkRules Rules)> past)
+    public override void Inform(
+        IReadOnlyList<IRunReader> readers, IReadOnlyList<(SimTime Until, ForkPolicy Policy)> past)
     {
         foreach (LogisticsReader reader in readers.OfType<LogisticsReader>())
         {
-            reader.Past = [.. past.Select(part => (part.Until, ((FleetForks)part.Rules).Plan))];
-        }
-    }
-}
-
-/// <summary>Finds the requests and vehicles that a fork changes, and refuses what lies in the past.</summary>
-internal sealed class FleetRevision(FleetPlan before, FleetPlan after, ForkPoint fork)
-{
-    private readonly VehicleAgent[] _vehicles = VehiclesOf(fork.Parent);
-    private readonly Dictionary<(ITravelModel?, ITravelModel?), bool> _sameRoads = [];
-
-    private ILookup<int, VehicleAgent> Carriers => field ??= _vehicles
-        .SelectMany(vehicle => vehicle.Loads, (vehicle, load) => (load.Request, Vehicle: vehicle))
-        .ToLookup(load => load.Request, load => load.Vehicle);
-
-    public Revision? Make()
-    {
-        SortedSet<int> requests = [.. Enumerable.Range(0, before.Requests.Count).Where(IsChanged)];
-        SortedSet<int> vehicles = [.. Enumerable.Range(0, after.Fleet.Count).Where(IsOtherVehicle)];
-        if (after.Districts is not null && requests.Count > 0)
-        {
-            throw new InvalidOperationException(
-                "with districts it can add requests, but not change or cancel them; run the scenario anew with --set");
-        }
-
-        foreach (int vehicle in vehicles.Where(vehicle => vehicle < _vehicles.Length))
-        {
-            CheckVehicle(vehicle);
-        }
-
-        foreach (int request in requests)
-        {
-            CheckRequest(request);
-        }
-
-        for (int v = 0; v < _vehicles.Length; v++)
-        {
-            if ((vehicles.Contains(v) || _vehicles[v].Loads.Any(load => requests.Contains(load.Request)))
-                && _vehicles[v].Refit.Objection(after, DutyOf(v), fork.Now.Micros) is string objection)
-            {
-                ForkPoint.RefuseIf(true, $"leaves {after.Fleet[v].Name} {objection}");
-            }
-        }
-
-        return requests.Count + vehicles.Count == 0 ? null : new Revision(
-            requests.Where(id => fork.Find(id) is { IsFinal: false }).ToHashSet(),
-            branch => Mark(branch, requests, vehicles));
-    }
-
-    private static VehicleAgent[] VehiclesOf(RunCore run) =>
-        [.. run.Cells.Select(Revision.WorkerOf).OfType<VehicleAgent>()];
-
-    /// <summary>The number of a node only names it in plans.</summary>
-    private static bool AreSame(ServiceSite? a, ServiceSite? b) => a is null || b is null
-        ? a == b
-        : a with { Windows = b.Windows, Node = b.Node } == b && (a.Windows ?? []).SequenceEqual(b.Windows ?? []);
-
-    private static IEnumerable<string> SkillsOf(FleetPlan plan, int request) =>
-        plan.Skills.Where((_, bit) => (plan.Requests[request].Requires >> bit & 1) != 0).Order(StringComparer.Ordinal);
-
-    /// <summary>A load in the depot has a pickup only once there is a vehicle from elsewhere.</summary>
-    private static ServiceSite OriginOf(FleetPlan plan, int request) =>
-        plan.Requests[request].Pickup ?? new ServiceSite(plan.Fleet[0].Depot, TimeWindow.Always, 0);
-
-    private void Mark(RunCore branch, SortedSet<int> requests, SortedSet<int> vehicles)
-    {
-        foreach (FleetDispatcher dispatcher in branch.Cells.Select(cell => cell.Agent).OfType<FleetDispatcher>())
-        {
-            dispatcher.Revise(requests.Select(id => (id, Carriers.Contains(id) || HasBegun(id))), vehicles);
-        }
-
-        foreach ((int v, VehicleAgent vehicle) in VehiclesOf(branch).Take(_vehicles.Length).Index())
-        {
-            vehicle.Refit.Note(requests, vehicles.Contains(v), DutyOf(v), RestOf(v));
+            reader.Past = [.. past.Select(part => (part.Until, ((FleetForks)part.Policy).Plan))];
         }
     }
 
-    private LegRest? RestOf(int vehicle) => _vehicles[vehicle].Refit.RestUnder(after, fork.Now.Micros);
-
-    private VehicleLog LogOf(int vehicle) => fork.Parent.Readers.OfType<LogisticsReader>().First().LogOf(vehicle);
-
-    /// <summary>The shift so far, of which a vehicle without rules for its working time keeps no record.</summary>
-    private DutyLog? DutyOf(int vehicle) => LogOf(vehicle) is { Tours: [var first, ..] } log
-        ? new DutyLog(first.Began.Micros, log.Tours[^1].Began.Micros, log.Served)
-        {
-            Back = log.BusyUntil.Micros,
-            Driving = log.Use.Driving,
-        }
-        : null;
-
-    private bool HasBegun(int request) => fork.Find(request)?.State >= TaskState.Started;
-
-    private bool IsChanged(int request) => (before.Requests[request], after.Requests[request]) is var (old, now)
-        && (old with { Pickup = now.Pickup, Delivery = now.Delivery } != now || !AreSame(old.Pickup, now.Pickup)
-            || !AreSame(old.Delivery, now.Delivery)
-            || !SkillsOf(before, request).SequenceEqual(SkillsOf(after, request))
-            || before.Cancelled.Contains(request) != after.Cancelled.Contains(request));
-
-    private bool IsOtherVehicle(int vehicle)
+    /// <summary>The ways of earlier legs must still be found.</summary>
+    private static IEnumerable<ForkLimit> LimitsOfStreets(ITravelModel? oldRoads, ITravelModel? roads, SimTime at)
     {
-        if (vehicle >= before.Fleet.Count)
+        var before = StreetTravel.Of(oldRoads);
+        var after = StreetTravel.Of(roads);
+        if (before?.Table.NetworkKey != after?.Table.NetworkKey)
         {
-            return true;
+            yield return new ForkLimit(
+                "travel",
+                "vehicles keep their streets, profiles and speeds by class; change speedFactor or travel.hours");
         }
 
-        VehicleSpec old = before.Fleet[vehicle];
-        VehicleSpec now = after.Fleet[vehicle];
-        bool hasSameRoads = _sameRoads.GetOrAdd((old.Roads, now.Roads), _ => RoadTimes.AreSame(old.Roads, now.Roads));
-        return !hasSameRoads || old with { Roads = now.Roads } != now || RestOf(vehicle) is not null
-            || before.Retired.Contains(vehicle) != after.Retired.Contains(vehicle);
-    }
-
-    private void CheckRequest(int id)
-    {
-        TransportRequest old = before.Requests[id];
-        TransportRequest now = after.Requests[id];
-        bool isRemoved = after.Cancelled.Contains(id);
-        bool isOtherLoad = (old.Load, old.IsCollected, old.Priority) != (now.Load, now.IsCollected, now.Priority)
-            || old.TakenBack != now.TakenBack
-            || isRemoved != before.Cancelled.Contains(id) || !AreSame(OriginOf(before, id), OriginOf(after, id))
-            || !SkillsOf(before, id).SequenceEqual(SkillsOf(after, id));
-        if (!old.IsCollected && fork.Find(id) is { IsFinal: false } && Carriers[id].FirstOrDefault() is { } carrier
-            && !Carriers[id].Any(vehicle => vehicle.Refit.IsUnloading(id)))
+        StreetClosure[] old = before?.Closures ?? [];
+        StreetClosure[] now = after?.Closures ?? [];
+        if (!old.Select(closure => closure.At).SequenceEqual(now.Take(old.Length).Select(closure => closure.At)))
         {
-            string name = before.Fleet[Array.IndexOf(_vehicles, carrier)].Name;
-            ForkPoint.RefuseIf(
-                isOtherLoad,
-                $"{(isRemoved ? "removes" : "changes more than the delivery of")} {old.Name}, which is aboard {name}");
-        }
-        else if ((HasBegun(id) || Carriers.Contains(id)) && (isOtherLoad || !AreSame(old.Delivery, now.Delivery)))
-        {
-            ForkPoint.Refuse(fork.Find(id)!, isRemoved);
+            yield return new ForkLimit(
+                "travel.closed", "it moves or removes a closure; change its time, or add another");
         }
 
-        bool isMoved = old.ReleaseMicros != now.ReleaseMicros;
-        ForkPoint.RefuseIf(
-            isMoved && old.ReleaseMicros < fork.Now.Micros, $"moves the release of {old.Name}, which has passed");
-        ForkPoint.RefuseIf(isMoved && now.ReleaseMicros < fork.At.Micros, $"releases {old.Name} before the fork");
-        bool HasPassed(ServiceSite? was, ServiceSite? site) =>
-            was?.Window != site?.Window && site?.Window.Due < fork.At.Micros;
-        ForkPoint.RefuseIf(
-            HasPassed(old.Pickup, now.Pickup) || HasPassed(old.Delivery, now.Delivery),
-            $"gives {old.Name} a window that has passed");
-    }
-
-    private void CheckVehicle(int vehicle)
-    {
-        VehicleSpec old = before.Fleet[vehicle];
-        VehicleSpec now = after.Fleet[vehicle];
-        if (old.Depot != now.Depot)
+        if (now.Skip(old.Length).Any(closure => closure.During.Due <= at.Micros))
         {
-            throw new InvalidOperationException(
-                $"it moves the place where {old.Name} has started; add a vehicle there with vehicles[]=value");
+            yield return new ForkLimit("travel.closed", "it is over by then");
         }
-
-        DutyLog? duty = DutyOf(vehicle);
-        long begun = duty?.Since ?? fork.At.Micros;
-        bool isOnlyStart = old.Shift.Due == now.Shift.Due && old.Shift.Ready != now.Shift.Ready;
-        ForkPoint.RefuseIf(
-            now.Shift.Ready > duty?.Since || (isOnlyStart && Math.Max(old.Shift.Ready, now.Shift.Ready) <= begun),
-            $"moves the start of the shift of {old.Name}, which has begun");
-        ForkPoint.RefuseIf(
-            now.Shift.Due < old.Shift.Due && now.Shift.Due < (_vehicles[vehicle].IsBack ? duty?.Back : fork.At.Micros),
-            $"ends the shift of {old.Name} before work that it has done");
-        IReadOnlyList<DriverBreak> had = old.Duty?.Breaks ?? [];
-        IReadOnlyList<DriverBreak> breaks = now.Duty?.Breaks ?? [];
-        ForkPoint.RefuseIf(
-            had.Where((rest, b) => rest != breaks.ElementAtOrDefault(b) && _vehicles[vehicle].Refit.HasRested(b)).Any()
-            || breaks.Except(had).Any(rest => rest.Window.Due < fork.At.Micros),
-            $"changes a break of {old.Name} that has been taken or whose time has passed");
     }
 }

@@ -1,6 +1,6 @@
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Forks;
 using TaskSwarm.Kernel.Routing;
-using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Logistics.Agents;

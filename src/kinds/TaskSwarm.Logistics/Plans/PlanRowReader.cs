@@ -1,4 +1,3 @@
-using TaskSwarm.Kernel;
 using TaskSwarm.Logistics.Agents;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
@@ -108,18 +107,25 @@ internal sealed class PlanRowReader(ScenarioReading<LogisticsSections> scenario,
         Dictionary<string, RowTimer> timers = [];
         (long? Arrival, long? Departure) TimesOf(JsonPart step) => step["arrival"].Optional is not { } at ? default
             : (_days.InstantOf(at), _days.InstantOf(at + Stays.Sum(stay => step[stay].Optional ?? 0)));
-        return
-            from route in routes.Index()
-            let vehicle = route.Item["shift"].Text
-                ?? NameOf("vehicle " + route.Item["vehicle"].Word(), route.Item["description"].Text)
-            from step in route.Item["steps"].List(MaxItems)
-            let type = step["type"].Word()
-            let isStop = type is not ("start" or "end" or "break")
-            let order = isStop ? NameOf($"{type} {step["id"].Or(step["job"]).Word()}", step["description"].Text) : ""
-            let row = new PlanRow(step.Place, vehicle, route.Index, order, type == "job" ? PlanRow.Delivery : type)
-            let times = TimesOf(step)
-            let timed = timers.GetOrAdd(vehicle, _ => new RowTimer()).Next(row, times.Arrival, times.Departure)
-            where isStop
-            select timed;
+        foreach ((int tour, JsonPart route) in routes.Index())
+        {
+            string vehicle =
+                route["shift"].Text ?? NameOf("vehicle " + route["vehicle"].Word(), route["description"].Text);
+            timers.TryAdd(vehicle, new RowTimer());
+            foreach (JsonPart step in route["steps"].List(MaxItems))
+            {
+                string type = step["type"].Word();
+                bool isStop = type is not ("start" or "end" or "break");
+                string order =
+                    isStop ? NameOf($"{type} {step["id"].Or(step["job"]).Word()}", step["description"].Text) : "";
+                var row = new PlanRow(step.Place, vehicle, tour, order, type == "job" ? PlanRow.Delivery : type);
+                (long? arrival, long? departure) = TimesOf(step);
+                PlanRow timed = timers[vehicle].Next(row, arrival, departure);
+                if (isStop)
+                {
+                    yield return timed;
+                }
+            }
+        }
     }
 }

@@ -1,4 +1,3 @@
-using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.World;
 
@@ -18,8 +17,14 @@ internal sealed class Relatedness(IReadOnlyList<TransportRequest> requests, int 
     public IReadOnlyList<int> Around(TransportRequest request, bool delivery)
     {
         Vec3 place = (delivery ? request.Delivery : request.Pickup ?? request.Delivery).Place;
-        return _near.GetOrAdd((request.Id, place), _ => [.. requests
-            .OrderBy(r => (r.Id == request.Id ? -1 : NearestStop(r, place), r.Id)).Take(limit).Select(r => r.Id)]);
+        if (!_near.TryGetValue((request.Id, place), out int[]? near))
+        {
+            near = [.. requests.OrderBy(r => (r.Id == request.Id ? -1 : NearestStop(r, place), r.Id))
+                .Take(limit).Select(r => r.Id)];
+            _near.Add((request.Id, place), near);
+        }
+
+        return near;
     }
 
     private static long NearestStop(TransportRequest request, Vec3 place) => Math.Min(

@@ -1,4 +1,3 @@
-using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Streets;
@@ -28,7 +27,12 @@ internal sealed class StreetInput(ScenarioReading<LogisticsSections> scenario, W
             : scenario.Sections.Depots!.Where(depot => depot.Key == end.Depot).Select(depot => depot.Value);
         int[] ends = [.. new[] { group.Depot.Value, group.End?.Value }.OfType<VehiclePlace>().SelectMany(PlaceOf)
             .Select(place => Rows[place])];
-        StreetTravel streets = _profiles.GetOrAdd(profile.Name, _ => Read(profile, ends.FirstOrDefault()));
+        if (!_profiles.TryGetValue(profile.Name, out StreetTravel? streets))
+        {
+            streets = Read(profile, ends.FirstOrDefault());
+            _profiles.Add(profile.Name, streets);
+        }
+
         foreach (int row in ends.Where(row => streets.Table.Spots[row] is null))
         {
             scenario.Problem(new Problem(

@@ -16,7 +16,7 @@ namespace TaskSwarm.ModelCollaboration.Audits;
 /// <summary>Holds a training against its terms. Less than they ask for is a shortfall; what they forbid is a finding.
 /// </summary>
 internal sealed class TrainingAudit(ModelPlan plan, TrainingTerms terms)
-    : RunAudit, ITroubleSource, IAdviceSource, IForkReader
+    : RunAudit, ITroubleSource, IAdviceSource
 {
     private const string Rounds = "rounds";
     private const string Targets = "targets";
@@ -77,15 +77,21 @@ internal sealed class TrainingAudit(ModelPlan plan, TrainingTerms terms)
 
     private TrainingTerms Terms => terms;
 
-    public void TakeOver(IRunReader before, ForkPoint fork)
+    /// <summary>Checks and settles the past for a fork, once it has the state of its parent's reader.</summary>
+    public void TakeOver(TrainingAudit before, ForkPoint fork)
     {
-        TrainingTerms old = ((TrainingAudit)before).Terms;
-        ForkPoint.RefuseIf(
-            terms.Rounds < Math.Min(old.Rounds, _lastBegun),
-            Invariant($"ends the training with round {terms.Rounds}, but round {_lastBegun} has begun"));
-        ForkPoint.RefuseIf(
-            terms.Target < old.Target && _ended > 0 && terms.Target <= _best,
-            Invariant($"sets a target at which the training would have ended (best so far {100 * _best:0.##} %)"));
+        TrainingTerms old = before.Terms;
+        if (terms.Rounds < Math.Min(old.Rounds, _lastBegun))
+        {
+            throw ForkPoint.ChangeOfPast(
+                Invariant($"ends the training with round {terms.Rounds}, but round {_lastBegun} has begun"));
+        }
+
+        if (terms.Target < old.Target && _ended > 0 && terms.Target <= _best)
+        {
+            throw ForkPoint.ChangeOfPast(
+                Invariant($"sets a target at which the training would have ended (best so far {100 * _best:0.##} %)"));
+        }
     }
 
     public override void OnWindow(in Window window, WorldView world) => _now = SimTime.Min(window.End, plan.End);

@@ -1,4 +1,3 @@
-using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;
@@ -77,7 +76,8 @@ internal sealed class ConsensusLog(PeerPlan plan, double step) : IRunReader, IPl
     /// <summary>Records a step once all members have made it: disagreement is defined only over all models.</summary>
     private void Add(ModelMoved moved, double seconds)
     {
-        List<double[]> members = _open.GetOrAdd(moved.Step, static _ => []);
+        _open.TryAdd(moved.Step, []);
+        List<double[]> members = _open[moved.Step];
         members.Add([moved.First, moved.Second, moved.Third, moved.Fourth]);
         if (members.Count == plan.Members.Count)
         {

@@ -25,7 +25,9 @@ internal sealed record DataSharingSection(
         Default = "1s")]
     Located<SimDuration> Every,
     [Field("maximum records per message", Min = 1, Max = 100_000, Default = 50)] int PerMessage,
-    [Field("latest start of training (default: when a member has all records)", Above = "0s")]
+    [Field(
+        "latest start of training (default: when a member has all records)", Above = "0s",
+        FixedAtStart = "members read it at the start")]
     Located<SimDuration>? LearnAt,
     [Inline] TrainingSection Training) : ProtocolSection
 {

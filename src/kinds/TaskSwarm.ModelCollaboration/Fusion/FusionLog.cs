@@ -1,4 +1,3 @@
-using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Metrics;
@@ -57,8 +56,8 @@ internal sealed class FusionLog : IRunReader, IPlotSource
         switch (record.Event)
         {
             case OpinionJudged judged:
-                _members.GetOrAdd(judged.Member.Index, static _ => [])
-                    .Add((record.Time.Seconds, judged.Accuracy, judged.Weight));
+                _members.TryAdd(judged.Member.Index, []);
+                _members[judged.Member.Index].Add((record.Time.Seconds, judged.Accuracy, judged.Weight));
                 break;
             case OpinionsFused fused:
                 _curve.Add((record.Time.Seconds, fused));

@@ -22,7 +22,7 @@ internal sealed record FusionSection(
     [Field("maximum number of rounds; members train in each", Min = 1, Max = 1_000_000, Default = 10)] int Rounds,
     [Field(
         "share of the training images that is held out to fit the rule", Above = "0", Max = "0.9",
-        Default = "20%")]
+        Default = "20%", FixedAtStart = "images are held out at the start")]
     double HeldOut,
     [Inline] TrainingSection Training,
     [Inline] RoundSection Round,

@@ -1,4 +1,3 @@
-using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Codec;
 
@@ -18,7 +17,8 @@ internal sealed class MemberPanels(IReadOnlyList<int> groups, IReadOnlyList<doub
     /// </summary>
     private const int Overlap = 2;
 
-    private readonly (int First, int Count)[] _groups = [.. groups.PrefixSums().Zip(groups)];
+    private readonly (int First, int Count)[] _groups =
+        [.. groups.Select((count, group) => (groups.Take(group).Sum(), count))];
     private readonly double[] _shares = SharesOf(rates, rates.Sum());
     private readonly int _calledOfGroup = (called + groups.Count - 1) / groups.Count;
 
@@ -40,7 +40,16 @@ internal sealed class MemberPanels(IReadOnlyList<int> groups, IReadOnlyList<doub
         return _groups.SelectMany(group => InOrder(front, group, turn).Where(mayCall).Take(ofGroup));
     }
 
-    private static double[] SharesOf(IEnumerable<double> rates, double sum) => rates.Select(r => r / sum).PrefixSums();
+    private static double[] SharesOf(IEnumerable<double> rates, double sum)
+    {
+        List<double> shares = [0];
+        foreach (double rate in rates)
+        {
+            shares.Add(shares[^1] + (rate / sum));
+        }
+
+        return [.. shares];
+    }
 
     private int SizeOf(int front, int members) => Math.Min(members, Math.Max(
         _calledOfGroup, (int)Math.Ceiling(Overlap * (_shares[front + 1] - _shares[front]) * members)));

@@ -14,7 +14,7 @@ namespace TaskSwarm.ModelCollaboration.ShardTraining;
 internal sealed record ShardTrainingSection(
     [Field(
         "shards into which each member's images are cut; any member may train on any of them", Min = 1,
-        Max = 1_000, Default = 2)]
+        Max = 1_000, Default = 2, FixedAtStart = "shards are cut at the start")]
     Located<int> Shards,
     [Field("maximum number of rounds; each covers every shard once", Min = 1, Max = 100_000, Default = 20)] int Rounds,
     [Field("test accuracy at which training ends", Unit = "%", Default = 1)] double Target,

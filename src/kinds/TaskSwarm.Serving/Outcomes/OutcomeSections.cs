@@ -25,7 +25,9 @@ internal sealed record OutcomesSection(
     [Field("whether a check tells if an answer is right, so that another model can try", Default = false)]
     bool Checked,
     [Field("a check that errs, instead of checked")] CheckerSection? Checker,
-    [Field("without a check: the number of models whose majority decides a task", Min = 1, Max = 99, Default = 1)]
+    [Field(
+        "without a check: the number of models whose majority decides a task", Min = 1, Max = 99, Default = 1,
+        FixedAtStart = "the votes that are under way would not be counted alike")]
     Located<int> Votes,
     [Field("time between the arrivals of tasks (default: a tenth of an answer's mean time)", Above = "0s", Max = "1d")]
     SimDuration? Every,

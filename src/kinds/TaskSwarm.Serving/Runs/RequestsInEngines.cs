@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Forks;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Serving.Agents;
 using TaskSwarm.Serving.Requests;

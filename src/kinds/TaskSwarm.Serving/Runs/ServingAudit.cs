@@ -15,7 +15,7 @@ namespace TaskSwarm.Serving.Runs;
 
 /// <summary>Follows each request from its arrival to its answer, and adds up service level and cost anew. Limits and
 /// prices are those of the sections; the plan only gives the requests and names.</summary>
-internal sealed class ServingAudit(ServingSections written, ServingPlan plan) : RunAudit, IForkReader
+internal sealed class ServingAudit(ServingSections written, ServingPlan plan) : RunAudit
 {
     private const string Context = "context";
     private const string Levels = "service levels";
@@ -51,10 +51,11 @@ internal sealed class ServingAudit(ServingSections written, ServingPlan plan) : 
 
     public override void OnScenarioChanged(SimTime at) => _changed = at;
 
-    public void TakeOver(IRunReader before, ForkPoint fork)
+    /// <summary>Checks and settles the past for a fork, once it has the state of its parent's reader.</summary>
+    public void TakeOver(ServingAudit before, ForkPoint fork)
     {
         _requests.Keep(fork);
-        foreach ((int i, (InstanceSection old, _)) in ((ServingAudit)before)._instances.Index())
+        foreach ((int i, (InstanceSection old, _)) in before._instances.Index())
         {
             _dollars += RentedSeconds(i, fork.Now) / 3600 * (old.PricePerHour - _instances[i].Group.PricePerHour);
         }

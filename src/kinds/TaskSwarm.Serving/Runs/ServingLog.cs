@@ -16,7 +16,7 @@ namespace TaskSwarm.Serving.Runs;
 /// Computes latencies, service level, quality, cost, energy and utilisation of a run, and its plot. An answer counts
 /// for its request once the router has received it; every answer costs.
 /// </summary>
-internal sealed class ServingLog(ServingPlan plan, string title) : IRunReader, IPlotSource, IActivitySource, IForkReader
+internal sealed class ServingLog(ServingPlan plan, string title) : IRunReader, IPlotSource, IActivitySource
 {
     private readonly List<AnsweredRequest> _answered = [];
     private readonly SortedDictionary<int, SimTime> _open = [];
@@ -44,10 +44,11 @@ internal sealed class ServingLog(ServingPlan plan, string title) : IRunReader, I
     private ServingPlan Plan => plan;
 
     /// <summary>The report takes all hours at the last price and power, so the difference is booked here.</summary>
-    public void TakeOver(IRunReader before, ForkPoint fork)
+    /// <summary>Checks and settles the past for a fork, once it has the state of its parent's reader.</summary>
+    public void TakeOver(ServingLog before, ForkPoint fork)
     {
         _requests.Keep(fork);
-        foreach ((int i, InstancePlan old) in ((ServingLog)before).Plan.Instances.Index())
+        foreach ((int i, InstancePlan old) in before.Plan.Instances.Index())
         {
             InstancePlan now = plan.Instances[i];
             double seconds = _instances[i].OnUntil(fork.Now).Seconds;

@@ -66,7 +66,7 @@ public sealed class EveryFieldTests
                 ? "changes no run: it is ignored, or needs a situation in which it matters"
                 : "has no other valid value: write it in a situation, or give one under x-try",
             _ when !changes.Any(c => c.In.OfFork(c.Set) >= least) =>
-                "is ignored by forks: let it take effect, or refuse it in the kind's ForkLimitsAttribute",
+                "is ignored by forks: let it take effect, or refuse it by FixedAtStart or the kind's ForkPolicy",
             _ => null,
         };
     }

@@ -1,0 +1,79 @@
+using System.Collections;
+using TaskSwarm.Kernel.Forks;
+
+namespace TaskSwarm.Scenarios.Format;
+
+/// <summary>Finds the fields that a fork has changed although they are <see cref="FieldAttribute.FixedAtStart"/>. It
+/// compares the values that were read, so <c>60s</c> and <c>1min</c> are the same.</summary>
+internal static class FixedFields
+{
+    /// <summary>The changes between two values at a path. Items of lists are compared by their places.</summary>
+    public static IEnumerable<ForkLimit> ChangedBetween(object? before, object? after, string path)
+    {
+        before = Unwrapped(before);
+        after = Unwrapped(after);
+        if (before is IList oldItems && after is IList items)
+        {
+            return oldItems.Cast<object>().Zip(items.Cast<object>())
+                .SelectMany(pair => ChangedBetween(pair.First, pair.Second, path)).Distinct();
+        }
+
+        return FieldsOf(before, after).SelectMany(pair => ChangesOf(pair.Field, pair.Before, pair.After, path));
+    }
+
+    private static IEnumerable<ForkLimit> ChangesOf(Field? field, object? before, object? after, string parent)
+    {
+        if (field is null)
+        {
+            return ChangedBetween(before, after, parent);
+        }
+
+        string path = parent.Length == 0 ? field.Name : $"{parent}.{field.Name}";
+        if (field.FixedAtStart is not string reason)
+        {
+            return ChangedBetween(before, after, path);
+        }
+
+        return AreSame(before, after) ? [] : [new ForkLimit(path, reason)];
+    }
+
+    private static bool AreSame(object? before, object? after)
+    {
+        before = Unwrapped(before);
+        after = Unwrapped(after);
+        if (before is IEnumerable oldItems and not string && after is IEnumerable items)
+        {
+            object[] old = [.. oldItems.Cast<object>()];
+            object[] now = [.. items.Cast<object>()];
+            return old.Length == now.Length && old.Zip(now).All(pair => AreSame(pair.First, pair.Second));
+        }
+
+        return FieldsOf(before, after).ToArray() is [_, ..] fields
+            ? fields.All(pair => AreSame(pair.Before, pair.After))
+            : Equals(before, after);
+    }
+
+    /// <summary>The members of two sections of one type; a group of inlined fields has no field of its own.</summary>
+    private static IEnumerable<(Field? Field, object? Before, object? After)> FieldsOf(object? before, object? after)
+    {
+        if (before is null || before.GetType() != after?.GetType())
+        {
+            return [];
+        }
+
+        return
+            from member in SectionFields.MembersOf(before.GetType())
+            let property = before.GetType().GetProperty(member.Name)
+            where property is not null
+            select (member.Field, property.GetValue(before), property.GetValue(after));
+    }
+
+    /// <summary>A value without the place where it stands, which a fork changes for every value that it sets.</summary>
+    private static object? Unwrapped(object? value)
+    {
+        Type? type = value?.GetType();
+        return type is { IsGenericType: true } && type.GetGenericTypeDefinition() == typeof(Located<>)
+            ? type.GetProperty(nameof(Located<>.Value))!.GetValue(value)
+            : value;
+    }
+}
