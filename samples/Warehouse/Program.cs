@@ -1,3 +1,15 @@
+using TaskSwarm;
+using TaskSwarm.Allocation;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Scenarios;
+using TaskSwarm.Scenarios.Format;
+
 // The program taskswarm with a custom scenario kind and a custom strategy.
 return await TaskSwarmApp.Create(args).AddKind<Warehouse>().AddStrategy<CheapestFirst>().RunAsync();
 
@@ -13,9 +25,10 @@ internal sealed class CheapestFirst : GreedyStrategy
 internal sealed record WarehouseSections(
     [Field("how many people fetch orders", Min = 1, Max = 1000)] int Pickers,
     [Field("how fast they walk", Above = "0m/s", Default = "1.4m/s")] double Speed,
-    [Field("how many orders come in", Min = 1, Max = 10_000)] int Orders,
-    [Field("how many of them come at once", Min = 1, Max = 1000, Default = 1)] int Together,
-    [Field("how long until the next ones come", Default = "10s")] SimDuration Every);
+    [Field("how many orders come in", Min = 1, Max = 10_000, FixedAtStart = Office.Announced)] int Orders,
+    [Field("how many of them come at once", Min = 1, Max = 1000, Default = 1, FixedAtStart = Office.Announced)]
+    int Together,
+    [Field("how long until the next ones come", Default = "10s", FixedAtStart = Office.Announced)] SimDuration Every);
 
 internal sealed class Warehouse : IScenarioKind<WarehouseSections>
 {
@@ -68,6 +81,9 @@ internal sealed class Office(
     IReadOnlyList<AgentId> pickers, ContractNetOptions options, IBatchRule rule, WarehouseSections depot)
     : Initiator(pickers, options, rule)
 {
+    // Why a fork can change the speed of a run, but not its orders.
+    public const string Announced = "the office announces all orders at the start";
+
     public override void OnStart(AgentContext context)
     {
         for (int i = 0; i < depot.Orders; i++)

@@ -26,12 +26,14 @@ internal sealed record StreetProfile(string Name, double TopSpeed, params string
 
     public (double Tonnes, double Height) Size { get; init; }
 
-    /// <summary>For comparisons with Routino, which chooses ways by speed limits, but lists them at the speeds of their
-    /// classes, and starts on any street, even without a way back.</summary>
-    public bool IsLikeRoutino { get; init; }
+    /// <summary>Whether speed limits lengthen the time of a way. They always count when the way is chosen.</summary>
+    public bool IsTimedByLimits { get; init; } = true;
+
+    /// <summary>Whether places are snapped only to streets from which the others can be reached, and back.</summary>
+    public bool NeedsWayBack { get; init; } = true;
 
     public string Key => string.Join(' ', Speeds.Select(s => Invariant($"{s.Class}={s.Speed}")))
-        + Invariant($" {Name} {Size.Tonnes} {Size.Height} {IsLikeRoutino}");
+        + Invariant($" {Name} {Size.Tonnes} {Size.Height} {IsTimedByLimits} {NeedsWayBack}");
 
     private bool HasMotor => Name is "car" or "lorry";
 
@@ -67,7 +69,7 @@ internal sealed record StreetProfile(string Name, double TopSpeed, params string
             Speed(":forward", oneWay is "-1" or "reverse"), Speed(":backward", oneWay is "yes" or "true" or "1"),
             AccessTo(way, isUsual) == StreetAccess.Destination,
             way.Class is not ("motorway" or "ferry") && way["tunnel"] is null or "no" && way["motorroad"] != "yes",
-            IsLikeRoutino ? usual : null);
+            IsTimedByLimits ? null : usual);
         bool isOpen = oneWay != "reversible" && !(HasMotor && way["area"] == "yes");
         return isOpen && use.Forward + use.Backward > 0 ? use : null;
     }

@@ -42,7 +42,7 @@ internal sealed class StreetTable
             return Snap(places[place]) is { } other && other.Metres <= near.Metres + NearMetres ? other : null;
         }
 
-        Spots = network.Profile.IsLikeRoutino ? nearest : [.. nearest.Select(Connected)];
+        Spots = network.Profile.NeedsWayBack ? [.. nearest.Select(Connected)] : nearest;
         Faults = [.. places.Select((place, p) => FaultOf(place, nearest[p], Spots[p]))];
         bool isSlow = (long)places.Length * graph.Links.Length > 1e7 && places.Length <= 4000;
         byte[] table = StreetCache.OnDisk(key, isSlow, Measure);

@@ -52,6 +52,13 @@ public sealed class DependencyTests
         References(project, "ProjectReference").Select(r => Path.GetFileNameWithoutExtension(r))
             .Order(StringComparer.Ordinal).ShouldBe(allowed.Split(' ', StringSplitOptions.RemoveEmptyEntries));
 
+    [Theory]
+    [InlineData("TaskSwarm.Kernel")]
+    [InlineData("TaskSwarm.Scenarios")]
+    public void Shipped_kinds_see_no_more_of_it_than_other_kinds_do(string project) =>
+        References(project, "InternalsVisibleTo").Intersect(Source.Kinds.Select(kind => kind.GetName().Name))
+            .ShouldBeEmpty();
+
     [Fact]
     public void The_kernel_uses_no_packages_but_analyzers() =>
         References("TaskSwarm.Kernel", "PackageReference").ShouldBe(["Microsoft.CodeAnalysis.BannedApiAnalyzers"]);

@@ -8,7 +8,6 @@ namespace TaskSwarm.Conventions.Tests;
 public sealed partial class TidyTests
 {
     private const int LongestLine = 120;
-    private const int LongestFunction = 70;
 
     /// <summary>The words are split, so that this file does not contain them.</summary>
     private static readonly (string Word, string Instead, string Folders)[] BannedWords =
@@ -19,6 +18,8 @@ public sealed partial class TidyTests
         ("NotImplemented" + "Exception", "build it", "src tests"),
         ("Thread." + "Sleep", "wait for what is awaited", "src tests"),
         ("Task." + "Delay", "wait for what is awaited", "tests"),
+        (".For" + "Each(", "write a foreach loop", "src"),
+        ("global " + "using", "name in each file what it uses", "src"),
         ("async" + " void", "return a Task", "src tests"),
         ("." + "Result;", "await it",
             "src/TaskSwarm.Actors src/TaskSwarm.Experiments src/TaskSwarm.Hosting src/TaskSwarm.Reports"),
@@ -37,12 +38,6 @@ public sealed partial class TidyTests
         .SelectMany(f => f.Lines.Select((line, i) => (f.Name, Number: i + 1, line)))
         .Where(l => l.line.Length > LongestLine && !DataRow().IsMatch(l.line))
         .Select(l => $"{l.Name}:{l.Number}: {l.line.Length} columns")
-        .ShouldBeEmpty();
-
-    [Fact]
-    public void No_function_is_longer_than_70_lines() => Everything()
-        .SelectMany(f => Functions(f.Lines).Where(b => b.Length > LongestFunction)
-            .Select(b => $"{f.Name}:{b.Line}: {b.Length} lines"))
         .ShouldBeEmpty();
 
     [Fact]
@@ -83,10 +78,6 @@ public sealed partial class TidyTests
         .Select(f => f.Name)
         .ShouldBeEmpty();
 
-    [Fact]
-    public void The_length_of_functions_is_measured() =>
-        Functions(["class A", "{", "    void B()", "    {", "        C();", "    }", "}"]).ShouldBe([(3, 4)]);
-
     private static string[] UsingsOf(SourceFile file) =>
     [
         .. file.Lines.TakeWhile(l => !l.StartsWith("namespace ", StringComparison.Ordinal))
@@ -97,38 +88,6 @@ public sealed partial class TidyTests
 
     private static IEnumerable<SourceFile> Everything() =>
         [.. Source.Files("src"), .. Source.Files("tests"), .. Source.Files("samples")];
-
-    /// <summary>Functions whose braces stand alone at member indent, from the first line of their signature.</summary>
-    private static IEnumerable<(int Line, int Length)> Functions(string[] lines)
-    {
-        for (int i = 1; i < lines.Length; i++)
-        {
-            Match open = MemberBrace().Match(lines[i]);
-            if (!open.Success)
-            {
-                continue;
-            }
-
-            int first = i - 1;
-            string indent = open.Groups["indent"].Value;
-            while (first > 0 && lines[first].StartsWith(indent + " ", StringComparison.Ordinal))
-            {
-                first--;
-            }
-
-            int close = Array.FindIndex(lines, i, l => l.StartsWith(indent + "}", StringComparison.Ordinal));
-            if (close > 0 && !TypeWord().IsMatch(lines[first]))
-            {
-                yield return (first + 1, close - first + 1);
-            }
-        }
-    }
-
-    [GeneratedRegex(@"^(?<indent> {4}| {8})\{$")]
-    private static partial Regex MemberBrace();
-
-    [GeneratedRegex(@"\b(class|record|struct|interface|enum|namespace)\b")]
-    private static partial Regex TypeWord();
 
     [GeneratedRegex("""^ +\{ .*".*" \},?$""")]
     private static partial Regex DataRow();

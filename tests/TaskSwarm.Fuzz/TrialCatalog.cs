@@ -1,5 +1,5 @@
 using TaskSwarm.Fuzz.Trials;
-using TaskSwarm.Tests.Referee;
+using TaskSwarm.Tests.AllKinds.Referee;
 
 namespace TaskSwarm.Fuzz;
 

@@ -82,6 +82,7 @@ public sealed class PackageTests : IDisposable
         string id = run["run"]!.GetValue<string>();
         (await WarehouseAsync($"replay {id} --verify")).ShouldContain(run["digest"]!.GetValue<string>());
         (await WarehouseAsync($"fork {id} --at 1min --set 'faults[0].at=90s'")).ShouldContain("40 of 40 done");
+        (await WarehouseAsync($"fork {id} --at 1min --set speed=2m/s")).ShouldContain("40 of 40 done");
         (await WarehouseAsync($"explain {id} --agent picker-3")).ShouldContain("picker-3");
         (await WarehouseAsync("compare depot.yaml --strategies lp,cheapest-first --seeds 1..2"))
             .ShouldContain("cheapest-first");

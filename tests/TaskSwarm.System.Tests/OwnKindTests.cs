@@ -56,6 +56,24 @@ public sealed class OwnKindTests : IDisposable
         resumed.Digest.ShouldBe(digest);
     }
 
+    /// <summary>One picker walks from the corner to a shelf and on to a second one, which is ordered after the fork.
+    /// </summary>
+    [Fact]
+    [Trait("Category", "Long")]
+    public void A_fork_of_a_custom_kind_follows_a_changed_field_and_refuses_a_fixed_one()
+    {
+        string run = Run(
+            "run", Depot, "--set", "orders=2", "--set", "together=1", "--set", "pickers=3", "--set", "speed=1m/s",
+            "--set", "every=200s", "--set", "network.loss=0%", "--store", Store, "--format", "json").Run;
+        double SecondsOfLastWalk(params string[] change) => Run(
+            ["fork", run, "--at", "150s", "--store", Store, "--format", "json", .. change])
+            .Json["simulatedSeconds"]!.GetValue<double>() - 200;
+
+        SecondsOfLastWalk("--set", "speed=2m/s").ShouldBe(SecondsOfLastWalk() / 2, tolerance: 0.2);
+        Run("fork", run, "--at", "150s", "--store", Store, "--set", "orders=3").Error
+            .ShouldContain("the office announces all orders at the start");
+    }
+
     [Theory]
     [Trait("Category", "Long")]
     [InlineData("valid (warehouse, 9 agents", "validate", Depot)]

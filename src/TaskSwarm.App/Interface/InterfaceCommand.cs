@@ -69,7 +69,9 @@ internal static class CommandLines
         [
             "command " + name,
             .. command.Arguments.SelectMany((argument, i) => Of(argument, $"command {name} ${i + 1}")),
-            .. command.Options.Where(o => o is { Action: null, Hidden: false })
+
+            // A hidden option that has a description was once in the help, and users may rely on it.
+            .. command.Options.Where(o => o.Action is null && (!o.Hidden || o.Description is not null))
                 .SelectMany(o => Of(o, "command " + name)),
             .. command.Subcommands.SelectMany(c => Of(c, name + " ")),
         ]);

@@ -25,8 +25,11 @@ internal sealed class MatrixCommand(Terminal terminal)
     private readonly Option<string[]> _speed =
         Options.Repeated("--speed", "CLASS=KMH", "Speed on a class of highway, as in residential=20 (repeatable)");
 
-    private readonly Option<bool> _routino =
-        Options.Flag("--like-routino", "To compare: time the ways without speed limits, and snap to any street");
+    private readonly Option<bool> _routino = new("--like-routino")
+    {
+        Description = "To compare: time the ways without speed limits, and snap to any street",
+        Hidden = true,
+    };
 
     public Command Build() => new DocumentedCommand(
         "matrix", "Write travel times on streets in OSRM's table format",
@@ -92,7 +95,8 @@ internal sealed class MatrixCommand(Terminal terminal)
         StreetProfile profile = StreetProfile.Of(parsed.GetValue(_profile) ?? "car")! with
         {
             Speeds = [.. (parsed.GetValue(_speed) ?? []).Select(SpeedOf)],
-            IsLikeRoutino = parsed.GetValue(_routino),
+            IsTimedByLimits = !parsed.GetValue(_routino),
+            NeedsWayBack = !parsed.GetValue(_routino),
         };
         Task<byte[]> map = Task.Run(() => OsmFile.Read(streets));
         (SourcePlace Row, GeoPoint At)[] places = ReadPlaces(file);

@@ -63,7 +63,7 @@ public abstract class Agent
 }
 
 /// <summary>An agent that moves between its reactions, and so has to learn where a crash stops it.</summary>
-internal interface IStopsAtCrash
+public interface IStopsAtCrash
 {
     /// <summary>Called at a simulated crash, before the agent goes down or is lost for good.</summary>
     void OnCrash(AgentContext context, bool isLost);

@@ -142,10 +142,10 @@ public sealed class AgentContext
     internal void Intercept(AgentId to, Queue<IMessage> taken) => Acting.Intercept(to, taken);
 
     /// <inheritdoc cref="Simulation.HasOutsideBids"/>
-    internal bool HasOutsideBids => Reading.Run.Simulation.HasOutsideBids;
+    public bool HasOutsideBids => Reading.Run.Simulation.HasOutsideBids;
 
     /// <inheritdoc cref="Simulation.HasOutsideAwards"/>
-    internal bool HasOutsideAwards => Reading.Run.Simulation.HasOutsideAwards;
+    public bool HasOutsideAwards => Reading.Run.Simulation.HasOutsideAwards;
 
     /// <summary>The answer to a question, within the reaction.</summary>
     internal string Consult(Question question) => Acting.Run.AwaitAnswer(question).Text;
@@ -202,7 +202,7 @@ public sealed class AgentContext
         new(Self, Reading.Reacting.NetworkGroup, other, Reading.Run.NetworkGroupOf(other), 0, Now), World);
 
     /// <summary>Decides which of the broadcasts that are no messages an agent hears.</summary>
-    internal Broadcasts Broadcasts => Reading.Run.Broadcasts;
+    public Broadcasts Broadcasts => Reading.Run.Broadcasts;
 
     /// <summary>Whether data that the agent has been receiving from another has stopped coming before its end.
     /// </summary>
@@ -210,16 +210,16 @@ public sealed class AgentContext
         Reading.Run.Transfers.HasBrokenOff(sender, Self, since, SimTime.Min(end, Now), World);
 
     /// <summary>Whether a load is at hand where the agent is. Nothing else about it can be sensed.</summary>
-    internal bool FindsLoad(int load, Vec3 here) => Reading.Run.Loads.IsAtHand(load, here);
+    public bool FindsLoad(int load, Vec3 here) => Reading.Run.Loads.IsAtHand(load, here);
 
     /// <summary>Whether a load that the agent has taken is still with it.</summary>
-    internal bool HoldsLoad(int load) => Reading.HoldsLoad(load);
+    public bool HoldsLoad(int load) => Reading.HoldsLoad(load);
 
     /// <summary>Takes a load that the agent has found; it may then get <see cref="AnotherWasQuicker"/>.</summary>
-    internal void TakeLoad(int load, Vec3 here) => Acting.MoveLoad(load, here, isTaken: true);
+    public void TakeLoad(int load, Vec3 here) => Acting.MoveLoad(load, here, isTaken: true);
 
     /// <summary>Lets a load that the agent holds lie where it is, for whoever takes it next.</summary>
-    internal void LeaveLoad(int load, Vec3 here) => Acting.MoveLoad(load, here, isTaken: false);
+    public void LeaveLoad(int load, Vec3 here) => Acting.MoveLoad(load, here, isTaken: false);
 
     /// <summary>Whether an agent is of a type; its state is not for other agents to read.</summary>
     internal bool IsA<TAgent>(AgentId agent) => Reading.Run.CellAt(agent).Agent is TAgent;

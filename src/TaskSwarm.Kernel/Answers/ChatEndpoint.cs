@@ -11,10 +11,10 @@ namespace TaskSwarm.Kernel.Answers;
 /// <param name="InputPrice">US dollars for a million tokens that it reads.</param>
 /// <param name="OutputPrice">US dollars for a million tokens that it writes.</param>
 /// <param name="Timeout">The real time that one attempt may take.</param>
-internal sealed record ChatEndpoint(
+public sealed record ChatEndpoint(
     string Name, Uri? Url, string? KeyFrom, double InputPrice, double OutputPrice, TimeSpan Timeout)
 {
-    public double PriceOf(long input, long output) => ((input * InputPrice) + (output * OutputPrice)) / 1e6;
+    internal double PriceOf(long input, long output) => ((input * InputPrice) + (output * OutputPrice)) / 1e6;
 }
 
 /// <summary>The text of a question to a language model, which has to reply with a JSON object of one field.</summary>
@@ -25,7 +25,7 @@ internal sealed record ChatEndpoint(
 /// <param name="AsksChance">Whether the field is <c>chance</c>, from 0 to 1, instead of the text <c>answer</c>.</param>
 /// <param name="MaxTokens">Most tokens of the reply.</param>
 /// <param name="Temperature">Null for the server's default.</param>
-internal sealed record ChatQuestion(
+public sealed record ChatQuestion(
     string? Server, string Model, string Instructions, string Data, bool AsksChance, int MaxTokens, double? Temperature)
 {
     /// <summary>Writes JSON for a model to read, which would stumble over escaped letters and signs.</summary>
@@ -34,9 +34,9 @@ internal sealed record ChatQuestion(
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
     };
 
-    public string Field => AsksChance ? "chance" : "answer";
+    internal string Field => AsksChance ? "chance" : "answer";
 
-    public static ChatQuestion Parse(string text)
+    internal static ChatQuestion Parse(string text)
     {
         JsonNode json = JsonNode.Parse(text)!;
         return new ChatQuestion(

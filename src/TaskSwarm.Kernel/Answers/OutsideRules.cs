@@ -15,16 +15,19 @@ namespace TaskSwarm.Kernel.Answers;
 /// agent, so it takes no simulated time, and it is told only what that agent has been told or has worked out.
 /// </summary>
 /// <remarks>Stored answers are found by the hashes of these questions, so their form must never change.</remarks>
-internal static class OutsideRules
+public static class OutsideRules
 {
+    /// <summary>The name of the function that makes bids.</summary>
     public const string BidFunction = "bid";
+
+    /// <summary>The name of the function that chooses winners.</summary>
     public const string AwardRule = "award";
 
     private const string Nothing = "null";
 
     /// <summary>The bid that an agent makes instead of its own. An agent that cannot do a task still refuses it.
     /// </summary>
-    public static BidDecision Reconsider(AgentContext context, TaskSpec task, BidDecision own)
+    internal static BidDecision Reconsider(AgentContext context, TaskSpec task, BidDecision own)
     {
         if (!context.HasOutsideBids || own.Refusal is not null)
         {

@@ -100,4 +100,4 @@ internal sealed record AuditReport(
 }
 
 /// <summary>What kept a task from being done, and what would help.</summary>
-internal readonly record struct TaskCause(TaskId Task, string Text);
+public readonly record struct TaskCause(TaskId Task, string Text);

@@ -7,7 +7,7 @@ using static System.FormattableString;
 namespace TaskSwarm.Kernel.Audits;
 
 /// <summary>Tells an audit which agents have left the run for good. A leader knows only that they are silent.</summary>
-internal sealed class LostAgents
+public sealed class LostAgents
 {
     /// <summary>Why a run ends in which only such agents could go on.</summary>
     public const string EndReason = "what is left to do needs agents that are lost for good";
@@ -16,10 +16,12 @@ internal sealed class LostAgents
 
     private readonly SortedSet<AgentId> _lost = [];
 
+    /// <summary>Whether no agent is lost.</summary>
     public bool IsEmpty => _lost.Count == 0;
 
-    public bool Contains(AgentId agent) => _lost.Contains(agent);
+    internal bool Contains(AgentId agent) => _lost.Contains(agent);
 
+    /// <summary>Notes an agent that the event stops for good. An audit passes on all its events.</summary>
     public void OnEvent(in EventRecord record)
     {
         if (record.Event is AgentStopped)

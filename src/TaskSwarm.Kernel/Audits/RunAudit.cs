@@ -12,7 +12,7 @@ namespace TaskSwarm.Kernel.Audits;
 /// </summary>
 /// <remarks>An audit is a reader: a fork makes it anew for the changed scenario, and restores its fields. So it judges
 /// each event by the scenario that held at the time.</remarks>
-internal abstract class RunAudit : IRunReader
+public abstract class RunAudit : IRunReader
 {
     private readonly List<AuditFinding> _found = [];
 
@@ -20,17 +20,20 @@ internal abstract class RunAudit : IRunReader
     /// </summary>
     public abstract IReadOnlyList<string> Rules { get; }
 
-    public IReadOnlyList<AuditFinding> Found => _found;
+    internal IReadOnlyList<AuditFinding> Found => _found;
 
     /// <summary>How many of them were not kept.</summary>
-    public int Unlisted { get; private set; }
+    internal int Unlisted { get; private set; }
 
+    /// <inheritdoc/>
     public abstract void OnEvent(in EventRecord record);
 
+    /// <inheritdoc/>
     public virtual void OnWindow(in Window window, WorldView world)
     {
     }
 
+    /// <inheritdoc/>
     public virtual void OnScenarioChanged(SimTime at)
     {
     }
@@ -52,6 +55,7 @@ internal abstract class RunAudit : IRunReader
             ? [new(AuditFinding.Totals, metric, Invariant($"is {told:0.####}, but the events give {right:0.####}"))]
             : [];
 
+    /// <summary>Records a finding; see <see cref="AuditFinding"/>.</summary>
     protected void Find(string rule, string subject, string text, SimTime at)
     {
         if (_found.Count < AuditReport.MaxListed)
@@ -72,11 +76,11 @@ internal abstract class RunAudit : IRunReader
 /// only reports know the clock.</param>
 /// <param name="At">When; null if it concerns the whole run.</param>
 /// <param name="IsDelay">Whether a fault or a fork explains it: it is then reported with what was late.</param>
-internal sealed record AuditFinding(string Rule, string Subject, string Text, SimTime? At = null, bool IsDelay = false)
+public sealed record AuditFinding(string Rule, string Subject, string Text, SimTime? At = null, bool IsDelay = false)
 {
     /// <summary>The rule that every task is accounted for, and counts as done only if it was.</summary>
     public const string Tasks = "tasks";
 
     /// <summary>The rule that the metrics are those of the events.</summary>
-    public const string Totals = "totals";
+    internal const string Totals = "totals";
 }

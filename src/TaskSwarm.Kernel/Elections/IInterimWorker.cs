@@ -8,8 +8,9 @@ namespace TaskSwarm.Kernel.Elections;
 /// <see cref="InterimLeader"/>. It keeps its awards when their lease ends: its side will elect a leader, itself at
 /// worst.
 /// </summary>
-internal interface IInterimWorker
+public interface IInterimWorker
 {
+    /// <summary>The agent's side of the contract net.</summary>
     ContractNetParticipant Participant { get; }
 
     /// <summary>The cost of a task; null to refuse it. The terms are those of its last award, if it had one.</summary>

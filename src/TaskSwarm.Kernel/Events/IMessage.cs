@@ -24,7 +24,7 @@ public interface INegotiationMessage : IMessage;
 
 /// <summary>A message that no stored window holds, since it is neither a negotiation message nor a part of one. So it
 /// can be added or get new fields, and older runs still continue under their id.</summary>
-internal interface IUnrecordedMessage : IMessage;
+public interface IUnrecordedMessage : IMessage;
 
 /// <summary>
 /// A message that carries data, such as a model or a file, and is shown when a run is watched. Readers and stored runs

@@ -112,7 +112,7 @@ public sealed class ContractNetInitiator
     }
 
     /// <summary>Watches an agent that a fork may have added; what is known of another stays.</summary>
-    internal void Join(AgentContext context, AgentId agent)
+    public void Join(AgentContext context, AgentId agent)
     {
         if (!_peers.IsWatched(agent) && !_peers.IsSuspected(agent))
         {
@@ -218,7 +218,7 @@ public sealed class ContractNetInitiator
     }
 
     /// <summary>Cancels a task that the scenario no longer wants, also before its announcement.</summary>
-    internal void Withdraw(AgentContext context, TaskSpec task)
+    public void Withdraw(AgentContext context, TaskSpec task)
     {
         if (_tasks.Add(task) is not null)
         {
@@ -230,7 +230,7 @@ public sealed class ContractNetInitiator
 
     /// <summary>Replaces one of the <see cref="Revision.Tasks"/>. Unless it has begun, it is taken back and announced
     /// again, however often that has happened before.</summary>
-    internal void Revise(AgentContext context, TaskSpec task, bool hasBegun)
+    public void Revise(AgentContext context, TaskSpec task, bool hasBegun)
     {
         if (_tasks.Find(task.Id) is not OpenTask open)
         {
@@ -253,14 +253,14 @@ public sealed class ContractNetInitiator
     }
 
     /// <summary>Whether a task is one of the <see cref="WaitingTasks"/>.</summary>
-    internal bool IsWaiting(TaskId task) =>
+    public bool IsWaiting(TaskId task) =>
         _tasks.Find(task) is { State: TaskState.Announced, Calling: false, IsPutOff: false };
 
     /// <summary>Whether a task has ever been open here.</summary>
-    internal bool Knows(TaskId task) => _tasks.Knows(task);
+    public bool Knows(TaskId task) => _tasks.Knows(task);
 
     /// <summary>Adds agents to the next round of a call; false if all are in it already.</summary>
-    internal bool CallAlso(TaskId task, IEnumerable<AgentId> agents)
+    public bool CallAlso(TaskId task, IEnumerable<AgentId> agents)
     {
         AgentId[] added = [.. agents.Except(CalledFor(task))];
         _tasks.Find(task)!.Called.AddRange(added);
@@ -268,7 +268,7 @@ public sealed class ContractNetInitiator
     }
 
     /// <summary>Lets go of a task without a holder, for another initiator to <see cref="Adopt"/>.</summary>
-    internal (int Announcements, int Attempts) Release(AgentContext context, TaskId task, Reason reason)
+    public (int Announcements, int Attempts) Release(AgentContext context, TaskId task, Reason reason)
     {
         OpenTask open = _tasks.Find(task)!;
         open.RejectBids(context);
@@ -278,7 +278,7 @@ public sealed class ContractNetInitiator
     }
 
     /// <summary>Opens a task without a call. Its numbers go on, since they fence off earlier holders.</summary>
-    internal void Adopt(TaskSpec task, int announcements, int attempts)
+    public void Adopt(TaskSpec task, int announcements, int attempts)
     {
         OpenTask open = _tasks.Add(task, isAdopted: true)!;
         open.Announcement = announcements + 1;
@@ -286,7 +286,7 @@ public sealed class ContractNetInitiator
     }
 
     /// <summary>Takes a result that a former initiator of the task has received and acknowledged.</summary>
-    internal void OnRelayed(AgentContext context, AgentId by, InformDone done) =>
+    public void OnRelayed(AgentContext context, AgentId by, InformDone done) =>
         ReportAll(context, _holders.Hear(context, by, done, isRelayed: true));
 
     /// <summary>Closes a task as failed and notifies its holder, if any.</summary>

@@ -31,7 +31,7 @@ public sealed class ContractNetParticipant(ContractNetOptions options, IParticip
 
     /// <summary>The reason with which a holder is asked to give up a task that its initiator no longer confirms.
     /// </summary>
-    internal static Reason LeaseExpired => "lease expired";
+    public static Reason LeaseExpired => "lease expired";
 
     /// <summary>The held awards in order of arrival.</summary>
     public IReadOnlyList<HeldTask> Held => _held;
@@ -160,7 +160,7 @@ public sealed class ContractNetParticipant(ContractNetOptions options, IParticip
     }
 
     /// <summary>Reports every held task as failed.</summary>
-    internal void FailAll(AgentContext context, Reason reason)
+    public void FailAll(AgentContext context, Reason reason)
     {
         foreach (HeldTask held in Held.ToArray())
         {

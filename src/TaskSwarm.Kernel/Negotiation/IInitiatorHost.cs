@@ -110,14 +110,14 @@ public interface IInitiatorHost
 }
 
 /// <summary>A host that does not take every bid at its word.</summary>
-internal interface IBidJudge
+public interface IBidJudge
 {
     /// <summary>The cost with which a proposal competes.</summary>
     double Weigh(AgentId bidder, Propose proposal);
 }
 
 /// <summary>A host that also calls the agents of other initiators.</summary>
-internal interface IDelegatingHost
+public interface IDelegatingHost
 {
     /// <summary>Hands a task to the initiator of its winner; false if it is to be awarded here.</summary>
     bool PassesOn(AgentContext context, TaskSpec task, Bid winner);

@@ -65,7 +65,7 @@ public abstract class Initiator : Agent, IInitiatorHost
     }
 
     /// <summary>Forgets a task that awaits its release; false if it does not.</summary>
-    internal bool Retract(TaskId task) => _unreleased.Remove(task.Number);
+    public bool Retract(TaskId task) => _unreleased.Remove(task.Number);
 
     /// <summary>Called at the release of a task; by default calls for proposals.</summary>
     protected virtual void OnReleased(AgentContext context, TaskSpec task) => ContractNet.Announce(context, task);

@@ -172,14 +172,15 @@ public static class StableMath
     }
 
     /// <summary>Of an angle in half turns, so exact at right angles.</summary>
-    internal static (double Sin, double Cos) SinCosPi(double x)
+    public static (double Sin, double Cos) SinCosPi(double x)
     {
         int k = (int)Math.Round(x % 2 * Steps);
         Wide rest = Arc * ((x % 2 * Steps) - k);
         return (SinNear(k, rest).High, SinNear(k + (Steps / 2), rest).High);
     }
 
-    internal static double TanPi(double x) => SinCosPi(x).Sin / SinCosPi(x).Cos;
+    /// <summary>The tangent of x times pi.</summary>
+    public static double TanPi(double x) => SinCosPi(x).Sin / SinCosPi(x).Cos;
 
     private static bool HasLog(double x) => x is > 0 and < double.PositiveInfinity;
 

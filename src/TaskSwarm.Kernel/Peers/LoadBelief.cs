@@ -10,10 +10,10 @@ namespace TaskSwarm.Kernel.Peers;
 /// <param name="Carrier">The vehicle; <see cref="AgentId.None"/> if the load was not there.</param>
 /// <param name="Place">Null for the load's origin.</param>
 /// <param name="At">When that was so.</param>
-internal readonly record struct LoadSighting(TaskId Task, AgentId Carrier, Vec3? Place, SimTime At);
+public readonly record struct LoadSighting(TaskId Task, AgentId Carrier, Vec3? Place, SimTime At);
 
 /// <summary>Where one peer would look for a load that has no working carrier.</summary>
-internal sealed class LoadBelief
+public sealed class LoadBelief
 {
     private readonly List<LoadSighting> _searched = [];
     private LoadSighting? _seen;
@@ -22,13 +22,13 @@ internal sealed class LoadBelief
     public Vec3? Place { get; private set; }
 
     /// <summary>Whether the load is known not to be there, so that nobody need set out until there is news.</summary>
-    public bool IsMissing { get; private set; }
+    internal bool IsMissing { get; private set; }
 
     /// <param name="sighting">What this peer or another has seen.</param>
     /// <param name="destination">Where to search next if the load is not where its carrier was last heard of; null if
     /// the peer could not sense it on the way.</param>
     /// <returns>Whether the belief has changed.</returns>
-    public bool Add(LoadSighting sighting, Vec3? destination)
+    internal bool Add(LoadSighting sighting, Vec3? destination)
     {
         if (sighting.Carrier == AgentId.None)
         {

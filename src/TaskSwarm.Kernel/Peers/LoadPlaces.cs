@@ -9,7 +9,7 @@ namespace TaskSwarm.Kernel.Peers;
 /// Where the loads really are: at their origin, aboard one vehicle, or delivered. A load changes vehicles only where
 /// its carrier stands broken down. A vehicle learns of all this only at the place where it is.
 /// </summary>
-internal sealed class LoadPlaces(SwarmPlan plan)
+public sealed class LoadPlaces(SwarmPlan plan)
 {
     /// <summary>Places that are nearer to each other are the same: metres.</summary>
     public const double ArmsLength = 1;
@@ -21,11 +21,11 @@ internal sealed class LoadPlaces(SwarmPlan plan)
     private readonly SortedSet<TaskId> _removed = [];
 
     /// <summary>Null unless the task is a load that is aboard a vehicle.</summary>
-    public AgentId? CarrierOf(TaskId load) =>
+    internal AgentId? CarrierOf(TaskId load) =>
         _aboard.TryGetValue(load, out (AgentId Carrier, Vec3 Place) aboard) ? aboard.Carrier : null;
 
     /// <summary>Takes a load out of the world, when its task is closed.</summary>
-    public void Remove(TaskId load)
+    internal void Remove(TaskId load)
     {
         if (plan.AreLoads)
         {
@@ -35,7 +35,7 @@ internal sealed class LoadPlaces(SwarmPlan plan)
         }
     }
 
-    public LoadsSeen Reach(SimTime now, AgentId vehicle, Deed.Reaches reaches, Predicate<AgentId> isUp)
+    internal LoadsSeen Reach(SimTime now, AgentId vehicle, Deed.Reaches reaches, Predicate<AgentId> isUp)
     {
         List<TaskId> gone = [];
         List<TaskId> contested = [];
@@ -64,7 +64,7 @@ internal sealed class LoadPlaces(SwarmPlan plan)
         };
     }
 
-    public LoadsSeen Carry(AgentId vehicle, Deed.Carries carries, Predicate<AgentId> isUp)
+    internal LoadsSeen Carry(AgentId vehicle, Deed.Carries carries, Predicate<AgentId> isUp)
     {
         List<TaskId> gone = [];
         foreach (TaskId load in carries.Loads)
@@ -83,7 +83,7 @@ internal sealed class LoadPlaces(SwarmPlan plan)
     }
 
     /// <summary>The loads of broken-down vehicles that can be sensed from a place.</summary>
-    public LoadSighting[] StrandedNear(SimTime now, Vec3 place, Predicate<AgentId> isUp) =>
+    internal LoadSighting[] StrandedNear(SimTime now, Vec3 place, Predicate<AgentId> isUp) =>
     [
         .. from load in _aboard
            where load.Value.Place.DistanceTo(place) <= plan.Settings.SenseWithin && !isUp(load.Value.Carrier)

@@ -22,7 +22,7 @@ internal interface IPeerProtocol : IStrategyPart
 
 /// <summary>A worker that shares out tasks with its peers, without a centre. It keeps a journal of what it knows.
 /// </summary>
-internal sealed class PeerAgent(PeerWork work) : Agent, IStopsAtCrash
+public sealed class PeerAgent(PeerWork work) : Agent, IStopsAtCrash
 {
     private readonly IPeerProtocol _protocol =
         work.Board.Plan.Settings.Consensus is null ? new PeerCalls(work) : new PeerConsensus(work);
@@ -34,17 +34,20 @@ internal sealed class PeerAgent(PeerWork work) : Agent, IStopsAtCrash
     private int _changesSeen;
     private SimTime _wakeAt = SimTime.Never;
 
+    /// <inheritdoc/>
     public override bool KeepsJournal => true;
 
+    /// <inheritdoc/>
     public override bool IsOutdated => Worker.IsOutdated;
 
-    public Agent Worker => work.Worker;
+    internal Agent Worker => work.Worker;
 
     private SwarmPlan Plan => work.Board.Plan;
 
     /// <inheritdoc cref="PeerWork.Revise"/>
-    public void Revise(SimTime now, IReadOnlyList<TaskId>? undone) => work.Revise(now, undone);
+    internal void Revise(SimTime now, IReadOnlyList<TaskId>? undone) => work.Revise(now, undone);
 
+    /// <inheritdoc/>
     public override void OnScenarioChanged(AgentContext context)
     {
         Worker.OnScenarioChanged(context);
@@ -52,12 +55,14 @@ internal sealed class PeerAgent(PeerWork work) : Agent, IStopsAtCrash
         Settle(context);
     }
 
+    /// <inheritdoc/>
     public override void OnStart(AgentContext context)
     {
         work.Worker.OnStart(context);
         Begin(context);
     }
 
+    /// <inheritdoc/>
     public override void OnRestart(AgentContext context, bool restored)
     {
         work.Worker.OnRestart(context, restored);
@@ -65,6 +70,7 @@ internal sealed class PeerAgent(PeerWork work) : Agent, IStopsAtCrash
         Begin(context);
     }
 
+    /// <inheritdoc/>
     public void OnCrash(AgentContext context, bool isLost)
     {
         if (work.Worker is IStopsAtCrash moving)
@@ -76,6 +82,7 @@ internal sealed class PeerAgent(PeerWork work) : Agent, IStopsAtCrash
         }
     }
 
+    /// <inheritdoc/>
     public override void OnSpeedChanged(AgentContext context)
     {
         work.Worker.OnSpeedChanged(context);
@@ -83,6 +90,7 @@ internal sealed class PeerAgent(PeerWork work) : Agent, IStopsAtCrash
         Settle(context);
     }
 
+    /// <inheritdoc/>
     public override void OnMessage(AgentContext context, AgentId sender, IMessage message)
     {
         if (message is TaskNews news)
@@ -110,6 +118,7 @@ internal sealed class PeerAgent(PeerWork work) : Agent, IStopsAtCrash
         Settle(context);
     }
 
+    /// <inheritdoc/>
     public override void OnTimer(AgentContext context, IMessage tag)
     {
         switch (tag)

@@ -11,7 +11,7 @@ namespace TaskSwarm.Kernel.Peers;
 /// What one peer knows of the tasks. Nobody keeps a list of awards: a task is held while a peer that counts as up
 /// claims it, and vacant otherwise. So no lost message leaves a trace once a later status has arrived.
 /// </summary>
-internal sealed class PeerBoard(SwarmPlan plan, AgentId self)
+public sealed class PeerBoard(SwarmPlan plan, AgentId self)
 {
     private readonly SortedDictionary<TaskId, KnownTask> _known = [];
     private readonly SortedDictionary<TaskId, Completion> _closed = [];
@@ -20,12 +20,12 @@ internal sealed class PeerBoard(SwarmPlan plan, AgentId self)
     /// <summary>The number of the last call for each closed task that may have to be done again.</summary>
     private readonly SortedDictionary<TaskId, int> _lastCalls = [];
 
-    public SwarmPlan Plan => plan;
+    internal SwarmPlan Plan => plan;
 
-    public AgentId Self => self;
+    internal AgentId Self => self;
 
     /// <summary>Increases whenever a task or a claim comes or goes.</summary>
-    public int Changes { get; private set; }
+    internal int Changes { get; private set; }
 
     /// <summary>The tasks that could be done now and that nobody holds, by rank.</summary>
     public IEnumerable<Vacancy> Vacancies => _vacant.Values;
@@ -34,26 +34,28 @@ internal sealed class PeerBoard(SwarmPlan plan, AgentId self)
     public IEnumerable<TaskId> Unfinished => _known.Keys;
 
     /// <summary>This peer's tasks that are closed, or claimed by another too.</summary>
-    public SortedSet<TaskId> Disputed { get; } = [];
+    internal SortedSet<TaskId> Disputed { get; } = [];
 
     /// <summary>This peer's loads that are not where it is going to fetch them.</summary>
-    public SortedSet<TaskId> Misplaced { get; } = [];
+    internal SortedSet<TaskId> Misplaced { get; } = [];
 
+    /// <summary>What the peer knows of a task; null if it has not heard of it.</summary>
     public KnownTask? Find(TaskId task) => _known.GetValueOrDefault(task);
 
+    /// <summary>The vacancy of a task; null unless the peer believes that it needs a holder.</summary>
     public Vacancy? VacancyOf(TaskId task) => _vacant.GetValueOrDefault(KeyOf(task));
 
     /// <summary>How a task was closed; by <see cref="AgentId.None"/> if it was not done. Null if it is not closed.
     /// </summary>
-    public Completion? ClosingOf(TaskId task) => _closed.TryGetValue(task, out Completion done) ? done : null;
+    internal Completion? ClosingOf(TaskId task) => _closed.TryGetValue(task, out Completion done) ? done : null;
 
-    public bool IsHeld(TaskId task) => Find(task)?.Claims.ContainsKey(self) == true;
+    internal bool IsHeld(TaskId task) => Find(task)?.Claims.ContainsKey(self) == true;
 
-    public bool HasInputs(TaskId task) =>
+    internal bool HasInputs(TaskId task) =>
         plan[task].Spec.After.All(input => ClosingOf(input) is { } closed && closed.By != AgentId.None);
 
     /// <summary>Whether a task lacks neither an input nor its load, as far as this peer knows.</summary>
-    public bool IsReady(TaskId task) => HasInputs(task) && Find(task)?.Load?.IsMissing != true;
+    internal bool IsReady(TaskId task) => HasInputs(task) && Find(task)?.Load?.IsMissing != true;
 
     /// <summary>The task as it is now: a load may lie where its carrier was lost.</summary>
     public TaskSpec SpecOf(TaskId task) => Find(task)?.Load?.Place is Vec3 place
@@ -62,7 +64,7 @@ internal sealed class PeerBoard(SwarmPlan plan, AgentId self)
 
     /// <summary>Adds a task, unless it is known. A peer that is the first to learn of it calls for it.</summary>
     /// <returns>Null if it is closed.</returns>
-    public KnownTask? Learn(SimTime now, TaskId task, bool isFirst = false)
+    internal KnownTask? Learn(SimTime now, TaskId task, bool isFirst = false)
     {
         if (!_closed.ContainsKey(task) && _known.TryAdd(task, new KnownTask()))
         {
@@ -72,7 +74,7 @@ internal sealed class PeerBoard(SwarmPlan plan, AgentId self)
         return Find(task);
     }
 
-    public void Add(SimTime now, AgentId holder, Claim claim)
+    internal void Add(SimTime now, AgentId holder, Claim claim)
     {
         if (Learn(now, claim.Task) is KnownTask known)
         {
@@ -120,7 +122,7 @@ internal sealed class PeerBoard(SwarmPlan plan, AgentId self)
 
     /// <summary>Ends a claim.</summary>
     /// <returns>The vacancy that this leaves; null if the task is closed or has another holder.</returns>
-    public Vacancy? Remove(SimTime now, AgentId holder, TaskId task)
+    internal Vacancy? Remove(SimTime now, AgentId holder, TaskId task)
     {
         if (Find(task)?.Claims.Remove(holder) == true)
         {
@@ -131,7 +133,7 @@ internal sealed class PeerBoard(SwarmPlan plan, AgentId self)
     }
 
     /// <summary>Notes how a task has ended. The news that it was done replaces the belief that it was not.</summary>
-    public void Close(SimTime now, Completion completion)
+    internal void Close(SimTime now, Completion completion)
     {
         TaskId task = completion.Task;
         if (completion.At > plan[task].Spec.Deadline)
@@ -159,10 +161,10 @@ internal sealed class PeerBoard(SwarmPlan plan, AgentId self)
         RefreshSuccessors(now, task, isMine: completion.By == self);
     }
 
-    public void CloseUndone(SimTime now, TaskId task) => Close(now, new Completion(task, 0, AgentId.None, now));
+    internal void CloseUndone(SimTime now, TaskId task) => Close(now, new Completion(task, 0, AgentId.None, now));
 
     /// <summary>Closes the tasks whose deadline has passed, which every peer can tell by its clock.</summary>
-    public void Expire(SimTime now)
+    internal void Expire(SimTime now)
     {
         if (!plan.HasDeadlines)
         {
@@ -176,7 +178,7 @@ internal sealed class PeerBoard(SwarmPlan plan, AgentId self)
     }
 
     /// <summary>Makes a task that was done vacant again, because its output cannot be had.</summary>
-    public void Reopen(SimTime now, TaskId task)
+    internal void Reopen(SimTime now, TaskId task)
     {
         _closed.Remove(task, out Completion done);
         _known[task] = new KnownTask { Attempt = done.Attempt, Announcement = _lastCalls.GetValueOrDefault(task) };
@@ -187,7 +189,7 @@ internal sealed class PeerBoard(SwarmPlan plan, AgentId self)
     /// <summary>The holder that goes on with a task, by a rule that gives all peers the same answer: one that has
     /// begun, else the lowest bid. Of two that have begun, the one that ends first. Only with a load aboard a peer
     /// trusts its own eyes.</summary>
-    public AgentId? RightfulHolderOf(TaskId task)
+    internal AgentId? RightfulHolderOf(TaskId task)
     {
         if (Find(task) is not KnownTask known)
         {
@@ -204,7 +206,7 @@ internal sealed class PeerBoard(SwarmPlan plan, AgentId self)
     }
 
     /// <summary>Sorts the vacancies by the ranks of a fork; after a revision all tasks get a new chance.</summary>
-    public void Revise(bool isRevised)
+    internal void Revise(bool isRevised)
     {
         Vacancy[] vacancies = [.. _vacant.Values];
         _vacant.Clear();
@@ -246,54 +248,54 @@ internal sealed class PeerBoard(SwarmPlan plan, AgentId self)
 }
 
 /// <summary>A peer's record of a task that is not closed.</summary>
-internal sealed class KnownTask
+public sealed class KnownTask
 {
-    public SortedDictionary<AgentId, Claim> Claims { get; } = [];
+    internal SortedDictionary<AgentId, Claim> Claims { get; } = [];
 
     /// <summary>The highest number of any claim.</summary>
-    public int Attempt { get; set; }
+    internal int Attempt { get; set; }
 
     /// <summary>The highest number of any call.</summary>
-    public int Announcement { get; set; }
+    internal int Announcement { get; set; }
 
     /// <summary>How often this peer has called for it in vain, or given it up.</summary>
     public int Setbacks { get; set; }
 
     /// <summary>Why this peer will never take it, once it has told the world so.</summary>
-    public string? Refusal { get; set; }
+    internal string? Refusal { get; set; }
 
     /// <summary>Where its load may be; null while nothing speaks against its origin.</summary>
     public LoadBelief? Load { get; set; }
 
     /// <summary>Whether the world was last told that this peer takes it to be ready; null before it was told.</summary>
-    public bool? WasReady { get; set; }
+    internal bool? WasReady { get; set; }
 
     /// <summary>Whether it can no longer change hands.</summary>
-    public bool IsUnderWay => Claims.Values.Any(static claim => claim.IsStarted);
+    internal bool IsUnderWay => Claims.Values.Any(static claim => claim.IsStarted);
 }
 
 /// <summary>A task that needs a holder.</summary>
-internal sealed class Vacancy
+public sealed class Vacancy
 {
-    public TaskId Task { get; init; }
+    internal TaskId Task { get; init; }
 
-    public SimTime Since { get; init; }
+    internal SimTime Since { get; init; }
 
     /// <summary>This peer does nothing about it earlier.</summary>
     public SimTime From { get; set; }
 
     /// <summary>Whether this peer has made it vacant or learnt of it first, and so is to call for it.</summary>
-    public bool IsMine { get; set; }
+    internal bool IsMine { get; set; }
 
     /// <summary>When anybody was last heard to call for it; <see cref="SimTime.Never"/> before.</summary>
-    public SimTime CalledAt { get; set; } = SimTime.Never;
+    internal SimTime CalledAt { get; set; } = SimTime.Never;
 
     /// <summary>Why it has lost its holder, until that has been announced.</summary>
-    public Reason? Reason { get; set; }
+    internal Reason? Reason { get; set; }
 
     /// <summary>Records that the task is on offer again. Not at once when it is given up: after a restart or a cut, a
     /// peer first has to hear whether another has it by now.</summary>
-    public void Announce(AgentContext context)
+    internal void Announce(AgentContext context)
     {
         if (Reason is Reason reason)
         {

@@ -13,7 +13,7 @@ namespace TaskSwarm.Kernel.Peers;
 /// a peer counts as failed when no later status of it has come by any way for a lease (van Renesse, Minsky and Hayden,
 /// Middleware 1998). The lease grows with the gaps; see <see cref="Accrual"/>.
 /// </summary>
-internal sealed class PeerContacts(PeerBoard board)
+public sealed class PeerContacts(PeerBoard board)
 {
     /// <summary>The most receivers of a heartbeat.</summary>
     private const int FanOut = 8;
@@ -30,6 +30,7 @@ internal sealed class PeerContacts(PeerBoard board)
     private readonly Accrual _accrual = new(board.Plan.Options);
     private int _sentRevision;
 
+    /// <summary>The status that this peer sends to the others.</summary>
     public PeerStatus Own
     {
         get => this[board.Self].Status;
@@ -37,26 +38,28 @@ internal sealed class PeerContacts(PeerBoard board)
     }
 
     /// <summary>The other peers that count as up.</summary>
-    public IEnumerable<AgentId> Live => Plan.Settings.Agents.Where(peer => peer != board.Self && IsLive(peer));
+    internal IEnumerable<AgentId> Live => Plan.Settings.Agents.Where(peer => peer != board.Self && IsLive(peer));
 
     /// <summary>Whether no peer with a lower number counts as up. That peer records what all of them notice.</summary>
-    public bool IsFirst => Array.Find(_contacts, static contact => !contact.IsSuspected) == this[board.Self];
+    internal bool IsFirst => Array.Find(_contacts, static contact => !contact.IsSuspected) == this[board.Self];
 
-    public Gossip All => new([.. _contacts.Select(static contact => contact.Status)]);
+    internal Gossip All => new([.. _contacts.Select(static contact => contact.Status)]);
 
     private SwarmPlan Plan => board.Plan;
 
     private Contact this[AgentId peer] => _contacts[Plan.IndexOf(peer)];
 
+    /// <summary>Whether a peer is not suspected of having failed.</summary>
     public bool IsLive(AgentId peer) => !this[peer].IsSuspected;
 
-    public bool IsIdle(AgentId peer) => this[peer].Status.Claims.IsEmpty;
+    internal bool IsIdle(AgentId peer) => this[peer].Status.Claims.IsEmpty;
 
+    /// <summary>Whether a peer has said that it will not do a task.</summary>
     public bool HasRefused(AgentId peer, TaskId task) => this[peer].Status.Refused.Contains(task);
 
     /// <summary>The receivers of a broadcast. A radio reaches them without knowing who they are, so no decision may
     /// depend on this.</summary>
-    public AgentId[] InReach(AgentContext context) =>
+    internal AgentId[] InReach(AgentContext context) =>
     [
         .. Plan.Settings.Agents.Where(peer => peer != board.Self
             && Plan.Settings.Links?.Contains((board.Self, peer)) != false && context.IsInRange(peer)),
@@ -66,7 +69,7 @@ internal sealed class PeerContacts(PeerBoard board)
     public void MoveTo(SimTime now, Vec3 place) => Own = Own with { Fix = (place, now) };
 
     /// <summary>Opens a task again whose maker is silent, unless a peer that is up has done it too.</summary>
-    public void Reopen(SimTime now, TaskId task)
+    internal void Reopen(SimTime now, TaskId task)
     {
         board.Reopen(now, task);
         foreach (PeerStatus status in _contacts.Where(static c => !c.IsSuspected).Select(static c => c.Status))
@@ -86,6 +89,7 @@ internal sealed class PeerContacts(PeerBoard board)
     /// <summary>Changes this peer's own lists; the others hear of it at the end of the reaction.</summary>
     public void Revise(PeerStatus own) => Own = own with { Revision = Own.Revision + 1 };
 
+    /// <summary>Tells the others of this peer's status, if that has changed since it was last sent.</summary>
     public void SendChanges(AgentContext context)
     {
         if (_sentRevision < Own.Revision)
@@ -96,7 +100,7 @@ internal sealed class PeerContacts(PeerBoard board)
     }
 
     /// <summary>Nobody was silent while this peer was down.</summary>
-    public void OnStart(SimTime now)
+    internal void OnStart(SimTime now)
     {
         Own = Own with { UpSince = now };
         foreach (Contact contact in _contacts)
@@ -105,7 +109,7 @@ internal sealed class PeerContacts(PeerBoard board)
         }
     }
 
-    public void Beat(AgentContext context)
+    internal void Beat(AgentContext context)
     {
         Own = Own with { Beat = context.Now };
         AgentId[] hearers = InReach(context);
@@ -133,7 +137,7 @@ internal sealed class PeerContacts(PeerBoard board)
         }
     }
 
-    public void Hear(AgentContext context, AgentId sender, Gossip gossip)
+    internal void Hear(AgentContext context, AgentId sender, Gossip gossip)
     {
         bool wasSuspected = this[sender].IsSuspected;
         SimTime upSince = this[sender].Status.UpSince;

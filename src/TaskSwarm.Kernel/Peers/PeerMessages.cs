@@ -13,22 +13,23 @@ namespace TaskSwarm.Kernel.Peers;
 /// <param name="Cost">Its bid.</param>
 /// <param name="End">When it expected to be done.</param>
 /// <param name="IsStarted">Whether it has begun.</param>
-internal readonly record struct Claim(TaskId Task, int Attempt, double Cost, SimTime End, bool IsStarted = false);
+public readonly record struct Claim(TaskId Task, int Attempt, double Cost, SimTime End, bool IsStarted = false);
 
 /// <summary>That a task is done, under which claim, and when the work ends; by <see cref="AgentId.None"/> if it has
 /// ended undone.</summary>
-internal readonly record struct Completion(TaskId Task, int Attempt, AgentId By, SimTime At);
+public readonly record struct Completion(TaskId Task, int Attempt, AgentId By, SimTime At);
 
 /// <summary>All that a peer says of itself. Only that peer changes it, so the latest copy is right, whoever passes it
 /// on.</summary>
 /// <param name="Agent">The peer.</param>
 /// <param name="Beat">The time of its last heartbeat.</param>
 /// <param name="UpSince">When it last started.</param>
-internal sealed record PeerStatus(AgentId Agent, SimTime Beat, SimTime UpSince)
+public sealed record PeerStatus(AgentId Agent, SimTime Beat, SimTime UpSince)
 {
     /// <summary>Counts the changes of the lists.</summary>
     public int Revision { get; init; }
 
+    /// <summary>The tasks that the peer holds.</summary>
     public ImmutableArray<Claim> Claims { get; init; } = [];
 
     /// <summary>The tasks of which it was the first to learn; the list only grows.</summary>
@@ -46,7 +47,7 @@ internal sealed record PeerStatus(AgentId Agent, SimTime Beat, SimTime UpSince)
     /// <summary>Where it last had loads aboard, and when; null if it never had.</summary>
     public (Vec3 Place, SimTime At)? Fix { get; init; }
 
-    public int SizeBytes => 24 + (20 * Claims.Length) + (2 * (Learnt.Length + Refused.Length)) + (8 * Done.Length)
+    internal int SizeBytes => 24 + (20 * Claims.Length) + (2 * (Learnt.Length + Refused.Length)) + (8 * Done.Length)
         + (20 * Sightings.Length) + (Fix is null ? 0 : 16);
 }
 
@@ -61,8 +62,9 @@ internal sealed record Gossip(ImmutableArray<PeerStatus> Statuses) : IMessage
 /// <param name="NextBest">The second lowest bid; infinite without one.</param>
 /// <param name="Team">The other members of the winner's team.</param>
 /// <param name="Start">The latest start in the bids of the team.</param>
-internal sealed record PeerAward(SimTime CalledAt, double NextBest, IReadOnlyList<AgentId> Team, SimTime Start)
+public sealed record PeerAward(SimTime CalledAt, double NextBest, IReadOnlyList<AgentId> Team, SimTime Start)
     : IMessage
 {
+    /// <inheritdoc/>
     public int SizeBytes => 24 + (4 * Team.Count);
 }

@@ -12,7 +12,7 @@ namespace TaskSwarm.Kernel.Peers;
 /// Lets the worker of a kind do a peer's tasks. The worker is the same as under a centre: the peer gives it awards in
 /// the centre's name, and takes what it sends there before that reaches the network.
 /// </summary>
-internal abstract class PeerWork
+public abstract class PeerWork
 {
     /// <summary>Empty between two reactions.</summary>
     private readonly Queue<IMessage> _said = new();
@@ -20,22 +20,26 @@ internal abstract class PeerWork
     /// <summary>The <see cref="PeerBoard.Changes"/> when the world was last told what the peer knows.</summary>
     private int _changesReported;
 
+    /// <summary>The work of one peer of a swarm.</summary>
     protected PeerWork(SwarmPlan plan, AgentId self)
     {
         Board = new PeerBoard(plan, self);
         Contacts = new PeerContacts(Board);
     }
 
+    /// <summary>What the peer knows of the tasks.</summary>
     public PeerBoard Board { get; }
 
+    /// <summary>What the peer knows of the other peers.</summary>
     public PeerContacts Contacts { get; }
 
     /// <summary>What the world is told at the end of the reaction.</summary>
     public List<Deed> Deeds { get; } = [];
 
     /// <summary>When the peer last took a task; its bids from before may be too low.</summary>
-    public SimTime TookAt { get; private set; } = new(-1);
+    internal SimTime TookAt { get; private set; } = new(-1);
 
+    /// <summary>The agent that does the tasks.</summary>
     public abstract Agent Worker { get; }
 
     /// <summary>Whether the worker has broken down, so that the peer is as good as crashed.</summary>
@@ -49,11 +53,12 @@ internal abstract class PeerWork
 
     /// <summary>Whether the peer holds a task, or knows of one that may yet fall to it. The task may long be done.
     /// </summary>
-    public bool ExpectsWork => !Contacts.Own.Claims.IsEmpty || Board.Unfinished.Any(MayTake);
+    internal bool ExpectsWork => !Contacts.Own.Claims.IsEmpty || Board.Unfinished.Any(MayTake);
 
     /// <summary>When <see cref="AfterAllocating"/> has to be called, if nothing happens until then.</summary>
     public virtual SimTime NextStep => SimTime.Never;
 
+    /// <summary>The worker's side of the contract net, which holds its awards.</summary>
     protected abstract ContractNetParticipant Participant { get; }
 
     private AgentId Self => Board.Self;
@@ -87,7 +92,7 @@ internal abstract class PeerWork
     /// </summary>
     public abstract Func<TaskSpec, double?> CostsAfter(AgentContext context, IEnumerable<TaskSpec> taken);
 
-    public BidDecision Bid(AgentContext context, TaskSpec task)
+    internal BidDecision Bid(AgentContext context, TaskSpec task)
     {
         if (Board.Find(task.Id)?.Refusal is string refusal)
         {
@@ -100,7 +105,7 @@ internal abstract class PeerWork
     }
 
     /// <summary>Tells all of the vacant tasks that the worker cannot do although it is idle.</summary>
-    public void RefuseWhatIsImpossible(AgentContext context)
+    internal void RefuseWhatIsImpossible(AgentContext context)
     {
         if (!IsIdle)
         {
@@ -120,7 +125,7 @@ internal abstract class PeerWork
     }
 
     /// <summary>Lets the world note what the peer has learnt since the last time.</summary>
-    public void ReportKnowledge()
+    internal void ReportKnowledge()
     {
         if (_changesReported == Board.Changes)
         {
@@ -151,7 +156,7 @@ internal abstract class PeerWork
     /// <param name="now">Its instant.</param>
     /// <param name="undone">The tasks that have ended undone, which a revised scenario does not offer again; null if
     /// the scenario is not revised.</param>
-    public void Revise(SimTime now, IReadOnlyList<TaskId>? undone)
+    internal void Revise(SimTime now, IReadOnlyList<TaskId>? undone)
     {
         Board.Revise(isRevised: undone is not null);
         foreach (TaskId task in undone ?? [])
@@ -166,7 +171,7 @@ internal abstract class PeerWork
     }
 
     /// <summary>Learns of a task from the world. Peers take turns to call for the tasks that all are given.</summary>
-    public void Learn(SimTime now, TaskId task)
+    internal void Learn(SimTime now, TaskId task)
     {
         SwarmPlan plan = Board.Plan;
         if (plan.IsCommon(task))
@@ -181,7 +186,7 @@ internal abstract class PeerWork
     }
 
     /// <summary>Claims a task and gives it to the worker.</summary>
-    public void Take(AgentContext context, TaskSpec task, int attempt, BidDecision bid, PeerAward? award)
+    internal void Take(AgentContext context, TaskSpec task, int attempt, BidDecision bid, PeerAward? award)
     {
         // The initiator has given up on other holders. One that is there and has the better claim repeats it.
         KnownTask known = Board.Find(task.Id)!;
@@ -198,7 +203,7 @@ internal abstract class PeerWork
     /// <summary>Raises the bid in a claim if the task has become clearly dearer, as for a worker that is slowed down.
     /// </summary>
     /// <returns>The claim as it is now.</returns>
-    public Claim Reprice(AgentContext context, Claim claim)
+    internal Claim Reprice(AgentContext context, Claim claim)
     {
         const double Clearly = 0.05;
         BidDecision? own = Requote(context, claim.Task);
@@ -216,7 +221,7 @@ internal abstract class PeerWork
 
     /// <summary>Gives up the tasks that another peer has done or has the better claim to, and the loads that are not
     /// where the worker would fetch them.</summary>
-    public void SettleDisputes(AgentContext context)
+    internal void SettleDisputes(AgentContext context)
     {
         while (Board.Misplaced.Count > 0)
         {
@@ -241,7 +246,7 @@ internal abstract class PeerWork
     }
 
     /// <summary>Handles what the worker has sent to the centre; to be called after each of its reactions.</summary>
-    public void Listen(AgentContext context)
+    internal void Listen(AgentContext context)
     {
         context.Intercept(Centre, _said);
         while (_said.TryDequeue(out IMessage? message))
@@ -274,6 +279,7 @@ internal abstract class PeerWork
     {
     }
 
+    /// <summary>Where the worker is at a time, metres.</summary>
     protected abstract Vec3 PlaceAt(SimTime now);
 
     /// <summary>The worker's marginal cost of a task whose inputs are done.</summary>
@@ -288,6 +294,7 @@ internal abstract class PeerWork
     /// <summary>Handles a message of the worker that is the kind's own, or a refusal to give up a task.</summary>
     protected abstract void OnSaid(AgentContext context, IMessage message);
 
+    /// <summary>Hands the worker a message in the centre's name.</summary>
     protected void Tell(AgentContext context, IMessage message)
     {
         Worker.OnMessage(context, Centre, message);

@@ -16,7 +16,7 @@ namespace TaskSwarm.Kernel.Peers;
 /// where it is. Beyond that the world is an observer: it records what is done and what nobody can do any more, and
 /// ends the run, but tells no peer of it.
 /// </summary>
-internal class PeerWorld(SwarmPlan plan) : Agent
+public class PeerWorld(SwarmPlan plan) : Agent
 {
     private readonly SortedDictionary<TaskId, WorldTask> _open = [];
     private readonly SortedDictionary<TaskId, Completion> _closed = [];
@@ -31,6 +31,7 @@ internal class PeerWorld(SwarmPlan plan) : Agent
     private int _awaited;
     private int _left;
 
+    /// <inheritdoc/>
     public override bool IsOutdated => _scheduled != Timetable;
 
     /// <summary>The tasks that have appeared and are not closed.</summary>
@@ -39,6 +40,7 @@ internal class PeerWorld(SwarmPlan plan) : Agent
     private ulong Timetable => plan.Tasks.Aggregate(
         0UL, static (hash, task) => StableHash.Combine(hash, (ulong)task.KnownFrom.Micros));
 
+    /// <inheritdoc/>
     public override void OnStart(AgentContext context)
     {
         context.Schedule(plan.Options.Heartbeat, new LookTag());
@@ -46,7 +48,7 @@ internal class PeerWorld(SwarmPlan plan) : Agent
     }
 
     /// <summary>Notes the <see cref="Revision.Tasks"/>. Peers may now take what they have refused.</summary>
-    public void Revise(IEnumerable<TaskRecord> tasks)
+    internal void Revise(IEnumerable<TaskRecord> tasks)
     {
         _scheduled = ~Timetable;
         foreach (TaskRecord task in tasks)
@@ -60,6 +62,7 @@ internal class PeerWorld(SwarmPlan plan) : Agent
         }
     }
 
+    /// <inheritdoc/>
     public override void OnScenarioChanged(AgentContext context)
     {
         FollowRevision(context);
@@ -74,6 +77,7 @@ internal class PeerWorld(SwarmPlan plan) : Agent
         Settle(context);
     }
 
+    /// <inheritdoc/>
     public override void OnMessage(AgentContext context, AgentId sender, IMessage message)
     {
         switch (message)
@@ -116,6 +120,7 @@ internal class PeerWorld(SwarmPlan plan) : Agent
         Settle(context);
     }
 
+    /// <inheritdoc/>
     public override void OnTimer(AgentContext context, IMessage tag)
     {
         switch (tag)

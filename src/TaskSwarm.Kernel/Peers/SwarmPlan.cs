@@ -8,7 +8,7 @@ using TaskSwarm.Kernel.Time;
 namespace TaskSwarm.Kernel.Peers;
 
 /// <summary>Which peers learn of a task without a message from another.</summary>
-internal enum KnownTo
+public enum KnownTo
 {
     /// <summary>The nearest peer that is up and could do it, when it appears.</summary>
     Nearest,
@@ -25,7 +25,7 @@ internal enum KnownTo
 /// <param name="Agents">The peers, ascending and without gaps.</param>
 /// <param name="ContractNet">Timeouts and the heartbeat.</param>
 /// <param name="TalkTime">The longest delay of a message.</param>
-internal sealed record PeerSettings(
+public sealed record PeerSettings(
     AgentId World, IReadOnlyList<AgentId> Agents, ContractNetOptions ContractNet, SimDuration TalkTime)
 {
     /// <summary>Whether distance can part two peers.</summary>
@@ -48,40 +48,43 @@ internal sealed record PeerSettings(
 /// <param name="Spec">The task; its number is its index in the plan.</param>
 /// <param name="KnownFrom">When it appears; <see cref="SimTime.Never"/> if a peer has to come upon it.</param>
 /// <param name="Rank">Tasks of a lower rank are called for first.</param>
-internal sealed record PeerTask(TaskSpec Spec, SimTime KnownFrom, int Rank);
+public sealed record PeerTask(TaskSpec Spec, SimTime KnownFrom, int Rank);
 
 /// <summary>The tasks and rules of a swarm without a centre, shared by all its agents.</summary>
 [Immutable]
-internal abstract class SwarmPlan(PeerSettings settings, IReadOnlyList<PeerTask> tasks)
+public abstract class SwarmPlan(PeerSettings settings, IReadOnlyList<PeerTask> tasks)
 {
+    /// <summary>The scenario's settings for peers.</summary>
     public PeerSettings Settings => settings;
 
+    /// <summary>The timeouts and limits of the peers' negotiations.</summary>
     public ContractNetOptions Options => settings.ContractNet;
 
-    public IReadOnlyList<PeerTask> Tasks => tasks;
+    internal IReadOnlyList<PeerTask> Tasks => tasks;
 
-    public ILookup<TaskId, TaskId> Successors { get; } = tasks
+    internal ILookup<TaskId, TaskId> Successors { get; } = tasks
         .SelectMany(static task => task.Spec.After, static (task, input) => (Input: input, task.Spec.Id))
         .ToLookup(static edge => edge.Input, static edge => edge.Id);
 
-    public ILookup<SimTime, TaskId> Arrivals { get; } = tasks.Where(static task => task.KnownFrom < SimTime.Never)
+    internal ILookup<SimTime, TaskId> Arrivals { get; } = tasks.Where(static task => task.KnownFrom < SimTime.Never)
         .ToLookup(static task => task.KnownFrom, static task => task.Spec.Id);
 
     /// <summary>After this time a message has arrived or is lost.</summary>
-    public SimDuration Arrival => settings.TalkTime + new SimDuration(1);
+    internal SimDuration Arrival => settings.TalkTime + new SimDuration(1);
 
     /// <summary>How long before it takes a load a vehicle has to look for it, so that it has seen it by then.</summary>
     public SimDuration LookAhead => Arrival * 2;
 
-    public bool HasDeadlines { get; } = tasks.Any(static task => task.Spec.Deadline < SimTime.Never);
+    internal bool HasDeadlines { get; } = tasks.Any(static task => task.Spec.Deadline < SimTime.Never);
 
     /// <summary>Whether the tasks are a mission: all peers know them unless the scenario says otherwise, and each
     /// calls at once for the task that suits it best.</summary>
     public virtual bool IsMission => false;
 
+    /// <summary>Whether tasks and peers have places.</summary>
     public virtual bool HasPlaces => true;
 
-    public KnownTo KnownTo => settings.KnownTo ?? (IsMission ? KnownTo.All : KnownTo.Nearest);
+    internal KnownTo KnownTo => settings.KnownTo ?? (IsMission ? KnownTo.All : KnownTo.Nearest);
 
     /// <summary>Whether a task that has begun is a load, which is where its holder is.</summary>
     public virtual bool AreLoads => false;
@@ -92,15 +95,15 @@ internal abstract class SwarmPlan(PeerSettings settings, IReadOnlyList<PeerTask>
     /// <summary>The tasks that the scenario no longer wants, ascending.</summary>
     public virtual IEnumerable<int> Cancelled => [];
 
-    public PeerTask this[TaskId task] => tasks[task.Number];
+    internal PeerTask this[TaskId task] => tasks[task.Number];
 
-    public int IndexOf(AgentId peer) => peer.Index - settings.Agents[0].Index;
+    internal int IndexOf(AgentId peer) => peer.Index - settings.Agents[0].Index;
 
     /// <summary>Whether all peers learn of a task when it appears.</summary>
-    public bool IsCommon(TaskId task) => KnownTo == KnownTo.All && this[task].KnownFrom < SimTime.Never;
+    internal bool IsCommon(TaskId task) => KnownTo == KnownTo.All && this[task].KnownFrom < SimTime.Never;
 
     /// <summary>Whether no peer is given a task. One without a place cannot be sensed, so it is given to one.</summary>
-    public bool MustBeSensed(TaskId task) =>
+    internal bool MustBeSensed(TaskId task) =>
         KnownTo == KnownTo.Sensed && HasPlaces && this[task].Spec.Locations.Count > 0;
 
     /// <summary>How long a peer leaves a task alone after it has got nowhere with it so many times before.</summary>

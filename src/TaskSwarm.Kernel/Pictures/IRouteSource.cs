@@ -76,7 +76,7 @@ public sealed record RouteStop(RouteStopKind Kind, Vec3 Place, SimTime Arrived, 
     public StopLabel Label { get; init; }
 
     /// <summary>The vehicle that broke down with the load, if it is fetched there.</summary>
-    internal string? TakenFrom { get; init; }
+    public string? TakenFrom { get; init; }
 
     /// <summary>The first part of the service, in which the vehicle was parked.</summary>
     public SimDuration Setup { get; init; }
@@ -100,7 +100,7 @@ public sealed record RouteStop(RouteStopKind Kind, Vec3 Place, SimTime Arrived, 
     public double Metres { get; init; }
 
     /// <summary>The corners between the previous stop and this one; empty for a straight line.</summary>
-    internal IReadOnlyList<Vec3> Way { get; init; } = [];
+    public IReadOnlyList<Vec3> Way { get; init; } = [];
 
     /// <summary>Time spent driving since the stop before.</summary>
     public SimDuration Driving { get; init; }

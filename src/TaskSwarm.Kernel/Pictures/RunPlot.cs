@@ -19,10 +19,10 @@ public abstract record PlotPanel(string Title);
 public sealed record MapPanel(string Title, IReadOnlyList<Track> Tracks, IReadOnlyList<Mark> Marks) : PlotPanel(Title)
 {
     /// <summary>In a view from the side, where Y is the height: what X measures.</summary>
-    internal string? SideAxis { get; init; }
+    public string? SideAxis { get; init; }
 
     /// <summary>Has the lines below the tracks, and their credit.</summary>
-    internal Scene? Ground { get; init; }
+    public Scene? Ground { get; init; }
 }
 
 /// <summary>A line chart over time.</summary>

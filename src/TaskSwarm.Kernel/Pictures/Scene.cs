@@ -67,10 +67,10 @@ public sealed record Scene
     public IReadOnlyList<IReadOnlyList<Vec3>> Outlines { get; init; } = [];
 
     /// <summary>Whose map it is, to be shown wherever it is drawn.</summary>
-    internal string? Credit { get; init; }
+    public string? Credit { get; init; }
 
     /// <summary>The corners of an event's movement, each at a share of its time; null for a straight line.</summary>
-    internal Func<EventRecord, IEnumerable<(double Share, Vec3 At)>?>? CornersOf { get; init; }
+    public Func<EventRecord, IEnumerable<(double Share, Vec3 At)>?>? CornersOf { get; init; }
 
     /// <summary>Creates the reader of changes to the scene; null if only agents and tasks change.</summary>
     public Func<ISceneReader>? CreateReader { get; init; }

@@ -106,7 +106,8 @@ public sealed class RandomStream(ulong seed, ulong stream)
         }
     }
 
-    internal T[] Shuffled<T>(IEnumerable<T> items)
+    /// <summary>A copy of some items in random order.</summary>
+    public T[] Shuffled<T>(IEnumerable<T> items)
     {
         T[] copy = [.. items];
         Shuffle<T>(copy);

@@ -25,15 +25,16 @@ public sealed record DutyRules
     public IReadOnlyList<DriverBreak>? Breaks { get; init; }
 
     /// <summary>Whether every pickup and delivery of a request counts against <see cref="MaxStops"/>.</summary>
-    internal bool CountsTasks { get; init; }
+    public bool CountsTasks { get; init; }
 
     /// <summary>Longest driving time in a shift, microseconds.</summary>
-    internal long? MaxDrivingMicros { get; init; }
+    public long? MaxDrivingMicros { get; init; }
 
     /// <summary>Whether breaks before and after the tours need time of their own within the shift.</summary>
-    internal bool TakesAllBreaks { get; init; }
+    public bool TakesAllBreaks { get; init; }
 
-    internal BreakRule? BreakAfter { get; init; }
+    /// <summary>The rule by which breaks fall due after some work or driving; null if there is none.</summary>
+    public BreakRule? BreakAfter { get; init; }
 
     /// <summary>Whether the vehicle leaves its depot as late as it can without being back later.</summary>
     public bool LeavesLate => CostPerSecond > 0 || MaxDutyMicros < Unlimited || (Breaks, BreakAfter) != (null, null);
@@ -110,28 +111,30 @@ public sealed record DutyLog(long Since, long Left, int Stops)
     public ulong Rested { get; init; }
 
     /// <summary>Its driving time, the current leg included, microseconds.</summary>
-    internal long Driving { get; init; }
+    public long Driving { get; init; }
 
     /// <summary>The orders of the stop at which its route starts; 0 if that is none.</summary>
-    internal int AtDoor { get; init; }
+    public int AtDoor { get; init; }
 
-    internal WorkClock Clock { get; init; }
+    /// <summary>The driver's work since the last break, under a <see cref="BreakRule"/>.</summary>
+    public WorkClock Clock { get; init; }
 
     /// <summary>Whether the driver has had a break, given by its index in <see cref="DutyRules.Breaks"/>.</summary>
     internal bool HasHad(int number) => ((Rested >> number) & 1) == 1;
 }
 
 /// <summary>When the work since the last break began and ended, and the driving in it; microseconds.</summary>
-internal readonly record struct WorkClock(long Since, long Until, long Driving);
+public readonly record struct WorkClock(long Since, long Until, long Driving);
 
 /// <summary>A break after some work or driving, in microseconds: on the road at the limit, or before a service that
 /// would exceed it. A wait as long as a break is one, a shorter wait is work. This needs no look ahead, so plan and
 /// driver agree, and it holds in jams too.</summary>
-internal sealed record BreakRule(long Work, long Driving, long Takes)
+public sealed record BreakRule(long Work, long Driving, long Takes)
 {
     /// <summary>Keeps the endless drive on a missing road from overflowing.</summary>
     private const long MaxBreaksOfLeg = 10_000;
 
+    /// <summary>When a driver who is ready at a time may leave: then, or after a break that is due.</summary>
     public long Departure(WorkClock clock, long time) => DrivingLeft(clock, time) > 0 ? time : clock.Until + Takes;
 
     /// <summary>Accounts for a drive, and returns the arrival.</summary>
@@ -174,6 +177,7 @@ internal sealed record BreakRule(long Work, long Driving, long Takes)
         return begin;
     }
 
+    /// <summary>How long the driver may drive from a time on before a break is due.</summary>
     public long DrivingLeft(WorkClock clock, long time) =>
         Math.Min(At(clock, time).Since + Work - time, Driving - At(clock, time).Driving);
 

@@ -86,10 +86,10 @@ public sealed record VehicleSpec(
 
     /// <summary>Whether it appears at its first stop. Its <see cref="Depot"/> is then a place from which the roads have
     /// no length, and to which none leads.</summary>
-    internal bool HasOpenStart { get; init; }
+    public bool HasOpenStart { get; init; }
 
     /// <summary>A turnaround as long as the shift stands for one tour only.</summary>
-    internal bool HasOneTour => Shift.Ready + TurnaroundMicros >= Shift.Due;
+    public bool HasOneTour => Shift.Ready + TurnaroundMicros >= Shift.Due;
 
     /// <summary>A range that never restricts a tour.</summary>
     public const long Unlimited = long.MaxValue / 8;
@@ -142,12 +142,12 @@ public sealed record VehicleSpec(
     public bool IsSkilledFor(TransportRequest request) => (request.Requires & ~Skills) == 0;
 
     /// <summary>Whether a stop counts against <see cref="DutyRules.MaxStops"/>.</summary>
-    internal bool Counts(in Stop stop) => stop.Kind == StopKind.Pickup
+    public bool Counts(in Stop stop) => stop.Kind == StopKind.Pickup
         ? stop.Place != Depot || (Duty is { CountsTasks: true } && stop.Request.Pickup is not null)
         : stop.Kind is not (StopKind.Reload or StopKind.Charge);
 
     /// <summary>What a stop adds to the count after one that counted at <paramref name="door"/>.</summary>
-    internal int StopsFor(in Stop stop, ref Vec3? door)
+    public int StopsFor(in Stop stop, ref Vec3? door)
     {
         Vec3? before = door;
         door = Counts(stop) ? stop.Place : null;
@@ -184,11 +184,12 @@ public sealed record VehicleState(
 }
 
 /// <summary>What a solution in VROOM's format repeats of its problem.</summary>
-internal interface IRoutingFacts
+public interface IRoutingFacts
 {
     /// <summary>Knows the row of each place in the matrix, if there is one.</summary>
     ITravelModel? Roads { get; }
 
+    /// <summary>The request of a task; null if there is none.</summary>
     TransportRequest? RequestOf(TaskId task);
 }
 

@@ -22,7 +22,7 @@ public readonly record struct Stop(TransportRequest Request, StopKind Kind, Serv
         Kind is StopKind.Pickup or StopKind.Collection ? Request.Load : Request.TakenBack - Request.Load;
 
     /// <summary>What is taken aboard for the end of the tour.</summary>
-    internal LoadVector Collected => Kind == StopKind.Pickup ? LoadVector.Zero : Request.Kept;
+    public LoadVector Collected => Kind == StopKind.Pickup ? LoadVector.Zero : Request.Kept;
 }
 
 /// <summary>The kind of service at a stop.</summary>

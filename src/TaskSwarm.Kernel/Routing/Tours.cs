@@ -3,20 +3,20 @@ using TaskSwarm.Kernel.World;
 namespace TaskSwarm.Kernel.Routing;
 
 /// <summary>The tours in a list of stops, which stops of kind <see cref="StopKind.Reload"/> separate.</summary>
-internal static class Tours
+public static class Tours
 {
     /// <summary>Placeholder for the request of a reload or a charging stop.</summary>
     public static readonly TransportRequest NoRequest = new(
         -1, "reload", LoadVector.Zero, null, new ServiceSite(Vec3.Zero, TimeWindow.Always, 0));
 
     /// <summary>The stop between two tours of a vehicle.</summary>
-    public static Stop ReloadOf(VehicleSpec vehicle) => ReloadAt(vehicle.Depot, vehicle.TurnaroundMicros);
+    internal static Stop ReloadOf(VehicleSpec vehicle) => ReloadAt(vehicle.Depot, vehicle.TurnaroundMicros);
 
-    public static Stop ReloadAt(Vec3 place, long stayMicros) =>
+    internal static Stop ReloadAt(Vec3 place, long stayMicros) =>
         new(NoRequest, StopKind.Reload, new ServiceSite(place, TimeWindow.Always, stayMicros));
 
     /// <summary>The stop that ends a request on a tour that begins in the depot.</summary>
-    public static Stop LastStopOf(TransportRequest request)
+    internal static Stop LastStopOf(TransportRequest request)
     {
         if (request.IsCollected)
         {
@@ -27,7 +27,7 @@ internal static class Tours
     }
 
     /// <summary>Removes visits to the depot that no longer separate two tours.</summary>
-    public static void DropEmpty(List<Stop> stops, bool startsInDepot)
+    internal static void DropEmpty(List<Stop> stops, bool startsInDepot)
     {
         for (int k = stops.Count - 1; k >= 0; k--)
         {

@@ -28,7 +28,7 @@ public sealed record TransportRequest(
     public ulong Requires { get; init; }
 
     /// <summary>What is taken aboard in exchange at the delivery, and stays until the end of the tour.</summary>
-    internal LoadVector TakenBack { get; init; }
+    public LoadVector TakenBack { get; init; }
 
     /// <summary>What stays aboard after its last stop.</summary>
     internal LoadVector Kept => IsCollected ? Load : TakenBack;

@@ -6,11 +6,12 @@ namespace TaskSwarm.Kernel.Runs;
 
 /// <summary>The days on which the routes of a scenario can be driven. The number of a day is its seed; on day 0 all
 /// goes as planned.</summary>
-internal interface IVaryingDays
+public interface IVaryingDays
 {
     /// <summary>How they vary, in words.</summary>
     string Variation { get; }
 
+    /// <summary>The vehicles, in the order of their agents.</summary>
     IReadOnlyList<VehicleSpec> Fleet { get; }
 
     /// <summary>The scenario on a day, without a calendar or a map.</summary>
@@ -24,7 +25,7 @@ internal interface IVaryingDays
 }
 
 /// <summary>Changes routes, departures and breaks until each stop has the slack that it needs.</summary>
-internal interface ISlackPlanner
+public interface ISlackPlanner
 {
     /// <summary>The run without slack.</summary>
     RunResult Usual { get; }
@@ -35,14 +36,27 @@ internal interface ISlackPlanner
 }
 
 /// <summary>Jobs store these by their numbers.</summary>
-internal enum DelayCause
+public enum DelayCause
 {
+    /// <summary>The stop is late even if all goes as planned.</summary>
     ThePlanItself,
+
+    /// <summary>Trips took longer than planned.</summary>
     SlowTraffic,
+
+    /// <summary>Services took longer than planned.</summary>
     LongStops,
+
+    /// <summary>Customers were not at home.</summary>
     CustomersNotAtHome,
+
+    /// <summary>The vehicle broke down.</summary>
     Breakdowns,
+
+    /// <summary>The vehicle waited for orders that were released late.</summary>
     LateOrders,
+
+    /// <summary>The vehicle stood for breaks or at chargers.</summary>
     BreaksOrCharging,
 }
 

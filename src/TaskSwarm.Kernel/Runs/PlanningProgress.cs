@@ -7,7 +7,7 @@ namespace TaskSwarm.Kernel.Runs;
 /// <param name="Cost">The cost of the best plan so far, in the scenario's currency.</param>
 /// <param name="Unplaced">The number of orders that it leaves out.</param>
 /// <param name="Best">Returns its routes, at any later time and on any thread.</param>
-internal sealed record PlanningProgress(
+public sealed record PlanningProgress(
     double Share, double Cost, int Unplaced, Func<IEnumerable<(string Vehicle, IReadOnlyList<Stop> Stops)>> Best)
 {
     /// <summary>Publishes the progress of the reacting agent; a share of 1 ends the planning.</summary>

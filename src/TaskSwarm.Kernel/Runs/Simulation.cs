@@ -51,7 +51,7 @@ public sealed record Simulation
     public WorldSpec World { get; init; } = WorldSpec.Unbounded;
 
     /// <summary>The period in which bodies move and must see each other move; null if there is none.</summary>
-    internal SimDuration? BodyPeriod { get; init; }
+    public SimDuration? BodyPeriod { get; init; }
 
     /// <summary>The lookahead, or the period of the bodies if that is shorter: they are published between windows.
     /// </summary>
@@ -80,7 +80,7 @@ public sealed record Simulation
         ReadOnlyDictionary<string, Func<string, CancellationToken, Task<string>>>.Empty;
 
     /// <summary>The language models that agents ask.</summary>
-    internal IReadOnlyList<ChatEndpoint> ChatEndpoints { get; init; } = [];
+    public IReadOnlyList<ChatEndpoint> ChatEndpoints { get; init; } = [];
 
     /// <summary>Whether a program outside the run makes the bids; see <see cref="OutsideRules"/>.</summary>
     internal bool HasOutsideBids { get; init; }
@@ -111,7 +111,7 @@ public sealed record Simulation
     internal string? Objective { get; init; }
 
     /// <summary>The longest time until missing heartbeats reveal a failure; null if the kind does not say.</summary>
-    internal SimDuration? FailureNoticedWithin { get; init; }
+    public SimDuration? FailureNoticedWithin { get; init; }
 
     /// <summary>Whether that time grows where heartbeats get lost.</summary>
     internal bool HasAccrualDetector { get; init; }
@@ -121,13 +121,13 @@ public sealed record Simulation
 
     /// <summary>The values to suggest for a sweep, as <c>path=a,b,c</c>, in a scenario that has no other strategy to
     /// compare with; empty for no suggestion, and null if it has such a strategy.</summary>
-    internal string? Sweep { get; init; }
+    public string? Sweep { get; init; }
 
     /// <summary>Static facts about tasks and agents; null if there are none.</summary>
     public IScenarioFacts? Facts { get; init; }
 
     /// <summary>Makes the lines that a user should read before the run; null if the kind has none.</summary>
-    internal Func<IEnumerable<string>>? Briefing { get; init; }
+    public Func<IEnumerable<string>>? Briefing { get; init; }
 
     /// <summary>How many agents could do tasks: by the facts, else those of a leader, else as stated, or 0.</summary>
     internal int Workers
@@ -139,13 +139,13 @@ public sealed record Simulation
     }
 
     /// <summary>Stands in for <see cref="IScenarioFacts.Unannounced"/> in a kind without facts.</summary>
-    internal Func<Predicate<TaskId>, IEnumerable<TaskSpec>>? Unannounced { get; init; }
+    public Func<Predicate<TaskId>, IEnumerable<TaskSpec>>? Unannounced { get; init; }
 
     /// <summary>What forks may change; null if the kind has no rules of its own for them.</summary>
     public ForkPolicy? Forks { get; init; }
 
     /// <summary>Null for a kind without routes.</summary>
-    internal IVaryingDays? Days { get; init; }
+    public IVaryingDays? Days { get; init; }
 
     /// <summary>For a fork, the scenarios before this one, oldest first. Only readers may depend on them: the nodes of
     /// a cluster know the last scenario only.</summary>
@@ -168,7 +168,7 @@ public sealed record Simulation
     public Func<IReadOnlyList<IRunReader>> CreateMonitors { get; init; } = static () => [];
 
     /// <summary>Makes the audits of the kind; <see cref="AuditReport"/> has the part that all kinds share.</summary>
-    internal Func<IReadOnlyList<RunAudit>> CreateAudits { get; init; } = static () => [];
+    public Func<IReadOnlyList<RunAudit>> CreateAudits { get; init; } = static () => [];
 
     internal Election? ElectionOf(AgentId leader) => Roles.GetValueOrDefault(leader)?.Election;
 

@@ -97,7 +97,7 @@ public readonly record struct Reason(ReasonCode Code, string? Detail = null)
     /// <summary>The holder has not found the task's load where it was said to be. It has no code, since a new one
     /// changes the stored layout, and interrupted runs of earlier versions could not go on under their own id.
     /// </summary>
-    internal const string LoadMissing = "its load was not found";
+    public const string LoadMissing = "its load was not found";
 
     /// <summary>The text in the event log and the digest, different for each code.</summary>
     public string Text => Code switch

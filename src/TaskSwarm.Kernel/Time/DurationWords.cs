@@ -3,7 +3,7 @@ using static System.FormattableString;
 namespace TaskSwarm.Kernel.Time;
 
 /// <summary>Writes durations for the sentences of kinds.</summary>
-internal static class DurationWords
+public static class DurationWords
 {
     /// <summary>A duration that is not negative: <c>4.25 s</c>, <c>25 min</c>, <c>3 h 24 min</c>. Minutes are rounded
     /// up, so that a remedy in these words is enough.</summary>

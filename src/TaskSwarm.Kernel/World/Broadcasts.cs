@@ -13,7 +13,7 @@ namespace TaskSwarm.Kernel.World;
 /// is a function of seed, sender, receiver, instant and link, so a listener gets it on any node, and a broadcast costs
 /// nothing for those who do not listen. They use no bandwidth. Immutable.
 /// </summary>
-internal sealed class Broadcasts(RunCore run)
+public sealed class Broadcasts(RunCore run)
 {
     /// <summary>Sets these draws apart from others.</summary>
     private const string Purpose = "broadcast";

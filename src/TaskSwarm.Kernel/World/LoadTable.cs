@@ -67,4 +67,4 @@ internal readonly record struct LoadPlace(int Load, AgentId Holder, Vec3? LiesAt
 internal readonly record struct LoadMove(SimTime At, AgentId Agent, int Load, Vec3 Place, bool IsTaken);
 
 /// <summary>The world tells an agent that another has taken a load a moment before it, in the same window.</summary>
-internal sealed record AnotherWasQuicker(int Load) : IUnrecordedMessage;
+public sealed record AnotherWasQuicker(int Load) : IUnrecordedMessage;

@@ -1,18 +1,25 @@
 namespace TaskSwarm.Kernel.World;
 
 /// <summary>A line of a map, in metres.</summary>
-internal sealed class MapLine(MapLineKind kind, IEnumerable<Vec3> points) : List<Vec3>(points)
+public sealed class MapLine(MapLineKind kind, IEnumerable<Vec3> points) : List<Vec3>(points)
 {
     private MapLineKind Kind => kind;
 
-    public static MapLineKind KindOf(IReadOnlyList<Vec3> line) => (line as MapLine)?.Kind ?? MapLineKind.Street;
+    internal static MapLineKind KindOf(IReadOnlyList<Vec3> line) => (line as MapLine)?.Kind ?? MapLineKind.Street;
 }
 
 /// <summary>The page knows these by their numbers.</summary>
-internal enum MapLineKind : byte
+public enum MapLineKind : byte
 {
+    /// <summary>A minor street.</summary>
     Street,
+
+    /// <summary>A main road.</summary>
     MainRoad,
+
+    /// <summary>A way that cars may not use.</summary>
     Path,
+
+    /// <summary>A river or a shore.</summary>
     Water,
 }

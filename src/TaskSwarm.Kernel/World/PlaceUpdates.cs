@@ -4,7 +4,7 @@ namespace TaskSwarm.Kernel.World;
 
 /// <summary>The network measures distances between published places, so an agent on its way publishes its place often
 /// enough for the range of its radio.</summary>
-internal static class PlaceUpdates
+public static class PlaceUpdates
 {
     /// <summary>How often an agent publishes its place while it travels the length of the range.</summary>
     private const int InRange = 20;

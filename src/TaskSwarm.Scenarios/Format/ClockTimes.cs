@@ -9,16 +9,16 @@ namespace TaskSwarm.Scenarios.Format;
 /// is annotated with its simulated time. Fields for times read the annotation; other fields still read the
 /// text. Without a <c>start</c>, the day begins at midnight.
 /// </summary>
-internal sealed partial class ClockTimes(
+public sealed partial class ClockTimes(
     Lazy<RunCalendar> calendar, bool hasDate, Func<string, DateTime?> dateOf, List<Located<string?>> warnings)
 {
     /// <summary>The field with the date and time at which the day of a scenario begins.</summary>
-    public const string StartKey = "start";
+    internal const string StartKey = "start";
 
     private const string ZoneKey = "timeZone";
 
     /// <summary>The field of a kind that says how long before the day its run begins.</summary>
-    public const string PlanningKey = "planning";
+    internal const string PlanningKey = "planning";
 
     /// <summary>The common section whose times count from the start of the run, not of the day.</summary>
     private const string FaultsKey = "faults";
@@ -45,7 +45,7 @@ internal sealed partial class ClockTimes(
     /// <param name="problems">Receives errors in the fields for the date.</param>
     /// <param name="calendar">When the run takes place; null without a start.</param>
     /// <param name="midnight">When the day begins, if the scenario has clock times but no start.</param>
-    public static MapNode Read(
+    internal static MapNode Read(
         MapNode root, Func<SimDuration> planning, Problems problems, out RunCalendar? calendar, out SimTime? midnight)
     {
         TimeZoneInfo? zone =

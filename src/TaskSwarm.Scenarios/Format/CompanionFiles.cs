@@ -141,7 +141,7 @@ internal sealed class CompanionFiles(string scenario, IDictionary<string, string
 
 /// <summary>Ends the loading of a scenario: at a problem after which others would mislead, or at a file that must not
 /// be opened or is a missing data set, since a kind would word that problem as that of a wrong file.</summary>
-internal sealed class FileRefusedException(Problem problem) : Exception(problem.ToString())
+public sealed class FileRefusedException(Problem problem) : Exception(problem.ToString())
 {
-    public Problem Problem => problem;
+    internal Problem Problem => problem;
 }

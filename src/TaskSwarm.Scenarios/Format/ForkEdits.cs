@@ -9,13 +9,13 @@ namespace TaskSwarm.Scenarios.Format;
 /// set to null stays, and is named under <c>retired</c> or <c>cancelled</c>. A group keeps its count: surplus members
 /// retire, and further ones follow as items of their own.
 /// </summary>
-internal static class ForkEdits
+public static class ForkEdits
 {
     private const string Retired = "retired";
     private const string Cancelled = "cancelled";
     private const int MaxInGroup = 100_000;
 
-    public static MapNode KeepNumbers(MapNode before, MapNode after, ForkLists lists) =>
+    internal static MapNode KeepNumbers(MapNode before, MapNode after, ForkLists lists) =>
         Keep(before, Keep(before, after, lists.Tasks, Cancelled), lists.Agents, Retired);
 
     /// <summary>The indices of the names that <c>retired</c> or <c>cancelled</c> lists; reports unknown ones. A name

@@ -5,7 +5,7 @@ namespace TaskSwarm.Scenarios.Format;
 
 /// <summary>A place, displacement or speed, as a list of its components; <see cref="EarthPlaces"/> has replaced places
 /// in degrees.</summary>
-internal static class PlaceShape
+public static class PlaceShape
 {
     /// <summary>Half the length of the equator: only a field for places on the Earth has this bound.</summary>
     private const string HalfEquator = "20000km";
@@ -14,7 +14,7 @@ internal static class PlaceShape
     public static Shape<Vec3> OnEarth { get; } = (Shape<Vec3>)TypeShapes.Of(
         typeof(Vec3), new FieldAttribute("a place") { Min = "-" + HalfEquator, Max = HalfEquator, Dimensions = 2 });
 
-    public static Shape<Vec3> Of(Shape<double> number, FieldAttribute field)
+    internal static Shape<Vec3> Of(Shape<double> number, FieldAttribute field)
     {
         var list = Shape.List(number, field.Dimensions, field.Dimensions);
         bool isOnEarth = field.Max is HalfEquator;

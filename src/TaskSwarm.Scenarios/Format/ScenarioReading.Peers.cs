@@ -18,19 +18,20 @@ public abstract partial class ScenarioReading
     /// </summary>
     private const string WorldName = "(world)";
 
-    internal bool HasPeers => _allocation.HasPeers;
+    /// <summary>Whether the agents allocate tasks among themselves, without a centre.</summary>
+    public bool HasPeers => _allocation.HasPeers;
 
     internal bool HasRange => _common.Network.Range is not null || _common.Network.Links.Any(l => l.Range is not null);
 
     /// <summary>Rejects the scenario because peers cannot do it.</summary>
-    internal void RefusePeers(string reason) =>
+    public void RefusePeers(string reason) =>
         _problems.Add(_allocation.Initiator.Or(Place).Problem("\"peers\"", "centre", reason));
 
     /// <summary>The settings of peers; null if they cannot follow the scenario, which is reported.</summary>
     /// <param name="leader">The agent that would be the centre, before or after all peers.</param>
     /// <param name="names">The names of the peers.</param>
     /// <param name="options">The kind's timeouts.</param>
-    internal PeerSettings? PeersOf(AgentId leader, IReadOnlyList<string> names, ContractNetOptions options)
+    public PeerSettings? PeersOf(AgentId leader, IReadOnlyList<string> names, ContractNetOptions options)
     {
         Strategy strategy = Allocation.Strategy;
         StrategyCatalog strategies = Strategies;
@@ -75,7 +76,7 @@ public abstract partial class ScenarioReading
     /// without it, but no fault strikes the world that takes its place.</summary>
     /// <param name="agents">The agents, the world under the leader's name.</param>
     /// <param name="world">Its number.</param>
-    internal Simulation AssemblePeers(IReadOnlyList<AgentBlueprint> agents, AgentId world)
+    public Simulation AssemblePeers(IReadOnlyList<AgentBlueprint> agents, AgentId world)
     {
         Simulation simulation = Combine(agents);
         Fault[] faults = [.. simulation.Faults.Where(fault => VictimOf(fault) != world)];

@@ -88,10 +88,10 @@ public abstract partial class ScenarioReading
     public AllocationSettings Allocation { get; private set; }
 
     /// <summary>Whether a program outside the run makes bids or awards, which nothing may then overrule.</summary>
-    internal bool HasOutsideRules => _allocation.Outside.Count > 0;
+    public bool HasOutsideRules => _allocation.Outside.Count > 0;
 
     /// <summary>False if no agent ever bids, so that the network may be slower than the timeout for bids.</summary>
-    internal bool HasBids { get; set; } = true;
+    public bool HasBids { get; set; } = true;
 
     /// <summary>Gives a contract net of many agents a directory, unless the scenario has chosen. Kinds call this where
     /// a directory costs less than 1% of quality, before they read <see cref="Allocation"/>.</summary>
@@ -112,7 +112,7 @@ public abstract partial class ScenarioReading
     /// <summary>Lets the heartbeat follow the work, unless the scenario states it; see
     /// <see cref="DefaultHeartbeat.For"/>. Kinds call this before they read <see cref="Allocation"/>.</summary>
     /// <returns>The settings, which <see cref="Allocation"/> has from now on.</returns>
-    internal AllocationSettings ForWork(
+    public AllocationSettings ForWork(
         IEnumerable<SimDuration> work, SimDuration span, SimDuration? window, int agents = 0)
     {
         SimDuration heartbeat = _allocation.Heartbeat ?? DefaultHeartbeat.For(work, span, window, Link, agents);
@@ -125,11 +125,11 @@ public abstract partial class ScenarioReading
 
     /// <summary>What the strategy minimises, in words for the summary. Kinds set it before <see cref="Assemble"/>.
     /// </summary>
-    internal string? ObjectiveText { get; set; }
+    public string? ObjectiveText { get; set; }
 
     /// <summary>Squads of the kind. Unless the file declares them, they are below the default one, with its policies.
     /// </summary>
-    internal IEnumerable<string> OwnSquads { get; set; } = [];
+    public IEnumerable<string> OwnSquads { get; set; } = [];
 
     /// <summary>The award rule of the strategy. Stateless: agents may share it.</summary>
     public IAwardRule AwardRule => Strategies.CreateAwardRule(Allocation.Strategy.Name, Allocation.Options);
@@ -166,7 +166,7 @@ public abstract partial class ScenarioReading
         .Select(l => l.Latency + l.Jitter).Max() * Link.Hops;
 
     /// <inheritdoc cref="NetworkSection.ShortestReach"/>
-    internal double? ShortestReach => _common.Network.ShortestReach();
+    public double? ShortestReach => _common.Network.ShortestReach();
 
     /// <summary>The text of a file that the scenario names, uncompressed; null and an error if it is unreadable or too
     /// large. The path is relative to the scenario's folder, the limit in bytes.</summary>
@@ -188,7 +188,7 @@ public abstract partial class ScenarioReading
         new Roster(names, _problems).Find(patterns).Select(found => found.Index);
 
     /// <summary>The index of a name among a few; -1 and a problem that lists them if it is none of them.</summary>
-    internal int IndexOf(Located<string> name, string[] known, string what)
+    public int IndexOf(Located<string> name, string[] known, string what)
     {
         int index = Array.IndexOf(known, name.Value);
         if (index < 0)
@@ -219,7 +219,7 @@ public abstract partial class ScenarioReading
 
     /// <summary>Warns of the fields of <c>allocation</c> that belong to other strategies than the chosen one.</summary>
     /// <param name="readByKind">Those of these fields that the kind reads itself, under every strategy.</param>
-    internal void WarnOfOtherStrategies(params IReadOnlyList<string> readByKind)
+    public void WarnOfOtherStrategies(params IReadOnlyList<string> readByKind)
     {
         Strategy strategy = Allocation.Strategy;
         if (strategy.Fields is { } read)
@@ -250,10 +250,10 @@ public abstract partial class ScenarioReading
     }
 
     /// <summary>Whether a field of a section is written, rather than left to its default.</summary>
-    internal bool States(string section, string key) => _context.Fields.Has(section, key);
+    public bool States(string section, string key) => _context.Fields.Has(section, key);
 
     /// <summary>Warns of the items that have a fault, which is a clause that follows their name.</summary>
-    internal void Warn(IEnumerable<(Located<string> Name, string? Fault)> items) => _problems.Warn(items.Select(
+    public void Warn(IEnumerable<(Located<string> Name, string? Fault)> items) => _problems.Warn(items.Select(
         i => new Located<string?>(i.Fault is null ? null : $"{i.Name.Value} {i.Fault}", i.Name.Place, i.Name.Path)));
 
     /// <summary>Reports a problem that a stored run may have: a file is missing which it only refers to, or an older

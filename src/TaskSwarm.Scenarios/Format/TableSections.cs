@@ -8,7 +8,7 @@ namespace TaskSwarm.Scenarios.Format;
 /// Reads lists of a scenario from tables: <c>requests: { table: orders.csv }</c> becomes the list of its rows, so
 /// that a stored run does not need the table.
 /// </summary>
-internal static class TableSections
+public static class TableSections
 {
     private const string TableKey = "table";
     private const string ColumnsKey = "columns";
@@ -22,7 +22,7 @@ internal static class TableSections
     /// <param name="folder">The folder of the scenario.</param>
     /// <param name="problems">Receives errors in the tables.</param>
     /// <param name="notes">Receives what was understood.</param>
-    public static MapNode Read(
+    internal static MapNode Read(
         MapNode root, IReadOnlyList<TableLayout> layouts, Lazy<JsonNode?> schema, string folder, Problems problems,
         List<string> notes) =>
         (MapNode)root.Rewrite(node =>
@@ -81,7 +81,7 @@ internal static class TableSections
 
     /// <summary>Reports every table that a scenario names. Those of overrides are not read now, but would be when the
     /// changed scenario is loaded again.</summary>
-    public static void Refuse(SourceNode root, Problems problems) => root.Rewrite(node =>
+    internal static void Refuse(SourceNode root, Problems problems) => root.Rewrite(node =>
     {
         if (node is MapNode map && FileOf(map) is { } table)
         {
@@ -106,7 +106,7 @@ internal static class TableSections
                 (entry, title) => (entry.Key, (title as ScalarNode)?.Text ?? title.Describe()))],
     };
 
-    public static TableColumn FieldColumn(string key) => new(key, key == "name" ? CellForm.Text : CellForm.Any);
+    internal static TableColumn FieldColumn(string key) => new(key, key == "name" ? CellForm.Text : CellForm.Any);
 
     /// <summary>The item of a row whose keys are fields, with dotted names for nested maps. A cell in brackets or
     /// braces is a list or a map.</summary>
@@ -132,7 +132,7 @@ internal static class TableSections
 
     /// <summary>Converts JSON to nodes that all have the same source location. Where a schema asks for a list of
     /// texts, a cell such as <c>a; b</c> is one.</summary>
-    public static SourceNode ToNode(JsonNode? node, SourcePlace place, JsonNode? schema = null) => node switch
+    internal static SourceNode ToNode(JsonNode? node, SourcePlace place, JsonNode? schema = null) => node switch
     {
         JsonObject map => new MapNode(place, [.. map.Select(
             pair => new MapEntry(pair.Key, place, ToNode(pair.Value, place, schema?["properties"]?[pair.Key])))]),

@@ -34,7 +34,7 @@ public static partial class ClockCell
     }
 
     /// <summary>A last day without a time lasts to its end.</summary>
-    internal static string? LastOfDay(string? at) => at?.Replace(" 00:00:00", " 23:59:59", StringComparison.Ordinal);
+    public static string? LastOfDay(string? at) => at?.Replace(" 00:00:00", " 23:59:59", StringComparison.Ordinal);
 
     /// <summary><c>08:00-12:00</c> for <c>8-12</c> or <c>8 am to 12 pm</c>; also <c>9-5pm</c> and <c>before 12</c>. Not
     /// for <c>9-5</c>, which may be a day or a night.</summary>

@@ -12,7 +12,7 @@ namespace TaskSwarm.Scenarios.Import;
 /// <param name="place">Its place there.</param>
 /// <param name="column">Its meaning.</param>
 /// <param name="how">What the user has said: a unit, one of <see cref="Forms"/>, or <c>word=meaning</c>.</param>
-internal sealed partial class ColumnReader(TableReading table, int place, TableColumn column, string[] how)
+public sealed partial class ColumnReader(TableReading table, int place, TableColumn column, string[] how)
 {
     private const double MaxNumber = 1e12;
     private const double MinGridMetres = 10_000;
@@ -31,10 +31,13 @@ internal sealed partial class ColumnReader(TableReading table, int place, TableC
     private string? _expected;
     private string[] _answers = [];
 
+    /// <summary>The index of the column in its table.</summary>
     public int Place => place;
 
+    /// <summary>What the column means.</summary>
     public TableColumn Column => column;
 
+    /// <summary>Its title as it is written, on one line.</summary>
     public string Title => table.Table.Names[place].ReplaceLineEndings(" ");
 
     /// <summary>The cells that have a value.</summary>
@@ -42,8 +45,9 @@ internal sealed partial class ColumnReader(TableReading table, int place, TableC
 
     /// <summary>Whether a cell that cannot be read is passed over with a warning, since the column may well mean
     /// something else.</summary>
-    public bool IsGuessed { get; init; }
+    internal bool IsGuessed { get; init; }
 
+    /// <summary>A hint that says how the user can leave the column out.</summary>
     public string LeaveOut => $"{table.Option(column.Key, "")} leaves the column out";
 
     /// <summary>The unit that the user or the title gives; null if neither does.</summary>
@@ -51,7 +55,7 @@ internal sealed partial class ColumnReader(TableReading table, int place, TableC
         .FirstOrDefault(word => column.SizeOf(word) is not null || (word == ClockCell.AsClock && column.HasClocks));
 
     /// <summary>Whether it has times of day in no certain unit: opening hours may be written as on a clock.</summary>
-    public bool HasOpenClocks =>
+    internal bool HasOpenClocks =>
         column.HasClocks && (StatedUnit is not { } unit || (how is [] && column.SizeOf(unit) == 60));
 
     /// <summary>The unit of bare numbers; empty if they have none or it is open.</summary>
@@ -60,7 +64,7 @@ internal sealed partial class ColumnReader(TableReading table, int place, TableC
         : StatedUnit ?? GridUnit ?? UsualUnit) ?? "";
 
     /// <summary>Whether its first cells are what the meaning needs.</summary>
-    public bool IsPlausible => column.IsKey
+    internal bool IsPlausible => column.IsKey
         ? Cells.Distinct().Count() == Cells.Count()
         : Cells.Take(TextTable.TitleRows).Any(cell => (column.HasClocks && ClockCell.NumbersIn(cell).Length > 0)
             || Value(cell) is not null || _answers.Length > 0);
@@ -96,7 +100,7 @@ internal sealed partial class ColumnReader(TableReading table, int place, TableC
         && double.IsFinite(value) ? value : null;
 
     /// <summary>Reports what the user has said of it, or its title says, if that does not fit its meaning.</summary>
-    public void CheckChoice()
+    internal void CheckChoice()
     {
         string unit = table.Titles[place].Unit is [_, ..] known ? known : Bracketed().Match(Title).Value;
         if (Array.Find(how, word => !Forms.Contains(word) && !word.Contains('=', StringComparison.Ordinal)
@@ -123,11 +127,11 @@ internal sealed partial class ColumnReader(TableReading table, int place, TableC
     }
 
     /// <summary>Forgets what it has concluded from rows that have been skipped since.</summary>
-    public ColumnReader Anew() => new(table, place, column, how) { IsGuessed = IsGuessed };
+    internal ColumnReader Anew() => new(table, place, column, how) { IsGuessed = IsGuessed };
 
     /// <summary>Says how a number such as <c>1.200</c> was read, unless the user or the column has settled it.
     /// </summary>
-    public string? NoteOnMarks()
+    internal string? NoteOnMarks()
     {
         if (column.Form is not (CellForm.Number or CellForm.Time) || column.Notation is not null
             || Either(0) is not null)
@@ -151,7 +155,7 @@ internal sealed partial class ColumnReader(TableReading table, int place, TableC
     }
 
     /// <summary>Whether the user wants a row to be skipped, because it has no value here.</summary>
-    public bool Skips(TableRow row) => how.Contains("skip") && Peek(row) is null;
+    internal bool Skips(TableRow row) => how.Contains("skip") && Peek(row) is null;
 
     /// <summary>The value in a row; null if there is none or it cannot be read.</summary>
     public JsonNode? Peek(TableRow row) => TextIn(row) is { Length: > 0 } text ? Value(text) : null;
@@ -186,6 +190,7 @@ internal sealed partial class ColumnReader(TableReading table, int place, TableC
         return value;
     }
 
+    /// <summary>Reports that the column's cell in a row is wrong, with what was expected and what to do.</summary>
     public void Refuse(TableRow row, string expected, string remedy)
     {
         if (_errors++ < MaxErrors)

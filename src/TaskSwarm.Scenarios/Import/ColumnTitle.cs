@@ -4,8 +4,9 @@ using TaskSwarm.Scenarios.Format;
 namespace TaskSwarm.Scenarios.Import;
 
 /// <summary>How closely a title matches a known name, best first.</summary>
-internal enum Likeness
+public enum Likeness
 {
+    /// <summary>The whole title is the name.</summary>
     Whole,
 
     /// <summary>Beside <see cref="TableLayout.Fillers"/>.</summary>
@@ -16,7 +17,7 @@ internal enum Likeness
 }
 
 /// <summary>The title of a column, as words and a unit.</summary>
-internal sealed partial class ColumnTitle
+public sealed partial class ColumnTitle
 {
     private readonly string[] _words;
     private readonly int _unitAt;
@@ -47,10 +48,10 @@ internal sealed partial class ColumnTitle
     /// <summary>Folded; empty if there is none.</summary>
     public string Unit { get; }
 
-    public bool IsInUtc { get; }
+    internal bool IsInUtc { get; }
 
     /// <summary>Folds a text, keeping signs of currencies as a unit.</summary>
-    public static string Fold(string text) => text == "" ? "" : TableColumn.Fold(Currency().Replace(text, " eur "));
+    internal static string Fold(string text) => text == "" ? "" : TableColumn.Fold(Currency().Replace(text, " eur "));
 
     /// <summary>Parts the words of <c>maxWeightKg</c>.</summary>
     public static string Spaced(string text) => Humps().Replace(text, " ");

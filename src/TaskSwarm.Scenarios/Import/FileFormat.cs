@@ -10,7 +10,7 @@ namespace TaskSwarm.Scenarios.Import;
 /// <param name="Pattern">A regular expression for its first bytes.</param>
 /// <param name="Remedy">What to do with it.</param>
 /// <param name="Importer">The importer that reads it.</param>
-internal sealed partial record FileFormat(
+public sealed partial record FileFormat(
     string Name, string Pattern, string? Remedy = null, string? Importer = null)
 {
     private const int Glance = 1 << 16;
@@ -24,9 +24,10 @@ internal sealed partial record FileFormat(
     private const string Json = @"\s*[{[].*";
     private const string Xml = @"\s*(?=<).*<";
 
-    public static readonly FileFormat Excel =
+    internal static readonly FileFormat Excel =
         new("an Excel workbook", Zip + "xl/work", "save the sheet as CSV, unless a scenario names it as a table");
 
+    /// <summary>The CSV files of missions that the app Litchi writes.</summary>
     public static readonly FileFormat Litchi = new(
         "a Litchi mission",
         @"(?i)([^\n]*\n){0,10}(?=[^\n]*latitude)(?=[^\n]*altitude)[^\n]*(curve.?size|heading.?\(deg\))",
@@ -102,7 +103,7 @@ internal sealed partial record FileFormat(
             : null;
 
     /// <summary>The format of a text with flights that no importer reads; null for any other.</summary>
-    public static FileFormat? OfFlight(string head) =>
+    internal static FileFormat? OfFlight(string head) =>
         Array.Find(Textual, format => format.Remedy is Track or Show or Mavlink && format.Matches(head));
 
     /// <summary>The likely format of a text that could not be read; null if it is unknown.</summary>
@@ -110,7 +111,7 @@ internal sealed partial record FileFormat(
         Among(Textual, text.Length <= Glance ? text : text[..Glance] + (IsJson(text) ? KeysIn(text) : ""));
 
     /// <summary>The likely format of a regular file; null if it is unknown, or the file cannot be read.</summary>
-    public static FileFormat? OfFile(string path)
+    internal static FileFormat? OfFile(string path)
     {
         byte[] head = PackedFile.HeadOrNothing(path, Glance);
         bool isLongJson = head.Length == Glance && IsJson(TextBytes.Decode(head));
@@ -118,10 +119,12 @@ internal sealed partial record FileFormat(
             ?? Of(TextBytes.Decode(isLongJson ? PackedFile.HeadOrNothing(path, ScenarioLimits.FileBytes) : head));
     }
 
+    /// <summary>The problem that a file is of this format, and not what is expected.</summary>
     public Problem InsteadOf(string expected, string path) => new(
         new SourcePlace(path, 1, 1), "", Name, expected,
         Importer is null ? Remedy : $"convert it first: import {Importer} {path} --out SCENARIO.yaml");
 
+    /// <summary>Whether the beginning of a file is that of this format.</summary>
     public bool Matches(string text) =>
         Regex.IsMatch(text, $@"\A(?:{Pattern})", RegexOptions.Singleline | RegexOptions.CultureInvariant);
 

@@ -3,9 +3,12 @@ using TaskSwarm.Kernel.World;
 namespace TaskSwarm.Scenarios.Import;
 
 /// <summary>The geometries that KML and GeoJSON share.</summary>
-internal enum FeatureForm
+public enum FeatureForm
 {
+    /// <summary>A single place.</summary>
     Point,
+
+    /// <summary>A line through its places.</summary>
     Line,
 
     /// <summary>The outer ring of a polygon.</summary>
@@ -16,14 +19,15 @@ internal enum FeatureForm
 }
 
 /// <summary>Some points, a line or a ring, with the feature that it belongs to.</summary>
-internal readonly record struct GeoShape(JsonPart Feature, FeatureForm Form, IEnumerable<JsonPart> Positions);
+public readonly record struct GeoShape(JsonPart Feature, FeatureForm Form, IEnumerable<JsonPart> Positions);
 
 /// <summary>Reads GeoJSON (RFC 7946); errors are thrown as <see cref="InputException"/>.</summary>
-internal static class GeoJson
+public static class GeoJson
 {
     /// <summary>The shapes of a collection, a feature, a geometry, or a list of these.</summary>
     public static IEnumerable<GeoShape> ShapesOf(JsonPart part) => ShapesOf(part, part);
 
+    /// <summary>The place of a position, which GeoJSON writes as longitude and latitude in degrees.</summary>
     public static GeoPoint PointOf(JsonPart position, double maxLatitude = 90) =>
         position[0].Optional is >= -180 and <= 180 and { } longitude
         && position[1].Optional is { } latitude && Math.Abs(latitude) <= maxLatitude

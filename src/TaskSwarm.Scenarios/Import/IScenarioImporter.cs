@@ -102,7 +102,7 @@ public sealed record ImportResult(string? Scenario, IReadOnlyList<Problem> Probl
             : note;
 
     /// <summary>How the tables were read.</summary>
-    internal TableChoices? Choices { get; init; }
+    public TableChoices? Choices { get; init; }
 
     /// <summary>The full paths of files that the scenario may refer to.</summary>
     public IReadOnlyList<string> Files { get; init; } = [];

@@ -4,7 +4,7 @@ using static System.FormattableString;
 namespace TaskSwarm.Scenarios.Import;
 
 /// <summary>A file of another program cannot be used, because of at least one problem.</summary>
-internal sealed class InputException(IReadOnlyList<Problem> problems) : Exception(problems[0].ToString())
+public sealed class InputException(IReadOnlyList<Problem> problems) : Exception(problems[0].ToString())
 {
     /// <summary>A problem of the file as a whole.</summary>
     public InputException(string file, string found, string expected, string? hint = null)
@@ -12,6 +12,7 @@ internal sealed class InputException(IReadOnlyList<Problem> problems) : Exceptio
     {
     }
 
+    /// <summary>Why the file cannot be used; at least one.</summary>
     public IReadOnlyList<Problem> Problems => problems;
 
     /// <summary>What is wrong and where, as a noun phrase, for a problem of the field that names the file.</summary>

@@ -53,10 +53,11 @@ public sealed record InstanceChoice(int Index, string Name, string Source)
                 Invariant($"{whole.Source}, instance {index + 1}"));
     }
 
-    internal static InstanceChoice Whole(string file) => new(0, InstanceFile.NameOf(file), Path.GetFileName(file));
+    /// <summary>The choice of a file that holds one instance.</summary>
+    public static InstanceChoice Whole(string file) => new(0, InstanceFile.NameOf(file), Path.GetFileName(file));
 
     /// <summary>Its scenario up to the network, with remarks as comments at the top.</summary>
-    internal StringBuilder Begin(
+    public StringBuilder Begin(
         IScenarioImporter importer, string kind, string description, long seconds, params string[] remarks) =>
         new(Invariant($$"""
             # Imported from {{Source}} ({{importer.Name}}: {{importer.Description}}).

@@ -88,7 +88,7 @@ public sealed partial class InstanceText
         _errors.Add(new Problem(new SourcePlace(File, at.Line, at.Column), field, found, expected));
 
     /// <summary>Reports a word that is not what its field expects, and returns null as its value.</summary>
-    internal int? Reject(in InstanceToken word, string field, string expected)
+    public int? Reject(in InstanceToken word, string field, string expected)
     {
         Add(word, field, Quoted(word.Text), expected);
         return null;

@@ -22,7 +22,8 @@ public sealed partial class JsonInstance(string file)
     /// <summary>The problems found.</summary>
     public IReadOnlyList<Problem> Problems => _problems;
 
-    internal int FirstLine { get; init; } = 1;
+    /// <summary>The line of the file in which the text begins.</summary>
+    public int FirstLine { get; init; } = 1;
 
     private bool Throws { get; init; }
 
@@ -70,10 +71,11 @@ public sealed partial class JsonInstance(string file)
         (PartOf(list) with { Label = field }).Numbers(length, min, max);
 
     /// <summary>A document whose first problem, now or later, is thrown as <see cref="InputException"/>.</summary>
-    internal static JsonPart Read(string file, string text, string expected = "a complete JSON object", int line = 1) =>
+    public static JsonPart Read(string file, string text, string expected = "a complete JSON object", int line = 1) =>
         new JsonInstance(file) { Throws = true, FirstLine = line }.Open(text, expected)!.Value;
 
-    internal JsonPart? OpenObject(string text)
+    /// <summary>Parses a JSON object; null if a problem was reported.</summary>
+    public JsonPart? OpenObject(string text)
     {
         if (Open(text, "a complete JSON object") is not { } root)
         {
@@ -83,7 +85,8 @@ public sealed partial class JsonInstance(string file)
         return root.IsObject ? root : root.Instead<JsonPart?>(null, "one object", "JSON that is not an object");
     }
 
-    internal JsonPart[] OpenList(string text, int atMost) => Open(text, "a complete JSON list")?.List(atMost) ?? [];
+    /// <summary>Parses a JSON list with a limit on its items; empty if a problem was reported.</summary>
+    public JsonPart[] OpenList(string text, int atMost) => Open(text, "a complete JSON list")?.List(atMost) ?? [];
 
     internal JsonPart PartOf(JsonElement value) => new(this, value);
 

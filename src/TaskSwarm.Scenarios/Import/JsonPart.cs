@@ -11,14 +11,18 @@ namespace TaskSwarm.Scenarios.Import;
 /// <param name="File">The file.</param>
 /// <param name="Nearest">The value; if it is missing, the last one on the way to it.</param>
 /// <param name="Missing">The rest of the way to a missing value, such as <c>.items[0]</c>.</param>
-internal readonly record struct JsonPart(JsonInstance File, JsonElement Nearest, string? Missing = null)
+public readonly record struct JsonPart(JsonInstance File, JsonElement Nearest, string? Missing = null)
 {
+    /// <summary>The value; undefined if it is missing.</summary>
     public JsonElement Value => Missing is null ? Nearest : default;
 
+    /// <summary>Whether it is there, and not null.</summary>
     public bool Exists => Value.ValueKind is not (JsonValueKind.Undefined or JsonValueKind.Null);
 
+    /// <summary>Whether it is a JSON array.</summary>
     public bool IsList => Value.ValueKind == JsonValueKind.Array;
 
+    /// <summary>Whether it is a JSON object.</summary>
     public bool IsObject => Value.ValueKind == JsonValueKind.Object;
 
     /// <summary>Such as <c>tasks[3].id</c>. It is searched for, so it is meant for messages only.</summary>
@@ -27,6 +31,7 @@ internal readonly record struct JsonPart(JsonInstance File, JsonElement Nearest,
     /// <summary>What messages call the value in place of its path.</summary>
     public string? Label { get; init; }
 
+    /// <summary>Where it stands in its file, or where it is missing.</summary>
     public SourcePlace Place => File.PlaceOf(Nearest);
 
     /// <summary>The items of a list; none of anything else.</summary>
@@ -69,6 +74,7 @@ internal readonly record struct JsonPart(JsonInstance File, JsonElement Nearest,
     private string Shown =>
         Value.ValueKind == JsonValueKind.Undefined ? "nothing" : InstanceText.Quoted(Value.GetRawText());
 
+    /// <summary>A member of an object, which may be missing.</summary>
     public JsonPart this[string key]
     {
         get
@@ -90,6 +96,7 @@ internal readonly record struct JsonPart(JsonInstance File, JsonElement Nearest,
         }
     }
 
+    /// <summary>An item of a list, which may be missing.</summary>
     public JsonPart this[int index] => IsList && index < Value.GetArrayLength()
         ? new(File, Value[index])
         : new(File, Nearest, Invariant($"{Missing}[{index}]"));
@@ -97,10 +104,12 @@ internal readonly record struct JsonPart(JsonInstance File, JsonElement Nearest,
     /// <summary>This value, or another if it is missing.</summary>
     public JsonPart Or(JsonPart other) => Exists || !other.Exists ? this : other;
 
+    /// <summary>A number within bounds, both included; else a problem is reported, and the result is 0.</summary>
     public double Number(double min, double max) => Optional is { } number && number >= min && number <= max
         ? number
         : Instead(0, Missing is null ? Invariant($"a number from {min} to {max}") : "a number");
 
+    /// <summary>A whole number within bounds, both included; else a problem is reported, and the result is 0.</summary>
     public int Whole(int min, int max) => Number(min, max) is var number && double.IsInteger(number)
         ? (int)number
         : Instead(0, "a whole number", ImportText.Number(number));
@@ -109,12 +118,16 @@ internal readonly record struct JsonPart(JsonInstance File, JsonElement Nearest,
     public string Word() =>
         Value.ValueKind is JsonValueKind.String or JsonValueKind.Number ? Value.ToString() : Instead("", "a text");
 
+    /// <summary>The items of a list with a limit on their number; else a problem is reported, and there are
+    /// none.</summary>
     public JsonPart[] List(int atMost) => IsList && Value.GetArrayLength() <= atMost
         ? [.. Items]
         : Instead<JsonPart[]>([], Invariant($"a list of at most {atMost} items"), "no such list");
 
+    /// <summary>As <see cref="List"/>, but a missing list is an empty one.</summary>
     public JsonPart[] OptionalList(int atMost) => Exists ? List(atMost) : [];
 
+    /// <summary>A list of so many numbers within bounds; else a problem is reported, and all are 0.</summary>
     public double[] Numbers(int length, double min, double max) => IsList && Value.GetArrayLength() == length
         ? [.. Items.Select(item => item.Number(min, max))]
         : Instead(new double[length], Invariant($"a list of {length} numbers"), "no such list");
@@ -132,6 +145,7 @@ internal readonly record struct JsonPart(JsonInstance File, JsonElement Nearest,
     public InputException Error(string expected, string? hint = null) =>
         new([new Problem(Place, Path, Shown, expected, hint)]);
 
+    /// <summary>Reports that the value is wrong, and returns one with which reading can go on.</summary>
     public T Instead<T>(T value, string expected, string? found = null)
     {
         Refuse(expected, found);

@@ -62,7 +62,7 @@ public static class PackedFile
     }
 
     /// <summary>The same as <see cref="Head"/>; empty for a pipe, and for a file that cannot be read.</summary>
-    internal static byte[] HeadOrNothing(string path, int length)
+    public static byte[] HeadOrNothing(string path, int length)
     {
         try
         {
@@ -137,7 +137,8 @@ public static class PackedFile
         }
     }
 
-    internal static byte[] ContentOf(ZipArchiveEntry entry)
+    /// <summary>The unpacked content of a file in a zip archive.</summary>
+    public static byte[] ContentOf(ZipArchiveEntry entry)
     {
         byte[] content = new byte[entry.Length];
         using Stream stream = entry.Open();

@@ -4,10 +4,10 @@ using System.Text.RegularExpressions;
 namespace TaskSwarm.Scenarios.Import;
 
 /// <summary>Reads degrees in table cells; null for other text.</summary>
-internal static partial class PlaceCell
+public static partial class PlaceCell
 {
     /// <summary><c>48.15</c>, <c>48,15 N</c>, <c>N 48° 9.0'</c> or <c>48°09'00"N</c>.</summary>
-    public static double? Degrees(string text)
+    internal static double? Degrees(string text)
     {
         double? value = ColumnReader.Decimal(text);
         if (value is null && Angle().Match(text) is { Success: true } angle)
@@ -37,6 +37,7 @@ internal static partial class PlaceCell
             select At(Degrees(halves[north])!.Value, Degrees(halves[1 - north])!.Value)).FirstOrDefault();
     }
 
+    /// <summary>The fields of a scenario for a place in degrees.</summary>
     public static JsonObject At(double lat, double lon) => new() { ["lat"] = lat, ["lon"] = lon };
 
     [GeneratedRegex("""

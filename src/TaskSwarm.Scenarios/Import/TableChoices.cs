@@ -3,14 +3,14 @@ using TaskSwarm.Scenarios.Format;
 namespace TaskSwarm.Scenarios.Import;
 
 /// <summary>What a user says about the tables of one import, or about one table of a scenario.</summary>
-internal sealed class TableChoices
+public sealed class TableChoices
 {
     /// <summary>Meanings such as <c>weight</c> or <c>vehicles.kg</c>, with their columns and how to read them:
     /// <c>Gross Wt:lb</c>. A table removes those that it takes.</summary>
     public List<(string Key, string Value)> Columns { get; init; } = [];
 
     /// <summary>Sheets by the section of their table; no key means the first workbook.</summary>
-    public List<(string Key, string Value)> Sheets { get; init; } = [];
+    internal List<(string Key, string Value)> Sheets { get; init; } = [];
 
     /// <summary>Places by the name of their depot, which may be empty.</summary>
     public List<(string Key, string Value)> Depots { get; init; } = [];
@@ -19,17 +19,18 @@ internal sealed class TableChoices
     public string? Streets { get; init; }
 
     /// <summary>The choices of columns that may be meant for a plan's sheet, so that no table need take them.</summary>
-    public IReadOnlyList<(string Key, string Value)> ForPlan { get; init; } = [];
+    internal IReadOnlyList<(string Key, string Value)> ForPlan { get; init; } = [];
 
-    public bool NeedsTable => Columns.Except(ForPlan).Any() || Sheets.Count + Depots.Count > 0;
+    internal bool NeedsTable => Columns.Except(ForPlan).Any() || Sheets.Count + Depots.Count > 0;
 
     /// <summary>Where a scenario says it; null for the command line.</summary>
     public SourcePlace? Place { get; init; }
 
+    /// <summary>The tables that have been read with these choices.</summary>
     public List<TableReading> Tables { get; } = [];
 
     /// <summary>A choice of a column as the user would write it.</summary>
-    public string Option(TableReading table, string key, string value) => Place is not null
+    internal string Option(TableReading table, string key, string value) => Place is not null
         ? $"columns: {{ {key}: {TableImport.ToYaml(value)} }}"
         : $"--column {(table == Tables.FirstOrDefault() ? "" : table.Layout.Section + ".")}{key}="
             + ForShell(value.ReplaceLineEndings(" "));
@@ -74,6 +75,7 @@ internal sealed class TableChoices
         return table;
     }
 
+    /// <summary>A problem for each choice that none of the tables had a use for.</summary>
     public IEnumerable<Problem> Unused() => Columns.Except(ForPlan).Select(choice =>
         Tables.FindAll(table => table.Layout.ColumnOf(choice.Key) is not null) is [_, ..] known
             ? Unknown("column", choice.Value, known.SelectMany(table => table.Table.Names))
@@ -87,7 +89,7 @@ internal sealed class TableChoices
 
     /// <summary>Adds to a problem of the scenario, such as <c>vehicles[0].speed</c>, how to leave out its column.
     /// </summary>
-    public Problem WithRemedy(Problem problem) =>
+    internal Problem WithRemedy(Problem problem) =>
         problem.Path.Split('.', '[') is var path && Tables.Find(table => table.Layout.Section == path[0]) is { } table
         && path.FirstOrDefault(key => table[key] is not null) is { } key
             ? problem with { Hint = $"{problem.Hint}; {table[key]!.LeaveOut}".TrimStart(';', ' ') }
@@ -95,7 +97,8 @@ internal sealed class TableChoices
 }
 
 /// <summary>An importer whose tables the user can explain.</summary>
-internal interface ITableImporter : IScenarioImporter
+public interface ITableImporter : IScenarioImporter
 {
+    /// <summary>Imports a table, or two that belong together, with what the user has said about them.</summary>
     ImportResult ImportFile(string path, string? other, TableChoices choices);
 }

@@ -5,7 +5,7 @@ namespace TaskSwarm.Scenarios.Import;
 
 /// <summary>Reads tables of every common form: text with separators, Excel workbooks, JSON, JSON Lines and GeoJSON.
 /// </summary>
-internal static class TableFile
+public static class TableFile
 {
     /// <summary>Cells of a workbook or of JSON, where empty ones take memory but no room in the file.</summary>
     private const int MaxCells = 10_000_000;
@@ -99,20 +99,21 @@ internal static class TableFile
         }
     }
 
+    /// <summary>Whether a file's name is that of a workbook.</summary>
     public static bool IsWorkbook(string path) =>
         Path.GetExtension(PackedFile.InnerName(path)).ToUpperInvariant() is ".XLSX" or ".XLSM";
 
-    public static bool EndsWithIgnoringCase(this string path, string ending) =>
+    internal static bool EndsWithIgnoringCase(this string path, string ending) =>
         path.EndsWith(ending, StringComparison.OrdinalIgnoreCase);
 
     /// <summary>The cell for a value that is known to be a number: <c>1.234</c> gets a fourth decimal, so that its
     /// point cannot pass for a separator of thousands.</summary>
-    public static string CellOf(string number) =>
+    internal static string CellOf(string number) =>
         number.TrimStart('-') is [not '0', .., '.', _, _, _] and { Length: <= 7 } digits
         && digits[^3..].All(char.IsAsciiDigit) ? number + "0" : number;
 
     /// <exception cref="InputException">The table is too large.</exception>
-    public static void CheckSize(string path, int rows, long cells = 0)
+    internal static void CheckSize(string path, int rows, long cells = 0)
     {
         if (rows > MaxRowsRead || cells > MaxCells)
         {

@@ -21,37 +21,37 @@ public sealed record TableLayout(
 
     /// <summary>Whether it is meant for a table with these columns, folded, and keys of <c>columns</c>. Otherwise the
     /// next layout of the section is asked, and at last the columns are taken for the fields.</summary>
-    internal Func<IReadOnlyList<string>, bool> Suits { get; init; } = _ => true;
+    public Func<IReadOnlyList<string>, bool> Suits { get; init; } = _ => true;
 
     /// <summary>Whether columns that it does not know are fields, as in <see cref="TableSections.ToFields"/>.</summary>
     internal bool KeepsOthers { get; init; }
 
     /// <summary>Makes the list from the items of all rows, if these have no errors, and may add problems.</summary>
-    internal Func<IReadOnlyList<TableItem>, ICollection<Problem>, IEnumerable<TableItem>> Gather { get; init; } =
+    public Func<IReadOnlyList<TableItem>, ICollection<Problem>, IEnumerable<TableItem>> Gather { get; init; } =
         (items, _) => items;
 
     /// <summary>Words that may stand before a name without changing its meaning: <c>customer</c>.</summary>
-    internal IReadOnlyList<string> Fillers { get; init; } = [];
+    public IReadOnlyList<string> Fillers { get; init; } = [];
 
     /// <summary>Titles whose meaning users rely on, folded and without units. Of two columns that fit a meaning equally
     /// well, the one whose title comes first here is read.</summary>
-    internal IReadOnlyList<string> EstablishedTitles { get; init; } = [];
+    public IReadOnlyList<string> EstablishedTitles { get; init; } = [];
 
     /// <summary>The ways to give the place of a row, each by the keys of its columns. The first complete one is read.
     /// </summary>
-    internal IReadOnlyList<string[]> Places { get; init; } = [];
+    public IReadOnlyList<string[]> Places { get; init; } = [];
 
     /// <summary>What a row is called, with its number, if it has no <c>name</c>: <c>order</c>.</summary>
-    internal string? Numbered { get; init; }
+    public string? Numbered { get; init; }
 
     /// <summary>Reports values of a row that do not go together.</summary>
-    internal Action<TableReading, TableRow, JsonObject>? Check { get; init; }
+    public Action<TableReading, TableRow, JsonObject>? Check { get; init; }
 
     /// <summary>Whether a user may mean this table by a word, or by none.</summary>
     internal bool IsCalled(string word) => word == "" || word == Section || word == Numbered + "s";
 
     /// <summary>The column that a user means by its key or one of its names, which may follow the table's.</summary>
-    internal TableColumn? ColumnOf(string key)
+    public TableColumn? ColumnOf(string key)
     {
         if (key.Split('.', 2) is [var table, var rest] && IsCalled(table))
         {
@@ -70,7 +70,7 @@ public sealed record TableLayout(
 }
 
 /// <summary>An item of a list, and the row that it comes from.</summary>
-internal readonly record struct TableItem(SourcePlace Place, JsonObject Record);
+public readonly record struct TableItem(SourcePlace Place, JsonObject Record);
 
 /// <summary>A column that a kind knows.</summary>
 /// <param name="Key">What it is called for <c>columns</c> in a scenario.</param>
@@ -91,13 +91,13 @@ public sealed partial record TableColumn(string Key, CellForm Form, params strin
     public (Func<string, JsonNode?> Read, string Expected)? Notation { get; init; }
 
     /// <summary>What a word that its notation does not know is taken for, with a note; null to refuse it.</summary>
-    internal string? Otherwise { get; init; }
+    public string? Otherwise { get; init; }
 
     /// <summary>The note for a table in which a row has no value for it.</summary>
-    internal string? IfMissing { get; init; }
+    public string? IfMissing { get; init; }
 
     /// <summary>The unit of its values; several if the kind has not said what they measure.</summary>
-    internal string[] Units { get; init; } = Form switch
+    public string[] Units { get; init; } = Form switch
     {
         CellForm.Number => ["pcs", "kg", "km", "km/h", "eur"],
         CellForm.Time or CellForm.Clock => ["min"],
@@ -107,21 +107,22 @@ public sealed partial record TableColumn(string Key, CellForm Form, params strin
     };
 
     /// <summary>The unit of bare numbers with a given median, or null to ask; by default that of its values.</summary>
-    internal Func<double, string?>? BareUnit { get; init; }
+    public Func<double, string?>? BareUnit { get; init; }
 
     /// <summary>The median from which bare numbers that are read as minutes may as well be seconds.</summary>
-    internal double DoubtfulFrom { get; init; } = double.PositiveInfinity;
+    public double DoubtfulFrom { get; init; } = double.PositiveInfinity;
 
     /// <summary>What a cell must be like for a vague name to count.</summary>
-    internal Func<string, bool>? Resembles { get; init; }
+    public Func<string, bool>? Resembles { get; init; }
 
     /// <summary>Whether its cells are times of day or periods.</summary>
-    internal bool HasClocks { get; init; } = Form == CellForm.Clock;
+    public bool HasClocks { get; init; } = Form == CellForm.Clock;
 
-    internal bool HasPlaces { get; init; }
+    /// <summary>Whether its notation reads places.</summary>
+    public bool HasPlaces { get; init; }
 
     /// <summary>Whether <c>1.200</c> is more likely 1200 than 1.2, as for the payload of a van.</summary>
-    internal bool IsOftenThousands { get; init; }
+    public bool IsOftenThousands { get; init; }
 
     /// <summary>The unit to print after a value that does not show it.</summary>
     internal string ShownUnit =>
@@ -144,7 +145,7 @@ public sealed partial record TableColumn(string Key, CellForm Form, params strin
         name.Replace("_", "", StringComparison.Ordinal) == other.Replace("_", "", StringComparison.Ordinal);
 
     /// <summary>The size of a folded unit in that of its values; null if it does not fit.</summary>
-    internal double? SizeOf(string word) => Units.Select(unit => word == unit ? 1 : Quantity.SizeOf(word, unit))
+    public double? SizeOf(string word) => Units.Select(unit => word == unit ? 1 : Quantity.SizeOf(word, unit))
         .FirstOrDefault(size => Form == CellForm.Degrees ? size == 1 : size is not null);
 
     [GeneratedRegex(@"[^\p{L}\p{N}]+")]

@@ -6,7 +6,7 @@ using static System.FormattableString;
 namespace TaskSwarm.Scenarios.Import;
 
 /// <summary>Reads one table by a layout: gives its columns their meanings, and says what it has understood.</summary>
-internal sealed partial class TableReading
+public sealed partial class TableReading
 {
     private readonly TableChoices? _choices;
     private readonly HashSet<string> _chosen = [];
@@ -59,38 +59,44 @@ internal sealed partial class TableReading
             .Select(place => new ColumnReader(this, place, TableSections.FieldColumn(table.Names[place]), []))]);
     }
 
+    /// <summary>The table as text.</summary>
     public TextTable Table { get; }
 
+    /// <summary>The columns that are known.</summary>
     public TableLayout Layout { get; }
 
+    /// <summary>Its rows, without the header.</summary>
     public List<TableRow> Rows { get; }
 
+    /// <summary>The title of each column.</summary>
     public ColumnTitle[] Titles { get; }
 
     /// <summary>The number of known columns; 0 if required ones are missing.</summary>
     public int Fit { get; }
 
     /// <summary>What bare numbers for times of day count. Both ends of a window are written alike.</summary>
-    public string? ClockUnit => _clockUnit.Value;
+    internal string? ClockUnit => _clockUnit.Value;
 
     /// <summary>The places of the columns that have no meaning.</summary>
     public IEnumerable<int> Free => Enumerable.Range(0, Titles.Length).Except(_readers.Select(r => r.Place));
 
     /// <summary>The columns with degrees, or with both degrees of a place.</summary>
-    public IEnumerable<ColumnReader> PlaceReaders =>
+    internal IEnumerable<ColumnReader> PlaceReaders =>
         _readers.Where(reader => reader.Column.HasPlaces || reader.Column.Form == CellForm.Degrees);
 
     /// <summary>This table and those that were read with it so far, which mostly come from the same office.</summary>
-    public IReadOnlyList<TableReading> TablesOfImport => _choices?.Tables ?? [this];
+    internal IReadOnlyList<TableReading> TablesOfImport => _choices?.Tables ?? [this];
 
     /// <summary>Whether the user can say how a column is to be read.</summary>
-    public bool TakesOptions => _choices is not null;
+    internal bool TakesOptions => _choices is not null;
 
+    /// <summary>The reader of the column with a meaning; null if the table has none.</summary>
     public ColumnReader? this[string key] => _readers.Find(reader => reader.Column.Key == key);
 
     /// <summary>Whether the user has named the column of a meaning, or left it out.</summary>
     public bool IsChosen(string key) => _chosen.Contains(key);
 
+    /// <summary>How the user would say that a column has a meaning; empty where there is no way to say it.</summary>
     public string Option(string key, string value) => _choices?.Option(this, key, value) ?? "";
 
     /// <summary>Reports a problem, by default in the header, with the option that mends it.</summary>
@@ -98,7 +104,7 @@ internal sealed partial class TableReading
         Table.Refuse(line, column, found, expected, _choices is null ? null : remedy);
 
     /// <summary>Warns of what is read although it is in doubt. A column gets one warning for all its rows.</summary>
-    public void Warn(string column, string sentence, string remedy, int? line = null) =>
+    internal void Warn(string column, string sentence, string remedy, int? line = null) =>
         _warnings.Add(new ColumnWarning(column, sentence, remedy, line));
 
     /// <summary>The items of the rows. The notes receive what was understood and what was not.</summary>

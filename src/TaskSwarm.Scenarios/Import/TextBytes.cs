@@ -45,7 +45,7 @@ public static class TextBytes
     }
 
     /// <summary>The lines with text, numbered from 1.</summary>
-    internal static IEnumerable<(int Number, string Text)> Lines(Func<TextReader> open)
+    public static IEnumerable<(int Number, string Text)> Lines(Func<TextReader> open)
     {
         using TextReader reader = open();
         for (int number = 1; reader.ReadLine() is { } line; number++)

@@ -12,7 +12,7 @@ namespace TaskSwarm.Scenarios.Import;
 public sealed class TextTable
 {
     /// <summary>The header is among this many first rows.</summary>
-    internal const int TitleRows = 20;
+    public const int TitleRows = 20;
 
     private static readonly WritingHabits NoHabits = new(null, null);
     private static readonly WritingHabits DecimalComma = new(true, null);
@@ -49,9 +49,10 @@ public sealed class TextTable
         Records().TakeWhile(_ => _problems.Count < InstanceLimits.MaxErrors).Where(FitsNames).Select(ToRow);
 
     /// <summary>What separates the cells; null unless it is a text.</summary>
-    internal string? Separator { get; private set; }
+    public string? Separator { get; private set; }
 
-    internal bool HasProblems => _problems.Count > 0;
+    /// <summary>Whether a problem has been reported.</summary>
+    public bool HasProblems => _problems.Count > 0;
 
     internal WritingHabits Habits => field ??= WritingHabits.Of(AllCells);
 
@@ -172,7 +173,7 @@ public sealed class TextTable
 
     /// <summary>The number in a cell; null if it is invalid or ambiguous. Other cells are read only to resolve an
     /// ambiguity.</summary>
-    internal double? NumberIn(string cell, bool isWhole)
+    public double? NumberIn(string cell, bool isWhole)
     {
         if (long.TryParse(cell, NumberStyles.None, CultureInfo.InvariantCulture, out long digits))
         {
@@ -210,7 +211,8 @@ public sealed class TextTable
         CellsIn(column).All(cell => NumberIn(cell, isWhole: false) is > 40_000 and < 50_000)
         && CellsIn(column).Any(cell => cell.Length > "45000.000".Length);
 
-    internal SourcePlace PlaceOf(int line) => new(_file, line, 1);
+    /// <summary>The place of a line of the table's file.</summary>
+    public SourcePlace PlaceOf(int line) => new(_file, line, 1);
 
     private IEnumerable<RawRow> Records() => _rows().Skip(_titles).Where(row => Array.Exists(row.Cells, HasText));
 

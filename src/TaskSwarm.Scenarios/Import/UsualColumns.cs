@@ -2,7 +2,8 @@ using System.Text.Json.Nodes;
 
 namespace TaskSwarm.Scenarios.Import;
 
-internal static class UsualColumns
+/// <summary>Columns that the tables of several kinds have.</summary>
+public static class UsualColumns
 {
     /// <summary>For <see cref="TableLayout.Places"/>.</summary>
     public static IReadOnlyList<string[]> Places { get; } = [["lat", "lon"], ["at"], ["x", "y"]];

@@ -6,18 +6,18 @@ namespace TaskSwarm.Scenarios.Import;
 /// <summary>The number and date formats of a table, inferred from its cells.</summary>
 /// <param name="HasDecimalComma">Whether the decimal separator is a comma; null if no cell shows it.</param>
 /// <param name="HasDayFirst">Whether dates begin with the day, not the month; null if no cell shows it.</param>
-internal sealed partial record WritingHabits(bool? HasDecimalComma, bool? HasDayFirst)
+public sealed partial record WritingHabits(bool? HasDecimalComma, bool? HasDayFirst)
 {
     /// <summary>Numbers below this are seconds, and larger ones milliseconds since 1970.</summary>
-    public const double MaxSeconds = 1e11;
+    internal const double MaxSeconds = 1e11;
 
     /// <summary>The largest number that can be an instant.</summary>
-    public const double MaxMillis = 1e14;
+    internal const double MaxMillis = 1e14;
 
     private static readonly string[] DayFirst = Formats("d/M");
     private static readonly string[] MonthFirst = Formats("M/d");
 
-    public static WritingHabits Of(IEnumerable<string> cells)
+    internal static WritingHabits Of(IEnumerable<string> cells)
     {
         var habits = new WritingHabits(null, null);
         foreach (string cell in cells)
@@ -43,7 +43,7 @@ internal sealed partial record WritingHabits(bool? HasDecimalComma, bool? HasDay
     public static bool IsNumberInTwoWays(string text) => Thousand().IsMatch(text);
 
     /// <summary>Whether a text is a date whose first two numbers may be day or month.</summary>
-    public static bool IsDateInAnyOrder(string text) => ShortDate().IsMatch(text);
+    internal static bool IsDateInAnyOrder(string text) => ShortDate().IsMatch(text);
 
     /// <summary>A number; null if the text is invalid or ambiguous. If only whole numbers make sense, <c>1,374</c> can
     /// only be 1374.</summary>
@@ -74,7 +74,7 @@ internal sealed partial record WritingHabits(bool? HasDecimalComma, bool? HasDay
     private static Regex Grouped(char thousands) => thousands == '.' ? GroupedByPoints() : GroupedByCommas();
 
     /// <summary>A date with an optional time, in UTC if it names no zone; null if invalid or ambiguous.</summary>
-    public DateTimeOffset? Date(string text)
+    internal DateTimeOffset? Date(string text)
     {
         string day = ShortDate().Match(text).Value;
         if (day.Length == 0)

@@ -1,4 +1,3 @@
-using System.Buffers.Binary;
 using TaskSwarm.Store.Databases;
 using TaskSwarm.Store.Writing;
 
@@ -9,20 +8,18 @@ namespace TaskSwarm.Store.Tables;
 internal static class JournalTable
 {
     /// <summary>One of a run's own epochs, not verified.</summary>
-    public static async Task<EpochRow> FindAsync(Session session, RunRow row, long epoch)
-    {
-        byte[] number = new byte[sizeof(long)];
-        BinaryPrimitives.WriteInt64LittleEndian(number, epoch);
-        return await session.VerifyAsync(row.Id, $" at epoch {epoch}", async () => await session.Sql(
-            """
-            SELECT sequence_number, message FROM taskswarm_journal
-            WHERE persistence_id = @run AND sequence_number >= @own AND substr(message, 37, 8) = @number
-            ORDER BY sequence_number LIMIT 1
-            """,
-            ("run", row.Id), ("own", epoch - row.ForkEpoch), ("number", number))
-            .RowAsync(static r => new EpochRow(r.GetInt64(0), new EpochRecord(r.Bytes(1))))
-            ?? throw new InvalidDataException("the row is missing"));
-    }
+    public static Task<EpochRow> FindAsync(Session session, RunRow row, long epoch) =>
+        session.VerifyAsync(row.Id, $" at epoch {epoch}", async () =>
+        {
+            // It would have this sequence number if the run had had a single writer.
+            EpochRow? found = await FirstEpochFromAsync(session, row.Id, epoch - row.ForkEpoch);
+            while (found is not null && found.Record.Epoch < epoch)
+            {
+                found = await FirstEpochFromAsync(session, row.Id, found.Sequence + 1);
+            }
+
+            return found?.Record.Epoch == epoch ? found : throw new InvalidDataException("the row is missing");
+        });
 
     /// <summary>The run of an epoch. It scans the journal; the length spares reading most rows.</summary>
     public static async Task<string> RunOfAsync(Session session, EpochRecord record) => await session.Sql(
@@ -39,6 +36,15 @@ internal static class JournalTable
         FROM taskswarm_runs WHERE id = @run AND owner = @owner
         """,
         ("run", run), ("owner", owner.Token)).NumberAsync() ?? throw await RunTable.LossAsync(session, run);
+
+    private static Task<EpochRow?> FirstEpochFromAsync(Session session, string run, long sequence) => session.Sql(
+        """
+        SELECT sequence_number, message FROM taskswarm_journal
+        WHERE persistence_id = @run AND sequence_number >= @sequence AND manifest = @manifest
+        ORDER BY sequence_number LIMIT 1
+        """,
+        ("run", run), ("sequence", sequence), ("manifest", EpochRecord.EpochFormat.Manifest))
+        .RowAsync(static r => new EpochRow(r.GetInt64(0), new EpochRecord(r.Bytes(1))));
 }
 
 internal sealed record EpochRow(long Sequence, EpochRecord Record);

@@ -15,7 +15,7 @@ namespace TaskSwarm.Store.Tables;
 /// </summary>
 /// <remarks>
 /// Layout, little endian: 0 magic number, 4 owner (16), 20 checksum (16), 36 the numbers (8 each), the digest's length
-/// (2), the digest, the compressed payload. SQL finds the owner and the first number at their offsets.
+/// (2), the digest, the compressed payload. The snapshots' trigger finds the owner at its offset.
 /// </remarks>
 /// <exception cref="InvalidDataException">The bytes have another header; their checksum is not verified.</exception>
 internal abstract class StoredRecord(RecordFormat format, byte[] bytes)

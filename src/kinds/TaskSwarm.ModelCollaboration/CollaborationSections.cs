@@ -81,7 +81,7 @@ internal sealed class DataSetAttribute : FieldAttribute
     public DataSetAttribute()
         : base("the data set") => Default = DataSets.Subset;
 
-    protected internal override Shape? ShapeOf(Type type) =>
+    protected override Shape? ShapeOf(Type type) =>
         type == typeof(string) ? Shape.Choice([.. DataSets.Names.Select(name => (name, name))]) : null;
 }
 
@@ -157,7 +157,7 @@ internal sealed record RoundSection(
 internal sealed class OperationsAttribute(string who)
     : FieldAttribute($"speed of {who}, in billions of floating-point operations per second")
 {
-    protected internal override Shape? ShapeOf(Type type) =>
+    protected override Shape? ShapeOf(Type type) =>
         Shape.Number(min: 1e-6, max: 1e9).Select(billions => billions * 1e9);
 }
 

@@ -1,6 +1,6 @@
 using System.Text;
 using System.Text.RegularExpressions;
-using TaskSwarm.Tests.BadInput;
+using TaskSwarm.Tests.Scenarios.BadInput;
 
 namespace TaskSwarm.Fuzz.Trials;
 

@@ -1,4 +1,4 @@
-using TaskSwarm.Tests.Referee;
+using TaskSwarm.Tests.AllKinds.Referee;
 
 namespace TaskSwarm.Fuzz.Trials;
 

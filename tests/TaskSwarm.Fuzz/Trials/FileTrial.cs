@@ -17,7 +17,7 @@ internal sealed class FileTrial : ITrial
 
     private static readonly byte[][] Models =
     [
-        File.ReadAllBytes(WorkingCopy.PathOf("tests", "TaskSwarm.Tests", "Data", "digits.onnx")),
+        File.ReadAllBytes(WorkingCopy.PathOf("tests", "TaskSwarm.Tests", "App", "Data", "digits.onnx")),
         .. new[] { PublicDataSets.Named("silero-vad")!.Open() }.OfType<byte[]>(),
     ];
 

@@ -1,7 +1,7 @@
 using System.Text;
 using TaskSwarm.Tests;
-using TaskSwarm.Tests.BadInput;
-using TaskSwarm.Tests.Scenarios.Workflow;
+using TaskSwarm.Tests.Scenarios.BadInput;
+using TaskSwarm.Tests.Kinds.Workflow;
 
 namespace TaskSwarm.Fuzz.Trials;
 

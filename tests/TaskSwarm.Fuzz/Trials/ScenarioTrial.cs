@@ -1,5 +1,5 @@
 using System.Text;
-using TaskSwarm.Tests.BadInput;
+using TaskSwarm.Tests.Scenarios.BadInput;
 
 namespace TaskSwarm.Fuzz.Trials;
 

@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using TaskSwarm.Scenarios.Format;
-using TaskSwarm.Tests.BadInput;
+using TaskSwarm.Tests.Scenarios.BadInput;
 
 namespace TaskSwarm.Fuzz.Trials;
 

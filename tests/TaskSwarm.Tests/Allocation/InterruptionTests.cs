@@ -1,6 +1,6 @@
 using Shouldly;
 using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Tests.Scenarios;
+using TaskSwarm.Tests.AllKinds;
 using Xunit;
 
 namespace TaskSwarm.Tests.Allocation;

@@ -1,5 +1,5 @@
 using Shouldly;
-using TaskSwarm.Tests.Scenarios.Logistics;
+using TaskSwarm.Tests.Kinds.Logistics;
 using Xunit;
 
 namespace TaskSwarm.Tests.Web;

@@ -1,6 +1,6 @@
 using Shouldly;
 using TaskSwarm.App;
-using TaskSwarm.Tests.Cli;
+using TaskSwarm.Tests.App;
 using TaskSwarm.Web;
 using Xunit;
 

@@ -55,7 +55,7 @@ internal sealed class RouteRefit(FleetPlan plan, int index, VehicleBidder bidder
             return "with another breakAfter than the one with which it has set out";
         }
 
-        if (old.Capacity != spec.Capacity && !stops.All(stop => (load += stop.Change).FitsIn(spec.Capacity)))
+        if (old.Capacity != spec.Capacity && !FitsAfterEach(stops, load, spec.Capacity))
         {
             return "less capacity than it needs for what it takes back";
         }
@@ -154,6 +154,20 @@ internal sealed class RouteRefit(FleetPlan plan, int index, VehicleBidder bidder
         IsDue = false;
         _isOtherVehicle = false;
         _rest = null;
+    }
+
+    private static bool FitsAfterEach(Stop[] stops, LoadVector load, LoadVector capacity)
+    {
+        foreach (Stop stop in stops)
+        {
+            load += stop.Change;
+            if (!load.FitsIn(capacity))
+            {
+                return false;
+            }
+        }
+
+        return true;
     }
 
     private static Stop Renewed(Stop stop, FleetPlan under) =>

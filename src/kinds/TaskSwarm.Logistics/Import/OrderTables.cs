@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
-using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
 using static System.FormattableString;
 using static TaskSwarm.Scenarios.Import.UsualColumns;
@@ -397,7 +396,7 @@ internal static class OrderTables
                 [row["breaks"], .. ends.Skip(1).SkipLast(1).Chunk(2).Select(g => OrderCells.Breaks($"{g[0]}-{g[1]}"))]);
         }
 
-        row["costPerKm"] ??= (double?)row["costPerMile"] / Quantity.SizeOf("mi", "km");
+        row["costPerKm"] ??= (double?)row["costPerMile"] / UnitWords.SizeOf("mi", "km");
 
         if (row["range"] is { } range)
         {

@@ -141,7 +141,7 @@ internal sealed partial class TableLoads(
         TableReading[] tables = [orders, vehicles];
         foreach ((string load, string loadUnit, string key, string unit) in Imperial)
         {
-            if (!tables.Any(table => Quantity.SizeOf(UnitOf(table[load]) ?? "", loadUnit) == 1))
+            if (!tables.Any(table => UnitWords.SizeOf(UnitOf(table[load]) ?? "", loadUnit) == 1))
             {
                 continue;
             }

@@ -264,9 +264,9 @@ internal static partial class CsvMatrices
 
     /// <summary>No way takes days: the <c>D</c> of <c>O/D</c> is the destination.</summary>
     private static double? SecondsIn(string title) =>
-        Quantity.SizeIn(ColumnTitle.Spaced(title), "s") is >= 0.001 and <= 3600 and var seconds ? seconds : null;
+        UnitWords.SizeIn(ColumnTitle.Spaced(title), "s") is >= 0.001 and <= 3600 and var seconds ? seconds : null;
 
-    private static double? MetresIn(string title) => Quantity.SizeIn(ColumnTitle.Spaced(title), "m");
+    private static double? MetresIn(string title) => UnitWords.SizeIn(ColumnTitle.Spaced(title), "m");
 
     [GeneratedRegex(@"[.,]|\d{4}")]
     private static partial Regex Decisive();

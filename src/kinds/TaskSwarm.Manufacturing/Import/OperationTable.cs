@@ -81,7 +81,7 @@ internal static class OperationTable
 
         if (table["rate"] is { } rate && (double?)values["rate"] > 0)
         {
-            values["pace"] = Quantity.SizeOf(table.Titles[rate.Place].Unit, "s") / (double?)values["rate"];
+            values["pace"] = UnitWords.SizeOf(table.Titles[rate.Place].Unit, "s") / (double?)values["rate"];
         }
 
         if (isFirst && missing is not null)

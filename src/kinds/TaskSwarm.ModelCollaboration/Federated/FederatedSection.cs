@@ -192,7 +192,7 @@ internal sealed record SparsificationSection(
 /// <summary>A field with an aggregation rule: a word, or a map for a rule with parameters.</summary>
 internal sealed class AggregationAttribute(string description) : FieldAttribute(description)
 {
-    protected internal override Shape? ShapeOf(Type type) => type != typeof(IAggregationRule) ? null : Shape.Form(
+    protected override Shape? ShapeOf(Type type) => type != typeof(IAggregationRule) ? null : Shape.Form(
         scalar: Shape.Choice<IAggregationRule>(("average", new WeightedAverage()), ("median", new CoordinateMedian())),
         map: Shape.Of<RobustAggregation>().Select(declared => declared.Rule));
 }

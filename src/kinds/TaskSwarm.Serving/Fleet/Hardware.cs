@@ -90,6 +90,6 @@ internal sealed record AcceleratorSection(
 /// <summary>The field <c>architecture</c>: the name of a public model.</summary>
 internal sealed class KnownModelAttribute() : FieldAttribute("a public model with the same shape")
 {
-    protected internal override Shape? ShapeOf(Type type) =>
+    protected override Shape? ShapeOf(Type type) =>
         type == typeof(ModelShape) ? Scenarios.Format.Shape.Choice([.. ModelShape.Known]) : null;
 }

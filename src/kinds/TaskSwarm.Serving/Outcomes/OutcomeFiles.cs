@@ -126,7 +126,7 @@ internal sealed class OutcomeFiles(ColumnChoices choices, ICollection<string> no
 
     private void ReadLog(string file, OutcomeRows rows)
     {
-        if (file.EndsWithIgnoringCase(".eval"))
+        if (file.EndsWith(".eval", StringComparison.OrdinalIgnoreCase))
         {
             throw new InputException(
                 file, "a binary log of Inspect", "a JSON log",

@@ -3,7 +3,7 @@ using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Logistics.Travel;
 using Xunit;
-using static TaskSwarm.Tests.Scenarios.Logistics.SomeLogistics;
+using static TaskSwarm.Tests.Kinds.Logistics.SomeLogistics;
 
 namespace TaskSwarm.Tests.Kernel.Routing;
 
@@ -17,10 +17,10 @@ public sealed class RoutePartTests
     {
         List<Stop> stops = [Reload, DropOff(0, load: 1), DropOff(1, load: 2), Reload, Reload, DropOff(2, 4), Reload];
 
-        Tours.DropEmpty(stops, startsInDepot: true).ShouldBe(2);
+        Tours.DropEmpty(stops, startsInDepot: true);
 
         stops.Select(s => s.Request.Id).ShouldBe([0, 1, -1, 2]);
-        Tours.LoadFor([.. stops]).ShouldBe(new LoadVector(3, 3));
+        new Route(Vehicle(), Route.StartInDepot(Vehicle(), 0), stops).InitialLoad.ShouldBe(new LoadVector(3, 3));
     }
 
     [Fact]

@@ -3,7 +3,7 @@ using FsCheck.Fluent;
 using Shouldly;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Tests.Scenarios;
+using TaskSwarm.Tests.AllKinds;
 using Xunit;
 
 namespace TaskSwarm.Tests.Kernel.Runs;

@@ -3,7 +3,7 @@ using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
-using TaskSwarm.Tests.Scenarios.FormationFlight;
+using TaskSwarm.Tests.Kinds.FormationFlight;
 using Xunit;
 
 namespace TaskSwarm.Tests.Kernel.World;

@@ -11,7 +11,7 @@ using TaskSwarm.Reports.Explain;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Tests.Hosting;
 using TaskSwarm.Tests.Kernel;
-using TaskSwarm.Tests.Scenarios.Logistics;
+using TaskSwarm.Tests.Kinds.Logistics;
 using Xunit;
 
 namespace TaskSwarm.Tests.Reports.Explain;

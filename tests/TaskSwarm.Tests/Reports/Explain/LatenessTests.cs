@@ -3,7 +3,7 @@ using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Reports.Pictures.Frames;
 using TaskSwarm.Reports.Playback;
 using TaskSwarm.Store;
-using TaskSwarm.Tests.Scenarios.Logistics;
+using TaskSwarm.Tests.Kinds.Logistics;
 using TaskSwarm.Web.Start;
 using Xunit;
 

@@ -6,10 +6,10 @@ using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Reports.Export.Trajectories;
-using TaskSwarm.Tests.Cli;
+using TaskSwarm.Tests.App;
 using TaskSwarm.Tests.Hosting;
-using TaskSwarm.Tests.Scenarios.FormationFlight;
-using TaskSwarm.Tests.Scenarios.FormationFlight.Files;
+using TaskSwarm.Tests.Kinds.FormationFlight;
+using TaskSwarm.Tests.Kinds.FormationFlight.Files;
 using Xunit;
 
 namespace TaskSwarm.Tests.Reports.Export;

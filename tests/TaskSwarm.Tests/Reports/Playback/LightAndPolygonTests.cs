@@ -2,7 +2,7 @@ using Shouldly;
 using TaskSwarm.Reports.Pictures.Frames;
 using TaskSwarm.Reports.Playback;
 using TaskSwarm.Tests.Hosting;
-using TaskSwarm.Tests.Scenarios.FormationFlight;
+using TaskSwarm.Tests.Kinds.FormationFlight;
 using Xunit;
 
 namespace TaskSwarm.Tests.Reports.Playback;

@@ -8,7 +8,7 @@ using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Format.Sections;
-using TaskSwarm.Tests.Cli;
+using TaskSwarm.Tests.App;
 using Xunit;
 
 namespace TaskSwarm.Tests.Scenarios.Format;

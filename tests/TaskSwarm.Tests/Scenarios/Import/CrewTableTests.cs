@@ -1,6 +1,7 @@
 using Shouldly;
 using TaskSwarm.App;
-using TaskSwarm.Tests.Scenarios.Logistics;
+using TaskSwarm.Tests.AllKinds;
+using TaskSwarm.Tests.Kinds.Logistics;
 using Xunit;
 
 namespace TaskSwarm.Tests.Scenarios.Import;

@@ -4,7 +4,7 @@ using TaskSwarm.FormationFlight.Shapes;
 using TaskSwarm.Logistics.Travel;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
-using TaskSwarm.Tests.Scenarios.FormationFlight.Files;
+using TaskSwarm.Tests.Kinds.FormationFlight.Files;
 using Xunit;
 
 namespace TaskSwarm.Tests.Scenarios.Import;

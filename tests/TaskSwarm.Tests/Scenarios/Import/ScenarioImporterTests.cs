@@ -2,7 +2,7 @@ using Shouldly;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
-using TaskSwarm.Tests.Scenarios.Logistics;
+using TaskSwarm.Tests.Kinds.Logistics;
 using Xunit;
 
 namespace TaskSwarm.Tests.Scenarios.Import;

@@ -2,7 +2,7 @@ using System.Buffers.Binary;
 using System.Security;
 using Shouldly;
 using TaskSwarm.Scenarios.Import;
-using TaskSwarm.Tests.Scenarios.FormationFlight.Files;
+using TaskSwarm.Tests.Kinds.FormationFlight.Files;
 using Xunit;
 
 namespace TaskSwarm.Tests.Scenarios.Import;

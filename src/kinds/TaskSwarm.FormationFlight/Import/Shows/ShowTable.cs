@@ -1,4 +1,3 @@
-using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
 using static System.FormattableString;
 
@@ -106,7 +105,7 @@ internal sealed class ShowTable
         from name in names
         from column in _names.Index()
         where name == "" ? column.Item is "ms" or "msec" or "seconds" : column.Item.Split('_')[0] == name
-        let size = Quantity.SizeOf(column.Item[name.Length..].TrimStart('_'), unit)
+        let size = UnitWords.SizeOf(column.Item[name.Length..].TrimStart('_'), unit)
         where size is not null || column.Item == name
         orderby size is null
         select (column.Index, size)).FirstOrDefault((-1, null));

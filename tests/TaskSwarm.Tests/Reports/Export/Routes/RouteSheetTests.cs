@@ -6,9 +6,9 @@ using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Reports.Export.Routes;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
+using TaskSwarm.Tests.AllKinds;
 using TaskSwarm.Tests.Hosting;
-using TaskSwarm.Tests.Scenarios;
-using TaskSwarm.Tests.Scenarios.Logistics;
+using TaskSwarm.Tests.Kinds.Logistics;
 using Xunit;
 
 namespace TaskSwarm.Tests.Reports.Export.Routes;

@@ -3,8 +3,8 @@ using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Reports.Export.Routes;
+using TaskSwarm.Tests.AllKinds;
 using TaskSwarm.Tests.Hosting;
-using TaskSwarm.Tests.Scenarios;
 
 namespace TaskSwarm.Tests.Reports.Export.Routes;
 

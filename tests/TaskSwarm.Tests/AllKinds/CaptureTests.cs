@@ -1,0 +1,81 @@
+using System.Reflection;
+using Shouldly;
+using TaskSwarm.Crews;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Peers;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Policies;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Tests.Kernel.Agents;
+using Xunit;
+
+namespace TaskSwarm.Tests.AllKinds;
+
+/// <summary>Captures every agent of every shipped scenario during the run and restores it into a new instance. All
+/// fields that are not marked as transient must be equal.</summary>
+public sealed class CaptureTests
+{
+    public static TheoryData<string> Kinds => [.. Shipped.Catalog.Kinds.Select(k => k.Name)];
+
+    [Fact]
+    [Trait("Category", "Long")]
+    public void Every_agent_is_restored_whole()
+    {
+        var seen = new HashSet<Type>();
+        foreach (string file in PublicFiles.Scenarios)
+        {
+            Simulation? simulation = Shipped.Loader.LoadFile(file, ScenarioOverrides.None).Simulation;
+            CaptureCheck.Run(simulation.ShouldNotBeNull(), IsEarlyOrLate, IsScratch, seen)
+                .Take(20).ShouldBeEmpty(Path.GetFileName(file));
+        }
+
+        foreach ((string name, string strategy) in
+            from name in (string[])["formation-flight/search-and-rescue", "logistics/city-couriers"]
+            from strategy in (string[])["contract-net", "cbba"]
+            select (name, strategy))
+        {
+            var peers = new ScenarioOverrides { Set = ["allocation.initiator=peers"], Strategy = strategy };
+            Simulation simulation = Shipped.Loader.LoadFile(WorkingCopy.PathOf($"scenarios/{name}.yaml"), peers)
+                .Simulation.ShouldNotBeNull();
+            CaptureCheck.Run(simulation, IsEarlyOrLate, IsScratch, seen).Take(20).ShouldBeEmpty(name);
+        }
+
+        CheckDistricts(seen);
+        seen.ShouldBe(
+            Shipped.Kinds.Select(k => k.GetType().Assembly).Append(typeof(CrewPlan).Assembly)
+                .Append(typeof(LearningPlan).Assembly)
+                .SelectMany(a => a.GetTypes()).Concat([typeof(PeerAgent), typeof(PeerWorld)])
+                .Where(t => !t.IsAbstract && typeof(Agent).IsAssignableFrom(t)),
+            ignoreOrder: true);
+    }
+
+    [Theory]
+    [Trait("Category", "Long")]
+    [MemberData(nameof(Kinds))]
+    public void Every_agent_is_restored_whole_under_every_strategy(string kind)
+    {
+        foreach (string strategy in Shipped.StrategiesOf(Shipped.Kind(kind)))
+        {
+            if (Shipped.LoadTemplate(kind, strategy).Simulation is { } simulation)
+            {
+                CaptureCheck.Run(simulation, n => n % 11 == 0, IsScratch).Take(20).ShouldBeEmpty(strategy);
+            }
+        }
+    }
+
+    [Fact]
+    public void The_agents_of_districts_are_restored_whole() => CheckDistricts([]);
+
+    private static void CheckDistricts(HashSet<Type> seen)
+    {
+        Simulation? simulation = Shipped.Loader.LoadFile(
+            WorkingCopy.PathOf("scenarios/logistics/city-couriers.yaml"), new() { Set = ["districts=2"] }).Simulation;
+        CaptureCheck.Run(simulation.ShouldNotBeNull(), IsEarlyOrLate, IsScratch, seen).Take(20).ShouldBeEmpty();
+    }
+
+    /// <summary>Windows 4 to 2048: agents have other state at the start than later.</summary>
+    private static bool IsEarlyOrLate(long window) => window >= 4 && long.IsPow2(window);
+
+    private static bool IsScratch(FieldInfo field) => ObjectLayout.IsTransient(field);
+}

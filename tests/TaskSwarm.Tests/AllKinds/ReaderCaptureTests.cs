@@ -1,0 +1,103 @@
+using Shouldly;
+using TaskSwarm.Crews;
+using TaskSwarm.Crews.Runs;
+using TaskSwarm.Experiments.Comparison;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Policies;
+using TaskSwarm.Reports;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Tests.Kernel.Runs;
+using Xunit;
+
+namespace TaskSwarm.Tests.AllKinds;
+
+/// <summary>Captures every run reader during the run and restores it into a new one, which must continue unchanged.
+/// This finds fields that Capture or Restore omits.</summary>
+public sealed class ReaderCaptureTests
+{
+    private const int MaxWindows = 20_000;
+
+    /// <summary>Readers without state before the end of the run.</summary>
+    private static readonly Type[] GatherNothing = [typeof(CrewMonitor)];
+
+    /// <summary>Readers that receive their events from another reader; they are compared as its fields.</summary>
+    private static readonly Type[] Parts = [typeof(CrewLog)];
+
+    public static TheoryData<string> Kinds => [.. Shipped.Kinds.Select(k => k.Name)];
+
+    [Fact]
+    [Trait("Category", "Long")]
+    public void Every_reader_goes_on_from_what_it_captured()
+    {
+        var bytes = new Dictionary<Type, int>();
+        foreach (string file in PublicFiles.Scenarios)
+        {
+            Check(Path.GetFileName(file), Shipped.Loader.LoadFile(file, ScenarioOverrides.None), bytes);
+        }
+
+        Check("auction", Shipped.LoadTemplate("workflow", "sequential-auction"), bytes);
+        Check("wages", Shipped.Loader.LoadText(
+            "town.yaml", Shipped.Kind("logistics").Template,
+            ScenarioOverrides.None with { Set = ["vehicles[0].costPerHour=28"] }), bytes);
+        Check("liar", Shipped.Loader.LoadText("liar.yaml", """
+            taskswarm: 1
+            kind: assignment
+            name: liar
+            duration: 10min
+            agents: [{ name: a }]
+            tasks: [{ name: t1, duration: 5s }, { name: t2, duration: 5s }, { name: t3, duration: 5min }]
+            allocation: { objective: { response: 1 } }
+            faults: [{ at: 0s, lie: a, factor: 0.1 }]
+            """, ScenarioOverrides.None), bytes);
+
+        string folder = Directory.CreateTempSubdirectory("taskswarm-").FullName;
+        File.WriteAllText(Path.Combine(folder, "plan.csv"), "vehicle,order\nsold-van,flowers\nvan-1,furniture\n");
+        Check("kept", Shipped.Loader.LoadText(
+            Path.Combine(folder, "kept.yaml"), Shipped.Kind("logistics").Template + "\nfromPlan: { file: plan.csv }",
+            ScenarioOverrides.None), bytes);
+        Directory.Delete(folder, recursive: true);
+
+        bytes.Keys.ShouldBe(
+            Readers().Except(Parts), ignoreOrder: true, "each reader needs a scenario here in which it reads");
+        bytes.Where(b => b.Value == 0).Select(b => b.Key).ShouldBe(
+            GatherNothing, ignoreOrder: true, "all others need a scenario here in which they have gathered something");
+    }
+
+    [Theory]
+    [Trait("Category", "Long")]
+    [MemberData(nameof(Kinds))]
+    public void Every_reader_goes_on_from_what_it_captured_under_every_strategy(string kind)
+    {
+        foreach (string strategy in Shipped.StrategiesOf(Shipped.Kind(kind)))
+        {
+            ScenarioResult loaded = Shipped.LoadTemplate(kind, strategy);
+            if (loaded.Simulation is not null)
+            {
+                Check(strategy, loaded, []);
+            }
+        }
+    }
+
+    private static void Check(string name, ScenarioResult loaded, Dictionary<Type, int> bytes)
+    {
+        var check = ReaderCheck.Run(
+            loaded.Simulation.ShouldNotBeNull(string.Join("; ", loaded.Problems)), long.IsPow2, MaxWindows,
+            static () => [new AwardLog()]);
+        check.Differences.Take(20).ShouldBeEmpty(name);
+        foreach ((Type type, int more) in check.Bytes)
+        {
+            bytes[type] = Math.Max(bytes.GetValueOrDefault(type), more);
+        }
+    }
+
+    /// <summary>All readers of runs; those of a stored ending read nothing.</summary>
+    private static IEnumerable<Type> Readers() =>
+        new[] { typeof(IRunReader).Assembly, typeof(AwardLog).Assembly, typeof(ScenarioLoader).Assembly }
+            .Concat(Shipped.Kinds.Select(k => k.GetType().Assembly)).Append(typeof(CrewPlan).Assembly)
+            .Append(typeof(LearningPlan).Assembly).Append(typeof(EndingData).Assembly)
+            .Append(typeof(LateTasks).Assembly)
+            .SelectMany(static a => a.GetTypes())
+            .Where(static t => !t.IsAbstract && typeof(IRunReader).IsAssignableFrom(t)
+                && t.DeclaringType != typeof(EndingData));
+}

@@ -1,0 +1,352 @@
+using System.CommandLine;
+using System.IO.Enumeration;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using Shouldly;
+using TaskSwarm.App;
+using TaskSwarm.App.Clusters;
+using TaskSwarm.App.Interface;
+using TaskSwarm.App.Runs;
+using TaskSwarm.Cluster;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Audits;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Scenarios;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Store;
+using Xunit;
+
+namespace TaskSwarm.Tests.App;
+
+/// <summary>
+/// Scripts and scenario files that work with a release work with every later version: each line that
+/// <c>taskswarm interface</c> printed then, in <c>tests/Released/RELEASE/interface.txt</c>, is still printed, and
+/// nothing more is required. Additions are free.
+/// </summary>
+/// <remarks>
+/// <para>To rename an option, give it the new name and the old one as an alias: <c>new("--new", "--old")</c>. Aliases
+/// that begin with two dashes work, but help does not show them. A command keeps its old name in <c>Aliases</c>. To
+/// rename a field of JSON output, a column or a metric, print it under both names.</para>
+/// <para>Most lines follow from definitions. Those of <c>declared.txt</c> are compared with runs and sources here, and
+/// metrics with the runs of all shipped scenarios in <c>ScenarioTests</c>; new ones are added by hand.</para>
+/// <para>A release adds its list with the environment variable TASKSWARM_RELEASE, such as <c>TASKSWARM_RELEASE=0.3.0
+/// dotnet test -c Release tests/TaskSwarm.Tests --filter InterfaceTests</c>. Lists are never overwritten.</para>
+/// </remarks>
+public sealed partial class InterfaceTests : CommandLineTest
+{
+    private const string Released = "interface.txt";
+
+    private const string Null = " null";
+
+    private static readonly ScenarioCatalog Drill = Shipped.With([new DrillKind()]);
+
+    private static readonly Lazy<string[]> Sources = new(() =>
+    [
+        .. Directory.EnumerateFiles(WorkingCopy.PathOf("src"), "*.cs", SearchOption.AllDirectories)
+            .Where(file => !file.Split(Path.DirectorySeparatorChar).Contains("obj"))
+            .Select(File.ReadAllText),
+    ]);
+
+    private string Store => Path.Combine(_folder, "runs.db");
+
+    [Fact]
+    public void What_a_release_offers_to_scripts_is_still_there()
+    {
+        string[] now = Interface();
+        string releases = WorkingCopy.PathOf("tests", "Released");
+        if (Environment.GetEnvironmentVariable("TASKSWARM_RELEASE") is { Length: > 0 } name
+            && !File.Exists(Path.Combine(releases, name, Released)))
+        {
+            File.WriteAllText(
+                Path.Combine(Directory.CreateDirectory(Path.Combine(releases, name)).FullName, Released),
+                string.Concat(now.Select(line => line + "\n")));
+        }
+
+        string[] lists = Directory.GetFiles(releases, Released, SearchOption.AllDirectories);
+        lists.ShouldNotBeEmpty();
+        lists.SelectMany(file => Breaks(File.ReadAllLines(file), now)
+            .Select(problem => $"since {Path.GetFileName(Path.GetDirectoryName(file))}: {problem}")).ShouldBeEmpty();
+    }
+
+    [Theory]
+    [InlineData("command run --seed VALUE", "command run", "\"command run --seed VALUE\" is gone: keep the old "
+        + "name as an alias of the new one")]
+    [InlineData("command run", "command run|required command run --seed", "\"required command run --seed\" is new: "
+        + "give it a default")]
+    [InlineData("field a.b", "field a.b|required field a.c", "\"required field a.c\" is new: give it a default")]
+    [InlineData("command run", "command run|command walk|required command walk --seed", null)]
+    [InlineData("field a.b", "field a.b|field a.c|required field a.c.d", null)]
+    [InlineData("required command run --seed|command run --seed VALUE", "command run --seed VALUE", null)]
+    public void Only_a_line_that_is_gone_or_demands_more_is_found(string released, string now, string? problem) =>
+        Breaks(released.Split('|'), now.Split('|')).ShouldBe(problem is null ? [] : [problem]);
+
+    [Fact]
+    public void An_option_is_understood_by_its_old_name_which_help_does_not_show()
+    {
+        RootCommand root = CommandLine.Root(Terminal, Drill);
+        var option = new Option<string>("--new", "-n", "--old");
+        root.Subcommands.Single(c => c.Name == "kinds").Add(option);
+
+        root.Parse("kinds --old word").GetValue(option).ShouldBe("word");
+        root.Parse("kinds --help").Invoke(new InvocationConfiguration { Output = _out });
+        _out.ToString().ShouldContain("-n, --new");
+        _out.ToString().ShouldNotContain("--old");
+    }
+
+    [Fact]
+    public void Json_output_has_the_fields_that_are_listed()
+    {
+        string run = Json("run", Drill, Scenario("work"))["run"]!.GetValue<string>();
+        string other = Json("run", Drill, Scenario("improvise"))["run"]!.GetValue<string>();
+        string fork = Json("fork", Drill, run, "--at", "1s", "--set", "does=fail")["run"]!.GetValue<string>();
+        ShouldBeListed(
+            [
+                .. Fields("run", JsonNode.Parse(RunJson.Of(Troubled()))),
+                .. Fields("run", Json("run", Drill, Scenario("repeat"))),
+                .. Fields("refused", Json("run", Drill, "nothing.yaml")),
+                .. Fields("runs show", Json("runs show", Drill, fork)),
+                .. Fields("runs list", Json("runs list", Drill)),
+                .. Fields("runs list", JsonNode.Parse(RunListText.Json(
+                    new RunListing([], [new DamagedRun("k7f2", "checksum")])))),
+                .. Fields("replay --verify", Json("replay", Drill, other, "--verify")),
+                .. Fields("node status", JsonNode.Parse(NodeStatusText.Json(
+                [
+                    new NodeStatus(new ClusterMember("a:1", "up", "worker"), "idle") { RunId = run, Regions = [0] },
+                ]))),
+            ]);
+    }
+
+    [Fact]
+    public async Task Jobs_have_the_fields_that_are_listed_and_say_why_they_failed()
+    {
+        await using RunStore store = await RunStore.OpenAsync(StoreAddress.Parse(Store));
+        await using var node = ClusterNode.Start(new() { Store = store }, Drill.Loader, Serilog.Core.Logger.None);
+        JsonNode Ask(params string[] args) =>
+            JsonNode.Parse(Output(Drill, [.. args, "--seed-nodes", node.Seed, "--format", "json"]))!;
+
+        JsonNode run = Ask("run", Scenario("throw"), "--detach");
+        Ask("sweep", Scenario("work"), "--set", "does=work,throw", "--seeds", "1");
+        string error = $"{Ask("jobs", "attach", $"{run["job"]}")["error"]!["message"]}";
+        JsonNode jobs = Ask("jobs", "list"), trials = Ask("jobs", "list", "last");
+
+        $"{jobs["jobs"]![0]!["detail"]}".ShouldEndWith(error);
+        $"{jobs["jobs"]![1]!["detail"]}".ShouldStartWith("trial 1: recruit");
+        ShouldBeListed([.. Fields("--detach", run), .. Fields("jobs list", jobs), .. Fields("jobs list", trials)]);
+    }
+
+    [Fact]
+    public void Differences_have_the_fields_that_are_listed()
+    {
+        string file = Path.Combine(_folder, "town.yaml");
+        File.WriteAllText(file, Shipped.Kind("logistics").Template);
+        string Without(string van) =>
+            $"{Json("run", Shipped.Catalog, file, "--set", "retired=[drone]", "--drop-vehicle", van)["run"]}";
+
+        ShouldBeListed(Fields("diff", Json("diff", Shipped.Catalog, Without("van-1"), Without("van-2"))));
+    }
+
+    [Fact]
+    public async Task Robustness_has_the_fields_that_are_listed_and_the_same_values_on_a_node()
+    {
+        (string file, string plan) = (Path.Combine(_folder, "town.yaml"), Path.Combine(_folder, "plan.csv"));
+        await File.WriteAllTextAsync(file, Shipped.Kind("logistics").Template);
+        await File.WriteAllTextAsync(plan, "vehicle,order\ndrone,medicine\ndrone,flowers");
+        await using var node = ClusterNode.Start(new(), Shipped.Loader, Serilog.Core.Logger.None);
+        string[] words = [plan, "--scenario", file, "--days", "30", "--set", "vehicles[1].range=5km"];
+
+        JsonNode here = Json("robustness", Shipped.Catalog, words);
+
+        $"{Json("robustness", Shipped.Catalog, [.. words, "--seed-nodes", node.Seed])}".ShouldBe($"{here}");
+        ShouldBeListed(Fields("robustness", here));
+    }
+
+    [Fact]
+    public void Comparisons_have_the_fields_and_columns_that_are_listed()
+    {
+        string file = Path.Combine(_folder, "problem.yaml");
+        File.WriteAllText(file, Shipped.Kind("assignment").Template);
+        string work = Scenario("work");
+        (ScenarioCatalog, string[])[] comparisons =
+        [
+            (Shipped.Catalog, ["compare", file, "--strategies", "contract-net,static", "--seeds", "1,2"]),
+            (Drill, ["sweep", work, "--set", "does=work,throw", "--seeds", "1"]),
+            (Drill, ["sweep", work, "--vary", "network.loss=1%..9%", "--design", "morris", "--seeds", "1"]),
+        ];
+        var lines = new List<string>();
+        foreach ((ScenarioCatalog catalog, string[] command) in comparisons)
+        {
+            // The second report is made of the first one's runs.
+            string[] kept = [.. command, "--results", Path.Combine(_folder, $"{lines.Count}.results"), "--format"];
+            lines.AddRange(Fields("compare, sweep", JsonNode.Parse(Output(catalog, [.. kept, "json"]))));
+            lines.AddRange(Output(catalog, [.. kept, "csv"]).Split("\r\n")[0].Split(',')
+                .Where(column => column != "does" && !column.Contains('.', StringComparison.Ordinal))
+                .Select(column => $"csv compare, sweep: {column}"));
+        }
+
+        // As if an earlier version had shipped another scenario.
+        string former = Path.Combine(_folder, "0.results");
+        File.WriteAllText(former, File.ReadAllText(former)
+            .Replace("\"hash\":\"", "\"hash\":\"0", StringComparison.Ordinal)
+            .Replace(", build ", ", build 0", StringComparison.Ordinal));
+        string[] again = [.. comparisons[0].Item2, "--results", former, "--format", "json"];
+        lines.AddRange(Fields("compare, sweep", JsonNode.Parse(Output(Shipped.Catalog, again))));
+        ShouldBeListed(lines);
+    }
+
+    [Fact]
+    public void Variables_settings_and_names_that_the_sources_use_are_listed()
+    {
+        string[] listed = Interface();
+
+        ShouldBeListed(Sources.Value.Where(text => text.Contains("GetEnvironmentVariable", StringComparison.Ordinal))
+            .SelectMany(text => Variable().Matches(text)).Select(match => "environment " + match.Groups[1].Value));
+        ShouldBeListed(Sources.Value.SelectMany(text => Name().Matches(text))
+            .Select(match => "name " + match.Groups[1].Value));
+        ShouldBeListed(
+            from text in Sources.Value
+            from match in Setting().Matches(text)
+            let key = match.Groups[1].Value
+            select listed.FirstOrDefault(line => line.EndsWith("." + key, StringComparison.Ordinal), "setting " + key));
+    }
+
+    /// <summary>Some metrics need a strategy or a failure that no shipped scenario has.</summary>
+    [Fact]
+    public void Metrics_that_the_sources_set_are_listed()
+    {
+        string[] listed = [.. Interface().Where(line => line.StartsWith("metric ", StringComparison.Ordinal))
+            .Select(line => line.Split(' ')[2]).Distinct()];
+        HashSet<string> texts = [.. Sources.Value.SelectMany(text => MetricText().Matches(text))
+            .Select(match => Inserted().Replace(match.Groups[1].Value, "*"))];
+        string[] patterns = [.. texts.Where(text => text.Contains('*', StringComparison.Ordinal))];
+
+        Sources.Value.SelectMany(text => MetricSet().Matches(text)).Select(match => match.Groups[1].Value).Distinct()
+            .Where(name => !listed.Any(l => l == name || l.StartsWith(name + ".", StringComparison.Ordinal)))
+            .ShouldBeEmpty("is new: add it to src/TaskSwarm.App/Interface/declared.txt");
+        listed.Where(name => !texts.Contains(name) && !texts.Contains(Statistic().Replace(name, ""))
+                && !patterns.Any(text => FileSystemName.MatchesSimpleExpression(text, name, ignoreCase: false)))
+            .ShouldBeEmpty("is gone: set the metric under its old name, too");
+    }
+
+    /// <summary>Compares what was found with the lines that are listed of the same things.</summary>
+    private void ShouldBeListed(IEnumerable<string> lines)
+    {
+        string[] found = [.. lines.Distinct()];
+        found = [.. found.Where(line => !IsExplained(line, found)).Order(StringComparer.Ordinal)];
+        string[] listed = [.. Interface().Where(line => found.Any(f => Subject(f) == Subject(line)))];
+
+        found.Except(listed).ShouldBeEmpty("is new: add it to src/TaskSwarm.App/Interface/declared.txt");
+        listed.Except(found).ShouldBeEmpty("is gone: what a release had stays, beside its new name");
+    }
+
+    /// <summary>What a line is about: <c>json run</c> of <c>json run: seed number</c>, or its first word.</summary>
+    private static string Subject(string line) =>
+        line.Split(line.Contains(':', StringComparison.Ordinal) ? ':' : ' ')[0];
+
+    /// <summary>Whether a field that was null has a value elsewhere.</summary>
+    private static bool IsExplained(string line, string[] all) => line.EndsWith(Null, StringComparison.Ordinal)
+        && all.Any(other => other != line && other.StartsWith(line[..^Null.Length], StringComparison.Ordinal)
+            && other[line.Length - Null.Length] is ' ' or '.' or '[');
+
+    /// <summary>What breaks scripts that rely on the released lines.</summary>
+    private static IEnumerable<string> Breaks(string[] released, string[] now) =>
+    [
+        .. released.Except(now).Where(line => !IsDemand(line))
+            .Select(line => $"\"{line}\" is gone: {Advice(line)}"),
+        .. now.Except(released).Where(line => IsDemand(line) && IsKnown(released, line))
+            .Select(line => $"\"{line}\" is new: give it a default"),
+    ];
+
+    private static string Advice(string line) => line.Split(' ')[0] switch
+    {
+        "command" => "keep the old name as an alias of the new one",
+        "field" or "setting" or "environment" or "route" => "accept the old name, too",
+        _ => "print it under its old name, too",
+    };
+
+    private static bool IsDemand(string line) => line.StartsWith(InterfaceCommand.Required, StringComparison.Ordinal);
+
+    /// <summary>Whether a release has the command or the section to which something required was added.</summary>
+    private static bool IsKnown(string[] released, string demand)
+    {
+        string line = demand[InterfaceCommand.Required.Length..];
+        int end = line.LastIndexOfAny([' ', '.']);
+        return released.Select(l => IsDemand(l) ? l[InterfaceCommand.Required.Length..] : l).Any(l =>
+            l == line[..end] && line[end] == ' ' || l.StartsWith(line[..(end + 1)], StringComparison.Ordinal));
+    }
+
+    /// <summary>The fields of an object with their types. Keys of metrics and of a scenario are no fields.</summary>
+    private static IEnumerable<string> Fields(string command, JsonNode? json) =>
+        Fields(json, "").Select(field => $"json {command}: {field}");
+
+    private static IEnumerable<string> Fields(JsonNode? node, string path) => node switch
+    {
+        null => [path + Null],
+        JsonObject map when path.EndsWith("metrics", StringComparison.Ordinal) => [path + " object"],
+        JsonObject map when path.EndsWith("resolvedScenario", StringComparison.Ordinal) => [path + " object"],
+        JsonObject map => map.SelectMany(
+            field => Fields(field.Value, path.Length == 0 ? field.Key : $"{path}.{field.Key}")),
+        JsonArray { Count: 0 } => [path + "[]" + Null],
+        JsonArray list => list.SelectMany(item => Fields(item, path + "[]")),
+        _ => [$"{path} {(node.GetValueKind() is JsonValueKind.True or JsonValueKind.False ? "boolean"
+            : node.GetValueKind().ToString().ToLowerInvariant())}"],
+    };
+
+    /// <summary>A run with everything that only some runs report.</summary>
+    private static RunReport Troubled()
+    {
+        Simulation simulation = Drill.Loader.LoadText(
+            "monday.yaml", DrillKind.Scenario, ScenarioOverrides.None with { Set = ["does=throw"] }).Simulation!;
+        var host = new HostSettings(HostKind.Sequential, 1, 1);
+        AuditFinding[] found = [new("windows", "order-1", "is served early", SimTime.Zero)];
+        RunResult result = SequentialHost.Run(simulation) with { Audit = new(["windows"], 1, found, found, []) };
+        result.Metrics.Set("planning.disclosed", 0);
+        return new RunReport("k7f2", new(result, host, 1, "taskswarm run"))
+        {
+            Trouble = new StoreException("the disk is full"),
+            Cluster = new ClusterCost(3, 1, 10, 1000, 0.5),
+        };
+    }
+
+    private string Scenario(string does)
+    {
+        string file = Path.Combine(_folder, does + ".yaml");
+        File.WriteAllText(file, DrillKind.Scenario.Replace("does: work", "does: " + does, StringComparison.Ordinal));
+        return file;
+    }
+
+    private string[] Interface() => Output(Shipped.Catalog, "interface").TrimEnd().Split(Environment.NewLine);
+
+    private JsonNode Json(string command, ScenarioCatalog catalog, params string[] args) =>
+        JsonNode.Parse(Output(catalog, [.. command.Split(' '), .. args, "--store", Store, "--format", "json"]))!;
+
+    private string Output(ScenarioCatalog catalog, params string[] args)
+    {
+        _out.GetStringBuilder().Clear();
+        Call(catalog, args);
+        return _out.ToString();
+    }
+
+    [GeneratedRegex(@"""(taskswarm\.[a-z_.]+)""")]
+    private static partial Regex Name();
+
+    /// <summary>A text that may be a metric's name, with what is inserted into it.</summary>
+    [GeneratedRegex(@"""([a-z][a-z0-9-]*(?:\.(?:[a-z0-9-]+|\{[^""{}]*\}))*)""")]
+    private static partial Regex MetricText();
+
+    [GeneratedRegex(@"\{[^{}]*\}")]
+    private static partial Regex Inserted();
+
+    [GeneratedRegex(@"[mM]etrics\.(?:Set|Add)\(""([a-z0-9.]+)""")]
+    private static partial Regex MetricSet();
+
+    [GeneratedRegex(@"\.(?:max|mean|p\d\d)$")]
+    private static partial Regex Statistic();
+
+    [GeneratedRegex("\"([A-Z]{2,}(?:_[A-Z]+)*)\"")]
+    private static partial Regex Variable();
+
+    [GeneratedRegex(@"(?:\.Get(?:String|Boolean|Int|TimeSpan|Section)\((?:[\w.]+ \+ )?|key != )""\.?([A-Za-z.-]+)""")]
+    private static partial Regex Setting();
+}

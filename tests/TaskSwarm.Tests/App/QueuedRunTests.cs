@@ -1,0 +1,105 @@
+using System.Collections.Concurrent;
+using Akka.Actor;
+using Shouldly;
+using TaskSwarm.Cluster;
+using TaskSwarm.Cluster.Jobs;
+using TaskSwarm.Cluster.Members;
+using TaskSwarm.Cluster.Messages;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Store;
+using Xunit;
+
+namespace TaskSwarm.Tests.App;
+
+/// <summary>The queue with its journal; the test plays client and coordinator.</summary>
+public sealed class QueuedRunTests : CommandLineTest, IAsyncLifetime
+{
+    private const string First = "k7f2m9", Second = "m9k7f2";
+
+    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(1);
+    private static readonly ScenarioLoader Loader = Shipped.With([new DrillKind()]).Loader;
+
+    private readonly ActorSystem _system = ActorSystem.Create("queue", "akka.loglevel = OFF");
+    private ConcurrentQueue<ClusterMessage> _heard = [];
+    private RunStore _store = null!;
+    private string _journal = "";
+    private IActorRef? _queue, _peer;
+
+    public async Task InitializeAsync()
+    {
+        _store = await RunStore.OpenAsync(StoreAddress.Parse(Path.Combine(_folder, "runs.db")));
+        _journal = await _store.AddJournalAsync(_system);
+        await RestartAsync(life: 0);
+        foreach (string id in (string[])[First, Second])
+        {
+            var run = new RunOrder(
+                id, "a.yaml", "{}", new Dictionary<string, string>(), null, 0, 1, 1, 1, "", "", false);
+            Ask<JobNews>(new SubmitJob(new JobChange(new(id, "run", "a"), [], new(null, run)).ToBytes()));
+        }
+    }
+
+    public async Task DisposeAsync()
+    {
+        await _system.Terminate();
+        await _store.DisposeAsync();
+    }
+
+    [Fact]
+    public async Task A_run_fails_after_five_coordinators_without_progress_and_the_next_one_starts()
+    {
+        // A queue that restarts on its node has only lost the store.
+        await ShouldStartAsync(First, 1, 2, 2, 2, 3, 4, 5);
+        await new RunArchive(_store, Loader, new RunService(Serilog.Core.Logger.None)).RunAsync(
+            Loader.LoadText("a.yaml", DrillKind.Scenario, ScenarioOverrides.None),
+            new RunRequest(new RunSpec("1") { Id = First }, new HostSettings(HostKind.Sequential, 1, 1)));
+        await ShouldStartAsync(First, 6, 7, 8, 9, 10);
+        await ShouldStartAsync(Second, 11);
+
+        JobRow row = Ask<JobNews>(new AskJobs(First)).Rows[0];
+        row.State.ShouldBe("failed");
+        row.Detail.ShouldStartWith("The run lost its coordinator 5 times without progress");
+    }
+
+    [Fact]
+    public async Task A_cancelled_run_that_goes_on_is_stopped_again_and_the_next_says_what_it_waits_for()
+    {
+        Ask<JobNews>(new CancelJob(First));
+        await RestartAsync(life: 1);
+
+        Ask<StopQueuedRun>(new RunStatus(First, ClusterProgress.None with { WaitsFor = "nodes" }))
+            .RunId.ShouldBe(First);
+        Ask<JobNews>(new AskJobs(Second)).Rows[0].Detail.ShouldBe($"behind run {First} (waits for nodes)");
+    }
+
+    private async Task ShouldStartAsync(string run, params long[] lives)
+    {
+        foreach (long life in lives)
+        {
+            await RestartAsync(life);
+            Ask<EnsureRun>(new RunStatus(null, ClusterProgress.None), repeats: true).Order.RunId.ShouldBe(run);
+        }
+    }
+
+    private async Task RestartAsync(long life)
+    {
+        await (_queue?.GracefulStop(Limit) ?? Task.CompletedTask);
+        Action<ClusterMessage> hear = (_heard = []).Enqueue;
+        Action<IActorRef> silent = static _ => { };
+        _peer = _system.ActorOf(Props.Create(() => new QueryActor(Limit, silent, hear)));
+        _queue = _system.ActorOf(Props.Create(
+            () => new JobQueue(_store, _journal, new(), _peer, Loader, life, Serilog.Core.Logger.None)));
+    }
+
+    private T Ask<T>(ClusterMessage message, bool repeats = false)
+    {
+        _heard.Clear();
+        for (int tries = repeats ? 1000 : 1; tries > 0 && !_heard.OfType<T>().Any(); tries--)
+        {
+            _queue!.Tell(message, _peer);
+            SpinWait.SpinUntil(() => _heard.OfType<T>().Any(), repeats ? Limit / 1000 : Limit);
+        }
+
+        return _heard.OfType<T>().First();
+    }
+}

@@ -1,0 +1,26 @@
+using TaskSwarm.Experiments.Comparison;
+using TaskSwarm.FormationFlight;
+using TaskSwarm.Scenarios.Format;
+
+namespace TaskSwarm.Tests.App;
+
+/// <summary>Comparison results without simulation runs.</summary>
+internal static class SomeComparison
+{
+    /// <summary>A comparison in which all runs of a column have the same metrics, up to a small increase with the
+    /// seed.</summary>
+    public static ComparisonResult Of(
+        string[] columns, (string Metric, double Value)[][] figures, int seeds) => ComparisonResult.Of(
+        new ComparisonPlan(
+            "some.yaml", "some", "drill", "strategy",
+            [.. columns.Select(c => new ComparisonColumn(c, ScenarioOverrides.None))],
+            [.. Enumerable.Range(1, seeds).Select(s => (ulong)s)], []),
+        [
+            .. figures.Select((column, c) => Enumerable.Range(0, seeds).Select(s => new ComparedRun(c, s)
+            {
+                Outcome = "completed",
+                Metrics = column.ToDictionary(f => f.Metric, f => f.Value * (1 + (1e-6 * s))),
+                Goals = new FormationFlightKind().MetricGoals,
+            }).ToArray()),
+        ]);
+}

@@ -1,0 +1,107 @@
+using Shouldly;
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Routing.Schedules;
+using Xunit;
+
+namespace TaskSwarm.Tests.Kernel.Routing;
+
+/// <summary>Holds segments against the evaluator, which is what a <see cref="Route"/> is judged by.</summary>
+public sealed class SegmentLaws
+{
+    private const int Seeds = 3000;
+
+    [Fact]
+    public void Segments_never_refuse_a_route_that_the_evaluator_accepts()
+    {
+        (int Seed, Route Route)[] feasible = [.. RandomRoutes().Where(one => one.Route.IsFeasible)];
+
+        feasible.Length.ShouldBeGreaterThan(Seeds);
+        feasible.Where(one => !SegmentsAccept(one.Route)).Select(one => one.Seed).ShouldBeEmpty();
+    }
+
+    [Fact]
+    public void Segments_that_know_all_rules_of_a_vehicle_refuse_what_the_evaluator_refuses()
+    {
+        (int Seed, Route Route)[] infeasible =
+        [
+            .. RandomRoutes().Where(one => !one.Route.IsFeasible
+                && VehicleOf(one.Route) is { SegmentsKnowDuty: true, HasFixedTrips: true }),
+        ];
+
+        infeasible.Length.ShouldBeGreaterThan(Seeds / 3);
+        infeasible.Where(one => SegmentsAccept(one.Route)).Select(one => one.Seed).ShouldBeEmpty();
+    }
+
+    [Fact]
+    public void The_position_that_segments_find_is_the_cheapest_of_all_that_the_evaluator_accepts()
+    {
+        for (int seed = 0; seed < Seeds; seed++)
+        {
+            var rules = new RandomRules(seed);
+            var route = new Route(rules.Vehicle, rules.Start, []);
+            foreach (TransportRequest request in route.IsFeasible ? rules.Requests : [])
+            {
+                Insertion found = route.BestInsertion(request);
+                long? cost = found.IsFeasible ? found.Cost : null;
+                if (found.IsFeasible)
+                {
+                    ExtraCost(route, request, found).ShouldBe(cost, $"seed {seed}");
+                }
+
+                // With chargers or rush hours, estimates are no bounds, and only the most promising are tried.
+                if (VehicleOf(route).HasFixedTrips)
+                {
+                    long? least = RandomRules.PositionsIn(route, request).Min(at => ExtraCost(route, request, at));
+                    cost.HasValue.ShouldBe(least.HasValue, $"seed {seed}");
+                    (cost - least ?? 0).ShouldBeInRange(0, 2, $"seed {seed}");
+                }
+
+                route = route.With(request) ?? route;
+            }
+        }
+    }
+
+    /// <summary>Routes that grow by one request at a time, as long as they are feasible, and one beyond.</summary>
+    private static IEnumerable<(int Seed, Route Route)> RandomRoutes()
+    {
+        for (int seed = 0; seed < Seeds; seed++)
+        {
+            var rules = new RandomRules(seed);
+            var route = new Route(rules.Vehicle, rules.Start, []);
+            foreach (TransportRequest request in rules.Requests)
+            {
+                Route longer = rules.Anywhere(route, request);
+                yield return (seed, longer);
+                route = longer.IsFeasible ? longer : route;
+            }
+        }
+    }
+
+    private static long? ExtraCost(Route route, TransportRequest request, Insertion at)
+    {
+        Route longer = route.Copy();
+        longer.Insert(request, at);
+        return longer.IsFeasible ? longer.Cost - route.Cost : null;
+    }
+
+    private static RouteVehicle VehicleOf(Route route) => new(route.Vehicle, route.Start);
+
+    private static bool SegmentsAccept(Route route)
+    {
+        RouteVehicle vehicle = VehicleOf(route);
+        var segments = new RouteSegments();
+        segments.Begin(vehicle, route.Count);
+        foreach (Node node in route.Stops.Select(vehicle.NodeOf))
+        {
+            segments.Add(TripTo(node), node);
+        }
+
+        return segments.Finish(TripTo(vehicle.End));
+
+        Trip TripTo(Node node)
+        {
+            Halt last = segments.Halts[segments.Count];
+            return vehicle.TripBetween(last.Node, node, last.Head.Leave);
+        }
+    }
+}

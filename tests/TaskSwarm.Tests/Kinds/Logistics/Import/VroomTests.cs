@@ -1,0 +1,174 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Shouldly;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Logistics;
+using Xunit;
+using static System.FormattableString;
+
+namespace TaskSwarm.Tests.Kinds.Logistics.Import;
+
+/// <summary>Problems and solutions mean what VROOM's API.md says. Driving round rows 0, 1, 2, 3 takes 100 s for each
+/// leg, any other way 1,000 s.</summary>
+public sealed class VroomTests : DispatcherTest
+{
+    private const string Round = "'start_index': 0, 'end_index': 0";
+    private const string Job = "'jobs': [{ 'id': 1, 'location_index': 1 }]";
+
+    private static readonly int[][] Seconds =
+        [[0, 100, 1000, 1000], [1000, 0, 100, 1000], [1000, 1000, 0, 100], [100, 1000, 1000, 0]];
+
+    public static TheoryData<int> Seeds => [.. Enumerable.Range(0, 8)];
+
+    [Fact]
+    public void A_job_that_delivers_and_collects_is_one_step_where_there_is_room()
+    {
+        JsonNode plan = Solve(Round + ", 'capacity': [4], 'max_tasks': 2, 'description': 'Ada'", """
+            'jobs': [{ 'id': 5, 'location_index': 1, 'delivery': [1], 'pickup': [4], 'description': 'Baker' },
+                     { 'id': 6, 'location_index': 2, 'delivery': [2], 'priority': 30, 'description': 'Inn' }]
+            """);
+
+        Steps(plan, "description", "location_index", "load")
+            .ShouldBe(["start 0 [3]", "job Inn 2 [1]", "job Baker 1 [4]", "end 0 [4]"]);
+        Fields(plan["routes"]![0], "description", "priority", "delivery", "pickup").ShouldBe("Ada 30 [3] [4]");
+    }
+
+    [Fact]
+    public void An_amount_beside_a_pickup_is_no_delivery() => Steps(
+        Solve(Round + ", 'capacity': [5]", "'jobs': [{ 'id': 1, 'location_index': 1, 'amount': [2], 'pickup': [1] }]"),
+        "load").ShouldBe(["start [0]", "job [1]", "end [1]"]);
+
+    [Fact]
+    public void Rows_with_equal_coordinates_come_back_with_them() => Steps(
+        Solve(
+            Round + ", 'start': [11.5, 48.123]",
+            "'jobs': [{ 'id': 1, 'location_index': 3, 'location': [11.5, 48.123] }]"),
+        "location").ShouldBe(["start [11.5,48.123]", "job [11.5,48.123]", "end [11.5,48.123]"]);
+
+    [Fact]
+    public void A_pickup_at_the_start_is_a_task_and_not_yet_aboard() => Steps(
+        Solve(Round + ", 'capacity': [5], 'max_tasks': 2", """
+            'jobs': [{ 'id': 1, 'location_index': 1 }], 'shipments': [{ 'amount': [1], 'priority': 1,
+              'pickup': { 'id': 1, 'location_index': 0 }, 'delivery': { 'id': 2, 'location_index': 1 } }]
+            """), "load").ShouldBe(["start [0]", "pickup [1]", "delivery [0]", "end [0]"]);
+
+    [Fact]
+    public void Priority_40_comes_before_2() => Steps(
+        Solve(Round + ", 'max_tasks': 1", """
+            'jobs': [{ 'id': 1, 'location_index': 1, 'priority': 2 }, { 'id': 2, 'location_index': 2, 'priority': 40 }]
+            """), "id").ShouldBe(["start", "job 2", "end"]);
+
+    [Fact]
+    public void The_longest_travel_time_is_named_as_the_reason() =>
+        Solve(Round + ", 'max_travel_time': 980", Job)["unassigned"]![0]!["reason"]!.ToString()
+            .ShouldContain("prevented by maxDriving: fits with 2 min more");
+
+    [Fact]
+    public void Breaks_before_and_after_the_tour_are_steps() => Steps(
+        Solve(Round + """
+            , 'breaks': [{ 'id': 7, 'service': 500, 'time_windows': [[0, 0]] },
+                         { 'id': 8, 'service': 60, 'time_windows': [[2000, 2000]] }, { 'id': 9, 'service': 40 }]
+            """, Job), "id", "arrival", "waiting_time")
+        .ShouldBe(["start 0 0", "break 7 0 0", "job 1 600 0", "break 8 1600 400", "break 9 2060 0", "end 2100 0"]);
+
+    [Fact]
+    public void A_vehicle_without_a_start_begins_at_its_first_job_and_waits_at_the_second() => Steps(
+        Solve("'end_index': 0", """
+            'jobs': [{ 'id': 1, 'location_index': 2, 'setup': 30, 'time_windows': [[0, 0]] },
+                     { 'id': 2, 'location_index': 3, 'time_windows': [[500, 600]] }]
+            """), "location_index", "arrival", "waiting_time")
+        .ShouldBe(["start 2 0 0", "job 2 0 0", "job 3 130 370", "end 0 600 0"]);
+
+    [Theory]
+    [InlineData("'max_task': 2", "left out 'max_task' (first in line 2: vehicles[0].max_task)")]
+    [InlineData("'costs': { 'per_task_hour': 9 }", "left out 'per_task_hour'")]
+    [InlineData("'capacity': ['2']", "numbers in quotes are read as numbers")]
+    [InlineData("'capacity': [null]", "an amount of null is taken as 0")]
+    [InlineData("'capacity': [true]", ":2:14: vehicles[0].capacity[0]: found 'true'")]
+    [InlineData("'breaks': [{ 'id': 1 }, { 'id': 1 }]", "an id is repeated")]
+    [InlineData("'time_window': [0, 900], 'breaks': [{ 'time_windows': [[950, 990]] }]", "left out a break outside")]
+    [InlineData("'time_window': [9, 8]", "expected an end that is not before the start")]
+    public void What_is_not_honoured_is_named(string field, string message)
+    {
+        Try("import", "vroom", Save("problem.json", Problem($"{Round},\n{field}", Job)), "--out", PathOf("day.yaml"));
+
+        (Said + _out).ShouldContain(message);
+    }
+
+    [Fact]
+    public void Routes_are_no_part_of_what_a_run_records() => StoredLayout
+        .OfRecordsWithout(typeof(LogisticsKind).Assembly, type => type.IsAssignableTo(typeof(IUnrecordedMessage)))
+        .ToString().ShouldNotMatch("TransportRequest|VehicleSpec|DutyLog");
+
+    [Theory]
+    [Trait("Category", "Long")]
+    [MemberData(nameof(Seeds))]
+    public void The_route_of_a_random_problem_keeps_all_rules(int seed)
+    {
+        RandomStream random = SomeLogistics.Stream(seed);
+        int[] Window(int from) => [from, from + random.NextInt(3000)];
+        Chore[] Chores(int count) => [.. Enumerable.Range(0, count).Select(id => new Chore(
+            id, random.NextInt(4), random.NextInt(600), [random.NextInt(3)], [random.NextInt(3)],
+            [random.NextInt(3) == 0 ? [0, 9000] : Window(random.NextInt(8000))]))];
+        (Chore[] jobs, Chore[] breaks, int most) = (Chores(8), Chores(random.NextInt(4)), 1500 + random.NextInt(5000));
+        string ends = ((string[])[Round, "'end_index': 1", "'start_index': 0", Round[..^1] + "2"])[seed % 4];
+
+        JsonNode plan = Solve(
+            Invariant($"{ends}, 'capacity': [5], 'time_window': [0, 9000], 'max_travel_time': {most}, 'max_tasks': 6, ")
+            + "'breaks': " + Chore.Json(breaks), "'jobs': " + Chore.Json(jobs));
+
+        foreach (JsonArray steps in plan["routes"]!.AsArray().Select(route => route!["steps"]!.AsArray()))
+        {
+            int[] Ids(string type) => [.. steps.Where(s => (string?)s!["type"] == type).Select(s => (int)s!["id"]!)];
+            Ids("break").ShouldBe(breaks.Select(rest => rest.Id), ignoreOrder: true);
+            Ids("job").Length.ShouldBe(8 - plan["unassigned"]!.AsArray().Count);
+            Ids("job").Length.ShouldBeLessThanOrEqualTo(6);
+            (int at, int time) = ((int)steps[0]!["location_index"]!, (int)steps[0]!["arrival"]!);
+            (int load, int driven) = (Ids("job").Sum(id => jobs[id].Delivery[0]), 0);
+            foreach (JsonNode? step in steps)
+            {
+                int Of(string field) => (int)step![field]!;
+                string type = (string)step!["type"]!;
+                Chore? chore = type == "job" ? jobs[Of("id")] : type == "break" ? breaks[Of("id")] : null;
+                int there = type == "job" ? chore!.LocationIndex : Of("location_index");
+                ((double)Of("arrival")).ShouldBe(time + Seconds[at][there], 1);
+                (time, driven, at) = (Of("arrival") + Of("waiting_time"), driven + Seconds[at][there], there);
+                time.ShouldBeInRange(chore?.TimeWindows[0][0] ?? 0, chore?.TimeWindows[0][1] ?? 9000);
+                time += chore?.Service ?? 0;
+                load += type == "job" ? chore!.Pickup[0] - chore.Delivery[0] : 0;
+                ((int)step["load"]![0]!, load <= 5, driven <= most).ShouldBe((load, true, true));
+            }
+        }
+    }
+
+    private static string Problem(string vehicle, string tasks) => $$"""
+        { 'vehicles': [{ 'id': 1, {{vehicle}} }], {{tasks}},
+          'matrices': { 'car': { 'durations': {{JsonSerializer.Serialize(Seconds)}} } } }
+        """.Replace('\'', '"');
+
+    private static string Fields(JsonNode? of, params string[] names) =>
+        string.Join(' ', names.Select(name => of![name]?.ToJsonString().Trim('"')).OfType<string>());
+
+    private static string[] Steps(JsonNode plan, params string[] names) =>
+        [.. plan["routes"]!.AsArray().Single()!["steps"]!.AsArray().Select(step => Fields(step, ["type", .. names]))];
+
+    private JsonNode Solve(string vehicle, string tasks)
+    {
+        Do("import", "vroom", Save("problem.json", Problem(vehicle, tasks)), "--out", PathOf("day.yaml"));
+        Do("run", PathOf("day.yaml"), "--host", "sequential", "--set", "reauction={ rounds: 20, dayRounds: 2 }");
+        _out.ToString().ShouldNotContain("audit finding");
+        return JsonNode.Parse(Export("plan.json"))!;
+    }
+
+    /// <summary>A job or a break.</summary>
+    private sealed record Chore(
+        int Id, int LocationIndex, int Service, int[] Delivery, int[] Pickup, int[][] TimeWindows)
+    {
+        private static readonly JsonSerializerOptions Snake =
+            new() { PropertyNamingPolicy = JsonNamingPolicy.SnakeCaseLower };
+
+        public static string Json(Chore[] chores) => JsonSerializer.Serialize(chores, Snake);
+    }
+}

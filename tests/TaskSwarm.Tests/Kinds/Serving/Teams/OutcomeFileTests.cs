@@ -1,0 +1,170 @@
+using System.Text.Json.Nodes;
+using Shouldly;
+using TaskSwarm.App;
+using Xunit;
+
+namespace TaskSwarm.Tests.Kinds.Serving.Teams;
+
+/// <summary>The forms of one record: on ten tasks, "small" is always wrong for 0.002 USD, and "large" is always right
+/// for 0.05 USD. With tokens, that is 1,000 read and 500 written, at 1 and 2, and at 20 and 60 USD a million.</summary>
+public sealed class OutcomeFileTests : TeamTest
+{
+    private const string TokenPrices = "model,input,output\nsmall,1,2\nlarge,20,60\n";
+
+    [Theory]
+    [InlineData("model,task,correct,usd", "small,#,0,0.002\nlarge,#,1,0.05")]
+    [InlineData("Model Name;Test Case;Result;Cost (USD)", "small;#;FAIL;0,002\nlarge;#;PASS;0,05")]
+    [InlineData("llm,question_id,is_correct,cost_cents", "small,#,False,0.2\nlarge,#,True,5")]
+    [InlineData("id,model,score,price,latency_ms", "#,small,20%,$0.002,800\n#,large,90%,$0.05,2100")]
+    [InlineData("id,small,small_cost,large,large_cost", "#,0,0.002,1,0.05")]
+    [InlineData("id,small correct,small cost,large correct,large cost", "#,no,0.002,yes,0.05")]
+    [InlineData("id,model,expected,prediction,cost", "#,small,42,41,0.002\n#,large,42,42.0,0.05")]
+    [InlineData("id,model,expected,prediction,cost", "#,small,1250,1.25,0.002\n#,large,1250,\"$1,250\",0.05")]
+    [InlineData("id,model,answer,response,cost", "#,small,D,A,0.002\n#,large,D,D,0.05")]
+    [InlineData("id,model,success,score,cost", "#,small,True,0,0.002\n#,large,True,1,0.05")]
+    [InlineData("id,model,passed,cost_per_1k_requests", "#,small,False,2\n#,large,True,50")]
+    [InlineData("id,model,ok,input_cost,output_cost", "#,small,0,0.001,0.001\n#,large,1,0.02,0.03")]
+    [InlineData("id,model,ok,spend,elapsed", "#,small,0,0.002,0 days 00:00:03.362000\n#,large,1,0.05,0:01:02")]
+    [InlineData("id,small_correct,large_correct,small_cost,large_cost,n_correct", "#,0,1,0.002,0.05,2")]
+    [InlineData(",correct,correct,cost,cost\nmodel,small,large,small,large\ntask,,,,", "#,0,1,0.002,0.05")]
+    [InlineData("id,model,passed,Cost per 1k requests (USD)", "#,small,False,2\n#,large,True,50")]
+    public void A_table_is_read_in_its_usual_forms(string titles, string rows) =>
+        ShouldBeTheRecord(Write("results.csv", Ten(titles, rows)));
+
+    [Theory]
+    [InlineData("id,small,large", "#,0,1", "model,price\nsmall,0.002\nlarge,0.05")]
+    [InlineData("id,model,ok,prompt_tokens,completion_tokens", "#,small,0,1000,500\n#,large,1,1000,500", TokenPrices)]
+    [InlineData(
+        "id,model,ok,input_tokens,output_tokens", "#,acme/small,0,1000,500\n#,acme/large,1,1000,500",
+        "Model,Input per 1K,Output per 1K\nsmall,0.001,0.002\nlarge,0.02,0.06")]
+    [InlineData(
+        "id,model,ok,input_tokens,output_tokens,reasoning_tokens", "#,small,0,1000,100,400\n#,large,1,1000,450,50",
+        TokenPrices)]
+    [InlineData(
+        "id,model,ok,usage.prompt_tokens,usage.completion_tokens,usage.total_tokens",
+        "#,small,0,1000,100,1500\n#,large,1,1000,500,1500", """
+        { "small": { "max_tokens": 4096, "input_cost_per_token": 1e-6, "output_cost_per_token": 2e-6 },
+          "large": { "max_tokens": 4096, "input_cost_per_token": 2e-5, "output_cost_per_token": 6e-5 } }
+        """)]
+    [InlineData("id,small,large,All,oracle", "#,0,1,0.5,1", "model,price\nsmall,0.002\nlarge,0.05")]
+    [InlineData("text,small,large", "#,[FAIL] (0.00) a,[PASS] (1.00) b", "model,price\nsmall,0.002\nlarge,0.05")]
+    [InlineData(
+        "id,model,ok,input_tokens,cache_read_input_tokens,cache_creation_input_tokens,output_tokens",
+        "#,small,0,300,2000,400,500\n#,large,1,1000,0,0,500", TokenPrices)]
+    public void Prices_come_from_a_second_table(string titles, string rows, string prices) =>
+        ShouldBeTheRecord(Write("results.csv", Ten(titles, rows)), "--prices", Write("prices.csv", prices));
+
+    [Fact]
+    public void Two_columns_can_name_a_model() => ShouldBeTheRecord(
+        Write("results.csv", Ten("id,model,effort,correct,cost", "#,one,low,0,0.002\n#,one,high,1,0.05")),
+        Set("outcomes.columns.model=[model, effort]"));
+
+    [Fact]
+    public void Results_of_promptfoo_are_read()
+    {
+        static string Result(int test, string model, bool passes, string cost) => $$"""
+            { "provider": { "id": "openai:{{model}}" }, "prompt": { "label": "Translate" }, "promptIdx": 0,
+              "testIdx": {{test}}, "vars": { "text": "sentence {{test}}" }, "success": {{(passes ? "true" : "false")}},
+              "cost": {{cost}}, "latencyMs": 900, "response": { "output": "phrase" } }
+            """;
+        IEnumerable<string> results = Enumerable.Range(0, 10)
+            .SelectMany(test => new[] { Result(test, "small", false, "0.002"), Result(test, "large", true, "0.05") });
+
+        ShouldBeTheRecord(Write(
+            "output.json", $$"""{ "evalId": "e", "results": { "results": [{{string.Join(',', results)}}] } }"""));
+    }
+
+    [Fact]
+    public void A_folder_of_Inspects_logs_is_read_without_the_tokens_of_graders()
+    {
+        foreach ((string model, string grade) in new[] { ("small", "I"), ("large", "C") })
+        {
+            IEnumerable<string> samples = Enumerable.Range(0, 10).Select(id => $$"""
+                { "id": {{id}}, "epoch": 1, "scores": { "match": { "value": "{{grade}}" } }, "model_usage": {
+                  "acme/grader": { "input_tokens": 9000, "output_tokens": 9000 },
+                  "acme/{{model}}": { "input_tokens": 1000, "output_tokens": 500 } } }
+                """);
+            Write($"logs/{model}.json", $$"""
+                { "eval": { "task": "quiz", "task_id": "x", "model": "acme/{{model}}" },
+                  "samples": [{{string.Join(',', samples)}}] }
+                """);
+        }
+
+        ShouldBeTheRecord(Path.Combine(_folder, "logs"), "--prices", Write("prices.csv", TokenPrices));
+    }
+
+    [Fact]
+    public void Samples_of_the_evaluation_harness_get_their_model_from_their_folder()
+    {
+        foreach ((string model, int score) in new[] { ("small", 0), ("large", 1) })
+        {
+            Write($"out/acme__{model}/samples_quiz_2026-01-02T03-04-05.678.jsonl", Table("", 10, id =>
+                $$"""{ "doc_id": {{id}}, "doc": {}, "filter": "none", "metrics": ["acc"], "acc": {{score}}.0 }"""));
+        }
+
+        ShouldBeTheRecord(
+            Path.Combine(_folder, "out"), "--prices", Write("prices.csv", "model,price\nsmall,0.002\nlarge,0.05"));
+    }
+
+    [Fact]
+    public void A_missing_pair_is_named_with_both_remedies()
+    {
+        string file = Write("gap.csv", Ten("id,small,large", "#,0,1") + "\nt11,1,");
+
+        string refusal = Refusal(file);
+
+        refusal.ShouldContain("no outcome for 1 of 22 pairs of a model and a task (large on t11)");
+        Metric(Run(file, Set("outcomes.missing=skip", "outcomes.learnFrom=2")), "outcomes.tasks").ShouldBe(8);
+        Metric(Run(file, Set("outcomes.missing=wrong", "outcomes.learnFrom=2")), "outcomes.tasks").ShouldBe(9);
+    }
+
+    [Theory]
+    [InlineData("id,small,large", "#,0,1", "outcomes.budget=0.1", "no price for large, small")]
+    [InlineData("id,model,score", "#,small,3\n#,large,9", "seed=1", "outcomes.rightFrom=SCORE")]
+    [InlineData("id,model,correct", "#,small,maybe\n#,large,1", "seed=1", "results.csv:2")]
+    [InlineData("id,model,correct,cost", "#,small,0,€2\n#,large,1,3", "seed=1", "US dollars")]
+    [InlineData("id,small,large", "#,0,1", "outcomes.learnFrom=10", "1 to 9")]
+    [InlineData("id,small,large", "#,0,1", "outcomes.votes=2", "does not have the answers")]
+    [InlineData("id,small,large", "#,0,1", "outcomes.models=[{ name: lrage }]", "large")]
+    public void What_cannot_be_run_is_refused_with_its_cause(string titles, string rows, string set, string cause) =>
+        Refusal(Write("results.csv", Ten(titles, rows)), Set(set)).ShouldContain(cause);
+
+    [Fact]
+    public void A_column_that_names_the_best_model_describes_no_task()
+    {
+        string table = Table("id,winner,a,b", 40, id => $"t{id},{(id % 2 == 0 ? "a" : "b")},{1 - (id % 2)},{id % 2}");
+
+        Metric(Run(Write("results.csv", table)), "outcomes.correct.share").ShouldBeLessThan(0.6);
+    }
+
+    [Fact]
+    public void A_flag_of_the_tasks_that_is_taken_for_a_model_gets_a_warning()
+    {
+        Run(Write("results.csv", Ten("id,small-1,large-2,multi_turn", "#,0,1,1")));
+
+        _error.ToString().ShouldContain("warning: if multi_turn is none, list the models");
+    }
+
+    [Fact]
+    public void The_trajectory_of_a_dark_drone_is_a_flight_although_its_columns_could_be_scores()
+    {
+        string file = Write(
+            "drone.csv", "Time [msec],x [m],y [m],z [m],Red,Green,Blue\n0,0,0,0,0,0,0\n2000,0,0,1,0,0,0\n");
+
+        ((string?)Json(ExitCode.Done, "run", file, "--store", "none")["kind"]).ShouldBe("formation-flight");
+    }
+
+    private static string Ten(string titles, string rows) =>
+        Table(titles, 10, id => $"{rows.Replace("#", $"t{id}", StringComparison.Ordinal)}");
+
+    private void ShouldBeTheRecord(string path, params string[] options)
+    {
+        JsonNode run = Run(path, ["--budget", "0.002", .. options]);
+
+        Metric(run, "outcomes.tasks").ShouldBe(8);
+        Metric(run, "outcomes.correct.share").ShouldBe(0);
+        Metric(run, "outcomes.cost.per.task.usd").ShouldBe(0.002, tolerance: 1e-9);
+        Metric(run, "outcomes.best.correct.share").ShouldBe(1);
+        Metric(run, "outcomes.best.cost.per.task.usd").ShouldBe(0.05, tolerance: 1e-9);
+    }
+}
