@@ -1,10 +1,3 @@
-using TaskSwarm;
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Faults;
-using TaskSwarm.Kernel.Negotiation;
-using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Kernel.Time;
-
 // Machines bid their completion time on orders. The fastest machine fails for good; the others take over its orders.
 var swarm = new Swarm(seed: 42, latency: 20.Milliseconds());
 IReadOnlyList<AgentId> machines = swarm.Add("machine", 5, i => new Machine(speed: 1 + i));

@@ -1,8 +1,3 @@
-using TaskSwarm;
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Events;
-using TaskSwarm.Kernel.Time;
-
 // Twenty couriers fetch parcels from a dispatcher, one at a time, and deliver them somewhere in the city.
 var swarm = new Swarm(seed: 42, latency: 20.Milliseconds());
 AgentId dispatcher = swarm.Add("dispatcher", () => new Dispatcher());

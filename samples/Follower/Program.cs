@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Events;
-
 // Follows a run with Akka.Persistence.Query, from its first event until it ends. Only the serializer is TaskSwarm's.
 // Runs without epochs, and those that ended before format 4 of the store, do not mark their end.
 using System.Text.Json;

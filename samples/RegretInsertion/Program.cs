@@ -1,6 +1,3 @@
-using TaskSwarm;
-using TaskSwarm.Allocation;
-
 // The program taskswarm with a custom strategy.
 return await TaskSwarmApp.Create(args).AddStrategy<RegretInsertion>().RunAsync();
 

@@ -1,6 +1,5 @@
 using System.Globalization;
 using Akka.Actor;
-using Akka.Actor.Internal;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Runs;
@@ -8,23 +7,25 @@ using TaskSwarm.Kernel.Runs;
 namespace TaskSwarm.Actors;
 
 /// <summary>
-/// The actors of a run: <c>/user/runs/RUN/region-K/SQUAD/AGENT</c>. The threads that execute the regions hand the turns
-/// to the agents' actors; between two windows, the supervisors act on what has crashed.
+/// The actors of a run: <c>/user/runs/RUN/region-K/SQUAD/AGENT</c>. The threads that execute the regions tell the
+/// agents' actors their turns; between two windows, the supervisors act on what has crashed.
 /// </summary>
 internal sealed class ActorTree : ITurnCaller, IDisposable
 {
     private readonly RunCore _run;
     private readonly int _regions;
-    private readonly SquadTree _squads;
     private readonly RunSystem _system;
-    private readonly LocalActorRef _root;
-    private readonly SortedDictionary<(int Region, int Squad), LocalActorRef> _supervisors = [];
+    private readonly IActorRef _root;
+    private readonly Deploy _deploy;
+    private readonly Dictionary<SquadSeat, IActorRef?> _supervisors = [];
     private readonly RegionTurns[] _turns;
     private readonly RunPace? _pace;
 
     /// <summary>For each agent, the outside actor that last sent it a message.</summary>
     private readonly SortedDictionary<int, (IActorRef Outside, IActorRef Agent)> _writers = [];
-    private (AgentActorCell? Cell, AgentActor? Actor)[] _actors = [];
+
+    /// <summary>By agent; null for one that has stopped, or that another node executes.</summary>
+    private IActorRef?[] _actors = [];
     private int _known;
 
     /// <summary>Creates the actors of all agents that this process executes. Without a <paramref name="pace"/>,
@@ -34,10 +35,11 @@ internal sealed class ActorTree : ITurnCaller, IDisposable
     {
         _run = run;
         _pace = pace;
-        _squads = new SquadTree(run.Simulation.Squads);
-        _system = RunSystem.Of(options);
-        Dispatcher = new HostDispatcher(System);
-        _root = _system.AddRun(options.RunName, path => Supervisor(_system.Runs, path, SquadTree.Region));
+        Squads = new SquadTree(run.Simulation.Squads);
+        _system = new RunSystem(options);
+        Dispatcher = _system.Runs.RentDispatcher();
+        _deploy = Deploy.Local.WithDispatcher(Dispatcher.Id).WithMailbox(HostMailbox.Id);
+        _root = _system.Runs.StartRun(SupervisorProps(SquadSeat.Run), options.RunName);
 
         // A run that adapts its regions has at most one for each worker; its agents keep their addresses.
         _regions = options.AdaptsRegions ? options.Workers : run.Regions.Count;
@@ -46,17 +48,15 @@ internal sealed class ActorTree : ITurnCaller, IDisposable
         Follow();
     }
 
-    public ActorSystemImpl System => _system.System;
+    public SquadTree Squads { get; }
 
     public HostDispatcher Dispatcher { get; }
-
-    public LazyMailbox Mailboxes { get; } = new();
 
     /// <summary>Creates the actors of agents that were spawned, or came here, in the last window.</summary>
     /// <exception cref="InvalidOperationException">The actor system has ended.</exception>
     public void Follow()
     {
-        if (_root.Cell.IsTerminated)
+        if (_supervisors[SquadSeat.Run] is null)
         {
             throw new InvalidOperationException("The actor system of the run has been terminated.");
         }
@@ -75,13 +75,9 @@ internal sealed class ActorTree : ITurnCaller, IDisposable
         for (; _known < agents; _known++)
         {
             AgentCell agent = _run.Cells[_known];
-            if (_run.IsLocal(agent.Id) && _actors[_known].Cell is null && agent.Status != AgentStatus.Stopped)
+            if (_run.IsLocal(agent.Id) && _actors[_known] is null && agent.Status != AgentStatus.Stopped)
             {
-                // One after the other, so that the parts of an actor lie near each other in memory.
-                LocalActorRef squad = SupervisorOf(RegionOf(agent.Id, agents), agent.Squad);
-                squad.AddChild(
-                    _squads.ElementOf(agent.Squad, agent.Name), path => new AgentRef(this, agent, squad, path));
-                Dispatcher.Process();
+                StartActor(agent, RegionOf(agent.Id, agents));
             }
         }
     }
@@ -91,29 +87,26 @@ internal sealed class ActorTree : ITurnCaller, IDisposable
     {
         foreach (AgentCell agent in _run.Cells.Where(agent => !_run.IsLocal(agent.Id)))
         {
-            _actors[agent.Id.Index].Cell?.Stop();
-            Dispatcher.Process();
+            _actors[agent.Id.Index]?.Tell(PoisonPill.Instance, ActorRefs.NoSender);
         }
 
+        Dispatcher.Process();
         _known = 0;
     }
 
     /// <summary>Registers an agent's actor; null when it has stopped.</summary>
-    public void Seat(AgentId agent, AgentActorCell? cell, AgentActor? actor) =>
-        _actors[agent.Index] = (cell, actor);
+    public void Seat(AgentId agent, IActorRef? actor) => _actors[agent.Index] = actor;
 
-    public AgentCrash? Call(AgentCell agent, RegionCore region) => _actors[agent.Id.Index].Cell is AgentActorCell actor
+    /// <summary>Registers a supervisor; null when it has stopped.</summary>
+    public void Seat(SquadSeat seat, IActorRef? supervisor) => _supervisors[seat] = supervisor;
+
+    public AgentCrash? Call(AgentCell agent, RegionCore region) => _actors[agent.Id.Index] is { } actor
         ? TurnsOf(region).Begin.Pass(actor)
         : agent.TakeTurn(region); // It has stopped; the kernel counts what still arrives.
 
+    /// <summary>Nothing: how Akka lays out an actor is its own affair.</summary>
     public void ReadAhead(ReadOnlySpan<int> agents)
     {
-        foreach (int agent in agents)
-        {
-            ref readonly (AgentActorCell? Cell, AgentActor? Actor) seat = ref _actors[agent];
-            ProcessorCache.ReadObject(seat.Cell, 176);
-            ProcessorCache.ReadObject(seat.Actor);
-        }
     }
 
     /// <summary>Has the supervisors act on an agent's crash; then the agent handles the rest of its window.</summary>
@@ -121,26 +114,24 @@ internal sealed class ActorTree : ITurnCaller, IDisposable
     public AgentCrash? GoOn(AgentCell agent, RegionCore region)
     {
         Dispatcher.Process();
-        return _actors[agent.Id.Index].Cell is AgentActorCell actor
-            ? TurnsOf(region).GoOn.Pass(actor)
-            : agent.Resume(region);
+        return _actors[agent.Id.Index] is { } actor ? TurnsOf(region).GoOn.Pass(actor) : agent.Resume(region);
     }
 
     /// <summary>The actor of an agent; null if the run has none of this name, or if it has stopped.</summary>
     public IActorRef? Find(string agent) =>
-        Array.Find(_actors, actor => (actor.Cell?.Self as AgentRef)?.Agent.Name == agent).Cell?.Self;
+        _actors.Where((actor, index) => actor is not null && _run.Cells[index].Name == agent).FirstOrDefault();
 
     /// <summary>Takes a message from outside for an agent; its answers go to the sender.</summary>
     /// <returns>False if the run cannot take it, since other nodes execute a part of it.</returns>
-    public bool Deliver(AgentRef agent, IMessage message, IActorRef sender)
+    public bool Deliver(AgentId agent, IActorRef actor, IMessage message, IActorRef sender)
     {
         if (!_run.IsWhole)
         {
             return false;
         }
 
-        _writers[agent.Agent.Id.Index] = (sender, agent);
-        _run.Deliver(agent.Agent.Id, message, _pace?.Now ?? _run.Now);
+        _writers[agent.Index] = (sender, actor);
+        _run.Deliver(agent, message, _pace?.Now ?? _run.Now);
         return true;
     }
 
@@ -165,34 +156,54 @@ internal sealed class ActorTree : ITurnCaller, IDisposable
     private RegionTurns TurnsOf(RegionCore region)
     {
         RegionTurns? turns = _turns[region.Number];
-        return turns?.Region == region ? turns : _turns[region.Number] = new RegionTurns(region, _root);
+        return turns?.Region == region ? turns : _turns[region.Number] = new RegionTurns(region);
     }
 
-    private LocalActorRef SupervisorOf(int region, int squad)
+    private void StartActor(AgentCell agent, int region)
     {
-        if (!_supervisors.TryGetValue((region, squad), out LocalActorRef? supervisor))
+        Props props = ActorProps.Of(() => new AgentActor(this, agent)).WithDeploy(_deploy);
+        Start(SupervisorOf(new SquadSeat(region, agent.Squad)), props, Squads.ElementOf(agent.Squad, agent.Name));
+    }
+
+    /// <summary>The supervisor of a squad in a region, which is started at first use.</summary>
+    private IActorRef SupervisorOf(SquadSeat seat)
+    {
+        if (_supervisors.GetValueOrDefault(seat) is { } known)
         {
-            bool isRegion = squad == SquadTree.Region;
-            LocalActorRef parent = isRegion ? _root : SupervisorOf(region, _squads.ParentOf(squad));
-            supervisor = parent.AddChild(
-                isRegion ? string.Create(CultureInfo.InvariantCulture, $"region-{region}") : _squads.ElementOf(squad),
-                path => Supervisor(parent, path, squad));
-            _supervisors.Add((region, squad), supervisor);
+            return known;
         }
 
-        return supervisor;
+        if (seat.Squad == SquadTree.Region)
+        {
+            Start(_root, SupervisorProps(seat), string.Create(CultureInfo.InvariantCulture, $"region-{seat.Region}"));
+        }
+        else
+        {
+            IActorRef parent = SupervisorOf(seat with { Squad = Squads.ParentOf(seat.Squad) });
+            Start(parent, SupervisorProps(seat), Squads.ElementOf(seat.Squad));
+        }
+
+        return _supervisors.GetValueOrDefault(seat)
+            ?? throw new InvalidOperationException("The actor system of the run has been terminated.");
     }
 
-    private LocalActorRef Supervisor(LocalActorRef parent, ActorPath path, int squad) => new(
-        System, ActorProps.Of(() => new SquadSupervisor(_squads, squad)), Dispatcher, Mailboxes, parent, path);
+    private Props SupervisorProps(SquadSeat seat) =>
+        ActorProps.Of(() => new SquadSupervisor(this, seat)).WithDeploy(_deploy);
+
+    /// <summary>When it returns, the new actor has taken its seat.</summary>
+    private void Start(IActorRef parent, Props props, string name)
+    {
+        parent.Tell(new StartChild(props, name), ActorRefs.NoSender);
+        Dispatcher.Process();
+    }
 
     /// <summary>The messages by which a region has agents take or continue their turns.</summary>
-    private sealed class RegionTurns(RegionCore region, IActorRef sender)
+    private sealed class RegionTurns(RegionCore region)
     {
         public RegionCore Region => region;
 
-        public AgentTurn Begin { get; } = new(region, goesOn: false, sender);
+        public AgentTurn Begin { get; } = new(region, goesOn: false);
 
-        public AgentTurn GoOn { get; } = new(region, goesOn: true, sender);
+        public AgentTurn GoOn { get; } = new(region, goesOn: true);
     }
 }

@@ -1,11 +1,8 @@
 using Akka.Actor;
-using Akka.Actor.Internal;
-using Akka.Dispatch;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Runs;
-using Envelope = Akka.Actor.Envelope;
 
 namespace TaskSwarm.Actors;
 
@@ -13,135 +10,82 @@ namespace TaskSwarm.Actors;
 /// The Akka actor of one agent, from the start of its life to its end. It receives each window's turn as one message
 /// and throws the agent's crash, so that Akka's supervision restarts or stops it.
 /// </summary>
-internal sealed class AgentActor : ActorBase
+internal sealed class AgentActor(ActorTree tree, AgentCell agent) : ActorBase
 {
-    private readonly AgentRef _self;
-    private readonly AgentCell _agent;
-
-    /// <summary>Called by Akka, also for each restart.</summary>
-    public AgentActor()
+    protected override bool Receive(object message)
     {
-        _self = (AgentRef)Self;
-        _agent = _self.Agent;
-        var cell = (AgentActorCell)_self.Cell;
-        cell.Seat(this);
-        _self.Tree.Seat(_agent.Id, cell, this);
-    }
-
-    public void Receive(AgentTurn turn)
-    {
-        if (turn.Give(_agent) is AgentCrash crash)
+        if (message is not AgentTurn turn)
         {
-            throw new AgentCrashException(_agent, crash);
+            // It comes from outside the run, between two windows.
+            return message is IMessage sent && tree.Deliver(agent.Id, Self, sent, Sender);
         }
 
-        if (_agent.Status == AgentStatus.Stopped)
+        if (turn.Give(agent) is AgentCrash crash)
         {
-            _self.Stop();
+            throw new AgentCrashException(agent, crash);
         }
+
+        if (agent.Status == AgentStatus.Stopped)
+        {
+            Context.Stop(Self);
+        }
+
+        return true;
     }
 
-    /// <summary>Takes a message from outside the run, between two windows.</summary>
-    protected override bool Receive(object message) =>
-        message is IMessage sent && _self.Tree.Deliver(_self, sent, Sender);
+    protected override void PreStart() => tree.Seat(agent.Id, Self);
 
     /// <summary>No cleanup: the agent's state is in its cell, and the kernel decides what survives.</summary>
     protected override void PreRestart(Exception reason, object message)
     {
     }
 
-    protected override void PostStop() => _self.Tree.Seat(_agent.Id, null, null);
+    protected override void PostStop() => tree.Seat(agent.Id, null);
 }
 
 /// <summary>
-/// The Akka cell of an agent's actor. It passes turns straight to the actor, skipping Akka's look-up of behaviours and
-/// of log and timer settings, which takes as long as a short turn.
+/// Region to agent: take your turn of the window. Each region has one such message, which it tells one actor after
+/// another. It never leaves the region's thread, so it can carry the outcome back; a reply would double the messages.
 /// </summary>
-internal sealed class AgentActorCell(
-    ActorSystemImpl system, IInternalActorRef self, Props props, MessageDispatcher dispatcher, IInternalActorRef parent)
-    : ActorCell(system, self, props, dispatcher, parent)
+/// <param name="region">The region.</param>
+/// <param name="goesOn">Whether it resumes a turn that a crash has interrupted.</param>
+internal sealed class AgentTurn(RegionCore region, bool goesOn) : INoSerializationVerificationNeeded
 {
-    private AgentActor? _seated;
-
-    /// <summary>Sets the current incarnation of the actor.</summary>
-    public void Seat(AgentActor actor) => _seated = actor;
-
-    protected override void ReceiveMessage(object message)
-    {
-        if (message is AgentTurn turn)
-        {
-            _seated!.Receive(turn);
-        }
-        else
-        {
-            base.ReceiveMessage(message);
-        }
-    }
-}
-
-internal sealed class AgentRef(ActorTree tree, AgentCell agent, LocalActorRef supervisor, ActorPath path)
-    : LocalActorRef(tree.System, AgentProps, tree.Dispatcher, tree.Mailboxes, supervisor, path)
-{
-    private static readonly Props AgentProps = ActorProps.Of(static () => new AgentActor());
-
-    public ActorTree Tree => tree;
-
-    public AgentCell Agent => agent;
-
-    protected override ActorCell NewActorCell(
-        ActorSystemImpl system, IInternalActorRef self, Props props, MessageDispatcher dispatcher,
-        IInternalActorRef supervisor) => new AgentActorCell(system, self, props, dispatcher, supervisor);
-}
-
-/// <summary>
-/// Region to agent: take your turn of the window. Each region has one such message, which it hands to one actor after
-/// another.
-/// </summary>
-internal sealed class AgentTurn : INotInfluenceReceiveTimeout
-{
-    private readonly RegionCore _region;
-    private readonly bool _goesOn;
-    private readonly Envelope _envelope;
+    private bool _isTaken;
     private AgentCrash? _crash;
     private Exception? _error;
 
-    /// <summary>With <paramref name="goesOn"/>, the message resumes turns that a crash has interrupted.</summary>
-    public AgentTurn(RegionCore region, bool goesOn, IActorRef sender) =>
-        (_region, _goesOn, _envelope) = (region, goesOn, new Envelope(this, sender));
-
-    /// <summary>Hands the turn to an actor, on the calling thread.</summary>
+    /// <summary>Tells it to an actor, which the <see cref="HostDispatcher"/> runs on the calling thread.</summary>
     /// <returns>The agent's crash, which has been reported to the actor's supervisor; null when all events are
     /// handled.</returns>
-    public AgentCrash? Pass(ActorCell actor)
+    /// <exception cref="InvalidOperationException">Something outside the run has suspended the actor.</exception>
+    public AgentCrash? Pass(IActorRef actor)
     {
-        actor.Invoke(_envelope);
-        return _crash is null && _error is null ? null : Outcome();
+        _isTaken = false;
+        actor.Tell(this, ActorRefs.NoSender);
+        if (!_isTaken)
+        {
+            throw new InvalidOperationException($"The actor {actor.Path} was killed or is being stopped.");
+        }
+
+        return _error is null ? _crash : throw _error;
     }
 
     /// <summary>Called by the actor.</summary>
     public AgentCrash? Give(AgentCell agent)
     {
+        _isTaken = true;
         try
         {
-            return (_goesOn ? agent.Resume(_region) : agent.TakeTurn(_region)) is AgentCrash crash
-                ? _crash = crash
-                : null;
+            _crash = goesOn ? agent.Resume(region) : agent.TakeTurn(region);
+            return _crash;
         }
         catch (Exception error)
         {
+            // An error of the runtime itself has to end the run; Akka would only log it.
             _error = error;
-            throw;
+            return null;
         }
-    }
-
-    /// <summary>Akka catches what an actor throws. An error of the runtime itself has to end the run.</summary>
-    private AgentCrash? Outcome()
-    {
-        AgentCrash? crash = _crash;
-        Exception? error = _error;
-        _crash = null;
-        _error = null;
-        return error is null ? crash : throw error;
     }
 }
 

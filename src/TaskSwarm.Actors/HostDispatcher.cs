@@ -1,74 +1,91 @@
 using System.Collections.Concurrent;
 using Akka.Actor;
+using Akka.Configuration;
 using Akka.Dispatch;
-using Akka.Dispatch.MessageQueues;
+using Akka.Dispatch.SysMsg;
 
 namespace TaskSwarm.Actors;
 
 /// <summary>
-/// Dispatcher of a run's actors: their mailboxes are processed by the thread that drives the run, between the turns of
-/// two windows. So no lock is needed between supervision and turns, and none of them waits for another thread.
+/// The dispatcher of one run's actors. It has no threads. A turn is processed at once, by the worker that tells it, as
+/// with Akka's calling-thread dispatcher. All other messages wait until the thread that drives the run calls
+/// <see cref="Process"/> between two windows. So supervision and outsiders never meet a turn, and nothing needs a lock.
 /// </summary>
 internal sealed class HostDispatcher : MessageDispatcher
 {
-    private readonly ConcurrentQueue<IRunnable> _due = new();
+    private readonly ConcurrentQueue<(ActorCell Receiver, Envelope Envelope, SystemMessage? System)> _held = new();
 
-    public HostDispatcher(ActorSystem system)
-        : base(new Settings(system)) => Id = "taskswarm.host-dispatcher";
+    private HostDispatcher(Registration registration, string id)
+        : base(registration)
+    {
+        Id = id;
+    }
 
-    /// <summary>Processes all messages of supervision, and those that came from outside the run.</summary>
+    /// <summary>Makes a dispatcher known to an actor system, for props with this id.</summary>
+    public static HostDispatcher Register(ActorSystem system, string id)
+    {
+        var registration = new Registration(system, id);
+        system.Dispatchers.RegisterConfigurator(id, registration);
+        return registration.Dispatcher();
+    }
+
+    /// <summary>Processes the messages of supervision, and those from outside the run.</summary>
     public void Process()
     {
-        while (_due.TryDequeue(out IRunnable? mailbox))
+        while (_held.TryDequeue(out (ActorCell Receiver, Envelope Envelope, SystemMessage? System) message))
         {
-            mailbox.Run();
+            if (message.System is null)
+            {
+                base.Dispatch(message.Receiver, message.Envelope);
+            }
+            else
+            {
+                base.SystemDispatch(message.Receiver, message.System);
+            }
         }
     }
 
-    protected override void ExecuteTask(IRunnable run) => _due.Enqueue(run);
+    public override void Dispatch(ActorCell cell, Envelope envelope)
+    {
+        // What is sent to an actor that has stopped is a dead letter, also after the run.
+        if (envelope.Message is AgentTurn || cell.IsTerminated)
+        {
+            base.Dispatch(cell, envelope);
+        }
+        else
+        {
+            _held.Enqueue((cell, envelope, null));
+        }
+    }
+
+    public override void SystemDispatch(ActorCell cell, SystemMessage message)
+    {
+        if (cell.IsTerminated)
+        {
+            base.SystemDispatch(cell, message);
+        }
+        else
+        {
+            _held.Enqueue((cell, default, message));
+        }
+    }
+
+    protected override void ExecuteTask(IRunnable run) => run.Run();
 
     protected override void Shutdown()
     {
     }
 
-    private sealed class Settings(ActorSystem system)
-        : MessageDispatcherConfigurator(system.Dispatchers.DefaultDispatcherConfig, system.Dispatchers.Prerequisites)
+    private sealed class Registration : MessageDispatcherConfigurator
     {
-        public override MessageDispatcher Dispatcher() =>
-            throw new NotSupportedException("Only the host creates this dispatcher.");
-    }
-}
+        private readonly HostDispatcher _dispatcher;
 
-/// <summary>
-/// Mailboxes that take no memory for messages until there is one: turns do not pass through them.
-/// </summary>
-internal sealed class LazyMailbox() : MailboxType(null, null)
-{
-    public override IMessageQueue Create(IActorRef owner, ActorSystem system) => new Queue();
-
-    private sealed class Queue : IMessageQueue
-    {
-        private ConcurrentQueue<Envelope>? _messages;
-
-        public bool HasMessages => _messages is { IsEmpty: false };
-
-        public int Count => _messages?.Count ?? 0;
-
-        public void Enqueue(IActorRef receiver, Envelope envelope) =>
-            LazyInitializer.EnsureInitialized(ref _messages).Enqueue(envelope);
-
-        public bool TryDequeue(out Envelope envelope)
+        public Registration(ActorSystem system, string id)
+            : base(ConfigurationFactory.ParseString($"id = \"{id}\""), system.Dispatchers.Prerequisites)
         {
-            envelope = default;
-            return _messages?.TryDequeue(out envelope) == true;
+            _dispatcher = new HostDispatcher(this, id);
         }
 
-        public void CleanUp(IActorRef owner, IMessageQueue deadletters)
-        {
-            while (TryDequeue(out Envelope left))
-            {
-                deadletters.Enqueue(owner, left);
-            }
-        }
+        public override HostDispatcher Dispatcher() => _dispatcher;
     }
 }

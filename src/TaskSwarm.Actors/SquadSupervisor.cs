@@ -8,11 +8,24 @@ namespace TaskSwarm.Actors;
 /// Supervises one squad's agents in one region, and the nested squads; or, as <see cref="SquadTree.Region"/>, a region
 /// or a run. Its children survive its own restart, so that a squad's restart restarts every member.
 /// </summary>
-internal sealed class SquadSupervisor(SquadTree squads, int squad) : ActorBase
+internal sealed class SquadSupervisor(ActorTree tree, SquadSeat seat) : ActorBase
 {
-    protected override SupervisorStrategy SupervisorStrategy() => new SquadStrategy(squads, squad);
+    protected override SupervisorStrategy SupervisorStrategy() => new SquadStrategy(tree.Squads, seat.Squad);
 
-    protected override bool Receive(object message) => false;
+    protected override void PreStart() => tree.Seat(seat, Self);
+
+    protected override void PostStop() => tree.Seat(seat, null);
+
+    protected override bool Receive(object message)
+    {
+        if (message is not StartChild start)
+        {
+            return false;
+        }
+
+        Context.ActorOf(start.Props, start.Name);
+        return true;
+    }
 
     /// <summary>Keeps the children: Akka's default would stop the members instead of restarting them.</summary>
     protected override void PreRestart(Exception reason, object message)
@@ -20,15 +33,23 @@ internal sealed class SquadSupervisor(SquadTree squads, int squad) : ActorBase
     }
 }
 
+/// <summary>The place of a supervisor: a squad in a region.</summary>
+internal readonly record struct SquadSeat(int Region, int Squad)
+{
+    /// <summary>That of the run's own actor, above the regions.</summary>
+    public static SquadSeat Run => new(-1, SquadTree.Region);
+}
+
+/// <summary>Host to supervisor: create an actor below you.</summary>
+internal sealed record StartChild(Props Props, string Name) : INoSerializationVerificationNeeded;
+
 /// <summary>
 /// Applies the kernel's directive for a simulated crash. The kernel handles retry limits and back-off in simulated
 /// time, so Akka's are off. Any other exception is a runtime failure: it is escalated and ends the run.
 /// </summary>
-internal sealed class SquadStrategy(SquadTree squads, int supervisor) : OneForOneStrategy(_ => Directive.Escalate)
+internal sealed class SquadStrategy(SquadTree squads, int supervisor) : OneForOneStrategy(
+    failure => failure is AgentCrashException crash ? squads.Decide(supervisor, crash) : Directive.Escalate)
 {
-    protected override Directive Handle(IActorRef child, Exception exception) =>
-        exception is AgentCrashException crash ? squads.Decide(supervisor, crash) : Directive.Escalate;
-
     protected override void LogFailure(IActorContext context, IActorRef child, Exception cause, Directive directive)
     {
         if (context.System.Log.IsDebugEnabled)

@@ -147,7 +147,7 @@ internal sealed class InsertionCandidates(RoutingModel model, RandomStream rando
             if (cost - next.Cost < _bound && k >= firstDelivery
                 && Instant.Max(ready, here.Head.Leave) + _delivery.Service <= next.Latest + next.Stay)
             {
-                TryDelivery(new Detour(here), k, k, halts[first].SpareRange);
+                TryDelivery(new RouteDetour(here), k, k, halts[first].SpareRange);
             }
         }
     }
@@ -161,7 +161,7 @@ internal sealed class InsertionCandidates(RoutingModel model, RandomStream rando
         int last = halts[first].LastOfTour;
         for (int i = first; i <= last && halts[i].Head.Leave <= _pickup.Due; i++)
         {
-            var detour = new Detour(halts[i]);
+            var detour = new RouteDetour(halts[i]);
             if ((i > first && _route.IsLoadedTogether(i, _pickup)) || !Visit(ref detour, _pickup))
             {
                 continue;
@@ -187,7 +187,7 @@ internal sealed class InsertionCandidates(RoutingModel model, RandomStream rando
 
     /// <summary>Kept out of the scans' loops, whose variables then stay in registers.</summary>
     [MethodImpl(MethodImplOptions.NoInlining)]
-    private void TryDelivery(Detour detour, int pickup, int delivery, Distance spareRange)
+    private void TryDelivery(RouteDetour detour, int pickup, int delivery, Distance spareRange)
     {
         if (Visit(ref detour, _delivery) && Rejoin(ref detour, delivery + 1) && detour.Distance <= spareRange)
         {
@@ -201,7 +201,7 @@ internal sealed class InsertionCandidates(RoutingModel model, RandomStream rando
         SearchVehicle vehicle = _route.Vehicle;
 
         // The smallest unit of cost more lets a place in a tour win over an equally cheap tour of its own.
-        var detour = new Detour(_route.Halts[halt]) { Cost = vehicle.Spec.FixedCost + 1 };
+        var detour = new RouteDetour(_route.Halts[halt]) { Cost = vehicle.Spec.FixedCost + 1 };
         LoadVector capacity = vehicle.Spec.Capacity;
         if (detour.Cost >= _bound || !_carried.FitsIn(capacity) || !_collected.FitsIn(capacity))
         {
@@ -221,14 +221,14 @@ internal sealed class InsertionCandidates(RoutingModel model, RandomStream rando
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private bool Visit(ref Detour detour, Node node)
+    private bool Visit(ref RouteDetour detour, Node node)
     {
         SearchVehicle vehicle = _route.Vehicle;
         return detour.Visit(vehicle, vehicle.TripBetween(detour.Last.At.Node, node.At.Node), node);
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private bool Rejoin(ref Detour detour, int index)
+    private bool Rejoin(ref RouteDetour detour, int index)
     {
         SearchVehicle vehicle = _route.Vehicle;
         ref Halt halt = ref _route.Halts[index];

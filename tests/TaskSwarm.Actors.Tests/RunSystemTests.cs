@@ -18,11 +18,11 @@ public sealed class RunSystemTests
                 () =>
                 {
                     begin.SignalAndWait();
-                    return RunSystem.Of(new ActorHostOptions { System = system });
+                    return new RunSystem(new ActorHostOptions { System = system });
                 },
                 CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default)));
 
-            found.Select(runs => runs.Runs).Distinct().Count().ShouldBe(1);
+            found.Select(run => run.Runs.Runs).Distinct().Count().ShouldBe(1);
         }
     }
 }

@@ -15,11 +15,16 @@ public sealed partial class TidyTests
         "HealthEndpoint.get_Address",
     ];
 
+    /// <summary>C# wants these beside the opposite operators, which are used.</summary>
+    private static readonly string[] Opposites =
+        ["Duration.op_LessThan", "Duration.op_LessThanOrEqual", "Distance.op_GreaterThanOrEqual"];
+
     /// <summary>Events and messages keep their names, which digests and stored runs contain.</summary>
     private static readonly string[] StoredTwins = ["RequestAnswered", "StepTimer"];
 
     [Fact]
-    public void Every_declaration_outside_the_public_API_is_used() => DeadCode.Find().Except(ForTests).ShouldBeEmpty();
+    public void Every_declaration_outside_the_public_API_is_used() =>
+        DeadCode.Find().Except([.. ForTests, .. Opposites]).ShouldBeEmpty();
 
     [Fact]
     public void A_class_in_more_than_two_files_says_why() => (

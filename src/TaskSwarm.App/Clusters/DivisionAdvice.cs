@@ -23,27 +23,33 @@ internal static class DivisionAdvice
         int nodes = Math.Max(cluster.Nodes, cluster.JoinsCluster ? 2 : 1);
 
         // Crews and fleets, in which a dispatcher takes part in every award.
-        int dispatchers = simulation is { Forks: not null, PeerWorld: null }
+        if (nodes < 2 || WhyNot(simulation, nodes) is not { } why)
+        {
+            return null;
+        }
+
+        return $"warning: dividing {simulation.Name} among nodes will not pay: {why} "
+            + "Any scenario gains with many runs: compare, sweep or stress.";
+    }
+
+    private static string? WhyNot(Simulation simulation, int nodes)
+    {
+        int dispatchers = simulation is { Forks.Lists: not null, PeerWorld: null }
             ? simulation.Agents.Count(static agent => agent.IsLeader)
             : 0;
-        string? why = null;
-        if (nodes < 2)
+        if (dispatchers > 0 && dispatchers < nodes)
         {
-            why = null;
+            string through = dispatchers == 1 ? "one dispatcher" : $"{dispatchers} dispatchers";
+            string remedy = " A large fleet gains with a district or two for each node: --set districts=N.";
+            return $"its tasks pass through {through}.{(simulation.Days is null ? "" : remedy)}";
         }
-        else if (dispatchers > 0 && dispatchers < nodes)
+
+        if (simulation.Agents.Count < (dispatchers > 0 ? FewPlanners : FewAgents) * nodes)
         {
-            why = $"its tasks pass through {(dispatchers == 1 ? "one dispatcher" : $"{dispatchers} dispatchers")}."
-                + (simulation.Days is null ? ""
-                    : " A large fleet gains with a district or two for each node: --set districts=N.");
-        }
-        else if (simulation.Agents.Count < (dispatchers > 0 ? FewPlanners : FewAgents) * nodes)
-        {
-            why = $"its {simulation.Agents.Count} agents have too little work, unless each trains a model. "
+            return $"its {simulation.Agents.Count} agents have too little work, unless each trains a model. "
                 + "Runs gain with hundreds of busy agents for each node.";
         }
 
-        return why is null ? null : $"warning: dividing {simulation.Name} among nodes will not pay: {why} "
-            + "Any scenario gains with many runs: compare, sweep or stress.";
+        return null;
     }
 }

@@ -118,7 +118,7 @@ internal sealed class ChatResponder(ChatEndpoint endpoint, Lazy<ChatConnection> 
         ChatMessage[] messages = [new(ChatRole.System, chat.Instructions), new(ChatRole.User, chat.Data)];
         IChatClient client = connection.Value.Client;
         using var patience = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        patience.CancelAfter(endpoint.Timeout);
+        patience.CancelAfter(TimeSpan.FromSeconds(endpoint.TimeoutSeconds));
         try
         {
             Task<ChatResponse> reply = client.GetResponseAsync(messages, options, patience.Token);

@@ -10,9 +10,9 @@ namespace TaskSwarm.Kernel.Answers;
 /// <param name="KeyFrom">The environment variable with its key; null for none.</param>
 /// <param name="InputPrice">US dollars for a million tokens that it reads.</param>
 /// <param name="OutputPrice">US dollars for a million tokens that it writes.</param>
-/// <param name="Timeout">The real time that one attempt may take.</param>
+/// <param name="TimeoutSeconds">The real time that one attempt may take.</param>
 public sealed record ChatEndpoint(
-    string Name, Uri? Url, string? KeyFrom, double InputPrice, double OutputPrice, TimeSpan Timeout)
+    string Name, Uri? Url, string? KeyFrom, double InputPrice, double OutputPrice, double TimeoutSeconds)
 {
     internal double PriceOf(long input, long output) => ((input * InputPrice) + (output * OutputPrice)) / 1e6;
 }

@@ -9,7 +9,7 @@ namespace TaskSwarm.Scenarios.Format;
 /// is annotated with its simulated time. Fields for times read the annotation; other fields still read the
 /// text. Without a <c>start</c>, the day begins at midnight.
 /// </summary>
-public sealed partial class ClockTimes(
+internal sealed partial class ClockTimes(
     Lazy<RunCalendar> calendar, bool hasDate, Func<string, DateTime?> dateOf, List<Located<string?>> warnings)
 {
     /// <summary>The field with the date and time at which the day of a scenario begins.</summary>

@@ -289,6 +289,16 @@ public static partial class TimeText
                 : null;
     }
 
+    /// <summary>Parses a time of day, such as <c>08:30</c>, as the time since midnight; else null.</summary>
+    public static SimDuration? ParseClock(string text) => ClockTimes.ClockOf(text);
+
+    /// <summary>Parses a date with or without a time of day; else null.</summary>
+    /// <param name="text">Such as <c>2026-03-02 08:30</c>.</param>
+    /// <param name="calendar">That of the run; null if it has no start.</param>
+    /// <returns>The time since midnight, and since the start of the run if it has one.</returns>
+    public static (SimDuration OfDay, SimDuration? OfRun)? ParseDate(string text, RunCalendar? calendar) =>
+        ClockTimes.StartOf(text) is { } date ? (date.TimeOfDay, calendar?.Until(date)) : null;
+
     /// <summary>Parses a time of several parts, <c>4h30min</c> or <c>1 hour 10 minutes</c>; else null.</summary>
     internal static SimDuration? ParseSum(string text)
     {

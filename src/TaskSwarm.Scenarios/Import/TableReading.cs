@@ -38,6 +38,9 @@ public sealed partial class TableReading
             Rows.Select(r => r.Cells[place]).FirstOrDefault(cell => cell != "", "")))];
         _clockUnit = new(() => ClockCell.UnitOf([.. _readers.Where(reader => reader.HasOpenClocks)
             .SelectMany(reader => reader.Cells).SelectMany(ClockCell.NumbersIn)]));
+
+        // What the user has said comes before any guess; a choice that no table takes is reported later.
+        choices?.Columns.RemoveAll(choice => Choose(choice.Key, choice.Value));
         foreach (Likeness likeness in Enum.GetValues<Likeness>())
         {
             TableColumn[] open = [.. layout.Columns.Where(c => !_chosen.Contains(c.Key) && this[c.Key] is null)];

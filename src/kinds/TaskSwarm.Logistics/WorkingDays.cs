@@ -32,9 +32,9 @@ internal sealed class WorkingDays(ScenarioReading<LogisticsSections> scenario)
     /// Microseconds; null for other text.</summary>
     public long? InstantOf(string text)
     {
-        if (ClockTimes.StartOf(text) is { } date)
+        if (TimeText.ParseDate(text, scenario.Calendar) is { } date)
         {
-            return scenario.Calendar?.Until(date).Micros ?? InstantOf(date.TimeOfDay.TotalSeconds);
+            return date.OfRun?.Micros ?? InstantOf(date.OfDay.Seconds);
         }
 
         if (text.Split(':') is { Length: 2 or 3 } parts && parts.All(part => ColumnReader.Decimal(part) >= 0))

@@ -1,7 +1,7 @@
 using System.Text;
 using TaskSwarm.Tests;
-using TaskSwarm.Tests.Scenarios.BadInput;
 using TaskSwarm.Tests.Kinds.Workflow;
+using TaskSwarm.Tests.Scenarios.BadInput;
 
 namespace TaskSwarm.Fuzz.Trials;
 

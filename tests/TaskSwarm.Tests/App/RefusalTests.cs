@@ -157,7 +157,7 @@ public sealed class RefusalTests : CommandLineTest
         Directory.Delete(Path.GetDirectoryName(file)!, recursive: true);
         Said().ShouldNotContain("   at ");
         details.ShouldStartWith("taskswarm validate, version 0.");
-        details.ShouldContain("   at TaskSwarm.Tests.Cli.RefusalTests.BrokenKind.Build");
+        details.ShouldContain("   at TaskSwarm.Tests.App.RefusalTests.BrokenKind.Build");
     }
 
     [SkippableTheory]

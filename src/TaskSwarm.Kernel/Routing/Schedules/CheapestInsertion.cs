@@ -21,7 +21,12 @@ internal sealed class CheapestInsertion
     private readonly List<(long Estimate, int Pickup, int Delivery)> _untried = [];
     private RouteVehicle _vehicle = null!;
     private RouteEvaluator _current = null!;
+
+    /// <summary>Whether segments know all rules and costs, so that no position needs a trial.</summary>
     private bool _estimatesAreExact;
+
+    /// <summary>Whether no position is taken to cost less than its estimate. Rarely one does, if the new stop is a
+    /// shortcut in a matrix or moves a paid break; trying all positions for that would take too long.</summary>
     private bool _estimatesAreBounds;
     private Node? _pickup;
     private Node _delivery = null!;
@@ -89,7 +94,7 @@ internal sealed class CheapestInsertion
     /// <summary>Whether there is time for some nodes after a halt, even without a way to the depot.</summary>
     public bool HasTimeFor(ReadOnlySpan<Node> nodes, int halt)
     {
-        var detour = new Detour(Halts[halt]);
+        var detour = new RouteDetour(Halts[halt]);
         foreach (Node node in nodes)
         {
             if (!detour.Visit(_vehicle, TripTo(node, detour), node))
@@ -111,7 +116,7 @@ internal sealed class CheapestInsertion
         {
             if (k >= firstDelivery && MayFollow(_delivery, k, Halts[k].Head) && MayBeCheaper(Distance.Zero, k))
             {
-                Deliver(new Detour(Halts[k]), first, k, k);
+                Deliver(new RouteDetour(Halts[k]), first, k, k);
             }
         }
     }
@@ -141,7 +146,7 @@ internal sealed class CheapestInsertion
     /// </summary>
     private void ScanDeliveries(int first, Node pickup, int afterHalt, int firstDelivery)
     {
-        var detour = new Detour(Halts[afterHalt]);
+        var detour = new RouteDetour(Halts[afterHalt]);
         if (!detour.Visit(_vehicle, TripTo(pickup, detour), pickup)
             || detour.Head.Leave > Halts[afterHalt + 1].Tail.LeaveRested)
         {
@@ -196,7 +201,7 @@ internal sealed class CheapestInsertion
         return new Distance(_waysToDelivery[halt]);
     }
 
-    private void Deliver(Detour detour, int firstOfTour, int pickup, int delivery)
+    private void Deliver(RouteDetour detour, int firstOfTour, int pickup, int delivery)
     {
         ref Halt next = ref Halts[delivery + 1];
         if (!detour.Visit(_vehicle, TripTo(_delivery, detour), _delivery)
@@ -225,7 +230,7 @@ internal sealed class CheapestInsertion
         (extra.Millimetres * _vehicle.Spec.CostPerMillimetre) + (Segments.IsIdle ? _vehicle.Spec.FixedCost : 0);
 
     /// <summary>At best, a detour first uses up the time that the driver waits anyway.</summary>
-    private long CostOfTime(in Detour detour)
+    private long CostOfTime(in RouteDetour detour)
     {
         if (_vehicle.Spec.Duty is not { } rules)
         {
@@ -306,5 +311,5 @@ internal sealed class CheapestInsertion
 
     private Trip TripAfter(int halt, Node to) => _vehicle.TripBetween(Halts[halt].Node, to, Halts[halt].Head.Leave);
 
-    private Trip TripTo(Node to, in Detour from) => _vehicle.TripBetween(from.Last, to, from.Head.Leave);
+    private Trip TripTo(Node to, in RouteDetour from) => _vehicle.TripBetween(from.Last, to, from.Head.Leave);
 }

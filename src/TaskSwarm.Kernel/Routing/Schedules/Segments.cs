@@ -80,7 +80,7 @@ internal readonly record struct TailSegment(Instant Leave, Instant LeaveRested)
 
 /// <summary>A head that leaves a route at a halt, visits other nodes, and rejoins the route. It sums what that adds.
 /// </summary>
-internal struct Detour(in Halt from)
+internal struct RouteDetour(in Halt from)
 {
     /// <summary>The node that it has visited last.</summary>
     public Node Last = from.Node;

@@ -93,9 +93,7 @@ internal sealed class FlightReader(FlightPlan plan)
                 Follow(record.Agent.Index, sample);
                 break;
             case AgentCrashed when _last.ContainsKey(record.Agent.Index):
-                LoseSlot(record);
-                _moments.Add(new Moment(record.Time.Seconds, "crash"));
-                _failures.Add(new Mark("crash", _last[record.Agent.Index].Position, MarkKind.Failure));
+                Lose(record);
                 break;
             case LegBegan began:
                 _leg = began.Leg;

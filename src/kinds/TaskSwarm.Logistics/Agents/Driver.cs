@@ -2,39 +2,57 @@ using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
-using TaskSwarm.Kernel.World;
-using TaskSwarm.Logistics.Days;
 using TaskSwarm.Logistics.Reauction;
-using TaskSwarm.Logistics.Routing;
 using TaskSwarm.Logistics.Runs;
-using TaskSwarm.Logistics.Travel;
 
 namespace TaskSwarm.Logistics.Agents;
 
 /// <summary>
-/// Follows a vehicle's route in simulated time: departs, drives, waits, serves, takes breaks and returns. It waits
-/// before departure rather than at the next stop, so that the route stays open longer, and gives up requests that it
-/// cannot serve in time.
+/// Follows a vehicle's route in simulated time. It is a state machine: idle, driving, waiting, serving, and idle again,
+/// until it returns. <see cref="GoOn"/> leaves the idle state and <see cref="Wake"/> all others. It waits before
+/// departure rather than at the next stop, so that the route stays open longer, and gives up requests that it cannot
+/// serve in time. All times are microseconds.
 /// </summary>
+/// <remarks>The route never contains the stop that the vehicle has set out for: it starts where and when the vehicle
+/// will be free again, so that bids are for what can still change. Each step here therefore moves the route's start.
+/// The class has four files, which share that state: this one for departures, and one each for legs, stops and breaks.
+/// </remarks>
 internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bidder, Cargo cargo)
 {
     private readonly VehicleSpec _spec = plan.Fleet[index];
     private readonly Odometer _odometer = new(plan.Fleet[index].Depot, plan.Fleet[index]);
     private Mode _mode;
+
+    /// <summary>Whether it has given up the stop for which it set out last.</summary>
     private bool _skipsStop;
+
+    /// <summary>Whether it stands where its last tour has ended, outside its depot.</summary>
     private bool _isAtEnd;
+
+    /// <summary>When it arrived at the current stop, and when the service there began.</summary>
     private long _arrived;
     private long _began;
+
+    /// <summary>Timers cannot be cancelled, so they are numbered, and only the last one counts.</summary>
     private int _wakeNumber;
     private long? _wakeAt;
+
+    /// <summary>Until when it waits for the award of its next stop.</summary>
     private long? _confirmBy;
 
     private enum Mode
     {
+        /// <summary>Standing without a stop: in the depot, or where it has served the last one.</summary>
         Idle,
+
+        /// <summary>On the way to a stop.</summary>
         Driving,
+
+        /// <summary>At a stop whose window has not opened.</summary>
         Waiting,
         Serving,
+
+        /// <summary>On the way to the end of its tour.</summary>
         Returning,
 
         /// <summary>On the way home after it has lost its last stop. Its route starts where it is, so that it can turn
@@ -65,69 +83,36 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
     /// <summary>When it next departs, arrives, or begins or ends a service; null if it waits for nothing.</summary>
     public long? WakeAt => _wakeAt;
 
-    public bool CanTurn => !_odometer.IsMoving || CanTurnBefore(_odometer.Leg.To);
-
     private Route Route => bidder.Route;
+
+    /// <summary>Whether the route is part of an open round of a re-auction, and must stay as it is.</summary>
+    private bool IsInRound => bidder.OpenRound != 0;
+
+    /// <summary>Whether it has ended its last tour outside its depot, and has no further stops.</summary>
+    private bool IsDone => _isAtEnd && Route.Count == 0;
 
     private IEnumerable<Stop> StopsOfTour => Route.Stops.TakeWhile(s => s.Kind != StopKind.Reload);
 
-    public bool IsHeadingFor(int request) => _mode is Mode.Driving or Mode.Waiting && Current?.Request.Id == request;
+    /// <summary>The next stop or charger, with the service time and the window that it has on this day.</summary>
+    private Stop NextStop => plan.Day?.Vary(_spec, Steps.NextStop, Route.Start.Place) ?? Steps.NextStop;
 
-    public bool IsFetching(int request) =>
-        IsHeadingFor(request) && Current?.Kind is StopKind.Pickup or StopKind.Collection;
-
-    public bool IsServing(int request) => _mode == Mode.Serving && Current?.Request.Id == request;
-
-    public Vec3 PositionAt(SimTime time) => _odometer.PositionAt(OnLeg(time.Micros));
-
-    /// <summary>Takes the next action that is due; called after every event.</summary>
+    /// <summary>Sets out if that is due, or else sets the timer for it; called after every event.</summary>
     public void GoOn(AgentContext context)
     {
-        long now = context.Now.Micros;
-        if (_mode == Mode.Retreating && Route.Count > 0 && bidder.OpenRound == 0)
+        if (_mode == Mode.Retreating && Route.Count > 0 && !IsInRound)
         {
             StopHere(context);
         }
 
-        while (IsIdle && bidder.OpenRound == 0 && !IsResting(context))
+        // A step may take no time, as between two stops at one place.
+        bool mayGoOn = true;
+        while (mayGoOn && IsIdle && !IsInRound && !RestsIfDue(context))
         {
-            if (Route.IsTourOver)
-            {
-                if (Route.Start.InDepot || (_isAtEnd && Route.Count == 0))
-                {
-                    return;
-                }
-
-                if (Route.NextCharge is null)
-                {
-                    DriveHome(context);
-                }
-                else
-                {
-                    Depart(context);
-                }
-
-                continue;
-            }
-
-            if (WaitsUntil(context, DepartureAt(now)))
-            {
-                return;
-            }
-
-            AdvanceTo(now);
-            if (!DropUnconfirmed(context))
-            {
-                return;
-            }
-
-            if (!Route.IsTourOver && !DropMissingInDepot(context))
-            {
-                Depart(context);
-            }
+            mayGoOn = Route.IsTourOver ? TryEndTour(context) : TryLeaveForStop(context);
         }
     }
 
+    /// <summary>Ends the leg, the wait or the service for which a timer was set.</summary>
     public void Wake(AgentContext context, VehicleAgent.WakeTag wake)
     {
         if (wake.Number != _wakeNumber)
@@ -136,11 +121,14 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
         }
 
         _wakeAt = null;
+        if (!IsIdle && _odometer.IsMoving && NextHalt < _odometer.Arrival)
+        {
+            PullOver(context);
+            return;
+        }
+
         switch (_mode)
         {
-            case not Mode.Idle when _odometer.IsMoving && NextHalt < _odometer.Arrival:
-                PullOver(context);
-                break;
             case Mode.Driving:
                 Arrive(context);
                 break;
@@ -159,10 +147,17 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
     /// <summary>Moves the start of the route to here and now, unless the vehicle is committed.</summary>
     public void AdvanceTo(long now)
     {
-        if (!IsCommitted && bidder.OpenRound == 0 && Route.Start.Time < now)
+        if (!IsCommitted && !IsInRound && Route.Start.Time < now)
         {
             bidder.StartFrom(IsIdle ? Route.Start with { Time = now } : WithBreaks(StartAt(now)));
         }
+    }
+
+    /// <summary>When it leaves for its next stop: as the route allows, or as a plan that was taken over says.</summary>
+    public long DepartureAt(long now)
+    {
+        long own = Steps.DepartureAt(now);
+        return plan.Kept?.Times?.DepartureOf(Route, own, plan.Kept.IsAsIs) ?? own;
     }
 
     /// <summary>Puts off a departure with loads from the depot, so that more can join them, if nothing gets late.
@@ -177,28 +172,6 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
         }
     }
 
-    /// <summary>Gives up the current stop, whose load has gone to another vehicle, and turns as soon as it can.
-    /// </summary>
-    public void SkipStop(AgentContext context)
-    {
-        _skipsStop = true;
-        long free = _mode switch
-        {
-            Mode.Waiting => _arrived,
-            Mode.Serving => context.Now.Micros,
-            _ => _odometer.Arrival,
-        };
-        Route.StartFrom(WithBreaks(Steps.Skipping(Current!.Value, free)));
-        if (_mode is Mode.Waiting or Mode.Serving)
-        {
-            LeaveStop();
-        }
-        else if (CanTurnBefore(Current.Value.Place))
-        {
-            StopHere(context);
-        }
-    }
-
     /// <summary>Forgets the timers, which a crash has lost, and completes a pickup in progress.</summary>
     public void Interrupt(AgentContext context)
     {
@@ -210,8 +183,8 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
         }
     }
 
-    /// <summary>Stops where the vehicle was at an earlier time.</summary>
-    /// <returns>A start from there and now, without loads.</returns>
+    /// <summary>After a breakdown: stops where the vehicle was at that earlier time, and returns a start from there and
+    /// now, without loads.</summary>
     public RouteStart Halt(AgentContext context, long at)
     {
         if (_odometer.IsMoving)
@@ -230,76 +203,46 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
         };
     }
 
-    public void ReportPosition(AgentContext context)
+    /// <summary>Sets out for the end of the tour, or for a charger on the way; false if it is there.</summary>
+    private bool TryEndTour(AgentContext context)
     {
-        PublishPlace(context);
-        SendStatus(context);
-    }
-
-    /// <summary>Shows the network where the vehicle is, unless it has left the leg for which the timer was set.
-    /// </summary>
-    public void ShowPlace(AgentContext context, VehicleAgent.PlaceTag tag)
-    {
-        if (_odometer.IsMoving && (tag.To, tag.Arrival) == (_odometer.Leg.To, _odometer.Arrival))
-        {
-            PublishPlace(context);
-            AwaitNextPlace(context);
-        }
-    }
-
-    public void SendStatus(AgentContext context) =>
-        context.Send(plan.Dispatcher, new VehicleStatus(PositionAt(context.Now), !IsBack, cargo.Loads()));
-
-    /// <summary>A matrix has no times from the middle of a road.</summary>
-    private bool CanTurnBefore(Vec3 place) => _spec.Roads?.Locate(place).Node is null or < 0;
-
-    private RouteStart StartAt(long now) =>
-        Route.Start with { Place = PositionAt(new(now)), Time = now, Driven = _odometer.DrivenAt(OnLeg(now)) };
-
-    private void StopHere(AgentContext context)
-    {
-        EndLeg(context);
-        LeaveStop();
-        bidder.StartFrom(WithBreaks(StartAt(context.Now.Micros)));
-    }
-
-    /// <summary>Sets the timer, unless the time has come. An idle vehicle keeps an earlier timer that is pending: when
-    /// it fires, the next action is determined again.</summary>
-    private bool WaitsUntil(AgentContext context, long at)
-    {
-        long delay = at - context.Now.Micros;
-        if (delay > 0 && !(IsIdle && _wakeAt <= at))
-        {
-            _wakeAt = at;
-            context.Schedule(new SimDuration(delay), new VehicleAgent.WakeTag(++_wakeNumber));
-        }
-
-        return delay > 0;
-    }
-
-    /// <summary>Whether the driver has a break on tour, or waits for one; begins it when it is due.</summary>
-    private bool IsResting(AgentContext context)
-    {
-        RouteStart start = Route.Start;
-        long now = context.Now.Micros;
-        if (_spec.Duty?.Breaks is not { } breaks || start.InDepot || start.Duty is not { } log
-            || (_isAtEnd && Route.Count == 0))
+        if (Route.Start.InDepot || IsDone)
         {
             return false;
         }
 
-        if (NextBreak is { } next && next.At <= now && start.Time <= now)
+        if (Route.NextCharge is null)
         {
-            _isAtEnd = false;
-            bidder.StartFrom(start with
-            {
-                Time = now + breaks[next.Break].DurationMicros,
-                Duty = log with { Rested = log.Rested | (1UL << next.Break) },
-            });
-            context.Emit(new BreakBegan(next.Break, PositionAt(context.Now), new SimTime(Route.Start.Time)));
+            DriveHome(context);
+        }
+        else
+        {
+            Depart(context);
         }
 
-        return WaitsUntil(context, Math.Max(Route.Start.Time, NextBreak?.At ?? 0));
+        return true;
+    }
+
+    /// <summary>Sets out for the next stop, or drops stops that it cannot serve; false if it has to wait.</summary>
+    private bool TryLeaveForStop(AgentContext context)
+    {
+        if (WaitsUntil(context, DepartureAt(context.Now.Micros)))
+        {
+            return false;
+        }
+
+        AdvanceTo(context.Now.Micros);
+        if (!DropUnconfirmed(context))
+        {
+            return false;
+        }
+
+        if (!Route.IsTourOver && !DropMissingInDepot(context))
+        {
+            Depart(context);
+        }
+
+        return true;
     }
 
     /// <summary>
@@ -317,18 +260,19 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
                where !cargo.Aboard.Contains(id) && !cargo.IsAwarded(id)
                select id,
         ];
-        if (doubtful.Length > 0
-            && WaitsUntil(context, _confirmBy ??= context.Now.Micros + plan.ContractNet.ReplyWithin.Micros))
+        if (doubtful.Length == 0)
+        {
+            _confirmBy = null;
+            return true;
+        }
+
+        _confirmBy ??= context.Now.Micros + plan.ContractNet.ReplyWithin.Micros;
+        if (WaitsUntil(context, _confirmBy.Value))
         {
             return false;
         }
 
         _confirmBy = null;
-        if (doubtful.Length == 0)
-        {
-            return true;
-        }
-
         Route.RemoveAll(doubtful.Contains);
         bidder.NextVersion();
         return Route.Count == 0 || DropUnconfirmed(context); // The next stop may lack its award as well.
@@ -358,6 +302,8 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
         return missing.Length > 0;
     }
 
+    /// <summary>Commits the vehicle to its next stop or charger: the route then starts after the service
+    /// there.</summary>
     private void Depart(AgentContext context)
     {
         if (Route.Start.InDepot)
@@ -404,194 +350,25 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
     private void GiveUpWhatIsLate(AgentContext context) =>
         cargo.Fail(context, bidder.DropLate(IsFetching), ReasonCode.WindowMissed);
 
-    private void BeginLeg(AgentContext context, Mode mode, Vec3 from, Vec3 to, Trip? rest = null)
+    /// <summary>Sets the timer, unless the time has come. An idle vehicle keeps an earlier timer that is pending: when
+    /// it fires, the next action is determined again.</summary>
+    /// <returns>False if the time has come.</returns>
+    private bool WaitsUntil(AgentContext context, long at)
     {
-        _mode = mode;
-        _isAtEnd = false;
-        long departure = Rule?.Departure(_clock, context.Now.Micros) ?? context.Now.Micros;
-        Trip trip = rest ?? Actual(from, to, Route.Vehicle.TripAt(from, to, departure));
-        departure = trip.Micros > 0 ? departure : context.Now.Micros;
-        var leg = new RoadLeg(index, from, to, trip.Millimetres, departure, trip.Micros);
-        leg = StreetTravel.Of(_spec.Roads)?.AroundClosures(leg, Route.Vehicle, plan.Traffic, _clock) ?? leg;
-        _odometer.BeginLeg(leg, plan.Traffic.Arrival(leg));
-        RestUntil(context, Departure);
-        ReportPosition(context);
-        AwaitNextPlace(context);
-        WaitsUntil(context, NextHalt);
-    }
-
-    private void PublishPlace(AgentContext context)
-    {
-        long now = context.Now.Micros;
-        context.Publish(now < Departure ? Body.At(PositionAt(context.Now)) : _odometer.BodyAt(now));
-    }
-
-    private void AwaitNextPlace(AgentContext context)
-    {
-        if (plan.RadioReach is not double reach)
+        long delay = at - context.Now.Micros;
+        if (delay <= 0)
         {
-            return;
+            return false;
         }
 
-        RoadLeg leg = _odometer.Leg;
-        var takes = new SimDuration(_odometer.Arrival - leg.DepartMicros);
-        SimDuration interval = PlaceUpdates.IntervalOf(leg.Millimetres / 1000.0, takes, reach);
-        long next = Math.Max(context.Now.Micros, leg.DepartMicros) + interval.Micros;
-        if (next < _odometer.Arrival)
+        bool wakesEarlier = IsIdle && _wakeAt <= at;
+        if (!wakesEarlier)
         {
-            context.Schedule(new SimTime(next) - context.Now, new VehicleAgent.PlaceTag(leg.To, _odometer.Arrival));
-        }
-    }
-
-    private void EndLeg(AgentContext context, long? at = null)
-    {
-        long until = at ?? context.Now.Micros;
-        Rule?.Drive(ref _clock, Departure, until - Departure);
-        LegDriven leg = _odometer.EndLeg(OnLeg(until), cargo.PermilleOf(_spec.Capacity));
-        context.Publish(_odometer.BodyAt(until));
-        if (until >= Departure)
-        {
-            context.Emit(leg);
-        }
-    }
-
-    private void Arrive(AgentContext context)
-    {
-        EndLeg(context);
-        _mode = Mode.Waiting;
-        _arrived = context.Now.Micros;
-        WorkClock clock = _clock;
-        long begin = Goal is not { } stop ? _arrived
-            : Rule?.Serve(ref clock, stop.Site, _arrived, stop.ServiceMicros) ?? BeginAtDoor(context, stop);
-        RestUntil(context, begin);
-        if (!WaitsUntil(context, begin))
-        {
-            BeginService(context);
-        }
-    }
-
-    private void BeginService(AgentContext context)
-    {
-        if (Goal is not { } stop)
-        {
-            LeaveStop();
-            return;
+            _wakeAt = at;
+            _wakeNumber++;
+            context.Schedule(new SimDuration(delay), new VehicleAgent.WakeTag(_wakeNumber));
         }
 
-        if (RouteSteps.TakesLoadAt(stop) && !cargo.Finds(context, stop.Request.Id, stop.Place))
-        {
-            bidder.AbandonRound();
-            SkipStop(context);
-            bidder.Drop(stop.Request.Id);
-            bidder.NextVersion();
-            cargo.Miss(context, stop.Request.Id, stop.Place);
-            return;
-        }
-
-        _mode = Mode.Serving;
-        _began = context.Now.Micros;
-        Rule?.Serve(ref _clock, null, _began, stop.ServiceMicros);
-        if (stop.Kind is StopKind.Pickup or StopKind.Collection)
-        {
-            cargo.Start(context, stop.Request.Id);
-        }
-
-        if (RouteSteps.TakesLoadAt(stop))
-        {
-            cargo.Load(context, stop.Request.Id, stop.Place);
-            SendStatus(context);
-        }
-
-        if (!WaitsUntil(context, _began + stop.ServiceMicros))
-        {
-            EndService(context);
-        }
-    }
-
-    private void EndService(AgentContext context)
-    {
-        Stop stop = Current!.Value;
-        LeaveStop();
-        if (stop.Kind == StopKind.Charge)
-        {
-            context.Emit(new VehicleCharged(stop.Place, new SimTime(_began), Route.Start.Charged - _odometer.Charged));
-            _odometer.Charged = Route.Start.Charged;
-            return;
-        }
-
-        // A load that is fetched from a broken-down vehicle has no node and no window there.
-        TransportRequest asked = plan.Requests[stop.Request.Id];
-        ServiceSite? site = stop.Kind == StopKind.Pickup ? asked.Pickup : asked.Delivery;
-        if (site?.Place != stop.Place)
-        {
-            site = null;
-        }
-        else if (plan.Day is not null)
-        {
-            site = DrawnDay.InShift(site, _spec);
-        }
-
-        context.Emit(new StopServed(
-            asked.Id, stop.Kind, site?.Node ?? -1, stop.Place, new SimTime(_arrived), new SimTime(_began),
-            Math.Max(0, _began - site?.Window.Due ?? 0)));
-        if (!RouteSteps.TakesLoadAt(stop))
-        {
-            cargo.Deliver(context, asked.Id);
-            cargo.TakenBack += asked.TakenBack;
-        }
-
-        cargo.Carried = Route.Start.Load;
-    }
-
-    private void LeaveStop()
-    {
-        _mode = Mode.Idle;
-        Current = null;
-    }
-
-    private void DriveHome(AgentContext context)
-    {
-        cargo.Carried = Route.Start.Load;
-        bool mayTurn = _skipsStop && Route.Count == 0 && CanTurnBefore(Steps.Home);
-        BeginLeg(context, mayTurn ? Mode.Retreating : Mode.Returning, Route.Start.Place, Steps.Home);
-        if (IsReturning)
-        {
-            StartAtHome();
-        }
-
-        if (Route.Count > 0)
-        {
-            GiveUpWhatIsLate(context);
-        }
-
-        if (_odometer.Arrival <= context.Now.Micros)
-        {
-            ArriveHome(context);
-        }
-    }
-
-    private void StartAtHome() => bidder.StartFrom(WithBreaks(Steps.AtHome(
-        _odometer.Leg.To, _odometer.Arrival, _odometer.DrivenAt(_odometer.Arrival), _odometer.Charged,
-        _odometer.Arrival - Departure)));
-
-    private void ArriveHome(AgentContext context)
-    {
-        if (_mode == Mode.Retreating)
-        {
-            bidder.AbandonRound();
-            _mode = Mode.Returning;
-            StartAtHome();
-        }
-
-        EndLeg(context);
-        _clock = Route.Start.Duty?.Clock ?? _clock;
-        context.Emit(new TourEnded(_odometer.Driven));
-        (_mode, _isAtEnd, cargo.TakenBack) = (Mode.Idle, !Route.Start.InDepot, LoadVector.Zero);
-        foreach (int id in cargo.Aboard.Where(id => plan.Requests[id].IsReturn).ToArray())
-        {
-            cargo.Deliver(context, id);
-        }
-
-        SendStatus(context);
+        return true;
     }
 }

@@ -62,9 +62,9 @@ internal partial class FleetDispatcher
 
         int[] wanted = [.. _waiting.Where(id => !_plan.Cancelled.Contains(id))];
         _waiting.Clear();
-        foreach (int int32 in wanted)
+        foreach (int request in wanted)
         {
-            _waiting.Enqueue(int32);
+            _waiting.Enqueue(request);
         }
 
         foreach ((int id, bool hasBegun) in _revised)

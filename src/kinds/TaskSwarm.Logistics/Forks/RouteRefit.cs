@@ -12,23 +12,34 @@ namespace TaskSwarm.Logistics.Forks;
 /// Fits a vehicle's route to a fork. Loads aboard stay, and get the best place for a changed delivery. Other changed
 /// requests are given back, and so is what no longer fits.
 /// </summary>
+/// <remarks><see cref="FleetRevision"/> asks the vehicle of the parent run for an <see cref="Objection"/>, and gives
+/// that of the fork a <see cref="Note"/>. The vehicle calls <see cref="Apply"/> in its next turn.</remarks>
 internal sealed class RouteRefit(FleetPlan plan, int index, VehicleBidder bidder, Cargo cargo, Driver driver)
 {
+    /// <summary>Its requests that forks have changed since it last followed one.</summary>
     private readonly SortedSet<int> _changed = [];
+
+    /// <summary>Whether they have changed the vehicle itself, or its roads.</summary>
     private bool _isOtherVehicle;
+
+    /// <summary>What is left of its leg, if they have changed the traffic on it.</summary>
     private LegRest? _rest;
 
+    /// <summary>Whether something was noted that is still to be applied.</summary>
     public bool IsDue { get; private set; }
 
     private Route Route => bidder.Route;
 
+    /// <summary>The stop for which it has set out, if the service there has not begun; never a charger.</summary>
+    private Stop? NextGoal =>
+        driver.Goal is { Kind: not StopKind.Charge } goal && driver.IsHeadingFor(goal.Request.Id) ? goal : null;
+
     /// <summary>The stops whose service has not begun.</summary>
-    private IEnumerable<Stop> Ahead => driver.Goal is { Kind: not StopKind.Charge } goal
-        && driver.IsHeadingFor(goal.Request.Id) ? Route.Stops.Prepend(goal) : Route.Stops;
+    private IEnumerable<Stop> Ahead => NextGoal is { } goal ? Route.Stops.Prepend(goal) : Route.Stops;
 
     public bool IsUnloading(int request) => driver.IsServing(request) && driver.Current?.Kind != StopKind.Pickup;
 
-    public bool HasRested(int rest) => (Route.Start.Duty?.Rested >> rest & 1) == 1;
+    public bool HasRested(int rest) => ((Route.Start.Duty?.Rested >> rest) & 1) == 1;
 
     /// <inheritdoc cref="LegRest.IfRetimed"/>
     public LegRest? RestUnder(FleetPlan changed, long now) =>
@@ -44,7 +55,6 @@ internal sealed class RouteRefit(FleetPlan plan, int index, VehicleBidder bidder
         bool isHomeward = driver.IsReturning || (driver.IsBack && !driver.IsInDepot);
         Vec3? charger = driver.Goal is { Kind: StopKind.Charge } charge ? charge.Place : null;
         LoadVector load = aboard.Aggregate(cargo.TakenBack, (sum, request) => sum + request.Load);
-        Vec3? door = driver.PositionAt(new SimTime(now));
         if (!load.FitsIn(spec.Capacity))
         {
             return "less capacity than it has aboard";
@@ -66,7 +76,7 @@ internal sealed class RouteRefit(FleetPlan plan, int index, VehicleBidder bidder
         }
 
         if (spec.Duty?.MaxStops != old.Duty?.MaxStops
-            && duty?.Stops + stops.Sum(stop => spec.StopsFor(stop, ref door)) > spec.Duty?.MaxStops)
+            && duty?.Stops + CountOf(stops, spec, now) > spec.Duty?.MaxStops)
         {
             return "fewer stops than it has served or has loads aboard for";
         }
@@ -96,6 +106,10 @@ internal sealed class RouteRefit(FleetPlan plan, int index, VehicleBidder bidder
     }
 
     /// <summary>Notes what a fork changes. A vehicle that is broken down follows when it is repaired.</summary>
+    /// <param name="requests">All requests that the fork changes.</param>
+    /// <param name="isOtherVehicle">Whether it changes this vehicle.</param>
+    /// <param name="duty">Its shift so far, by the run's events; null if it has not left its depot.</param>
+    /// <param name="rest">See <see cref="RestUnder"/>.</param>
     public void Note(IReadOnlySet<int> requests, bool isOtherVehicle, DutyLog? duty, LegRest? rest)
     {
         _rest = rest ?? _rest;
@@ -105,8 +119,9 @@ internal sealed class RouteRefit(FleetPlan plan, int index, VehicleBidder bidder
         _isOtherVehicle = _isOtherVehicle || isOtherVehicle;
         if (Route.Start.Duty is null && duty is not null && plan.Fleet[index].Duty is not null)
         {
-            int stops = duty.Stops + (driver.Goal is null ? 0 : 1);
-            bidder.StartFrom(Route.Start with { Duty = duty with { Stops = stops, AtDoor = stops - duty.Stops } });
+            // It had no rules for its driver, so it has kept no log. The route starts after its goal, which counts.
+            int goal = driver.Goal is null ? 0 : 1;
+            bidder.StartFrom(Route.Start with { Duty = duty with { Stops = duty.Stops + goal, AtDoor = goal } });
         }
 
         if (isOtherVehicle && duty is null)
@@ -115,6 +130,7 @@ internal sealed class RouteRefit(FleetPlan plan, int index, VehicleBidder bidder
         }
     }
 
+    /// <summary>Changes the route as noted, and gives back the requests that are no longer in it.</summary>
     public void Apply(AgentContext context)
     {
         if (_isOtherVehicle)
@@ -124,16 +140,12 @@ internal sealed class RouteRefit(FleetPlan plan, int index, VehicleBidder bidder
             driver.Become(context, plan.Fleet[index], isOnLeg ? _rest : null);
         }
 
-        // The session that the fork has ended may have left stops without awards, and awards without stops.
-        bool IsVoid(int id) => id >= 0 && !cargo.Aboard.Contains(id)
-            && (_changed.Contains(id) || plan.Retired.Contains(index) || !cargo.IsAwarded(id));
         Route.RemoveAll(IsVoid);
-        if (driver.Goal is { Kind: not StopKind.Charge, Request.Id: int next } goal && driver.IsHeadingFor(next)
-            && (IsVoid(next) || _changed.Contains(next) || (driver.IsFetching(next) && !Fits())
-                || (_changed.Overlaps(cargo.Aboard) && driver.CanTurn)))
+        if (NextGoal is { } goal && HasToTurnFrom(goal.Request.Id))
         {
             driver.SkipStop(context);
-            Route.Reset(Route.Start, IsVoid(next) ? [.. Route.Stops] : [WithSetupApart(goal), .. Route.Stops]);
+            Route.Reset(
+                Route.Start, IsVoid(goal.Request.Id) ? [.. Route.Stops] : [WithSetupApart(goal), .. Route.Stops]);
         }
 
         driver.AdvanceTo(context.Now.Micros);
@@ -156,73 +168,59 @@ internal sealed class RouteRefit(FleetPlan plan, int index, VehicleBidder bidder
         _rest = null;
     }
 
-    private static bool FitsAfterEach(Stop[] stops, LoadVector load, LoadVector capacity)
+    /// <summary>Whether the vehicle gives up a request. The session that the fork has ended may have left stops without
+    /// awards. A load aboard is never given up, and a reload has no request.</summary>
+    private bool IsVoid(int request) => request != Tours.NoRequest.Id && !cargo.Aboard.Contains(request)
+        && (_changed.Contains(request) || plan.Retired.Contains(index) || !cargo.IsAwarded(request));
+
+    /// <summary>Whether the stop for which it has set out is no longer sure to be the next.</summary>
+    private bool HasToTurnFrom(int request)
     {
-        foreach (Stop stop in stops)
+        if (IsVoid(request) || _changed.Contains(request))
         {
-            load += stop.Change;
-            if (!load.FitsIn(capacity))
-            {
-                return false;
-            }
+            return true;
         }
 
-        return true;
+        bool mayNotFit = driver.IsFetching(request) && !Fits();
+        bool mayDeliverFirst = _changed.Overlaps(cargo.Aboard) && driver.CanTurn;
+        return mayNotFit || mayDeliverFirst;
     }
-
-    private static Stop Renewed(Stop stop, FleetPlan under) =>
-        stop with { Request = under.Requests[stop.Request.Id], Site = under.Requests[stop.Request.Id].Delivery };
-
-    /// <summary>Undoes what <see cref="RouteSteps.NextStop"/> does to a stop.</summary>
-    private static Stop WithSetupApart(Stop stop) =>
-        (stop.Kind == StopKind.Pickup ? stop.Request.Pickup : stop.Request.Delivery) is { SetupMicros: > 0 } site
-            ? stop with { Site = site with { Window = stop.Window } }
-            : stop;
-
-    /// <summary>Whether the range and the chargers of a plan let the vehicle deliver its loads and end its tour,
-    /// however late.</summary>
-    private bool IsInRange(FleetPlan under, Stop[] stops, long now)
-    {
-        VehicleSpec spec = under.Fleet[index] with { Shift = TimeWindow.Always, Duty = null };
-        RouteStart start = stops is [var next, ..] && driver.IsHeadingFor(next.Request.Id)
-            ? driver.StartBefore(next, now)
-            : Route.Start;
-        var route = new Route(spec, start, stops.Select(stop => Renewed(stop, under))
-            .Select(stop => stop with { Site = new ServiceSite(stop.Place, TimeWindow.Always, 0) }));
-        return driver.IsReturning ? driver.UsedOnArrival <= spec.RangeMillimetres
-            : start.Driven - start.Charged + route.Length <= spec.RangeMillimetres
-                || (spec.ChargeMicros > 0 && route.IsFeasible);
-    }
-
-    private bool IsAboard(Stop stop) => cargo.Aboard.Contains(stop.Request.Id);
-
-    private bool IsCommitted(int request) => cargo.Aboard.Contains(request) || driver.Goal?.Request.Id == request;
-
-    private bool Fits() => Route.IsFeasible && Ahead.All(stop => Route.Vehicle.IsSkilledFor(stop.Request));
 
     /// <summary>Moves deliveries of loads aboard within the tour, one at a time, as long as that helps.</summary>
     private void Rearrange()
     {
-        int tour = Route.Stops.TakeWhile(stop => stop.Kind != StopKind.Reload).Count();
-        Route trial = Route.Copy();
-        for ((bool, long, long)? last = null; last != Badness(Route);)
+        int stopsOfTour = Route.Stops.TakeWhile(stop => stop.Kind != StopKind.Reload).Count();
+        bool hasImproved = true;
+        while (hasImproved)
         {
-            last = Badness(Route);
-            foreach (Stop stop in Route.Stops.Take(tour).Where(IsAboard).ToArray())
+            hasImproved = false;
+            foreach (Stop stop in Route.Stops.Take(stopsOfTour).Where(IsAboard).ToArray())
             {
-                Stop[] others = [.. Route.Stops.Where(other => other.Request.Id != stop.Request.Id)];
-                for (int at = 0; at < tour; at++)
-                {
-                    trial.Reset(Route.Start, [.. others[..at], stop, .. others[at..]]);
-                    if (Badness(trial).CompareTo(Badness(Route)) < 0)
-                    {
-                        Route.Reset(Route.Start, trial.Stops);
-                    }
-                }
+                hasImproved |= TryMove(stop, stopsOfTour);
             }
         }
     }
 
+    /// <summary>Moves a stop to its best position among the first; false if it is there.</summary>
+    private bool TryMove(Stop stop, int positions)
+    {
+        Stop[] others = [.. Route.Stops.Where(other => other.Request.Id != stop.Request.Id)];
+        Route trial = Route.Copy();
+        bool hasMoved = false;
+        for (int at = 0; at < positions; at++)
+        {
+            trial.Reset(Route.Start, [.. others[..at], stop, .. others[at..]]);
+            if (Badness(trial).CompareTo(Badness(Route)) < 0)
+            {
+                Route.Reset(Route.Start, trial.Stops);
+                hasMoved = true;
+            }
+        }
+
+        return hasMoved;
+    }
+
+    /// <summary>Orders routes: the feasible first, then by the sum of their lateness, then by cost.</summary>
     private static (bool IsInfeasible, long Late, long Cost) Badness(Route route) => (
         !route.IsFeasible, route.Stops.Select((stop, k) => Math.Max(0, route.BeginOf(k) - stop.Window.Due)).Sum(),
         route.Cost);
@@ -247,4 +245,68 @@ internal sealed class RouteRefit(FleetPlan plan, int index, VehicleBidder bidder
             bidder.TryTake(request);
         }
     }
+
+    private static bool FitsAfterEach(Stop[] stops, LoadVector load, LoadVector capacity)
+    {
+        foreach (Stop stop in stops)
+        {
+            load += stop.Change;
+            if (!load.FitsIn(capacity))
+            {
+                return false;
+            }
+        }
+
+        return true;
+    }
+
+    /// <summary>How many stops of a shift some stops are, served from where the vehicle is.</summary>
+    private int CountOf(Stop[] stops, VehicleSpec spec, long now)
+    {
+        Vec3? door = driver.PositionAt(new SimTime(now));
+        int count = 0;
+        foreach (Stop stop in stops)
+        {
+            count += spec.StopsFor(stop, ref door);
+        }
+
+        return count;
+    }
+
+    /// <summary>Whether the range and the chargers of a plan let the vehicle deliver its loads and end its tour,
+    /// however late.</summary>
+    private bool IsInRange(FleetPlan under, Stop[] stops, long now)
+    {
+        VehicleSpec spec = under.Fleet[index] with { Shift = TimeWindow.Always, Duty = null };
+        if (driver.IsReturning)
+        {
+            return driver.UsedOnArrival <= spec.RangeMillimetres;
+        }
+
+        RouteStart start = stops is [var next, ..] && driver.IsHeadingFor(next.Request.Id)
+            ? driver.StartBefore(next, now)
+            : Route.Start;
+        var route = new Route(spec, start, stops.Select(stop => Renewed(stop, under))
+            .Select(stop => stop with { Site = new ServiceSite(stop.Place, TimeWindow.Always, 0) }));
+        long needed = start.Driven - start.Charged + route.Length;
+        return needed <= spec.RangeMillimetres || (spec.ChargeMicros > 0 && route.IsFeasible);
+    }
+
+    /// <summary>A delivery as a plan has it.</summary>
+    private static Stop Renewed(Stop stop, FleetPlan under) =>
+        stop with { Request = under.Requests[stop.Request.Id], Site = under.Requests[stop.Request.Id].Delivery };
+
+    /// <summary>Undoes what <see cref="RouteSteps.NextStop"/> does to a stop.</summary>
+    private static Stop WithSetupApart(Stop stop) =>
+        (stop.Kind == StopKind.Pickup ? stop.Request.Pickup : stop.Request.Delivery) is { SetupMicros: > 0 } site
+            ? stop with { Site = site with { Window = stop.Window } }
+            : stop;
+
+    private bool IsAboard(Stop stop) => cargo.Aboard.Contains(stop.Request.Id);
+
+    /// <summary>Whether a request can no longer be given back: it is aboard, or the vehicle has set out for
+    /// it.</summary>
+    private bool IsCommitted(int request) => cargo.Aboard.Contains(request) || driver.Goal?.Request.Id == request;
+
+    private bool Fits() => Route.IsFeasible && Ahead.All(stop => Route.Vehicle.IsSkilledFor(stop.Request));
 }

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using TaskSwarm.Kernel.Time;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
 using static System.FormattableString;
@@ -160,10 +161,10 @@ internal sealed class OrdersImporter : ITableImporter
         {
             // What is due before any shift begins belongs to the night shift of the evening before.
             DateTime first = dates.Min();
-            TimeSpan?[][] shifts = [.. scenario.Vehicles.Select(
-                vehicle => Array.ConvertAll($"{vehicle["shift"] ?? "00:00"}".Split('-'), ClockTimes.ClockOf))];
+            SimDuration?[][] shifts = [.. scenario.Vehicles.Select(
+                vehicle => Array.ConvertAll($"{vehicle["shift"] ?? "00:00"}".Split('-'), TimeText.ParseClock))];
             bool isNight = shifts.Any(shift => shift[^1] < shift[0])
-                && windows.Min(w => OrderCells.DateOf(w.To)) < first + shifts.Min(shift => shift[0]);
+                && windows.Min(w => OrderCells.DateOf(w.To)) - first < shifts.Min(shift => shift[0]);
             first = first.AddDays(isNight ? -1 : 0);
             int days = (dates.Max() - first).Days + 1;
             scenario.Head["duration"] = Invariant($"{(24 * days) + 12}h");

@@ -46,9 +46,9 @@ internal sealed class TracePart(SimDuration from, SimDuration? length, int most,
             writer.Write7BitEncodedInt(request.Prompt);
             writer.Write7BitEncodedInt(request.Output);
             writer.Write7BitEncodedInt(request.Blocks?.Length ?? 0);
-            foreach (long int64 in request.Blocks ?? [])
+            foreach (long block in request.Blocks ?? [])
             {
-                writer.Write7BitEncodedInt64(int64);
+                writer.Write7BitEncodedInt64(block);
             }
 
             before = request;

@@ -266,7 +266,7 @@ internal sealed partial class TeamBuilder(ScenarioReading scenario, OutcomesSect
 
     private static ChatEndpoint EndpointOf(TeamMember member) => new(
         member.Name, member.Live!.Address, member.Live.KeyFrom, member.Live.InputPrice, member.Live.OutputPrice,
-        TimeSpan.FromMicroseconds(member.Live.Timeout.Micros));
+        member.Live.Timeout.Seconds);
 
     /// <summary>A day after ten times what all models would take for all tasks. A run that has lost its router for
     /// good would otherwise send heartbeats for the whole duration.</summary>

@@ -29,8 +29,12 @@ public sealed class StableMathTests
         ["Hypot"] = (1000, (x, y) => Precise.Sqrt((x * x) + (y * y))),
     };
 
+    /// <summary>Those that take half turns have a test of their own.</summary>
     public static TheoryData<string> Functions =>
-        [.. typeof(StableMath).GetMethods(BindingFlags.Public | BindingFlags.Static).Select(method => method.Name)];
+    [
+        .. typeof(StableMath).GetMethods(BindingFlags.Public | BindingFlags.Static).Select(method => method.Name)
+            .Except([nameof(StableMath.SinCosPi), nameof(StableMath.TanPi)]),
+    ];
 
     [Theory]
     [MemberData(nameof(Functions))]
@@ -76,6 +80,17 @@ public sealed class StableMathTests
     [InlineData("Atan", 1e-300, 1e-300)]
     public void Extreme_arguments_are_rounded_correctly(string name, double x, double expected) =>
         Call(typeof(StableMath), name, x, 0).ShouldBe(expected);
+
+    [Fact]
+    public void Functions_of_half_turns_agree_with_those_of_the_platform()
+    {
+        for (double turns = -3.99; turns < 4; turns += 0.0137)
+        {
+            StableMath.SinCosPi(turns).Sin.ShouldBe(double.SinPi(turns), 1e-15);
+            StableMath.SinCosPi(turns).Cos.ShouldBe(double.CosPi(turns), 1e-15);
+            (StableMath.TanPi(turns) / double.TanPi(turns)).ShouldBe(1, 1e-13);
+        }
+    }
 
     [Fact]
     public void Whole_results_are_exact()

@@ -20,12 +20,16 @@ internal sealed class RandomRules
         _random = Stream(seed, "rules");
         _places = [Vec3.Zero, .. Enumerable.Range(1, Places - 1).Select(_ => RandomPlace(_random))];
         _hasRoads = OneIn(2);
+        HasShortcuts = _hasRoads && OneIn(2);
         Vehicle = SomeVehicle();
         Requests = [.. Enumerable.Range(0, 6).Select(SomeRequest)];
         Start = OneIn(4)
             ? new RouteStart(Place(), Minutes(60), LoadVector.Zero, Driven: 5_000_000, InDepot: false)
             : Route.StartInDepot(Vehicle, 0);
     }
+
+    /// <summary>Whether the way past a place can be faster or shorter than the direct one.</summary>
+    public bool HasShortcuts { get; }
 
     public VehicleSpec Vehicle { get; }
 
@@ -119,8 +123,7 @@ internal sealed class RandomRules
         return new DriverBreak(new TimeWindow(ready, ready + Minutes(90)), Minutes(45));
     }
 
-    /// <summary>Times differ by direction, a way past a place can be faster than the direct one, and a rush hour may
-    /// halve the speed.</summary>
+    /// <summary>Times differ by direction, and a rush hour may halve the speed.</summary>
     private RoadTimes SomeRoads()
     {
         TravelPeriod usual = new(long.MinValue, new ScaledMatrix(SomeMatrix(most: 30), 60));
@@ -130,11 +133,13 @@ internal sealed class RandomRules
             new ScaledMatrix(SomeMatrix(most: 20), 1000), [Place(), Place()]);
     }
 
-    private float[][] SomeMatrix(int most) =>
-    [
-        .. Enumerable.Range(0, Places).Select(from =>
-            Enumerable.Range(0, Places).Select(to => from == to ? 0f : 1 + _random.NextInt(most)).ToArray()),
-    ];
+    /// <summary>If no way is less than half the longest, two are never shorter than one.</summary>
+    private float[][] SomeMatrix(int most)
+    {
+        int least = HasShortcuts ? 1 : most / 2;
+        float Way(int from, int to) => from == to ? 0 : least + _random.NextInt(most - least + 1);
+        return [.. _places.Select((_, from) => _places.Select((_, to) => Way(from, to)).ToArray())];
+    }
 
     private TransportRequest SomeRequest(int id)
     {

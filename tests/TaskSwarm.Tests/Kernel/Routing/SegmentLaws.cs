@@ -48,9 +48,9 @@ public sealed class SegmentLaws
                     ExtraCost(route, request, found).ShouldBe(cost, $"seed {seed}");
                 }
 
-                // With chargers or rush hours, estimates are no bounds, and only the most promising are tried.
-                if (VehicleOf(route).HasFixedTrips)
+                if (EstimatesAreBounds(rules, route))
                 {
+                    // Wages are rounded down for the route, and for the estimate.
                     long? least = RandomRules.PositionsIn(route, request).Min(at => ExtraCost(route, request, at));
                     cost.HasValue.ShouldBe(least.HasValue, $"seed {seed}");
                     (cost - least ?? 0).ShouldBeInRange(0, 2, $"seed {seed}");
@@ -76,6 +76,12 @@ public sealed class SegmentLaws
             }
         }
     }
+
+    /// <summary>Otherwise only the promising positions are tried: with chargers or rush hours, where a further stop can
+    /// be a shortcut, and where it can move a paid break.</summary>
+    private static bool EstimatesAreBounds(RandomRules rules, Route route) =>
+        VehicleOf(route).HasFixedTrips && !rules.HasShortcuts
+        && route.Vehicle.Duty is null or { CostPerSecond: 0 } or { Breaks: null, BreakAfter: null };
 
     private static long? ExtraCost(Route route, TransportRequest request, Insertion at)
     {

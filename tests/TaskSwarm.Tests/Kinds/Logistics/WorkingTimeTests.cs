@@ -81,7 +81,8 @@ public sealed class WorkingTimeTests : DispatcherTest
 
     [Fact]
     public void A_short_repair_does_not_end_a_break() => Day(
-        "breaks: [{ window: 08:50-08:50, duration: 1h }]", [Load, Visit(60, "window: 10:00-11:00")],
+        "breaks: [{ window: 08:50-08:50, duration: 1h }]",
+        [Visit(50, "window: 08:00-08:50"), Visit(60, "window: 10:00-11:00")],
         "faults: [{ at: '09:00', crash: van, repair: 5min }]")[^1].ShouldBe("end 11:00");
 
     [Fact]

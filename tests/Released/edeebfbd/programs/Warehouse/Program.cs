@@ -1,15 +1,3 @@
-using TaskSwarm;
-using TaskSwarm.Allocation;
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Events;
-using TaskSwarm.Kernel.Negotiation;
-using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Kernel.Time;
-using TaskSwarm.Kernel.World;
-using TaskSwarm.Scenarios;
-using TaskSwarm.Scenarios.Format;
-
 // The program taskswarm with a custom scenario kind and a custom strategy.
 return await TaskSwarmApp.Create(args).AddKind<Warehouse>().AddStrategy<CheapestFirst>().RunAsync();
 

@@ -1,0 +1,76 @@
+using System.Collections.Concurrent;
+using System.Globalization;
+using Akka.Actor;
+
+namespace TaskSwarm.Actors;
+
+/// <summary>What the runs in an actor system share: their parent <c>/user/runs</c>, and dispatchers. Akka cannot forget
+/// a dispatcher, so that of a run which has ended serves the next.</summary>
+internal sealed class RunsExtension : IExtension
+{
+    private static readonly TimeSpan StartTimeout = TimeSpan.FromMinutes(1);
+
+    private readonly ActorSystem _system;
+    private readonly ConcurrentBag<HostDispatcher> _idle = [];
+    private int _dispatchers;
+
+    private RunsExtension(ActorSystem system)
+    {
+        _system = system;
+        system.Settings.InjectTopLevelFallback(HostMailbox.Configuration);
+        Runs = system.ActorOf(ActorProps.Of(static () => new RunsActor()), "runs");
+    }
+
+    public IActorRef Runs { get; }
+
+    public static RunsExtension Of(ActorSystem system) => system.WithExtension<RunsExtension, Provider>();
+
+    public HostDispatcher RentDispatcher() => _idle.TryTake(out HostDispatcher? idle)
+        ? idle
+        : HostDispatcher.Register(_system, string.Create(
+            CultureInfo.InvariantCulture, $"taskswarm.host-dispatcher-{Interlocked.Increment(ref _dispatchers)}"));
+
+    public void Return(HostDispatcher dispatcher) => _idle.Add(dispatcher);
+
+    /// <summary>Creates the actor of a run, and waits for it. If its name is taken, a number is appended.</summary>
+    /// <exception cref="InvalidOperationException">The actor system has ended, or does not answer.</exception>
+    public IActorRef StartRun(Props props, string name)
+    {
+        var started = new TaskCompletionSource<IActorRef>();
+        Runs.Tell(new RunsActor.Start(props, PathElement.Of(name), started), ActorRefs.NoSender);
+        return Task.WaitAny([started.Task, _system.WhenTerminated], StartTimeout) == 0
+            ? started.Task.GetAwaiter().GetResult()
+            : throw new InvalidOperationException("The actor system has been terminated, or does not answer.");
+    }
+
+    private sealed class Provider : ExtensionIdProvider<RunsExtension>
+    {
+        public override RunsExtension CreateExtension(ExtendedActorSystem system) => new(system);
+    }
+
+    private sealed class RunsActor : ActorBase
+    {
+        protected override SupervisorStrategy SupervisorStrategy() =>
+            new OneForOneStrategy(static _ => Directive.Stop, loggingEnabled: false);
+
+        protected override bool Receive(object message)
+        {
+            if (message is not Start start)
+            {
+                return false;
+            }
+
+            string name = start.Name;
+            for (int number = 2; !Context.Child(name).IsNobody(); number++)
+            {
+                name = string.Create(CultureInfo.InvariantCulture, $"{start.Name}-{number}");
+            }
+
+            start.Started.SetResult(Context.ActorOf(start.Props, name));
+            return true;
+        }
+
+        public sealed record Start(Props Props, string Name, TaskCompletionSource<IActorRef> Started)
+            : INoSerializationVerificationNeeded;
+    }
+}

@@ -1,0 +1,130 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Logistics.Routing;
+using TaskSwarm.Logistics.Runs;
+
+namespace TaskSwarm.Logistics.Agents;
+
+/// <content>The driver's breaks. Those with a window are taken where the route has placed them. Those by a
+/// <see cref="BreakRule"/> fall due after some work or driving, also on the road.</content>
+internal sealed partial class Driver
+{
+    /// <summary>The work since the last break by the rule, up to the current leg.</summary>
+    private WorkClock _clock;
+
+    /// <summary>The end of the last break by the rule that was recorded.</summary>
+    private long _breakEnd;
+
+    private BreakRule? Rule => _spec.Duty?.BreakAfter;
+
+    /// <summary>The arrival, or the begin of a break before it.</summary>
+    private long NextHalt => Rule is null || _odometer.Arrival == Departure
+        ? _odometer.Arrival
+        : Math.Min(_odometer.Arrival, Departure + Rule.DrivingLeft(_clock, Departure));
+
+    private (int Break, long At)? NextBreak => plan.Kept?.Times is { } times ? times.NextBreak(Route) : Route.NextBreak;
+
+    /// <summary>Adds the work and the breaks until then to a start that follows the current leg and stop.</summary>
+    public RouteStart WithBreaks(RouteStart start)
+    {
+        if (start.Duty is not { } log)
+        {
+            return start;
+        }
+
+        WorkClock clock = _clock;
+        long free = start.Time;
+        long arrival = IsCommitted ? _odometer.Arrival : start.Time;
+        if (Rule is not null && _odometer.IsMoving)
+        {
+            // Without a goal, the stay is the turnaround in the depot, or nothing.
+            long stay = Goal?.ServiceMicros ?? free - arrival;
+            bool works = Goal is not null || start.InDepot;
+            arrival = Rule.Drive(ref clock, Math.Min(Departure, arrival), arrival - Departure);
+            long begin = works ? Rule.Serve(ref clock, Goal?.Site, arrival, stay) : arrival;
+            free = begin + stay;
+        }
+
+        return start with { Time = free, Duty = log with { Clock = clock, Back = IsReturning ? arrival : log.Back } };
+    }
+
+    /// <summary>Begins a break with a window when it is due on tour. True while the driver has one, or waits for
+    /// one.</summary>
+    private bool RestsIfDue(AgentContext context)
+    {
+        RouteStart start = Route.Start;
+        long now = context.Now.Micros;
+        if (_spec.Duty?.Breaks is not { } breaks || start.InDepot || start.Duty is not { } log || IsDone)
+        {
+            return false;
+        }
+
+        if (NextBreak is { } next && next.At <= now && start.Time <= now)
+        {
+            _isAtEnd = false;
+            long over = now + breaks[next.Break].DurationMicros;
+            bidder.StartFrom(start with { Time = over, Duty = After(next.Break, log) });
+            context.Emit(new BreakBegan(next.Break, PositionAt(context.Now), new SimTime(Route.Start.Time)));
+        }
+
+        return WaitsUntil(context, Math.Max(Route.Start.Time, NextBreak?.At ?? 0));
+    }
+
+    /// <summary>When the service at a stop begins: in its window, and after a break that is due first.</summary>
+    private long BeginAfterBreaks(AgentContext context, Stop stop)
+    {
+        if (Rule is not null)
+        {
+            WorkClock trial = _clock;
+            return Rule.Serve(ref trial, stop.Site, _arrived, stop.ServiceMicros);
+        }
+
+        // A plan that was taken over may have a break here, for which there was no time before the leg.
+        if (Route.Start.Duty is not { } log || plan.Kept?.Times?.BreakBefore(Route, stop) is not { } number)
+        {
+            return stop.Site.BeginAt(_arrived);
+        }
+
+        DriverBreak rest = _spec.Duty!.Breaks![number];
+        long over = Math.Max(_arrived, rest.Window.Ready) + rest.DurationMicros;
+        bidder.AbandonRound();
+        bidder.StartFrom(Route.Start with { Time = RouteSteps.EndOfService(stop, over), Duty = After(number, log) });
+        GiveUpWhatIsLate(context);
+        context.Emit(new BreakBegan(number, stop.Place, new SimTime(over)));
+        return stop.Site.BeginAt(over);
+    }
+
+    private static DutyLog After(int rest, DutyLog log) => log with { Rested = log.Rested | (1UL << rest) };
+
+    /// <summary>Stops on the road for a break that has fallen due. The rest of the leg departs after it.</summary>
+    private void PullOver(AgentContext context)
+    {
+        RoadLeg leg = _odometer.Leg;
+        long now = context.Now.Micros;
+        double done = plan.Traffic.DoneAt(leg, now);
+        long left = Math.Max(1, (long)Math.Round(leg.FreeMicros * (1 - done)));
+        bidder.AbandonRound();
+        _odometer.PutAt(now, done);
+        AdvanceTo(now);
+        SplitLeg(context, _odometer.RestAt(now, 1) with { Micros = left });
+        GiveUpWhatIsLate(context);
+    }
+
+    /// <summary>Records a break by the rule if the next work begins late enough for one.</summary>
+    private void RecordBreakBefore(AgentContext context, long nextWork)
+    {
+        if (Rule is null)
+        {
+            return;
+        }
+
+        long over = _clock.Until + Rule.Takes;
+        bool isNew = over > _breakEnd && over > context.Now.Micros;
+        if (isNew && over <= nextWork)
+        {
+            _breakEnd = over;
+            context.Emit(new BreakBegan(BreakBegan.ByRule, PositionAt(context.Now), new SimTime(over)));
+        }
+    }
+}

@@ -1,0 +1,263 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Logistics.Forks;
+using TaskSwarm.Logistics.Routing;
+using TaskSwarm.Logistics.Runs;
+using TaskSwarm.Logistics.Travel;
+
+namespace TaskSwarm.Logistics.Agents;
+
+/// <content>Driving: a leg leads to a stop, a charger or the end of the tour. A change of speed or a break splits it.
+/// </content>
+internal sealed partial class Driver
+{
+    public RoadLeg? LegUnderWay => _odometer.IsMoving ? _odometer.Leg : null;
+
+    /// <summary>The range that is used at the end of the leg, millimetres.</summary>
+    public long UsedOnArrival => _odometer.DrivenAt(_odometer.Arrival) - _odometer.Charged;
+
+    /// <summary>Whether it can change its destination now, instead of driving to the end of its leg first.</summary>
+    public bool CanTurn => !_odometer.IsMoving || CanTurnBefore(_odometer.Leg.To);
+
+    /// <summary>When the current leg began, or will begin after a break.</summary>
+    private long Departure => _odometer.Leg.DepartMicros;
+
+    public Vec3 PositionAt(SimTime time) => _odometer.PositionAt(OnLeg(time.Micros));
+
+    /// <summary>The start of the route if the vehicle turned away from a stop now, or as soon as it can.</summary>
+    public RouteStart StartBefore(Stop goal, long now) =>
+        (CanTurn ? StartAt(now) : Route.Start) with { Load = Route.Start.Load - goal.Change };
+
+    public void ChangeSpeed(AgentContext context)
+    {
+        Become(context, Route.Vehicle);
+        GiveUpWhatIsLate(context);
+    }
+
+    /// <summary>Takes on a vehicle's limits, and the speed that the plan and the faults give it now.</summary>
+    /// <param name="context">The vehicle's context.</param>
+    /// <param name="vehicle">The vehicle as a fork has changed it; the route's own if only the speed changes.</param>
+    /// <param name="rest">What is left of the leg, if a fork has changed the traffic on it.</param>
+    public void Become(AgentContext context, VehicleSpec vehicle, LegRest? rest = null)
+    {
+        if (rest is not null)
+        {
+            _odometer.PutAt(rest.At, rest.Done);
+        }
+
+        AdvanceTo(context.Now.Micros);
+        VehicleSpec before = Route.Vehicle;
+
+        // Straight lines are timed by the pace, and the trips of a matrix by the factor.
+        long pace = (long)Math.Ceiling(_spec.PaceNanos / context.SpeedFactor);
+        double factor = _spec.TimeFactor / context.SpeedFactor;
+        Route.Retime(vehicle with { PaceNanos = Math.Max(1, pace), TimeFactor = factor });
+        bidder.NextVersion();
+        if (!_odometer.IsMoving)
+        {
+            return;
+        }
+
+        bool isByPace = factor == before.TimeFactor && CanTurnBefore(_odometer.Leg.To);
+        double slowdown = isByPace ? (double)pace / before.PaceNanos : factor / before.TimeFactor;
+        bool isFault = ReferenceEquals(vehicle, before);
+        bool turnsAroundOtherwise =
+            IsReturning && before.TurnaroundAfter(UsedOnArrival) != vehicle.TurnaroundAfter(UsedOnArrival);
+        if (isFault || slowdown != 1 || rest is not null || turnsAroundOtherwise)
+        {
+            SplitLeg(context, RestOfLeg(context.Now.Micros, slowdown, rest));
+        }
+    }
+
+    private Trip RestOfLeg(long now, double slowdown, LegRest? inOtherTraffic)
+    {
+        Trip rest = _odometer.RestAt(OnLeg(now), slowdown);
+        if (_spec.Roads is null)
+        {
+            return rest with { Micros = Route.Vehicle.TravelMicros(rest.Millimetres) };
+        }
+
+        return rest with { Micros = inOtherTraffic?.FreeMicros(_odometer.Leg, plan, slowdown) ?? rest.Micros };
+    }
+
+    public void ReportPosition(AgentContext context)
+    {
+        PublishPlace(context);
+        SendStatus(context);
+    }
+
+    /// <summary>Shows the network where the vehicle is, unless it has left the leg for which the timer was set.
+    /// </summary>
+    public void ShowPlace(AgentContext context, VehicleAgent.PlaceTag tag)
+    {
+        if (_odometer.IsMoving && (tag.To, tag.Arrival) == (_odometer.Leg.To, _odometer.Arrival))
+        {
+            PublishPlace(context);
+            AwaitNextPlace(context);
+        }
+    }
+
+    public void SendStatus(AgentContext context) =>
+        context.Send(plan.Dispatcher, new VehicleStatus(PositionAt(context.Now), !IsBack, cargo.Loads()));
+
+    /// <summary>Begins to drive, after a break that is due, and sets the timer for the arrival or the next break.
+    /// </summary>
+    /// <param name="context">The vehicle's context.</param>
+    /// <param name="mode">Why it drives.</param>
+    /// <param name="from">Where it is.</param>
+    /// <param name="to">Its destination.</param>
+    /// <param name="rest">What is left of a leg that was split; null for a new trip.</param>
+    private void BeginLeg(AgentContext context, Mode mode, Vec3 from, Vec3 to, Trip? rest = null)
+    {
+        _mode = mode;
+        _isAtEnd = false;
+        long now = context.Now.Micros;
+        long afterBreak = Rule?.Departure(_clock, now) ?? now;
+        Trip trip = rest ?? TripOnThisDay(from, to, afterBreak);
+        var leg = new RoadLeg(index, from, to, trip.Millimetres, trip.Micros > 0 ? afterBreak : now, trip.Micros);
+        if (StreetTravel.Of(_spec.Roads) is { } streets)
+        {
+            leg = streets.AroundClosures(leg, Route.Vehicle, plan.Traffic, _clock);
+        }
+
+        _odometer.BeginLeg(leg, plan.Traffic.Arrival(leg));
+        RecordBreakBefore(context, Departure);
+        ReportPosition(context);
+        AwaitNextPlace(context);
+        WaitsUntil(context, NextHalt);
+    }
+
+    /// <summary>On a varying day a trip takes another time than was planned.</summary>
+    private Trip TripOnThisDay(Vec3 from, Vec3 to, long departure)
+    {
+        Trip planned = Route.Vehicle.TripAt(from, to, departure);
+        return plan.Day?.Vary(_spec, from, to, planned) ?? planned;
+    }
+
+    /// <summary>Stops where the vehicle is now, or was at an earlier time, and records what it has driven.</summary>
+    private void EndLeg(AgentContext context, long? at = null)
+    {
+        long until = at ?? context.Now.Micros;
+        Rule?.Drive(ref _clock, Departure, until - Departure);
+        LegDriven leg = _odometer.EndLeg(OnLeg(until), cargo.PermilleOf(_spec.Capacity));
+        context.Publish(_odometer.BodyAt(until));
+        if (until >= Departure)
+        {
+            context.Emit(leg);
+        }
+    }
+
+    /// <summary>Ends the leg at the current position, and drives the rest.</summary>
+    private void SplitLeg(AgentContext context, Trip rest)
+    {
+        EndLeg(context);
+        BeginLeg(context, _mode, PositionAt(context.Now), _odometer.Leg.To, rest);
+        bidder.StartFrom(WithBreaks(Route.Start with { Time = FreeAfterLeg(context.Now.Micros) }));
+    }
+
+    /// <summary>When the vehicle is free for its route again, without breaks.</summary>
+    private long FreeAfterLeg(long now)
+    {
+        if (IsReturning)
+        {
+            bool turnsAround = Route.Start.InDepot || _spec.HasOneTour;
+            return _odometer.Arrival + (turnsAround ? _spec.TurnaroundAfter(UsedOnArrival) : 0);
+        }
+
+        return Current is { } stop ? RouteSteps.EndOfService(stop, _odometer.Arrival) : now;
+    }
+
+    private void StopHere(AgentContext context)
+    {
+        EndLeg(context);
+        LeaveStop();
+        bidder.StartFrom(WithBreaks(StartAt(context.Now.Micros)));
+    }
+
+    /// <summary>Sets out for the end of the tour. A vehicle that has just lost its last stop stays open to
+    /// offers.</summary>
+    private void DriveHome(AgentContext context)
+    {
+        cargo.Carried = Route.Start.Load;
+        bool mayTurn = _skipsStop && Route.Count == 0 && CanTurnBefore(Steps.Home);
+        BeginLeg(context, mayTurn ? Mode.Retreating : Mode.Returning, Route.Start.Place, Steps.Home);
+        if (IsReturning)
+        {
+            StartAtHome();
+        }
+
+        if (Route.Count > 0)
+        {
+            GiveUpWhatIsLate(context);
+        }
+
+        if (_odometer.Arrival <= context.Now.Micros)
+        {
+            ArriveHome(context);
+        }
+    }
+
+    /// <summary>Lets the route start after the arrival at the end of the tour, and the turnaround there.</summary>
+    private void StartAtHome() => bidder.StartFrom(WithBreaks(Steps.AtHome(
+        _odometer.Leg.To, _odometer.Arrival, _odometer.DrivenAt(_odometer.Arrival), _odometer.Charged,
+        _odometer.Arrival - Departure)));
+
+    private void ArriveHome(AgentContext context)
+    {
+        if (_mode == Mode.Retreating)
+        {
+            bidder.AbandonRound();
+            _mode = Mode.Returning;
+            StartAtHome();
+        }
+
+        EndLeg(context);
+        _clock = Route.Start.Duty?.Clock ?? _clock;
+        context.Emit(new TourEnded(_odometer.Driven));
+        _mode = Mode.Idle;
+        _isAtEnd = !Route.Start.InDepot;
+        cargo.TakenBack = LoadVector.Zero;
+        foreach (int id in cargo.Aboard.Where(id => plan.Requests[id].IsReturn).ToArray())
+        {
+            cargo.Deliver(context, id);
+        }
+
+        SendStatus(context);
+    }
+
+    /// <summary>A matrix has no times from the middle of a road.</summary>
+    private bool CanTurnBefore(Vec3 place) => _spec.Roads?.Locate(place).Node is null or < 0;
+
+    /// <summary>The start of the route if the vehicle stopped where it is at a time.</summary>
+    private RouteStart StartAt(long now) =>
+        Route.Start with { Place = PositionAt(new(now)), Time = now, Driven = _odometer.DrivenAt(OnLeg(now)) };
+
+    /// <summary>During a break the vehicle is where its leg will begin.</summary>
+    private long OnLeg(long time) => Math.Max(time, Departure);
+
+    private void PublishPlace(AgentContext context)
+    {
+        long now = context.Now.Micros;
+        context.Publish(now < Departure ? Body.At(PositionAt(context.Now)) : _odometer.BodyAt(now));
+    }
+
+    /// <summary>With radios of limited range, the network must know where a moving vehicle is.</summary>
+    private void AwaitNextPlace(AgentContext context)
+    {
+        if (plan.RadioReach is not double reach)
+        {
+            return;
+        }
+
+        RoadLeg leg = _odometer.Leg;
+        var takes = new SimDuration(_odometer.Arrival - leg.DepartMicros);
+        SimDuration interval = PlaceUpdates.IntervalOf(leg.Millimetres / 1000.0, takes, reach);
+        long next = Math.Max(context.Now.Micros, leg.DepartMicros) + interval.Micros;
+        if (next < _odometer.Arrival)
+        {
+            context.Schedule(new SimTime(next) - context.Now, new VehicleAgent.PlaceTag(leg.To, _odometer.Arrival));
+        }
+    }
+}

@@ -1,0 +1,129 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Logistics.Runs;
+
+namespace TaskSwarm.Logistics.Agents;
+
+/// <content>Loads aboard vehicles that have failed, or were taken to have failed. Another vehicle fetches such a load,
+/// unless its carrier is back first.</content>
+internal partial class FleetDispatcher
+{
+    public void OnFailureDetected(AgentContext context, AgentId failed) => Note(AllocationChange.Lost);
+
+    public void OnBack(AgentContext context, AgentId agent) =>
+        _fleet.ExcuseReports(context.Now, FleetDirectory.IndexOf(agent));
+
+    /// <summary>
+    /// A vehicle refuses to give up a load that it has aboard. If no other vehicle has it, the sender was wrongly taken
+    /// to have failed and gets the award back.
+    /// </summary>
+    public void OnKept(AgentContext context, AgentId by, CancelAnswer answer)
+    {
+        int id = answer.Conversation.Task.Number;
+        if (_fleet.IsOpen(id))
+        {
+            _fleet.RecordLoads(FleetDirectory.IndexOf(by), [new LoadAboard(id, answer.Attempt)]);
+        }
+        else if (Recalls(context, by, new LoadAboard(id, answer.Attempt)))
+        {
+            return;
+        }
+
+        if (!_fleet.IsOpen(id) || !_fleet.IsAboard(by, id))
+        {
+            context.Send(by, new LoadIsGone(id));
+        }
+        else if (!IsNegotiating(context) && ContractNet.HolderOf(new TaskId(id)) != by)
+        {
+            Reclaim(context, id, by);
+        }
+    }
+
+    /// <summary>Moves the pickup to where the carrier of the load was last heard, if that carrier has just lost the
+    /// award, or the load was not found elsewhere.</summary>
+    private TaskSpec Relocate(AgentContext context, TaskSpec task, AgentId lastHolder)
+    {
+        int id = task.Id.Number;
+        Vec3? heardAt = lastHolder != AgentId.None && _fleet.IsAboard(lastHolder, id)
+            ? _fleet.PositionOf(FleetDirectory.IndexOf(lastHolder))
+            : _fleet.TraceOf(id);
+        if (heardAt is not Vec3 at)
+        {
+            return task;
+        }
+
+        _fleet.ForgetMiss(id);
+        context.Emit(new LoadStranded(id, at));
+        return task with { Locations = [at, task.Locations[^1]] };
+    }
+
+    /// <summary>
+    /// Handles a vehicle's return after a breakdown. It gets loads back that are not reassigned; for the others the new
+    /// award is cancelled, which fails only if the load has been picked up already.
+    /// </summary>
+    private void OnRepaired(AgentContext context, int vehicle, VehicleRepaired repaired)
+    {
+        _fleet.Record(context.Now, vehicle, repaired.Position, onTour: true, repaired.Aboard);
+        if (IsNegotiating(context))
+        {
+            return; // Their reassignment may be under negotiation; the vehicle will ask again.
+        }
+
+        AgentId self = FleetDirectory.Vehicle(vehicle);
+        bool isSettled = true;
+        List<int> gone = [];
+        List<LoadAboard> kept = [];
+        foreach ((int id, int attempt) in repaired.Aboard)
+        {
+            if (Recalls(context, self, new LoadAboard(id, attempt)))
+            {
+                isSettled = false;
+            }
+            else if (!_fleet.IsOpen(id) || !_fleet.IsAboard(self, id))
+            {
+                gone.Add(id);
+            }
+            else if (Reclaim(context, id, self))
+            {
+                kept.Add(new LoadAboard(id, ContractNet.AttemptOf(new TaskId(id))));
+            }
+            else
+            {
+                isSettled = false;
+            }
+        }
+
+        if (isSettled)
+        {
+            Note(AllocationChange.Back);
+            context.Send(self, new ResumeTour(gone, kept));
+        }
+    }
+
+    /// <summary>Ensures that a load is awarded to the vehicle that carries it.</summary>
+    /// <returns>False if another vehicle holds the award and has to give it up first.</returns>
+    private bool Reclaim(AgentContext context, int id, AgentId carrier)
+    {
+        var task = new TaskId(id);
+        AgentId holder = ContractNet.HolderOf(task);
+        var award = new Bid(carrier, 0);
+        if (holder == AgentId.None)
+        {
+            ContractNet.Transfer(context, task, award, reason: null);
+            _fleet.Track(task);
+        }
+        else if (holder == carrier)
+        {
+            ContractNet.RepeatAward(context, task);
+        }
+        else
+        {
+            ContractNet.AskBack(
+                context, task, "its vehicle is back", new Decision.Transfer(task, holder, award, Reason: null));
+        }
+
+        return holder == AgentId.None || holder == carrier;
+    }
+}

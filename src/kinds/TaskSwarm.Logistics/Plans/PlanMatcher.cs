@@ -1,0 +1,195 @@
+using System.Text.RegularExpressions;
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Logistics.Agents;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import;
+using static System.FormattableString;
+
+namespace TaskSwarm.Logistics.Plans;
+
+/// <summary>A row of a plan, as a stop of one of the scenario's orders.</summary>
+/// <param name="Row">The row.</param>
+/// <param name="Position">Its place among the rows.</param>
+/// <param name="Vehicle">The number of its vehicle; -1 if the scenario has none of that name.</param>
+/// <param name="Request">Its order.</param>
+/// <param name="Kind">What is done there.</param>
+internal sealed record PlanStop(
+    PlanRow Row, int Position, int Vehicle, TransportRequest Request, StopKind Kind = StopKind.Delivery)
+{
+    public Stop On(Route route) =>
+        Kind == StopKind.Pickup ? route.PickupOf(Request) : new Stop(Request, Kind, Request.Delivery);
+}
+
+/// <summary>Matches the rows of a plan with the vehicles and orders of the scenario.</summary>
+internal sealed partial class PlanMatcher(
+    ScenarioReading<LogisticsSections> scenario, FleetPlan plan, PlanWarnings warnings)
+{
+    private const int Unknown = -1;
+
+    /// <summary>Sorts before the position of any row.</summary>
+    private const int StartOfTour = -1;
+
+    private readonly Func<string, int> _vehicleOf = IndexOf(plan.Fleet.Select(van => van.Name), GroupNumbering());
+    private readonly Func<string, int> _orderOf = IndexOf(plan.Requests.Select(order => order.Name), LeadingZeros());
+
+    /// <summary>The rows of the orders that are still wanted, also those whose vehicle is unknown or retired.</summary>
+    public PlanStop[] Identify(List<PlanRow> rows)
+    {
+        List<PlanStop> known = [];
+        HashSet<string> missedVehicles = [];
+        foreach ((int position, PlanRow row) in rows.Index())
+        {
+            int vehicle = _vehicleOf(row.Vehicle);
+            if (!IsInFleet(vehicle) && missedVehicles.Add(row.Vehicle))
+            {
+                string state = vehicle == Unknown ? "unknown" : "retired";
+                warnings.Add(
+                    row, $"vehicle {InstanceText.Quoted(row.Vehicle)} is {state}; its orders are {warnings.Fate}");
+            }
+
+            if (row.Order == "")
+            {
+                continue;
+            }
+
+            int order = _orderOf(row.Order);
+            if (order == Unknown || plan.Cancelled.Contains(order))
+            {
+                string state = order == Unknown ? "unknown" : "cancelled";
+                warnings.Add(row, $"order {InstanceText.Quoted(row.Order)} is {state}; skipped");
+                continue;
+            }
+
+            known.Add(new PlanStop(row, position, vehicle, plan.Requests[order]));
+        }
+
+        return [.. known];
+    }
+
+    /// <summary>The names of the vehicles that have a row without an order.</summary>
+    public IEnumerable<string> VehiclesPinnedBy(List<PlanRow> rows) =>
+        from row in rows
+        where row.Order == ""
+        let vehicle = _vehicleOf(row.Vehicle)
+        where IsInFleet(vehicle)
+        select plan.Fleet[vehicle].Name;
+
+    /// <summary>The stops of each vehicle, in the order in which it serves them.</summary>
+    public ILookup<int, PlanStop> StopsByVehicle(PlanStop[] known)
+    {
+        List<PlanStop> stops = [];
+        foreach (IGrouping<int, PlanStop> rows in known.Where(s => IsInFleet(s.Vehicle)).GroupBy(s => s.Request.Id))
+        {
+            stops.AddRange(StopsOf([.. rows]));
+        }
+
+        return stops.OrderBy(stop => (stop.Row.Tour, stop.Position)).ToLookup(stop => stop.Vehicle);
+    }
+
+    private bool IsInFleet(int vehicle) => vehicle != Unknown && !plan.Retired.Contains(vehicle);
+
+    /// <summary>Finds a name, or else the only one that differs in case and in what is ignored.</summary>
+    private static Func<string, int> IndexOf(IEnumerable<string> names, Regex ignored)
+    {
+        ILookup<string, (int Index, string Name)> byKey =
+            names.Index().ToLookup(name => ignored.Replace(name.Item, ""), StringComparer.OrdinalIgnoreCase);
+        return name =>
+        {
+            (int Index, string Name)[] alike = [.. byKey[ignored.Replace(name, "")]];
+            return alike.Length == 1
+                ? alike[0].Index
+                : alike.Where(other => other.Name == name).Select(other => other.Index).FirstOrDefault(Unknown);
+        };
+    }
+
+    /// <summary>The stops that the rows of one order stand for; none if they contradict each other.</summary>
+    private PlanStop[] StopsOf(PlanStop[] rows)
+    {
+        TransportRequest order = rows[0].Request;
+        PlanStop? pickup = PickupAmong(rows);
+        PlanStop? last = Array.Find(rows, s => s != pickup && (order.IsCollected || s.Row.What != PlanRow.Pickup));
+        foreach (PlanStop again in rows.Where(stop => stop != pickup && stop != last))
+        {
+            int line = (last ?? pickup)!.Row.Place.Line;
+            warnings.Add(again.Row, Invariant($"{order.Name} is also in line {line}; skipped"));
+        }
+
+        // One row that was given to another vehicle moves the whole order there.
+        PlanStop? moved = new[] { pickup, last }.FirstOrDefault(stop => stop is { Row.IsLoose: true });
+        if (moved is not null)
+        {
+            pickup = null;
+            last = moved with { Row = moved.Row with { What = "" } };
+        }
+
+        if (FaultOf(pickup, last) is { } fault)
+        {
+            warnings.Add((last ?? rows[0]).Row, $"{order.Name} {fault}; it is {warnings.Fate}");
+            return [];
+        }
+
+        return pickup is null ? StopsOfOneRow(last!) : [pickup with { Kind = StopKind.Pickup }, last!];
+    }
+
+    /// <summary>The row that says that it is the pickup, or else the first of several; null if there is none.</summary>
+    private static PlanStop? PickupAmong(PlanStop[] rows)
+    {
+        TransportRequest order = rows[0].Request;
+        if (order.IsCollected)
+        {
+            return null;
+        }
+
+        // After a breakdown two vehicles have picked it up; the one that delivered has more rows.
+        PlanStop? stated = rows.Where(stop => stop.Row.What == PlanRow.Pickup)
+            .MaxBy(pickup => rows.Count(stop => stop.Vehicle == pickup.Vehicle));
+        bool firstMayBePickup = order.Pickup is not null && rows.Length > 1 && rows[0].Row.What != PlanRow.Delivery;
+        return stated ?? (firstMayBePickup ? rows[0] : null);
+    }
+
+    /// <summary>What is wrong with the rows of an order, as a clause after its name; null if nothing.</summary>
+    private string? FaultOf(PlanStop? pickup, PlanStop? last)
+    {
+        if (last is null)
+        {
+            return "has no delivery";
+        }
+
+        if (pickup is null)
+        {
+            return last.Row.What == PlanRow.Delivery && !LiesInDepot(last.Request) ? "has no pickup" : null;
+        }
+
+        if (pickup.Vehicle != last.Vehicle || pickup.Row.Tour != last.Row.Tour)
+        {
+            return "is picked up on another tour";
+        }
+
+        return pickup.Position > last.Position ? "is delivered before its pickup" : null;
+    }
+
+    /// <summary>A single row stands for the pickup too: at the start of the tour if the load lies in a depot, else just
+    /// before the delivery.</summary>
+    private PlanStop[] StopsOfOneRow(PlanStop row)
+    {
+        if (row.Request.Pickup is null)
+        {
+            return [row with { Kind = row.Request.IsCollected ? StopKind.Collection : StopKind.DropOff }];
+        }
+
+        int position = LiesInDepot(row.Request) ? StartOfTour : row.Position;
+        return [row with { Kind = StopKind.Pickup, Position = position }, row];
+    }
+
+    /// <summary>With several depots, an order that the scenario gives no pickup has one at its depot.</summary>
+    private bool LiesInDepot(TransportRequest order) =>
+        order.Pickup is null || scenario.Sections.Requests?[order.Id] is { Pickup: null };
+
+    /// <summary>Spreadsheets drop them.</summary>
+    [GeneratedRegex(@"\A0+(?=[0-9]+\z)")]
+    private static partial Regex LeadingZeros();
+
+    /// <summary>With the size of its group, <c>van</c> becomes <c>van-1</c> and <c>van-01</c>.</summary>
+    [GeneratedRegex(@"-0*1(?=/|\z)|(?<![0-9])0+(?=[0-9])")]
+    private static partial Regex GroupNumbering();
+}

@@ -1,0 +1,148 @@
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Logistics.Agents;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import;
+
+namespace TaskSwarm.Logistics.Plans;
+
+/// <summary>Decides which departures and breaks of a plan are kept.</summary>
+internal sealed class PlanTimes(ScenarioReading<LogisticsSections> scenario, FleetPlan plan, PlanWarnings warnings)
+{
+    private readonly PlanSection _section = scenario.Sections.FromPlan!;
+    private readonly WorkingDays _days = new(scenario);
+
+    /// <summary>All times, none, or by default those that still fit; null if there are none.</summary>
+    public PlannedTimes? Choose(ILookup<int, PlanStop> stops, Route[] routes, List<PlanRow> rows) =>
+        _section.Timed switch
+        {
+            true => TimesOf(stops),
+            false => null,
+            null => TimesThatFit(stops, routes, rows),
+        };
+
+    /// <summary>All times, because the scenario asks for them.</summary>
+    private PlannedTimes TimesOf(ILookup<int, PlanStop> stops)
+    {
+        var times = new PlannedTimes(isBinding: true);
+        foreach (IGrouping<int, PlanStop> own in stops)
+        {
+            VehicleSpec van = plan.Fleet[own.Key];
+            AddTimes(times, van, own);
+            if (own.FirstOrDefault(s => s.Row.Timing.Departure is not null && DelayOf(van, s) is null) is { } off)
+            {
+                warnings.Add(
+                    off.Row, $"this tour of {van.Name} begins outside its shift; its departure is planned anew");
+            }
+
+            if (own.FirstOrDefault(s => s.Row is { IsEdited: true, Timing.Departure: not null }) is { } edited)
+            {
+                warnings.Add(edited.Row, $"the rows of {van.Name} were edited, but it leaves as they say; "
+                    + "a run with --from-plan gives it new times");
+            }
+        }
+
+        if (stops.Any(own => own.First().Row.Timing.Departure is null))
+        {
+            scenario.Note($"{_section.File.Value}: tours without a start row and its departure leave as we would plan");
+        }
+
+        return times;
+    }
+
+    /// <summary>The times of the vehicles for which they still describe the day; null if there are none.</summary>
+    private PlannedTimes? TimesThatFit(ILookup<int, PlanStop> stops, Route[] routes, List<PlanRow> rows)
+    {
+        PlannedTimes? times = null;
+        ILookup<string, PlanRow> written =
+            rows.Where(row => row.Order != "").ToLookup(row => row.Vehicle, StringComparer.OrdinalIgnoreCase);
+        foreach (IGrouping<int, PlanStop> own in stops.Where(own => own.Any(s => s.Row.Timing.Departure is not null)))
+        {
+            Route route = routes[own.Key];
+            if (WhyStale(route, [.. own], written[own.First().Row.Vehicle]) is { } reason)
+            {
+                scenario.Note($"{_section.File.Value}: the times of {route.Vehicle.Name} are planned anew: {reason}");
+                continue;
+            }
+
+            times ??= new PlannedTimes(isBinding: false);
+            AddTimes(times, route.Vehicle, own);
+        }
+
+        string[] unstarted =
+        [
+            .. stops.Where(own => own.All(s => s.Row.Timing.Departure is null))
+                .Where(own => own.Any(s => (s.Row.Arrival ?? s.Row.Departure) is not null))
+                .Select(own => plan.Fleet[own.Key].Name),
+        ];
+        if (unstarted.Length > 0)
+        {
+            scenario.Note($"{_section.File.Value}: the times of {TableReading.Some(unstarted)} are planned anew: "
+                + "no start row gives a departure");
+        }
+
+        return times;
+    }
+
+    /// <summary>Why the times of a vehicle do not fit its route, as a clause; null if they do.</summary>
+    private string? WhyStale(Route route, PlanStop[] stops, IEnumerable<PlanRow> written)
+    {
+        VehicleSpec van = route.Vehicle;
+        if (Array.Exists(stops, s => s.Row.IsEdited))
+        {
+            return "its rows were edited";
+        }
+
+        // A departure is chosen for the first stop, so a later one may be cancelled without harm.
+        HashSet<int> kept = [.. route.Stops.Select(stop => stop.Request.Id)];
+        HashSet<PlanRow> used = [.. stops.Select(s => s.Row)];
+        if (!Array.TrueForAll(stops, s => kept.Contains(s.Request.Id))
+            || !written.DistinctBy(row => row.Tour).All(used.Contains))
+        {
+            return "it has lost an order";
+        }
+
+        if (Array.Exists(stops, s => DelayOf(van, s) is null))
+        {
+            return "a tour has no departure within its shift";
+        }
+
+        if (RouteFaults.KeepsRules(route) && Array.Find(stops, s => MissesWindow(van, s)) is { } missed)
+        {
+            return $"they miss the window of {missed.Request.Name}";
+        }
+
+        long? duty = stops[0].Row.Back - stops[0].Row.Timing.Departure;
+        return duty - PlannedTimes.Minute > van.Duty?.MaxDutyMicros ? "they exceed its maxDuty" : null;
+    }
+
+    private bool MissesWindow(VehicleSpec van, PlanStop stop)
+    {
+        // A row may stand for a pickup too, but its times are those of the delivery.
+        bool isPickup = stop.Kind == StopKind.Pickup;
+        if (isPickup && stop.Row.What != PlanRow.Pickup)
+        {
+            return false;
+        }
+
+        TimeWindow window = (isPickup ? stop.Request.Pickup! : stop.Request.Delivery).Window;
+        long? delay = DelayOf(van, stop);
+        return stop.Row.Arrival + delay - PlannedTimes.Minute > window.Due
+            || stop.Row.Departure + delay + PlannedTimes.Minute < window.Ready;
+    }
+
+    private void AddTimes(PlannedTimes times, VehicleSpec van, IEnumerable<PlanStop> stops)
+    {
+        StopTiming OnItsDay(PlanStop stop)
+        {
+            StopTiming timing = stop.Row.Timing;
+            long? delay = DelayOf(van, stop);
+            return timing with { Departure = timing.Departure + delay, SetsOut = timing.SetsOut + delay };
+        }
+
+        times.Add(van, [.. stops.Select(s => (OnItsDay(s), s.Request.Id, s.Kind))]);
+    }
+
+    /// <summary>The whole days, in microseconds, that move a row's tour into a shift; null if none do.</summary>
+    private long? DelayOf(VehicleSpec van, PlanStop stop) =>
+        _days.Within(van.Shift, stop.Row.Timing.Departure) - stop.Row.Timing.Departure;
+}
