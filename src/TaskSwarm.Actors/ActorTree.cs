@@ -45,7 +45,16 @@ internal sealed class ActorTree : ITurnCaller, IDisposable
         _regions = options.AdaptsRegions ? options.Workers : run.Regions.Count;
         _turns = new RegionTurns[Math.Max(_regions, run.Regions.Count)];
         run.Outlet = SendOut;
-        Follow();
+        try
+        {
+            Follow();
+        }
+        catch
+        {
+            // Actors whose dispatcher nobody drives would keep their system from ending.
+            Dispose();
+            throw;
+        }
     }
 
     public SquadTree Squads { get; }

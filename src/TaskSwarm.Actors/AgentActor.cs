@@ -1,3 +1,4 @@
+using System.Runtime.ExceptionServices;
 using Akka.Actor;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
@@ -53,7 +54,7 @@ internal sealed class AgentTurn(RegionCore region, bool goesOn) : INoSerializati
 {
     private bool _isTaken;
     private AgentCrash? _crash;
-    private Exception? _error;
+    private ExceptionDispatchInfo? _error;
 
     /// <summary>Tells it to an actor, which the <see cref="HostDispatcher"/> runs on the calling thread.</summary>
     /// <returns>The agent's crash, which has been reported to the actor's supervisor; null when all events are
@@ -68,7 +69,8 @@ internal sealed class AgentTurn(RegionCore region, bool goesOn) : INoSerializati
             throw new InvalidOperationException($"The actor {actor.Path} was killed or is being stopped.");
         }
 
-        return _error is null ? _crash : throw _error;
+        _error?.Throw();
+        return _crash;
     }
 
     /// <summary>Called by the actor.</summary>
@@ -83,7 +85,7 @@ internal sealed class AgentTurn(RegionCore region, bool goesOn) : INoSerializati
         catch (Exception error)
         {
             // An error of the runtime itself has to end the run; Akka would only log it.
-            _error = error;
+            _error = ExceptionDispatchInfo.Capture(error);
             return null;
         }
     }

@@ -5,7 +5,7 @@ namespace TaskSwarm.Actors;
 /// <summary>The actors of a run's agents, for actors outside the run.</summary>
 /// <remarks>A message told to an agent's actor must be an <see cref="Kernel.Events.IMessage"/>. It reaches the agent at
 /// the next window, from <see cref="Kernel.Agents.AgentId.Outside"/>, as an event of the run; what the agent sends back
-/// goes to the sender.</remarks>
+/// goes to the actor that wrote to it last.</remarks>
 public sealed class RunActors
 {
     private readonly TaskCompletionSource<ActorTree> _tree = new(TaskCreationOptions.RunContinuationsAsynchronously);

@@ -27,7 +27,7 @@ internal sealed class RunSystem
 
     public RunsExtension Runs { get; }
 
-    /// <summary>Starts a minimal actor system: only supervision uses its threads.</summary>
+    /// <summary>Starts a minimal actor system: only the parent of all runs and the log use its threads.</summary>
     public static ActorSystem Start(ActorHostOptions options)
     {
         string loggers = options.Log is null ? string.Empty : $"\"{typeof(LogBridge).AssemblyQualifiedName}\"";

@@ -37,7 +37,8 @@ internal sealed class RunsExtension : IExtension
     public IActorRef StartRun(Props props, string name)
     {
         var started = new TaskCompletionSource<IActorRef>();
-        Runs.Tell(new RunsActor.Start(props, PathElement.Of(name), started), ActorRefs.NoSender);
+        string element = name == "" ? "run" : PathElement.Of(name);
+        Runs.Tell(new RunsActor.Start(props, element, started), ActorRefs.NoSender);
         return Task.WaitAny([started.Task, _system.WhenTerminated], StartTimeout) == 0
             ? started.Task.GetAwaiter().GetResult()
             : throw new InvalidOperationException("The actor system has been terminated, or does not answer.");
@@ -66,7 +67,16 @@ internal sealed class RunsExtension : IExtension
                 name = string.Create(CultureInfo.InvariantCulture, $"{start.Name}-{number}");
             }
 
-            start.Started.SetResult(Context.ActorOf(start.Props, name));
+            try
+            {
+                start.Started.SetResult(Context.ActorOf(start.Props, name));
+            }
+            catch (Exception error)
+            {
+                // A restart of this actor would stop all other runs.
+                start.Started.SetException(error);
+            }
+
             return true;
         }
 

@@ -18,7 +18,7 @@ public sealed class ClusterClient : IAsyncDisposable
     private ActorSystem _system;
     private IActorRef _coordinator;
     private IActorRef _queue;
-    private IReadOnlyList<string> _nodes = [];
+    private string[] _nodes = [];
     private bool _isDisposed;
 
     private ClusterClient(ClusterSettings settings)
@@ -99,7 +99,7 @@ public sealed class ClusterClient : IAsyncDisposable
     /// <exception cref="ClusterSetupException">The cluster runs another version.</exception>
     internal async Task<JobNews?> AskQueueAsync(ClusterMessage request, TimeSpan timeout, CancellationToken stop)
     {
-        if (_nodes.Count > 0 && timeout < RunOrder.RecoveryTime)
+        if (_nodes.Length > 0 && timeout < RunOrder.RecoveryTime)
         {
             timeout = RunOrder.RecoveryTime;
         }
@@ -133,7 +133,7 @@ public sealed class ClusterClient : IAsyncDisposable
         Task over = Task.WhenAny(task, _system.WhenTerminated);
         while (await Task.WhenAny(over, Task.Delay(AskTime)) != over)
         {
-            if (Joined && Cluster.IsUp && NodesNow().Length == 0 && _nodes.Count > 0)
+            if (Joined && Cluster.IsUp && NodesNow().Length == 0 && _nodes.Length > 0)
             {
                 await _system.Terminate();
             }

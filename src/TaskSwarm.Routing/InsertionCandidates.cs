@@ -6,7 +6,7 @@ using TaskSwarm.Kernel.Routing.Schedules;
 namespace TaskSwarm.Routing;
 
 /// <summary>A position for a request.</summary>
-/// <param name="Estimate">A lower bound on what it costs.</param>
+/// <param name="Estimate">What it costs by its segments; treated as a lower bound.</param>
 /// <param name="Vehicle">The route's vehicle.</param>
 /// <param name="Pickup">The halt after which the pickup goes.</param>
 /// <param name="Delivery">The halt after which the delivery goes.</param>
@@ -28,7 +28,7 @@ internal sealed class InsertionCandidates(RoutingModel model, RandomStream rando
     // The request.
     private Node _pickup = null!;
     private Node _delivery = null!;
-    private KeptPlace _keptAt;
+    private KeptPlace _inEarlierPlan;
     private int _maxInRoute;
 
     /// <summary>What is aboard on the way to the delivery, and what stays aboard after it.</summary>
@@ -36,7 +36,7 @@ internal sealed class InsertionCandidates(RoutingModel model, RandomStream rando
     private LoadVector _collected;
 
     /// <summary>What a position may cost.</summary>
-    private double _limit;
+    private double _maxCost;
 
     // The route that is being scanned.
     private SearchRoute _route = null!;
@@ -46,7 +46,7 @@ internal sealed class InsertionCandidates(RoutingModel model, RandomStream rando
     private double _surcharge;
 
     /// <summary>What a position in it may cost without the surcharge.</summary>
-    private double _bound;
+    private double _maxDetourCost;
 
     /// <summary>Begins with a request, for which some positions in each route that cost less than a limit are wanted.
     /// </summary>
@@ -55,11 +55,11 @@ internal sealed class InsertionCandidates(RoutingModel model, RandomStream rando
         TransportRequest wanted = model.Requests[request];
         _pickup = model.Nodes[RoutingModel.PickupOf(request)];
         _delivery = model.Nodes[RoutingModel.DeliveryOf(request)];
-        _keptAt = model.KeptAt[RoutingModel.DeliveryOf(request)];
+        _inEarlierPlan = model.KeptAt[RoutingModel.DeliveryOf(request)];
         _carried = wanted.IsCollected ? LoadVector.Zero : wanted.Load;
         _collected = wanted.Kept;
         _count = 0;
-        _limit = limit;
+        _maxCost = limit;
         _maxInRoute = maxInRoute;
     }
 
@@ -74,18 +74,19 @@ internal sealed class InsertionCandidates(RoutingModel model, RandomStream rando
         _route = route;
         _firstOfRoute = _count;
         _surcharge = (route.IsIdle ? vehicle.Spec.FixedCost : 0)
-            + (_keptAt.Exists && _keptAt.Vehicle != vehicle.Index ? model.MovePrice : 0);
-        _bound = _limit - _surcharge;
+            + (_inEarlierPlan.Exists && _inEarlierPlan.Vehicle != vehicle.Index ? model.MovePrice : 0);
+        _maxDetourCost = _maxCost - _surcharge;
         Halt[] halts = route.Halts;
-        StopKind kind = _delivery.Stop.Kind;
+        bool hasPickup = _delivery.Stop.Kind == StopKind.Delivery;
+        bool isFromDepot = _delivery.Stop.Kind == StopKind.DropOff;
         for (int first = 0; first <= route.Count; first = halts[first].LastOfTour + 1)
         {
             bool leavesDepot = first > 0 || vehicle.Start.InDepot;
-            if (kind == StopKind.Delivery)
+            if (hasPickup)
             {
                 ScanPairs(first);
             }
-            else if (_carried.FitsIn(halts[first].Room) && (leavesDepot || kind == StopKind.Collection))
+            else if (_carried.FitsIn(halts[first].Room) && (leavesDepot || !isFromDepot))
             {
                 ScanSingleStop(first);
             }
@@ -119,7 +120,8 @@ internal sealed class InsertionCandidates(RoutingModel model, RandomStream rando
         return _count > 0 && position.Estimate < below;
     }
 
-    /// <summary>Most positions are too dear, which single precision tells from one row of the table.</summary>
+    /// <summary>Tries a request's only stop after each halt of the tour that begins at one. Most positions are too dear
+    /// or too late, which one row of the table tells, in single precision, before a segment is built.</summary>
     private void ScanSingleStop(int first)
     {
         SearchVehicle vehicle = _route.Vehicle;
@@ -144,7 +146,9 @@ internal sealed class InsertionCandidates(RoutingModel model, RandomStream rando
             ref RoundTrip before = ref trips[here.Place];
             ref RoundTrip after = ref trips[next.Place];
             float cost = (perWay * (before.WayIn + after.WayOut)) + (perTime * (before.TimeIn + after.TimeOut));
-            if (cost - next.Cost < _bound && k >= firstDelivery
+
+            // At the same place, the next stop would lose its set-up time, so all its stay may be gained.
+            if (cost - next.Cost < _maxDetourCost && k >= firstDelivery
                 && Instant.Max(ready, here.Head.Leave) + _delivery.Service <= next.Latest + next.Stay)
             {
                 TryDelivery(new RouteDetour(here), k, k, halts[first].SpareRange);
@@ -152,6 +156,8 @@ internal sealed class InsertionCandidates(RoutingModel model, RandomStream rando
         }
     }
 
+    /// <summary>Tries the pickup after each halt of the tour that begins at one, and the delivery after each halt from
+    /// there on.</summary>
     private void ScanPairs(int first)
     {
         SearchVehicle vehicle = _route.Vehicle;
@@ -171,13 +177,13 @@ internal sealed class InsertionCandidates(RoutingModel model, RandomStream rando
             {
                 ref Halt next = ref halts[k + 1];
                 double cost = vehicle.CostBetween(detour.Last.At.Node, place) + vehicle.CostBetween(place, next.Place);
-                if (detour.Cost + cost - next.Cost < _bound && k >= firstDelivery)
+                if (detour.Cost + cost - next.Cost < _maxDetourCost && k >= firstDelivery)
                 {
                     TryDelivery(detour, i, k, halts[first].SpareRange);
                 }
 
                 Trip trip = k == i ? vehicle.TripBetween(_pickup.At.Node, next.Place) : next.Trip;
-                if (k == last || !detour.Rejoin(vehicle, trip, next) || detour.Cost >= _bound)
+                if (k == last || !detour.Rejoin(vehicle, trip, next) || detour.Cost >= _maxDetourCost)
                 {
                     break;
                 }
@@ -191,7 +197,7 @@ internal sealed class InsertionCandidates(RoutingModel model, RandomStream rando
     {
         if (Visit(ref detour, _delivery) && Rejoin(ref detour, delivery + 1) && detour.Distance <= spareRange)
         {
-            Note(detour.Cost, detour.Busy, pickup, delivery, isOwnTour: false);
+            Consider(detour.Cost, detour.Busy, pickup, delivery, isOwnTour: false);
         }
     }
 
@@ -203,7 +209,7 @@ internal sealed class InsertionCandidates(RoutingModel model, RandomStream rando
         // The smallest unit of cost more lets a place in a tour win over an equally cheap tour of its own.
         var detour = new RouteDetour(_route.Halts[halt]) { Cost = vehicle.Spec.FixedCost + 1 };
         LoadVector capacity = vehicle.Spec.Capacity;
-        if (detour.Cost >= _bound || !_carried.FitsIn(capacity) || !_collected.FitsIn(capacity))
+        if (detour.Cost >= _maxDetourCost || !_carried.FitsIn(capacity) || !_collected.FitsIn(capacity))
         {
             return;
         }
@@ -216,7 +222,7 @@ internal sealed class InsertionCandidates(RoutingModel model, RandomStream rando
             && Rejoin(ref detour, halt + 1);
         if (isInTime)
         {
-            Note(detour.Cost, detour.Busy - vehicle.Depot.Service, halt, halt, isOwnTour: true);
+            Consider(detour.Cost, detour.Busy - vehicle.Depot.Service, halt, halt, isOwnTour: true);
         }
     }
 
@@ -236,24 +242,24 @@ internal sealed class InsertionCandidates(RoutingModel model, RandomStream rando
     }
 
     /// <summary>Keeps a feasible position if it is among the cheapest of its route, and tightens the bounds.</summary>
-    private void Note(double cost, Duration busy, int pickup, int delivery, bool isOwnTour)
+    private void Consider(double cost, Duration busy, int pickup, int delivery, bool isOwnTour)
     {
         // At best, the detour first uses up the time that the driver waits anyway.
-        cost += _route.Vehicle.PerWorkingMicro * Duration.Max(Duration.Zero, busy - _route.Waited).Micros;
-        if (cost >= _bound || Blinks())
+        cost += _route.Vehicle.PerWorkingMicro * Duration.Max(Duration.Zero, busy - _route.PaidSlack).Micros;
+        if (cost >= _maxDetourCost || Blinks())
         {
             return;
         }
 
-        Keep(new Position(cost + _surcharge, _route.Vehicle.Index, pickup, delivery, isOwnTour));
+        SortIn(new Position(cost + _surcharge, _route.Vehicle.Index, pickup, delivery, isOwnTour));
         if (_route.Vehicle.HasExactEstimates && !isOwnTour)
         {
-            _limit = cost + _surcharge;
-            _bound = cost;
+            _maxCost = cost + _surcharge;
+            _maxDetourCost = cost;
         }
         else if (_count - _firstOfRoute == _maxInRoute)
         {
-            _bound = Math.Min(_bound, _found[_count - 1].Estimate - _surcharge);
+            _maxDetourCost = Math.Min(_maxDetourCost, _found[_count - 1].Estimate - _surcharge);
         }
     }
 
@@ -269,8 +275,9 @@ internal sealed class InsertionCandidates(RoutingModel model, RandomStream rando
         return true;
     }
 
-    /// <summary>Sorts a position in among those of its route; if they are too many, the dearest gives way.</summary>
-    private void Keep(in Position position)
+    /// <summary>Sorts a position in among those of its route; if they are too many, the dearest gives way,
+    /// which is dearer than this one by <see cref="_maxDetourCost"/>.</summary>
+    private void SortIn(in Position position)
     {
         if (_count == _found.Length)
         {

@@ -17,7 +17,7 @@ internal sealed class SearchRoute(RoutingModel model) : RouteSegments
     public double Cost { get; private set; }
 
     /// <summary>Paid time that is neither driving nor service.</summary>
-    public Duration Waited { get; private set; }
+    public Duration PaidSlack { get; private set; }
 
     /// <summary>The length of its day.</summary>
     public double Hours { get; private set; }
@@ -32,7 +32,7 @@ internal sealed class SearchRoute(RoutingModel model) : RouteSegments
         Vehicle = vehicle;
         bool fits = SetSegments(WithoutEmptyTours(nodes));
         Cost = DrivingCost;
-        Waited = Duration.Zero;
+        PaidSlack = Duration.Zero;
         Instant departure = Halts[1].Head.Leave - Halts[1].Stay - Halts[1].Trip.Duration;
         Hours = (Halts[Count + 1].Head.Leave - departure).Hours;
         if (IsIdle || !fits)
@@ -108,10 +108,10 @@ internal sealed class SearchRoute(RoutingModel model) : RouteSegments
 
         // Segments and estimates count in fractions, so the cost is not rounded where the table holds.
         Cost = Vehicle.HasFixedTrips ? Cost + (Vehicle.PerWorkingMicro * evaluator.Worked.Micros) : evaluator.Cost;
-        Waited = evaluator.Waited;
+        PaidSlack = evaluator.PaidSlack;
         if (Vehicle.Spec.Duty is { LeavesLate: true })
         {
-            Hours = (Busy + Waited).Hours;
+            Hours = (Busy + PaidSlack).Hours;
         }
 
         return fits;

@@ -11,7 +11,8 @@ internal sealed class Solution
 {
     public const int Nobody = -1;
 
-    /// <summary>A route that is too much for its new vehicle loses one in so many of its stops at a time.</summary>
+    /// <summary>A route that is too much for its new vehicle loses one request at a time, and one more for so
+    /// many stops, since each try takes a pass over the route.</summary>
     private const int CutOneIn = 10;
 
     private readonly RoutingModel _model;
@@ -21,6 +22,8 @@ internal sealed class Solution
     /// <summary>The nodes of the route that is built next.</summary>
     private readonly List<int> _nodes = [];
     private readonly List<int> _distinctVehicles = [];
+
+    /// <summary>By type of vehicle; found together with <see cref="DistinctVehicles"/>.</summary>
     private readonly bool[] _typeHasIdle;
 
     // What was accepted last.
@@ -48,6 +51,7 @@ internal sealed class Solution
     /// <summary>The requests without a vehicle.</summary>
     public List<int> Absent { get; } = [];
 
+    /// <summary>Of the routes; absent requests add nothing.</summary>
     public double Cost { get; private set; }
 
     /// <summary>The work so far; see <see cref="SearchWork"/>.</summary>
@@ -98,6 +102,7 @@ internal sealed class Solution
     {
         foreach (SearchRoute route in _replaced)
         {
+            // The vehicle still counts as changed, so this does not add to the list.
             Put(route);
             AssignRequestsOf(route);
             _isChanged[route.Vehicle.Index] = false;
@@ -159,6 +164,7 @@ internal sealed class Solution
         {
             for (int cuts = _nodes.Count / CutOneIn; cuts >= 0; cuts--)
             {
+                // If a reload is at that end, all reloads go, and the rest is cut down to one tour.
                 int request = RequestOf(keepsHead ? _nodes[^1] : _nodes[0]);
                 _nodes.RemoveAll(node => RequestOf(node) == request);
             }
@@ -173,30 +179,38 @@ internal sealed class Solution
 
     /// <summary>Inserts a request where it costs least, trying positions in the order of their estimates.</summary>
     /// <param name="request">A request that has no vehicle and is not listed as absent.</param>
-    /// <param name="limit">What the solution may cost afterwards.</param>
+    /// <param name="maxTotalCost">What the solution may cost afterwards.</param>
     /// <param name="opensTours">Whether it may begin a tour.</param>
     /// <param name="trials">How many positions in a route may be tried.</param>
-    public bool TryInsert(int request, double limit, bool opensTours, int trials)
+    public bool TryInsert(int request, double maxTotalCost, bool opensTours, int trials)
     {
-        double lowest = limit - Cost;
-        FindCandidates(request, lowest, opensTours, trials);
+        double maxIncrease = maxTotalCost - Cost;
+        FindCandidates(request, maxIncrease, opensTours, trials);
         SearchRoute? best = null;
 
         // Estimates are rounded, so only one that promises a whole unit of cost is worth a trial.
-        while (_candidates.TryTake(lowest - 1, out Position at))
+        while (_candidates.TryTake(maxIncrease - 1, out Position at))
         {
             double before = Routes[at.Vehicle].Cost;
-            SearchRoute? loser = BuildWith(request, at, tooMuch: before + lowest + 1);
-            if (loser is not null && loser.Cost - before < lowest)
+            SearchRoute? candidate = BuildWith(request, at, tooMuch: before + maxIncrease + 1);
+            if (candidate is null)
             {
-                lowest = loser.Cost - before;
-                (best, loser) = (loser, best);
+                continue;
             }
 
-            if (loser is not null)
+            if (candidate.Cost - before >= maxIncrease)
             {
-                _pool.Push(loser);
+                _pool.Push(candidate);
+                continue;
             }
+
+            if (best is not null)
+            {
+                _pool.Push(best);
+            }
+
+            best = candidate;
+            maxIncrease = candidate.Cost - before;
         }
 
         if (best is null)
@@ -230,9 +244,9 @@ internal sealed class Solution
         return true;
     }
 
-    private void FindCandidates(int request, double limit, bool opensTours, int trials)
+    private void FindCandidates(int request, double maxIncrease, bool opensTours, int trials)
     {
-        _candidates.Begin(request, limit, trials);
+        _candidates.Begin(request, maxIncrease, trials);
         List<int> vehicles = DistinctVehicles;
 
         // The routes that have just changed are near and have room, so they bound the scan of the others.
@@ -257,7 +271,8 @@ internal sealed class Solution
             return;
         }
 
-        // An idle vehicle of the same type makes the same tour for the same cost, and sooner.
+        // An idle vehicle of the same type makes the same tour for the same cost, and sooner, unless the last
+        // tour ends elsewhere.
         SearchVehicle vehicle = route.Vehicle;
         bool addsTours = opensTours && !route.IsIdle && vehicle.Reloads
             && (!_typeHasIdle[vehicle.Type] || vehicle.Spec.End is not null);

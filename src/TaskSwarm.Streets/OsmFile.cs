@@ -89,7 +89,7 @@ internal static class OsmFile
         long[] used = [.. blocks.SelectMany(b => b.Ways).SelectMany(w => w.Ids)];
         Array.Sort(used);
         long[] ids = [.. used.Where((id, i) => i == 0 || id != used[i - 1])];
-        OsmPoint[] points = new OsmPoint[ids.Length];
+        var points = new OsmPoint[ids.Length];
         string?[] tags = new string?[ids.Length];
         Parallel.ForEach(blocks.Where(b => b.HasNodes), b => new Block(Inflate(b.Blob)).ReadNodes(ids, points, tags));
 

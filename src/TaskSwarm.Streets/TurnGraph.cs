@@ -226,7 +226,7 @@ internal sealed class TurnGraph
     }
 
     /// <summary>The sequences of arcs that a restriction means and that begin with some.</summary>
-    private IEnumerable<int[]> Follow(OsmRestriction rule, int[] path)
+    private List<int[]> Follow(OsmRestriction rule, int[] path)
     {
         bool isThrough = rule.Via is [] ? NodeAfter(path[^1]) == rule.Node : !rule.Via.Except(path.Select(WayOf)).Any();
         List<int[]> paths = [];

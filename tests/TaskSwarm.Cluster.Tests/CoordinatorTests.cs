@@ -32,13 +32,13 @@ public sealed class CoordinatorTests : TestKit
               actor.provider = cluster
               remote.dot-netty.tcp { hostname = 127.0.0.1, port = 0 }
               cluster.app-version = "{{ProgramVersion.Own.Announcement}}"
-              coordinated-shutdown.run-by-actor-system-terminate = off
+              cluster { periodic-tasks-initial-delay = 0s, leader-actions-interval = 20ms, gossip-interval = 20ms }
             }
             """)
     {
         var cluster = Akka.Cluster.Cluster.Get(Sys);
         cluster.Join(cluster.SelfAddress);
-        AwaitCondition(() => cluster.State.Members.Any(m => m.Status == MemberStatus.Up), TimeSpan.FromMinutes(1));
+        Await(() => cluster.State.Members.Any(member => member.Status == MemberStatus.Up));
         _client = CreateTestProbe();
     }
 
@@ -70,7 +70,7 @@ public sealed class CoordinatorTests : TestKit
         Ask<RunStatus>(coordinator, Order("first"));
 
         _client.Say(coordinator, new StopRun("first"));
-        AwaitCondition(() => Ask<RunStatus>(coordinator, new AskStatus()).RunId is null, TimeSpan.FromMinutes(1));
+        Await(() => Ask<RunStatus>(coordinator, new AskStatus()).RunId is null);
 
         Ask<RunFailed>(coordinator, Order("first")).Kind.ShouldBe(RunFailureKind.Stopped);
         Ask<RunStatus>(coordinator, Order("first", request: 2)).RunId.ShouldBe("first");
@@ -121,6 +121,9 @@ public sealed class CoordinatorTests : TestKit
         version ??= ProgramVersion.Own;
         return Sys.ActorOf(Props.Create(() => new CoordinatorActor(drive, _nodes, placement, shards, version)));
     }
+
+    private void Await(Func<bool> condition) =>
+        AwaitCondition(condition, TimeSpan.FromMinutes(1), interval: TimeSpan.FromMilliseconds(20));
 
     private T Ask<T>(IActorRef coordinator, ClusterMessage message)
         where T : ClusterMessage

@@ -34,7 +34,7 @@ internal static class ApiSurface
             ? [$"{type} is gone: {Keep}"]
             :
             [
-                .. released.Where(fact => !IsDemand(fact) && !now.Contains(fact))
+                .. released.Where(fact => !IsDemand(fact) && !now.Contains(fact) && !IsOfRecord(type, fact, now))
                     .Select(fact => $"{type}: \"{fact}\" is gone or changed: {Keep}"),
                 .. now.Where(fact => IsDemand(fact) && !released.Contains(fact))
                     .Select(fact => $"{type}: \"{fact}\" is new, and programs do not: give it a default"),
@@ -77,6 +77,10 @@ internal static class ApiSurface
             .SelectMany(m => Facts(m, isOpen)));
         return facts;
     }
+
+    /// <summary>A record class has its <c>Equals</c> whether that is written or the compiler adds it.</summary>
+    private static bool IsOfRecord(string type, string fact, IReadOnlySet<string> now) =>
+        fact == $"bool Equals({type} other)" && now.Contains("is record class");
 
     private static bool IsDemand(string fact) => fact.StartsWith(Demand, StringComparison.Ordinal);
 

@@ -1,9 +1,4 @@
 using Shouldly;
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Faults;
-using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Kernel.Time;
-using TaskSwarm.Kernel.World;
 using TaskSwarm.Tests;
 using Xunit;
 

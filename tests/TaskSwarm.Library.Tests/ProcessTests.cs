@@ -1,9 +1,5 @@
 using Shouldly;
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Kernel.Time;
 using TaskSwarm.Processes;
 using Xunit;
 

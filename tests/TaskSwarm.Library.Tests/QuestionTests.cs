@@ -1,8 +1,5 @@
 using Shouldly;
-using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Answers;
-using TaskSwarm.Kernel.Events;
-using TaskSwarm.Kernel.Time;
 using Xunit;
 
 namespace TaskSwarm.Library.Tests;

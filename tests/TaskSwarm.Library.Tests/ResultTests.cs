@@ -1,7 +1,4 @@
 using Shouldly;
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Events;
-using TaskSwarm.Kernel.Time;
 using Xunit;
 
 namespace TaskSwarm.Library.Tests;

@@ -1,10 +1,4 @@
 using Shouldly;
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Events;
-using TaskSwarm.Kernel.Negotiation;
-using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Kernel.Time;
-using TaskSwarm.Kernel.World;
 using Xunit;
 
 namespace TaskSwarm.Library.Tests;

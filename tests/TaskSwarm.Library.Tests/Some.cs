@@ -1,9 +1,3 @@
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Events;
-using TaskSwarm.Kernel.Negotiation;
-using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Kernel.Time;
-
 namespace TaskSwarm.Library.Tests;
 
 internal sealed record Ping(int Number) : IMessage;

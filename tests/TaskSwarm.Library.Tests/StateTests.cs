@@ -1,10 +1,6 @@
 using System.Reflection;
 using System.Reflection.Emit;
 using Shouldly;
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Events;
-using TaskSwarm.Kernel.Faults;
-using TaskSwarm.Kernel.Time;
 using Xunit;
 
 namespace TaskSwarm.Library.Tests;

@@ -1,9 +1,5 @@
 using Akka.Actor;
 using Shouldly;
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Events;
-using TaskSwarm.Kernel.Time;
-using TaskSwarm.Kernel.World;
 using TaskSwarm.Tests;
 using Xunit;
 

@@ -1,7 +1,5 @@
 using Shouldly;
-using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.Time;
 using Xunit;
 
 namespace TaskSwarm.Library.Tests;

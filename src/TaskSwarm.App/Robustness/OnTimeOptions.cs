@@ -24,7 +24,7 @@ internal sealed class OnTimeOptions(Terminal terminal)
 
     public Option<double?> Share { get; } = Options.Of<double?>(
         "--on-time", "SHARE", "Plan with slack, so that each stop is in time on this share of varying days",
-        text => (ColumnReader.Decimal(text.TrimEnd('%', ' ')) / (text.EndsWith('%') ? 100 : 1))
+        text => (ColumnReader.NumberOf(text.TrimEnd('%', ' ')) / (text.EndsWith('%') ? 100 : 1))
             is >= 0.5 and <= 0.9991 and var share ? share : null,
         "a share from 50% to 99.9%");
 

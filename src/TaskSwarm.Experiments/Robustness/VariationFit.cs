@@ -272,6 +272,6 @@ internal sealed partial class VariationFit(string file, TableChoices choices)
             return Time(how + "_arrival") + (wait is > 0 and < Noon / 3 ? wait : 0);
         }
 
-        private double Degrees(string key) => ColumnReader.Decimal(Text(key)) ?? 0;
+        private double Degrees(string key) => ColumnReader.NumberOf(Text(key)) ?? 0;
     }
 }

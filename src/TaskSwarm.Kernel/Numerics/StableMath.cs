@@ -229,8 +229,8 @@ public static class StableMath
         double s2 = (f - (2 * point * s1) - (f1 * s1) - ((f - f1) * s1)) * inverse;
         double curve = s * q * ((1.0 / 3) + (q * (0.2 + (q * (1.0 / 7)))));
         Wide log = Logs[(int)j];
-        Wide coarse = Wide.Sum(twos * Ln2Head, log.High);
-        Wide fine = Wide.Sum(coarse.High, 2 * s1);
+        var coarse = Wide.Sum(twos * Ln2Head, log.High);
+        var fine = Wide.Sum(coarse.High, 2 * s1);
         return Wide.Sum(fine.High, (twos * Ln2Tail) + log.Low + coarse.Low + fine.Low + (2 * (s2 + curve)));
     }
 

@@ -1,3 +1,4 @@
+using System.Collections.ObjectModel;
 using TaskSwarm.Kernel.Routing.Schedules;
 
 namespace TaskSwarm.Kernel.Routing;
@@ -22,7 +23,11 @@ public sealed record DutyRules
     public long MaxDutyMicros { get; init; } = Unlimited;
 
     /// <summary>The driver's breaks, at most 64, in order; null if there are none.</summary>
-    public IReadOnlyList<DriverBreak>? Breaks { get; init; }
+    public IReadOnlyList<DriverBreak>? Breaks
+    {
+        get;
+        init => field = value is null ? null : new BreakList([.. value]);
+    }
 
     /// <summary>Whether every pickup and delivery of a request counts against <see cref="MaxStops"/>.</summary>
     public bool CountsTasks { get; init; }
@@ -36,23 +41,9 @@ public sealed record DutyRules
     /// <summary>The rule by which breaks fall due after some work or driving; null if there is none.</summary>
     public BreakRule? BreakAfter { get; init; }
 
-    /// <summary>Whether the vehicle leaves its depot as late as it can without being back later.</summary>
+    /// <summary>Whether the vehicle leaves its depot as late as it can without being back later. Only then is its
+    /// working time computed, so every rule that depends on that time is named here.</summary>
     public bool LeavesLate => CostPerSecond > 0 || MaxDutyMicros < Unlimited || (Breaks, BreakAfter) != (null, null);
-
-    /// <summary>Whether the rules are the same, breaks included.</summary>
-    public bool Equals(DutyRules? other) => other is not null
-        && CostPerSecond == other.CostPerSecond
-        && CostPerDrivingSecond == other.CostPerDrivingSecond
-        && MaxStops == other.MaxStops
-        && CountsTasks == other.CountsTasks
-        && MaxDutyMicros == other.MaxDutyMicros
-        && MaxDrivingMicros == other.MaxDrivingMicros
-        && TakesAllBreaks == other.TakesAllBreaks
-        && BreakAfter == other.BreakAfter
-        && (ReferenceEquals(Breaks, other.Breaks) || (Breaks ?? []).SequenceEqual(other.Breaks ?? []));
-
-    /// <inheritdoc/>
-    public override int GetHashCode() => unchecked((int)(CostPerSecond ^ MaxDutyMicros) ^ MaxStops);
 
     /// <summary>The breaks that a driver has had on leaving the depot, one bit each: those on tour, and those for
     /// which there was time in the depot.</summary>
@@ -82,6 +73,14 @@ public sealed record DutyRules
 
     private static long At(long rate, long micros) =>
         (micros / 1_000_000 * rate) + (micros % 1_000_000 * rate / 1_000_000);
+
+    /// <summary>A list that is compared by its items, so that the record's own equality covers every rule.</summary>
+    private sealed class BreakList(DriverBreak[] breaks) : ReadOnlyCollection<DriverBreak>(breaks)
+    {
+        public override bool Equals(object? obj) => obj is BreakList other && this.SequenceEqual(other);
+
+        public override int GetHashCode() => Count;
+    }
 }
 
 /// <summary>A break of a driver on tour.</summary>

@@ -26,7 +26,7 @@ public interface ITravelModel
     long LatestDeparture(VehicleSpec vehicle, in Waypoint origin, in Waypoint destination, long arrival);
 
     /// <summary>When the speeds next change after a time; <see cref="long.MaxValue"/> for never.</summary>
-    public long NextChange(long time) => long.MaxValue;
+    long NextChange(long time) => long.MaxValue;
 }
 
 /// <summary>A place as an <see cref="ITravelModel"/> knows it.</summary>

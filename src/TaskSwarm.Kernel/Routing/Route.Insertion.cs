@@ -97,7 +97,7 @@ public sealed partial class Route
     public Route? WithTourFor(TransportRequest request)
     {
         ArgumentNullException.ThrowIfNull(request);
-        if (!Vehicle.IsSkilledFor(request) || !_schedule.Stops().AllowsAnother || Vehicle.HasOneTour)
+        if (!Vehicle.IsSkilledFor(request) || !_schedule.CountStops().AllowsAnother || Vehicle.HasOneTour)
         {
             return null;
         }

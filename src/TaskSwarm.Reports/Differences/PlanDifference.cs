@@ -127,7 +127,7 @@ internal sealed record PlanDifference(
     {
         var history = new StoredHistory(archive, run);
         RunFacts facts = history.Facts;
-        RouteSheet sheet = RouteSheet.Of(history);
+        var sheet = RouteSheet.Of(history);
         string Minute(RouteStop stop) =>
             sheet.Clock.TextOf(stop.Began + SimDuration.FromSeconds(-(sheet.Clock.SecondsOf(stop.Began) % 60)));
         (string Vehicle, RouteStop Stop)[] stops = [.. sheet.Routes.Tours

@@ -38,7 +38,7 @@ internal sealed class MessageMatcher(NetworkModel network)
     /// <summary>The message that a receipt belongs to; null if it is unknown.</summary>
     public MatchedMessage? Receive(in MessageRecord record)
     {
-        Key key = Key.Of(record);
+        var key = Key.Of(record);
         SimTime at = record.Time;
         MatchedMessage? message = _open.GetValueOrDefault(key)?.FindLast(m => m.Sent + network.Lookahead <= at);
         message?.Received = at;

@@ -10,21 +10,30 @@ namespace TaskSwarm.Routing.Slack;
 internal readonly record struct TimedStop(Stop Stop, long? Departure, int BreaksBefore);
 
 /// <summary>
-/// The price of missing slack, as a term of a route's cost. It follows the halts of a feasible route with uncertain
-/// times: delays add up along a tour, and waiting takes them up. Of the places that the windows of the breaks allow, it
-/// takes those where least slack is missing, and it lets each tour begin as late as its stops allow. An estimate takes
-/// microseconds, so a search can ask for millions; simulated days then check the result. Times are microseconds.
+/// The price of missing slack, as a term of a route's cost. Slack is missing at a stop by the time by which the
+/// arrival, at the wanted quantile, exceeds the end of its window. This follows the halts of a feasible route from the
+/// depot with uncertain times (<see cref="Spread"/>): delays add up along a tour, and waiting takes them up. Of the
+/// places that the windows of the breaks allow, it takes those where least slack is missing, and it lets each tour
+/// begin as late as its stops allow. That is only an estimate, but so quick that a search can ask for millions;
+/// simulated days then check the result. Times are microseconds.
 /// </summary>
 internal sealed class SlackTerm
 {
     private const double Minute = 60e6;
 
+    /// <summary>Added for each stop that lacks any slack, so that one such stop is better than several.</summary>
+    private const double PenaltyPerRiskyStop = Minute;
+
+    /// <summary>Prices and times that differ by less than one of their units differ only by rounding.</summary>
+    private const double Rounding = 1;
+
     /// <summary>A minute by which a rule is broken on a mean day counts as so many of missing slack, since the rule is
     /// a duty and slack only a wish.</summary>
-    private const double Broken = 30;
+    private const double BrokenRuleWeight = 30;
 
-    /// <summary>The factor on slack that makes a second way of being late about five times as rare.</summary>
-    private const double SecondWay = 1.35;
+    /// <summary>The factor on slack that makes a second way of being late about four times as rare: at 95%, it
+    /// raises the normal quantile from 1.64 to 2.22, which leaves 1.3%.</summary>
+    private const double CautionAfterWait = 1.35;
 
     /// <summary>Missing a window that is not a stop's last is to be so many times as rare: waiting for the next would
     /// make all later stops late too.</summary>
@@ -71,7 +80,7 @@ internal sealed class SlackTerm
     /// <param name="route">A feasible route.</param>
     /// <param name="schedule">Holds its times if its vehicle charges.</param>
     public double PriceOf(SearchRoute route, RouteEvaluator schedule) =>
-        PriceOf(route, schedule, worked: route.Busy + route.Waited);
+        PriceOf(route, schedule, worked: route.Busy + route.PaidSlack);
 
     /// <summary>The stops of a problem's routes with the departures and breaks that leave the most slack.</summary>
     public IEnumerable<(VehicleSpec Vehicle, TimedStop[] Stops)> TimesOf(RoutingProblem problem)
@@ -142,7 +151,7 @@ internal sealed class SlackTerm
 
             _trial?.BreaksHad[halt] = day.Breaks;
             Visit(halt, ref day);
-            if (_plannedWages + (day.Missing / Minute * PriceOfMinute) + 1 >= _lowestPrice)
+            if (_plannedWages + (day.Missing / Minute * PriceOfMinute) + Rounding >= _lowestPrice)
             {
                 return;
             }
@@ -169,12 +178,12 @@ internal sealed class SlackTerm
         }
         else
         {
-            day.Missing += Broken * Math.Max(0, day.Now.Mean - rest.Due.Micros);
+            day.Missing += BrokenRuleWeight * Math.Max(0, day.Now.Mean - rest.Due.Micros);
             day.Now = day.Now.NotBefore(rest.Ready.Micros, _z) + length;
         }
 
-        day.LatestDeparture = Math.Min(day.LatestDeparture, rest.Due.Micros - day.Direct.Mean);
-        day.Direct += length;
+        day.LatestDeparture = Math.Min(day.LatestDeparture, rest.Due.Micros - day.WithoutWaits.Mean);
+        day.WithoutWaits += length;
         day.Breaks++;
         return day;
     }
@@ -187,12 +196,14 @@ internal sealed class SlackTerm
         {
             day.EarliestDeparture = day.Now.Mean;
             day.LatestDeparture = double.MaxValue;
-            day.Direct = default;
+            day.WithoutWaits = default;
+
+            // Late orders are rare, so they widen the spread and leave the usual day as it is.
             trip += _delays.InDepot(_route.Count) with { Mean = 0 };
         }
 
         day.Now += trip;
-        day.Direct += trip;
+        day.WithoutWaits += trip;
         var stay = new Spread(_route.Halts[halt].Stay.Micros);
         if (node.EndsTour)
         {
@@ -206,7 +217,7 @@ internal sealed class SlackTerm
         }
 
         day.Now += stay;
-        day.Direct += stay;
+        day.WithoutWaits += stay;
     }
 
     /// <summary>Counts the slack that is missing at a stop, and notes how late its tour may begin.</summary>
@@ -220,28 +231,29 @@ internal sealed class SlackTerm
             double missing = day.Now.Mean + (caution * day.Now.Margin(z)) - due;
             if (missing > 0)
             {
-                day.Missing += Minute + missing + (Broken * Math.Max(0, day.Now.Mean - due));
+                day.Missing += PenaltyPerRiskyStop + missing + (BrokenRuleWeight * Math.Max(0, day.Now.Mean - due));
             }
 
             // After a wait, the stop can be late with it or without it, and both chances add up. That matters only
-            // where the margin takes up two thirds of the time that is left.
-            bool hasWaited = day.Now.Mean > day.EarliestDeparture + day.Direct.Mean + 1;
-            if (hasWaited && 3 * missing > day.Now.Mean - due)
+            // where the margin takes up two thirds of the time that is left, so that less than a third is spare.
+            bool hasWaited = day.Now.Mean > day.EarliestDeparture + day.WithoutWaits.Mean + Rounding;
+            double spare = -missing;
+            if (hasWaited && 3 * spare < due - day.Now.Mean)
             {
-                caution *= SecondWay;
+                caution *= CautionAfterWait;
             }
 
-            double latest = due - day.Direct.Mean - (caution * day.Direct.Margin(z));
+            double latest = due - day.WithoutWaits.Mean - (caution * day.WithoutWaits.Margin(z));
             day.LatestDeparture = Math.Min(day.LatestDeparture, latest);
         }
 
         day.Now = day.Now.NotBefore(node.BeginAt(new Instant((long)day.Now.Mean)).Micros, _z);
 
         // Where time costs nothing, a later departure would only add risk.
-        bool isFree = Vehicle.Spec.Duty is null or { CostPerSecond: 0, MaxDutyMicros: DutyRules.Unlimited };
-        if (isFree && day.Direct.Mean > 0)
+        bool timeCostsNothing = Vehicle.Spec.Duty is null or { CostPerSecond: 0, MaxDutyMicros: DutyRules.Unlimited };
+        if (timeCostsNothing && day.WithoutWaits.Mean > 0)
         {
-            day.LatestDeparture = Math.Min(day.LatestDeparture, day.Now.Mean - day.Direct.Mean);
+            day.LatestDeparture = Math.Min(day.LatestDeparture, day.Now.Mean - day.WithoutWaits.Mean);
         }
     }
 
@@ -276,15 +288,16 @@ internal sealed class SlackTerm
             pause += (arrival - now - driving) + (begin - site.BeginAt(arrival));
         }
 
+        // Breakdowns are rare too: only the pauses move the mean.
         return _delays.Travel.Times(driving) + (_delays.Repairs(driving + halt.Stay.Micros) with { Mean = pause });
     }
 
     /// <summary>Lets the tour begin as late as it can without a later return.</summary>
     private void EndTour(int halt, ref DaySoFar day)
     {
-        double withoutWaiting = day.Now.Mean - day.Direct.Mean;
+        double withoutWaiting = day.Now.Mean - day.WithoutWaits.Mean;
         double departure = Math.Max(day.EarliestDeparture, Math.Min(day.LatestDeparture, withoutWaiting));
-        Spread back = (day.Direct + new Spread(departure)).NotBefore(day.Now.Mean, _z);
+        Spread back = (day.WithoutWaits + new Spread(departure)).NotBefore(day.Now.Mean, _z);
         _trial?.Departures[day.FirstOfTour] = (long)departure;
         day.Since = Math.Min(day.Since, departure);
         day.Worked = day.Worked + day.Now.Mean - departure;
@@ -300,11 +313,11 @@ internal sealed class SlackTerm
     {
         VehicleSpec van = Vehicle.Spec;
         double end = day.Now.Mean;
-        double overDuty = Math.Max(0, end - day.Since - van.Duty?.MaxDutyMicros ?? 0);
+        double overDuty = van.Duty is { } duty ? Math.Max(0, end - day.Since - duty.MaxDutyMicros) : 0;
         double overdueBreak = day.Breaks < _breaks.Count ? Math.Max(0, end - _breaks[day.Breaks].Window.Due) : 0;
         double beyond = Math.Max(0, end - van.Shift.Due) + overDuty + overdueBreak;
         double wages = Vehicle.PerWorkingMicro * day.Worked;
-        double price = wages + ((day.Missing + (Broken * beyond)) / Minute * PriceOfMinute);
+        double price = wages + ((day.Missing + (BrokenRuleWeight * beyond)) / Minute * PriceOfMinute);
         if (price >= _lowestPrice)
         {
             return;
@@ -328,7 +341,7 @@ internal sealed class SlackTerm
         public Spread Now;
 
         /// <summary>The time since the tour began, without waiting.</summary>
-        public Spread Direct;
+        public Spread WithoutWaits;
 
         /// <summary>The first halt of the tour, and the range of its departure.</summary>
         public int FirstOfTour;

@@ -48,24 +48,26 @@ internal static class FixedFields
             return old.Length == now.Length && old.Zip(now).All(pair => AreSame(pair.First, pair.Second));
         }
 
-        return FieldsOf(before, after).ToArray() is [_, ..] fields
+        return before is not null && after is not null && FieldsOf(before, after).ToArray() is [_, ..] fields
             ? fields.All(pair => AreSame(pair.Before, pair.After))
             : Equals(before, after);
     }
 
-    /// <summary>The members of two sections of one type; a group of inlined fields has no field of its own.</summary>
+    /// <summary>The members of two sections of one type; a group of inlined fields has no field of its own.
+    /// Those of a section that is left out are null.</summary>
     private static IEnumerable<(Field? Field, object? Before, object? After)> FieldsOf(object? before, object? after)
     {
-        if (before is null || before.GetType() != after?.GetType())
+        if ((before ?? after)?.GetType() is not { } type || (after is not null && after.GetType() != type))
         {
             return [];
         }
 
         return
-            from member in SectionFields.MembersOf(before.GetType())
-            let property = before.GetType().GetProperty(member.Name)
+            from member in SectionFields.MembersOf(type)
+            let property = type.GetProperty(member.Name)
             where property is not null
-            select (member.Field, property.GetValue(before), property.GetValue(after));
+            let old = before is null ? null : property.GetValue(before)
+            select (member.Field, old, after is null ? null : property.GetValue(after));
     }
 
     /// <summary>A value without the place where it stands, which a fork changes for every value that it sets.</summary>

@@ -70,7 +70,7 @@ public static partial class ClockCell
     /// <summary>What some numbers for times of day count; null if they can be read in two ways.</summary>
     internal static string? UnitOf(string[] numbers)
     {
-        double[] all = [.. numbers.Select(number => ColumnReader.Decimal(number) ?? 0).Where(x => x > 0).Distinct()];
+        double[] all = [.. numbers.Select(number => ColumnReader.NumberOf(number) ?? 0).Where(x => x > 0).Distinct()];
         double[] parts = [.. all.Select(x => Math.Round(x % 1 * 100, 6))];
         bool hasTwoDigits =
             numbers.All(n => n.IndexOfAny(['.', ',']) is var mark && (mark < 0 || mark == n.Length - 3));
@@ -94,7 +94,7 @@ public static partial class ClockCell
     /// spreadsheets.</summary>
     internal static string? InUnit(string number, string unit)
     {
-        double value = ColumnReader.Decimal(number) ?? 0;
+        double value = ColumnReader.NumberOf(number) ?? 0;
         double size = Quantity.SizeOf(unit, "s") ?? 0;
 
         // 0.3333 of a day is eight o'clock.

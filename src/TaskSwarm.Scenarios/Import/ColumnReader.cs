@@ -79,7 +79,7 @@ public sealed partial class ColumnReader(TableReading table, int place, TableCol
         && (table.Titles[place].Match(column, []) is null || Cells.Any(cell => cell.Length > 1));
 
     private double Median => _median ??=
-        Cells.Select(Decimal).OfType<double>().Where(x => x != 0).Order().ToArray() is [_, ..] all
+        Cells.Select(NumberOf).OfType<double>().Where(x => x != 0).Order().ToArray() is [_, ..] all
             ? all[(all.Length - 1) / 2]
             : 0;
 
@@ -95,7 +95,7 @@ public sealed partial class ColumnReader(TableReading table, int place, TableCol
             : (cell, "");
 
     /// <summary>A number that is written without thousands, so that a comma and a point mean the same.</summary>
-    public static double? Decimal(string text) => double.TryParse(
+    public static double? NumberOf(string text) => double.TryParse(
         text.Replace(',', '.').Replace('−', '-'), NumberStyles.Float, CultureInfo.InvariantCulture, out double value)
         && double.IsFinite(value) ? value : null;
 
@@ -244,7 +244,7 @@ public sealed partial class ColumnReader(TableReading table, int place, TableCol
             double? other = new WritingHabits(true, null).Number(digits, isWhole: false);
             Warn(row, Invariant($"is read as {read}"), Invariant($"{With(Forms[0])} reads it as {other}"));
         }
-        else if (unit == "" && StatedUnit is null && Median >= column.DoubtfulFrom && Decimal(digits) is not null)
+        else if (unit == "" && StatedUnit is null && Median >= column.DoubtfulFrom && NumberOf(digits) is not null)
         {
             Warn(row, "is read as minutes", $"{With("s")} reads seconds");
         }
@@ -351,7 +351,7 @@ public sealed partial class ColumnReader(TableReading table, int place, TableCol
             return Not("a number that can be read in one way only");
         }
 
-        double? number = isPlace ? Decimal(digits) : new WritingHabits(comma, null).Number(digits, isWhole: false);
+        double? number = isPlace ? NumberOf(digits) : new WritingHabits(comma, null).Number(digits, isWhole: false);
         if (number is not { } value || !(Math.Abs(value) <= MaxNumber) || (value < 0 && !isPlace))
         {
             return Not(isPlace ? "metres, such as -12.5" : Invariant($"a number from 0 to {MaxNumber}"));

@@ -112,7 +112,7 @@ internal static partial class OtherRows
         // A spreadsheet adds up any column of numbers, and shows the sum with fewer digits.
         bool SumsDegrees(TableRow row) => kept.Count > 1 && rows.TakeLast(3).Contains(row)
             && places.FindAll(place => place.Column.Form == CellForm.Degrees) is [_, ..] degrees
-            && degrees.TrueForAll(reader => ColumnReader.Decimal(row.Cells[reader.Place]) is { } sum
+            && degrees.TrueForAll(reader => ColumnReader.NumberOf(row.Cells[reader.Place]) is { } sum
                 && Math.Abs(kept.Sum(other => (double?)reader.Peek(other) ?? 0) - sum) < 0.1);
     }
 

@@ -9,10 +9,10 @@ public static partial class PlaceCell
     /// <summary><c>48.15</c>, <c>48,15 N</c>, <c>N 48° 9.0'</c> or <c>48°09'00"N</c>.</summary>
     internal static double? Degrees(string text)
     {
-        double? value = ColumnReader.Decimal(text);
+        double? value = ColumnReader.NumberOf(text);
         if (value is null && Angle().Match(text) is { Success: true } angle)
         {
-            double Part(string name) => ColumnReader.Decimal(angle.Groups[name].Value) ?? 0;
+            double Part(string name) => ColumnReader.NumberOf(angle.Groups[name].Value) ?? 0;
             value = Part("m") >= 60 || Part("s") > 60 ? null
                 : (text.AsSpan().ContainsAny("SW-−") ? -1 : 1) * (Part("d") + (Part("m") / 60) + (Part("s") / 3600));
         }

@@ -120,9 +120,9 @@ internal sealed record VehicleGroup(
     private static long PerSecond(double perHour) => (long)Math.Round(perHour * CostScale * 1_000_000 / 3600);
 
     /// <summary>The rules for their working time on a day; null if the scenario has none.</summary>
-    private DutyRules? DutyOn(WorkingDays days, int day) =>
-        (CostPerHour, CostPerDrivingHour, MaxStops ?? MaxTasks, MaxDuty ?? MaxDriving, Breaks, BreakAfter)
-        is (0, 0, null, null, null, null) ? null : new DutyRules
+    private DutyRules? DutyOn(WorkingDays days, int day)
+    {
+        var rules = new DutyRules
         {
             Breaks = BreaksInOrder()
                 ?.Select(b => new DriverBreak(days.On(day, InShift(b.Window)), b.Duration.Micros)).ToArray(),
@@ -135,6 +135,8 @@ internal sealed record VehicleGroup(
             MaxStops = MaxStops ?? MaxTasks ?? int.MaxValue,
             MaxDutyMicros = MaxDuty?.Micros ?? DutyRules.Unlimited,
         };
+        return rules == new DutyRules { TakesAllBreaks = AllBreaks } ? null : rules;
+    }
 }
 
 [Section("a break")]

@@ -37,10 +37,10 @@ internal sealed class WorkingDays(ScenarioReading<LogisticsSections> scenario)
             return date.OfRun?.Micros ?? InstantOf(date.OfDay.Seconds);
         }
 
-        if (text.Split(':') is { Length: 2 or 3 } parts && parts.All(part => ColumnReader.Decimal(part) >= 0))
+        if (text.Split(':') is { Length: 2 or 3 } parts && parts.All(part => ColumnReader.NumberOf(part) >= 0))
         {
             return InstantOf(
-                parts.Zip([3600, 60, 1], (part, seconds) => ColumnReader.Decimal(part)!.Value * seconds).Sum());
+                parts.Zip([3600, 60, 1], (part, seconds) => ColumnReader.NumberOf(part)!.Value * seconds).Sum());
         }
 
         return text.EndsWith('s') ? Start + TimeText.Parse(text)?.Micros : null;

@@ -9,7 +9,7 @@ namespace TaskSwarm.Kernel.Routing.Schedules;
 /// </summary>
 internal sealed class CheapestInsertion
 {
-    /// <summary>The feasible positions in a tour that are compared at least where estimates are no lower bounds.
+    /// <summary>Where estimates are no lower bounds, at least so many feasible positions in a tour are evaluated.
     /// </summary>
     private const int FewestTrials = 4;
 
@@ -25,7 +25,7 @@ internal sealed class CheapestInsertion
     /// <summary>Whether segments know all rules and costs, so that no position needs a trial.</summary>
     private bool _estimatesAreExact;
 
-    /// <summary>Whether no position is taken to cost less than its estimate. Rarely one does, if the new stop is a
+    /// <summary>Whether estimates are treated as lower bounds. Rarely a position costs less, if the new stop is a
     /// shortcut in a matrix or moves a paid break; trying all positions for that would take too long.</summary>
     private bool _estimatesAreBounds;
     private Node? _pickup;
@@ -46,6 +46,8 @@ internal sealed class CheapestInsertion
         _vehicle = vehicle;
         _current = current;
         _estimatesAreBounds = vehicle.HasFixedTrips;
+
+        // A bid is exact to the unit, and the price of driving time is rounded for the whole route.
         _estimatesAreExact = vehicle.HasFixedTrips && vehicle.SegmentsKnowDuty && !vehicle.HasMaxStops
             && vehicle.PerDrivingMicro == 0;
         Segments.Begin(vehicle, nodes.Count);
@@ -80,6 +82,7 @@ internal sealed class CheapestInsertion
             }
             else if (request.Pickup is not null || _vehicle.Spec.TurnaroundMicros == 0)
             {
+                // A vehicle on tour fetches a load from the depot like any other, unless loading takes time there.
                 _pickup = _vehicle.NodeOf(pickup);
                 _delivery = _vehicle.NodeOf(new Stop(request, StopKind.Delivery, request.Delivery));
                 ScanPairs(first, _pickup);
@@ -91,7 +94,8 @@ internal sealed class CheapestInsertion
         return _best;
     }
 
-    /// <summary>Whether there is time for some nodes after a halt, even without a way to the depot.</summary>
+    /// <summary>Whether some nodes fit in after a halt. If not, neither does a tour of their own, which adds trips
+    /// to the depot.</summary>
     public bool HasTimeFor(ReadOnlySpan<Node> nodes, int halt)
     {
         var detour = new RouteDetour(Halts[halt]);
@@ -116,7 +120,7 @@ internal sealed class CheapestInsertion
         {
             if (k >= firstDelivery && MayFollow(_delivery, k, Halts[k].Head) && MayBeCheaper(Distance.Zero, k))
             {
-                Deliver(new RouteDetour(Halts[k]), first, k, k);
+                ConsiderDelivery(new RouteDetour(Halts[k]), first, k, k);
             }
         }
     }
@@ -148,7 +152,7 @@ internal sealed class CheapestInsertion
     {
         var detour = new RouteDetour(Halts[afterHalt]);
         if (!detour.Visit(_vehicle, TripTo(pickup, detour), pickup)
-            || detour.Head.Leave > Halts[afterHalt + 1].Tail.LeaveRested)
+            || detour.Head.Leave > Halts[afterHalt + 1].Tail.LatestRested)
         {
             return;
         }
@@ -158,7 +162,7 @@ internal sealed class CheapestInsertion
             if (k >= firstDelivery && MayFollow(_delivery, k, detour.Head)
                 && (k == afterHalt || MayBeCheaper(detour.Distance, k)))
             {
-                Deliver(detour, first, afterHalt, k);
+                ConsiderDelivery(detour, first, afterHalt, k);
             }
 
             if (k == Halts[first].LastOfTour)
@@ -168,7 +172,7 @@ internal sealed class CheapestInsertion
 
             ref Halt next = ref Halts[k + 1];
             Trip trip = k == afterHalt || _vehicle.HasTripsByHour ? TripTo(next.Node, detour) : next.Trip;
-            if (!detour.Rejoin(_vehicle, trip, next) || IsTooLong(detour.Distance))
+            if (!detour.Rejoin(_vehicle, trip, next) || CannotBeatBest(detour.Distance))
             {
                 return;
             }
@@ -179,16 +183,16 @@ internal sealed class CheapestInsertion
     /// most positions before a trip is measured.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private bool MayFollow(Node node, int halt, HeadSegment head) => head.Leave <= node.Due
-        && Instant.Max(head.Leave, node.Ready) + node.Service <= Halts[halt + 1].Tail.LeaveRested;
+        && Instant.Max(head.Leave, node.Ready) + node.Service <= Halts[halt + 1].Tail.LatestRested;
 
     /// <summary>On straight lines a delivery never shortens a detour; on roads it can.</summary>
-    private bool IsTooLong(Distance extra) => !_vehicle.HasRoads && CostOf(extra) >= _best.Cost;
+    private bool CannotBeatBest(Distance extra) => !_vehicle.HasRoads && CostOf(extra) >= _best.Cost;
 
     /// <summary>Whether a delivery between a halt and the next can be the cheapest, judged by its length alone.
     /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private bool MayBeCheaper(Distance extra, int halt) => _vehicle.HasRoads
-        || !IsTooLong(extra + WayToDelivery(halt) + WayToDelivery(halt + 1) - Halts[halt + 1].Trip.Distance);
+        || !CannotBeatBest(extra + WayToDelivery(halt) + WayToDelivery(halt + 1) - Halts[halt + 1].Trip.Distance);
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private Distance WayToDelivery(int halt)
@@ -201,7 +205,7 @@ internal sealed class CheapestInsertion
         return new Distance(_waysToDelivery[halt]);
     }
 
-    private void Deliver(RouteDetour detour, int firstOfTour, int pickup, int delivery)
+    private void ConsiderDelivery(RouteDetour detour, int firstOfTour, int pickup, int delivery)
     {
         ref Halt next = ref Halts[delivery + 1];
         if (!detour.Visit(_vehicle, TripTo(_delivery, detour), _delivery)
@@ -240,7 +244,7 @@ internal sealed class CheapestInsertion
         Duration worked = detour.Busy;
         if (worked > Duration.Zero)
         {
-            worked = Duration.Max(Duration.Zero, worked - _current.Waited);
+            worked = Duration.Max(Duration.Zero, worked - _current.PaidSlack);
         }
 
         return rules.CostOf(worked.Micros, _vehicle.HasRoads ? detour.Driving.Micros : 0);
@@ -264,7 +268,7 @@ internal sealed class CheapestInsertion
             }
 
             trialsLeft--;
-            if (!IsFeasible(pickup, delivery))
+            if (!EvaluateTrial(pickup, delivery))
             {
                 continue;
             }
@@ -280,7 +284,8 @@ internal sealed class CheapestInsertion
         _untried.Clear();
     }
 
-    private bool IsFeasible(int pickup, int delivery)
+    /// <summary>Walks the route with the request at a position, and leaves its cost in the trial.</summary>
+    private bool EvaluateTrial(int pickup, int delivery)
     {
         _trial.Begin(_vehicle, Segments.Count + 2);
         for (int k = 0; ; k++)

@@ -1,8 +1,18 @@
 namespace TaskSwarm.Kernel.Routing.Schedules;
 
-/// <content>The rules for drivers: their limits, when they leave, and where they have their breaks. A new limit is a
-/// property of <see cref="DutyRules"/> and a line in <see cref="KeepsLimits"/>; bids, searches and plans then keep it.
-/// If a late vehicle may exceed it, it gets a line in <see cref="ExtendedLimits"/> too.</content>
+/// <content>
+/// The rules for drivers. A new limit on times is checked in <see cref="KeepsLimits"/>, which bids, searches and plans
+/// then keep; the architecture's section on routes says where its value comes from. The rest of this file finds the
+/// times, in three nested steps:
+/// <list type="number">
+/// <item><see cref="FindTimes"/> tries later departures while a limit is exceeded.</item>
+/// <item><see cref="FindTimesFrom"/> fits in the breaks that fall due after some work, if there are such.</item>
+/// <item><see cref="TrySchedule"/> walks the route, places the breaks that have windows, and then leaves as late as
+/// that allows.</item>
+/// </list>
+/// Each attempt overwrites the times of the one before. A trial gives up at the first violation; a full evaluation goes
+/// on, so that a late route has times too.
+/// </content>
 internal sealed partial class RouteEvaluator
 {
     /// <summary>The driving time of the whole shift.</summary>
@@ -34,7 +44,7 @@ internal sealed partial class RouteEvaluator
     }
 
     /// <summary>The stops of the whole shift, if they are limited.</summary>
-    public StopCount Stops()
+    public StopCount CountStops()
     {
         var stops = new StopCount(Spec, Start);
         for (int k = 0; _vehicle.HasMaxStops && k < Last; k++)
@@ -59,7 +69,13 @@ internal sealed partial class RouteEvaluator
             Instant later = NextDepartureAfter(earliest);
             if (later == Instant.Never)
             {
-                return !_isTrial && earliest != _vehicle.StartTime && FindTimesFrom(_vehicle.StartTime);
+                if (!_isTrial && earliest != _vehicle.StartTime)
+                {
+                    // Restores the times of the first departure.
+                    FindTimesFrom(_vehicle.StartTime);
+                }
+
+                return false;
             }
 
             earliest = later;
@@ -79,18 +95,20 @@ internal sealed partial class RouteEvaluator
 
         Instant next = Instant.Never;
         Consider(new Instant(Spec.Roads?.NextChange(tried.Micros) ?? long.MaxValue));
-        foreach (DriverBreak rest in rules.Breaks ?? [])
+        foreach (DriverBreak window in rules.Breaks ?? [])
         {
-            Consider(BreakWindow.Of(rest).EndBeforeShift);
+            Consider(BreakWindow.Of(window).EndBeforeShift);
         }
 
         Duration busy = Duration.Zero;
-        foreach (Visit visit in Visits)
+        for (int k = 0; k < _count; k++)
         {
-            busy += visit.Trip.Duration;
+            ref Visit visit = ref _visits[k];
+            busy += _isByHour ? TripByHour(k, tried + busy) : visit.Trip.Duration;
             IReadOnlyList<TimeWindow> windows = visit.Node.Stop.Site.Windows ?? [];
             for (int w = 0; w < windows.Count - 1; w++)
             {
+                // The first departure that misses this window even without waiting.
                 Consider(new Instant(windows[w].Due + 1) - busy);
             }
 
@@ -110,31 +128,31 @@ internal sealed partial class RouteEvaluator
     }
 
     /// <summary>When the breaks of a <see cref="BreakRule"/> fall due depends on the departure. So the best departure
-    /// without them is tried first, and then ever earlier ones.</summary>
+    /// without them is tried first, and then earlier ones, by one break, two, four and so on.</summary>
     private bool FindTimesFrom(Instant earliest)
     {
-        bool fits = Schedule(earliest, rule: null);
+        bool fits = TrySchedule(earliest, rule: null);
         if (Spec.Duty?.BreakAfter is not { } rule || _isIdle || (_isTrial && !fits))
         {
             return fits;
         }
 
         Instant latest = Departure;
-        Duration lead = Duration.Zero;
-        while (!Schedule(Instant.Max(earliest, latest - lead), rule))
+        Duration earlierBy = Duration.Zero;
+        while (!TrySchedule(Instant.Max(earliest, latest - earlierBy), rule))
         {
-            if (latest - lead <= earliest)
+            if (latest - earlierBy <= earliest)
             {
                 return false;
             }
 
-            lead = Duration.Max(lead + lead, new Duration(rule.Takes));
+            earlierBy = Duration.Max(earlierBy + earlierBy, new Duration(rule.Takes));
         }
 
         return true;
     }
 
-    private bool Schedule(Instant earliest, BreakRule? rule)
+    private bool TrySchedule(Instant earliest, BreakRule? rule)
     {
         _earliest = earliest;
         _rule = rule;
@@ -148,7 +166,7 @@ internal sealed partial class RouteEvaluator
 
         if (Spec.Duty is { LeavesLate: true } rules && !_isIdle)
         {
-            // A trial whose times cost nothing needs only to know that there is a place for each break.
+            // The times matter, except in a trial in which they cost nothing: then any place for each break will do.
             bool needsTimes = !_isTrial || !_vehicle.HasFixedTrips || _vehicle.HasWorkingTimeRules;
             isInTime = PlaceBreaks(rules, isInTime, needsTimes);
             if (needsTimes && (isInTime || !_isTrial))
@@ -161,12 +179,18 @@ internal sealed partial class RouteEvaluator
     }
 
     /// <summary>Places the breaks one after another, each where it lets the last tour end earliest.</summary>
+    /// <param name="rules">The driver's rules.</param>
+    /// <param name="isInTime">Whether the route keeps its windows without these breaks.</param>
+    /// <param name="needsTimes">If not, the last break is not placed, and only <see cref="Return"/> includes it.
+    /// </param>
     /// <returns>Whether all breaks and windows are kept.</returns>
     private bool PlaceBreaks(DutyRules rules, bool isInTime, bool needsTimes)
     {
         IReadOnlyList<DriverBreak> breaks = rules.Breaks ?? [];
-        bool hasAll = true;
-        int first = 0;
+        bool hasPlacedAll = true;
+
+        // Place 0 is the depot, which is ruled out once a break lies on tour. There the windows keep the order.
+        int firstPlace = 0;
         for (int number = 0; number < breaks.Count; number++)
         {
             if (HasHadBreak(number) || MayFollowTours(rules, number))
@@ -174,40 +198,54 @@ internal sealed partial class RouteEvaluator
                 continue;
             }
 
-            // A driver who was delayed until the window is over still takes the break.
-            var rest = BreakWindow.Of(breaks[number]);
-            rest = Start.InDepot ? rest : rest with { Due = Instant.Max(rest.Due, _earliest) };
-
-            bool isLast = number == breaks.Count - 1 && _rule is null;
-            bool isOnlyTested = isLast && !needsTimes;
-            (int place, Instant end) = isInTime || _rule is not null
-                ? BestPlaceFor(rest, first, isLast, goodEnough: isOnlyTested ? _vehicle.ShiftEnd : Return)
-                : (0, Instant.Never);
-            if (isOnlyTested)
+            BreakWindow window = WindowOf(breaks[number]);
+            bool noBreakFollows = number == breaks.Count - 1 && _rule is null;
+            if (noBreakFollows && !needsTimes)
             {
-                Return = end;
-                return hasAll;
+                Return = isInTime
+                    ? BestPlaceFor(window, firstPlace, noBreakFollows, goodEnough: _vehicle.ShiftEnd).End
+                    : Instant.Never;
+                return hasPlacedAll;
             }
 
-            place = end < Instant.Never ? place : PlaceOnLateRoute(rest);
-            ref Visit visit = ref _visits[place];
-            hasAll &= place >= first && !visit.HasBreak;
-            if (Start.InDepot && place == 0 && rest.EndFrom(_freeInDepot) < Instant.Never)
+            int place = PlaceFor(window, firstPlace, noBreakFollows, isInTime);
+            hasPlacedAll &= place >= firstPlace && !_visits[place].HasBreak;
+            if (Start.InDepot && place == 0 && window.EndFrom(_freeInDepot) < Instant.Never)
             {
                 // In the depot any number of breaks can follow each other, but in order, as RestedBy counts them.
-                _freeInDepot = rest.EndFrom(_freeInDepot);
+                _freeInDepot = window.EndFrom(_freeInDepot);
             }
-            else if (!visit.HasBreak)
+            else if (!_visits[place].HasBreak)
             {
-                visit.Break = rest;
-                visit.BreakNumber = number;
-                first = Start.InDepot ? 1 : 0;
+                _visits[place].Break = window;
+                _visits[place].BreakNumber = number;
+                firstPlace = Start.InDepot ? 1 : 0;
             }
 
             isInTime = Walk(keepsBreaks: true);
         }
 
-        return hasAll && isInTime;
+        return hasPlacedAll && isInTime;
+    }
+
+    /// <summary>A driver on tour who was delayed until a break's window is over still takes it.</summary>
+    private BreakWindow WindowOf(DriverBreak planned)
+    {
+        var window = BreakWindow.Of(planned);
+        return Start.InDepot ? window : window with { Due = Instant.Max(window.Due, _earliest) };
+    }
+
+    /// <summary>The visit before whose trip a break goes, also on a route that is late.</summary>
+    private int PlaceFor(BreakWindow window, int firstPlace, bool noBreakFollows, bool isInTime)
+    {
+        // A break with a window can replace one by the rule, and so put a late route in time.
+        if (!isInTime && _rule is null)
+        {
+            return PlaceOnLateRoute(window);
+        }
+
+        (int place, Instant end) = BestPlaceFor(window, firstPlace, noBreakFollows, goodEnough: Return);
+        return end < Instant.Never ? place : PlaceOnLateRoute(window);
     }
 
     private bool HasHadBreak(int number) => Start.Duty?.HasHad(number) == true;
@@ -230,22 +268,23 @@ internal sealed partial class RouteEvaluator
 
     /// <summary>The visit before whose trip a break lets the last tour end earliest, or early enough, and that end.
     /// </summary>
-    private (int Place, Instant End) BestPlaceFor(BreakWindow rest, int first, bool isLast, Instant goodEnough)
+    private (int Place, Instant End) BestPlaceFor(
+        BreakWindow window, int first, bool noBreakFollows, Instant goodEnough)
     {
         (int Place, Instant End) best = (0, Instant.Never);
         for (int k = first; k < _count && best.End > goodEnough; k++)
         {
             ref Visit visit = ref _visits[k];
-            if (k > 0 && visit.Free > rest.Due)
+            if (k > 0 && visit.Free > window.Due)
             {
                 break;
             }
 
             // Waiting for the window is no better than serving the next stop meanwhile.
             bool isInDepot = k == 0 && Start.InDepot;
-            bool isEarly = isLast && !isInDepot && k < Last
-                && !_visits[k + 1].HasBreak && _visits[k + 1].Free <= rest.Ready;
-            Instant over = rest.EndFrom(isInDepot ? _freeInDepot : visit.Free);
+            bool isEarly = noBreakFollows && !isInDepot && k < Last
+                && !_visits[k + 1].HasBreak && _visits[k + 1].Free <= window.Ready;
+            Instant over = window.EndFrom(isInDepot ? _freeInDepot : visit.Free);
             if (visit.HasBreak || isEarly || over == Instant.Never)
             {
                 continue;
@@ -263,10 +302,10 @@ internal sealed partial class RouteEvaluator
 
     /// <summary>On a route that is late wherever the break is: the first visit before whose trip its window is open,
     /// or else the last before it closes.</summary>
-    private int PlaceOnLateRoute(BreakWindow rest)
+    private int PlaceOnLateRoute(BreakWindow window)
     {
         int place = 0;
-        for (int k = 0; k < _count && _visits[k].Free <= rest.Due; k++)
+        for (int k = 0; k < _count && _visits[k].Free <= window.Due; k++)
         {
             if (_visits[k].HasBreak)
             {
@@ -274,7 +313,7 @@ internal sealed partial class RouteEvaluator
             }
 
             place = k;
-            if (_visits[k].Free >= rest.Ready)
+            if (_visits[k].Free >= window.Ready)
             {
                 break;
             }

@@ -41,6 +41,8 @@ internal sealed partial class RouteEvaluator
     private RouteVehicle _vehicle = null!;
     private Visit[] _visits = [];
     private int _count;
+
+    /// <summary>See <see cref="Evaluate(Trip, bool)"/>.</summary>
     private bool _isTrial;
     private bool _isIdle;
     private int _tours;
@@ -55,8 +57,9 @@ internal sealed partial class RouteEvaluator
     /// <summary>The load with which the vehicle leaves its start.</summary>
     public LoadVector InitialLoad { get; private set; }
 
-    /// <summary>The working time that is neither driving nor service.</summary>
-    public Duration Waited => Duration.Max(Duration.Zero, Worked - _busy);
+    /// <summary>At least the paid time that a further stop could use up: <see cref="Worked"/> without the driving and
+    /// service that are still to come. It is for estimates, and is not the waiting time of the shift.</summary>
+    public Duration PaidSlack => Duration.Max(Duration.Zero, Worked - _busy);
 
     /// <summary>The cost of all tours, of the part that is driven already, and of working and driving time.</summary>
     public long Cost
@@ -82,6 +85,7 @@ internal sealed partial class RouteEvaluator
 
     public void Begin(RouteVehicle vehicle, int maxStops)
     {
+        // The end is one more visit.
         if (_visits.Length <= maxStops)
         {
             _visits = new Visit[maxStops + (maxStops / 2) + 2];
@@ -110,7 +114,7 @@ internal sealed partial class RouteEvaluator
         _isTrial = isTrial;
         _isIdle = _count == 0 && Start.InDepot;
         Add(_isIdle ? default : tripToEnd, _vehicle.End);
-        bool fits = KeepsCapacity() & Stops().IsAllowed;
+        bool fits = KeepsCapacity() && CountStops().IsAllowed;
         if (_isTrial && !fits)
         {
             return false;
@@ -154,6 +158,7 @@ internal sealed partial class RouteEvaluator
 
     private bool IsReload(int index) => index < Last && _visits[index].Node.EndsTour;
 
+    /// <summary>Follows the load, and sets <see cref="InitialLoad"/>.</summary>
     private bool KeepsCapacity()
     {
         LoadVector capacity = Spec.Capacity;
@@ -208,8 +213,8 @@ internal sealed partial class RouteEvaluator
     private bool Drive(out Duration busy, out bool isInRange)
     {
         Node before = _vehicle.Origin;
-        Distance used = _vehicle.Used;
-        bool hasRoads = true;
+        Distance rangeUsed = _vehicle.Used;
+        bool allTripsExist = true;
         Length = Distance.Zero;
         busy = Duration.Zero;
         isInRange = true;
@@ -218,31 +223,36 @@ internal sealed partial class RouteEvaluator
         {
             ref Visit visit = ref _visits[k];
             Length += visit.Trip.Distance;
-            used += visit.Trip.Distance;
+            rangeUsed += visit.Trip.Distance;
             busy += visit.Trip.Duration;
-            hasRoads &= visit.Trip.Exists;
-            isInRange &= used <= _vehicle.Range;
+            allTripsExist &= visit.Trip.Exists;
+            isInRange &= rangeUsed <= _vehicle.Range;
             if (IsReload(k))
             {
-                visit.Stay = TurnaroundAt(visit.Node, used);
-                used = Distance.Zero;
+                visit.Stay = TurnaroundAt(visit.Node, rangeUsed);
+                rangeUsed = Distance.Zero;
                 _tours++;
             }
             else
             {
                 visit.Stay = visit.Node.StayAfter(before);
                 busy += visit.Stay;
-                used -= visit.Charge ?? Distance.Zero;
+                rangeUsed -= visit.Charge ?? Distance.Zero;
             }
 
             before = visit.Node;
         }
 
-        return (hasRoads || !_isTrial) && FindTimes() && hasRoads;
+        if (_isTrial && !allTripsExist)
+        {
+            return false;
+        }
+
+        return FindTimes() && allTripsExist;
     }
 
-    private Duration TurnaroundAt(Node depot, Distance used) => _vehicle.HasRoads
-        ? new Duration(Spec.TurnaroundAfter(Distance.Min(used, _vehicle.Range).Millimetres))
+    private Duration TurnaroundAt(Node depot, Distance rangeUsed) => _vehicle.HasRoads
+        ? new Duration(Spec.TurnaroundAfter(Distance.Min(rangeUsed, _vehicle.Range).Millimetres))
         : depot.Service;
 
     /// <summary>Adds chargers where the times without them leave slack.</summary>
@@ -256,7 +266,8 @@ internal sealed partial class RouteEvaluator
             return true;
         }
 
-        // A vehicle that cannot be in time has to charge all the same.
+        // A vehicle that cannot be in time has to charge all the same. A trial does not try that, so it may miss a rare
+        // plan that is in time after all, but it accepts none that a full evaluation refuses.
         return !_isTrial && DriveWith(ChargingPlan.AddChargers(_vehicle, stops, places, keepsTimes: false));
     }
 

@@ -68,6 +68,8 @@ internal class RouteVehicle
 
     public double PerWorkingMicro { get; }
 
+    /// <summary>Whether a travel model times its trips. Set-up times, open ends, chargers and a price of driving time
+    /// need one; without it, trips are straight lines.</summary>
     public bool HasRoads => Spec.Roads is not null;
 
     public bool IsOpenEnded => HasRoads && Spec.IsOpenEnded;

@@ -7,7 +7,8 @@ namespace TaskSwarm.Kernel.Routing.Schedules;
 // of one, a few stops, and the tail of one, so segments are tied to the start or the end of a route. Unlike a segment
 // that can lie anywhere, these stay exact with several windows, with one break, and with travel times by the hour.
 //
-// Segments never refuse what the evaluator accepts. They may accept what it refuses, since they know fewer rules.
+// Segments never refuse what the evaluator accepts, unless a charger on the way saves time. They
+// may accept what it refuses, since they know fewer rules.
 
 /// <summary>The segment from the start of a route up to and with a stop.</summary>
 /// <param name="Leave">The earliest departure from that stop.</param>
@@ -38,13 +39,13 @@ internal readonly record struct HeadSegment(Instant Leave, Instant LeaveRested)
     /// <summary>Whether this segment and a tail that follows its last stop keep all times, with the break in one of
     /// them.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public bool Joins(in TailSegment tail) => LeaveRested <= tail.LeaveRested || Leave <= tail.Leave;
+    public bool Joins(in TailSegment tail) => LeaveRested <= tail.LatestRested || Leave <= tail.LatestLeave;
 }
 
 /// <summary>The segment from after a stop to the end of the shift.</summary>
-/// <param name="Leave">By when the vehicle must be done at that stop if the break is still to come.</param>
-/// <param name="LeaveRested">By when it must leave if the driver has had the break; equal without a break.</param>
-internal readonly record struct TailSegment(Instant Leave, Instant LeaveRested)
+/// <param name="LatestLeave">By when the vehicle must be done at that stop if the break is still to come.</param>
+/// <param name="LatestRested">By when it must leave if the driver has had the break; equal without a break.</param>
+internal readonly record struct TailSegment(Instant LatestLeave, Instant LatestRested)
 {
     public static TailSegment AtEnd(RouteVehicle vehicle)
     {
@@ -60,7 +61,7 @@ internal readonly record struct TailSegment(Instant Leave, Instant LeaveRested)
 
     /// <summary>The latest start of a stay at a node that this segment follows, for a rested driver.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public Instant LatestBegin(Node node, Duration stay) => node.LatestBegin(LeaveRested - stay);
+    public Instant LatestBegin(Node node, Duration stay) => node.LatestBegin(LatestRested - stay);
 
     /// <summary>A trip, the stay at a halt whose <see cref="Halt.Latest"/> is known, and this segment.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -72,7 +73,7 @@ internal readonly record struct TailSegment(Instant Leave, Instant LeaveRested)
             return new TailSegment(leaveRested, leaveRested);
         }
 
-        Instant begin = halt.Node.LatestBegin(Leave - halt.Stay);
+        Instant begin = halt.Node.LatestBegin(LatestLeave - halt.Stay);
         Instant restsLater = begin < halt.Node.Ready ? Instant.TooEarly : begin - trip;
         return new TailSegment(Instant.Max(restsLater, vehicle.Break.LatestBeginFor(leaveRested)), leaveRested);
     }

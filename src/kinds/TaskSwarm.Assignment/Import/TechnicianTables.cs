@@ -105,7 +105,7 @@ internal static class TechnicianTables
         "normal" or "medium" => 0,
         "high" => 1,
         "urgent" or "emergency" => 2,
-        _ => ColumnReader.Decimal(text),
+        _ => ColumnReader.NumberOf(text),
     };
 
     private static JsonObject ToRecord(JsonObject row, bool isAgent)

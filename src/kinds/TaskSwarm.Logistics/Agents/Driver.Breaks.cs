@@ -19,7 +19,7 @@ internal sealed partial class Driver
     private BreakRule? Rule => _spec.Duty?.BreakAfter;
 
     /// <summary>The arrival, or the begin of a break before it.</summary>
-    private long NextHalt => Rule is null || _odometer.Arrival == Departure
+    private long NextPause => Rule is null || _odometer.Arrival == Departure
         ? _odometer.Arrival
         : Math.Min(_odometer.Arrival, Departure + Rule.DrivingLeft(_clock, Departure));
 
@@ -68,7 +68,7 @@ internal sealed partial class Driver
             context.Emit(new BreakBegan(next.Break, PositionAt(context.Now), new SimTime(Route.Start.Time)));
         }
 
-        return WaitsUntil(context, Math.Max(Route.Start.Time, NextBreak?.At ?? 0));
+        return SleepsUntil(context, Math.Max(Route.Start.Time, NextBreak?.At ?? 0));
     }
 
     /// <summary>When the service at a stop begins: in its window, and after a break that is due first.</summary>

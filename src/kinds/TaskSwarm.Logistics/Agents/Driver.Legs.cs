@@ -24,29 +24,55 @@ internal sealed partial class Driver
     /// <summary>When the current leg began, or will begin after a break.</summary>
     private long Departure => _odometer.Leg.DepartMicros;
 
-    public Vec3 PositionAt(SimTime time) => _odometer.PositionAt(OnLeg(time.Micros));
+    public Vec3 PositionAt(SimTime time) => _odometer.PositionAt(NotBeforeDeparture(time.Micros));
 
     /// <summary>The start of the route if the vehicle turned away from a stop now, or as soon as it can.</summary>
     public RouteStart StartBefore(Stop goal, long now) =>
         (CanTurn ? StartAt(now) : Route.Start) with { Load = Route.Start.Load - goal.Change };
 
+    /// <summary>Follows a fault that makes the vehicle slower, or the end of one.</summary>
     public void ChangeSpeed(AgentContext context)
     {
-        Become(context, Route.Vehicle);
+        double slowdown = Retime(context, Route.Vehicle);
+        if (_odometer.IsMoving)
+        {
+            SplitLeg(context, RestOfLeg(context.Now.Micros, slowdown, inOtherTraffic: null));
+        }
+
         GiveUpWhatIsLate(context);
     }
 
-    /// <summary>Takes on a vehicle's limits, and the speed that the plan and the faults give it now.</summary>
+    /// <summary>Follows a fork that has changed the vehicle or its roads.</summary>
     /// <param name="context">The vehicle's context.</param>
-    /// <param name="vehicle">The vehicle as a fork has changed it; the route's own if only the speed changes.</param>
-    /// <param name="rest">What is left of the leg, if a fork has changed the traffic on it.</param>
-    public void Become(AgentContext context, VehicleSpec vehicle, LegRest? rest = null)
+    /// <param name="vehicle">The vehicle as the fork has it.</param>
+    /// <param name="inOtherTraffic">What is left of the leg, if the fork has changed the traffic on it.</param>
+    public void Respecify(AgentContext context, VehicleSpec vehicle, LegRest? inOtherTraffic)
     {
-        if (rest is not null)
+        if (inOtherTraffic is not null)
         {
-            _odometer.PutAt(rest.At, rest.Done);
+            _odometer.PutAt(inOtherTraffic.At, inOtherTraffic.Done);
         }
 
+        VehicleSpec before = Route.Vehicle;
+        double slowdown = Retime(context, vehicle);
+        if (!_odometer.IsMoving)
+        {
+            return;
+        }
+
+        bool hasOtherTurnaround =
+            IsReturning && before.TurnaroundAfter(UsedOnArrival) != vehicle.TurnaroundAfter(UsedOnArrival);
+        if (slowdown != 1 || inOtherTraffic is not null || hasOtherTurnaround)
+        {
+            SplitLeg(context, RestOfLeg(context.Now.Micros, slowdown, inOtherTraffic));
+        }
+    }
+
+    /// <summary>Gives the route a vehicle, at the speed that the scenario and the faults give it now. A fork builds the
+    /// driver anew, so <see cref="_spec"/> is always that of the current scenario.</summary>
+    /// <returns>How many times as long the current leg now takes.</returns>
+    private double Retime(AgentContext context, VehicleSpec vehicle)
+    {
         AdvanceTo(context.Now.Micros);
         VehicleSpec before = Route.Vehicle;
 
@@ -55,25 +81,13 @@ internal sealed partial class Driver
         double factor = _spec.TimeFactor / context.SpeedFactor;
         Route.Retime(vehicle with { PaceNanos = Math.Max(1, pace), TimeFactor = factor });
         bidder.NextVersion();
-        if (!_odometer.IsMoving)
-        {
-            return;
-        }
-
-        bool isByPace = factor == before.TimeFactor && CanTurnBefore(_odometer.Leg.To);
-        double slowdown = isByPace ? (double)pace / before.PaceNanos : factor / before.TimeFactor;
-        bool isFault = ReferenceEquals(vehicle, before);
-        bool turnsAroundOtherwise =
-            IsReturning && before.TurnaroundAfter(UsedOnArrival) != vehicle.TurnaroundAfter(UsedOnArrival);
-        if (isFault || slowdown != 1 || rest is not null || turnsAroundOtherwise)
-        {
-            SplitLeg(context, RestOfLeg(context.Now.Micros, slowdown, rest));
-        }
+        bool isByPace = factor == before.TimeFactor && !IsInMatrix(_odometer.Leg.To);
+        return isByPace ? (double)pace / before.PaceNanos : factor / before.TimeFactor;
     }
 
     private Trip RestOfLeg(long now, double slowdown, LegRest? inOtherTraffic)
     {
-        Trip rest = _odometer.RestAt(OnLeg(now), slowdown);
+        Trip rest = _odometer.RestAt(NotBeforeDeparture(now), slowdown);
         if (_spec.Roads is null)
         {
             return rest with { Micros = Route.Vehicle.TravelMicros(rest.Millimetres) };
@@ -95,7 +109,7 @@ internal sealed partial class Driver
         if (_odometer.IsMoving && (tag.To, tag.Arrival) == (_odometer.Leg.To, _odometer.Arrival))
         {
             PublishPlace(context);
-            AwaitNextPlace(context);
+            SchedulePositionUpdate(context);
         }
     }
 
@@ -125,8 +139,8 @@ internal sealed partial class Driver
         _odometer.BeginLeg(leg, plan.Traffic.Arrival(leg));
         RecordBreakBefore(context, Departure);
         ReportPosition(context);
-        AwaitNextPlace(context);
-        WaitsUntil(context, NextHalt);
+        SchedulePositionUpdate(context);
+        SleepsUntil(context, NextPause);
     }
 
     /// <summary>On a varying day a trip takes another time than was planned.</summary>
@@ -141,8 +155,10 @@ internal sealed partial class Driver
     {
         long until = at ?? context.Now.Micros;
         Rule?.Drive(ref _clock, Departure, until - Departure);
-        LegDriven leg = _odometer.EndLeg(OnLeg(until), cargo.PermilleOf(_spec.Capacity));
+        LegDriven leg = _odometer.EndLeg(NotBeforeDeparture(until), cargo.PermilleOf(_spec.Capacity));
         context.Publish(_odometer.BodyAt(until));
+
+        // Otherwise it was stopped during the break before the leg, and has not driven.
         if (until >= Departure)
         {
             context.Emit(leg);
@@ -166,7 +182,13 @@ internal sealed partial class Driver
             return _odometer.Arrival + (turnsAround ? _spec.TurnaroundAfter(UsedOnArrival) : 0);
         }
 
-        return Current is { } stop ? RouteSteps.EndOfService(stop, _odometer.Arrival) : now;
+        if (Goal is { } stop)
+        {
+            return RouteSteps.EndOfService(stop, _odometer.Arrival);
+        }
+
+        // It has to drive on to a stop that it skips, but it can turn at once on its way home.
+        return Current is null ? now : _odometer.Arrival;
     }
 
     private void StopHere(AgentContext context)
@@ -185,7 +207,7 @@ internal sealed partial class Driver
         BeginLeg(context, mayTurn ? Mode.Retreating : Mode.Returning, Route.Start.Place, Steps.Home);
         if (IsReturning)
         {
-            StartAtHome();
+            MoveStartHome();
         }
 
         if (Route.Count > 0)
@@ -200,7 +222,7 @@ internal sealed partial class Driver
     }
 
     /// <summary>Lets the route start after the arrival at the end of the tour, and the turnaround there.</summary>
-    private void StartAtHome() => bidder.StartFrom(WithBreaks(Steps.AtHome(
+    private void MoveStartHome() => bidder.StartFrom(WithBreaks(Steps.AtHome(
         _odometer.Leg.To, _odometer.Arrival, _odometer.DrivenAt(_odometer.Arrival), _odometer.Charged,
         _odometer.Arrival - Departure)));
 
@@ -210,7 +232,7 @@ internal sealed partial class Driver
         {
             bidder.AbandonRound();
             _mode = Mode.Returning;
-            StartAtHome();
+            MoveStartHome();
         }
 
         EndLeg(context);
@@ -228,14 +250,20 @@ internal sealed partial class Driver
     }
 
     /// <summary>A matrix has no times from the middle of a road.</summary>
-    private bool CanTurnBefore(Vec3 place) => _spec.Roads?.Locate(place).Node is null or < 0;
+    private bool CanTurnBefore(Vec3 place) => !IsInMatrix(place);
+
+    private bool IsInMatrix(Vec3 place) => _spec.Roads?.Locate(place).Node >= 0;
 
     /// <summary>The start of the route if the vehicle stopped where it is at a time.</summary>
-    private RouteStart StartAt(long now) =>
-        Route.Start with { Place = PositionAt(new(now)), Time = now, Driven = _odometer.DrivenAt(OnLeg(now)) };
+    private RouteStart StartAt(long now) => Route.Start with
+    {
+        Place = PositionAt(new SimTime(now)),
+        Time = now,
+        Driven = _odometer.DrivenAt(NotBeforeDeparture(now)),
+    };
 
     /// <summary>During a break the vehicle is where its leg will begin.</summary>
-    private long OnLeg(long time) => Math.Max(time, Departure);
+    private long NotBeforeDeparture(long time) => Math.Max(time, Departure);
 
     private void PublishPlace(AgentContext context)
     {
@@ -244,7 +272,7 @@ internal sealed partial class Driver
     }
 
     /// <summary>With radios of limited range, the network must know where a moving vehicle is.</summary>
-    private void AwaitNextPlace(AgentContext context)
+    private void SchedulePositionUpdate(AgentContext context)
     {
         if (plan.RadioReach is not double reach)
         {

@@ -46,7 +46,7 @@ internal sealed partial class Driver
         _arrived = context.Now.Micros;
         long begin = Goal is { } stop ? BeginAfterBreaks(context, stop) : _arrived;
         RecordBreakBefore(context, begin);
-        if (!WaitsUntil(context, begin))
+        if (!SleepsUntil(context, begin))
         {
             BeginService(context);
         }
@@ -84,7 +84,7 @@ internal sealed partial class Driver
             SendStatus(context);
         }
 
-        if (!WaitsUntil(context, _began + stop.ServiceMicros))
+        if (!SleepsUntil(context, _began + stop.ServiceMicros))
         {
             EndService(context);
         }

@@ -23,7 +23,8 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
     private readonly Odometer _odometer = new(plan.Fleet[index].Depot, plan.Fleet[index]);
     private Mode _mode;
 
-    /// <summary>Whether it has given up the stop for which it set out last.</summary>
+    /// <summary>Whether it has given up the stop for which it set out last. If it then has no other, it drives home
+    /// in a way that lets it turn again; see <see cref="Mode.Retreating"/>.</summary>
     private bool _skipsStop;
 
     /// <summary>Whether it stands where its last tour has ended, outside its depot.</summary>
@@ -121,7 +122,7 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
         }
 
         _wakeAt = null;
-        if (!IsIdle && _odometer.IsMoving && NextHalt < _odometer.Arrival)
+        if (!IsIdle && _odometer.IsMoving && NextPause < _odometer.Arrival)
         {
             PullOver(context);
             return;
@@ -167,6 +168,7 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
         RouteStart start = Route.Start;
         if (IsInDepot && start.Time < time && StopsOfTour.Any(s => s.Kind == StopKind.DropOff))
         {
+            // A trial, which the next line confirms or takes back.
             Route.StartFrom(start with { Time = time });
             bidder.StartFrom(Route.IsFeasible ? Route.Start : start);
         }
@@ -185,7 +187,7 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
 
     /// <summary>After a breakdown: stops where the vehicle was at that earlier time, and returns a start from there and
     /// now, without loads.</summary>
-    public RouteStart Halt(AgentContext context, long at)
+    public RouteStart StopAfterBreakdown(AgentContext context, long at)
     {
         if (_odometer.IsMoving)
         {
@@ -226,13 +228,13 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
     /// <summary>Sets out for the next stop, or drops stops that it cannot serve; false if it has to wait.</summary>
     private bool TryLeaveForStop(AgentContext context)
     {
-        if (WaitsUntil(context, DepartureAt(context.Now.Micros)))
+        if (SleepsUntil(context, DepartureAt(context.Now.Micros)))
         {
             return false;
         }
 
         AdvanceTo(context.Now.Micros);
-        if (!DropUnconfirmed(context))
+        if (!TryConfirmStops(context))
         {
             return false;
         }
@@ -247,10 +249,10 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
 
     /// <summary>
     /// Removes stops without an award before departure. An award from a re-auction may still be in transit, so the
-    /// vehicle waits for it once.
+    /// vehicle waits for that of each stop once.
     /// </summary>
     /// <returns>False if the vehicle has to wait.</returns>
-    private bool DropUnconfirmed(AgentContext context)
+    private bool TryConfirmStops(AgentContext context)
     {
         int[] doubtful =
         [
@@ -267,7 +269,7 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
         }
 
         _confirmBy ??= context.Now.Micros + plan.ContractNet.ReplyWithin.Micros;
-        if (WaitsUntil(context, _confirmBy.Value))
+        if (SleepsUntil(context, _confirmBy.Value))
         {
             return false;
         }
@@ -275,7 +277,7 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
         _confirmBy = null;
         Route.RemoveAll(doubtful.Contains);
         bidder.NextVersion();
-        return Route.Count == 0 || DropUnconfirmed(context); // The next stop may lack its award as well.
+        return Route.Count == 0 || TryConfirmStops(context); // The next stop may lack its award as well.
     }
 
     /// <summary>Gives up the deliveries of the next tour whose loads are no longer in the depot.</summary>
@@ -346,14 +348,15 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
         }
     }
 
-    /// <summary>Loads aboard, or being picked up, are delivered late instead.</summary>
+    /// <summary>Gives back the requests that can no longer be served in time. Loads aboard, or being picked up, are
+    /// delivered late instead.</summary>
     private void GiveUpWhatIsLate(AgentContext context) =>
         cargo.Fail(context, bidder.DropLate(IsFetching), ReasonCode.WindowMissed);
 
     /// <summary>Sets the timer, unless the time has come. An idle vehicle keeps an earlier timer that is pending: when
     /// it fires, the next action is determined again.</summary>
     /// <returns>False if the time has come.</returns>
-    private bool WaitsUntil(AgentContext context, long at)
+    private bool SleepsUntil(AgentContext context, long at)
     {
         long delay = at - context.Now.Micros;
         if (delay <= 0)

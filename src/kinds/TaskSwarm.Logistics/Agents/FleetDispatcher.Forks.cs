@@ -8,14 +8,15 @@ namespace TaskSwarm.Logistics.Agents;
 internal partial class FleetDispatcher
 {
     /// <summary>The requests that a fork has changed, and whether they have begun.</summary>
-    private readonly SortedDictionary<int, bool> _revised = [];
+    private readonly SortedDictionary<int, bool> _changedByFork = [];
 
     /// <summary>The vehicles that a fork has changed or added.</summary>
     private readonly SortedSet<int> _refitted = [];
 
-    public override bool IsOutdated => _planned != _plan.Requests.Count || _strategy != _plan.Strategy || IsRevised;
+    public override bool IsOutdated =>
+        _knownRequests != _plan.Requests.Count || _strategy != _plan.Strategy || IsRevised;
 
-    private bool IsRevised => _revised.Count + _refitted.Count > 0;
+    private bool IsRevised => _changedByFork.Count + _refitted.Count > 0;
 
     /// <summary>Notes what a fork changes. It ends the session, whose quotes no longer hold.</summary>
     public void Revise(IEnumerable<(int Request, bool HasBegun)> requests, IEnumerable<int> vehicles)
@@ -24,7 +25,7 @@ internal partial class FleetDispatcher
         _refitted.UnionWith(vehicles.Where(_plan.Commands));
         foreach ((int request, bool hasBegun) in requests)
         {
-            _revised[request] = hasBegun;
+            _changedByFork[request] = hasBegun;
         }
     }
 
@@ -46,8 +47,8 @@ internal partial class FleetDispatcher
             }
         }
 
-        AnnounceFrom(context, _planned);
-        _planned = _plan.Requests.Count;
+        AnnounceFrom(context, _knownRequests);
+        _knownRequests = _plan.Requests.Count;
         _strategy = _plan.Strategy;
         Settle(context);
     }
@@ -67,7 +68,7 @@ internal partial class FleetDispatcher
             _waiting.Enqueue(request);
         }
 
-        foreach ((int id, bool hasBegun) in _revised)
+        foreach ((int id, bool hasBegun) in _changedByFork)
         {
             TaskSpec task = FleetPlan.TaskOf(_plan.Requests[id], _plan.Day);
             bool isUnreleased = Retract(task.Id);
@@ -82,7 +83,7 @@ internal partial class FleetDispatcher
             else if (ContractNet.Find(task.Id) is { } old)
             {
                 _withoutRoom.Remove(id);
-                _kept.Remove(id);
+                _untaken.Remove(id);
 
                 // A load may lie in a vehicle that has broken down.
                 if (hasBegun)
@@ -94,7 +95,7 @@ internal partial class FleetDispatcher
             }
         }
 
-        _revised.Clear();
+        _changedByFork.Clear();
         _refitted.Clear();
         ContractNet.HurryKeptTasks(context);
         Note(AllocationChange.Back);

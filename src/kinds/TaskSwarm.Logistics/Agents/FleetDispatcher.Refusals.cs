@@ -26,7 +26,7 @@ internal partial class FleetDispatcher
     public bool MayStillBeDone(AgentContext context, TaskSpec task)
     {
         // Late is better than never, as long as a shift lasts.
-        _kept.Add(task.Id.Number);
+        _untaken.Add(task.Id.Number);
         TransportRequest request = Late(_plan.RequestOf(task));
         return Enumerable.Range(0, _plan.Fleet.Count).Any(v => BeginOf(context, v, request) is not null)
             || IsCarried(task);

@@ -15,7 +15,11 @@ namespace TaskSwarm.Logistics.Agents;
 /// route. Then <see cref="RouteSession"/>s improve the routes: a long one before the day, a short one after each change
 /// during the day. Only awards are binding: the result of a session takes effect when it has been awarded.
 /// </summary>
-/// <remarks>The contract net itself is in the base class, which calls the public methods here as an
+/// <remarks>A released request waits in a queue, is called for, and is awarded. If nobody bids, it is called for again
+/// on wider terms (<c>_withoutRoom</c>, then <c>_replacing</c>), and at last stays open (<c>_untaken</c>). If it loses
+/// its holder, it is called for before the queue (<c>_returned</c>). A session is a re-auction among the vehicles or,
+/// if the strategy has a router, a central search that takes the place of all calls.
+/// The contract net itself is in the base class, which calls the public methods here as an
 /// <see cref="IInitiatorHost"/>. Those callbacks need the same state, so the class has four files: this one for the
 /// usual course, and one each for requests that nobody takes, for breakdowns, and for forks.</remarks>
 internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
@@ -34,7 +38,7 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
     private readonly SortedSet<int> _replacing = [];
 
     /// <summary>Requests that nobody has taken, and that stay open in case a vehicle has time later.</summary>
-    private readonly SortedSet<int> _kept = [];
+    private readonly SortedSet<int> _untaken = [];
 
     /// <summary>Requests that have lost their holder during a call, and wait for its end.</summary>
     private readonly SortedSet<int> _returned = [];
@@ -45,7 +49,7 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
 
     /// <summary>The number of requests and the strategy that it knows of; a fork may change those of the plan.
     /// </summary>
-    private int _planned;
+    private int _knownRequests;
     private string _strategy;
 
     public FleetDispatcher(FleetPlan plan, IAwardRule rule)
@@ -55,7 +59,7 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
         _fleet = new FleetState(plan, ContractNet);
         _session = RouteSession.For(plan, _fleet, _waiting);
         _callsTogether = plan.Router is not null;
-        _planned = plan.Requests.Count;
+        _knownRequests = plan.Requests.Count;
         _strategy = plan.Strategy;
     }
 
@@ -68,7 +72,7 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
         _fleet = new FleetState(plan, ContractNet);
         _session = RouteSession.For(plan, _fleet, _waiting);
         _callsTogether = true;
-        _planned = plan.Requests.Count;
+        _knownRequests = plan.Requests.Count;
         _strategy = plan.Strategy;
     }
 
@@ -78,8 +82,8 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
 
     protected override IAllocationProtocol Protocol => _session;
 
-    /// <summary>Nobody can be called during a session, and a stated limit of announcements is not spent on that.
-    /// </summary>
+    /// <summary>Whether calls are held back until the session ends. Nobody would be called meanwhile, which matters if
+    /// the scenario limits the announcements of a request: each such call would use one up.</summary>
     private bool AwaitsSession => _session.IsOpen && _plan is { Router: null, ContractNet.KeepsPossibleTasks: false };
 
     private bool MayCallForReturned => _returned.Count > 0 && !ContractNet.IsCalling && !AwaitsSession;
@@ -145,13 +149,18 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
             return;
         }
 
-        // While it counts as returned, announcing it calls nobody; see CallsAtOnce.
-        _returned.Add(id);
-        ContractNet.Announce(context, task);
-        _returned.Remove(id);
+        AnnounceWithoutCall(context, task);
         CarryOut(context, planned is int vehicle
             ? new Decision.Award(task.Id, new Bid(FleetDirectory.Vehicle(vehicle), 0))
             : new Decision.Abandon(task.Id, "it is not in the plan"));
+    }
+
+    /// <summary>While a request counts as returned, nobody is called; see <see cref="CallsAtOnce"/>.</summary>
+    private void AnnounceWithoutCall(AgentContext context, TaskSpec task)
+    {
+        _returned.Add(task.Id.Number);
+        ContractNet.Announce(context, task);
+        _returned.Remove(task.Id.Number);
     }
 
     /// <summary>Runs after every event: makes the calls that are due, starts or continues a session, and ends the run
@@ -168,7 +177,7 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
         base.Settle(context);
         if (!Options.KeepsPossibleTasks && MayCallForReturned)
         {
-            // A session has just ended, for which they have waited.
+            // A session has just ended, for which they have waited. The second pass calls for them, so none follows.
             Settle(context);
             return;
         }
@@ -216,7 +225,7 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
         }
     }
 
-    /// <summary>With a router, requests are not announced: they wait for the next planning session. One whose load
+    /// <summary>With a router, nobody is called for a request: it waits for the next planning session. One whose load
     /// is missing waits for news of it.</summary>
     public bool CallsAtOnce(AgentContext context, TaskSpec task) =>
         _plan.Router is null && !_returned.Contains(task.Id.Number) && !_fleet.IsMissing(task.Id.Number);
@@ -253,15 +262,15 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
     {
         if (bids.Count == 0)
         {
-            return TryWidenCall(context, task) ? AwardDecision.AskAgain(double.PositiveInfinity) : null;
+            return TryWidenCall(context, task) ? AwardDecision.AskAgain(ceiling: double.PositiveInfinity) : null;
         }
 
-        // With a directory, more vehicles are called while one of them might bid less.
+        // If only the nearest vehicles were called and another might bid less, no award leads to a wider call.
         return !_session.IsOpen && _fleet.MayBeUndercut(task.Id, bids) ? AwardDecision.Nobody : null;
     }
 
-    /// <summary>What goes with an award, if there is a winner, or else with a call: that more calls follow, so that the
-    /// winner waits for them; or what the vehicles may do to make room.</summary>
+    /// <summary>What goes with a call or an award: what vehicles may do to make room. A winner is told instead if more
+    /// calls follow, so that it waits for them.</summary>
     public IMessage? TermsOf(AgentContext context, TaskSpec task, AgentId winner)
     {
         int waiting = _waiting.Count + _returned.Count;
@@ -300,7 +309,7 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
         Note(AllocationChange.Again);
         _fleet.Track(task.Id);
         _replacing.Remove(task.Id.Number);
-        bool isReturned = lastHolder != AgentId.None || _revised.ContainsKey(task.Id.Number);
+        bool isReturned = lastHolder != AgentId.None || _changedByFork.ContainsKey(task.Id.Number);
         if (AwaitsSession || (isReturned && !_callsTogether && ContractNet.IsCalling))
         {
             _returned.Add(task.Id.Number);
@@ -317,7 +326,7 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
             revised = AfterRefusal(context, revised);
         }
 
-        return _kept.Contains(task.Id.Number) ? AllowLateness(context, revised) : revised;
+        return _untaken.Contains(task.Id.Number) ? AllowLateness(context, revised) : revised;
     }
 
     protected override void OnClosed(AgentContext context, TaskSpec task, TaskState final)
@@ -326,7 +335,7 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
         _fleet.Forget(task.Id.Number);
         _withoutRoom.Remove(task.Id.Number);
         _replacing.Remove(task.Id.Number);
-        _kept.Remove(task.Id.Number);
+        _untaken.Remove(task.Id.Number);
     }
 
     protected override void OnOtherMessage(AgentContext context, AgentId sender, IMessage message)
@@ -352,7 +361,7 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
     {
         bool wasOnTour = _fleet.IsOnTour(vehicle);
         _fleet.Record(context.Now, vehicle, status.Position, status.OnTour, status.Aboard);
-        if (wasOnTour && !status.OnTour && _kept.Count > 0 && !_fleet.HoldsAny(vehicle))
+        if (wasOnTour && !status.OnTour && _untaken.Count > 0 && !_fleet.HoldsAny(vehicle))
         {
             ContractNet.HurryKeptTasks(
                 context, task => BeginOf(context, vehicle, Late(_plan.RequestOf(task))) is not null);

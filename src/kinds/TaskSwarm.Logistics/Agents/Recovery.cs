@@ -54,7 +54,7 @@ internal sealed class Recovery(FleetPlan plan, VehicleSpec spec, VehicleBidder b
         Stop[] open = [.. stops.Where(s => cargo.Aboard.Contains(s.Request.Id) && s.Kind != StopKind.Pickup)];
         Stop[] home = driver.IsReturning ? [PlanInput.ReloadOf(spec)] : [];
         Stop[] kept = KeepsAllStops ? [.. home, .. stops.Where(stop => stop.Kind != StopKind.Charge)] : open;
-        RouteStart start = driver.Halt(context, lastFix);
+        RouteStart start = driver.StopAfterBreakdown(context, lastFix);
 
         LoadVector collected = cargo.Aboard.Select(id => plan.Requests[id]).Where(r => r.IsReturn)
             .Aggregate(cargo.TakenBack, (sum, r) => sum + r.Load);

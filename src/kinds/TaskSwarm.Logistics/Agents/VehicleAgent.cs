@@ -162,7 +162,7 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IIn
         _recovery.BreakDown(context, _link.IsBad);
         if (isLost)
         {
-            _driver.Halt(context, _lastFix);
+            _driver.StopAfterBreakdown(context, _lastFix);
         }
     }
 

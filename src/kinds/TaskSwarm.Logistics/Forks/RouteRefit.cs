@@ -39,13 +39,15 @@ internal sealed class RouteRefit(FleetPlan plan, int index, VehicleBidder bidder
 
     public bool IsUnloading(int request) => driver.IsServing(request) && driver.Current?.Kind != StopKind.Pickup;
 
-    public bool HasRested(int rest) => ((Route.Start.Duty?.Rested >> rest) & 1) == 1;
+    public bool HasRested(int breakNumber) => ((Route.Start.Duty?.Rested >> breakNumber) & 1) == 1;
 
     /// <inheritdoc cref="LegRest.IfRetimed"/>
     public LegRest? RestUnder(FleetPlan changed, long now) =>
         driver.LegUnderWay is { } leg ? LegRest.IfRetimed(leg, now, plan, changed) : null;
 
-    /// <summary>What the vehicle would lack under a changed plan to end its tour, even late; null if nothing.</summary>
+    /// <summary>What the vehicle would lack under a changed plan to end its tour, even late; null if nothing.
+    /// It continues "the fork leaves the vehicle". A limit that needs no state belongs in <see cref="FleetForks"/>.
+    /// </summary>
     public string? Objection(FleetPlan changed, DutyLog? duty, long now)
     {
         VehicleSpec old = plan.Fleet[index];
@@ -75,8 +77,9 @@ internal sealed class RouteRefit(FleetPlan plan, int index, VehicleBidder bidder
             return $"without a skill for {needy.Name}, which it has aboard";
         }
 
-        if (spec.Duty?.MaxStops != old.Duty?.MaxStops
-            && duty?.Stops + CountOf(stops, spec, now) > spec.Duty?.MaxStops)
+        if (duty is not null && spec.Duty is { } rules
+            && (rules.MaxStops, rules.CountsTasks) != (old.Duty?.MaxStops, old.Duty?.CountsTasks)
+            && duty.Stops + CountedStops(stops, spec, now) > rules.MaxStops)
         {
             return "fewer stops than it has served or has loads aboard for";
         }
@@ -119,14 +122,14 @@ internal sealed class RouteRefit(FleetPlan plan, int index, VehicleBidder bidder
         _isOtherVehicle = _isOtherVehicle || isOtherVehicle;
         if (Route.Start.Duty is null && duty is not null && plan.Fleet[index].Duty is not null)
         {
-            // It had no rules for its driver, so it has kept no log. The route starts after its goal, which counts.
-            int goal = driver.Goal is null ? 0 : 1;
+            // It had no rules for its driver, so it has kept no log. The route starts after its goal.
+            int goal = driver.Goal is { } stop && plan.Fleet[index].Counts(stop) ? 1 : 0;
             bidder.StartFrom(Route.Start with { Duty = duty with { Stops = duty.Stops + goal, AtDoor = goal } });
         }
 
         if (isOtherVehicle && duty is null)
         {
-            bidder.StartFrom(Route.StartInDepot(plan.Fleet[index], 0));
+            bidder.StartFrom(Route.StartInDepot(plan.Fleet[index], nowMicros: 0));
         }
     }
 
@@ -137,19 +140,20 @@ internal sealed class RouteRefit(FleetPlan plan, int index, VehicleBidder bidder
         {
             // A breakdown has ended the leg of a vehicle that follows later.
             bool isOnLeg = _rest?.At == context.Now.Micros && driver.LegUnderWay is not null;
-            driver.Become(context, plan.Fleet[index], isOnLeg ? _rest : null);
+            driver.Respecify(context, plan.Fleet[index], isOnLeg ? _rest : null);
         }
 
-        Route.RemoveAll(IsVoid);
+        Route.RemoveAll(MustGiveUp);
         if (NextGoal is { } goal && HasToTurnFrom(goal.Request.Id))
         {
             driver.SkipStop(context);
             Route.Reset(
-                Route.Start, IsVoid(goal.Request.Id) ? [.. Route.Stops] : [WithSetupApart(goal), .. Route.Stops]);
+                Route.Start, MustGiveUp(goal.Request.Id) ? [.. Route.Stops] : [WithSetupApart(goal), .. Route.Stops]);
         }
 
         driver.AdvanceTo(context.Now.Micros);
-        Route.Reset(Route.Start, [.. Route.Stops.Select(s => _changed.Contains(s.Request.Id) ? Renewed(s, plan) : s)]);
+        Route.Reset(
+            Route.Start, [.. Route.Stops.Select(s => _changed.Contains(s.Request.Id) ? DeliveryUnder(s, plan) : s)]);
         if (_changed.Overlaps(cargo.Aboard) || (_isOtherVehicle && !Route.IsFeasible))
         {
             Rearrange();
@@ -170,13 +174,13 @@ internal sealed class RouteRefit(FleetPlan plan, int index, VehicleBidder bidder
 
     /// <summary>Whether the vehicle gives up a request. The session that the fork has ended may have left stops without
     /// awards. A load aboard is never given up, and a reload has no request.</summary>
-    private bool IsVoid(int request) => request != Tours.NoRequest.Id && !cargo.Aboard.Contains(request)
+    private bool MustGiveUp(int request) => request != Tours.NoRequest.Id && !cargo.Aboard.Contains(request)
         && (_changed.Contains(request) || plan.Retired.Contains(index) || !cargo.IsAwarded(request));
 
     /// <summary>Whether the stop for which it has set out is no longer sure to be the next.</summary>
     private bool HasToTurnFrom(int request)
     {
-        if (IsVoid(request) || _changed.Contains(request))
+        if (MustGiveUp(request) || _changed.Contains(request))
         {
             return true;
         }
@@ -201,7 +205,7 @@ internal sealed class RouteRefit(FleetPlan plan, int index, VehicleBidder bidder
         }
     }
 
-    /// <summary>Moves a stop to its best position among the first; false if it is there.</summary>
+    /// <summary>Moves a stop to its best place among the first few; false if it is there already.</summary>
     private bool TryMove(Stop stop, int positions)
     {
         Stop[] others = [.. Route.Stops.Where(other => other.Request.Id != stop.Request.Id)];
@@ -233,6 +237,8 @@ internal sealed class RouteRefit(FleetPlan plan, int index, VehicleBidder bidder
             .. Route.Stops.Select(stop => stop.Request).Where(request => request.Id >= 0 && !IsCommitted(request.Id))
                 .DistinctBy(request => request.Id).OrderByDescending(request => request.Priority),
         ];
+
+        // Reloads go too; the requests that fit in again bring their own.
         Route.RemoveAll(id => !IsCommitted(id));
         Rearrange();
         if (!Route.IsIdle)
@@ -261,7 +267,7 @@ internal sealed class RouteRefit(FleetPlan plan, int index, VehicleBidder bidder
     }
 
     /// <summary>How many stops of a shift some stops are, served from where the vehicle is.</summary>
-    private int CountOf(Stop[] stops, VehicleSpec spec, long now)
+    private int CountedStops(Stop[] stops, VehicleSpec spec, long now)
     {
         Vec3? door = driver.PositionAt(new SimTime(now));
         int count = 0;
@@ -286,14 +292,14 @@ internal sealed class RouteRefit(FleetPlan plan, int index, VehicleBidder bidder
         RouteStart start = stops is [var next, ..] && driver.IsHeadingFor(next.Request.Id)
             ? driver.StartBefore(next, now)
             : Route.Start;
-        var route = new Route(spec, start, stops.Select(stop => Renewed(stop, under))
+        var route = new Route(spec, start, stops.Select(stop => DeliveryUnder(stop, under))
             .Select(stop => stop with { Site = new ServiceSite(stop.Place, TimeWindow.Always, 0) }));
         long needed = start.Driven - start.Charged + route.Length;
         return needed <= spec.RangeMillimetres || (spec.ChargeMicros > 0 && route.IsFeasible);
     }
 
-    /// <summary>A delivery as a plan has it.</summary>
-    private static Stop Renewed(Stop stop, FleetPlan under) =>
+    /// <summary>The delivery of a load aboard as a plan has it.</summary>
+    private static Stop DeliveryUnder(Stop stop, FleetPlan under) =>
         stop with { Request = under.Requests[stop.Request.Id], Site = under.Requests[stop.Request.Id].Delivery };
 
     /// <summary>Undoes what <see cref="RouteSteps.NextStop"/> does to a stop.</summary>

@@ -91,7 +91,7 @@ internal sealed partial class TableDepots(
     {
         ColumnReader? x = choices.Tables[0]["x"];
         JsonNode? place = x is not null
-            && depot.Text.Split(',').Select(ColumnReader.Decimal).ToArray() is [{ } east, { } north]
+            && depot.Text.Split(',').Select(ColumnReader.NumberOf).ToArray() is [{ } east, { } north]
             ? new JsonArray(east * x.Column.SizeOf(x.Unit), north * x.Column.SizeOf(x.Unit))
             : PlaceCell.Read(depot.Text) ?? PlaceCell.Read(depot.Text.Replace(",", ", ", StringComparison.Ordinal));
         if (place is null)

@@ -58,7 +58,7 @@ internal sealed class PlanInput(ScenarioReading<LogisticsSections> scenario, Fle
         _pinnedVehicles.UnionWith(matcher.VehiclesPinnedBy(rows));
 
         ILookup<int, PlanStop> stops = matcher.StopsByVehicle(known);
-        Route[] routes = new Route[plan.Fleet.Count];
+        var routes = new Route[plan.Fleet.Count];
         for (int vehicle = 0; vehicle < routes.Length; vehicle++)
         {
             routes[vehicle] = RouteOf(plan.Fleet[vehicle], [.. stops[vehicle]]);

@@ -210,7 +210,7 @@ internal sealed class PlanSheet
 
     private string Cell(TableRow row, string key) => _columns[key]?.TextIn(row) ?? "";
 
-    private double? Number(TableRow row, string key) => ColumnReader.Decimal(Cell(row, key).TrimStart('#'));
+    private double? Number(TableRow row, string key) => ColumnReader.NumberOf(Cell(row, key).TrimStart('#'));
 
     private int? TourOf(SheetRow row) =>
         Cell(row.Cells, "tour") == "" ? null : row.Cells.Whole(_sheet["tour"]!.Place, int.MaxValue);

@@ -133,7 +133,7 @@ internal static class OperationTable
     }
 
     private static double? StepOf(TableItem row) =>
-        ColumnReader.Decimal($"{row.Record["step"]}".TrimStart([.. "OPop -"]));
+        ColumnReader.NumberOf($"{row.Record["step"]}".TrimStart([.. "OPop -"]));
 
     private static TableItem JobOf(IGrouping<string, TableItem> rows, ICollection<Problem> problems)
     {
