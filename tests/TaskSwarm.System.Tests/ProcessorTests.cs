@@ -95,8 +95,12 @@ public sealed class ProcessorTests
             ulong hash = 0;
             for (int i = 0, count = function.GetParameters().Length; i < 10_000; i++)
             {
-                double value = (double)function.Invoke(null, count == 1 ? [Draw()] : [Draw(), Draw()])!;
-                hash = StableHash.Combine(hash, BitConverter.DoubleToUInt64Bits(value));
+                object result = function.Invoke(null, count == 1 ? [Draw()] : [Draw(), Draw()])!;
+                double[] values = result is (double sin, double cos) ? [sin, cos] : [(double)result];
+                foreach (double value in values)
+                {
+                    hash = StableHash.Combine(hash, BitConverter.DoubleToUInt64Bits(value));
+                }
             }
 
             yield return $"{function.Name}: {hash:x}";

@@ -301,6 +301,16 @@ public sealed partial class AgentCell
         _rare.Checkpoint = writer.ToArray();
     }
 
+    /// <summary>An agent that could not crash before a fork has no checkpoint, and would get its first only with its
+    /// next reaction. The time of the last checkpoint stays, so that those which follow fall where they did.</summary>
+    internal void EnsureCheckpoint()
+    {
+        if (Checkpoints && Status == AgentStatus.Up && !Agent.KeepsJournal && Rare.Checkpoint is null)
+        {
+            SaveCheckpoint(Rare.CheckpointAt);
+        }
+    }
+
     /// <summary>Writes the journal again, if there is one, after a fork has changed the agent's state.</summary>
     internal void RenewJournal()
     {

@@ -199,6 +199,11 @@ internal sealed class StateTransfer(RunCore parent, RunCore branch)
         {
             branch.Cells[i].TranslateCheckpoint(parent.Cells[i]);
         }
+
+        for (int i = 0; parent.Now > SimTime.Zero && i < parent.Cells.Count; i++)
+        {
+            branch.Cells[i].EnsureCheckpoint();
+        }
     }
 
     /// <returns>A hash of the state, so that a large one need not be held twice; and whether all was read.</returns>

@@ -1,5 +1,6 @@
 using System.Collections;
 using TaskSwarm.Kernel.Forks;
+using static System.FormattableString;
 
 namespace TaskSwarm.Scenarios.Format;
 
@@ -7,19 +8,25 @@ namespace TaskSwarm.Scenarios.Format;
 /// compares the values that were read, so <c>60s</c> and <c>1min</c> are the same.</summary>
 internal static class FixedFields
 {
-    /// <summary>The changes between two values at a path. Items of lists are compared by their places.</summary>
+    /// <summary>The changes between two values at a path. Items of lists are compared by their places, so one that is
+    /// added or removed changes all its fields.</summary>
     public static IEnumerable<ForkLimit> ChangedBetween(object? before, object? after, string path)
     {
         before = Unwrapped(before);
         after = Unwrapped(after);
-        if (before is IList oldItems && after is IList items)
+        if ((before ?? after) is not IList)
         {
-            return oldItems.Cast<object>().Zip(items.Cast<object>())
-                .SelectMany(pair => ChangedBetween(pair.First, pair.Second, path)).Distinct();
+            return FieldsOf(before, after).SelectMany(pair => ChangesOf(pair.Field, pair.Before, pair.After, path));
         }
 
-        return FieldsOf(before, after).SelectMany(pair => ChangesOf(pair.Field, pair.Before, pair.After, path));
+        object[] oldItems = ItemsOf(before);
+        object[] items = ItemsOf(after);
+        return Enumerable.Range(0, Math.Max(oldItems.Length, items.Length)).SelectMany(index => ChangedBetween(
+            oldItems.ElementAtOrDefault(index), items.ElementAtOrDefault(index), Invariant($"{path}[{index}]")));
     }
+
+    /// <summary>A list that is left out is empty.</summary>
+    private static object[] ItemsOf(object? list) => list is IEnumerable items ? [.. items.Cast<object>()] : [];
 
     private static IEnumerable<ForkLimit> ChangesOf(Field? field, object? before, object? after, string parent)
     {
@@ -41,10 +48,10 @@ internal static class FixedFields
     {
         before = Unwrapped(before);
         after = Unwrapped(after);
-        if (before is IEnumerable oldItems and not string && after is IEnumerable items)
+        if (before is null or IList && after is null or IList)
         {
-            object[] old = [.. oldItems.Cast<object>()];
-            object[] now = [.. items.Cast<object>()];
+            object[] old = ItemsOf(before);
+            object[] now = ItemsOf(after);
             return old.Length == now.Length && old.Zip(now).All(pair => AreSame(pair.First, pair.Second));
         }
 

@@ -244,8 +244,34 @@ internal sealed partial class RouteEvaluator
             return PlaceOnLateRoute(window);
         }
 
+        if (UnpaidPlaceFor(window) is int betweenTours)
+        {
+            return betweenTours;
+        }
+
         (int place, Instant end) = BestPlaceFor(window, firstPlace, noBreakFollows, goodEnough: Return);
         return end < Instant.Never ? place : PlaceOnLateRoute(window);
+    }
+
+    /// <summary>If time is paid: the first visit of a further tour before which a break in the depot delays nothing.
+    /// </summary>
+    private int? UnpaidPlaceFor(BreakWindow window)
+    {
+        if (_vehicle.PerWorkingMicro == 0 || _rule is not null)
+        {
+            return null;
+        }
+
+        for (int k = 1; k < _count; k++)
+        {
+            Instant over = window.EndFrom(_visits[k].Free);
+            if (IsReload(k - 1) && !_visits[k].HasBreak && over < Instant.Never && ReturnIfFreeAt(k, over) <= Return)
+            {
+                return k;
+            }
+        }
+
+        return null;
     }
 
     private bool HasHadBreak(int number) => Start.Duty?.HasHad(number) == true;

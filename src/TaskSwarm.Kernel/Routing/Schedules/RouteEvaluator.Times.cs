@@ -49,14 +49,20 @@ internal sealed partial class RouteEvaluator
     private Instant LatestFree(int index)
     {
         ref Visit visit = ref _visits[index];
-        Instant leave = visit.Latest - visit.Trip.Duration;
-        if (_isByHour)
+        Instant leave = LatestDepartureFor(index);
+        return visit.HasBreak ? Instant.Min(leave - visit.Break.Takes, visit.Break.Due) : leave;
+    }
+
+    private Instant LatestDepartureFor(int index)
+    {
+        ref Visit visit = ref _visits[index];
+        if (!_isByHour)
         {
-            leave = new Instant(
-                Spec.Roads!.LatestDeparture(Spec, WaypointAt(index - 1), WaypointAt(index), visit.Latest.Micros));
+            return visit.Latest - visit.Trip.Duration;
         }
 
-        return visit.HasBreak ? Instant.Min(leave - visit.Break.Takes, visit.Break.Due) : leave;
+        return new Instant(
+            Spec.Roads!.LatestDeparture(Spec, WaypointAt(index - 1), WaypointAt(index), visit.Latest.Micros));
     }
 
     /// <summary>Finds the earliest times; false if a window is missed.</summary>
@@ -95,8 +101,20 @@ internal sealed partial class RouteEvaluator
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private (Duration Trip, Instant Arrival, Instant Begin) Reach(int index, Instant free, ref WorkClock clock)
     {
+        return DriveTo(index, AfterBreak(index, free), ref clock);
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private Instant AfterBreak(int index, Instant free)
+    {
         ref Visit visit = ref _visits[index];
-        Instant leave = visit.HasBreak ? visit.Break.BeginFrom(free) + visit.Break.Takes : free;
+        return visit.HasBreak ? visit.Break.BeginFrom(free) + visit.Break.Takes : free;
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private (Duration Trip, Instant Arrival, Instant Begin) DriveTo(int index, Instant leave, ref WorkClock clock)
+    {
+        ref Visit visit = ref _visits[index];
         if (_rule is not null)
         {
             return ReachByRule(_rule, index, leave, ref clock);
@@ -166,13 +184,19 @@ internal sealed partial class RouteEvaluator
         Instant tourBegin = !Start.InDepot && Start.Duty is { } tour ? new Instant(tour.Left) : Departure;
         for (int k = 0; k < _count; k++)
         {
-            (_, Instant arrival, Instant begin) = Reach(k, time, ref clock);
+            time = AfterBreak(k, time);
+            if (k > 0 && IsReload(k - 1))
+            {
+                // A further tour begins after a break in the depot, which is not working time.
+                time = _rule is null ? Instant.Max(time, LatestDepartureFor(k)) : time;
+                tourBegin = time;
+            }
+
+            (_, Instant arrival, Instant begin) = DriveTo(k, time, ref clock);
             time = begin + _visits[k].Stay;
             if (IsReload(k))
             {
                 Worked += arrival - tourBegin;
-                time = _rule is null ? Instant.Max(time, LatestFree(k + 1)) : time;
-                tourBegin = time;
             }
         }
 

@@ -384,6 +384,13 @@ internal sealed class VehicleLog(VehicleSpec vehicle)
     /// <summary>Records an activity on tour; since the one before, the vehicle has stood.</summary>
     public void Spend(SimTime from, SimTime until, string what)
     {
+        if (from == until && until < _busyUntil)
+        {
+            // A fork during a break makes the vehicle set out anew for the place where it is.
+            Spans.Add((from.Seconds, until.Seconds, what));
+            return;
+        }
+
         if (from > _busyUntil)
         {
             StoodMicros += (from - _busyUntil).Micros;

@@ -80,6 +80,36 @@ public sealed class WorkingTimeTests : DispatcherTest
             .ShouldContain("break 09:40 10:10");
 
     [Fact]
+    public void A_paid_driver_who_can_be_back_in_time_has_lunch_between_two_tours()
+    {
+        string van = "capacity: { kg: 1 }, costPerHour: 60, breaks: [{ window: 12:00-13:00, duration: 30min }]";
+        string[] orders =
+        [
+            "load: { kg: 1 }, " + Visit(20, "window: 11:00-11:40, service: 10min"),
+            "load: { kg: 1 }, " + Visit(-20, "window: 15:00-16:00, service: 10min"),
+        ];
+
+        Run(Text(van, orders, ""), "--strict", "--format", "json");
+
+        // 80 km, and two tours of 50 minutes at 1 a minute.
+        Metric("cost.total").ShouldBe(180, 1e-3);
+        Sheet("what total_km").ShouldContain("break 40.0");
+    }
+
+    [Fact]
+    public void A_fork_during_a_break_does_not_lengthen_the_day()
+    {
+        Day("breakAfter: { work: 2h, takes: 30min }",
+            [Visit(60, "window: 09:00-09:00, service: 30min"), Visit(80, "window: 09:00-10:30, service: 20min")]);
+
+        _out.GetStringBuilder().Clear();
+        Do("fork", "last", "--at", "10:00", "--set", "requests[1].delivery.service=30min", "--format", "json");
+
+        // From 08:00: 160 minutes of driving, 60 of service and one break.
+        Metric("vehicle.van.hours").ShouldBe(250 / 60.0, 1e-3);
+    }
+
+    [Fact]
     public void A_short_repair_does_not_end_a_break() => Day(
         "breaks: [{ window: 08:50-08:50, duration: 1h }]",
         [Visit(50, "window: 08:00-08:50"), Visit(60, "window: 10:00-11:00")],
@@ -124,6 +154,9 @@ public sealed class WorkingTimeTests : DispatcherTest
         requests: [{{string.Join(", ", requests.Select((request, n) => $"{{ name: o-{n}, {request} }}"))}}]
         {{more}}
         """;
+
+    /// <summary>A metric of the run that a command has just printed as JSON.</summary>
+    private double Metric(string name) => (double)JsonNode.Parse(_out.ToString())!["metrics"]![name]!;
 
     private string[] Day(string van, string[] requests, string more = "")
     {
