@@ -109,8 +109,23 @@ internal static class SqliteFiles
     public static bool HasLog(string path) => new FileInfo(path + "-wal") is { Exists: true, Length: > 0 };
 
     /// <summary>Whether there is a rollback journal, left by an active or a killed writer.</summary>
-    private static bool BeganToWrite(string path) =>
-        File.Exists(path + "-journal") && JournalMagic.SequenceEqual(HeadOf(path + "-journal", JournalMagic.Length));
+    private static bool BeganToWrite(string path)
+    {
+        if (!File.Exists(path + "-journal"))
+        {
+            return false;
+        }
+
+        try
+        {
+            return JournalMagic.SequenceEqual(HeadOf(path + "-journal", JournalMagic.Length));
+        }
+        catch (FileNotFoundException)
+        {
+            // Its writer has just finished, so what was read of the database before may be out of date too.
+            return true;
+        }
+    }
 
     private static byte[] HeadOf(string path, int bytes)
     {
