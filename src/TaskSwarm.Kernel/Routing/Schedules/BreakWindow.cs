@@ -24,6 +24,15 @@ internal readonly record struct BreakWindow(Instant Ready, Instant Due, Duration
     public Instant LatestBeginFor(Instant end) =>
         end - Takes < Ready ? Instant.TooEarly : Instant.Min(end - Takes, Due);
 
+    /// <summary>This break and a later one that can follow it, as one break that includes the wait between them.
+    /// </summary>
+    public BreakWindow Then(BreakWindow next)
+    {
+        Instant due = Instant.Min(Due, next.Due - Takes);
+        Instant ready = Instant.Min(Instant.Max(Ready, next.Ready - Takes), due);
+        return new BreakWindow(ready, due, next.EndFrom(ready + Takes) - ready);
+    }
+
     /// <summary>By when the last tour must end if the break is to follow it.</summary>
     /// <param name="shiftEnd">The end of the shift.</param>
     /// <param name="isInShift">Whether it must then end within the shift; see

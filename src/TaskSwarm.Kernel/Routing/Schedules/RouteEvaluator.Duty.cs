@@ -199,6 +199,13 @@ internal sealed partial class RouteEvaluator
             }
 
             BreakWindow window = WindowOf(breaks[number]);
+            if (isInTime && TryPlaceBetweenTours(window, number))
+            {
+                firstPlace = Start.InDepot ? 1 : 0;
+                isInTime = Walk(keepsBreaks: true);
+                continue;
+            }
+
             bool noBreakFollows = number == breaks.Count - 1 && _rule is null;
             if (noBreakFollows && !needsTimes)
             {
@@ -244,34 +251,37 @@ internal sealed partial class RouteEvaluator
             return PlaceOnLateRoute(window);
         }
 
-        if (UnpaidPlaceFor(window) is int betweenTours)
-        {
-            return betweenTours;
-        }
-
         (int place, Instant end) = BestPlaceFor(window, firstPlace, noBreakFollows, goodEnough: Return);
         return end < Instant.Never ? place : PlaceOnLateRoute(window);
     }
 
-    /// <summary>If time is paid: the first visit of a further tour before which a break in the depot delays nothing.
-    /// </summary>
-    private int? UnpaidPlaceFor(BreakWindow window)
+    /// <summary>Places a break in the depot between two tours, where it is unpaid, if that does not delay the return.
+    /// There it can follow another break.</summary>
+    private bool TryPlaceBetweenTours(BreakWindow window, int number)
     {
-        if (_vehicle.PerWorkingMicro == 0 || _rule is not null)
+        for (int k = 1; k < _count && _tours > 1 && _rule is null; k++)
         {
-            return null;
-        }
-
-        for (int k = 1; k < _count; k++)
-        {
-            Instant over = window.EndFrom(_visits[k].Free);
-            if (IsReload(k - 1) && !_visits[k].HasBreak && over < Instant.Never && ReturnIfFreeAt(k, over) <= Return)
+            ref Visit visit = ref _visits[k];
+            Instant over = IsReload(k - 1) ? window.EndFrom(AfterBreak(k, visit.Free)) : Instant.Never;
+            if (over == Instant.Never)
             {
-                return k;
+                continue;
             }
+
+            BreakWindow before = visit.Break;
+            bool isFirst = !visit.HasBreak;
+            visit.Break = default;
+            if (ReturnIfFreeAt(k, over) <= Return)
+            {
+                visit.Break = isFirst ? window : before.Then(window);
+                visit.BreakNumber = isFirst ? number : visit.BreakNumber;
+                return true;
+            }
+
+            visit.Break = before;
         }
 
-        return null;
+        return false;
     }
 
     private bool HasHadBreak(int number) => Start.Duty?.HasHad(number) == true;

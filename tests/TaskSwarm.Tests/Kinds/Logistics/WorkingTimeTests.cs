@@ -96,6 +96,25 @@ public sealed class WorkingTimeTests : DispatcherTest
         Sheet("what total_km").ShouldContain("break 40.0");
     }
 
+    [Theory]
+    [InlineData(0, 120)]
+    [InlineData(60, 120 + 140)]
+    public void Two_breaks_follow_each_other_in_the_depot_between_two_tours(int wage, double cost)
+    {
+        string van = $"capacity: {{ kg: 1 }}, costPerHour: {wage}, breaks: "
+            + "[{ window: 10:00-10:30, duration: 15min }, { window: 12:00-13:00, duration: 30min }]";
+        string[] orders =
+        [
+            "load: { kg: 1 }, " + Visit(30, "window: 08:00-08:30, service: 10min"),
+            "load: { kg: 1 }, " + Visit(-30, "window: 14:00-15:00, service: 10min"),
+        ];
+
+        Run(Text(van, orders, ""), "--strict", "--format", "json");
+
+        Metric("cost.total").ShouldBe(cost, 1e-3);
+        Metric("vehicle.van.hours").ShouldBe(140 / 60.0, 1e-3);
+    }
+
     [Fact]
     public void A_fork_during_a_break_does_not_lengthen_the_day()
     {
