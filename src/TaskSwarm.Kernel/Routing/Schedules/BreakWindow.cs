@@ -9,6 +9,9 @@ internal readonly record struct BreakWindow(Instant Ready, Instant Due, Duration
     public static BreakWindow Of(DriverBreak rest) =>
         new(new Instant(rest.Window.Ready), new Instant(rest.Window.Due), new Duration(rest.DurationMicros));
 
+    /// <summary>Whether it stands for a break that overlaps a turnaround, and so may take no time of its own.</summary>
+    public bool Overlaps { get; private init; }
+
     /// <summary>Its earliest end in the depot, before the first tour.</summary>
     public Instant EndBeforeShift => EndFrom(default);
 
@@ -24,13 +27,21 @@ internal readonly record struct BreakWindow(Instant Ready, Instant Due, Duration
     public Instant LatestBeginFor(Instant end) =>
         end - Takes < Ready ? Instant.TooEarly : Instant.Min(end - Takes, Due);
 
+    /// <summary>A break that may begin with the arrival in the depot, as it appears from the end of the turnaround.
+    /// </summary>
+    public BreakWindow During(Duration turnaround)
+    {
+        var beyond = Duration.Max(Duration.Zero, Takes - turnaround);
+        return new BreakWindow(Ready + (Takes - beyond), Due + turnaround, beyond) { Overlaps = Takes > Duration.Zero };
+    }
+
     /// <summary>This break and a later one that can follow it, as one break that includes the wait between them.
     /// </summary>
     public BreakWindow Then(BreakWindow next)
     {
-        Instant due = Instant.Min(Due, next.Due - Takes);
-        Instant ready = Instant.Min(Instant.Max(Ready, next.Ready - Takes), due);
-        return new BreakWindow(ready, due, next.EndFrom(ready + Takes) - ready);
+        var due = Instant.Min(Due, next.Due - Takes);
+        var ready = Instant.Min(Instant.Max(Ready, next.Ready - Takes), due);
+        return new BreakWindow(ready, due, next.EndFrom(ready + Takes) - ready) { Overlaps = Overlaps };
     }
 
     /// <summary>By when the last tour must end if the break is to follow it.</summary>

@@ -224,7 +224,7 @@ internal sealed partial class RouteEvaluator
             }
             else if (!_visits[place].HasBreak)
             {
-                _visits[place].Break = window;
+                _visits[place].Break = Before(place, window);
                 _visits[place].BreakNumber = number;
                 firstPlace = Start.InDepot ? 1 : 0;
             }
@@ -262,7 +262,8 @@ internal sealed partial class RouteEvaluator
         for (int k = 1; k < _count && _tours > 1 && _rule is null; k++)
         {
             ref Visit visit = ref _visits[k];
-            Instant over = IsReload(k - 1) ? window.EndFrom(AfterBreak(k, visit.Free)) : Instant.Never;
+            BreakWindow here = Before(k, window);
+            Instant over = IsReload(k - 1) ? here.EndFrom(AfterBreak(k, visit.Free)) : Instant.Never;
             if (over == Instant.Never)
             {
                 continue;
@@ -273,7 +274,7 @@ internal sealed partial class RouteEvaluator
             visit.Break = default;
             if (ReturnIfFreeAt(k, over) <= Return)
             {
-                visit.Break = isFirst ? window : before.Then(window);
+                visit.Break = isFirst ? here : before.Then(here);
                 visit.BreakNumber = isFirst ? number : visit.BreakNumber;
                 return true;
             }
@@ -283,6 +284,12 @@ internal sealed partial class RouteEvaluator
 
         return false;
     }
+
+    /// <summary>A break as it is had before a visit: the first after a tour overlaps the turnaround.</summary>
+    private BreakWindow Before(int index, BreakWindow window) =>
+        index > 0 && IsReload(index - 1) && !_visits[index].HasBreak && _rule is null
+            ? window.During(_visits[index - 1].Stay)
+            : window;
 
     private bool HasHadBreak(int number) => Start.Duty?.HasHad(number) == true;
 
@@ -311,7 +318,8 @@ internal sealed partial class RouteEvaluator
         for (int k = first; k < _count && best.End > goodEnough; k++)
         {
             ref Visit visit = ref _visits[k];
-            if (k > 0 && visit.Free > window.Due)
+            BreakWindow here = Before(k, window);
+            if (k > 0 && visit.Free > here.Due)
             {
                 break;
             }
@@ -320,7 +328,7 @@ internal sealed partial class RouteEvaluator
             bool isInDepot = k == 0 && Start.InDepot;
             bool isEarly = noBreakFollows && !isInDepot && k < Last
                 && !_visits[k + 1].HasBreak && _visits[k + 1].Free <= window.Ready;
-            Instant over = window.EndFrom(isInDepot ? _freeInDepot : visit.Free);
+            Instant over = here.EndFrom(isInDepot ? _freeInDepot : visit.Free);
             if (visit.HasBreak || isEarly || over == Instant.Never)
             {
                 continue;

@@ -28,7 +28,7 @@ internal struct Visit
     public BreakWindow Break;
     public int BreakNumber;
 
-    public readonly bool HasBreak => Break.Takes > Duration.Zero;
+    public readonly bool HasBreak => Break.Takes > Duration.Zero || Break.Overlaps;
 }
 
 /// <summary>

@@ -33,7 +33,10 @@ internal readonly record struct HeadSegment(Instant Leave, Instant LeaveRested)
 
         Instant arrivalRested = LeaveRested + trip.Duration;
         Instant restedBefore = arrivalRested <= node.Due ? node.BeginAt(arrivalRested) + stay : Instant.Never;
-        return new HeadSegment(leave, Instant.Min(restedBefore, vehicle.Break.EndFrom(leave)));
+
+        // In the depot the break may overlap the turnaround.
+        var restedHere = Instant.Max(leave, vehicle.Break.EndFrom(node.EndsTour ? begin : leave));
+        return new HeadSegment(leave, Instant.Min(restedBefore, restedHere));
     }
 
     /// <summary>Whether this segment and a tail that follows its last stop keep all times, with the break in one of
@@ -74,6 +77,12 @@ internal readonly record struct TailSegment(Instant LatestLeave, Instant LatestR
         }
 
         Instant begin = halt.Node.LatestBegin(LatestLeave - halt.Stay);
+        if (halt.Node.EndsTour)
+        {
+            // The break may overlap the turnaround.
+            begin = Instant.Max(begin, Instant.Min(halt.Latest, vehicle.Break.LatestBeginFor(LatestRested)));
+        }
+
         Instant restsLater = begin < halt.Node.Ready ? Instant.TooEarly : begin - trip;
         return new TailSegment(Instant.Max(restsLater, vehicle.Break.LatestBeginFor(leaveRested)), leaveRested);
     }

@@ -115,6 +115,27 @@ public sealed class WorkingTimeTests : DispatcherTest
         Metric("vehicle.van.hours").ShouldBe(140 / 60.0, 1e-3);
     }
 
+    /// <summary>Back at 08:50, the driver rests until 09:20 while the van is loaded. Each tour takes 50 minutes.
+    /// </summary>
+    [Theory]
+    [InlineData("20min")]
+    [InlineData("30min")]
+    public void Plans_let_a_break_overlap_the_turnaround(string turnaround)
+    {
+        string van = $"capacity: {{ kg: 1 }}, costPerHour: 60, turnaround: {turnaround}, "
+            + "breaks: [{ window: 08:50-09:00, duration: 30min }]";
+        string[] orders =
+        [
+            "load: { kg: 1 }, " + Visit(20, "window: 08:20-08:20, service: 10min"),
+            "load: { kg: 1 }, " + Visit(20, "window: 09:40-09:45, service: 10min"),
+            "load: { kg: 1 }, " + Visit(-20, "window: 10:50-11:00, service: 10min"),
+        ];
+
+        Run(Text(van, orders, ""), "--strict", "--format", "json");
+
+        Metric("cost.total").ShouldBe(120 + 150, 1e-3);
+    }
+
     [Fact]
     public void A_fork_during_a_break_does_not_lengthen_the_day()
     {
