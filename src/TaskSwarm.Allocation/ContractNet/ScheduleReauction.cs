@@ -58,7 +58,8 @@ internal sealed class ScheduleReauction : IReauction
             double objective = Award(order);
             if (objective <= _objective)
             {
-                (_order, _objective) = (order, objective);
+                _order = order;
+                _objective = objective;
             }
         }
 
@@ -106,7 +107,9 @@ internal sealed class ScheduleReauction : IReauction
             double bid = PlacementBid.Of(_problem, task, agent, possible, _timetable.LoadOf(agent));
             if (bid < best)
             {
-                (winner, start, best) = (agent, possible, bid);
+                winner = agent;
+                start = possible;
+                best = bid;
             }
         }
 

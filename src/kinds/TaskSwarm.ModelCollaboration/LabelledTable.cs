@@ -66,11 +66,13 @@ internal sealed class LabelledTable(string file, List<Problem> problems, Action<
             note($"{file}: {column.Name}: {string.Join(", ", column.Slips.Select(s => $"{s.Key} is {s.Value}"))}");
         }
 
+        string numbers = scales ? "standardised numbers" : "numbers";
         string Treatment(Column column) => column switch
         {
             { Width: 0 } => "left out",
             { IsNumeric: false } => "categories",
-            _ => (scales ? "standardised numbers" : "numbers") + (column.Count < rows ? ", with the mean in gaps" : ""),
+            _ when column.Count < rows => numbers + ", with the mean in gaps",
+            _ => numbers,
         };
         foreach (IGrouping<string, Column> alike in columns.Where(c => c != label).GroupBy(Treatment))
         {

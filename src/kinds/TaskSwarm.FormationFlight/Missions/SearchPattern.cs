@@ -67,8 +67,10 @@ internal static class SearchPattern
         {
             double?[] ends =
             [
-                Polygon.CrossingAt(from, to, y - half), Polygon.CrossingAt(from, to, y + half),
-                Math.Abs(from.Y - y) <= half ? from.X : null, Math.Abs(to.Y - y) <= half ? to.X : null,
+                Polygon.CrossingAt(from, to, y - half),
+                Polygon.CrossingAt(from, to, y + half),
+                Math.Abs(from.Y - y) <= half ? from.X : null,
+                Math.Abs(to.Y - y) <= half ? to.X : null,
             ];
             if ((ends.Min(), ends.Max()) is (double least, double most))
             {

@@ -145,7 +145,8 @@ internal sealed class BatteryKeeper(FlightPlan plan, int number)
         _secondsLeft = (body.State.EnergyJoules - known.Joules) / EnergyBudget.ForHover(plan, 1);
         if (isBusy && !IsAway)
         {
-            (_busy, _pad) = (now, null);
+            _busy = now;
+            _pad = null;
         }
 
         double idle = (now - _busy - (plan.TalkTime * 2)).Seconds;

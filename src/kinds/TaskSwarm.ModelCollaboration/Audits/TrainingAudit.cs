@@ -189,7 +189,8 @@ internal sealed class TrainingAudit(ModelPlan plan, TrainingTerms terms)
         _accuracy = accuracy;
         if (accuracy > _best)
         {
-            (_best, _bestRound) = (accuracy, round);
+            _best = accuracy;
+            _bestRound = round;
         }
     }
 
