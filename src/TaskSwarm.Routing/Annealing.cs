@@ -4,8 +4,8 @@ using TaskSwarm.Kernel.Runs;
 
 namespace TaskSwarm.Routing;
 
-/// <summary>A first and a last temperature, as shares of the cost of driving to a mean request, and the share of
-/// the work in which other vehicles are tried.</summary>
+/// <summary>A first and a last temperature, as shares of the cost of driving from one request to the next, and the
+/// share of the work in which other vehicles are tried.</summary>
 internal readonly record struct Cooling(double Hot, double Cold, double Fleet = 0.5);
 
 /// <summary>Simulated annealing over <see cref="RuinAndRecreate"/>. A plan is better if it leaves out less important
@@ -15,16 +15,20 @@ internal sealed partial class Annealing
     /// <summary>The steps at one temperature, after which the fleet may change.</summary>
     private const int Period = 300;
 
-    /// <summary>One in so many steps tries the absent requests again. Such a step has no limit on its cost, so it
-    /// cannot be given up early, and takes longer.</summary>
+    /// <summary>One in so many steps looks at all routes, and tries the absent requests again. That has no limit on
+    /// its cost, so it cannot be given up early, and takes longer.</summary>
     private const int RetryEvery = 8;
 
     /// <summary>One in so many steps swaps the vehicles of two routes in a mixed fleet. That rebuilds both, and
     /// seldom pays.</summary>
     private const int SwapEvery = 16;
 
-    /// <summary>About one in so many steps exchanges tails, whose search is quadratic in the stops.</summary>
-    private const int ExchangeOneIn = 6;
+    /// <summary>About one in so many steps exchanges tails, which seldom fit.</summary>
+    private const int ExchangeOneIn = 4;
+
+    /// <summary>Trips from and to the depot count this much for the temperature. Steps hardly change them, and a
+    /// distant depot would make the search too hot.</summary>
+    private const double ShareOfDepotTrips = 0.1;
 
     /// <summary>A plan is a new best only if it is cheaper by this share; less is noise of the running sum.</summary>
     private const double Rounding = 1e-9;
@@ -66,15 +70,17 @@ internal sealed partial class Annealing
     /// <summary>Improves the best plan until the work has reached an amount.</summary>
     public void Run(long until, Cooling cooling, Action onProgress)
     {
-        // The price of a long day depends on the mean day, so the routes are priced again once that is known.
+        // The price of a long day depends on the other days, so the routes are priced again once those are known.
         _solution.Load(Best);
         _model.MeanHours = _solution.Routes.Average(route => route.Hours);
+        _model.LastEnd = new Instant(_solution.Routes.Max(route => route.IsIdle ? 0 : route.End.Micros));
         _solution.Load(Best);
         _best = Current;
 
         double fixedCost = FixedCost;
-        double driving = _solution.Routes.Sum(CostOfDriving);
-        double perRequest = Math.Max(1, driving / Math.Max(1, _model.Requests.Length - _solution.Absent.Count));
+        double driving = _solution.Routes.Sum(route => CostOfDriving(route, depotShare: 1));
+        double scale = _solution.Routes.Sum(route => CostOfDriving(route, ShareOfDepotTrips));
+        double perRequest = Math.Max(1, scale / Math.Max(1, _model.Requests.Length - _solution.Absent.Count));
         double hot = cooling.Hot * perRequest;
         double cold = cooling.Cold * perRequest;
         if (!IsComplete || (fixedCost > driving && !_isMixed))
@@ -104,13 +110,17 @@ internal sealed partial class Annealing
         }
     }
 
-    /// <summary>The cost of a route's trips, with the driver's wage for them.</summary>
-    private static double CostOfDriving(SearchRoute route)
+    /// <summary>The cost of a route's trips, with the driver's wage and the prices of their time.</summary>
+    private double CostOfDriving(SearchRoute route, double depotShare)
     {
+        double perMicro = route.Vehicle.PerWorkingMicro + route.Vehicle.PerResponseMicro
+            + (_model.Terms.Makespan / 1e6 / _model.Fleet.Length);
         double cost = 0;
-        foreach (ref Halt halt in route.Halts.AsSpan(1, route.Count + 1))
+        for (int k = 1; k <= route.Count + 1; k++)
         {
-            cost += halt.Cost + (halt.Trip.Micros * route.Vehicle.PerWorkingMicro);
+            ref Halt halt = ref route.Halts[k];
+            bool isAtDepot = halt.Node.EndsTour || route.Halts[k - 1].Node.EndsTour;
+            cost += (halt.Cost + (halt.Trip.Micros * perMicro)) * (isAtDepot ? depotShare : 1);
         }
 
         return cost;
@@ -135,6 +145,7 @@ internal sealed partial class Annealing
             _moves.SwapVehicle(_solution.VehicleOf[request], withIdle: _random.NextInt(2) == 0);
         }
 
+        _solution.ScansAllRoutes = retries;
         _moves.Ruin(retries ? AbsentOr(request) : request);
         if (_random.NextInt(ExchangeOneIn) == 0)
         {

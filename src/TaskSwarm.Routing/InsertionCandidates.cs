@@ -21,6 +21,7 @@ internal sealed class InsertionCandidates(RoutingModel model, RandomStream rando
     /// the rate of Christiaens and Vanden Berghe (2020).</summary>
     private const int BlinkEvery = 100;
 
+    private readonly PositionSieve _sieve = new();
     private Position[] _found = new Position[64];
     private int _count;
     private int _untilBlink = BlinkEvery;
@@ -30,6 +31,9 @@ internal sealed class InsertionCandidates(RoutingModel model, RandomStream rando
     private Node _delivery = null!;
     private KeptPlace _inEarlierPlan;
     private int _maxInRoute;
+
+    /// <summary>See <see cref="PlanTerms.Departures"/>.</summary>
+    private TimeWindow _departure;
 
     /// <summary>What is aboard on the way to the delivery, and what stays aboard after it.</summary>
     private LoadVector _carried;
@@ -58,6 +62,7 @@ internal sealed class InsertionCandidates(RoutingModel model, RandomStream rando
         _inEarlierPlan = model.KeptAt[RoutingModel.DeliveryOf(request)];
         _carried = wanted.IsCollected ? LoadVector.Zero : wanted.Load;
         _collected = wanted.Kept;
+        _departure = model.Departures?[RoutingModel.DeliveryOf(request)] ?? TimeWindow.Always;
         _count = 0;
         _maxCost = limit;
         _maxInRoute = maxInRoute;
@@ -73,7 +78,7 @@ internal sealed class InsertionCandidates(RoutingModel model, RandomStream rando
 
         _route = route;
         _firstOfRoute = _count;
-        _surcharge = (route.IsIdle ? vehicle.Spec.FixedCost : 0)
+        _surcharge = (route.IsIdle ? vehicle.Spec.FixedCost + vehicle.CostOfLateStart : 0)
             + (_inEarlierPlan.Exists && _inEarlierPlan.Vehicle != vehicle.Index ? model.MovePrice : 0);
         _maxDetourCost = _maxCost - _surcharge;
         Halt[] halts = route.Halts;
@@ -82,11 +87,12 @@ internal sealed class InsertionCandidates(RoutingModel model, RandomStream rando
         for (int first = 0; first <= route.Count; first = halts[first].LastOfTour + 1)
         {
             bool leavesDepot = first > 0 || vehicle.Start.InDepot;
-            if (hasPickup)
+            bool mayJoin = leavesDepot ? MayLeaveWith(first) : !isFromDepot;
+            if (mayJoin && hasPickup)
             {
                 ScanPairs(first);
             }
-            else if (_carried.FitsIn(halts[first].Room) && (leavesDepot || !isFromDepot))
+            else if (mayJoin && _carried.FitsIn(halts[first].Room))
             {
                 ScanSingleStop(first);
             }
@@ -120,38 +126,53 @@ internal sealed class InsertionCandidates(RoutingModel model, RandomStream rando
         return _count > 0 && position.Estimate < below;
     }
 
-    /// <summary>Tries a request's only stop after each halt of the tour that begins at one. Most positions are too dear
-    /// or too late, which one row of the table tells, in single precision, before a segment is built.</summary>
+    /// <summary>Whether the tour that leaves the depot at a halt, and the request, can wait for each other.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private bool MayLeaveWith(int first) => model.Departures is null
+        || (_route.DepartureOf(first) is var tour && _departure.Ready <= tour.Due && tour.Ready <= _departure.Due
+            && _departure.Ready <= _route.Halts[first].Tail.LatestRested.Micros);
+
+    /// <summary>A detour from a halt of the tour that begins at another, which may have to wait for the request.
+    /// </summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private RouteDetour DetourFrom(int first, int halt)
+    {
+        var detour = new RouteDetour(_route.Halts[halt]);
+        if (_departure.Ready > _route.Halts[first].Head.Leave.Micros && (first > 0 || _route.Vehicle.Start.InDepot))
+        {
+            detour.Head = HeadAfterWaiting(first, halt);
+        }
+
+        return detour;
+    }
+
+    private HeadSegment HeadAfterWaiting(int first, int last)
+    {
+        HeadSegment head = _route.Halts[first].Head.NotBefore(new Instant(_departure.Ready));
+        foreach (ref Halt halt in _route.Halts.AsSpan(first + 1, last - first))
+        {
+            head = head.Then(_route.Vehicle, halt.Trip, halt.Node, halt.Stay, out _);
+        }
+
+        return head;
+    }
+
+    /// <summary>Tries a request's only stop in the tour that begins at a halt, from the cheapest position on. Most
+    /// positions are too dear or too late, which the sieve tells before a segment is built.</summary>
     private void ScanSingleStop(int first)
     {
-        SearchVehicle vehicle = _route.Vehicle;
-        Halt[] halts = _route.Halts;
-        RoundTrip[] trips = vehicle.Trips.RoundTripsTo(_delivery.At.Node);
-        float perWay = (float)vehicle.PerMillimetre;
-        float perTime = (float)vehicle.PerDrivingMicro;
-        Instant ready = _delivery.Ready;
-        Instant due = _delivery.Due;
-        LoadVector carried = _carried;
-        int firstDelivery = _route.FirstWithRoomFor(first, _collected);
-        int last = halts[first].LastOfTour;
-        for (int k = first; k <= last; k++)
+        if (!_sieve.Sift(_route, first, _delivery, _maxDetourCost))
         {
-            ref Halt here = ref halts[k];
-            ref Halt next = ref halts[k + 1];
-            if (here.Head.Leave > due || !carried.FitsIn(here.Room))
-            {
-                return;
-            }
+            return;
+        }
 
-            ref RoundTrip before = ref trips[here.Place];
-            ref RoundTrip after = ref trips[next.Place];
-            float cost = (perWay * (before.WayIn + after.WayOut)) + (perTime * (before.TimeIn + after.TimeOut));
-
-            // At the same place, the next stop would lose its set-up time, so all its stay may be gained.
-            if (cost - next.Cost < _maxDetourCost && k >= firstDelivery
-                && Instant.Max(ready, here.Head.Leave) + _delivery.Service <= next.Latest + next.Stay)
+        int earliest = _route.FirstWithRoomFor(first, _collected);
+        int latest = _route.LastWithRoomFor(first, _carried);
+        while (_sieve.TryTake(_maxDetourCost, out int k))
+        {
+            if (k >= earliest && k <= latest)
             {
-                TryDelivery(new RouteDetour(here), k, k, halts[first].SpareRange);
+                TryDelivery(DetourFrom(first, k), k, k, _route.Halts[first].SpareRange);
             }
         }
     }
@@ -167,7 +188,7 @@ internal sealed class InsertionCandidates(RoutingModel model, RandomStream rando
         int last = halts[first].LastOfTour;
         for (int i = first; i <= last && halts[i].Head.Leave <= _pickup.Due; i++)
         {
-            var detour = new RouteDetour(halts[i]);
+            RouteDetour detour = DetourFrom(first, i);
             if ((i > first && _route.IsLoadedTogether(i, _pickup)) || !Visit(ref detour, _pickup))
             {
                 continue;
@@ -195,7 +216,7 @@ internal sealed class InsertionCandidates(RoutingModel model, RandomStream rando
     [MethodImpl(MethodImplOptions.NoInlining)]
     private void TryDelivery(RouteDetour detour, int pickup, int delivery, Distance spareRange)
     {
-        if (Visit(ref detour, _delivery) && Rejoin(ref detour, delivery + 1) && detour.Distance <= spareRange)
+        if (Deliver(ref detour) && Rejoin(ref detour, delivery + 1) && detour.Distance <= spareRange)
         {
             Consider(detour.Cost, detour.Busy, pickup, delivery, isOwnTour: false);
         }
@@ -215,15 +236,46 @@ internal sealed class InsertionCandidates(RoutingModel model, RandomStream rando
         }
 
         bool isLast = halt == _route.Count;
-        bool isInTime = (!isLast || Visit(ref detour, vehicle.Depot))
-            && (_delivery.Stop.Kind != StopKind.Delivery || Visit(ref detour, _pickup))
-            && Visit(ref detour, _delivery)
+        if (isLast && !Visit(ref detour, vehicle.Depot))
+        {
+            return;
+        }
+
+        if (model.Departures is not null)
+        {
+            detour.Head = (isLast ? detour.Head : HeadBeforeHold(halt)).NotBefore(new Instant(_departure.Ready));
+        }
+
+        bool isInTime = (_delivery.Stop.Kind != StopKind.Delivery || Visit(ref detour, _pickup))
+            && Deliver(ref detour)
             && (isLast || Visit(ref detour, vehicle.Depot))
             && Rejoin(ref detour, halt + 1);
         if (isInTime)
         {
             Consider(detour.Cost, detour.Busy - vehicle.Depot.Service, halt, halt, isOwnTour: true);
         }
+    }
+
+    /// <summary>When the vehicle could leave a halt at which a tour begins if it did not wait for that tour's requests.
+    /// </summary>
+    private HeadSegment HeadBeforeHold(int first)
+    {
+        ref Halt halt = ref _route.Halts[first];
+        return first == 0
+            ? HeadSegment.AtStart(_route.Vehicle)
+            : _route.Halts[first - 1].Head.Then(_route.Vehicle, halt.Trip, halt.Node, halt.Stay, out _);
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private bool Deliver(ref RouteDetour detour)
+    {
+        bool isInTime = Visit(ref detour, _delivery);
+        if (_route.Vehicle.PerResponseMicro > 0)
+        {
+            detour.Cost += _route.Vehicle.CostOfResponse(_delivery, detour.Head.Leave);
+        }
+
+        return isInTime;
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]

@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Routing.Slack;
 
 namespace TaskSwarm.Routing;
@@ -9,10 +10,21 @@ internal sealed record PlanTerms
     /// <summary>1 of the scenario's currency.</summary>
     public const double Unit = 1e9;
 
+    /// <summary>What a microsecond of waiting counts where costs are equal otherwise: the smallest unit a second.
+    /// </summary>
+    public const double TieBreakPerMicro = 1e-6;
+
     public static PlanTerms None { get; } = new();
 
     /// <summary>The price of a day that is an hour longer than the fleet's mean; it grows with the square.</summary>
     public double Balance { get; init; }
+
+    /// <summary>The price of a second until the last vehicle is back.</summary>
+    public double Makespan { get; init; }
+
+    /// <summary>By the number of a request: its tour leaves the depot no earlier than the start of this window, and
+    /// does not wait for another request beyond its end. Tours that are under way are not bound.</summary>
+    public IReadOnlyDictionary<int, TimeWindow> Departures { get; init; } = new SortedDictionary<int, TimeWindow>();
 
     /// <summary>Where an earlier plan has a request, by the request's number.</summary>
     public IReadOnlyDictionary<int, Placement> Kept { get; init; } = new SortedDictionary<int, Placement>();
@@ -25,7 +37,7 @@ internal sealed record PlanTerms
     public SlackTerm? Slack { get; init; }
 
     /// <summary>Whether a route's price is more than its vehicle's cost.</summary>
-    public bool HasPrices => Kept.Count > 0 || Balance > 0 || Slack is not null;
+    public bool HasPrices => Kept.Count > 0 || Balance > 0 || Makespan > 0 || Slack is not null;
 
     /// <summary>Names of the vehicles whose routes neither gain nor lose a stop.</summary>
     public IReadOnlySet<string> PinnedVehicles { get; init; } = new SortedSet<string>(StringComparer.Ordinal);

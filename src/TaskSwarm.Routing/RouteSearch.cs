@@ -28,6 +28,10 @@ internal sealed class RouteSearch(RoutingProblem problem, PlanTerms terms)
     /// <summary>The passes of the search, each from the best plan so far. The last has most of the work.</summary>
     public required Cooling[] Passes { get; init; }
 
+    /// <summary>Whether requests for which the search has found no place are then tried in every way, even against
+    /// their <see cref="PlanTerms.Departures"/>.</summary>
+    public bool PlacesTheRest { get; init; } = true;
+
     /// <summary>Searches with an effort, or with the problem's limit if that is lower.</summary>
     public RoutingPlan Run(double effort, RandomStream random)
     {
@@ -54,7 +58,12 @@ internal sealed class RouteSearch(RoutingProblem problem, PlanTerms terms)
             work = annealing.Work;
         }
 
-        int[] carriers = PlaceTheRest(routes);
+        int[] carriers = CarriersOf(routes);
+        if (PlacesTheRest)
+        {
+            PlaceTheRest(routes, carriers);
+        }
+
         return new RoutingPlan(
             [.. routes.Zip(problem.Vehicles, StopsOf)], carriers, routes.Sum(route => route.Cost),
             work / SearchWork.PerEffort);
@@ -164,13 +173,26 @@ internal sealed class RouteSearch(RoutingProblem problem, PlanTerms terms)
         }
     }
 
+    /// <summary>The vehicle of each request; -1 for none.</summary>
+    private int[] CarriersOf(Route[] routes)
+    {
+        Dictionary<int, int> vehicles = [];
+        foreach ((int vehicle, Route route) in routes.Index())
+        {
+            foreach (Stop stop in route.Stops)
+            {
+                vehicles.TryAdd(stop.Request.Id, vehicle);
+            }
+        }
+
+        return [.. problem.Requests.Select(request => vehicles.GetValueOrDefault(request.Id, -1))];
+    }
+
     /// <summary>Offers each request that is still out to every route, at every position, and with any split of a tour.
     /// </summary>
-    /// <returns>The vehicle of each request; -1 for none.</returns>
-    private int[] PlaceTheRest(Route[] routes)
+    private void PlaceTheRest(Route[] routes, int[] carriers)
     {
         IReadOnlyList<TransportRequest> requests = problem.Requests;
-        int[] carriers = [.. requests.Select(r => Array.FindIndex(routes, route => route.IndexOf(r.Id) >= 0))];
         int[] unplaced = [.. Enumerable.Range(0, requests.Count).Where(r => carriers[r] < 0)];
         foreach (int r in unplaced.OrderByDescending(r => requests[r].Priority))
         {
@@ -181,8 +203,6 @@ internal sealed class RouteSearch(RoutingProblem problem, PlanTerms terms)
                 carriers[r] = vehicle;
             }
         }
-
-        return carriers;
     }
 
     private (int Vehicle, Route Route)? CheapestWith(TransportRequest request, Route[] routes)

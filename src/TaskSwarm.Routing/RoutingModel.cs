@@ -27,6 +27,9 @@ internal sealed class RoutingModel
     /// save, so that a kept request moves only to make room.</summary>
     private const double RoutesPerMove = 10;
 
+    /// <summary>The makespan until routes tell better: an hour.</summary>
+    private const long FirstGuessMicros = 3_600_000_000;
+
     private readonly Dictionary<Vec3, int> _places;
     private readonly int[]?[] _neighbours;
     private readonly bool[] _locatesRequest;
@@ -41,6 +44,9 @@ internal sealed class RoutingModel
         Start = NumberStops(routes, stops);
         Nodes = [.. stops.Select(stop => new Node(stop, Locate(stop.Place)))];
         KeptAt = KeptPlacesOf(stops, routes);
+        FirstStart = new Instant(routes.Min(route => route.Start.Time));
+        LastEnd = new Instant(Math.Max(FirstStart.Micros + FirstGuessMicros, routes.Max(route => route.ReturnTime)));
+        Departures = terms.Departures.Count == 0 ? null : [.. stops.Select(DepartureOf)];
         Fleet = [.. VehiclesOf(routes, places)];
         MovePrice = terms.MovePrice ?? (RoutesPerMove * Math.Max(1, routes.Max(route => route.Cost)));
         HasPriorities = requests.Any(request => request.Priority != requests[0].Priority);
@@ -66,6 +72,9 @@ internal sealed class RoutingModel
     /// <summary>By node; a request's place is that of its last stop.</summary>
     public KeptPlace[] KeptAt { get; }
 
+    /// <summary>By node, see <see cref="PlanTerms.Departures"/>; null if there are none.</summary>
+    public TimeWindow[]? Departures { get; }
+
     public SearchVehicle[] Fleet { get; }
 
     /// <summary>The nodes of each vehicle's route before the search.</summary>
@@ -84,6 +93,12 @@ internal sealed class RoutingModel
 
     /// <summary>The day beyond which <see cref="PlanTerms.Balance"/> is charged, hours.</summary>
     public double MeanHours { get; set; }
+
+    /// <summary>The latest end of a route, by which <see cref="PlanTerms.Makespan"/> is shared out.</summary>
+    public Instant LastEnd { get; set; }
+
+    /// <summary>When the first vehicle can start.</summary>
+    public Instant FirstStart { get; }
 
     /// <summary>Shared by all routes, so it holds the times of the route that was set last.</summary>
     public RouteEvaluator Evaluator { get; } = new();
@@ -109,6 +124,8 @@ internal sealed class RoutingModel
 
     private static Stop[] StopsOf(TransportRequest request) =>
         [new Stop(request, StopKind.Pickup, request.Pickup ?? request.Delivery), Tours.LastStopOf(request)];
+
+    private TimeWindow DepartureOf(Stop stop) => Terms.Departures.GetValueOrDefault(stop.Request.Id, TimeWindow.Always);
 
     private Waypoint Locate(Vec3 place) => new(place, _places[place]);
 
@@ -156,23 +173,27 @@ internal sealed class RoutingModel
     {
         TripTable trips = Fleet[0].Trips;
         int from = Nodes[node].At.Node;
-        return
-        [
-            .. Enumerable.Range(0, MovableNodes).Where(LocatesRequest)
-                .OrderBy(other => other == node ? -1 : trips.Time(from, Nodes[other].At.Node)).Take(MaxNeighbours),
-        ];
+        int[] nodes = [.. Enumerable.Range(0, MovableNodes).Where(LocatesRequest)];
+        long[] times = Array.ConvertAll(nodes, other => other == node ? -1 : trips.Time(from, Nodes[other].At.Node));
+        Array.Sort(times, nodes);
+        return nodes[..Math.Min(nodes.Length, MaxNeighbours)];
     }
 
     private IEnumerable<SearchVehicle> VehiclesOf(Route[] routes, IReadOnlyList<Vec3> places)
     {
         List<TripTable> tables = [];
+        HashSet<Vec3> goals =
+        [
+            .. Nodes.Select(node => node.Stop.Place),
+            .. routes.SelectMany(route => new[] { route.Vehicle.Depot, route.Vehicle.LastPlace }),
+        ];
         Dictionary<(VehicleSpec, RouteStart), int> types = [];
         foreach ((int index, Route route) in routes.Index())
         {
             VehicleSpec spec = route.Vehicle;
             if (tables.Find(table => table.Suits(spec)) is not { } trips)
             {
-                trips = new TripTable(spec, places);
+                trips = new TripTable(spec, places, goals);
                 tables.Add(trips);
             }
 
@@ -184,6 +205,7 @@ internal sealed class RoutingModel
                 Index = index,
                 Type = types[type],
                 IsPinned = Terms.PinnedVehicles.Contains(spec.Name),
+                CostOfLateStart = (route.Start.Time - FirstStart.Micros) * PlanTerms.TieBreakPerMicro,
             };
         }
     }

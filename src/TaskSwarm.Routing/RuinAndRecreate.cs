@@ -24,11 +24,15 @@ internal sealed class RuinAndRecreate(RoutingModel model, Solution solution, Ran
     /// otherwise spend all its work on them.</summary>
     private const int MaxRetried = 8;
 
-    /// <summary>The positions that are tried in a route. Estimates know neither slack nor the order of a kept plan, so
-    /// these need more.</summary>
+    /// <summary>The positions that are tried in a route. Estimates know neither slack, nor the order of a kept plan,
+    /// nor the waits of later requests, so these need more.</summary>
     private const int UsualTrials = 3;
     private const int TrialsWithSlack = 5;
-    private const int TrialsWithKeptPlan = 16;
+    private const int TrialsWithPricedOrder = 16;
+
+    /// <summary>A request that is still out will cost at least about this share of what a mean one has saved. A step
+    /// that leaves less for it is given up early.</summary>
+    private const double ShareToReinsert = 0.4;
 
     /// <summary>Times are blurred by this share when requests are sorted, so that equal windows come in any order.
     /// </summary>
@@ -61,7 +65,8 @@ internal sealed class RuinAndRecreate(RoutingModel model, Solution solution, Ran
 
     private int Trials => model.Terms switch
     {
-        { Kept.Count: > 0 } => TrialsWithKeptPlan,
+        { Kept.Count: > 0 } => TrialsWithPricedOrder,
+        _ when model.Fleet[0].PerResponseMicro > 0 => TrialsWithPricedOrder,
         { Slack: not null } => TrialsWithSlack,
         _ => UsualTrials,
     };
@@ -118,9 +123,12 @@ internal sealed class RuinAndRecreate(RoutingModel model, Solution solution, Ran
         _queue.Sort();
         solution.Absent.RemoveRange(skipped, _queue.Count);
         int trials = Trials;
+        double reserve = hasLimit ? ShareToReinsert * Math.Max(0, solution.Saving) / Math.Max(1, _queue.Count) : 0;
+        int left = _queue.Count;
         foreach ((_, _, int request) in _queue)
         {
-            if (solution.TryInsert(request, limit, opensTours, trials))
+            left--;
+            if (solution.TryInsert(request, limit - (reserve * left), opensTours, trials))
             {
                 continue;
             }

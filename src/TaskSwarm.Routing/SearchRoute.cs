@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.Routing.Schedules;
 
 namespace TaskSwarm.Routing;
@@ -6,7 +7,17 @@ namespace TaskSwarm.Routing;
 /// they judge it alone; otherwise the evaluator has the last word.</summary>
 internal sealed class SearchRoute(RoutingModel model) : RouteSegments
 {
+    /// <summary>Routes share the price of the makespan by this power of their ends: one that ends a fifth sooner than
+    /// the last pays a fifth as much for a second. The makespan itself would give no step a reason to shorten it.
+    /// </summary>
+    private const int MakespanPower = 8;
+
+    private readonly RouteColumns _columns = new();
+    private bool _hasColumns;
     private int[] _nodes = [];
+
+    /// <summary>By the halt at which a tour begins; only set if the model has departures.</summary>
+    private TimeWindow[] _departures = [];
 
     public SearchVehicle Vehicle { get; private set; } = null!;
 
@@ -22,19 +33,44 @@ internal sealed class SearchRoute(RoutingModel model) : RouteSegments
     /// <summary>The length of its day.</summary>
     public double Hours { get; private set; }
 
+    /// <summary>The earliest end of its last tour.</summary>
+    public Instant End => Halts[Count + 1].Head.Leave;
+
+    /// <summary>Filled at first use, since many routes are only tried.</summary>
+    public RouteColumns Columns
+    {
+        get
+        {
+            if (!_hasColumns)
+            {
+                _columns.Fill(this);
+                _hasColumns = true;
+            }
+
+            return _columns;
+        }
+    }
+
+    /// <summary>What the <see cref="PlanTerms.Departures"/> of a tour's requests have in common.</summary>
+    /// <param name="first">The halt at which the tour begins.</param>
+    public TimeWindow DepartureOf(int first) => _departures[first];
+
     /// <summary>Becomes the route over some nodes, without empty tours.</summary>
     /// <param name="vehicle">Its vehicle.</param>
     /// <param name="nodes">The nodes, with <see cref="RoutingModel.Reload"/> between two tours.</param>
+    /// <param name="before">A route of the same vehicle with which it may share its first and last stops.</param>
     /// <param name="tooMuch">Slack takes long to price, and is left out if the route costs this much anyway.</param>
     /// <returns>Whether it is feasible.</returns>
-    public bool Set(SearchVehicle vehicle, ReadOnlySpan<int> nodes, double tooMuch = double.MaxValue)
+    public bool Set(
+        SearchVehicle vehicle, ReadOnlySpan<int> nodes, SearchRoute? before = null, double tooMuch = double.MaxValue)
     {
         Vehicle = vehicle;
-        bool fits = SetSegments(WithoutEmptyTours(nodes));
+        _hasColumns = false;
+        bool fits = SetSegments(WithoutEmptyTours(nodes), before is { IsInTime: true } ? before : null);
         Cost = DrivingCost;
         PaidSlack = Duration.Zero;
         Instant departure = Halts[1].Head.Leave - Halts[1].Stay - Halts[1].Trip.Duration;
-        Hours = (Halts[Count + 1].Head.Leave - departure).Hours;
+        Hours = (End - departure).Hours;
         if (IsIdle || !fits)
         {
             return fits;
@@ -45,10 +81,11 @@ internal sealed class SearchRoute(RoutingModel model) : RouteSegments
             fits = Evaluate();
         }
 
+        Cost += vehicle.CostOfLateStart;
         if (vehicle.HasPrices)
         {
             double excess = Math.Max(0, Hours - model.MeanHours);
-            Cost += (model.Terms.Balance * excess * excess) + (model.MovePrice * Moves());
+            Cost += (model.Terms.Balance * excess * excess) + (model.MovePrice * Moves()) + PriceOfEnd();
         }
 
         if (model.Terms.Slack is { } slack && fits && Cost < tooMuch)
@@ -64,6 +101,12 @@ internal sealed class SearchRoute(RoutingModel model) : RouteSegments
         if (_nodes.Length < nodes.Length)
         {
             _nodes = new int[2 * nodes.Length];
+        }
+
+        if (!nodes.Contains(RoutingModel.Reload))
+        {
+            nodes.CopyTo(_nodes);
+            return nodes;
         }
 
         int count = 0;
@@ -83,19 +126,89 @@ internal sealed class SearchRoute(RoutingModel model) : RouteSegments
         return _nodes.AsSpan(0, isInDepot && count > 0 ? count - 1 : count);
     }
 
-    private bool SetSegments(ReadOnlySpan<int> nodes)
+    private bool SetSegments(ReadOnlySpan<int> nodes, SearchRoute? before)
     {
         SearchVehicle vehicle = Vehicle;
         Begin(vehicle, nodes.Length);
-        int place = vehicle.Origin.At.Node;
-        foreach (int number in nodes)
+        bool hasDepartures = model.Departures is not null;
+        bool mayLeave = !hasDepartures || !vehicle.Start.InDepot || HoldTour(nodes);
+
+        // Where later tours are held, the halts of another route do not fit.
+        int head = 0;
+        int tail = 0;
+        if (before is not null && !(hasDepartures && nodes.Contains(RoutingModel.Reload)))
         {
-            Node node = number == RoutingModel.Reload ? vehicle.Depot : model.Nodes[number];
-            Add(vehicle.TripBetween(place, node.At.Node), node);
-            place = node.At.Node;
+            head = nodes.CommonPrefixLength(before.Nodes);
+            tail = CommonSuffixLength(nodes[head..], before.Nodes[head..]);
+            AddHead(before, head);
         }
 
-        return Finish(vehicle.TripBetween(place, vehicle.End.At.Node));
+        int place = Halts[head].Place;
+        for (int k = head; k < nodes.Length - tail; k++)
+        {
+            bool isReload = nodes[k] == RoutingModel.Reload;
+            Node node = isReload ? vehicle.Depot : model.Nodes[nodes[k]];
+            Add(vehicle.TripBetween(place, node.At.Node), node);
+            place = node.At.Node;
+            if (isReload && hasDepartures)
+            {
+                mayLeave &= HoldTour(nodes[(k + 1)..]);
+            }
+        }
+
+        if (tail == 0)
+        {
+            return Finish(vehicle.TripBetween(place, vehicle.End.At.Node)) && mayLeave;
+        }
+
+        int joint = before!.Count + 1 - tail;
+        return Finish(vehicle.TripBetween(place, before.Halts[joint].Place), before, joint) && mayLeave;
+    }
+
+    private static int CommonSuffixLength(ReadOnlySpan<int> one, ReadOnlySpan<int> other)
+    {
+        int length = 0;
+        while (length < one.Length && length < other.Length && one[^(length + 1)] == other[^(length + 1)])
+        {
+            length++;
+        }
+
+        return length;
+    }
+
+    /// <summary>Lets the tour that begins at the last halt wait for its requests.</summary>
+    /// <param name="nodes">The nodes from the tour's first on.</param>
+    /// <returns>False if one of them may not wait so long.</returns>
+    private bool HoldTour(ReadOnlySpan<int> nodes)
+    {
+        long from = 0;
+        long until = TimeWindow.Latest;
+        for (int k = 0; k < nodes.Length && nodes[k] != RoutingModel.Reload; k++)
+        {
+            from = Math.Max(from, model.Departures![nodes[k]].Ready);
+            until = Math.Min(until, model.Departures[nodes[k]].Due);
+        }
+
+        if (_departures.Length < Halts.Length)
+        {
+            Array.Resize(ref _departures, Halts.Length);
+        }
+
+        _departures[Count] = new TimeWindow(from, until);
+        Hold(new Instant(from));
+        return from <= until;
+    }
+
+    private double PriceOfEnd()
+    {
+        if (model.Terms.Makespan == 0)
+        {
+            return 0;
+        }
+
+        double longest = Math.Max(1, (model.LastEnd - model.FirstStart).Micros / 1e6);
+        double share = (End - model.FirstStart).Micros / 1e6 / longest;
+        return model.Terms.Makespan * longest * StableMath.Pow(share, MakespanPower) / MakespanPower;
     }
 
     private bool Evaluate()
@@ -107,7 +220,9 @@ internal sealed class SearchRoute(RoutingModel model) : RouteSegments
         bool fits = evaluator.Evaluate(Vehicle, this, isTrial: !needsTimes);
 
         // Segments and estimates count in fractions, so the cost is not rounded where the table holds.
-        Cost = Vehicle.HasFixedTrips ? Cost + (Vehicle.PerWorkingMicro * evaluator.Worked.Micros) : evaluator.Cost;
+        Cost = Vehicle.HasFixedTrips
+            ? Cost + (Vehicle.PerWorkingMicro * evaluator.Worked.Micros) + evaluator.CostOfResponse
+            : evaluator.Cost;
         PaidSlack = evaluator.PaidSlack;
         if (Vehicle.Spec.Duty is { LeavesLate: true })
         {

@@ -26,6 +26,7 @@ internal sealed class SearchVehicle : RouteVehicle
         HasPrices = terms.HasPrices;
         Reloads = !Spec.HasOneTour;
         _pace = HasRoads ? NanosPerMicro : Spec.PaceNanos;
+        MicrosPerTime = (float)_pace / NanosPerMicro;
 
         // The prices of the terms depend on the working time, of which a break is a part.
         NeedsEvaluator = !HasFixedTrips || !SegmentsKnowDuty || (HasOneBreak && HasPrices);
@@ -34,7 +35,14 @@ internal sealed class SearchVehicle : RouteVehicle
 
     public TripTable Trips { get; }
 
+    /// <summary>Microseconds for each unit of <see cref="TripTable.Time"/>.</summary>
+    public float MicrosPerTime { get; }
+
     public int Index { get; init; }
+
+    /// <summary>What its route counts more than that of a vehicle that can start at once, which so wins a tie.
+    /// </summary>
+    public double CostOfLateStart { get; init; }
 
     /// <summary>The first vehicle that equals it while both are idle.</summary>
     public int Type { get; init; }

@@ -1,3 +1,4 @@
+using System.Numerics;
 using System.Runtime.InteropServices;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Routing;
@@ -15,6 +16,12 @@ internal sealed class Solution
     /// many stops, since each try takes a pass over the route.</summary>
     private const int CutOneIn = 10;
 
+    /// <summary>A request is tried in the routes of so many neighbours (granular search; Toth and Vigo 2003), or in
+    /// all if there are few.</summary>
+    private const int NearestNeighbours = 20;
+    private const int FewRoutes = 5;
+    private const int MaskBits = 64;
+
     private readonly RoutingModel _model;
     private readonly InsertionCandidates _candidates;
     private readonly Stack<SearchRoute> _pool = new();
@@ -25,6 +32,11 @@ internal sealed class Solution
 
     /// <summary>By type of vehicle; found together with <see cref="DistinctVehicles"/>.</summary>
     private readonly bool[] _typeHasIdle;
+
+    // Also found with those: whether each vehicle is one of them, and a mask of such as no neighbour would name.
+    private readonly bool[] _isDistinct;
+    private ulong _unlocated;
+    private readonly List<int> _near = [];
 
     // What was accepted last.
     private readonly List<SearchRoute> _replaced = [];
@@ -40,6 +52,7 @@ internal sealed class Solution
         Routes = [.. model.Fleet.Select(_ => new SearchRoute(model))];
         _isChanged = new bool[Routes.Length];
         _typeHasIdle = new bool[Routes.Length];
+        _isDistinct = new bool[Routes.Length];
         Load(model.Start);
     }
 
@@ -53,6 +66,12 @@ internal sealed class Solution
 
     /// <summary>Of the routes; absent requests add nothing.</summary>
     public double Cost { get; private set; }
+
+    /// <summary>How much less the routes cost than those that were accepted last.</summary>
+    public double Saving => _costBefore - Cost;
+
+    /// <summary>Whether an insertion with a limit on its cost looks at distant routes too.</summary>
+    public bool ScansAllRoutes { get; set; }
 
     /// <summary>The work so far; see <see cref="SearchWork"/>.</summary>
     public long Work { get; set; }
@@ -255,6 +274,11 @@ internal sealed class Solution
             Scan(Routes[old.Vehicle.Index], request, opensTours);
         }
 
+        if (!ScansAllRoutes && double.IsFinite(maxIncrease) && vehicles.Count > FewRoutes)
+        {
+            vehicles = VehiclesNear(request);
+        }
+
         foreach (int vehicle in vehicles)
         {
             if (!_isChanged[vehicle])
@@ -262,6 +286,43 @@ internal sealed class Solution
                 Scan(Routes[vehicle], request, opensTours);
             }
         }
+    }
+
+    /// <summary>The vehicles of a request's nearest neighbours, and those that are idle or under way.</summary>
+    private List<int> VehiclesNear(int request)
+    {
+        // A mask takes no branch, which the processor could not predict. Vehicles that are 64 apart share a bit.
+        ulong mask = MaskAround(DeliveryOf(request));
+        if (_model.LocatesRequest(PickupOf(request)))
+        {
+            mask |= MaskAround(PickupOf(request));
+        }
+
+        _near.Clear();
+        for (mask |= _unlocated; mask != 0; mask &= mask - 1)
+        {
+            for (int vehicle = BitOperations.TrailingZeroCount(mask); vehicle < Routes.Length; vehicle += MaskBits)
+            {
+                if (_isDistinct[vehicle])
+                {
+                    _near.Add(vehicle);
+                }
+            }
+        }
+
+        return _near;
+    }
+
+    private ulong MaskAround(int node)
+    {
+        ulong mask = 0;
+        int[] neighbours = _model.NeighboursOf(node);
+        foreach (int neighbour in neighbours.AsSpan(0, Math.Min(neighbours.Length, NearestNeighbours)))
+        {
+            mask |= 1UL << VehicleOf[RequestOf(neighbour)];
+        }
+
+        return mask;
     }
 
     private void Scan(SearchRoute route, int request, bool opensTours)
@@ -315,7 +376,7 @@ internal sealed class Solution
         SearchVehicle vehicle = _model.Fleet[index];
         SearchRoute route = _pool.TryPop(out SearchRoute? spare) ? spare : new SearchRoute(_model);
         Work += SearchWork.OfBuild(_nodes.Count, vehicle);
-        if (route.Set(vehicle, CollectionsMarshal.AsSpan(_nodes), tooMuch))
+        if (route.Set(vehicle, CollectionsMarshal.AsSpan(_nodes), Routes[index], tooMuch))
         {
             return route;
         }
@@ -361,14 +422,17 @@ internal sealed class Solution
     private List<int> FindDistinctVehicles()
     {
         Array.Clear(_typeHasIdle);
+        _unlocated = 0;
         Work += SearchWork.OfGlances(Routes.Length);
         foreach (SearchRoute route in Routes)
         {
             SearchVehicle vehicle = route.Vehicle;
-            if (!vehicle.IsPinned && !(route.IsIdle && _typeHasIdle[vehicle.Type]))
+            _isDistinct[vehicle.Index] = !vehicle.IsPinned && !(route.IsIdle && _typeHasIdle[vehicle.Type]);
+            if (_isDistinct[vehicle.Index])
             {
                 _typeHasIdle[vehicle.Type] |= route.IsIdle;
                 _distinctVehicles.Add(vehicle.Index);
+                _unlocated |= route.IsIdle || !vehicle.Start.InDepot ? 1UL << vehicle.Index : 0;
             }
         }
 

@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.Routing.Schedules;
@@ -20,6 +21,9 @@ internal sealed class TailExchange(RoutingModel model, Solution solution, Random
     /// <summary>Estimates are blurred by this share of the limit, so that the cheapest is not always tried.</summary>
     private const double Blur = 0.3;
 
+    /// <summary>The ruined route is cut where it was ruined, or up to so many cuts before or after.</summary>
+    private const int CutsAroundGap = 2;
+
     private readonly List<int> _ownCuts = [];
     private readonly List<int> _otherCuts = [];
     private readonly PriorityQueue<(int Own, int Other), double> _exchanges = new();
@@ -39,7 +43,7 @@ internal sealed class TailExchange(RoutingModel model, Solution solution, Random
             return;
         }
 
-        FindExchanges(one, other, limit);
+        FindExchanges(one, other, limit, gap: one.Nodes.CommonPrefixLength(solution.Replaced[0].Nodes));
         for (int trial = 0; trial < Trials && _exchanges.TryDequeue(out (int Own, int Other) cut, out _); trial++)
         {
             if (solution.TryExchangeTails(one, cut.Own, other, cut.Other))
@@ -71,13 +75,14 @@ internal sealed class TailExchange(RoutingModel model, Solution solution, Random
         return solution.DistinctVehicles[random.NextInt(solution.DistinctVehicles.Count)];
     }
 
-    private void FindExchanges(SearchRoute one, SearchRoute other, double limit)
+    private void FindExchanges(SearchRoute one, SearchRoute other, double limit, int gap)
     {
         FindCuts(one, other.Vehicle.Spec, _ownCuts);
         FindCuts(other, one.Vehicle.Spec, _otherCuts);
-        solution.Work += SearchWork.OfGlances(_ownCuts.Count * _otherCuts.Count);
+        ReadOnlySpan<int> ownCuts = OwnCutsAround(gap);
+        solution.Work += SearchWork.OfGlances((ownCuts.Length + 2) * _otherCuts.Count);
         _exchanges.Clear();
-        foreach (int i in _ownCuts)
+        foreach (int i in ownCuts)
         {
             foreach (int j in _otherCuts)
             {
@@ -101,6 +106,19 @@ internal sealed class TailExchange(RoutingModel model, Solution solution, Random
                 }
             }
         }
+    }
+
+    private ReadOnlySpan<int> OwnCutsAround(int gap)
+    {
+        // The cuts descend.
+        int nearest = 0;
+        while (nearest < _ownCuts.Count && _ownCuts[nearest] > gap)
+        {
+            nearest++;
+        }
+
+        int end = Math.Min(_ownCuts.Count, nearest + CutsAroundGap + 1);
+        return CollectionsMarshal.AsSpan(_ownCuts)[Math.Max(0, nearest - CutsAroundGap)..end];
     }
 
     /// <summary>The halts after which another vehicle may do the rest: no pickup is parted from its delivery.</summary>

@@ -5,7 +5,15 @@ using TaskSwarm.Kernel.World;
 namespace TaskSwarm.Routing;
 
 /// <summary>The trips to a place from another and back, rounded to single precision.</summary>
-internal readonly record struct RoundTrip(float WayIn, float TimeIn, float WayOut, float TimeOut);
+internal struct RoundTrip
+{
+    public const int Fields = 4;
+
+    public float WayIn;
+    public float TimeIn;
+    public float WayOut;
+    public float TimeOut;
+}
 
 /// <summary>The trips between all places of a problem, for the vehicles that drive alike. One more place, which is no
 /// way from any other, ends open routes.</summary>
@@ -26,7 +34,11 @@ internal sealed class TripTable
     private readonly long[] _times;
     private readonly RoundTrip[]?[] _roundTrips;
 
-    public TripTable(VehicleSpec vehicle, IReadOnlyList<Vec3> places)
+    /// <param name="vehicle">One of the vehicles.</param>
+    /// <param name="places">The places.</param>
+    /// <param name="goals">Those to which a vehicle may drive. At the others routes only start, often in the middle of
+    /// a street, to which each way would take a search.</param>
+    public TripTable(VehicleSpec vehicle, IReadOnlyList<Vec3> places, IReadOnlySet<Vec3> goals)
     {
         _vehicle = vehicle;
         _size = places.Count + 1;
@@ -34,11 +46,12 @@ internal sealed class TripTable
         _times = vehicle.Roads is null ? _ways : new long[_size * _size];
         _roundTrips = new RoundTrip[_size][];
         Waypoints = [.. places.Select(place => vehicle.Roads?.Locate(place) ?? new Waypoint(place, -1))];
+        bool[] isGoal = [.. places.Select(goals.Contains)];
         for (int from = 0; from < Waypoints.Length; from++)
         {
             for (int to = 0; to < Waypoints.Length; to++)
             {
-                Trip trip = Fastest(Waypoints[from], Waypoints[to]);
+                Trip trip = isGoal[to] ? Fastest(Waypoints[from], Waypoints[to]) : Trip.None;
                 _times[(from * _size) + to] = trip.Micros;
                 _ways[(from * _size) + to] = trip.Millimetres;
             }
@@ -60,6 +73,7 @@ internal sealed class TripTable
     public long Time(int from, int to) => _times[(from * _size) + to];
 
     /// <summary>A place's row and column side by side, so that a scan of the routes stays in the cache.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public RoundTrip[] RoundTripsTo(int place) => _roundTrips[place] ??= FindRoundTrips(place);
 
     public bool Suits(VehicleSpec other)
@@ -85,7 +99,13 @@ internal sealed class TripTable
         var trips = new RoundTrip[_size];
         for (int other = 0; other < _size; other++)
         {
-            trips[other] = new RoundTrip(Way(other, place), Time(other, place), Way(place, other), Time(place, other));
+            trips[other] = new RoundTrip
+            {
+                WayIn = Way(other, place),
+                TimeIn = Time(other, place),
+                WayOut = Way(place, other),
+                TimeOut = Time(place, other),
+            };
         }
 
         return trips;

@@ -100,31 +100,37 @@ internal sealed class StreetTable
         return way;
     }
 
+    /// <summary>Measures the ways from a spot to all places.</summary>
+    /// <param name="from">The spot.</param>
+    /// <param name="row">Receives a row of <see cref="Times"/> and then one of <see cref="Lengths"/>, except where no
+    /// way leads.</param>
+    public void MeasureRow(StreetSpot from, Span<float> row)
+    {
+        StreetSearch search = Rent();
+        search.Run(from, [.. Spots.OfType<StreetSpot>()]);
+        for (int to = 0; to < Spots.Length; to++)
+        {
+            if (Spots[to] is { } goal && search.Best(from, goal) is { Exists: true } way)
+            {
+                row[to] = (way.Time + 50) / 100;
+                row[Spots.Length + to] = (way.Length + 5) / 10;
+            }
+        }
+
+        _idle.Enqueue(search);
+    }
+
     private StreetSearch Rent() => _idle.TryDequeue(out StreetSearch? idle) ? idle : new StreetSearch(Network.Graph);
 
     private byte[] Measure()
     {
         int count = Spots.Length;
-        StreetSpot[] goals = [.. Spots.OfType<StreetSpot>()];
         byte[] table = new byte[8 * count * count];
         MemoryMarshal.Cast<byte, float>(table.AsSpan()).Fill(-1);
         var cores = new ParallelOptions { MaxDegreeOfParallelism = Environment.ProcessorCount };
-        Parallel.ForEach(Enumerable.Range(0, count).Where(p => Spots[p] is not null).ToArray(), cores, from =>
-        {
-            Span<float> row = MemoryMarshal.Cast<byte, float>(table.AsSpan(8 * count * from));
-            StreetSearch search = Rent();
-            search.Run(Spots[from]!, goals);
-            for (int to = 0; to < count; to++)
-            {
-                if (Spots[to] is { } goal && search.Best(Spots[from]!, goal) is { Exists: true } way)
-                {
-                    row[to] = (way.Time + 50) / 100;
-                    row[count + to] = (way.Length + 5) / 10;
-                }
-            }
-
-            _idle.Enqueue(search);
-        });
+        Parallel.ForEach(
+            Enumerable.Range(0, count).Where(p => Spots[p] is not null).ToArray(), cores,
+            from => MeasureRow(Spots[from]!, MemoryMarshal.Cast<byte, float>(table.AsSpan(8 * count * from))));
         return table;
     }
 

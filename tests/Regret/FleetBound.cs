@@ -11,9 +11,6 @@ namespace TaskSwarm.Regret;
 /// </summary>
 internal sealed class FleetBound(FleetPlan plan, StateAtLoss state)
 {
-    /// <summary>The least time to take a load from a depot out of a broken vehicle.</summary>
-    private const long LeastTransferMicros = 60_000_000;
-
     private readonly VehicleAtLoss[] _vehicles =
         [.. plan.Fleet.Select((spec, index) => VehicleAtLoss.Of(FleetDirectory.Vehicle(index), spec, state))];
 
@@ -86,9 +83,8 @@ internal sealed class FleetBound(FleetPlan plan, StateAtLoss state)
 
         if (CarrierOf(request) == state.Lost)
         {
-            long transfer = request.Pickup?.ServiceMicros
-                ?? Math.Max(LeastTransferMicros, request.Delivery.ServiceMicros);
-            return new DayStop(Lost.Place, TimeWindow.Always, transfer);
+            // One handover serves several loads, so it is left out.
+            return new DayStop(Lost.Place, TimeWindow.Always, 0);
         }
 
         return request.Pickup is { } pickup

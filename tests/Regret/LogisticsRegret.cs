@@ -5,10 +5,10 @@ using TaskSwarm.Scenarios.Format;
 namespace TaskSwarm.Regret;
 
 /// <summary>
-/// A day of two to five vans in a town of 20 by 20 km. The loss is the fleet's cost, of which an order has 5 to 10,
+/// A day of two to five vans in a town of 20 by 20 km. The loss is the fleet's objective, of which an order has 5 to 10,
 /// plus penalties for late stops and unserved orders.
 /// </summary>
-internal sealed class LogisticsRegret : RegretKind
+internal abstract class FleetRegret : RegretKind
 {
     private const double PerLateStop = 10;
     private const double PerLateHour = 10;
@@ -16,9 +16,10 @@ internal sealed class LogisticsRegret : RegretKind
 
     private static readonly string[] Arrivals = ["known at the start", "steady", "bursts"];
 
-    public override string Name => "logistics";
-
     public override IReadOnlyList<string> Rules => [Plain, "static", "priority", "load-balancing", "edd"];
+
+    /// <summary>A line for the scenario, or none.</summary>
+    protected virtual string Allocation => "";
 
     protected override RegretCase Draw(int seed, RandomStream random)
     {
@@ -33,7 +34,7 @@ internal sealed class LogisticsRegret : RegretKind
             kind: logistics
             name: day
             seed: {{seed}}
-            duration: 9h
+            duration: 9h{{Allocation}}
             depots: { hub: {{Place(random, 5)}} }
             vehicles:
               - { name: van, count: {{vans}}, depot: hub, speed: 30km/h, detour: 1.3, shift: [0h, 8h],
@@ -53,7 +54,10 @@ internal sealed class LogisticsRegret : RegretKind
         ? base.OverridesOf(rule)
         : new ScenarioOverrides { Strategy = rule, Set = ["reauction.enabled=false"] };
 
-    private static double Loss(MetricSet metrics) => metrics.Values["cost.total"]
+    /// <summary>What the fleet is asked to minimise.</summary>
+    protected abstract double Objective(MetricSet metrics);
+
+    private double Loss(MetricSet metrics) => Objective(metrics)
         + (PerLateStop * metrics.Values["stops.late"])
         + (PerLateHour * metrics.Values["stops.tardiness.seconds"] / 3600)
         + (PerUnservedOrder * (metrics.Values["requests.total"] - metrics.Values["requests.served"]));
@@ -73,4 +77,30 @@ internal sealed class LogisticsRegret : RegretKind
     private static string Place(RandomStream random, int kilometres) => Text(
         $"[{100 * Between(random, -10 * kilometres, 10 * kilometres)}m, ")
         + Text($"{100 * Between(random, -10 * kilometres, 10 * kilometres)}m]");
+}
+
+internal sealed class LogisticsRegret : FleetRegret
+{
+    public override string Name => "logistics";
+
+    protected override double Objective(MetricSet metrics) => metrics.Values["cost.total"];
+}
+
+/// <summary>The same days for a fleet that is to answer quickly. An hour from a release to its delivery counts 10.
+/// </summary>
+internal sealed class ResponseRegret : FleetRegret
+{
+    private const double PerHour = 10;
+
+    public override string Name => "logistics-for-response";
+
+    public override IReadOnlyList<string> Rules => [.. base.Rules, "round-robin"];
+
+    /// <summary>The laws of failures, which run for each kind with a goal, know these days already.</summary>
+    public override bool HasGoal => false;
+
+    protected override string Allocation => "\nallocation: { objective: { response: 1 } }";
+
+    protected override double Objective(MetricSet metrics) => PerHour * metrics.Values["requests.served"]
+        * metrics.Values.GetValueOrDefault("tasks.response.seconds.mean") / 3600;
 }

@@ -28,6 +28,8 @@ return Option("--save") is { } file
 async Task<int> RunAsync() => (Option("--workload") ?? "") switch
 {
     LiLimWorkload.Name => LiLimWorkload.Run(args, Count("--every", 1)),
+    WavesWorkload.Name => WavesWorkload.Run(Option),
+    SameDayWorkload.Name => SameDayWorkload.Run(Count("--first", 1001), Count("--count", 50)),
     RoutingWorkload.Name => RoutingWorkload.Run(Option),
     StreetsWorkload.Name => StreetsWorkload.Run(Option("--benchmarks")),
     TrafficWorkload.Name => TrafficWorkload.Run(

@@ -13,7 +13,7 @@ internal sealed class LargeNeighbourhoodSearch : ITermsRouter
     private const int MaxPairs = 4_000_000;
 
     /// <summary>The search at effort 1 grows with the requests up to this, about two minutes.</summary>
-    private const double MaxSearch = 115e6;
+    private const double MaxSearch = 40e6;
 
     /// <summary>Windows and mixed fleets want more heat than tight packings. A long pass can get stuck, too.</summary>
     private static readonly Cooling[] Passes =
@@ -55,7 +55,7 @@ internal sealed class LargeNeighbourhoodSearch : ITermsRouter
 
     /// <summary>Tuned on the X instances of Uchoa et al. (2017). A pickup counts as half a request.</summary>
     private static double SearchFor(double requests) =>
-        Math.Min(MaxSearch, requests * requests * Math.Max(1000, 15 * requests));
+        Math.Min(MaxSearch, requests * requests * Math.Max(400, 5 * requests));
 }
 
 /// <summary>The central form of pure routing strategies: rejects every other problem.</summary>

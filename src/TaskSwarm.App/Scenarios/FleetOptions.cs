@@ -12,11 +12,11 @@ using TaskSwarm.Store;
 
 namespace TaskSwarm.App.Scenarios;
 
-/// <summary>The options that start from a plan, or add and drop vehicles.</summary>
+/// <summary>The options that start from a plan, add and drop vehicles, or give a history of orders.</summary>
 internal sealed class FleetOptions(StoreOption store)
 {
     public const string FromPlan = "--from-plan", AsIs = "--as-is", MovePrice = "--move-price", Pin = "--pin";
-    public const string Add = "--add-vehicle", Drop = "--drop-vehicle";
+    public const string Add = "--add-vehicle", Drop = "--drop-vehicle", Now = "--now", History = "--history";
 
     private readonly Option<string?> _from = Options.Text(
         FromPlan, "FILE|RUN", "Start from the routes of a route sheet, a VROOM solution or a stored run");
@@ -25,10 +25,12 @@ internal sealed class FleetOptions(StoreOption store)
 
     private readonly Option[] _others =
     [
+        Options.Text(Now, "TIME", "Take that plan as done until this time, and plan the rest of the day"),
         Options.Text(MovePrice, "X", "Price of moving an order of that plan to another vehicle"),
         Options.Repeated(Pin, "NAME", "Keep an order or a vehicle's tours as in that plan (repeatable)"),
         Options.Repeated(Add, "NAME", "Add a vehicle like this one, called NAME-extra (repeatable)"),
         Options.Repeated(Drop, "NAME", "Plan without this vehicle (repeatable)"),
+        Options.Text(History, "FILE", "Orders of earlier days, by which the dispatcher decides who goes or waits"),
     ];
 
     public IReadOnlyList<Option> All => [_from, _asIs, .. _others];
@@ -140,6 +142,8 @@ internal sealed record FleetChanges(IReadOnlyList<string[]> Given, string? Sheet
         FleetOptions.FromPlan =>
             ["fromPlan.file=" + TableImport.ToYaml(Sheet is null ? Path.GetFullPath(value) : SheetName)],
         FleetOptions.AsIs => ["fromPlan.asIs=true", "fromPlan.movePrice=null", "fromPlan.pinned=null"],
+        FleetOptions.Now => ["fromPlan.now=" + TableImport.ToYaml(value)],
+        FleetOptions.History => [$"history={{ table: {TableImport.ToYaml(Path.GetFullPath(value))} }}"],
         FleetOptions.MovePrice => ["fromPlan.movePrice=" + value],
         FleetOptions.Pin => ["fromPlan.pinned[]=" + TableImport.ToYaml(value)],
         FleetOptions.Drop => ["retired[]=" + TableImport.ToYaml(value)],

@@ -66,11 +66,16 @@ public sealed record VehicleSpec(
     /// <summary>Cost and limits of its working time; null if there are none.</summary>
     public DutyRules? Duty { get; init; }
 
+    /// <summary>What plans count for each second from the release of a request to the end of its last stop, in the
+    /// unit of <see cref="FixedCost"/>. It is a part of a <see cref="Route"/>'s cost, but not of <see cref="CostOf"/>.
+    /// </summary>
+    public long CostPerResponseSecond { get; init; }
+
     /// <summary>The skills of the vehicle and its driver, one bit for each that requests require.</summary>
     public ulong Skills { get; init; }
 
-    /// <summary>Its travel times and lengths; null for straight lines at its pace. Set-up times, charging, open ends
-    /// and the cost of driving time count only with a model. Messages and snapshots do not carry it.</summary>
+    /// <summary>Its travel times and lengths; null for straight lines at its pace. Charging, open ends and the
+    /// cost of driving time count only with a model. Messages and snapshots do not carry it.</summary>
     [Transient]
     public ITravelModel? Roads { get; init; }
 
@@ -139,6 +144,7 @@ public sealed record VehicleSpec(
     public long TurnaroundAfter(long used) => Math.Max(TurnaroundMicros, ChargingFor(used));
 
     /// <summary>Whether it has all skills that a request requires.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public bool IsSkilledFor(TransportRequest request) => (request.Requires & ~Skills) == 0;
 
     /// <summary>Whether a stop counts against <see cref="DutyRules.MaxStops"/>.</summary>

@@ -174,7 +174,8 @@ public readonly record struct LoadVector(long A, long B = 0, long C = 0, long D 
     /// <summary>Opposite.</summary>
     public static LoadVector operator -(in LoadVector x) => Of(-x.Lanes);
 
-    private Vector256<long> Lanes => Unsafe.BitCast<LoadVector, Vector256<long>>(this);
+    /// <summary>Loops that sum these keep them in a register.</summary>
+    internal Vector256<long> Lanes => Unsafe.BitCast<LoadVector, Vector256<long>>(this);
 
-    private static LoadVector Of(Vector256<long> lanes) => Unsafe.BitCast<Vector256<long>, LoadVector>(lanes);
+    internal static LoadVector Of(Vector256<long> lanes) => Unsafe.BitCast<Vector256<long>, LoadVector>(lanes);
 }

@@ -1,6 +1,7 @@
 using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Logistics.Agents;
+using TaskSwarm.Logistics.Futures;
 using TaskSwarm.Logistics.Routing;
 using TaskSwarm.Logistics.Travel;
 using TaskSwarm.Scenarios.Format;
@@ -53,9 +54,11 @@ internal sealed class DeclaredFleet(ScenarioReading<LogisticsSections> scenario)
         }
 
         List<VehicleSpec> fleet = ReadFleet();
-        List<TransportRequest> requests = ReadRequests(
-            [.. fleet.Select(v => v.Depot).Distinct()], [.. fleet.Select(v => v.LastPlace).Distinct()]);
-        return _isGood ? new LogisticsInput(fleet, requests) { Skills = _skills.Names } : null;
+        Vec3[] starts = [.. fleet.Select(v => v.Depot).Distinct()];
+        Vec3[] ends = [.. fleet.Select(v => v.LastPlace).Distinct()];
+        List<TransportRequest> requests = ReadRequests(Sections.Requests!, starts, ends);
+        List<TransportRequest> past = ReadRequests((Sections.Past?.Orders ?? []).Select(AsToday), starts, ends);
+        return _isGood ? new LogisticsInput(fleet, requests) { Skills = _skills.Names, Past = past } : null;
     }
 
     private List<VehicleSpec> ReadFleet()
@@ -96,14 +99,27 @@ internal sealed class DeclaredFleet(ScenarioReading<LogisticsSections> scenario)
         return [.. group.Make(depot, capacity, _days, end).Select(v => v with { Roads = roads, Skills = skills })];
     }
 
-    /// <summary>The requests, given the places where vehicles start and end.</summary>
-    private List<TransportRequest> ReadRequests(Vec3[] starts, Vec3[] ends)
+    /// <summary>An order of an earlier day, without the loads, skills and depot that today's scenario does not know.
+    /// </summary>
+    private RequestDeclaration AsToday(PastOrder order, int number) => (order with
+    {
+        Load = order.Load is { } load
+            ? load with { Value = [.. load.Value.Where(amount => _dimensions.Contains(amount.Key))] }
+            : null,
+        Depot = order.Depot is { Value: var depot } && (depot == AnyDepot || _depots.ContainsKey(depot))
+            ? order.Depot
+            : null,
+        Requires = order.Requires?.Where(skill => _skills.Names.Contains(skill.Value)).ToArray(),
+    }).AsRequest(new Located<string>(FormattableString.Invariant($"{number}"), default!, ""));
+
+    /// <summary>Requests, given the places where vehicles start and end.</summary>
+    private List<TransportRequest> ReadRequests(IEnumerable<RequestDeclaration> all, Vec3[] starts, Vec3[] ends)
     {
         List<TransportRequest> requests = [];
         var names = new HashSet<string>(StringComparer.Ordinal);
         Vec3 first = Sections.Depots!.Select(d => d.Value)
             .FirstOrDefault(starts.ToHashSet().Contains, Sections.Depots![0].Value);
-        foreach (RequestDeclaration declared in Sections.Requests!)
+        foreach (RequestDeclaration declared in all)
         {
             if (!names.Add(declared.Name.Value))
             {

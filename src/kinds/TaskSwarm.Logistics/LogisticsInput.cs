@@ -14,6 +14,9 @@ internal sealed record LogisticsInput(IReadOnlyList<VehicleSpec> Fleet, IReadOnl
     /// <summary>The names of the skills that requests require; see <see cref="SkillTable"/>.</summary>
     public IReadOnlyList<string> Skills { get; init; } = [];
 
+    /// <summary>The orders that came in during earlier days, as if they were today's.</summary>
+    public IReadOnlyList<TransportRequest> Past { get; init; } = [];
+
     /// <summary>Reads the input; null if problems were reported.</summary>
     public static LogisticsInput? Read(ScenarioReading<LogisticsSections> scenario)
     {

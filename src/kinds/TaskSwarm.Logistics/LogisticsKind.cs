@@ -13,6 +13,7 @@ using TaskSwarm.Logistics.Audits;
 using TaskSwarm.Logistics.Days;
 using TaskSwarm.Logistics.Districts;
 using TaskSwarm.Logistics.Forks;
+using TaskSwarm.Logistics.Futures;
 using TaskSwarm.Logistics.Import;
 using TaskSwarm.Logistics.Peers;
 using TaskSwarm.Logistics.Plans;
@@ -32,6 +33,7 @@ namespace TaskSwarm.Logistics;
 /// </summary>
 public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
 {
+    internal const string UsualStrategy = "contract-net";
     private const string CentralStrategy = "large-neighbourhood-search";
 
     /// <summary>The largest fleet in which all are called by default.</summary>
@@ -55,7 +57,7 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
     public string Description => "vehicles that fetch and bring loads within time windows";
 
     /// <inheritdoc/>
-    public string DefaultStrategy => "contract-net";
+    public string DefaultStrategy => UsualStrategy;
 
     /// <inheritdoc/>
     public string? Objection(Strategy strategy)
@@ -99,7 +101,7 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
     ];
 
     /// <inheritdoc/>
-    public IReadOnlyList<TableLayout> Tables { get; } = [OrderTables.Orders, OrderTables.Vehicles];
+    public IReadOnlyList<TableLayout> Tables { get; } = [OrderTables.Orders, OrderTables.Vehicles, HistoryTable.Layout];
 
     /// <inheritdoc/>
     public string Template => """
@@ -158,9 +160,10 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
             scenario.Note("effort is ignored: remove reauction.rounds to let the vehicles trade");
         }
 
+        var objective = FleetObjective.Read(scenario, found.Fleet);
         var plan = new FleetPlan
         {
-            Fleet = found.Fleet,
+            Fleet = objective.ApplyTo(found.Fleet),
             Requests = found.Requests,
             Cancelled = ForkEdits.Find(
                 scenario, scenario.Sections.Cancelled, found.Requests.Select(r => r.Name), "a request"),
@@ -169,7 +172,7 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
             ContractNet = settings.ContractNet with { RetryAfter = settings.ContractNet.ReplyWithin * 10 },
             MaxRounds = settings.Strategy.Name == "iterated-contract-net" ? settings.Options.MaxRounds : 1,
             Reauction = isPlain ? options with { Rounds = 0 } : options,
-            Terms = new PlanTerms { Balance = scenario.Sections.Balance * PlanTerms.Unit },
+            Terms = new() { Balance = scenario.Sections.Balance * PlanTerms.Unit, Makespan = objective.Makespan },
             DayRounds = scenario.HasOutsideRules ? 0 : reauction.DayRounds,
             TalkTime = scenario.TalkTime,
             RadioReach = scenario.ShortestReach,
@@ -180,11 +183,14 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
             ServesLate = scenario.Sections.LateService,
             Router = RouterOf(scenario, found),
             ThinkingStep = settings.Thinking,
+            HandoverMicros = scenario.Sections.Handover.Micros,
         };
-        return SimulationOf(scenario, DistrictMap.Apply(scenario, plan));
+        plan = OutlookInput.Apply(scenario, DistrictMap.Apply(scenario, plan), found);
+        return SimulationOf(scenario, plan, objective);
     }
 
-    private static Simulation? SimulationOf(ScenarioReading<LogisticsSections> scenario, FleetPlan plan)
+    private static Simulation? SimulationOf(
+        ScenarioReading<LogisticsSections> scenario, FleetPlan plan, FleetObjective objective)
     {
         LoadUnits units = new(scenario.Sections.Instance is null ? DeclaredFleet.Dimensions(scenario.Sections) : []);
         var faults = new RouteFaults(plan.Skills, units);
@@ -194,7 +200,8 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
         }
 
         bool isAsIs = plan.Kept is { IsAsIs: true };
-        scenario.ObjectiveText = isAsIs ? null : ObjectiveOf(plan, scenario.IsByAwardRule || scenario.HasPeers);
+        bool isByBids = scenario.IsByAwardRule || scenario.HasPeers;
+        scenario.ObjectiveText = isAsIs ? null : ObjectiveOf(plan, objective, isByBids);
         if (plan.Terms.Balance > 0 && (scenario.HasPeers || plan.Terms is { Kept.Count: > 0, MovePrice: null }
             || (plan.Router is not ITermsRouter && (plan.Reauction.Rounds == 0 || plan.PlanningEndMicros == 0
                 || plan.Requests.All(request => request.ReleaseMicros > 0)))))
@@ -213,6 +220,11 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
         Simulation? simulation = scenario.HasPeers
             ? AssemblePeers(scenario, plan)
             : scenario.Assemble(AgentsOf(scenario, plan));
+        if (simulation?.Faults.Any(fault => StrikesBefore(fault, plan.NowMicros)) == true)
+        {
+            scenario.Problem("faults", "a fault before fromPlan.now", "later ones: the plan says what has happened");
+        }
+
         if (!scenario.HasPeers && (plan.Router is not null || plan.Reauction.Rounds > 0)
             && simulation!.Faults.OfType<Fault.Lie>().Any())
         {
@@ -243,6 +255,16 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
             Scene = () => LogisticsScene.Of(plan, scenario.Sections, background),
         };
     }
+
+    /// <summary>Whether a fault may change what a vehicle does before a time, in microseconds.</summary>
+    private static bool StrikesBefore(Fault fault, long time) => fault switch
+    {
+        Fault.Crash crash => crash.At.Micros < time,
+        Fault.SlowDown slow => slow.At.Micros < time,
+        Fault.Silence silence => silence.At.Micros < time,
+        Fault.Lie => false,
+        _ => time > 0,
+    };
 
     /// <summary>A request keeps a vehicle busy for its service and the straight way from its pickup or the nearest
     /// depot.</summary>
@@ -293,14 +315,14 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
     private static bool HasWindow(TransportRequest request) => FirstDueOf(request) < TimeWindow.Latest;
 
     /// <summary>Null where nothing but a batch rule decides, which need not look at the cost.</summary>
-    private static string? ObjectiveOf(FleetPlan plan, bool isByBids)
+    private static string? ObjectiveOf(FleetPlan plan, FleetObjective objective, bool isByBids)
     {
         if (!isByBids && plan.Router is null && plan.Reauction.Rounds == 0)
         {
             return null;
         }
 
-        return plan.Requests.Any(HasWindow) ? "cost within the time windows" : "cost";
+        return objective.InWords + (plan.Requests.Any(HasWindow) ? " within the time windows" : "");
     }
 
     private static IRouter? RouterOf(ScenarioReading scenario, LogisticsInput found)

@@ -2,6 +2,7 @@ using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Logistics.Days;
+using TaskSwarm.Logistics.Futures;
 using TaskSwarm.Logistics.Plans;
 using TaskSwarm.Logistics.Reauction;
 using TaskSwarm.Logistics.Routing;
@@ -55,9 +56,27 @@ internal sealed record LogisticsSections(
     [Field(
         "how days differ from the plan, for robustness and --on-time", Default = "{}",
         FixedAtStart = "the day is drawn at the start")]
-    VariationSection Variation)
+    VariationSection Variation,
+    [Field("time to move loads out of a broken-down vehicle, however many", Max = "1d", Default = "5min")]
+    SimDuration Handover,
+    [Field(
+        "orders of earlier days, from which the dispatcher draws futures to decide who waits",
+        FixedAtStart = "the dispatcher has its history from the start")]
+    IReadOnlyList<PastOrder>? History,
+    [Field(
+        "further requests, which come in at random during the day",
+        FixedAtStart = "the requests are drawn at the start")]
+    ArrivalsSection? Arrivals)
     : ICheckedSection
 {
+    /// <summary>Those that are listed, and then those that <see cref="Arrivals"/> draws.</summary>
+    public IReadOnlyList<RequestDeclaration>? Requests { get; } =
+        Arrivals is null ? Requests : [.. Requests ?? [], .. Arrivals.Today()];
+
+    /// <summary>What the dispatcher knows of the orders to come; null if nothing.</summary>
+    public PastOrders? Past { get; } =
+        PastOrders.Of(History ?? (Arrivals is { Expected: true } ? Arrivals.Past() : null));
+
     public void Check(SectionProblems problems)
     {
         if (Matrix is not null && Travel?.Usual.Matrix is not null)
@@ -81,6 +100,11 @@ internal sealed record LogisticsSections(
                 "an instance beside travel, matrix, chargers or days",
                 "sections of its own for these",
                 "taskswarm import writes them");
+        }
+
+        if (Instance is not null && (History, Arrivals) is not (null, null))
+        {
+            problems.Add(nameof(Instance), "an instance beside history or arrivals", "sections of its own for these");
         }
 
         foreach ((string name, object? section) in new (string, object?)[]

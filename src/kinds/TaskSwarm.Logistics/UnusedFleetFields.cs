@@ -8,6 +8,7 @@ internal static class UnusedFleetFields
     public static void Warn(ScenarioReading<LogisticsSections> scenario)
     {
         WarnOfAllocation(scenario);
+        WarnOfPositions(scenario);
         LogisticsSections sections = scenario.Sections;
         if (!sections.Reauction.Enabled)
         {
@@ -26,10 +27,18 @@ internal static class UnusedFleetFields
         }
     }
 
+    /// <summary>Warns of the positions of vehicles if nothing says when they were there.</summary>
+    private static void WarnOfPositions(ScenarioReading<LogisticsSections> scenario)
+    {
+        if (scenario.Sections is { FromPlan.Now: null } or { FromPlan: null }
+            && scenario.Sections.Vehicles?.Any(group => group.Position is not null) == true)
+        {
+            scenario.Note("the positions of vehicles are ignored: they need --from-plan with --now");
+        }
+    }
+
     private static void WarnOfAllocation(ScenarioReading scenario)
     {
-        scenario.WarnIfGiven(
-            "vehicles minimise their cost; change it by their prices, or by balance", "allocation.objective");
         if (scenario.Allocation.Strategy.Name == "contract-net")
         {
             scenario.WarnIfGiven("vehicles count their rounds in the section reauction", "allocation.maxRounds");

@@ -55,7 +55,11 @@ internal sealed record VehicleGroup(
     [Field("maximum driving time per vehicle and shift", Max = "3650d")] SimDuration? MaxDriving,
     [Field("whether all breaks take time in the shift, also those before and after the tours", Default = false)]
     bool AllBreaks,
-    [Field("a break that falls due again and again")] BreakAfterDeclaration? BreakAfter)
+    [Field("a break that falls due again and again")] BreakAfterDeclaration? BreakAfter,
+    [Field(
+        "where the vehicle is at fromPlan.now (default: where the plan implies)", Min = "-20000km", Max = "20000km",
+        Dimensions = 2)]
+    Vec3? Position)
     : ICheckedSection
 {
     /// <summary>Converts cost per kilometre in the scenario's currency to internal units per millimetre.</summary>

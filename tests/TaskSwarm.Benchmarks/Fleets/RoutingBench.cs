@@ -64,24 +64,28 @@ internal sealed class RoutingBench(string program, string benchmarks, string fol
     }
 
     /// <summary>Runs a scenario or tables with a new store. Only the program's audit checks the cost.</summary>
-    public MeasuredPlan Run(params string[] arguments)
+    public MeasuredPlan Run(params string[] arguments) => Run(mayBeLate: false, arguments);
+
+    /// <summary>The same for a day whose windows may not all be kept any more.</summary>
+    public MeasuredPlan Run(bool mayBeLate, string[] arguments)
     {
         Array.ForEach(Directory.GetFiles(folder, "measured.db*"), File.Delete);
         MeasuredRun run =
             Command(["run", .. arguments, "--store", PathOf("measured.db"), "--workers", "1", "--format", "json"]);
         return run.Report is { } report && (int?)report["audit"]?["count"] == 0
-            && (double?)report["metrics"]!["stops.late"] == 0
+            && (mayBeLate || (double?)report["metrics"]!["stops.late"] == 0)
             ? new MeasuredPlan(
                 run.Seconds, run.Megabytes, (double)report["metrics"]!["cost.total"]!,
                 (int)report["tasks"]!["total"]! - (int)report["tasks"]!["done"]!)
             : new MeasuredPlan(run.Seconds, run.Megabytes, double.PositiveInfinity, 0);
     }
 
-    /// <summary>Writes <see cref="Routes"/> of the last run.</summary>
-    public MeasuredRun Export()
+    /// <summary>Writes the routes of the last run to a file, by default to <see cref="Routes"/>.</summary>
+    public MeasuredRun Export(string? file = null)
     {
-        File.Delete(Routes);
-        return Command("export", "last", "--store", PathOf("measured.db"), "--format", "routes", "--out", Routes);
+        file ??= Routes;
+        File.Delete(file);
+        return Command("export", "last", "--store", PathOf("measured.db"), "--format", "routes", "--out", file);
     }
 
     /// <summary>Imports a problem, runs it and exports its routes, all of which counts for time and memory.</summary>

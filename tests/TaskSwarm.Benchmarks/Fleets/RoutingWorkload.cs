@@ -27,11 +27,13 @@ internal sealed class RoutingWorkload(Func<string, string?> option, string bench
         ["x"] = () => BesideVroom("X instances", name => name.StartsWith('X')),
         ["days"] = () => BesideVroom("days of 300 orders", name => !name.StartsWith('X')),
         ["central"] = () => BesideBest("X instances", "CVRP", 0.005),
+        ["untuned"] = Untuned,
         ["mixed"] = () => BesideBest("mixed fleets", "HFVRP", 0.03),
         ["trips"] = () => BesideBest("with several trips", "MTVRPTWR", 0.03),
         ["city"] = () => Seeds("city-1"),
         ["region"] = () => Seeds("region-2"),
         ["kept"] = OneMoreOrder,
+        ["again"] = AgainAtEleven,
         ["small"] = () => Size("40 orders", 2, Enumerable.Range(0, 5)
             .Select(_ => bench.Run(Orders, "--vehicles", Vehicles)).OrderBy(plan => plan.Seconds).ElementAt(2)),
         ["matrix"] = () => Size("5,000 orders, matrix", 180, bench.Solve(bench.Problem(LargeDay))),
@@ -106,7 +108,7 @@ internal sealed class RoutingWorkload(Func<string, string?> option, string bench
             Invariant($"{gaps.Length} {title}{method}"),
             Invariant($"{Gaps(gaps)} to VROOM, which takes {seconds:0.0} s"),
             [.. pairs.Select(pair => pair.Ours)],
-            gaps.Average() < 0 && gaps.Max() <= 0.02 && pairs.Average(pair => pair.Ours.Seconds) <= seconds
+            gaps.Average() < 0 && gaps.Max() <= 0.02 && pairs.Average(pair => pair.Ours.Seconds) <= seconds / 2
             && pairs.All(pair => pair.Ours.Unserved <= pair.Peer.Unserved));
     }
 
@@ -128,6 +130,37 @@ internal sealed class RoutingWorkload(Func<string, string?> option, string bench
         return new Row(
             Invariant($"{gaps.Count} {title}, {method}"), $"{Gaps([.. gaps])} to the best known", [.. plans],
             gaps.Max() <= goal && plans.All(plan => plan.Seconds <= 120));
+    }
+
+    /// <summary>The X instances in the folder of <c>--untuned</c>, each with its best known solution.</summary>
+    private Row Untuned()
+    {
+        string[] files = option("--untuned") is { } folder ? [.. Directory.GetFiles(folder, "*.vrp").Order()] : [];
+        if (files is [])
+        {
+            throw new InvalidOperationException("--untuned must name a folder with X instances and their solutions.");
+        }
+
+        MeasuredPlan[] plans = [.. files.Select(file => bench.Solve(file, "--strategy", "large-neighbourhood-search"))];
+        double BestOf(string file) =>
+            Table.Number(File.ReadLines(Path.ChangeExtension(file, ".sol")).Last(line => line != "").Split(' ')[^1]);
+        double[] gaps = [.. plans.Zip(files, (plan, file) => (plan.Cost / BestOf(file)) - 1)];
+        return new Row(
+            Invariant($"{gaps.Length} other X instances, central search"), $"{Gaps(gaps)} to the best known", plans,
+            gaps.Average() <= 0.0035);
+    }
+
+    /// <summary>A day of 300 orders is planned without its last 30, and again with them at eleven.</summary>
+    private Row AgainAtEleven()
+    {
+        string[] tables = bench.AsTables(bench.Problem("city-1"));
+        string morning = bench.PathOf("morning.csv");
+        string sheet = bench.PathOf("sheet.csv");
+        File.WriteAllLines(morning, File.ReadAllLines(tables[0])[..^30]);
+        _ = bench.Run([morning, .. tables[1..]]);
+        _ = bench.Export(sheet);
+        MeasuredPlan plan = bench.Run(mayBeLate: true, [.. tables, "--from-plan", sheet, "--now", "11:00"]);
+        return Size("300 orders again at eleven", 5, plan);
     }
 
     private Row Seeds(string day)

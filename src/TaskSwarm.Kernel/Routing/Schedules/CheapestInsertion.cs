@@ -208,14 +208,19 @@ internal sealed class CheapestInsertion
     private void ConsiderDelivery(RouteDetour detour, int firstOfTour, int pickup, int delivery)
     {
         ref Halt next = ref Halts[delivery + 1];
-        if (!detour.Visit(_vehicle, TripTo(_delivery, detour), _delivery)
-            || !detour.Rejoin(_vehicle, TripTo(next.Node, detour), next)
+        if (!detour.Visit(_vehicle, TripTo(_delivery, detour), _delivery))
+        {
+            return;
+        }
+
+        long response = (long)_vehicle.CostOfResponse(_delivery, detour.Head.Leave);
+        if (!detour.Rejoin(_vehicle, TripTo(next.Node, detour), next)
             || detour.Distance > Halts[firstOfTour].SpareRange)
         {
             return;
         }
 
-        long estimate = CostOf(detour.Distance) + CostOfTime(detour);
+        long estimate = CostOf(detour.Distance) + CostOfTime(detour) + response;
         if (_estimatesAreBounds && estimate >= _best.Cost)
         {
             return;

@@ -30,10 +30,7 @@ internal sealed class Node
     private readonly Instant _firstDue;
     private readonly Duration _gap;
 
-    /// <param name="stop">The stop.</param>
-    /// <param name="at">See <see cref="At"/>.</param>
-    /// <param name="hasSetup">Whether set-up times count; see <see cref="VehicleSpec.Roads"/>.</param>
-    public Node(Stop stop, Waypoint at, bool hasSetup = true)
+    public Node(Stop stop, Waypoint at)
     {
         Stop = stop;
         At = at;
@@ -42,7 +39,7 @@ internal sealed class Node
         Service = new Duration(stop.ServiceMicros);
         Change = stop.Change;
         FromDepot = stop.Kind == StopKind.DropOff ? stop.Request.Load : LoadVector.Zero;
-        _setup = new Duration(hasSetup ? stop.Site.SetupMicros : 0);
+        _setup = new Duration(stop.Site.SetupMicros);
         if (stop.Site.Windows is [var first, .., var last])
         {
             _firstDue = new Instant(first.Due);

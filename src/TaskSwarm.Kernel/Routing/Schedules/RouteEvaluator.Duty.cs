@@ -5,7 +5,7 @@ namespace TaskSwarm.Kernel.Routing.Schedules;
 /// then keep; the architecture's section on routes says where its value comes from. The rest of this file finds the
 /// times, in three nested steps:
 /// <list type="number">
-/// <item><see cref="FindTimes"/> tries later departures while a limit is exceeded.</item>
+/// <item><see cref="FindTimes"/> tries later departures while a limit is exceeded, and such as cost less.</item>
 /// <item><see cref="FindTimesFrom"/> fits in the breaks that fall due after some work, if there are such.</item>
 /// <item><see cref="TrySchedule"/> walks the route, places the breaks that have windows, and then leaves as late as
 /// that allows.</item>
@@ -15,6 +15,9 @@ namespace TaskSwarm.Kernel.Routing.Schedules;
 /// </content>
 internal sealed partial class RouteEvaluator
 {
+    /// <summary>A later departure must save the cost of so much time; less may be rounding.</summary>
+    private const long LeastSavedMicros = 1_000_000;
+
     /// <summary>The driving time of the whole shift.</summary>
     public Duration DrivingInShift => Driving + new Duration(Start.Duty?.Driving ?? 0);
 
@@ -63,16 +66,18 @@ internal sealed partial class RouteEvaluator
     private bool FindTimes()
     {
         _isByHour = Spec.Roads is { DependsOnTime: true };
-        Instant earliest = _vehicle.StartTime;
+        var first = Instant.Max(_vehicle.StartTime, _visits[0].Release);
+        Instant earliest = first;
         while (!FindTimesFrom(earliest))
         {
-            Instant later = NextDepartureAfter(earliest);
+            bool mayHelp = Start is { InDepot: true, Duty: null } && !KeepsLimits();
+            Instant later = mayHelp ? NextDepartureAfter(earliest) : Instant.Never;
             if (later == Instant.Never)
             {
-                if (!_isTrial && earliest != _vehicle.StartTime)
+                if (!_isTrial && earliest != first)
                 {
                     // Restores the times of the first departure.
-                    FindTimesFrom(_vehicle.StartTime);
+                    FindTimesFrom(first);
                 }
 
                 return false;
@@ -81,18 +86,57 @@ internal sealed partial class RouteEvaluator
             earliest = later;
         }
 
+        if (MaySaveByLeavingLater)
+        {
+            FindCheapestTimesFrom(earliest);
+        }
+
         return true;
     }
 
-    /// <summary>The next departure with which a day that is too long may be shorter: on faster roads, after a break, or
-    /// too late for one of a stop's windows. Never, if there is none.</summary>
-    private Instant NextDepartureAfter(Instant tried)
+    /// <summary>Whether the vehicle is in its depot, and pays for time that another hour of the day could spare: in a
+    /// rush hour, or waiting for a window or in a break.</summary>
+    private bool MaySaveByLeavingLater => Start.InDepot && !_isIdle && Spec.Duty is { } rules
+        && ((_isByHour && rules.CostPerSecond + rules.CostPerDrivingSecond > 0)
+            || (rules.CostPerSecond > 0 && PaidSlack > Duration.Zero));
+
+    /// <summary>Tries the departures after one that keeps all rules, up to the last that keeps the windows. Of equally
+    /// cheap ones the first counts.</summary>
+    private void FindCheapestTimesFrom(Instant earliest)
     {
-        if (Start is not { InDepot: true, Duty: null } || Spec.Duty is not { } rules || KeepsLimits())
+        (Instant Departure, long Cost) best = (earliest, Cost);
+        FindLatest();
+        Instant last = LatestFree(0);
+        Instant tried = Departure;
+        bool hasTried = false;
+        while (tried < last)
         {
-            return Instant.Never;
+            // The last departure is worth a trial if the speeds still change after it.
+            Instant next = NextDepartureAfter(tried);
+            if (next > last && (!_isByHour || next == Instant.Never))
+            {
+                break;
+            }
+
+            tried = Instant.Min(next, last);
+            hasTried = true;
+            if (FindTimesFrom(tried) && Cost < best.Cost - Spec.Duty!.CostOf(LeastSavedMicros, LeastSavedMicros))
+            {
+                best = (tried, Cost);
+            }
         }
 
+        if (hasTried)
+        {
+            FindTimesFrom(best.Departure);
+        }
+    }
+
+    /// <summary>The next departure with which the day may be shorter: on faster roads, after a break, or too late for
+    /// one of a stop's windows. Never, if there is none.</summary>
+    private Instant NextDepartureAfter(Instant tried)
+    {
+        DutyRules rules = Spec.Duty!;
         Instant next = Instant.Never;
         Consider(new Instant(Spec.Roads?.NextChange(tried.Micros) ?? long.MaxValue));
         foreach (DriverBreak window in rules.Breaks ?? [])

@@ -32,15 +32,15 @@ internal sealed partial class RouteEvaluator
     public Duration OnDuty { get; private set; }
 
     /// <summary>Sets <see cref="Visit.Latest"/> so that the last tour ends within the shift.</summary>
-    public void FindLatest() => FindLatest(_vehicle.ShiftEnd);
+    public void FindLatest() => FindLatest(_vehicle.ShiftEnd, keepsBegins: false);
 
-    private void FindLatest(Instant end)
+    private void FindLatest(Instant end, bool keepsBegins)
     {
         Instant leave = end;
         for (int k = Last; k >= 0; k--)
         {
             ref Visit visit = ref _visits[k];
-            visit.Latest = visit.Node.LatestBegin(leave - visit.Stay);
+            visit.Latest = keepsBegins ? visit.Begin : visit.Node.LatestBegin(leave - visit.Stay);
             leave = LatestFree(k);
         }
     }
@@ -108,7 +108,7 @@ internal sealed partial class RouteEvaluator
     private Instant AfterBreak(int index, Instant free)
     {
         ref Visit visit = ref _visits[index];
-        return visit.HasBreak ? visit.Break.BeginFrom(free) + visit.Break.Takes : free;
+        return Instant.Max(visit.HasBreak ? visit.Break.BeginFrom(free) + visit.Break.Takes : free, visit.Release);
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -167,11 +167,12 @@ internal sealed partial class RouteEvaluator
         return free;
     }
 
-    /// <summary>Lets each tour begin as late as it can without a later return, and sums the working time. Under a
-    /// <see cref="BreakRule"/> the tours stay where they are, since their breaks would move.</summary>
+    /// <summary>Lets each tour begin as late as it can without a later return, or without a later service where
+    /// that has a price, and sums the working time. Under a <see cref="BreakRule"/> the tours stay where they are,
+    /// since their breaks would move.</summary>
     private void LeaveLate()
     {
-        FindLatest(Return);
+        FindLatest(Return, keepsBegins: _vehicle.PerResponseMicro > 0);
         WorkClock clock = _visits[0].Clock;
         if (Start.InDepot)
         {

@@ -12,6 +12,9 @@ internal struct Visit
     /// <summary>The time of set-up and service, or of the turnaround.</summary>
     public Duration Stay;
 
+    /// <summary>Before when its trip may not begin; see <see cref="RouteSegments.Hold"/>.</summary>
+    public Instant Release;
+
     /// <summary>When the visit before is over.</summary>
     public Instant Free;
     public Instant Arrival;
@@ -38,6 +41,9 @@ internal struct Visit
 /// </summary>
 internal sealed partial class RouteEvaluator
 {
+    /// <summary>Keeps the years on a missing road from overflowing the cost.</summary>
+    private const double MaxCostOfResponse = long.MaxValue / 64;
+
     private RouteVehicle _vehicle = null!;
     private Visit[] _visits = [];
     private int _count;
@@ -61,7 +67,8 @@ internal sealed partial class RouteEvaluator
     /// service that are still to come. It is for estimates, and is not the waiting time of the shift.</summary>
     public Duration PaidSlack => Duration.Max(Duration.Zero, Worked - _busy);
 
-    /// <summary>The cost of all tours, of the part that is driven already, and of working and driving time.</summary>
+    /// <summary>The cost of all tours, of the part that is driven already, of working and driving time, and of the
+    /// requests' waits.</summary>
     public long Cost
     {
         get
@@ -73,7 +80,23 @@ internal sealed partial class RouteEvaluator
 
             long distance = (_vehicle.Start.Driven + Length.Millimetres) * Spec.CostPerMillimetre;
             long time = Spec.Duty?.CostOf(Worked.Micros, _vehicle.HasRoads ? Driving.Micros : 0) ?? 0;
-            return distance + time + (_tours * Spec.FixedCost);
+            return distance + time + (_tours * Spec.FixedCost) + (long)CostOfResponse;
+        }
+    }
+
+    /// <summary>See <see cref="VehicleSpec.CostPerResponseSecond"/>.</summary>
+    public double CostOfResponse
+    {
+        get
+        {
+            double cost = 0;
+            for (int k = 0; _vehicle.PerResponseMicro > 0 && k < Last; k++)
+            {
+                ref Visit visit = ref _visits[k];
+                cost += _vehicle.CostOfResponse(visit.Node, visit.Begin + visit.Stay);
+            }
+
+            return Math.Min(cost, MaxCostOfResponse);
         }
     }
 
@@ -101,6 +124,7 @@ internal sealed partial class RouteEvaluator
         visit.Node = node;
         visit.Trip = trip;
         visit.Charge = null;
+        visit.Release = default;
         _count++;
     }
 
@@ -133,9 +157,10 @@ internal sealed partial class RouteEvaluator
     public bool Evaluate(RouteVehicle vehicle, RouteSegments route, bool isTrial)
     {
         Begin(vehicle, route.Count);
-        foreach (ref Halt halt in route.Halts.AsSpan(1, route.Count))
+        for (int k = 1; k <= route.Count; k++)
         {
-            Add(halt.Trip, halt.Node);
+            Add(route.Halts[k].Trip, route.Halts[k].Node);
+            _visits[Last].Release = route.Halts[k - 1].Release;
         }
 
         return Evaluate(route.Halts[route.Count + 1].Trip, isTrial);

@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using System.Runtime.Intrinsics;
 
 namespace TaskSwarm.Kernel.Routing.Schedules;
 
@@ -26,13 +27,17 @@ internal struct Halt
     /// <summary>The latest start of service that keeps the tail in time.</summary>
     public Instant Latest;
 
+    /// <summary>Where a tour begins: before when it may not leave; see <see cref="RouteSegments.Hold"/>.</summary>
+    public Instant Release;
+
     /// <summary>The free capacity on leaving.</summary>
     public LoadVector Room;
 }
 
 /// <summary>
 /// All heads and tails of a route, and its free capacity. Call <see cref="Begin"/>, <see cref="Add"/> for each stop,
-/// and <see cref="Finish"/>; together they take linear time.
+/// and <see cref="Finish(Trip)"/>; together they take linear time. A route that begins or ends like another is built
+/// faster by <see cref="AddHead"/> and <see cref="Finish(Trip, RouteSegments, int)"/>.
 /// </summary>
 internal class RouteSegments
 {
@@ -51,8 +56,13 @@ internal class RouteSegments
     /// <summary>The time of driving and of service, without turnarounds.</summary>
     public Duration Busy { get; private set; }
 
+    /// <summary>Whether every stop begins in its window. Only then can another route take over some halts.</summary>
+    public bool IsInTime { get; private set; }
+
     private RouteVehicle _vehicle = null!;
-    private bool _isInTime;
+
+    /// <summary>So many stops at the start still have the tails of the route from which they were taken.</summary>
+    private int _takenOver;
 
     public void Begin(RouteVehicle vehicle, int maxStops)
     {
@@ -62,12 +72,32 @@ internal class RouteSegments
         }
 
         _vehicle = vehicle;
-        _isInTime = true;
+        _takenOver = 0;
+        IsInTime = true;
         Count = 0;
         ref Halt start = ref Halts[0];
         start.Node = vehicle.Origin;
         start.Place = vehicle.Origin.At.Node;
         start.Head = HeadSegment.AtStart(vehicle);
+        start.Release = default;
+    }
+
+    /// <summary>Lets the tour that begins at the halt that was added last leave no earlier than a time.</summary>
+    public void Hold(Instant release)
+    {
+        ref Halt halt = ref Halts[Count];
+        halt.Release = release;
+        halt.Head = halt.Head.NotBefore(release);
+    }
+
+    /// <summary>Adds the first stops of another route of the same vehicle, before any others.</summary>
+    public void AddHead(RouteSegments other, int stops)
+    {
+        other.Halts.AsSpan(1, stops).CopyTo(Halts.AsSpan(1));
+        Halts[0].Tail = other.Halts[0].Tail;
+        Count = stops;
+        _takenOver = stops;
+        UpdateHeads(1, stops);
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -83,10 +113,35 @@ internal class RouteSegments
     {
         IsIdle = Count == 0 && _vehicle.Start.InDepot;
         Reach(Count + 1, IsIdle ? default : trip, _vehicle.End);
-        bool fits = SumTours();
-        FindTails();
-        ref Halt end = ref Halts[Count + 1];
-        return IsIdle || (fits && _isInTime && end.Head.Joins(end.Tail) && HasStopsLeft());
+        return Close(Count + 1, TailSegment.AtEnd(_vehicle));
+    }
+
+    /// <summary>Adds a trip to a stop of another route of the same vehicle, and the rest of that route.</summary>
+    /// <returns>Whether the route keeps all rules that segments know.</returns>
+    public bool Finish(Trip trip, RouteSegments other, int halt)
+    {
+        int joint = Count + 1;
+        int more = other.Count + 1 - halt;
+        Reach(joint, trip, other.Halts[halt].Node);
+        other.Halts.AsSpan(halt + 1, more).CopyTo(Halts.AsSpan(joint + 1));
+        Count += more;
+        IsIdle = false;
+        UpdateHeads(joint + 1, Count + 1);
+        return Close(joint, other.Halts[halt].Tail);
+    }
+
+    /// <summary>The last halt of a tour up to which there is room for a load from the tour's start.</summary>
+    /// <returns>The halt before the tour's first if there is none.</returns>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public int LastWithRoomFor(int first, in LoadVector load)
+    {
+        int halt = first;
+        while (halt <= Halts[first].LastOfTour && load.FitsIn(Halts[halt].Room))
+        {
+            halt++;
+        }
+
+        return halt - 1;
     }
 
     /// <summary>The first halt of a tour from which there is room for a load until the tour's end.</summary>
@@ -127,82 +182,116 @@ internal class RouteSegments
         halt.Trip = trip;
         halt.Cost = _vehicle.CostOf(trip);
         halt.Stay = stay;
+        halt.Release = default;
         halt.Head = before.Head.Then(_vehicle, trip, node, stay, out bool isInTime);
-        _isInTime &= isInTime;
+        IsInTime &= isInTime;
+    }
+
+    /// <summary>Times some halts that were taken over, until waiting has taken up the difference.</summary>
+    private void UpdateHeads(int first, int last)
+    {
+        RouteVehicle vehicle = _vehicle;
+        HeadSegment head = Halts[first - 1].Head;
+        foreach (ref Halt halt in Halts.AsSpan(first, last + 1 - first))
+        {
+            head = head.Then(vehicle, halt.Trip, halt.Node, halt.Stay, out bool isInTime);
+            IsInTime &= isInTime;
+            if (head.IsSameAs(halt.Head))
+            {
+                return;
+            }
+
+            halt.Head = head;
+        }
+    }
+
+    /// <summary>Completes the halts, given the tail of one from which on all tails are known.</summary>
+    private bool Close(int halt, TailSegment tail)
+    {
+        bool fits = SumTours();
+        FindTails(halt, tail);
+        ref Halt end = ref Halts[Count + 1];
+        return IsIdle || (fits && IsInTime && end.Head.Joins(end.Tail) && HasStopsLeft());
     }
 
     /// <summary>Sums cost, time, range and load; false if a tour exceeds the range or the capacity.</summary>
     private bool SumTours()
     {
-        RouteVehicle vehicle = _vehicle;
-        Halt[] halts = Halts;
-        Distance range = vehicle.Charges ? new Distance(VehicleSpec.Unlimited) : vehicle.Range;
-        Distance used = vehicle.Used;
-        double cost = vehicle.Start.Driven * vehicle.PerMillimetre;
-        Duration busy = Duration.Zero;
-        LoadVector fromDepot = LoadVector.Zero;
+        DrivingCost = _vehicle.Start.Driven * _vehicle.PerMillimetre;
+        Busy = Duration.Zero;
         bool fits = true;
-        int first = 0;
-        for (int k = 1; k <= Count + 1; k++)
+        for (int first = 0; first <= Count; first = Halts[first].LastOfTour + 1)
         {
-            ref Halt halt = ref halts[k];
+            fits &= SumTour(first);
+            fits &= FindRoom(first);
+        }
+
+        DrivingCost = IsIdle ? 0 : DrivingCost;
+        return fits;
+    }
+
+    /// <summary>Sums the tour that begins at a halt, and leaves its room there; false if it exceeds the range.
+    /// </summary>
+    private bool SumTour(int first)
+    {
+        double cost = 0;
+        long length = 0;
+        long busy = 0;
+        Vector256<long> fromDepot = Vector256<long>.Zero;
+        int last = first;
+        foreach (ref Halt halt in Halts.AsSpan(first + 1, Count + 1 - first))
+        {
             cost += halt.Cost;
-            used += halt.Trip.Distance;
-            busy += halt.Trip.Duration;
-            if (!halt.Node.EndsTour)
+            length += halt.Trip.Millimetres;
+            busy += halt.Trip.Micros;
+            if (halt.Node.EndsTour)
             {
-                busy += halt.Stay;
-                fromDepot += halt.Node.FromDepot;
-                continue;
+                break;
             }
 
-            halts[first].LastOfTour = k - 1;
-            halts[first].SpareRange = range - used;
-            fits &= FindRoom(first, k - 1, fromDepot) && used <= range;
-            cost += vehicle.Spec.FixedCost;
-            used = Distance.Zero;
-            fromDepot = LoadVector.Zero;
-            first = k;
+            busy += halt.Stay.Micros;
+            fromDepot += halt.Node.FromDepot.Lanes;
+            last++;
         }
 
-        DrivingCost = IsIdle ? 0 : cost;
-        Busy = busy;
-        return fits;
+        RouteVehicle vehicle = _vehicle;
+        DrivingCost += cost + vehicle.Spec.FixedCost;
+        Busy += new Duration(busy);
+        LoadVector loaded = first > 0 || vehicle.Start.InDepot ? LoadVector.Of(fromDepot) : LoadVector.Zero;
+        Distance range = vehicle.Charges ? new Distance(VehicleSpec.Unlimited) : vehicle.Range;
+        ref Halt start = ref Halts[first];
+        start.LastOfTour = last;
+        start.Room = vehicle.Spec.Capacity - loaded - (first == 0 ? vehicle.Start.Load : LoadVector.Zero);
+        start.SpareRange = range - new Distance(length) - (first == 0 ? vehicle.Used : Distance.Zero);
+        return start.SpareRange >= Distance.Zero;
     }
 
-    private bool FindRoom(int first, int last, in LoadVector fromDepot)
+    private bool FindRoom(int first)
     {
-        LoadVector room = _vehicle.Spec.Capacity;
-        if (first == 0)
+        Vector256<long> room = Halts[first].Room.Lanes;
+        Vector256<long> signs = room;
+        foreach (ref Halt halt in Halts.AsSpan(first + 1, Halts[first].LastOfTour - first))
         {
-            room -= _vehicle.Start.Load;
+            room -= halt.Node.Change.Lanes;
+            halt.Room = LoadVector.Of(room);
+            signs |= room;
         }
 
-        if (first > 0 || _vehicle.Start.InDepot)
-        {
-            room -= fromDepot;
-        }
-
-        bool fits = room.IsNonNegative;
-        Halts[first].Room = room;
-        foreach (ref Halt halt in Halts.AsSpan(first + 1, last - first))
-        {
-            room -= halt.Node.Change;
-            halt.Room = room;
-            fits &= room.IsNonNegative;
-        }
-
-        return fits;
+        return signs.ExtractMostSignificantBits() == 0;
     }
 
-    private void FindTails()
+    private void FindTails(int last, TailSegment tail)
     {
         RouteVehicle vehicle = _vehicle;
         Halt[] halts = Halts;
-        var tail = TailSegment.AtEnd(vehicle);
-        for (int k = Count + 1; k > 0; k--)
+        for (int k = last; k > 0; k--)
         {
             ref Halt halt = ref halts[k];
+            if (k <= _takenOver && tail.IsSameAs(halt.Tail))
+            {
+                return;
+            }
+
             halt.Tail = tail;
             halt.Latest = tail.LatestBegin(halt.Node, halt.Stay);
             Duration trip = vehicle.HasTripsByHour ? LatestTripTo(k) : halt.Trip.Duration;

@@ -33,7 +33,8 @@ internal class RouteVehicle
         PerDrivingMicro = HasRoads ? (spec.Duty?.CostPerDrivingSecond ?? 0) / 1e6 : 0;
         PerWorkingMicro = (spec.Duty?.CostPerSecond ?? 0) / 1e6;
         HasMaxStops = spec.Duty?.MaxStops < int.MaxValue;
-        HasWorkingTimeRules = spec.Duty is { } duty && duty != WithoutWorkingTime(duty);
+        PerResponseMicro = spec.CostPerResponseSecond / 1e6;
+        HasWorkingTimeRules = PerResponseMicro > 0 || (spec.Duty is { } duty && duty != WithoutWorkingTime(duty));
 
         // By the hour, a trip after the break does not take as long as the one before it, which segments assume.
         if (spec.Duty?.Breaks is [{ DurationMicros: > 0 } only] && start is { InDepot: true, Duty: null }
@@ -68,8 +69,10 @@ internal class RouteVehicle
 
     public double PerWorkingMicro { get; }
 
-    /// <summary>Whether a travel model times its trips. Set-up times, open ends, chargers and a price of driving time
-    /// need one; without it, trips are straight lines.</summary>
+    public double PerResponseMicro { get; }
+
+    /// <summary>Whether a travel model times its trips. Open ends, chargers and a price of driving time need one;
+    /// without it, trips are straight lines.</summary>
     public bool HasRoads => Spec.Roads is not null;
 
     public bool IsOpenEnded => HasRoads && Spec.IsOpenEnded;
@@ -90,13 +93,13 @@ internal class RouteVehicle
     /// <summary>Whether its trips follow from their ends alone, without chargers and rush hours.</summary>
     public bool HasFixedTrips => !Charges && Spec.Roads is not { DependsOnTime: true };
 
-    /// <summary>Whether its working time has a cost or a limit.</summary>
+    /// <summary>Whether its working time has a cost or a limit, or the times of its stops have a cost.</summary>
     public bool HasWorkingTimeRules { get; }
 
     /// <summary>Whether segments know all rules and costs of its driver.</summary>
     public bool SegmentsKnowDuty => !HasWorkingTimeRules && (HasOneBreak || Spec.Duty?.Breaks is null);
 
-    public Node NodeOf(Stop stop) => new(stop, Locate(Spec, stop.Place), hasSetup: HasRoads);
+    public Node NodeOf(Stop stop) => new(stop, Locate(Spec, stop.Place));
 
     /// <summary>The place of a node as the vehicle's travel model knows it.</summary>
     public virtual Waypoint WaypointOf(Node node) => node.At;
@@ -114,6 +117,13 @@ internal class RouteVehicle
     /// <summary>The cost of a trip's length and of its driving time.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public double CostOf(Trip trip) => (PerMillimetre * trip.Millimetres) + (PerDrivingMicro * trip.Micros);
+
+    /// <summary>What the wait of a node's request costs if its service ends at a time; nothing if it goes on there.
+    /// </summary>
+    public double CostOfResponse(Node node, Instant end) =>
+        node.Stop.Kind is StopKind.Delivery or StopKind.DropOff or StopKind.Collection
+            ? PerResponseMicro * Math.Max(0, end.Micros - node.Stop.Request.ReleaseMicros)
+            : 0;
 
     /// <summary>This names the other rules, so that a new one goes to the evaluator without a change here.</summary>
     private static DutyRules WithoutWorkingTime(DutyRules duty) => new()

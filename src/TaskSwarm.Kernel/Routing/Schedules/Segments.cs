@@ -19,6 +19,14 @@ internal readonly record struct HeadSegment(Instant Leave, Instant LeaveRested)
         vehicle.StartTime,
         vehicle.HasOneBreak ? Instant.Max(vehicle.StartTime, vehicle.Break.EndBeforeShift) : vehicle.StartTime);
 
+    /// <summary>This segment with a wait until a time.</summary>
+    public HeadSegment NotBefore(Instant time) => new(Instant.Max(Leave, time), Instant.Max(LeaveRested, time));
+
+    /// <summary>Equality in a form that the compiler inlines.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public bool IsSameAs(in HeadSegment other) =>
+        Leave.Micros == other.Leave.Micros && LeaveRested.Micros == other.LeaveRested.Micros;
+
     /// <summary>This segment, a trip, and a stay at a node.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public HeadSegment Then(RouteVehicle vehicle, Trip trip, Node node, Duration stay, out bool isInTime)
@@ -61,6 +69,11 @@ internal readonly record struct TailSegment(Instant LatestLeave, Instant LatestR
         Instant beforeBreak = vehicle.Break.LatestReturn(end, vehicle.Spec.Duty!.TakesAllBreaks);
         return new TailSegment(Instant.Min(end, beforeBreak), end);
     }
+
+    /// <inheritdoc cref="HeadSegment.IsSameAs"/>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public bool IsSameAs(in TailSegment other) =>
+        LatestLeave.Micros == other.LatestLeave.Micros && LatestRested.Micros == other.LatestRested.Micros;
 
     /// <summary>The latest start of a stay at a node that this segment follows, for a rested driver.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]

@@ -127,6 +127,7 @@ internal sealed partial class Driver
     {
         _mode = mode;
         _isAtEnd = false;
+        ForgetAdvice();
         long now = context.Now.Micros;
         long afterBreak = Rule?.Departure(_clock, now) ?? now;
         Trip trip = rest ?? TripOnThisDay(from, to, afterBreak);
@@ -187,8 +188,8 @@ internal sealed partial class Driver
             return RouteSteps.EndOfService(stop, _odometer.Arrival);
         }
 
-        // It has to drive on to a stop that it skips, but it can turn at once on its way home.
-        return Current is null ? now : _odometer.Arrival;
+        // It has to drive on to a stop that it skips or a point at which it turns, but not to its depot.
+        return _mode == Mode.Retreating ? now : _odometer.Arrival;
     }
 
     private void StopHere(AgentContext context)
@@ -237,9 +238,14 @@ internal sealed partial class Driver
 
         EndLeg(context);
         _clock = Route.Start.Duty?.Clock ?? _clock;
-        context.Emit(new TourEnded(_odometer.Driven));
         _mode = Mode.Idle;
         _isAtEnd = !Route.Start.InDepot;
+        EndTour(context);
+    }
+
+    private void EndTour(AgentContext context)
+    {
+        context.Emit(new TourEnded(_odometer.Driven));
         cargo.TakenBack = LoadVector.Zero;
         foreach (int id in cargo.Aboard.Where(id => plan.Requests[id].IsReturn).ToArray())
         {

@@ -73,6 +73,16 @@ internal sealed partial class Driver
         _mode = Mode.Serving;
         _began = context.Now.Micros;
         Rule?.Serve(ref _clock, null, _began, stop.ServiceMicros);
+        TakeOver(context, stop);
+        if (!SleepsUntil(context, _began + stop.ServiceMicros))
+        {
+            EndService(context);
+        }
+    }
+
+    /// <summary>Begins the request of a stop if this is its first, and takes its load aboard.</summary>
+    private void TakeOver(AgentContext context, Stop stop)
+    {
         if (stop.Kind is StopKind.Pickup or StopKind.Collection)
         {
             cargo.Start(context, stop.Request.Id);
@@ -82,11 +92,6 @@ internal sealed partial class Driver
         {
             cargo.Load(context, stop.Request.Id, stop.Place);
             SendStatus(context);
-        }
-
-        if (!SleepsUntil(context, _began + stop.ServiceMicros))
-        {
-            EndService(context);
         }
     }
 
@@ -101,6 +106,12 @@ internal sealed partial class Driver
             return;
         }
 
+        ReportService(context, stop);
+        cargo.Carried = Route.Start.Load;
+    }
+
+    private void ReportService(AgentContext context, Stop stop)
+    {
         TransportRequest asked = plan.Requests[stop.Request.Id];
         ServiceSite? site = SiteAsked(asked, stop);
         long late = site is null ? 0 : Math.Max(0, _began - site.Window.Due);
@@ -111,8 +122,6 @@ internal sealed partial class Driver
             cargo.Deliver(context, asked.Id);
             cargo.TakenBack += asked.TakenBack;
         }
-
-        cargo.Carried = Route.Start.Load;
     }
 
     /// <summary>The site of a stop as the customer gave it, since the route may have extended its window. Null for a

@@ -15,8 +15,8 @@ namespace TaskSwarm.Logistics.Agents;
 /// </summary>
 /// <remarks>The route never contains the stop that the vehicle has set out for: it starts where and when the vehicle
 /// will be free again, so that bids are for what can still change. Each step here therefore moves the route's start.
-/// The class has four files, which share that state: this one for departures, and one each for legs, stops and breaks.
-/// </remarks>
+/// Its files share that state: this one for departures, and one each for legs, stops, breaks, turns, holds and the
+/// past.</remarks>
 internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bidder, Cargo cargo)
 {
     private readonly VehicleSpec _spec = plan.Fleet[index];
@@ -59,6 +59,12 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
         /// <summary>On the way home after it has lost its last stop. Its route starts where it is, so that it can turn
         /// again.</summary>
         Retreating,
+
+        /// <summary>On the way to the point at which it turns for a new request.</summary>
+        Turning,
+
+        /// <summary>In the part of the day that is done already.</summary>
+        Recalling,
     }
 
     public RouteSteps Steps { get; } = new(plan.Fleet[index], bidder.Route);
@@ -122,6 +128,12 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
         }
 
         _wakeAt = null;
+        if (IsRecalling)
+        {
+            Recall(context);
+            return;
+        }
+
         if (!IsIdle && _odometer.IsMoving && NextPause < _odometer.Arrival)
         {
             PullOver(context);
@@ -138,6 +150,10 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
                 break;
             case Mode.Serving:
                 EndService(context);
+                break;
+            case Mode.Turning:
+                EndLeg(context);
+                LeaveStop();
                 break;
             case Mode.Returning or Mode.Retreating:
                 ArriveHome(context);
@@ -213,6 +229,13 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
             return false;
         }
 
+        // A vehicle without further tours may be needed where it is.
+        if (Route.Count == 0 && AwaitsAdvice(context))
+        {
+            return false;
+        }
+
+        AdvanceTo(context.Now.Micros);
         if (Route.NextCharge is null)
         {
             DriveHome(context);
@@ -228,7 +251,7 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
     /// <summary>Sets out for the next stop, or drops stops that it cannot serve; false if it has to wait.</summary>
     private bool TryLeaveForStop(AgentContext context)
     {
-        if (SleepsUntil(context, DepartureAt(context.Now.Micros)))
+        if (SleepsUntil(context, DepartureAt(context.Now.Micros)) || (Route.Start.InDepot && AwaitsAdvice(context)))
         {
             return false;
         }
@@ -310,7 +333,7 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
     {
         if (Route.Start.InDepot)
         {
-            LeaveDepot(context);
+            BeginTour(context, StopsOfTour.Where(s => s.Kind == StopKind.DropOff).Select(s => s.Request.Id));
         }
 
         Stop stop = NextStop;
@@ -337,14 +360,14 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
     }
 
     /// <summary>Loads all depot deliveries of the tour: from here on they cannot be reassigned.</summary>
-    private void LeaveDepot(AgentContext context)
+    private void BeginTour(AgentContext context, IEnumerable<int> loads)
     {
         context.Emit(new TourBegan());
         _odometer.BeginTour();
-        foreach (Stop stop in StopsOfTour.Where(s => s.Kind == StopKind.DropOff))
+        foreach (int request in loads)
         {
-            cargo.Load(context, stop.Request.Id, _spec.Depot);
-            cargo.Start(context, stop.Request.Id);
+            cargo.Load(context, request, _spec.Depot);
+            cargo.Start(context, request);
         }
     }
 

@@ -3,9 +3,9 @@ using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Logistics.Audits;
+using TaskSwarm.Logistics.Futures;
 using TaskSwarm.Logistics.Reauction;
 
 namespace TaskSwarm.Logistics.Agents;
@@ -142,7 +142,7 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
     {
         int id = task.Id.Number;
         int? planned = _plan.Kept?.HolderOf(id);
-        bool isDecided = _plan.Kept?.IsAsIs == true || (planned is not null && context.Now == SimTime.Zero);
+        bool isDecided = _plan.Kept?.IsAsIs == true || (planned is not null && context.Now.Micros <= _plan.NowMicros);
         if (!isDecided)
         {
             _waiting.Enqueue(id);
@@ -348,6 +348,9 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
             case VehicleRepaired repaired:
                 OnRepaired(context, FleetDirectory.IndexOf(sender), repaired);
                 break;
+            case ReadyToLeave:
+                OnReadyToLeave(context, FleetDirectory.IndexOf(sender));
+                break;
             default:
                 base.OnOtherMessage(context, sender, message);
                 break;
@@ -355,6 +358,14 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
     }
 
     protected override void OnHeard(AgentContext context, AgentId sender) => _fleet.Hear(sender);
+
+    private void OnReadyToLeave(AgentContext context, int vehicle)
+    {
+        if (_session is FuturesSession futures && futures.Hear(context, vehicle))
+        {
+            Note(AllocationChange.Back);
+        }
+    }
 
     /// <summary>A vehicle that is back and holds no request has time for those that nobody has taken.</summary>
     private void OnStatus(AgentContext context, int vehicle, VehicleStatus status)

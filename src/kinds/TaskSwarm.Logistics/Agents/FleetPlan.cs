@@ -6,6 +6,7 @@ using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Logistics.Days;
 using TaskSwarm.Logistics.Districts;
+using TaskSwarm.Logistics.Futures;
 using TaskSwarm.Logistics.Plans;
 using TaskSwarm.Logistics.Reauction;
 using TaskSwarm.Logistics.Routing;
@@ -16,8 +17,6 @@ namespace TaskSwarm.Logistics.Agents;
 /// <summary>The scenario in the form that agents use. Immutable and shared.</summary>
 internal sealed record FleetPlan
 {
-    private const long LeastTransferMicros = 60_000_000;
-
     /// <summary>The vehicles; the index is the vehicle's number.</summary>
     public required IReadOnlyList<VehicleSpec> Fleet { get; init; }
 
@@ -80,6 +79,15 @@ internal sealed record FleetPlan
 
     /// <summary>The plan that the run starts from; null for none.</summary>
     public KeptPlan? Kept { get; init; }
+
+    /// <summary>Until when the day is only recalled from that plan, microseconds; 0 if it is not.</summary>
+    public long NowMicros => Kept?.Past?.Now ?? 0;
+
+    /// <summary>What the dispatcher expects of the orders to come; null if it draws no futures.</summary>
+    public Outlook? Outlook { get; init; }
+
+    /// <summary>The time to move any number of loads out of a broken-down vehicle, microseconds.</summary>
+    public long HandoverMicros { get; init; }
 
     /// <summary>What drivers meet and no plan knows; null if all goes as planned.</summary>
     public DrawnDay? Day { get; init; }
@@ -172,7 +180,7 @@ internal sealed record FleetPlan
             : request with { Pickup = pickup };
     }
 
-    private static ServiceSite? PickupOf(TaskSpec task, TransportRequest request)
+    private ServiceSite? PickupOf(TaskSpec task, TransportRequest request)
     {
         if (task.Locations.Count < 2)
         {
@@ -182,12 +190,6 @@ internal sealed record FleetPlan
         Vec3 place = task.Locations[0];
         return request.Pickup is not null && request.Pickup.Place == place
             ? request.Pickup
-            : new ServiceSite(place, TimeWindow.Always, TransferMicros(request));
+            : new ServiceSite(place, TimeWindow.Always, ServiceMicros: 0) { SetupMicros = HandoverMicros };
     }
-
-    /// <summary>Taking a load out of a broken-down vehicle lasts as long as its pickup. Where that takes no time, as in
-    /// a depot, it lasts as long as its delivery, and at least a minute.</summary>
-    private static long TransferMicros(TransportRequest request) => request.Pickup is { ServiceMicros: > 0 } pickup
-        ? pickup.ServiceMicros
-        : Math.Max(LeastTransferMicros, request.Delivery.ServiceMicros);
 }

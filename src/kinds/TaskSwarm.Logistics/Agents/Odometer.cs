@@ -91,5 +91,6 @@ internal sealed class Odometer(Vec3 depot, VehicleSpec? vehicle = null)
     private (Vec3 At, double Done)? OnStreet(long now) => vehicle?.Roads is null || now <= Leg.DepartMicros ? null
         : StreetTravel.WayOf(vehicle, Leg.From, Leg.To, Leg.Millimetres)?.After(ShareAt(now));
 
-    private double ShareAt(long now) => (double)(now - Leg.DepartMicros) / Duration;
+    /// <summary>The part of the leg's time that has passed.</summary>
+    public double ShareAt(long now) => (double)(now - Leg.DepartMicros) / Duration;
 }

@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Routing;
@@ -8,13 +9,17 @@ using TaskSwarm.Routing;
 
 namespace TaskSwarm.Logistics.Agents;
 
-/// <summary>A vehicle's bids and awards in the contract net: it bids the marginal cost of the best insertion.</summary>
-internal sealed class RouteBids(VehicleSpec spec, VehicleBidder bidder, IReadOnlyList<string> skills)
+/// <summary>A vehicle's bids and awards in the contract net: it bids the marginal cost of the best way to serve a
+/// request. During the day, that may be a further tour, or a turn before the end of its leg.</summary>
+internal sealed class RouteBids(FleetPlan plan, VehicleSpec spec, VehicleBidder bidder, Driver driver)
 {
+    /// <summary>Prices that differ by the cost of so many millimetres are equal but for rounding.</summary>
+    private const long RoundedMillimetres = 10;
+
     private Route Route => bidder.Route;
 
     /// <summary>The answer to a call, whose terms may ask for additional tours or the places of others.</summary>
-    public BidDecision For(TransportRequest request, IMessage? terms)
+    public BidDecision For(TransportRequest request, IMessage? terms, long now)
     {
         if (bidder.Kept?.Bars(spec.Name, request.Id) == true)
         {
@@ -23,34 +28,33 @@ internal sealed class RouteBids(VehicleSpec spec, VehicleBidder bidder, IReadOnl
 
         if (!request.Load.FitsIn(spec.Capacity))
         {
-            return BidDecision.Refuse("too small", RouteShortfall.Of(Route, request, skills));
+            return BidDecision.Refuse("too small", RouteShortfall.Of(Route, request, plan.Skills));
         }
 
-        Insertion insertion = Route.BestInsertion(request);
-        if (insertion.IsFeasible)
-        {
-            Route with = Route.Copy();
-            with.Insert(request, insertion);
-            return Propose(insertion.Cost, request, with);
-        }
-
-        Route? changed = terms switch
+        Option? best = Cheapest(request, now);
+        Route? changed = best is not null ? null : terms switch
         {
             AdditionalTours => Route.WithTourFor(request),
             PlacesOfOthers => WithRoomFor(request),
             _ => null,
         };
-        return changed is not null
-            ? Propose(changed.Cost - Route.Cost, request, changed)
-            : RouteShortfall.Refuse(Route, request, skills);
+        best ??= changed is null ? null : OptionOf(Route, changed);
+        return best is null ? RouteShortfall.Refuse(Route, request, plan.Skills) : Propose(best, request, now);
     }
 
-    /// <summary>Adds an awarded request to the route, in another tour or in place of others if need be.</summary>
+    /// <summary>Adds an awarded request to the route as it would bid now, or in place of others if need be.</summary>
     /// <returns>The less important requests that gave way; null if there is no room.</returns>
-    public int[]? Take(TransportRequest request)
+    public int[]? Take(AgentContext context, TransportRequest request)
     {
-        if (bidder.TryTake(request))
+        if (Cheapest(request, context.Now.Micros) is { } best)
         {
+            if (best.Turn is { } turn)
+            {
+                driver.Take(context, turn);
+            }
+
+            Route.Reset(Route.Start, best.After.Stops);
+            bidder.NextVersion();
             return [];
         }
 
@@ -69,24 +73,71 @@ internal sealed class RouteBids(VehicleSpec spec, VehicleBidder bidder, IReadOnl
     private Route? WithRoomFor(TransportRequest request) =>
         Route.WithTourFor(request) ?? Route.InPlaceOfOthers(request, id => bidder.IsOpen(id) && !bidder.IsPinned(id));
 
-    /// <summary>A bid with its effect on distance, load and times, for explanations of the award.</summary>
-    private BidDecision Propose(long cost, TransportRequest request, Route with)
+    private Option? Cheapest(TransportRequest request, long now)
     {
+        bool isDay = now >= plan.PlanningEndMicros;
+        Option? ahead = CheapestOn(Route, request, addsTours: isDay);
+        if (!isDay || driver.TurnFrom(now) is not { } turn
+            || CheapestOn(turn.Route, request, addsTours: true) is not { } turning
+            || turn.IsNeedlessFor(turning.After.Stops))
+        {
+            return ahead;
+        }
+
+        // At the same price, a stop on the way is served first.
+        long rounding = RoundedMillimetres * spec.CostPerMillimetre;
+        return ahead is null || turning.Price <= ahead.Price + rounding ? turning with { Turn = turn } : ahead;
+    }
+
+    private Option? CheapestOn(Route route, TransportRequest request, bool addsTours)
+    {
+        Option? within = null;
+        Insertion at = route.BestInsertion(request);
+        if (at.IsFeasible)
+        {
+            Route longer = route.Copy();
+            longer.Insert(request, at);
+            within = OptionOf(route, longer);
+        }
+
+        // A further tour takes long to find, and costs at least the fixed cost.
+        bool mayBeCheaper = addsTours && !route.IsIdle && (within is null || within.Price > spec.FixedCost);
+        Option? further = mayBeCheaper && route.WithTourFor(request) is { } more ? OptionOf(route, more) : null;
+        return within is null || further?.Price < within.Price ? further : within;
+    }
+
+    private Option OptionOf(Route before, Route after) => new(
+        before, after, after.Cost - before.Cost + bidder.SurchargeOn(after) - bidder.SurchargeOn(before));
+
+    /// <summary>A bid with its effect on distance, load and times, for explanations of the award.</summary>
+    private BidDecision Propose(Option option, TransportRequest request, long now)
+    {
+        Route with = option.After;
         int first = with.IndexOf(request.Id);
         int last = Math.Max(first, with.IndexOf(request.Id, first + 1));
+        long end = with.BeginOf(last) + with.Stops[last].ServiceMicros;
         double load = with.InitialLoad.ShareOf(spec.Capacity);
         for (int stop = 0; stop < with.Count; stop++)
         {
             load = Math.Max(load, with.LoadAfter(stop).ShareOf(spec.Capacity));
         }
 
-        long surcharge = bidder.SurchargeOn(with) - bidder.SurchargeOn(Route);
-        return BidDecision.Propose((cost + surcharge) / PlanTerms.Unit, new BidTerms
+        // The makespan is no sum, so each bids its own end (the MiniMax rule; Lagoudakis et al. 2005).
+        double makespan = plan.Terms.Makespan * (with.ReturnTime - now) / 1e6;
+        double tieBreak = now >= plan.PlanningEndMicros ? PlanTerms.TieBreakPerMicro * (end - now) : 0;
+        return BidDecision.Propose((option.Price + makespan + tieBreak) / PlanTerms.Unit, new BidTerms
         {
-            Metres = (with.Length - Route.Length) / 1e3,
+            Metres = (with.Length - option.Before.Length) / 1e3,
             Load = load,
             Start = new SimTime(with.BeginOf(first)),
-            End = new SimTime(with.BeginOf(last) + with.Stops[last].ServiceMicros),
+            End = new SimTime(end),
         });
+    }
+
+    /// <summary>A way to serve a request: the route without and with it, and what it adds to the price.</summary>
+    private sealed record Option(Route Before, Route After, long Price)
+    {
+        /// <summary>Null if the vehicle finishes its leg first.</summary>
+        public Turn? Turn { get; init; }
     }
 }

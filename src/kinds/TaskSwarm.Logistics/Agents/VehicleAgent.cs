@@ -8,6 +8,8 @@ using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Logistics.Forks;
+using TaskSwarm.Logistics.Futures;
+using TaskSwarm.Logistics.Plans;
 using TaskSwarm.Logistics.Reauction;
 
 namespace TaskSwarm.Logistics.Agents;
@@ -21,6 +23,9 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IIn
 {
     /// <summary>An open round is abandoned after this many reply times.</summary>
     private const int LapseFactor = 12;
+
+    /// <summary>A route is reported from a turn so many reply times ahead, by when the plan for it has come.</summary>
+    private const int RepliesBeforeTurn = 8;
 
     /// <summary>A vehicle waits in its depot for further calls at most so many reply times.</summary>
     private const int MaxCallsAwaited = 20;
@@ -40,6 +45,9 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IIn
     private long _lastFix;
     private long _roundOpened;
 
+    /// <summary>The time from which the turn was sought that the last report of the route starts with.</summary>
+    private long? _turnReported;
+
     public VehicleAgent(FleetPlan plan, int index)
     {
         _plan = plan;
@@ -47,8 +55,8 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IIn
         _participant = new ContractNetParticipant(plan.ContractNet, this);
         _cargo = new Cargo(_participant);
         _bidder = new VehicleBidder(_spec) { Aboard = _cargo.Aboard, Kept = plan.Kept };
-        _bids = new RouteBids(_spec, _bidder, plan.Skills);
         _driver = new Driver(plan, index, _bidder, _cargo);
+        _bids = new RouteBids(plan, _spec, _bidder, _driver);
         _recovery = new Recovery(plan, _spec, _bidder, _cargo, _driver);
         _link = new DispatcherLink(plan);
         Refit = new RouteRefit(plan, index, _bidder, _cargo, _driver);
@@ -80,10 +88,22 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IIn
     public override void OnStart(AgentContext context)
     {
         _participant.Register(context, _plan.Dispatcher);
-        if (context.Now.Micros == 0 && _plan.Kept?.Routes[FleetDirectory.IndexOf(context.Self)] is [_, ..] stops)
+        if (context.Now.Micros > 0 || _plan.Kept is not { } kept)
         {
-            _bidder.Route.Reset(_bidder.Route.Start, stops);
+            return;
+        }
+
+        int index = FleetDirectory.IndexOf(context.Self);
+        VehiclePast? past = kept.Past?.Vehicles[index];
+        if (past is not null || kept.Routes[index].Length > 0)
+        {
+            _bidder.Route.Reset(past?.Start ?? _bidder.Route.Start, kept.Routes[index]);
             _bidder.DropLate(isCommitted: _ => true);
+        }
+
+        if (past is { Steps.Count: > 0 })
+        {
+            _driver.Recall(context);
         }
     }
 
@@ -94,6 +114,9 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IIn
         {
             case RoundCall call:
                 AnswerCall(context, sender, call);
+                break;
+            case DepartureAdvice advice:
+                _driver.Hear(advice, context.Now.Micros);
                 break;
             case ResumeTour resume:
                 _recovery.Resume(context, resume);
@@ -231,7 +254,7 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IIn
             _bidder.NextVersion();
         }
 
-        return _bids.For(wanted, call.Terms);
+        return _bids.For(wanted, call.Terms, context.Now.Micros);
     }
 
     public double? Quote(AgentContext context, CallForProposals call) =>
@@ -253,6 +276,11 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IIn
             return false;
         }
 
+        if (_driver.IsRecalling)
+        {
+            return true; // Only the kept plan awards anything before then.
+        }
+
         if (_bidder.Has(id) || _cargo.Aboard.Contains(id) || (_driver.IsFetching(id) && _driver.Goal is not null))
         {
             return true; // Agreed in a re-auction: the award only confirms it.
@@ -264,7 +292,7 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IIn
         }
 
         _driver.AdvanceTo(context.Now.Micros);
-        int[]? displaced = _bids.Take(_plan.RequestOf(held.Task));
+        int[]? displaced = _bids.Take(context, _plan.RequestOf(held.Task));
         _cargo.Fail(context, displaced ?? [], new(ReasonCode.NotPlanned, "it gives way to a more important one"));
         if (held.Terms is MoreCalls more)
         {
@@ -343,7 +371,9 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IIn
             _bidder.IsClosed = IsClosedTo(call, now);
         }
 
-        if (_bidder.Answer(call, context.Stream(StreamPurposes.Market), _plan) is { } answer)
+        Route? turning = call is ReportRoute && wasOpen == 0 ? TurningRoute(now) : null;
+        RoundCall own = call is FollowRoute follow ? TurnFor(context, follow) : call;
+        if (_bidder.Answer(own, context.Stream(StreamPurposes.Market), _plan, turning) is { } answer)
         {
             context.Send(dispatcher, answer);
         }
@@ -354,9 +384,40 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IIn
         }
     }
 
+    /// <summary>The route that a central plan may change more of, since it starts at a turn; null if there is none.
+    /// </summary>
+    private Route? TurningRoute(long now)
+    {
+        long from = now + (RepliesBeforeTurn * ReplyMicros);
+        Turn? turn = _driver.TurnFrom(from);
+        _turnReported = turn is null ? null : from;
+        return turn?.Route;
+    }
+
+    /// <summary>Takes the reported turn if a new route needs it, or else leaves out what the vehicle is heading for.
+    /// </summary>
+    /// <returns>The call for the route as it is then.</returns>
+    private FollowRoute TurnFor(AgentContext context, FollowRoute follow)
+    {
+        Turn? turn = _turnReported >= context.Now.Micros ? _driver.TurnFrom(_turnReported.Value) : null;
+        _turnReported = null;
+        if (turn is null || !CentralRoutePlanner.IsSame(turn.Route.Stops, follow.Before))
+        {
+            return follow;
+        }
+
+        if (turn.IsNeedlessFor(follow.Stops))
+        {
+            return follow with { Before = [.. Stops], Stops = [.. follow.Stops.Skip(turn.IsHomeward ? 0 : 1)] };
+        }
+
+        _driver.Take(context, turn);
+        return follow;
+    }
+
     /// <summary>Whether the vehicle refuses negotiations: it is broken down, retired or about to leave.</summary>
     private bool IsClosed(long now) => _recovery.AwaitsClearance || _isRetired
-        || (_driver.IsIdle && _bidder.Route.Count > 0 && _driver.DepartureAt(now) - now < ClosingMicros);
+        || (_driver.IsIdle && _bidder.Route.Count > 0 && _driver.LeavesAt(now) - now < ClosingMicros);
 
     /// <summary>Central planning also excludes a vehicle that is about to finish its current stop; after reporting its
     /// route a vehicle waits for the result.</summary>
@@ -377,7 +438,7 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IIn
             _bidder.AbandonRound();
         }
 
-        if (now >= _plan.PlanningEndMicros)
+        if (now >= _plan.PlanningEndMicros && !_driver.IsRecalling)
         {
             // The stop that the vehicle is driving to is no longer in its route.
             IEnumerable<int> awarded = _cargo.Awarded.Where(id => id != _driver.Goal?.Request.Id);

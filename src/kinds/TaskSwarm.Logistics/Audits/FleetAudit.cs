@@ -32,12 +32,17 @@ internal sealed class FleetAudit(FleetPlan plan, IReadOnlyList<Fault> faults) : 
     private const string Breaks = "breaks";
 
     private readonly SortedDictionary<int, Day> _days = [];
-    private long _changed;
+
+    /// <summary>What happened before the last fork had other rules, and what a kept plan reports as done had none.
+    /// </summary>
+    private long _changed = plan.NowMicros;
     private long _millimetres;
     private double _cost;
     private bool _isRepriced;
 
     public override IReadOnlyList<string> Rules => [Travel, Range, Shifts, Breaks];
+
+    private string ChangeInWords => _changed == plan.NowMicros ? "the day so far" : "the fork";
 
     public override void OnScenarioChanged(SimTime at) => _changed = at.Micros;
 
@@ -124,7 +129,7 @@ internal sealed class FleetAudit(FleetPlan plan, IReadOnlyList<Fault> faults) : 
     private void Leave(VehicleSpec van, Day day, SimTime at)
     {
         long now = at.Micros;
-        if (now + Slack < van.Shift.Ready)
+        if (now + Slack < van.Shift.Ready && now > plan.NowMicros)
         {
             Find(Shifts, van.Name, $"leaves {Span(van.Shift.Ready - now)} before its shift", at);
         }
@@ -180,7 +185,7 @@ internal sealed class FleetAudit(FleetPlan plan, IReadOnlyList<Fault> faults) : 
         day.Place = leg.To;
         day.Used += leg.Millimetres;
         day.Driving += driving;
-        if (day.Used - van.RangeMillimetres is var beyond and > SlackMillimetres)
+        if (day.Used - van.RangeMillimetres is var beyond and > SlackMillimetres && now > plan.NowMicros)
         {
             Find(Range, van.Name, Invariant($"drives {beyond / 1e6:0.###} km beyond its range"), record.Time);
             day.Used = van.RangeMillimetres;
@@ -200,7 +205,7 @@ internal sealed class FleetAudit(FleetPlan plan, IReadOnlyList<Fault> faults) : 
         (string verb, long done, long limit) = day.Stretch.Driving > rule.Driving + Slack
             ? ("drives", day.Stretch.Driving, rule.Driving)
             : ("works", until - day.Stretch.Since, rule.Work);
-        if (done > limit + Slack)
+        if (done > limit + Slack && from >= plan.NowMicros)
         {
             Find(Breaks, van.Name, $"{verb} {Span(done - limit)} too long without a break", new SimTime(until));
             day.Stretch = default;
@@ -297,7 +302,7 @@ internal sealed class FleetAudit(FleetPlan plan, IReadOnlyList<Fault> faults) : 
 
     private IEnumerable<AuditFinding> Overruns(VehicleSpec van, Day day)
     {
-        string? delay = day.Delay ?? (day.Since < _changed ? "the fork" : null);
+        string? delay = day.Delay ?? (day.Since < _changed ? ChangeInWords : null);
         AuditFinding Overrun(string rule, string text, long at) => new(
             rule, van.Name, delay is null ? text : $"{text}, after {delay}", new SimTime(at), delay is not null);
 
@@ -326,7 +331,7 @@ internal sealed class FleetAudit(FleetPlan plan, IReadOnlyList<Fault> faults) : 
 
             // Two breaks before the first tour cannot share their time.
             rests[0] = found == 0 ? (Math.Max(rests[0].From, opens) + length, rests[0].Until) : rests[0];
-            if (found < 0)
+            if (found < 0 && closes >= plan.NowMicros)
             {
                 yield return Overrun(Breaks, $"has not begun its break of {Span(length)} in its window", closes);
             }

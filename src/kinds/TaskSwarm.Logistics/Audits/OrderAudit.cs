@@ -36,7 +36,7 @@ internal sealed class OrderAudit(FleetPlan plan, LoadUnits units) : RunAudit
 
     /// <summary>The greatest excess of each tour, by its vehicle and departure.</summary>
     private readonly SortedDictionary<(int Van, long Left), LoadVector> _overloads = [];
-    private SimTime _changed;
+    private SimTime _changed = new(plan.NowMicros);
     private int _late;
 
     public override IReadOnlyList<string> Rules => [Windows, Service, Capacities, Skills, Precedence];

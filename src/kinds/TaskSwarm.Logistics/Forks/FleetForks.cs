@@ -31,6 +31,16 @@ internal sealed class FleetForks(FleetPlan plan, ScenarioReading<LogisticsSectio
             yield return new ForkLimit("fromPlan", "vehicles get their plan at the start");
         }
 
+        if (at.Micros < plan.NowMicros)
+        {
+            yield return new ForkLimit("fromPlan.now", "the plan says what has happened until then; fork later");
+        }
+
+        if (Sections.Arrivals is not null && plan.Requests.Count != before.Plan.Requests.Count)
+        {
+            yield return new ForkLimit("requests", "those of arrivals follow them, and keep their numbers");
+        }
+
         bool hasOtherDistricts = before.Plan.Districts is { } districts
             ? !districts.OfVehicle.SequenceEqual(plan.Districts?.OfVehicle ?? [])
             : Sections.Districts > 1;

@@ -98,6 +98,10 @@ internal static partial class OrderCells
         ? DateTimeOffset.Parse(time, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal).DateTime
         : null;
 
+    /// <summary>A time of the clock with the date of another time, if only that has one.</summary>
+    public static string OnDayOf(string? other, string time) =>
+        DateOf(other) is not null && time is [_, _, ':', ..] ? $"{other![..DateLength]} {time}" : time;
+
     public static JsonNode OnDate(JsonNode period, string? date)
     {
         if (date is null || period is not JsonValue || period.ToString().Split('-') is not [var from, var to])

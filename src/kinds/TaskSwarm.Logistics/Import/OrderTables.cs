@@ -14,6 +14,8 @@ internal static class OrderTables
     /// <summary>The default ratio of street length to the straight line.</summary>
     public const double UsualDetour = 1.3;
 
+    public const string Release = "release";
+
     private const string From = "from";
     private const string To = "to";
     private const string Window = "window";
@@ -110,6 +112,8 @@ internal static class OrderTables
             new("requires", CellForm.Words, "requires", "skills skill", "equipment", "ausstattung", "anforderung",
                 "trade?"),
             new("depot", CellForm.Text, "depot", "warehouse", "lager"),
+            new(Release, CellForm.Clock, "release? release_time? released? released_at? release_at? known_at? "
+                + "known_from? freigabe? freigabezeit?"),
             .. Addresses,
         ],
         ToRequest)
@@ -135,6 +139,7 @@ internal static class OrderTables
             Depot("end", "end_depot", "end? ende? end_location?"),
             .. Place("", "start_", "depot_", "home_", "base_", "hub_", "start_location_", "", "current_"),
             .. Place("end.", "end_")[..2],
+            .. Place("position.", "now_", "last_known_", "actual_")[..2],
             Hours("maxDuty", "max_duty max_duty_time max_arbeitszeit max_shift max_hours max_working_hours "
                 + "max_work_time max_working_time max_duration max_route_time shift_length shift_hours duty_hours",
                 "working_hours? hours? arbeitszeit?"),
@@ -329,6 +334,13 @@ internal static class OrderTables
         Move(row, request, "name");
         AddLoad(row, request, "load");
         Move(row, request, "priority", "requires");
+        if ((string?)row[Release] is { } release)
+        {
+            // A time without a date is one of the order's own day.
+            string? day = (string?)(row["pickup.date"] ?? row["date"] ?? row[From] ?? row[To]);
+            request[Release] = OrderCells.OnDayOf(day, release);
+        }
+
         JsonObject pickup = SiteOf(row, "pickup.", row["pickup.window"] ?? Between(row, "pickup."));
         if (pickup["at"] is not null)
         {
@@ -377,6 +389,11 @@ internal static class OrderTables
         if ((PlaceIn(row, "end.") ?? row["end"]?.DeepClone()) is { } end && !JsonNode.DeepEquals(end, row["depot"]))
         {
             vehicle["end"] = end;
+        }
+
+        if (PlaceIn(row, "position.") is { } position)
+        {
+            vehicle["position"] = position;
         }
 
         vehicle["speed"] = row["speed"] is { } speed ? Invariant($"{(double)speed}km/h") : UsualSpeed;

@@ -157,6 +157,13 @@ internal sealed class OrdersImporter : ITableImporter
             scenario.Head["duration"] = Invariant($"{(last / TimeSpan.MicrosecondsPerHour) + 12}h");
         }
 
+        // Where only releases have dates, the day is that of the last; earlier orders are known before it.
+        DateTime? lastRelease = scenario.Requests.Max(r => OrderCells.DateOf((string?)r[OrderTables.Release]));
+        if (dates.Length == 0 && lastRelease is { } release)
+        {
+            dates = [release.Date];
+        }
+
         if (dates.Length > 0)
         {
             // What is due before any shift begins belongs to the night shift of the evening before.

@@ -21,18 +21,22 @@ internal sealed record KeptPlan(
     /// <summary>Null if vehicles choose their own.</summary>
     public PlannedTimes? Times { get; init; }
 
+    /// <summary>What it says has happened; the routes go on from there. Null if the day is still to begin.</summary>
+    public DaySoFar? Past { get; init; }
+
     /// <summary>The plan for requests with their actual releases. Only one that is just driven waits for them.
     /// </summary>
     public KeptPlan For(IReadOnlyList<TransportRequest> requests)
     {
         Stop[][] known = [.. Routes.Select(route => route
             .Select(stop => stop.Kind == StopKind.Reload ? stop : stop with { Request = requests[stop.Request.Id] })
-            .Where(stop => IsAsIs || stop.Request.ReleaseMicros == 0).ToArray())];
-        return new KeptPlan(known, Terms, IsAsIs, MovePrice, Named) { Times = Times };
+            .Where(stop => IsAsIs || stop.Request.ReleaseMicros <= (Past?.Now ?? 0)).ToArray())];
+        return new KeptPlan(known, Terms, IsAsIs, MovePrice, Named) { Times = Times, Past = Past };
     }
 
     /// <summary>The vehicle that starts with a request; null for none.</summary>
-    public int? HolderOf(int request) => _stops.ContainsKey((request, false)) ? _stops[(request, false)].Vehicle : null;
+    public int? HolderOf(int request) =>
+        _stops.ContainsKey((request, false)) ? _stops[(request, false)].Vehicle : Past?.BeginOf(request)?.Vehicle;
 
     /// <summary>The name of the vehicle that a request is pinned to; null for none.</summary>
     public string? PinOf(int request) =>

@@ -1,5 +1,7 @@
 using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.World;
 using TaskSwarm.Logistics.Agents;
+using TaskSwarm.Logistics.Reauction;
 using TaskSwarm.Routing;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Format.Sections;
@@ -59,17 +61,67 @@ internal sealed class PlanInput(ScenarioReading<LogisticsSections> scenario, Fle
 
         ILookup<int, PlanStop> stops = matcher.StopsByVehicle(known);
         var routes = new Route[plan.Fleet.Count];
+        List<VehiclePast> pasts = [];
+        long? now = scenario.Sections.Planning.Micros + _section.Now?.Micros;
         for (int vehicle = 0; vehicle < routes.Length; vehicle++)
         {
-            routes[vehicle] = RouteOf(plan.Fleet[vehicle], [.. stops[vehicle]]);
+            routes[vehicle] = now is null
+                ? RouteOf(new Route(plan.Fleet[vehicle]), [.. stops[vehicle]])
+                : RestOfDay(vehicle, [.. stops[vehicle]], now.Value, pasts);
         }
 
-        PlannedTimes? times = new PlanTimes(scenario, plan, _warnings).Choose(stops, routes, rows);
-        Report(known, routes, times);
-        return With(routes, known, times);
+        // The times of a vehicle that has set out are no longer those of the plan.
+        DaySoFar? past = now is null ? null : new DaySoFar(now.Value, pasts);
+        ILookup<int, PlanStop> unstarted = stops.Where(own => past?.Vehicles[own.Key].Steps is null or [])
+            .SelectMany(own => own).ToLookup(stop => stop.Vehicle);
+        PlannedTimes? times = new PlanTimes(scenario, plan, _warnings).Choose(unstarted, routes, rows);
+        Report(known, routes, times, past);
+        return With(routes, known, times, past);
     }
 
-    private void Report(PlanStop[] known, Route[] routes, PlannedTimes? times)
+    /// <summary>The route of a vehicle after what it has done, which is added to a list. Loads aboard stay, and may be
+    /// late.</summary>
+    private Route RestOfDay(int vehicle, PlanStop[] stops, long now, List<VehiclePast> pasts)
+    {
+        VehicleSpec van = plan.Fleet[vehicle];
+        (VehiclePast past, PlanStop[] underWay, PlanStop[] later) =
+            new PastReader(van, vehicle, now, _warnings).Read(stops, PositionOf(vehicle));
+        pasts.Add(past);
+        var empty = new Route(van, past.Start, []);
+        if (past.Start.InDepot)
+        {
+            return RouteOf(empty, later);
+        }
+
+        // Nothing that is still to do happens before now, even where the driver is behind.
+        Stop NotYet(Stop stop) => stop.Kind == StopKind.Reload ? stop : stop with { Site = stop.Site.NotBefore(now) };
+        Stop[] ahead = [.. underWay.Select(stop => stop.On(empty)), ReloadOf(van), .. ToursOf(empty, later)];
+        var bidder = new VehicleBidder(van) { Aboard = past.Begun.Keys.ToHashSet() };
+        bidder.Route.Reset(past.Start, ahead.Select(NotYet));
+        Route route = WithLooseOrders(bidder.Route, later);
+        bidder.Route.Reset(past.Start, route.Stops.Select(NotYet).ToArray());
+        Route whole = bidder.Route.Copy();
+        List<int> late = bidder.DropLate(order => _section.AsIs || _pinnedOrders.Contains(order));
+        foreach (int order in late)
+        {
+            _warnings.Add(
+                stops.Last(stop => stop.Request.Id == order).Row,
+                $"{van.Name} is too late for {plan.Requests[order].Name}; it is taken out and {_warnings.Fate}");
+        }
+
+        NotePlacements(whole, [.. late]);
+        return bidder.Route;
+    }
+
+    private Vec3? PositionOf(int vehicle)
+    {
+        var days = new WorkingDays(scenario);
+        return (scenario.Sections.Vehicles ?? [])
+            .SelectMany(group => Enumerable.Repeat(group.Position, group.Count * group.ShiftsOn(days)))
+            .ElementAtOrDefault(vehicle);
+    }
+
+    private void Report(PlanStop[] known, Route[] routes, PlannedTimes? times, DaySoFar? past)
     {
         foreach (string warning in _warnings.First(Problems.Limit))
         {
@@ -79,7 +131,9 @@ internal sealed class PlanInput(ScenarioReading<LogisticsSections> scenario, Fle
         HashSet<int> settled = [.. known.Select(stop => stop.Request.Id), .. plan.Cancelled];
         string[] others = [.. plan.Requests.Where(order => !settled.Contains(order.Id)).Select(order => order.Name)];
         int count = routes.Sum(route => route.Stops.Count(s => s.Kind is not (StopKind.Pickup or StopKind.Reload)));
-        string summary = Invariant($"{_section.File.Value}: {count} of {plan.Requests.Count} orders taken over");
+        string summary = $"{_section.File.Value}: " + (past is null
+            ? Invariant($"{count} of {plan.Requests.Count} orders taken over")
+            : StateOf(past, routes, count));
         if (others.Length > 0)
         {
             summary += $"; not in the plan, and {_warnings.Fate}: {string.Join(", ", others.Take(MaxNamed))}";
@@ -93,7 +147,30 @@ internal sealed class PlanInput(ScenarioReading<LogisticsSections> scenario, Fle
         }
     }
 
-    private FleetPlan With(Route[] routes, PlanStop[] known, PlannedTimes? times)
+    /// <summary>Says how many orders are done, aboard and still open, given the number that the routes have.</summary>
+    private string StateOf(DaySoFar past, Route[] routes, int inRoutes)
+    {
+        int begun = past.Vehicles.Sum(vehicle => vehicle.Begun.Count);
+        int aboard = routes.SelectMany(route => route.Stops).Count(stop => past.BeginOf(stop.Request.Id) is not null);
+        return Invariant($"of {plan.Requests.Count} orders, {begun - aboard} are done by now, {aboard} aboard, ")
+            + Invariant($"and {inRoutes - aboard} more taken over");
+    }
+
+    /// <summary>The requests as the day so far has met them. The dispatcher learns only now of one that the plan lacks,
+    /// and has known one that is begun early enough to award it.</summary>
+    private TransportRequest[] RequestsAfter(DaySoFar past, Route[] routes)
+    {
+        HashSet<int> kept = [.. routes.SelectMany(route => route.Stops).Select(stop => stop.Request.Id)];
+        long ReleaseOf(TransportRequest request) => past.BeginOf(request.Id) switch
+        {
+            { Since: var since } => Math.Clamp(since - plan.ContractNet.ReplyWithin.Micros, 0, request.ReleaseMicros),
+            null when kept.Contains(request.Id) => request.ReleaseMicros,
+            null => Math.Max(request.ReleaseMicros, past.Now),
+        };
+        return [.. plan.Requests.Select(request => request with { ReleaseMicros = ReleaseOf(request) })];
+    }
+
+    private FleetPlan With(Route[] routes, PlanStop[] known, PlannedTimes? times, DaySoFar? past)
     {
         long? movePrice = (long?)(_section.MovePrice * PlanTerms.Unit);
         PlanTerms terms =
@@ -105,8 +182,12 @@ internal sealed class PlanInput(ScenarioReading<LogisticsSections> scenario, Fle
         var kept = new KeptPlan(stops, terms, _section.AsIs, movePrice ?? routes.Max(route => route.Cost), named)
         {
             Times = times,
+            Past = past,
         };
-        FleetPlan keeping = plan with { Terms = terms, Kept = kept.For(plan.Requests) };
+        FleetPlan keeping = past is null
+            ? plan
+            : plan with { Requests = RequestsAfter(past, routes), PlanningEndMicros = 0 };
+        keeping = keeping with { Terms = terms, Kept = kept.For(keeping.Requests) };
         return _section.AsIs ? keeping with { Router = null, Reauction = new(0) } : keeping;
     }
 
@@ -134,11 +215,11 @@ internal sealed class PlanInput(ScenarioReading<LogisticsSections> scenario, Fle
         }
     }
 
-    /// <summary>The route of a vehicle, without the orders that it cannot keep.</summary>
-    private Route RouteOf(VehicleSpec van, PlanStop[] stops)
+    /// <summary>The route of a vehicle in its depot, without the orders that it cannot keep.</summary>
+    private Route RouteOf(Route empty, PlanStop[] stops)
     {
         PlanRow RowOf(int order) => stops.Last(stop => stop.Request.Id == order).Row;
-        Route route = WithLooseOrders(ToursOf(van, stops), stops);
+        Route route = WithLooseOrders(new Route(empty.Vehicle, empty.Start, ToursOf(empty, stops)), stops);
 
         // A plan that is driven as it is may break rules; it only needs roads.
         int[] culprits = RouteFaults.Culprits(
@@ -169,22 +250,20 @@ internal sealed class PlanInput(ScenarioReading<LogisticsSections> scenario, Fle
         return route;
     }
 
-    private static Route ToursOf(VehicleSpec van, PlanStop[] stops)
+    private static List<Stop> ToursOf(Route empty, PlanStop[] stops)
     {
-        var route = new Route(van);
         List<Stop> all = [];
         foreach (IGrouping<int, PlanStop> tour in stops.Where(s => !s.Row.IsLoose).GroupBy(s => s.Row.Tour))
         {
             if (all.Count > 0)
             {
-                all.Add(ReloadOf(van));
+                all.Add(ReloadOf(empty.Vehicle));
             }
 
-            all.AddRange(tour.Select(stop => stop.On(route)));
+            all.AddRange(tour.Select(stop => stop.On(empty)));
         }
 
-        route.Reset(route.Start, all);
-        return route;
+        return all;
     }
 
     /// <summary>Adds the orders whose rows stand outside the tours of their vehicle, each where it costs least.

@@ -16,6 +16,9 @@ namespace TaskSwarm.Logistics.Plans;
 internal sealed record PlanStop(
     PlanRow Row, int Position, int Vehicle, TransportRequest Request, StopKind Kind = StopKind.Delivery)
 {
+    /// <summary>False for a pickup that the row of its delivery stands for.</summary>
+    public bool HasOwnRow { get; init; } = true;
+
     public Stop On(Route route) =>
         Kind == StopKind.Pickup ? route.PickupOf(Request) : new Stop(Request, Kind, Request.Delivery);
 }
@@ -178,7 +181,7 @@ internal sealed partial class PlanMatcher(
         }
 
         int position = LiesInDepot(row.Request) ? StartOfTour : row.Position;
-        return [row with { Kind = StopKind.Pickup, Position = position }, row];
+        return [row with { Kind = StopKind.Pickup, Position = position, HasOwnRow = false }, row];
     }
 
     /// <summary>With several depots, an order that the scenario gives no pickup has one at its depot.</summary>

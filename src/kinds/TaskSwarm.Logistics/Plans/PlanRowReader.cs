@@ -30,6 +30,13 @@ internal sealed record PlanRow(SourcePlace Place, string Vehicle, int Tour, stri
 
     /// <summary>Whether rows of its vehicle were added, moved or deleted after their times were written.</summary>
     public bool IsEdited { get; init; }
+
+    /// <summary>Whether the file says that it is done; null if it has no column for that, and the times decide.
+    /// </summary>
+    public bool? IsDone { get; init; }
+
+    /// <summary>The starts, breaks and ends of its vehicle.</summary>
+    public IReadOnlyList<PlanRow> Others { get; init; } = [];
 }
 
 /// <summary>Reads the rows of a plan, whose form is told by its content.</summary>

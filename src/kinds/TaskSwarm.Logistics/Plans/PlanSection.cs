@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel.Time;
 using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.Logistics.Plans;
@@ -14,11 +15,13 @@ internal sealed record PlanSection(
         + "planned anew (default: as the file says for vehicles whose stops are unchanged)")]
     bool? Timed,
     [Field("titles of the sheet's columns by their meaning, as in { vehicle: Truck, order: Ref }")]
-    IReadOnlyList<KeyValuePair<string, string>>? Columns) : ICheckedSection
+    IReadOnlyList<KeyValuePair<string, string>>? Columns,
+    [Field("time of day up to which the file says what has happened; only the rest of the day is planned")]
+    SimDuration? Now) : ICheckedSection
 {
-    public (string, bool, bool?, double?, string, string) Values => (
+    public (string, bool, bool?, double?, string, string, SimDuration?) Values => (
         File.Value, AsIs, Timed, MovePrice, string.Join('|', Pinned?.Select(pin => pin.Value) ?? []),
-        string.Join('|', Columns ?? []));
+        string.Join('|', Columns ?? []), Now);
 
     public void Check(SectionProblems problems)
     {

@@ -7,6 +7,10 @@ namespace TaskSwarm.Logistics.Plans;
 /// <summary>Reads a plan from a table, as <c>export</c> writes it or as people type and edit it.</summary>
 internal sealed class PlanSheet
 {
+    private const string ActualArrival = "actual_arrival";
+    private const string ActualDeparture = "actual_departure";
+    private const string Done = "done";
+
     private static readonly TableColumn Vehicle =
         OrderTables.Vehicles.Columns[0] with { Key = "vehicle", IsKey = false, IsRequired = true };
 
@@ -15,6 +19,18 @@ internal sealed class PlanSheet
     private static readonly TableColumn Departure =
         new("departure", CellForm.Clock, "departure depart departure_time leave etd abfahrt");
 
+    /// <summary>The columns that say what has happened. They are read only with <see cref="PlanSection.Now"/>.
+    /// </summary>
+    private static readonly TableColumn[] Actuals =
+    [
+        new(ActualArrival, CellForm.Clock, "actual_arrival actual_arrival_time arrival_actual arrived arrived_at ata "
+            + "ist_ankunft"),
+        new(ActualDeparture, CellForm.Clock, "actual_departure actual_departure_time departure_actual departed "
+            + "departed_at left_at atd done_at completed_at finished_at delivered_at ist_abfahrt",
+            "actual_time actual"),
+        new(Done, CellForm.Text, "done completed delivered erledigt", "status"),
+    ];
+
     /// <summary>Titles that mean a vehicle in a table of vehicles, but in a plan may as well mean a customer.</summary>
     private static readonly string[] Generic = ["name", "id"];
 
@@ -22,6 +38,9 @@ internal sealed class PlanSheet
     private readonly SheetColumns _columns;
     private readonly WorkingDays _days;
     private readonly bool _needsTimes;
+
+    /// <summary>Whether the sheet says what has happened, so that every time in it counts.</summary>
+    private readonly bool _hasHappened;
     private readonly Dictionary<string, ColumnReader> _clocks = [];
 
     private PlanSheet(TableReading sheet, SheetColumns columns, WorkingDays days, bool needsTimes)
@@ -30,6 +49,7 @@ internal sealed class PlanSheet
         _columns = columns;
         _days = days;
         _needsTimes = needsTimes;
+        _hasHappened = sheet.Layout.Columns.Contains(Actuals[0]);
         foreach (TableColumn clock in (TableColumn[])[Arrival, Departure])
         {
             if (columns[clock.Key] is { } found)
@@ -37,15 +57,20 @@ internal sealed class PlanSheet
                 _clocks[clock.Key] = needsTimes ? found : new ColumnReader(sheet, found.Place, clock, []);
             }
         }
+
+        foreach (string key in Actuals.Select(column => column.Key).Where(key => sheet[key] is not null))
+        {
+            _clocks[key] = sheet[key]!;
+        }
     }
 
     /// <exception cref="InputException">The file is no plan.</exception>
     public static List<PlanRow> Read(ScenarioReading<LogisticsSections> scenario, string path, byte[] bytes)
     {
         PlanSection section = scenario.Sections.FromPlan!;
-        bool needsTimes = section.Timed == true;
+        bool needsTimes = section.Timed == true || section.Now is not null;
         List<Problem>? first = null;
-        foreach (TableLayout layout in Layouts(needsTimes))
+        foreach (TableLayout layout in Layouts(needsTimes, section.Now is null ? [] : Actuals))
         {
             List<Problem> problems = [];
             List<string> notes = [];
@@ -63,7 +88,7 @@ internal sealed class PlanSheet
             var days = new WorkingDays(scenario);
             var columns = new SheetColumns(sheet, days, path, notes);
             columns.FindKinds();
-            if (section.Timed != false)
+            if (section.Timed != false || needsTimes)
             {
                 columns.FindTimes();
                 columns.WarnOfLostTimes();
@@ -83,7 +108,7 @@ internal sealed class PlanSheet
 
     /// <summary>The usual layout, and one for sheets whose column <c>stop</c> or <c>id</c> is needed for names.
     /// </summary>
-    private static IEnumerable<TableLayout> Layouts(bool needsTimes)
+    private static IEnumerable<TableLayout> Layouts(bool needsTimes, TableColumn[] actuals)
     {
         // Times that nobody has asked for are found as text, so that nothing in them can refuse the sheet.
         TableColumn Time(TableColumn clock) => needsTimes ? clock : clock with { Form = CellForm.Text, Units = [] };
@@ -92,7 +117,7 @@ internal sealed class PlanSheet
             OrderTables.Orders.Columns[0] with { Key = "order", IsKey = false, IsRequired = true },
             new("what", CellForm.Text, "what"), new("tour", CellForm.Text, "tour", "trip"),
             new("pinned", CellForm.Text, "pinned pin locked lock fixed fixiert"), Time(Arrival), Time(Departure),
-            new("leg_km", CellForm.Text, "leg_km"), new("total_km", CellForm.Text, "total_km"),
+            new("leg_km", CellForm.Text, "leg_km"), new("total_km", CellForm.Text, "total_km"), .. actuals,
         ];
         string[] names =
         [
@@ -191,12 +216,19 @@ internal sealed class PlanSheet
                 IsPinned = IsPinned(row.Cells),
                 IsLoose = isLoose,
             };
-            rows.Add(timer.Next(read, Time(row, Arrival.Key), Time(row, Departure.Key)));
+            long? arrived = Time(row, ActualArrival);
+            long? left = Time(row, ActualDeparture);
+            bool hasActual = (arrived ?? left) is not null;
+            read = read with { IsDone = hasActual ? true : IsDone(row.Cells) };
+            rows.Add(hasActual
+                ? timer.Next(read, arrived, left)
+                : timer.Next(read, Time(row, Arrival.Key), Time(row, Departure.Key)));
         }
 
         bool isEdited = tours.IsEdited || timer.HasGaps;
+        PlanRow[] others = [.. rows.Where(row => row.Order == "")];
         return rows.Where(row => row.Order != "" || row.IsPinned)
-            .Select(row => row with { IsEdited = isEdited, Back = timer.Latest });
+            .Select(row => row with { IsEdited = isEdited, Back = timer.Latest, Others = others });
     }
 
     private SheetRow RowOf(TableRow row) => new(
@@ -223,10 +255,34 @@ internal sealed class PlanSheet
             return null;
         }
 
-        bool isNeeded = _needsTimes && row.What is "start" or "break";
+        bool isNeeded = _needsTimes && (row.What is "start" or "break" || _hasHappened);
         ColumnReader clock = _clocks[key];
         return _days.InstantOf(text)
             ?? _days.InstantOf($"{(isNeeded ? clock.Read(row.Cells) : clock.Peek(row.Cells))}");
+    }
+
+    /// <summary>What the columns of actual times and of done stops say of a row without such a time.</summary>
+    private bool? IsDone(TableRow row)
+    {
+        if (_sheet[Done] is not { } column)
+        {
+            return (_sheet[ActualArrival] ?? _sheet[ActualDeparture]) is null ? null : false;
+        }
+
+        string word = TableColumn.Fold(column.TextIn(row));
+        if (word is "x" or "y" or "yes" or "true" or "1" or "ja" or "wahr" or "ok" or "done" or "completed"
+            or "delivered" or "picked_up" or "erledigt")
+        {
+            return true;
+        }
+
+        if (word is not ("" or "n" or "no" or "false" or "0" or "nein" or "falsch" or "open" or "pending" or "planned"
+            or "todo" or "offen"))
+        {
+            row.Refuse(column.Place, "done, yes, x, open, no or nothing");
+        }
+
+        return false;
     }
 
     private bool IsPinned(TableRow row)

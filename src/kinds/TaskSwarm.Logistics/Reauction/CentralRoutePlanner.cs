@@ -72,9 +72,11 @@ internal sealed class CentralRoutePlanner : RoundInitiator
     /// <param name="fromMicros">Earliest time at which vehicles can act on the plan.</param>
     /// <param name="effortLimit">Limit on the strategy's effort.</param>
     /// <param name="random">The dispatcher's random stream.</param>
+    /// <param name="instead">Plans in the router's place, even without open requests; null for the router.</param>
     /// <returns>The plan; null if the router refuses the problem or there is nothing to plan.</returns>
     public RoutingPlan? Plan(
-        FleetPlan fleet, IReadOnlyList<TransportRequest> open, long fromMicros, long effortLimit, RandomStream random)
+        FleetPlan fleet, IReadOnlyList<TransportRequest> open, long fromMicros, long effortLimit, RandomStream random,
+        Func<RoutingProblem, RoutingPlan>? instead = null)
     {
         IRouter router = fleet.Router!;
         int[] vehicles = _reports.Keys.ToArray();
@@ -84,16 +86,16 @@ internal sealed class CentralRoutePlanner : RoundInitiator
             Requests = open,
             EffortLimit = effortLimit,
         };
-        if (open.Count == 0 || vehicles.Length == 0 || router.Objection(problem) is not null)
+        if ((open.Count == 0 && instead is null) || vehicles.Length == 0 || router.Objection(problem) is not null)
         {
             Unplaced.AddRange(open.Select(r => r.Id).Order());
             _phase = Phase.Idle;
             return null;
         }
 
-        RoutingPlan plan = router is ITermsRouter own
+        RoutingPlan plan = instead?.Invoke(problem) ?? (router is ITermsRouter own
             ? own.Plan(problem, fleet.Terms, showsProgress: fromMicros == fleet.PlanningEndMicros, random)
-            : router.Plan(problem, random);
+            : router.Plan(problem, random));
         Unplaced.AddRange(plan.Unplaced.Select(r => open[r].Id).Order());
         Adopt(plan, vehicles, open);
         _phase = Phase.Thinking;

@@ -7,6 +7,7 @@ using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Logistics.Agents;
+using TaskSwarm.Logistics.Futures;
 using TaskSwarm.Logistics.Runs;
 using TaskSwarm.Routing;
 
@@ -36,6 +37,8 @@ internal abstract class RouteSession(FleetPlan plan, FleetState fleet) : IAlloca
 
     protected abstract RoundInitiator Rounds { get; }
 
+    protected virtual bool HasWork => fleet.HasOpenRequests;
+
     /// <summary>Where messages get lost, a call is repeated as soon as its answer is overdue. Waiting a reply time for
     /// each would stretch a session to minutes, in which nobody can be called.</summary>
     private int ChecksPerReplyTime => !Rounds.HasSeenLoss ? 1 : (int)Math.Clamp(
@@ -46,13 +49,18 @@ internal abstract class RouteSession(FleetPlan plan, FleetState fleet) : IAlloca
     /// <summary>The session for the plan's strategy. A re-auction ends early for requests that are waiting to be
     /// announced.</summary>
     public static RouteSession For(FleetPlan plan, FleetState fleet, IReadOnlyCollection<int> waiting) =>
-        plan.Router is null ? new TradeSession(plan, fleet, waiting) : new CentralRouteSession(plan, fleet);
+        plan switch
+        {
+            { Outlook: { } outlook } => new FuturesSession(plan, fleet, outlook),
+            { Router: null } => new TradeSession(plan, fleet, waiting),
+            _ => new CentralRouteSession(plan, fleet),
+        };
 
-    public virtual bool IsReady(AgentContext context) => !IsOpen;
+    public virtual bool IsReady(AgentContext context) => !IsOpen && context.Now.Micros >= plan.NowMicros;
 
     public IReadOnlyList<Decision> OnChange(AgentContext context, AllocationChange changes)
     {
-        if ((changes & News) == 0 || !fleet.HasOpenRequests || !TryBegin(context, changes))
+        if ((changes & News) == 0 || !HasWork || !TryBegin(context, changes))
         {
             return [];
         }
@@ -168,7 +176,7 @@ internal abstract class ReauctionSession(FleetPlan plan, FleetState fleet, IRead
 
     /// <summary>A session waits until no bids or awards are in transit.</summary>
     public override bool IsReady(AgentContext context) =>
-        !IsOpen && (Plan.Reauction.Rounds == 0 || !Fleet.IsCalling(context));
+        base.IsReady(context) && (Plan.Reauction.Rounds == 0 || !Fleet.IsCalling(context));
 
     protected override bool TryBegin(AgentContext context, AllocationChange changes)
     {
@@ -321,7 +329,7 @@ internal abstract class ReauctionSession(FleetPlan plan, FleetState fleet, IRead
 }
 
 /// <summary>A session in which a router plans the routes of all vehicles, which takes simulated time.</summary>
-internal sealed class CentralRouteSession(FleetPlan plan, FleetState fleet) : RouteSession(plan, fleet)
+internal class CentralRouteSession(FleetPlan plan, FleetState fleet) : RouteSession(plan, fleet)
 {
     /// <summary>Limit on the planning time during the day, in reply times: vehicles that must act sooner are excluded
     /// from the session.</summary>
@@ -388,6 +396,7 @@ internal sealed class CentralRouteSession(FleetPlan plan, FleetState fleet) : Ro
             if (_planner.IsKept || _planner.Holders.Count == 0)
             {
                 End();
+                OnAgreed(context);
             }
             else
             {
@@ -397,6 +406,15 @@ internal sealed class CentralRouteSession(FleetPlan plan, FleetState fleet) : Ro
         }
 
         return decisions;
+    }
+
+    /// <summary>What plans the routes of some vehicles in this session; null for the strategy's router.</summary>
+    protected virtual Func<RoutingProblem, RoutingPlan>? PlannerFor(
+        AgentContext context, IReadOnlyList<int> vehicles) => null;
+
+    /// <summary>Called when a session has ended.</summary>
+    protected virtual void OnAgreed(AgentContext context)
+    {
     }
 
     private void PlanRoutes(AgentContext context)
@@ -414,12 +432,13 @@ internal sealed class CentralRouteSession(FleetPlan plan, FleetState fleet) : Ro
             effort = Math.Min(effort, RepeatedEffort);
         }
 
-        if (_planner.Plan(Plan, open, from, effort, context.Stream(StreamPurposes.Market)) is { } made)
+        Func<RoutingProblem, RoutingPlan>? own = PlannerFor(context, [.. _planner.Reports.Keys]);
+        if (_planner.Plan(Plan, open, from, effort, context.Stream(StreamPurposes.Market), own) is { } made)
         {
             context.Emit(new RoutesPlanned(open.Count, made.Unplaced.Count, made.Effort, made.Cost));
 
             // Our search overruns its limit by its last step, but the plan counts on the vehicles having it by then.
-            long steps = Plan.Router is ITermsRouter ? Math.Min(effort, made.Effort) : made.Effort;
+            long steps = Plan.Router is ITermsRouter || own is not null ? Math.Min(effort, made.Effort) : made.Effort;
             context.Schedule(new SimDuration(Math.Max(1, step * steps)), new ThoughtTag(_planner.Current));
         }
     }

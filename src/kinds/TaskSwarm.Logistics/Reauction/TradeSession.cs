@@ -31,11 +31,11 @@ internal sealed class TradeSession(FleetPlan plan, FleetState fleet, IReadOnlyCo
     /// gained.</summary>
     private static readonly (int Size, double Effort, Cooling Cooling)[] Stages =
     [
-        (120, 150, new(1, 0.05, 0)),
-        (400, 5800, new(3, 0.25, 0.8)),
-        (400, 4200, new(2.5, 0.15, 0.3)),
-        (300, 1700, new(0.7, 0.04, 0.3)),
-        (120, 300, new(0.3, 0.02, 0)),
+        (120, 100, new(1, 0.05, 0)),
+        (400, 1700, new(3, 0.15, 0.8)),
+        (400, 1200, new(2, 0.1, 0.3)),
+        (300, 500, new(0.7, 0.04, 0.3)),
+        (120, 150, new(0.3, 0.02, 0)),
     ];
 
     private readonly CentralRoutePlanner _deals = new();
@@ -83,9 +83,10 @@ internal sealed class TradeSession(FleetPlan plan, FleetState fleet, IReadOnlyCo
         GoOnAfter(last);
         if (!_isTrading)
         {
-            // A re-auction would undo the balance, and finds no room for what has only been announced again.
+            // A re-auction would undo balance and makespan, and finds no room for what has only been announced again.
             bool isRepeated = _isTraded && (changes & News) == AllocationChange.Again && _leftOut.SequenceEqual(before);
-            bool isFutile = trades && (_leftOut.Length > 0 ? isRepeated : Plan.Terms.Balance > 0);
+            bool isEvened = Plan.Terms.Makespan > 0 || (trades && Plan.Terms.Balance > 0);
+            bool isFutile = _leftOut.Length > 0 ? trades && isRepeated : isEvened;
             return !isFutile && base.TryBegin(context, changes);
         }
 

@@ -52,7 +52,11 @@ internal sealed class VehicleBidder(VehicleSpec vehicle)
     /// <summary>
     /// Answers a call. A repeated call gets the same answer again; a call older than the last one answered gets none.
     /// </summary>
-    public RoundReply? Answer(RoundCall call, RandomStream random, FleetPlan? plan = null)
+    /// <param name="call">The call.</param>
+    /// <param name="random">The vehicle's stream.</param>
+    /// <param name="plan">The scenario, which only a deal needs.</param>
+    /// <param name="turning">The route to report in place of the current one; null for that.</param>
+    public RoundReply? Answer(RoundCall call, RandomStream random, FleetPlan? plan = null, Route? turning = null)
     {
         if (call.At.CompareTo(_lastAt) <= 0)
         {
@@ -67,7 +71,7 @@ internal sealed class VehicleBidder(VehicleSpec vehicle)
             AwardOnCondition award => Take(award),
             SettleRound settle => Settle(settle),
             RevertToBest revert => Revert(revert),
-            ReportRoute report => Report(report),
+            ReportRoute report => Report(report, turning ?? Route),
             FollowRoute follow => Follow(follow),
             CallForDeal deal when plan is not null => Propose(deal, plan, random),
             _ => throw new ArgumentException(
@@ -209,7 +213,9 @@ internal sealed class VehicleBidder(VehicleSpec vehicle)
         return dropped;
     }
 
-    private VehicleState State => new(Route.Vehicle, Route.Start, [.. Route.Stops], [.. Aboard.Order()]);
+    private VehicleState State => StateOf(Route);
+
+    private VehicleState StateOf(Route route) => new(route.Vehicle, route.Start, [.. route.Stops], [.. Aboard.Order()]);
 
     private LoadsOffered Offer(OfferLoads offer, RandomStream random)
     {
@@ -317,9 +323,9 @@ internal sealed class VehicleBidder(VehicleSpec vehicle)
     }
 
     /// <summary>The report has no roads, just as after a snapshot or on another node.</summary>
-    private RouteReported Report(ReportRoute report) => new(
+    private RouteReported Report(ReportRoute report, Route route) => new(
         report.At, Version, Route.Cost,
-        IsClosed || OpenRound != 0 ? null : State with { Vehicle = Route.Vehicle with { Roads = null } });
+        IsClosed || OpenRound != 0 ? null : StateOf(route) with { Vehicle = Route.Vehicle with { Roads = null } });
 
     /// <summary>
     /// Refuses the new route if the current one has changed since it was reported. With loads aboard the new route may

@@ -58,7 +58,8 @@ internal sealed class RoadTimes(
         Drive(vehicle, origin, destination, Usual(vehicle, origin, destination).Micros, arrival, -1);
 
     public long MicrosOn(StreetWay way, VehicleSpec vehicle, long departure) =>
-        Drive(vehicle, new(default, -1), new(default, -1), TripOn(way, vehicle).Micros, departure, 1) - departure;
+        Drive(vehicle, new(default, -1), new(default, -1), AsDrivenBy(vehicle, way.Trip).Micros, departure, 1)
+        - departure;
 
     long ITravelModel.NextChange(long time) => Array.Find(_begins, begin => begin > time);
 
@@ -97,7 +98,12 @@ internal sealed class RoadTimes(
                 return vehicle.StraightTrip(from.Place, to.Place);
             }
 
-            return Streets.Ways(from.Place, to.Place) is [var way, ..] ? TripOn(way, vehicle) : Trip.None;
+            if (to.Node >= 0)
+            {
+                return AsDrivenBy(vehicle, Streets.TripFrom(from.Place, to.Node));
+            }
+
+            return Streets.Ways(from.Place, to.Place) is [var way, ..] ? AsDrivenBy(vehicle, way.Trip) : Trip.None;
         }
 
         if (MicrosIn(periods[0], vehicle, from, to) is not { } micros)
@@ -109,8 +115,8 @@ internal sealed class RoadTimes(
         return new Trip(decimetres * 100 ?? (long)(micros * 1e3 / vehicle.PaceNanos), micros);
     }
 
-    private static Trip TripOn(StreetWay way, VehicleSpec vehicle) =>
-        way.Trip with { Micros = (long)(way.Trip.Micros * vehicle.TimeFactor) };
+    private static Trip AsDrivenBy(VehicleSpec vehicle, Trip trip) =>
+        trip.Exists ? trip with { Micros = (long)(trip.Micros * vehicle.TimeFactor) } : trip;
 
     private static long? MicrosIn(TravelPeriod period, VehicleSpec vehicle, in Waypoint from, in Waypoint to) =>
         from.Node >= 0 && to.Node >= 0 && period.Durations?.Tenths(from.Node, to.Node) is { } tenths

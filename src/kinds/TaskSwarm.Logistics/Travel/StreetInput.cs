@@ -11,7 +11,8 @@ internal sealed class StreetInput(ScenarioReading<LogisticsSections> scenario, W
 
     private readonly Dictionary<string, StreetTravel> _profiles = [];
     private readonly TravelSection _travel = scenario.Sections.Travel!;
-    private readonly (string Name, Vec3 At)[] _places = [.. new MatrixPlaces(scenario).All.DistinctBy(p => p.At)];
+    private readonly (string Name, Vec3 At)[] _places =
+        [.. new MatrixPlaces(scenario).All.Concat(PastPlacesOf(scenario.Sections)).DistinctBy(place => place.At)];
 
     public Dictionary<Vec3, int> Rows => field ??= _places.Index().ToDictionary(p => p.Item.At, p => p.Index);
 
@@ -42,6 +43,9 @@ internal sealed class StreetInput(ScenarioReading<LogisticsSections> scenario, W
 
         return streets;
     }
+
+    private static IEnumerable<(string Name, Vec3 At)> PastPlacesOf(LogisticsSections sections) =>
+        (sections.Past?.Orders ?? []).SelectMany(order => order.Sites, (_, site) => ("history", site.At));
 
     private StreetTravel Read(StreetProfile profile, int start)
     {

@@ -14,8 +14,10 @@ internal sealed class StreetTravel(StreetTable table, MapProjection plane, Stree
 {
     private const int MaxSearches = 64;
     private const int MaxKeptPairs = 20_000;
+    private const int MaxKeptRows = 500;
 
     private readonly ConcurrentDictionary<(Vec3 From, Vec3 To), StreetWay[]> _ways = new();
+    private readonly ConcurrentDictionary<Vec3, Trip[]> _rows = new();
 
     public StreetTable Table => table;
 
@@ -42,6 +44,18 @@ internal sealed class StreetTravel(StreetTable table, MapProjection plane, Stree
     /// <summary>The fastest way first; none if a point has no street.</summary>
     public StreetWay[] Ways(Vec3 from, Vec3 to) =>
         _ways.TryGetValue((from, to), out StreetWay[]? known) ? known : _ways[(from, to)] = Search(from, to);
+
+    /// <summary>The fastest trip from a point that the table lacks to one of its places. One search finds them all.
+    /// </summary>
+    public Trip TripFrom(Vec3 from, int row)
+    {
+        if (_rows.Count > MaxKeptRows)
+        {
+            _rows.Clear();
+        }
+
+        return _rows.GetOrAdd(from, MeasureFrom)[row];
+    }
 
     /// <summary>Whether the fastest way is closed at some time.</summary>
     public bool MeetsClosure(Vec3 from, Vec3 to) => closures is not [] && Ways(from, to) is [{ Passes: not [] }, ..];
@@ -82,6 +96,23 @@ internal sealed class StreetTravel(StreetTable table, MapProjection plane, Stree
             : ways.Select(Earliest).MinBy(own => traffic.Arrival(own));
     }
 
+    private Trip[] MeasureFrom(Vec3 from)
+    {
+        int count = table.Places.Length;
+        float[] row = new float[2 * count];
+        Array.Fill(row, -1);
+        if (Snap(from) is { } start)
+        {
+            table.MeasureRow(start, row);
+        }
+
+        Trip TripTo(int to) => row[to] < 0 ? Trip.None : new((long)row[count + to] * 100, (long)row[to] * 100_000);
+        return [.. Enumerable.Range(0, count).Select(TripTo)];
+    }
+
+    private StreetSpot? Snap(Vec3 place) => OsmPoint.Of(plane.ToEarth(place)) is var point
+        && Array.IndexOf(table.Places, point) is >= 0 and var row ? table.Spots[row] : table.Snap(point);
+
     private StreetWay[] Search(Vec3 from, Vec3 to)
     {
         if (_ways.Count > MaxKeptPairs)
@@ -89,8 +120,6 @@ internal sealed class StreetTravel(StreetTable table, MapProjection plane, Stree
             _ways.Clear();
         }
 
-        StreetSpot? Snap(Vec3 place) => OsmPoint.Of(plane.ToEarth(place)) is var point
-            && Array.IndexOf(table.Places, point) is >= 0 and var row ? table.Spots[row] : table.Snap(point);
         StreetSpot? start = Snap(from);
         StreetSpot? goal = Snap(to);
         StreetClosure[] binding = start is null || goal is null ? [] : Array.FindAll(closures, closure =>
@@ -124,6 +153,9 @@ internal sealed class StreetWay
 {
     private readonly Lazy<(double Share, Vec3 At, double Done)[]> _corners;
 
+    /// <summary>The share at the end of each stretch but the last.</summary>
+    private readonly double[] _junctions;
+
     /// <summary>Rounds as the table does, and adds its rank in millimetres to tell it from ways as long.</summary>
     public StreetWay(
         StreetNetwork network, MapProjection plane, StreetStretch[] stretches, StreetClosure[] closures, int rank)
@@ -139,6 +171,7 @@ internal sealed class StreetWay
             (sums[i].Time + (part * (sums[i + 1].Time - sums[i].Time))) / Math.Max(1, sums[^1].Time);
         Passes = [.. stretches.SelectMany((stretch, i) => closures.Where(closure => stretch.Passes(closure.Blocks))
             .Select(closure => (closure, Share(i, 0), Share(i, 1))))];
+        _junctions = [.. Enumerable.Range(0, stretches.Length - 1).Select(i => Share(i, 1))];
         _corners = new(() => [.. stretches.SelectMany((stretch, i) => network.CornersOf(stretch).Skip(Math.Sign(i))
             .Select(c => (Share(i, c.Length / Math.Max(1.0, stretch.Length)), plane.ToPlane(c.At.Degrees),
                 (sums[i].Length + c.Length) / Math.Max(1.0, sums[^1].Length))))]);
@@ -155,6 +188,10 @@ internal sealed class StreetWay
     public long WaitAt(long departure, long micros) =>
         Passes.Where(pass => departure + (pass.To * micros) > pass.Closure.During.Ready)
             .Select(pass => pass.Closure.During.Due - departure - (long)(pass.From * micros)).Append(0).Max();
+
+    /// <summary>The junctions that it passes after a share, each as <see cref="After"/> gives it.</summary>
+    public IEnumerable<(Vec3 At, double Done)> JunctionsAfter(double share) =>
+        _junctions.Where(junction => junction > share).Select(After);
 
     /// <summary>The position at a share, and the part of the length that is driven by then.</summary>
     public (Vec3 At, double Done) After(double share)

@@ -1,0 +1,48 @@
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Routing;
+using TaskSwarm.Scenarios.Format;
+
+namespace TaskSwarm.Logistics;
+
+/// <summary>The weights of <c>allocation.objective</c> as prices beside the vehicles' costs, in the unit of a route's
+/// cost for a second.</summary>
+internal sealed record FleetObjective(double Response, double Makespan, bool CountsCost)
+{
+    /// <summary>Routes always count their cost. Where it has little or no weight, a second counts as so many seconds
+    /// of the dearest driving, and cost then only breaks ties.</summary>
+    private const double MaxSecondsOfDriving = 1000;
+
+    /// <summary>Keeps the sums of a long run from overflowing.</summary>
+    private const double MaxPrice = 10 * PlanTerms.Unit;
+
+    /// <summary>What the vehicles minimise, for the summary.</summary>
+    public string InWords => string.Join(" and ", new[]
+    {
+        CountsCost || Response + Makespan == 0 ? "cost" : null,
+        Response > 0 ? "response time" : null,
+        Makespan > 0 ? "makespan" : null,
+    }.OfType<string>());
+
+    public static FleetObjective Read(ScenarioReading scenario, IReadOnlyList<VehicleSpec> fleet)
+    {
+        if (scenario.Allocation.Objective is not { } weights)
+        {
+            return new FleetObjective(0, 0, CountsCost: true);
+        }
+
+        scenario.WarnIfGiven("vehicles keep windows whatever that costs", "allocation.objective.tardiness");
+        scenario.WarnIfGiven("vehicles even out their hours by balance", "allocation.objective.imbalance");
+        scenario.WarnIfGiven(
+            "vehicles serve all requests that they can, by priority", "allocation.objective.worth",
+            "allocation.objective.unplaced");
+        const long Second = 1_000_000;
+        double driving = fleet.Max(van => van.CostOf(0, 1_000_000_000 / van.PaceNanos, Second, Second));
+        double heaviest = Math.Max(weights.Response, weights.Makespan);
+        double highest = Math.Min(MaxPrice, MaxSecondsOfDriving * Math.Max(1, driving));
+        double perWeight = heaviest == 0 ? 0 : Math.Min(PlanTerms.Unit / weights.Cost, highest / heaviest);
+        return new FleetObjective(weights.Response * perWeight, weights.Makespan * perWeight, weights.Cost > 0);
+    }
+
+    public IReadOnlyList<VehicleSpec> ApplyTo(IReadOnlyList<VehicleSpec> fleet) =>
+        [.. fleet.Select(van => van with { CostPerResponseSecond = (long)Math.Ceiling(Response) })];
+}

@@ -1,0 +1,83 @@
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Scenarios.Format;
+using static System.FormattableString;
+using Amounts = System.Collections.Generic.IReadOnlyList<System.Collections.Generic.KeyValuePair<string, double>>;
+
+namespace TaskSwarm.Logistics.Futures;
+
+[Section("arrivals of requests")]
+internal sealed record ArrivalsSection(
+    [Field("mean time between two requests (a Poisson process)", Min = "1s", Max = "1d")] SimDuration Every,
+    [Field("when they come in, as times of day")] Located<DayWindow> During,
+    [Field("where their stops lie, spread evenly")] JamArea Area,
+    [Field(
+        "size of each load", Min = 0, Max = 1_000_000_000, MinItems = 1, MaxItems = LoadVector.MaxDimensions)]
+    Located<Amounts> Load,
+    [Field("time from the release until the delivery must begin (default: no limit)", Above = "0s", Max = "10d")]
+    SimDuration? Within,
+    [Field("service time of each stop", Max = "1d", Default = "0s")] SimDuration Service,
+    [Field("share of the requests with a pickup; the others' loads lie in the depot", Default = "0%")] double Pickups,
+    [Field("seed of the day's requests", Min = 0, Max = int.MaxValue, Default = 1)] int Day,
+    [Field("whether the dispatcher knows this process, and draws futures from it", Default = true)] bool Expected)
+    : ICheckedSection
+{
+    private const int MaxExpectedRequests = 100_000;
+
+    /// <summary>The dispatcher learns the process from at most so many other days.</summary>
+    private const int MaxPastDays = 30;
+
+    private bool IsTooDense => (During.Value.To - During.Value.From).Micros / Every.Micros > MaxExpectedRequests;
+
+    public IEnumerable<RequestDeclaration> Today() => Draw("today", Day).Select(
+        (order, k) => order.AsRequest(new Located<string>(Invariant($"arrival-{k + 1}"), During.Place, During.Path)));
+
+    /// <summary>Other days of this process, which say nothing of today's requests.</summary>
+    public IEnumerable<PastOrder> Past()
+    {
+        List<PastOrder> orders = [];
+        for (int day = 0; day < MaxPastDays && orders.Count < PastOrders.Enough; day++)
+        {
+            orders.AddRange(Draw("past", day));
+        }
+
+        return orders;
+    }
+
+    public void Check(SectionProblems problems)
+    {
+        During.Value.Check(problems, nameof(During));
+        if (IsTooDense)
+        {
+            problems.Add(nameof(Every), $"one every {Every}", Invariant($"at most {MaxExpectedRequests} requests"));
+        }
+    }
+
+    private IEnumerable<PastOrder> Draw(string purpose, int day)
+    {
+        var random = new RandomStream((ulong)day, "arrivals", purpose);
+        SimDuration Gap() => SimDuration.FromMillis((long)random.NextExponential(Every.Micros / 1e3));
+        for (SimDuration at = During.Value.From + Gap(); at <= During.Value.To && !IsTooDense; at += Gap())
+        {
+            SiteDeclaration? pickup = random.NextDouble() < Pickups ? SiteIn(random, window: null) : null;
+            SiteDeclaration delivery = SiteIn(random, Within is { } within ? new DayWindow(at, at + within) : null);
+            yield return new PastOrder(Invariant($"{day}"), at, Load, pickup, delivery, Depot: null, Requires: null);
+        }
+    }
+
+    private SiteDeclaration SiteIn(RandomStream random, DayWindow? window)
+    {
+        Vec3 offset;
+        do
+        {
+            offset = new Vec3(random.NextUniform(-1, 1), random.NextUniform(-1, 1), 0);
+        }
+        while (offset.LengthSquared > 1);
+
+        return new SiteDeclaration(
+            Area.Centre + (offset * Area.Radius), window, Service, Node: null, Windows: null, Setup: default,
+            Daily: false, Address: null, Id: null);
+    }
+}

@@ -1,0 +1,137 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Logistics.Agents;
+using TaskSwarm.Logistics.Reauction;
+using TaskSwarm.Routing.Futures;
+using static System.FormattableString;
+
+namespace TaskSwarm.Logistics.Futures;
+
+/// <summary>A vehicle asks whether to leave its depot, or to drive home after its last stop.</summary>
+internal sealed record ReadyToLeave : IMessage;
+
+/// <summary>Tells a vehicle to stay until a time, in microseconds, or that it may leave until then.</summary>
+internal sealed record DepartureAdvice(bool Stays, long Until) : IMessage;
+
+/// <summary>The dispatcher holds a request back, since it leaves later in so many of the futures.</summary>
+internal sealed record OrderHeld(int Request, int Votes, int Futures) : DomainEvent, IExplainedEvent
+{
+    public EventExplanation Explain() => new(
+        ExplanationKind.Plan, new TaskId(Request), 2 * Votes > Futures
+            ? Invariant($"holds it back for orders to come: that is cheaper in {Votes} of {Futures} futures")
+            : "holds it back with the other orders of its tour, which can still wait");
+}
+
+/// <summary>
+/// Central planning for a dispatcher with an <see cref="Outlook"/>. When a vehicle is ready to leave, the session
+/// plans futures, and advises each standing vehicle to go or to stay. A request that waits is always in some route, so
+/// its vehicle knows the last moment, and leaves by then even if it hears nothing.
+/// </summary>
+internal sealed class FuturesSession(FleetPlan plan, FleetState fleet, Outlook outlook)
+    : CentralRouteSession(plan, fleet)
+{
+    /// <summary>A day has some hundred decisions, so each gets this much of the effort that a single one would. With
+    /// more known requests than these, it grows with them.</summary>
+    private const double EffortOfDecision = 0.012;
+    private const double UsualRequests = 50;
+
+    private readonly SortedSet<int> _asking = [];
+    private readonly SortedDictionary<int, DepartureAdvice> _advice = [];
+
+    /// <summary>The requests that the last decision has held, and those of the one that is being agreed on.</summary>
+    private readonly SortedSet<int> _held = [];
+    private readonly List<OrderHeld> _holding = [];
+    private SimTime _advisedAt;
+    private bool _isDecided;
+
+    protected override bool HasWork => base.HasWork || _asking.Count > 0;
+
+    /// <summary>Notes a vehicle's question.</summary>
+    /// <returns>False if it has crossed with its answer.</returns>
+    public bool Hear(AgentContext context, int vehicle)
+    {
+        bool isAnswered = !_isDecided && _advice.ContainsKey(vehicle)
+            && context.Now - _advisedAt <= Plan.ContractNet.ReplyWithin;
+        return !isAnswered && _asking.Add(vehicle);
+    }
+
+    protected override Func<RoutingProblem, RoutingPlan>? PlannerFor(AgentContext context, IReadOnlyList<int> vehicles)
+    {
+        // A vehicle that takes no part is about to leave anyway.
+        _asking.IntersectWith(vehicles);
+        _isDecided = false;
+        return _asking.Count == 0 ? null : problem => Decide(context, problem, vehicles);
+    }
+
+    protected override void OnAgreed(AgentContext context)
+    {
+        if (!_isDecided)
+        {
+            return;
+        }
+
+        foreach ((int vehicle, DepartureAdvice advice) in _advice)
+        {
+            context.Send(FleetDirectory.Vehicle(vehicle), advice);
+        }
+
+        foreach (OrderHeld held in _holding.Where(held => !_held.Contains(held.Request)))
+        {
+            context.Emit(held);
+        }
+
+        _held.Clear();
+        _held.UnionWith(_holding.Select(held => held.Request));
+        _asking.ExceptWith(_advice.Keys);
+        _advisedAt = context.Now;
+        _isDecided = false;
+    }
+
+    private RoutingPlan Decide(AgentContext context, RoutingProblem problem, IReadOnlyList<int> vehicles)
+    {
+        long now = context.Now.Micros;
+        long until = now + outlook.Step;
+        TransportRequest[] candidates = outlook.After(now);
+        var futures = new SampledFutures(random => outlook.Draw(candidates, random))
+        {
+            Effort = outlook.Effort * EffortOfDecision * Math.Max(1, problem.Requests.Count / UsualRequests),
+            Terms = Plan.Terms,
+        };
+        RandomStream stream = context.Stream(StreamPurposes.Market);
+        DispatchPlan decided = candidates.Length == 0
+            ? DispatchPlan.Without(Route(problem, stream))
+            : futures.Decide(problem, until + outlook.Reserve, stream);
+
+        _advice.Clear();
+        _holding.Clear();
+        foreach ((int index, VehicleState state) in problem.Vehicles.Index())
+        {
+            bool isReady = state.Start.InDepot && state.Start.Time < until;
+            if ((isReady && decided.Plan.Routes[index].Count > 0) || _asking.Contains(vehicles[index]))
+            {
+                _advice[vehicles[index]] = new DepartureAdvice(decided.Stays[index], until);
+            }
+        }
+
+        foreach ((int index, TransportRequest request) in problem.Requests.Index().Where(r => Waits(r.Index)))
+        {
+            _holding.Add(new OrderHeld(request.Id, decided.VotesToWait[index], decided.Futures));
+        }
+
+        _isDecided = true;
+        return decided.Plan;
+
+        // Its vehicle stays, or leaves for another tour first.
+        bool Waits(int request) => decided.Plan.Carriers[request] is >= 0 and int carrier
+            && problem.Vehicles[carrier].Start.InDepot && _advice.ContainsKey(vehicles[carrier])
+            && (decided.Stays[carrier] || (2 * decided.VotesToWait[request] > decided.Futures
+                && !DispatchChoices.FirstTourOf(decided.Plan, carrier).Contains(problem.Requests[request].Id)));
+    }
+
+    private RoutingPlan Route(RoutingProblem problem, RandomStream random) =>
+        new QuickRouter(Plan.Strategy, outlook.Effort).Plan(problem, Plan.Terms, showsProgress: false, random);
+}

@@ -1,0 +1,80 @@
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Logistics.Agents;
+using TaskSwarm.Logistics.Travel;
+using TaskSwarm.Scenarios.Format;
+using static System.FormattableString;
+
+namespace TaskSwarm.Logistics.Futures;
+
+/// <summary>Gives a dispatcher its outlook, from the sections <c>history</c> and <c>arrivals</c>.</summary>
+internal static class OutlookInput
+{
+    /// <summary>The plan with an outlook; unchanged if the scenario has none, or it cannot be used, which is noted.
+    /// </summary>
+    public static FleetPlan Apply(ScenarioReading<LogisticsSections> scenario, FleetPlan plan, LogisticsInput found)
+    {
+        if (scenario.Sections.Past is not { } past)
+        {
+            return plan;
+        }
+
+        double effort = scenario.Allocation.Options.Effort;
+        var router = new QuickRouter(plan.Strategy, effort);
+        if (ObstacleOf(scenario, plan, found, router) is { } obstacle)
+        {
+            scenario.Note($"warning: no futures are drawn, and nothing waits: {obstacle}");
+            return plan;
+        }
+
+        if (scenario.Sections.History is not null)
+        {
+            string days = past.Days == 1 ? "one day" : Invariant($"{past.Days} days");
+            scenario.Note(Invariant($"futures are drawn from {past.Orders.Count} orders that came in on {days}"));
+        }
+
+        if (plan.Fleet.Any(van => van.Roads is RoadTimes { Streets: null } roads && IsOffMatrix(roads, found)))
+        {
+            scenario.Note("the matrix lacks places of earlier orders: futures estimate their ways from straight lines");
+        }
+
+        return plan with
+        {
+            Router = plan.Router ?? router,
+            Outlook = new Outlook(found.Past, past.Days, new WorkingDays(scenario))
+            {
+                End = scenario.End.Micros,
+                Effort = effort,
+            },
+        };
+    }
+
+    private static bool IsOffMatrix(RoadTimes roads, LogisticsInput found) =>
+        found.Requests.Any(order => roads.Locate(order.Delivery.Place).Node >= 0)
+        && found.Past.Any(order => roads.Locate(order.Delivery.Place).Node < 0);
+
+    private static string? ObstacleOf(
+        ScenarioReading<LogisticsSections> scenario, FleetPlan plan, LogisticsInput found, IRouter router)
+    {
+        if (found.Past.Count == 0)
+        {
+            return "no earlier order has a release; name its column with history.columns, as in { release: Created }";
+        }
+
+        if (scenario.HasPeers || plan.Districts is not null)
+        {
+            return "they need one dispatcher for the whole fleet";
+        }
+
+        if (scenario.Sections.FromPlan is { AsIs: true })
+        {
+            return "the plan is driven as it is";
+        }
+
+        if (plan.Router is null && plan.Strategy != LogisticsKind.UsualStrategy)
+        {
+            return $"they need central planning, and the strategy {plan.Strategy} is to decide by itself";
+        }
+
+        return router.Objection(new RoutingProblem { Vehicles = [], Requests = plan.Requests });
+    }
+}

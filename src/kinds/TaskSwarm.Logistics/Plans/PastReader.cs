@@ -1,0 +1,229 @@
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.World;
+
+namespace TaskSwarm.Logistics.Plans;
+
+/// <summary>
+/// Divides the rows of one vehicle into what it has done by a time and what is still to do. A stop is done if a column
+/// says so or, without such a column, if its service has begun. A tour has begun once its start has passed, and its
+/// loads are aboard from then on. All times are microseconds.
+/// </summary>
+/// <param name="van">The vehicle.</param>
+/// <param name="index">Its number.</param>
+/// <param name="now">The time of the new plan.</param>
+/// <param name="warnings">Receives what contradicts itself.</param>
+internal sealed class PastReader(VehicleSpec van, int index, long now, PlanWarnings warnings)
+{
+    /// <summary>A vehicle so near to the end of its tour is there, metres.</summary>
+    private const double AtHome = 200;
+
+    private readonly PastRecorder _past = new(van, index);
+    private readonly Route _route = new(van);
+    private readonly Queue<PlanRow> _breaks = new();
+
+    /// <summary>When the sheet has the vehicle leave where it is; null if it does not say.</summary>
+    private long? _leaves;
+
+    /// <summary>Reads the vehicle's stops, which are in their planned order.</summary>
+    /// <param name="stops">The stops.</param>
+    /// <param name="position">Where it is now; null for where the rows imply.</param>
+    /// <returns>Its past, the stops that are left of a tour under way, and those of the later tours.</returns>
+    public (VehiclePast Past, PlanStop[] UnderWay, PlanStop[] Later) Read(PlanStop[] stops, Vec3? position)
+    {
+        ILookup<bool, PlanStop> isLoose = stops.ToLookup(stop => stop.Row.IsLoose && !IsDone(stop));
+        PlanStop[][] tours = [.. isLoose[false].GroupBy(stop => stop.Row.Tour, (_, tour) => tour.ToArray())];
+        int lastWithDone = Array.FindLastIndex(tours, tour => tour.Any(IsDone));
+        PlanStop[] underWay = [];
+        int begun = 0;
+        bool isBack = true;
+        while (isBack && begun < tours.Length && (begun <= lastWithDone || StartOf(tours[begun]) <= now))
+        {
+            bool isOver = begun < lastWithDone || EndOf(tours[begun])?.IsDone == true;
+            underWay = Drive(tours[begun], isOver);
+            bool isLast = begun == tours.Length - 1;
+            isBack = underWay is [] && TryReturn(tours[begun], isLast, isOver, begun >= lastWithDone ? position : null);
+            begun++;
+        }
+
+        if (!isBack)
+        {
+            GoOn(position);
+        }
+        else if (position?.DistanceTo(_past.State.Place) > AtHome && stops is [var first, ..])
+        {
+            warnings.Add(first.Row, $"{van.Name} has no tour under way, so its position is ignored");
+        }
+
+        return (_past.Close(now), underWay, [.. tours[begun..].SelectMany(tour => tour), .. isLoose[true]]);
+    }
+
+    private static long? StartOf(PlanStop[] tour) =>
+        OtherRow(tour, "start") is { } start ? start.Departure ?? start.Arrival : tour[0].Row.Timing.Departure;
+
+    private static PlanRow? EndOf(PlanStop[] tour) => OtherRow(tour, "end");
+
+    private static PlanRow? OtherRow(PlanStop[] tour, string what) =>
+        tour[0].Row.Others.FirstOrDefault(row => row.Tour == tour[0].Row.Tour && row.What == what);
+
+    /// <summary>Whether a pickup has no row of its own, so that the times of its row are those of the delivery.
+    /// </summary>
+    private static bool IsImplied(PlanStop stop) => stop is { Kind: StopKind.Pickup, HasOwnRow: false };
+
+    private bool IsDone(PlanStop stop) =>
+        stop.Row.IsDone ?? (TimesOf(stop, IsImplied(stop) ? stop.Request.Delivery : SiteOf(stop))?.Begin <= now);
+
+    private ServiceSite SiteOf(PlanStop stop) => stop.On(_route).Site;
+
+    /// <summary>The arrival, and the begin and end of the service, by a row's times; null if it has none.</summary>
+    private static (long Arrival, long Begin, long End)? TimesOf(PlanStop stop, ServiceSite site)
+    {
+        long stay = site.SetupMicros + site.ServiceMicros;
+        long? departure = stop.Row.Departure;
+        if ((stop.Row.Arrival ?? departure - stay) is not { } arrival)
+        {
+            return null;
+        }
+
+        // A driver who has left before the window opened has not waited for it.
+        long begin = site.BeginAt(arrival) > departure ? arrival : site.BeginAt(arrival);
+        return (arrival, begin, Math.Min(begin + stay, departure ?? long.MaxValue));
+    }
+
+    /// <summary>Records the done stops of a tour that has begun, in the order of their times.</summary>
+    /// <returns>The stops that are left; none if the tour is over, whose other orders are planned anew.</returns>
+    private PlanStop[] Drive(PlanStop[] tour, bool isOver)
+    {
+        // A load that the tour begins with is aboard, and so is one that has been delivered.
+        HashSet<int> delivered = [.. tour.Where(s => s.Kind != StopKind.Pickup && IsDone(s)).Select(s => s.Request.Id)];
+        bool Counts(PlanStop stop) => delivered.Contains(stop.Request.Id) || (!isOver && stop.Kind == StopKind.Pickup
+            && (IsDone(stop) || (IsImplied(stop) && SiteOf(stop).Place == van.Depot)));
+        PlanStop[] done = InOrderOfTime([.. tour.Where(Counts)]);
+        PlanStop[] left = [.. tour.Where(stop => !Counts(stop))];
+        foreach (PlanStop missed in left.Where(stop => isOver && stop.Kind != StopKind.Pickup))
+        {
+            warnings.Add(missed.Row, $"{missed.Request.Name} is not done, but its tour is over; it is {warnings.Fate}");
+        }
+
+        left = isOver ? [] : left;
+        long? first = done.Select(ArrivalAt).FirstOrDefault(arrival => arrival is not null);
+        long? needed = done is [var next, ..] ? first - _past.MicrosTo(SiteOf(next).Place) : null;
+        long start = StartOf(tour) is { } stated && stated <= (first ?? now) ? stated : needed ?? now;
+        IEnumerable<PlanStop> loaded = done.Concat(left).Where(stop => stop.Kind == StopKind.DropOff);
+        _past.BeginTour(Math.Clamp(start, 0, now), [.. loaded.Select(stop => stop.Request)]);
+        _leaves = _past.State.Time;
+        QueueBreaks(tour);
+        foreach ((int k, PlanStop stop) in done.Index())
+        {
+            Serve(stop, by: done[k..].Select(ArrivalAt).FirstOrDefault(arrival => arrival is not null) ?? now);
+        }
+
+        return left;
+    }
+
+    private long? ArrivalAt(PlanStop stop) => IsImplied(stop) ? null : TimesOf(stop, SiteOf(stop))?.Arrival;
+
+    /// <summary>A stop without a time stays behind the one before it, and no delivery comes before its pickup.
+    /// </summary>
+    private PlanStop[] InOrderOfTime(PlanStop[] done)
+    {
+        Dictionary<int, long> fetched = [];
+        List<(long At, PlanStop Stop)> timed = [];
+        foreach (PlanStop stop in done)
+        {
+            long at = ArrivalAt(stop) ?? (timed is [.., var before] ? before.At : 0);
+            at = Math.Max(at, fetched.GetValueOrDefault(stop.Request.Id));
+            fetched[stop.Request.Id] = at;
+            timed.Add((at, stop));
+        }
+
+        return [.. timed.OrderBy(stop => stop.At).Select(stop => stop.Stop)];
+    }
+
+    /// <summary>Records a stop. One without times takes those of a plan, but is over by a given time.</summary>
+    private void Serve(PlanStop planned, long by)
+    {
+        Stop stop = planned.On(_route);
+        (long Arrival, long Begin, long End)? times = IsImplied(planned) ? null : TimesOf(planned, stop.Site);
+        if (times?.Arrival > now)
+        {
+            warnings.Add(planned.Row, $"{stop.Request.Name} is done, but its time is after now; it counts as done now");
+            times = null;
+        }
+        else if (times?.Arrival + PlannedTimes.Minute < _past.State.Time)
+        {
+            warnings.Add(planned.Row, $"{van.Name} reaches {stop.Request.Name} before it has left the stop before");
+        }
+
+        by = Math.Min(by, now);
+        RestUntil(times?.Arrival ?? by);
+        long arrival = Math.Min(by, (_leaves ?? _past.State.Time) + _past.MicrosTo(stop.Place));
+        long stay = stop.Site.StayAfter(_past.State.Place);
+        (long arrived, long began, long ended) = times ?? (arrival, arrival, Math.Min(by, arrival + stay));
+        _past.Drive(stop.Place, _leaves, arrived);
+        _past.Serve(stop, began, ended);
+        _leaves = times is null ? null : planned.Row.Departure;
+    }
+
+    private void QueueBreaks(PlanStop[] tour)
+    {
+        _breaks.Clear();
+        foreach (PlanRow row in tour[0].Row.Others.Where(row => row.Tour == tour[0].Row.Tour && row.What == "break"))
+        {
+            _breaks.Enqueue(row);
+        }
+    }
+
+    /// <summary>Records the breaks that the sheet has between the last step and a time.</summary>
+    private void RestUntil(long time)
+    {
+        while (_breaks.TryPeek(out PlanRow? row) && (row.Arrival ?? row.Departure ?? 0) <= time)
+        {
+            _breaks.Dequeue();
+
+            // A planned break that the driver was too late for has not been taken.
+            if (row is { Arrival: { } begin, Departure: { } end } && (row.IsDone == true || end > _past.State.Time))
+            {
+                _past.Rest(begin, end);
+                _leaves = _past.State.Time;
+            }
+        }
+    }
+
+    /// <summary>Records the way to the end of a tour whose stops are all done, if the vehicle has got there.</summary>
+    private bool TryReturn(PlanStop[] tour, bool isLast, bool isOver, Vec3? position)
+    {
+        RestUntil(Math.Min(now, EndOf(tour)?.Arrival ?? now));
+        Vec3 end = van.IsOpenEnded ? _past.State.Place : van.LastPlace;
+        Vec3 home = isLast ? end : van.Depot;
+        long planned = Math.Max(_leaves ?? 0, _past.State.Time) + _past.MicrosTo(home);
+        long? stated = EndOf(tour) is { } row ? row.Arrival ?? row.Departure : null;
+
+        // A time that was only planned says nothing once the driver is behind.
+        bool isCredible = stated >= planned - PlannedTimes.Minute || EndOf(tour)?.IsDone == true;
+        long arrival = isCredible && stated is { } at ? at : planned;
+        bool isThere = position is { } place ? place.DistanceTo(home) <= AtHome : arrival <= now;
+        if (!isThere && !isOver)
+        {
+            return false;
+        }
+
+        _past.Drive(home, _leaves, Math.Min(arrival, now));
+        _past.EndTour();
+        return true;
+    }
+
+    /// <summary>Records the way to where a vehicle on tour is now. Without a position, it drives on from its last stop.
+    /// </summary>
+    private void GoOn(Vec3? position)
+    {
+        RestUntil(now);
+        if (position is { } place && _past.State.Time < now)
+        {
+            _past.Drive(place, _leaves, now);
+        }
+        else if (_leaves is { } leaves)
+        {
+            _past.Stand(Math.Min(leaves, now));
+        }
+    }
+}

@@ -1,0 +1,155 @@
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Logistics.Routing;
+using TaskSwarm.Logistics.Runs;
+
+namespace TaskSwarm.Logistics.Plans;
+
+/// <summary>Writes down what a vehicle has done, step by step, and keeps the state from which its route goes on. Times
+/// are microseconds, and are moved just enough to keep the steps in order.</summary>
+internal sealed class PastRecorder(VehicleSpec van, int index)
+{
+    /// <summary>A break counts as one with a window if it began no longer than this before or after.</summary>
+    private const long BreakTolerance = 45 * PlannedTimes.Minute;
+
+    private readonly List<PastStep> _steps = [];
+    private readonly SortedDictionary<int, long> _begun = [];
+    private Vec3? _door;
+
+    /// <summary>Where the vehicle is, and from when on it is free.</summary>
+    public RouteStart State { get; private set; } = new(van.Depot, 0, LoadVector.Zero, Driven: 0, InDepot: true);
+
+    private bool HasLeft => _steps.Count > 0;
+
+    /// <summary>The planned time of the trip to a place.</summary>
+    public long MicrosTo(Vec3 place) => TripTo(place, State.Time).Micros;
+
+    public void BeginTour(long at, IReadOnlyList<TransportRequest> loads)
+    {
+        at = Math.Max(at, State.Time);
+        _steps.Add(new PastStep.TourBegin(at, [.. loads.Select(request => request.Id)]));
+        foreach (TransportRequest request in loads)
+        {
+            _begun[request.Id] = at;
+        }
+
+        DutyLog log = (State.Duty ?? new DutyLog(at, at, 0)) with { Left = at };
+        State = new(van.Depot, at, loads.Aggregate(LoadVector.Zero, (sum, r) => sum + r.Load), 0, InDepot: false)
+        {
+            Duty = van.Duty is { } rules ? log with { Rested = rules.RestedBy(State.Duty, at) } : null,
+        };
+    }
+
+    /// <summary>Drives to a place. It sets out at a time if that is given, and else just in time.</summary>
+    public void Drive(Vec3 to, long? departure, long arrival)
+    {
+        arrival = Math.Max(arrival, State.Time);
+        long left = Math.Clamp(departure ?? (arrival - MicrosTo(to)), State.Time, arrival);
+        var leg = new RoadLeg(index, State.Place, to, TripTo(to, left).Millimetres, left, arrival - left);
+        _steps.AddRange(new PastStep.LegBegin(leg, arrival, State.Load), new PastStep.LegEnd(arrival));
+        State = State with { Place = to, Driven = State.Driven + leg.Millimetres };
+        Work(left, arrival, isDriving: true);
+    }
+
+    public void Serve(Stop stop, long begin, long end)
+    {
+        begin = Math.Max(begin, State.Time);
+        end = Math.Max(end, begin);
+        _steps.AddRange(new PastStep.ServiceBegin(begin, stop), new PastStep.ServiceEnd(end, stop));
+        _begun.TryAdd(stop.Request.Id, begin);
+        int stops = van.StopsFor(stop, ref _door);
+        int atDoor = _door is null ? 0 : 1;
+        State = State with
+        {
+            Load = State.Load + stop.Change,
+            Collected = State.Collected + stop.Collected,
+            Duty = State.Duty is { } log ? log with { Stops = log.Stops + stops, AtDoor = atDoor } : null,
+        };
+        Work(begin, end, isDriving: false);
+    }
+
+    public void Rest(long begin, long end)
+    {
+        begin = Math.Max(begin, State.Time);
+        int number = BreakNear(begin);
+        _steps.Add(new PastStep.Break(begin, number, Math.Max(begin, end)));
+        State = State with { Time = Math.Max(begin, end) };
+        if (number != BreakBegan.ByRule)
+        {
+            CountAsHad(number);
+        }
+    }
+
+    /// <summary>Stays where it is until a time.</summary>
+    public void Stand(long until) => State = State with { Time = Math.Max(State.Time, until) };
+
+    /// <summary>Ends the tour where the vehicle is.</summary>
+    public void EndTour()
+    {
+        _steps.Add(new PastStep.TourEnd(State.Time));
+        _door = null;
+        State = State with
+        {
+            Load = LoadVector.Zero,
+            Collected = LoadVector.Zero,
+            Duty = State.Duty is { } log ? log with { Back = State.Time, AtDoor = 0 } : null,
+        };
+    }
+
+    /// <summary>The past, after the last step.</summary>
+    /// <param name="now">The time of the new plan.</param>
+    public VehiclePast Close(long now)
+    {
+        // A break whose window is over can no longer be planned, whether the sheet lists it or not.
+        foreach ((int number, _) in (van.Duty?.Breaks ?? []).Index().Where(rest => rest.Item.Window.Due < now))
+        {
+            CountAsHad(number);
+        }
+
+        RouteStart start = State;
+        if (_steps is [] or [.., PastStep.TourEnd])
+        {
+            bool isInDepot = start.Place == van.Depot && !(HasLeft && van.IsOpenEnded);
+            bool turnsAround = HasLeft && (isInDepot || van.HasOneTour);
+            long ready = turnsAround ? start.Time + van.TurnaroundAfter(start.Driven) : van.Shift.Ready;
+            long driven = isInDepot ? 0 : start.Driven;
+            start = start with { Time = Math.Max(now, ready), InDepot = isInDepot, Driven = driven };
+        }
+
+        return new VehiclePast(_steps, start, _begun);
+    }
+
+    private Trip TripTo(Vec3 place, long departure) =>
+        van.TripAt(State.Place, place, departure) is { Exists: true } trip
+            ? trip
+            : van.StraightTrip(State.Place, place);
+
+    private int BreakNear(long begin) => (van.Duty?.Breaks ?? []).Index()
+        .Where(rest => ((State.Duty!.Rested >> rest.Index) & 1) == 0)
+        .Where(rest => begin >= rest.Item.Window.Ready - BreakTolerance)
+        .Where(rest => begin <= rest.Item.Window.Due + BreakTolerance)
+        .Select(rest => rest.Index).FirstOrDefault(BreakBegan.ByRule);
+
+    private void CountAsHad(int number) =>
+        State = State with { Duty = State.Duty is { } log ? log with { Rested = log.Rested | (1UL << number) } : null };
+
+    /// <summary>A pause as long as the break of a <see cref="BreakRule"/> begins a new stretch of work.</summary>
+    private void Work(long from, long until, bool isDriving)
+    {
+        State = State with { Time = until };
+        if (State.Duty is not { } log)
+        {
+            return;
+        }
+
+        long driving = isDriving ? until - from : 0;
+        WorkClock clock = log.Clock;
+        if (van.Duty!.BreakAfter is { } rule)
+        {
+            bool isRested = clock == default || from - clock.Until >= rule.Takes;
+            clock = isRested ? new(from, until, driving) : new(clock.Since, until, clock.Driving + driving);
+        }
+
+        State = State with { Duty = log with { Driving = log.Driving + driving, Clock = clock } };
+    }
+}
