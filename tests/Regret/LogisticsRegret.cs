@@ -5,8 +5,8 @@ using TaskSwarm.Scenarios.Format;
 namespace TaskSwarm.Regret;
 
 /// <summary>
-/// A day of two to five vans in a town of 20 by 20 km. The loss is the fleet's objective, of which an order has 5 to 10,
-/// plus penalties for late stops and unserved orders.
+/// A day of two to five vans in a town of 20 by 20 km. The loss is the fleet's objective, of which an order has 5 to
+/// 10, plus penalties for late stops and unserved orders.
 /// </summary>
 internal abstract class FleetRegret : RegretKind
 {

@@ -122,11 +122,17 @@ internal sealed record FleetChanges(IReadOnlyList<string[]> Given, string? Sheet
         (string Set, string Option)[] sets =
         [
             .. Given.SelectMany(words => SetsOf(words[0], words[^1], groups), (w, set) => (set, string.Join(' ', w))),
-            .. from choice in choices is { ForPlan: [_, ..] } ? PlanColumns.For(Given[0][1], choices) : []
+            .. from choice in choices is null || Given is [] ? [] : PlanColumns.For(Given[0][^1], choices)
                select (PlanColumns.SetOf(choice), $"--column {choice.Key}={choice.Value}"),
         ];
+        string[] tables =
+        [
+            .. from words in Given
+               where words[0] == FleetOptions.History
+               select HistoryOption.SetOf(words[1], choices?.AllColumns ?? []),
+        ];
         ScenarioResult loaded = loader.LoadText(
-            file, text, overrides with { Set = [.. overrides.Set, .. sets.Select(s => s.Set)] },
+            file, text, overrides with { Set = [.. overrides.Set, .. sets.Select(s => s.Set)], Tables = tables },
             Sheet is null ? [] : new Dictionary<string, string> { [SheetName] = Sheet });
         static string? HintFor(Problem problem) =>
             problem.Path == "fromPlan.file" ? $"name the plan with {FleetOptions.FromPlan} FILE|RUN" : null;
@@ -143,7 +149,7 @@ internal sealed record FleetChanges(IReadOnlyList<string[]> Given, string? Sheet
             ["fromPlan.file=" + TableImport.ToYaml(Sheet is null ? Path.GetFullPath(value) : SheetName)],
         FleetOptions.AsIs => ["fromPlan.asIs=true", "fromPlan.movePrice=null", "fromPlan.pinned=null"],
         FleetOptions.Now => ["fromPlan.now=" + TableImport.ToYaml(value)],
-        FleetOptions.History => [$"history={{ table: {TableImport.ToYaml(Path.GetFullPath(value))} }}"],
+        FleetOptions.History => [],
         FleetOptions.MovePrice => ["fromPlan.movePrice=" + value],
         FleetOptions.Pin => ["fromPlan.pinned[]=" + TableImport.ToYaml(value)],
         FleetOptions.Drop => ["retired[]=" + TableImport.ToYaml(value)],

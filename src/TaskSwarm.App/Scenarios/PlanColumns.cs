@@ -9,7 +9,10 @@ internal static class PlanColumns
     private const string Prefix = "plan.";
 
     private static readonly string[] Meanings =
-        ["vehicle", "order", "stop", "tour", "what", "pinned", "arrival", "departure"];
+    [
+        "vehicle", "order", "stop", "tour", "what", "pinned", "arrival", "departure", "actual_arrival",
+        "actual_departure", "done",
+    ];
 
     /// <summary>Whether a meaning is one of a plan, or is said to be.</summary>
     public static bool Knows(string key) => IsAddressed(key) || Meanings.Contains(key);
@@ -27,7 +30,8 @@ internal static class PlanColumns
     {
         bool IsTitle(string title) =>
             TableFile.Open(sheet, [], [])?.Names.Contains(title, StringComparer.OrdinalIgnoreCase) == true;
-        return choices.ForPlan.Where(choice => choices.Columns.Contains(choice) || IsTitle(choice.Value))
+        return choices.ForOtherFiles.Where(choice => Knows(choice.Key))
+            .Where(choice => choices.Columns.Contains(choice) || IsTitle(choice.Value))
             .OrderBy(choice => IsAddressed(choice.Key));
     }
 }

@@ -23,12 +23,14 @@ internal sealed class TableOptions
     public TableChoices? Read(ParseResult parsed)
     {
         List<(string Key, string Value)> columns = PairsOf(parsed, Choices[0]);
-        bool hasPlan = parsed.CommandResult.Children.OfType<System.CommandLine.Parsing.OptionResult>()
-            .Any(given => given is { Option.Name: FleetOptions.FromPlan, Implicit: false });
+        bool hasPlan = IsGiven(parsed, FleetOptions.FromPlan);
+        bool hasHistory = IsGiven(parsed, FleetOptions.History);
         var choices = new TableChoices
         {
             Columns = columns,
-            ForPlan = hasPlan ? columns.FindAll(column => PlanColumns.Knows(column.Key)) : [],
+            AllColumns = [.. columns],
+            ForOtherFiles = columns.FindAll(column =>
+                (hasPlan && PlanColumns.Knows(column.Key)) || (hasHistory && HistoryOption.IsAddressed(column.Key))),
             Sheets = PairsOf(parsed, Choices[1]),
             Depots = PairsOf(parsed, Choices[2]),
             Streets = PathOf(parsed),
@@ -43,6 +45,10 @@ internal sealed class TableOptions
     /// <summary>The options as they were given, for a command that repeats a run.</summary>
     public string[] Words(ParseResult parsed) =>
         [.. Options.Given(parsed, [Vehicles, .. Choices]).SelectMany(words => words)];
+
+    private static bool IsGiven(ParseResult parsed, string option) =>
+        parsed.CommandResult.Children.OfType<System.CommandLine.Parsing.OptionResult>()
+            .Any(given => given.Option.Name == option && !given.Implicit);
 
     private static List<(string Key, string Value)> PairsOf(ParseResult parsed, Option<string[]> option) =>
     [

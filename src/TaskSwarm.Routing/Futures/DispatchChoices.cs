@@ -102,7 +102,7 @@ internal sealed class DispatchChoices(RoutingProblem problem, PlanTerms terms, l
         }
 
         bool mayWait = Delayed(plan, vehicle).IsFeasible;
-        bool waits = state.Stops.Any(stop => stop.Request.Id >= FirstDrawn || (mayWait && IsHeld(stop.Request.Id)));
+        bool waits = mayWait && state.Stops.Any(stop => IsHeld(stop.Request.Id));
         bool Conforms(int request) => !_departures.ContainsKey(request) || (IsHeld(request) ? mayWait : !waits);
         Stop[] stops = [.. state.Stops.Where(stop => Conforms(stop.Request.Id) || !state.IsOpen(stop.Request.Id))];
         return state with { Stops = stops };

@@ -151,6 +151,7 @@ public sealed partial class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, S
 
         IScenarioKind? kind = KindOf(raw);
         int before = problems.Count;
+        raw = (MapNode)OverrideApplier.Apply(raw, new ScenarioOverrides { Set = overrides.Tables }, problems);
         Lazy<JsonNode?> schema = new(() => kind is null ? null : IScenarioFields.Of(kind, strategies).Schema());
         MapNode listed =
             TableSections.Read(raw, kind?.Tables ?? [], schema, ScenarioFile.FolderOf(source.File), problems, notes);

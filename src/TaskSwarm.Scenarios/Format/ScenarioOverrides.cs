@@ -17,6 +17,9 @@ public sealed record ScenarioOverrides
     /// <c>null</c> removes a field.</summary>
     public IReadOnlyList<string> Set { get; init; } = [];
 
+    /// <summary>Assignments that are applied before the tables are read, and so can name one.</summary>
+    internal IReadOnlyList<string> Tables { get; init; } = [];
+
     /// <summary>Whether the run has started already, so that its tasks must keep their numbers.</summary>
     public bool IsFork { get; init; }
 

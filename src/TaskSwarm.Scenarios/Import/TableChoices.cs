@@ -18,10 +18,14 @@ public sealed class TableChoices
     /// <summary>The full path of an extract on which the vehicles drive.</summary>
     public string? Streets { get; init; }
 
-    /// <summary>The choices of columns that may be meant for a plan's sheet, so that no table need take them.</summary>
-    internal IReadOnlyList<(string Key, string Value)> ForPlan { get; init; } = [];
+    /// <summary>The choices of columns that may be meant for a plan's sheet or a history, so that no table need take
+    /// them.</summary>
+    internal IReadOnlyList<(string Key, string Value)> ForOtherFiles { get; init; } = [];
 
-    internal bool NeedsTable => Columns.Except(ForPlan).Any() || Sheets.Count + Depots.Count > 0;
+    /// <summary>All choices of columns, also those that tables have taken.</summary>
+    internal IReadOnlyList<(string Key, string Value)> AllColumns { get; init; } = [];
+
+    internal bool NeedsTable => Columns.Except(ForOtherFiles).Any() || Sheets.Count + Depots.Count > 0;
 
     /// <summary>Where a scenario says it; null for the command line.</summary>
     public SourcePlace? Place { get; init; }
@@ -76,7 +80,7 @@ public sealed class TableChoices
     }
 
     /// <summary>A problem for each choice that none of the tables had a use for.</summary>
-    public IEnumerable<Problem> Unused() => Columns.Except(ForPlan).Select(choice =>
+    public IEnumerable<Problem> Unused() => Columns.Except(ForOtherFiles).Select(choice =>
         Tables.FindAll(table => table.Layout.ColumnOf(choice.Key) is not null) is [_, ..] known
             ? Unknown("column", choice.Value, known.SelectMany(table => table.Table.Names))
             : Unknown("column", choice.Key, Tables.SelectMany(table => table.Layout.Columns, (_, c) => c.Key)))

@@ -222,7 +222,10 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
             : scenario.Assemble(AgentsOf(scenario, plan));
         if (simulation?.Faults.Any(fault => StrikesBefore(fault, plan.NowMicros)) == true)
         {
-            scenario.Problem("faults", "a fault before fromPlan.now", "later ones: the plan says what has happened");
+            scenario.Problem(
+                nameof(LogisticsSections.FromPlan),
+                "a fault before fromPlan.now",
+                "later faults only: the plan says what has happened");
         }
 
         if (!scenario.HasPeers && (plan.Router is not null || plan.Reauction.Rounds > 0)

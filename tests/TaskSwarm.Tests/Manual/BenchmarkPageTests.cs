@@ -17,6 +17,8 @@ public sealed class BenchmarkPageTests
         ("regret", Regret),
         ("survival", Without()),
         ("routing", Without("goal")),
+        ("waves", Without()),
+        ("same-day", Without()),
         ("on-time", Without()),
         ("li-lim", Without()),
         ("bidding", Without()),

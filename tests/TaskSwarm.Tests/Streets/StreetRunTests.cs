@@ -95,7 +95,8 @@ public sealed class StreetRunTests : StreetTest
 
         Do("fork", "last", "--at", "08:02", "--set", "requests[]={name: b, delivery: {at: [2km, 500m]}}");
 
-        Line().ShouldBe(Straight + " 20,0 20,5");
+        // The van turns off on its way: 4 km, where serving the first order first would take 4.5.
+        Line().ShouldBe("0,0 10,0 15,0 20,0 20,5 20,0 30,0");
     }
 
     [Fact]

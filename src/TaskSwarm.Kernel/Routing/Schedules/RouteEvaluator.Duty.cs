@@ -105,8 +105,7 @@ internal sealed partial class RouteEvaluator
     private void FindCheapestTimesFrom(Instant earliest)
     {
         (Instant Departure, long Cost) best = (earliest, Cost);
-        FindLatest();
-        Instant last = LatestFree(0);
+        Instant last = LatestDepartureWithoutBreaks();
         Instant tried = Departure;
         bool hasTried = false;
         while (tried < last)
@@ -130,6 +129,20 @@ internal sealed partial class RouteEvaluator
         {
             FindTimesFrom(best.Departure);
         }
+    }
+
+    /// <summary>The breaks do not count, since a later departure places them anew.</summary>
+    private Instant LatestDepartureWithoutBreaks()
+    {
+        Instant leave = _vehicle.ShiftEnd;
+        for (int k = Last; k >= 0; k--)
+        {
+            ref Visit visit = ref _visits[k];
+            visit.Latest = visit.Node.LatestBegin(leave - visit.Stay);
+            leave = LatestDepartureFor(k);
+        }
+
+        return leave;
     }
 
     /// <summary>The next departure with which the day may be shorter: on faster roads, after a break, or too late for

@@ -229,8 +229,8 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
             return false;
         }
 
-        // A vehicle without further tours may be needed where it is.
-        if (Route.Count == 0 && AwaitsAdvice(context))
+        // A kept plan may have it stand after its last stop. A vehicle without further tours may be needed where it is.
+        if (SleepsUntil(context, Route.Start.Time) || (Route.Count == 0 && AwaitsAdvice(context)))
         {
             return false;
         }

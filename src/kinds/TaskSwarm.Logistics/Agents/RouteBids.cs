@@ -1,4 +1,3 @@
-using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Routing;
@@ -11,7 +10,7 @@ namespace TaskSwarm.Logistics.Agents;
 
 /// <summary>A vehicle's bids and awards in the contract net: it bids the marginal cost of the best way to serve a
 /// request. During the day, that may be a further tour, or a turn before the end of its leg.</summary>
-internal sealed class RouteBids(FleetPlan plan, VehicleSpec spec, VehicleBidder bidder, Driver driver)
+internal sealed class RouteBids(FleetPlan plan, VehicleSpec spec, VehicleBidder bidder)
 {
     /// <summary>Prices that differ by the cost of so many millimetres are equal but for rounding.</summary>
     private const long RoundedMillimetres = 10;
@@ -19,7 +18,11 @@ internal sealed class RouteBids(FleetPlan plan, VehicleSpec spec, VehicleBidder 
     private Route Route => bidder.Route;
 
     /// <summary>The answer to a call, whose terms may ask for additional tours or the places of others.</summary>
-    public BidDecision For(TransportRequest request, IMessage? terms, long now)
+    /// <param name="request">The request.</param>
+    /// <param name="terms">The terms of the call.</param>
+    /// <param name="now">The time, microseconds.</param>
+    /// <param name="turn">Where the vehicle can leave its leg; null if it cannot.</param>
+    public BidDecision For(TransportRequest request, IMessage? terms, long now, Turn? turn)
     {
         if (bidder.Kept?.Bars(spec.Name, request.Id) == true)
         {
@@ -31,7 +34,7 @@ internal sealed class RouteBids(FleetPlan plan, VehicleSpec spec, VehicleBidder 
             return BidDecision.Refuse("too small", RouteShortfall.Of(Route, request, plan.Skills));
         }
 
-        Option? best = Cheapest(request, now);
+        Option? best = Cheapest(request, now, turn);
         Route? changed = best is not null ? null : terms switch
         {
             AdditionalTours => Route.WithTourFor(request),
@@ -43,14 +46,18 @@ internal sealed class RouteBids(FleetPlan plan, VehicleSpec spec, VehicleBidder 
     }
 
     /// <summary>Adds an awarded request to the route as it would bid now, or in place of others if need be.</summary>
+    /// <param name="request">The request.</param>
+    /// <param name="now">The time, microseconds.</param>
+    /// <param name="turn">Where the vehicle can leave its leg; null if it cannot.</param>
+    /// <param name="takeTurn">Makes it do so.</param>
     /// <returns>The less important requests that gave way; null if there is no room.</returns>
-    public int[]? Take(AgentContext context, TransportRequest request)
+    public int[]? Take(TransportRequest request, long now, Turn? turn, Action<Turn> takeTurn)
     {
-        if (Cheapest(request, context.Now.Micros) is { } best)
+        if (Cheapest(request, now, turn) is { } best)
         {
-            if (best.Turn is { } turn)
+            if (best.Turn is not null)
             {
-                driver.Take(context, turn);
+                takeTurn(best.Turn);
             }
 
             Route.Reset(Route.Start, best.After.Stops);
@@ -73,12 +80,10 @@ internal sealed class RouteBids(FleetPlan plan, VehicleSpec spec, VehicleBidder 
     private Route? WithRoomFor(TransportRequest request) =>
         Route.WithTourFor(request) ?? Route.InPlaceOfOthers(request, id => bidder.IsOpen(id) && !bidder.IsPinned(id));
 
-    private Option? Cheapest(TransportRequest request, long now)
+    private Option? Cheapest(TransportRequest request, long now, Turn? turn)
     {
-        bool isDay = now >= plan.PlanningEndMicros;
-        Option? ahead = CheapestOn(Route, request, addsTours: isDay);
-        if (!isDay || driver.TurnFrom(now) is not { } turn
-            || CheapestOn(turn.Route, request, addsTours: true) is not { } turning
+        Option? ahead = CheapestOn(Route, request, addsTours: now >= plan.PlanningEndMicros);
+        if (turn is null || CheapestOn(turn.Route, request, addsTours: true) is not { } turning
             || turn.IsNeedlessFor(turning.After.Stops))
         {
             return ahead;

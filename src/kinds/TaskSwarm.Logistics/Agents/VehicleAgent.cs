@@ -55,8 +55,8 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IIn
         _participant = new ContractNetParticipant(plan.ContractNet, this);
         _cargo = new Cargo(_participant);
         _bidder = new VehicleBidder(_spec) { Aboard = _cargo.Aboard, Kept = plan.Kept };
+        _bids = new RouteBids(plan, _spec, _bidder);
         _driver = new Driver(plan, index, _bidder, _cargo);
-        _bids = new RouteBids(plan, _spec, _bidder, _driver);
         _recovery = new Recovery(plan, _spec, _bidder, _cargo, _driver);
         _link = new DispatcherLink(plan);
         Refit = new RouteRefit(plan, index, _bidder, _cargo, _driver);
@@ -254,7 +254,7 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IIn
             _bidder.NextVersion();
         }
 
-        return _bids.For(wanted, call.Terms, context.Now.Micros);
+        return _bids.For(wanted, call.Terms, context.Now.Micros, _driver.TurnFrom(context.Now.Micros));
     }
 
     public double? Quote(AgentContext context, CallForProposals call) =>
@@ -291,13 +291,15 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IIn
             return false;
         }
 
-        _driver.AdvanceTo(context.Now.Micros);
-        int[]? displaced = _bids.Take(context, _plan.RequestOf(held.Task));
+        long now = context.Now.Micros;
+        _driver.AdvanceTo(now);
+        int[]? displaced =
+            _bids.Take(_plan.RequestOf(held.Task), now, _driver.TurnFrom(now), turn => _driver.Take(context, turn));
         _cargo.Fail(context, displaced ?? [], new(ReasonCode.NotPlanned, "it gives way to a more important one"));
         if (held.Terms is MoreCalls more)
         {
             long calls = Math.Min(more.Count, MaxCallsAwaited) * ReplyMicros;
-            _driver.StayUntil(context.Now.Micros + calls + ClosingMicros);
+            _driver.StayUntil(now + calls + ClosingMicros);
         }
 
         return displaced is not null;

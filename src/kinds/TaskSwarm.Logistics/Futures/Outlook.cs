@@ -23,7 +23,8 @@ internal sealed class Outlook
 
     private readonly TransportRequest[] _past;
     private readonly int _days;
-    private readonly WorkingDays _today;
+    private readonly long _start;
+    private readonly int _runDays;
     private readonly long _horizon;
 
     /// <param name="past">The orders of earlier days, as if all were of today's first day; at least one.</param>
@@ -33,7 +34,8 @@ internal sealed class Outlook
     {
         _past = [.. past];
         _days = days;
-        _today = today;
+        _start = today.Start;
+        _runDays = today.Count;
         long[] leads = [.. _past.Select(order => order.Delivery.Window.Due - order.ReleaseMicros).Order()];
         _horizon = Math.Clamp(leads[leads.Length / 2], ShortestHorizon, LongestHorizon);
     }
@@ -53,7 +55,7 @@ internal sealed class Outlook
     /// <summary>The earlier days' orders within the horizon, moved to the day of a time.</summary>
     public TransportRequest[] After(long now)
     {
-        long shift = Math.Clamp((now - _today.Start) / DayMicros, 0, _today.Count - 1) * DayMicros;
+        long shift = Math.Clamp((now - _start) / DayMicros, 0, _runDays - 1) * DayMicros;
         return
         [
             .. from order in _past

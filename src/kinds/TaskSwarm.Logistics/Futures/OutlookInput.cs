@@ -57,7 +57,7 @@ internal static class OutlookInput
     {
         if (found.Past.Count == 0)
         {
-            return "no earlier order has a release; name its column with history.columns, as in { release: Created }";
+            return "no earlier order has a release; name its column, as in --column history.release=Created";
         }
 
         if (scenario.HasPeers || plan.Districts is not null)

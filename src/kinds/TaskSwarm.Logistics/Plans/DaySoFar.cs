@@ -24,11 +24,24 @@ internal sealed record DaySoFar(long Now, IReadOnlyList<VehiclePast> Vehicles)
 /// <param name="Start">The start of its route after them.</param>
 /// <param name="Begun">The requests that it has loaded or served, each with the time of that.</param>
 internal sealed record VehiclePast(
-    IReadOnlyList<PastStep> Steps, RouteStart Start, IReadOnlyDictionary<int, long> Begun);
+    IReadOnlyList<PastStep> Steps, RouteStart Start, IReadOnlyDictionary<int, long> Begun)
+{
+    /// <summary>The same past, with every step over by a time.</summary>
+    public VehiclePast OverBy(long time) =>
+        this with { Steps = [.. Steps.Select(step => step.NoLaterThan(time))], Start = Start with { Time = time } };
+}
 
 /// <summary>Something that a vehicle did at a time, in microseconds.</summary>
 internal abstract record PastStep(long At)
 {
+    /// <summary>The step with none of its times after a given one.</summary>
+    public PastStep NoLaterThan(long time) => this switch
+    {
+        LegBegin begin => begin with { At = Math.Min(At, time), Arrival = Math.Min(begin.Arrival, time) },
+        Break rest => rest with { At = Math.Min(At, time), Until = Math.Min(rest.Until, time) },
+        _ => this with { At = Math.Min(At, time) },
+    };
+
     /// <summary>It left its depot with the loads of some requests.</summary>
     public sealed record TourBegin(long At, IReadOnlyList<int> Loads) : PastStep(At);
 

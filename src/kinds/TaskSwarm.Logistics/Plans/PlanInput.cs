@@ -86,16 +86,18 @@ internal sealed class PlanInput(ScenarioReading<LogisticsSections> scenario, Fle
         VehicleSpec van = plan.Fleet[vehicle];
         (VehiclePast past, PlanStop[] underWay, PlanStop[] later) =
             new PastReader(van, vehicle, now, _warnings).Read(stops, PositionOf(vehicle));
-        pasts.Add(past);
         var empty = new Route(van, past.Start, []);
         if (past.Start.InDepot)
         {
+            pasts.Add(past);
             return RouteOf(empty, later);
         }
 
         // Nothing that is still to do happens before now, even where the driver is behind.
         Stop NotYet(Stop stop) => stop.Kind == StopKind.Reload ? stop : stop with { Site = stop.Site.NotBefore(now) };
         Stop[] ahead = [.. underWay.Select(stop => stop.On(empty)), ReloadOf(van), .. ToursOf(empty, later)];
+        past = Unrounded(past, van, [.. ahead.Select(NotYet)]);
+        pasts.Add(past);
         var bidder = new VehicleBidder(van) { Aboard = past.Begun.Keys.ToHashSet() };
         bidder.Route.Reset(past.Start, ahead.Select(NotYet));
         Route route = WithLooseOrders(bidder.Route, later);
@@ -111,6 +113,15 @@ internal sealed class PlanInput(ScenarioReading<LogisticsSections> scenario, Fle
 
         NotePlacements(whole, [.. late]);
         return bidder.Route;
+    }
+
+    /// <summary>A sheet rounds to the second, which must not make a tour without slack late. If it would, the past ends
+    /// at the earliest time that the sheet would show alike.</summary>
+    private static VehiclePast Unrounded(VehiclePast past, VehicleSpec van, Stop[] ahead)
+    {
+        VehiclePast earlier = past.OverBy(Math.Max(0, past.Start.Time - (PlannedTimes.Rounding / 2)));
+        bool helps = !new Route(van, past.Start, ahead).IsFeasible && new Route(van, earlier.Start, ahead).IsFeasible;
+        return helps ? earlier : past;
     }
 
     private Vec3? PositionOf(int vehicle)

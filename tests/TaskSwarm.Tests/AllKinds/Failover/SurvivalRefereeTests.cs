@@ -123,10 +123,10 @@ public sealed class SurvivalRefereeTests
         MostDone(Fleet(shift, kg: 60, East, East), "van-1", seconds: 1).ShouldBe((2, most));
 
     /// <summary>The vans are 3 km out on either side. The survivor delivers in the 10th minute of the day, reaches the
-    /// broken van in the 25th, reloads for one, delivers in the 31st and is back in the 41st.</summary>
+    /// broken van in the 25th, delivers in the 30th and is back in the 40th, if the handover takes no time.</summary>
     [Theory]
-    [InlineData(40, 1)]
-    [InlineData(42, 2)]
+    [InlineData(39, 1)]
+    [InlineData(41, 2)]
     public void A_stranded_load_has_to_be_fetched_where_its_van_stands(int shift, int most) =>
         MostDone(Fleet(shift, kg: 60, East, West), "van-1", seconds: 360).ShouldBe((2, most));
 

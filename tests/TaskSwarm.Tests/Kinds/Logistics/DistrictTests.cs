@@ -141,7 +141,7 @@ public sealed class DistrictTests : DispatcherTest
         Do("fork", "last", "--at", "20min", "--set", "requests[]={ name: b, delivery: { at: [9km, 0km] } }");
         Do("replay", "last", "--verify");
 
-        Sheet("vehicle order").ShouldBe(["east", "east milk", "east b", "east"]);
+        Sheet("vehicle order").ShouldBe(["east", "east b", "east milk", "east"]);
         Try("fork", "last", "--at", "30min", "--set", "districts=1").ShouldNotBe(ExitCode.Done);
         Said.ShouldContain("vehicles get their districts at the start");
         Try("fork", "last", "--at", "30min", "--set", "cancelled[]=b").ShouldNotBe(ExitCode.Done);

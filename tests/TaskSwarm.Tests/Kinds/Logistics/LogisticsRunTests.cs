@@ -54,13 +54,13 @@ public sealed class LogisticsRunTests
     }
 
     [Theory]
-    [InlineData("5min", 300)]
-    [InlineData("0s", 60)]
-    public void A_load_from_the_depot_changes_vans_in_the_time_of_its_delivery_or_a_minute(string service, int seconds)
+    [InlineData("", 300)]
+    [InlineData("handover: 1min", 60)]
+    public void A_load_changes_vans_in_the_time_of_a_handover_whatever_its_service_takes(string more, int seconds)
     {
         (_, SomeTown.EventKeeper events) = SomeTown.Watch(SomeTown.With(
-            $"  - {{ name: parcel, load: {{ kg: 5 }}, delivery: {{ at: [30km, 30km], service: {service} }} }}",
-            "faults: [ { at: 30min, crash: van-1, permanent: true } ]"));
+            "  - { name: parcel, load: { kg: 5 }, delivery: { at: [30km, 30km], service: 20min } }",
+            "faults: [ { at: 30min, crash: van-1, permanent: true } ]\n" + more));
 
         StopServed transfer = events.Of<StopServed>().First();
         LegDriven onward = events.Of<LegDriven>().Last(leg => leg.From == transfer.At);

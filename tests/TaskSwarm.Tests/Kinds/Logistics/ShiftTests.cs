@@ -91,7 +91,7 @@ public sealed class ShiftTests
 
         result.Ledger.Done.ShouldBe(done);
         result.Metrics.Find("stops.late").ShouldBe(0);
-        events.Of<StopServed>().Select(s => s.Began.Seconds / 60).Take(1)
+        events.Of<StopServed>().Where(s => s.Kind != StopKind.Pickup).Select(s => s.Began.Seconds / 60).Take(1)
             .ShouldAllBe(minute => minute > 85 && minute < 87);
     }
 

@@ -56,13 +56,15 @@ public sealed class VehiclePartTests
     public void A_less_important_request_gives_way_only_if_the_call_allows_it()
     {
         var soon = new TimeWindow(0, 6 * Minute);
-        var bids = new RouteBids(Vehicle(), new VehicleBidder(Vehicle()), []);
-        bids.Take(Request(0, null, new Vec3(-2000, 0, 0), window: soon)).ShouldBe([]);
+        var plan = new FleetPlan { Fleet = [Vehicle()], Requests = [], ContractNet = new(), Strategy = "contract-net" };
+        var bids = new RouteBids(plan, Vehicle(), new VehicleBidder(Vehicle()));
+        int[]? Take(TransportRequest request) => bids.Take(request, now: 0, turn: null, _ => { });
+        Take(Request(0, null, new Vec3(-2000, 0, 0), window: soon)).ShouldBe([]);
         TransportRequest urgent = Request(1, null, East, window: soon) with { Priority = 1 };
 
-        bids.For(urgent, AdditionalTours.Instance).Refusal.ShouldBe("no time or range left");
-        bids.For(urgent, PlacesOfOthers.Instance).Terms!.Metres.ShouldBe(12_000 - 4000);
-        bids.Take(urgent).ShouldBe([0]);
+        bids.For(urgent, AdditionalTours.Instance, now: 0, turn: null).Refusal.ShouldBe("no time or range left");
+        bids.For(urgent, PlacesOfOthers.Instance, now: 0, turn: null).Terms!.Metres.ShouldBe(12_000 - 4000);
+        Take(urgent).ShouldBe([0]);
     }
 
     [Fact]

@@ -1,0 +1,140 @@
+using Shouldly;
+using TaskSwarm.App;
+using Xunit;
+
+namespace TaskSwarm.Tests.Kinds.Logistics;
+
+/// <summary>A van has left at eight with three parcels, and drives a kilometre a minute.</summary>
+public sealed class PlanAgainTests : DispatcherTest
+{
+    private const string Day = """
+        depots: { hub: [0km, 0km] }
+        vehicles:
+          - { name: van, depot: hub, speed: 60km/h, shift: 08:00-17:00, capacity: { kg: 3 }, turnaround: 10min }
+        requests:
+          - { name: a, load: { kg: 1 }, delivery: { at: [10km, 0km], service: 10min } }
+          - { name: b, load: { kg: 1 }, delivery: { at: [20km, 0km], service: 10min } }
+          - { name: c, load: { kg: 1 }, delivery: { at: [30km, 0km], service: 10min } }
+
+        """;
+
+    /// <summary>The driver was ten minutes late at a, and stayed there twice as long as planned.</summary>
+    private const string SlowStart = """
+        vehicle,what,order,arrival,departure
+        van,start,,,08:00
+        van,delivery,a,08:20,08:40
+        van,delivery,b,,
+        van,delivery,c,,
+        """;
+
+    private string[] Again(string day, string sheet, string now, params string[] options)
+    {
+        Run(day, ["--from-plan", Save("sheet.csv", sheet), "--now", now, .. options]);
+        _out.ToString().ShouldNotContain("finding");
+        return Sheet("order arrival");
+    }
+
+    [Fact]
+    public void What_is_done_keeps_its_times_and_the_rest_follows_from_them()
+    {
+        Again(Day, SlowStart, "08:45").ShouldBe(["", "a 08:20", "b 08:50", "c 09:10", "09:50"]);
+
+        Said.ShouldContain("of 3 orders, 1 are done by now, 2 aboard");
+    }
+
+    [Theory]
+    [InlineData("allocation.strategy=contract-net")]
+    [InlineData(Central)]
+    public void A_new_call_is_served_from_where_the_sheet_implies(string strategy) => Again(
+        Day + "  - { name: call, delivery: { at: [17km, 0km], window: 08:00-08:50 } }", SlowStart, "08:45",
+        "--set", strategy).ShouldBe(["", "a 08:20", "call 08:47", "b 08:50", "c 09:10", "09:50"]);
+
+    [Fact]
+    public void A_new_load_in_the_depot_is_not_aboard_a_van_that_has_left() =>
+        Again(Day + "  - { name: d, load: { kg: 1 }, delivery: { at: [25km, 0km] } }", SlowStart, "08:45")[^2]
+            .ShouldBe("d 10:25");
+
+    [Fact]
+    public void Nothing_that_is_still_to_do_happens_before_now() =>
+        Again(Day, SlowStart, "10:00").ShouldBe(["", "a 08:20", "b 10:00", "c 10:20", "11:00"]);
+
+    [Theory]
+    [InlineData("done", "x", "08:10")]
+    [InlineData("status", "delivered", "08:10")]
+    [InlineData("actual_arrival", "08:14", "08:14")]
+    public void A_column_can_say_which_stops_are_done_whatever_was_planned(string title, string cell, string arrival) =>
+        Again(Day, $"""
+            vehicle,what,order,arrival,departure,{title}
+            van,start,,,08:00,
+            van,delivery,a,08:10,08:20,{cell}
+            van,delivery,b,08:30,08:40,
+            van,delivery,c,08:50,09:00,
+            van,end,,09:30,,
+            """, "10:00").ShouldBe(["", $"a {arrival}", "b 10:00", "c 10:20", "11:00"]);
+
+    [Fact]
+    public void A_vehicle_goes_on_from_the_position_that_it_is_given() =>
+        Again(Day, SlowStart, "09:00", "--set", "vehicles[0].position=[20km, 5km]")[2].ShouldBe("b 09:05");
+
+    [Fact]
+    public void A_skipped_parcel_stays_aboard() => Again(Day, """
+        vehicle,what,order,arrival,departure
+        van,start,,,08:00
+        van,delivery,a,,
+        van,delivery,b,08:20,08:30
+        van,delivery,c,08:40,08:50
+        """, "08:55").ShouldBe(["", "b 08:20", "c 08:40", "a 09:10", "09:30"]);
+
+    [Fact]
+    public void A_van_that_is_back_leaves_again_no_earlier_than_now() =>
+        Again(Day + "  - { name: d, load: { kg: 1 }, delivery: { at: [5km, 0km] } }", """
+            vehicle,what,order,arrival,departure
+            van,start,,,08:00
+            van,delivery,a,08:10,08:20
+            van,delivery,b,08:30,08:40
+            van,delivery,c,08:50,09:00
+            van,end,,09:40,
+            """, "11:00")[^4..].ShouldBe(["09:40", "", "d 11:05", "11:10"]);
+
+    [Fact]
+    public void A_parcel_that_was_delivered_late_is_reported_late()
+    {
+        Run(Day, "--from-plan", Save("sheet.csv", SlowStart), "--now", "08:45", "--set",
+            "requests[0].delivery.window=08:00-08:15");
+
+        Sheet("order late_min").ShouldContain("a 5.0");
+    }
+
+    [Theory]
+    [InlineData("07:00")]
+    [InlineData("08:15")]
+    [InlineData("08:45")]
+    [InlineData("09:10")]
+    [InlineData("09:45")]
+    [InlineData("10:10")]
+    [InlineData("12:00")]
+    public void A_day_that_has_gone_as_planned_is_planned_again_as_it_was(string now)
+    {
+        const string More = """
+              - { name: d, load: { kg: 3 }, delivery: { at: [0km, 9km], service: 10min, window: 10:00-11:00 } }
+              - { name: e, load: { kg: 1 }, pickup: { at: [0km, 12km], window: 10:00-11:00 },
+                  delivery: { at: [4km, 3km] } }
+            """;
+        string[] rest = ["--set", "vehicles[0].breaks=[{ window: 08:30-09:00, duration: 15min }]"];
+        Run(Day + More, rest);
+        string planned = Export("planned.csv");
+
+        Again(Day + More, planned, now, rest);
+
+        Export("again.csv").ShouldBe(planned);
+    }
+
+    [Fact]
+    public void A_fault_before_now_is_refused()
+    {
+        Try("run", Save("day.yaml", Head + Day), "--from-plan", Save("sheet.csv", SlowStart), "--now", "08:45",
+            "--set", "faults[]={ at: \"08:30\", crash: van }").ShouldNotBe(ExitCode.Done);
+
+        Said.ShouldContain("a fault before fromPlan.now");
+    }
+}
