@@ -94,8 +94,6 @@ internal sealed class ResponseRegret : FleetRegret
 
     public override string Name => "logistics-for-response";
 
-    public override IReadOnlyList<string> Rules => [.. base.Rules, "round-robin"];
-
     /// <summary>The laws of failures, which run for each kind with a goal, know these days already.</summary>
     public override bool HasGoal => false;
 

@@ -34,10 +34,17 @@ public sealed class TableChoices
     public List<TableReading> Tables { get; } = [];
 
     /// <summary>A choice of a column as the user would write it.</summary>
-    internal string Option(TableReading table, string key, string value) => Place is not null
-        ? $"columns: {{ {key}: {TableImport.ToYaml(value)} }}"
-        : $"--column {(table == Tables.FirstOrDefault() ? "" : table.Layout.Section + ".")}{key}="
-            + ForShell(value.ReplaceLineEndings(" "));
+    internal string Option(TableReading table, string key, string value)
+    {
+        if (Place is { Line: > 0 })
+        {
+            return $"columns: {{ {key}: {TableImport.ToYaml(value)} }}";
+        }
+
+        // A place without a line is an option that names a further table.
+        string section = Place is null && table == Tables.FirstOrDefault() ? "" : table.Layout.Section + ".";
+        return $"--column {section}{key}={ForShell(value.ReplaceLineEndings(" "))}";
+    }
 
     /// <summary>A word as a shell needs it.</summary>
     public static string ForShell(string text) =>

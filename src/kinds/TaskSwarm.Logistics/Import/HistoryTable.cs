@@ -8,16 +8,22 @@ namespace TaskSwarm.Logistics.Import;
 internal static class HistoryTable
 {
     private const string Day = "day";
+    private const string OrderDate = "order_date";
     private const int DateLength = 10;
 
     /// <summary>In today's orders these titles may mean the evening before, so they count only here.</summary>
     private const string Received = "order_time? ordered_at? ordered? created_at? created? received_at? received? "
-        + "booked_at? call_time? timestamp? time? order_date? eingang? auftragseingang? bestellzeit?";
+        + "booked_at? call_time? timestamp? time? eingang? auftragseingang? bestellzeit?";
 
     public static TableLayout Layout { get; } = OrderTables.Orders with
     {
         Section = "history",
-        Columns = [.. OrderTables.Orders.Columns.Select(Widened), new(Day, CellForm.Text, "day", "tag")],
+        Columns =
+        [
+            .. OrderTables.Orders.Columns.Select(Widened),
+            new(Day, CellForm.Text, "day", "tag"),
+            new(OrderDate, CellForm.Date, "order_date? created_date? booking_date? auftragsdatum? bestelldatum?"),
+        ],
         ToRecord = ToPastOrder,
     };
 
@@ -32,6 +38,12 @@ internal static class HistoryTable
     private static JsonObject ToPastOrder(JsonObject row)
     {
         string? named = (string?)row[Day];
+        string? ordered = (string?)row[OrderDate];
+        if ((string?)row[OrderTables.Release] is { } release)
+        {
+            row[OrderTables.Release] = OrderCells.OnDayOf(ordered, release);
+        }
+
         JsonObject order = OrderTables.Orders.ToRecord(row);
         order.Remove("name");
         order.Remove("priority");

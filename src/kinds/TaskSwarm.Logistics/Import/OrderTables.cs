@@ -139,7 +139,7 @@ internal static class OrderTables
             Depot("end", "end_depot", "end? ende? end_location?"),
             .. Place("", "start_", "depot_", "home_", "base_", "hub_", "start_location_", "", "current_"),
             .. Place("end.", "end_")[..2],
-            .. Place("position.", "now_", "last_known_", "actual_")[..2],
+            .. Place("position.", "now_", "last_known_", "actual_").Where(column => column.Key != "position.at"),
             Hours("maxDuty", "max_duty max_duty_time max_arbeitszeit max_shift max_hours max_working_hours "
                 + "max_work_time max_working_time max_duration max_route_time shift_length shift_hours duty_hours",
                 "working_hours? hours? arbeitszeit?"),

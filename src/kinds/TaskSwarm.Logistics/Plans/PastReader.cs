@@ -17,6 +17,9 @@ internal sealed class PastReader(VehicleSpec van, int index, long now, PlanWarni
     /// <summary>A vehicle so near to the end of its tour is there, metres.</summary>
     private const double AtHome = 200;
 
+    /// <summary>A stop that is so much overdue is worth a warning.</summary>
+    private const long Overdue = 15 * PlannedTimes.Minute;
+
     private readonly PastRecorder _past = new(van, index);
     private readonly Route _route = new(van);
     private readonly Queue<PlanRow> _breaks = new();
@@ -47,11 +50,20 @@ internal sealed class PastReader(VehicleSpec van, int index, long now, PlanWarni
 
         if (!isBack)
         {
-            GoOn(position);
+            GoOn(position, underWay);
         }
         else if (position?.DistanceTo(_past.State.Place) > AtHome && stops is [var first, ..])
         {
-            warnings.Add(first.Row, $"{van.Name} has no tour under way, so its position is ignored");
+            warnings.Add(
+                first.Row,
+                $"{van.Name} has no tour under way, so its position is ignored; if it has left, give it a start row");
+        }
+
+        _past.CountUnlistedBreaks(now);
+        if (!isBack && _past.OpenBreaks().Any(rest => rest.Window.Due < _past.State.Time))
+        {
+            warnings.Add(
+                tours[begun - 1][0].Row, $"the times of {van.Name} leave no room for a break; it is taken next");
         }
 
         return (_past.Close(now), underWay, [.. tours[begun..].SelectMany(tour => tour), .. isLoose[true]]);
@@ -107,8 +119,13 @@ internal sealed class PastReader(VehicleSpec van, int index, long now, PlanWarni
         left = isOver ? [] : left;
         long? first = done.Select(ArrivalAt).FirstOrDefault(arrival => arrival is not null);
         long? needed = done is [var next, ..] ? first - _past.MicrosTo(SiteOf(next).Place) : null;
-        long start = StartOf(tour) is { } stated && stated <= (first ?? now) ? stated : needed ?? now;
-        IEnumerable<PlanStop> loaded = done.Concat(left).Where(stop => stop.Kind == StopKind.DropOff);
+        PlanStop[] loaded = [.. done.Concat(left).Where(stop => stop.Kind == StopKind.DropOff)];
+        long start = StartOf(tour) is { } stated && stated <= (first ?? now) ? stated : needed ?? EarliestWith(loaded);
+        if (Array.Find(done, stop => !IsImplied(stop) && ArrivalAt(stop) is null) is { } untimed)
+        {
+            warnings.Add(untimed.Row, $"{untimed.Request.Name} is done, but has no time; the earliest is assumed");
+        }
+
         _past.BeginTour(Math.Clamp(start, 0, now), [.. loaded.Select(stop => stop.Request)]);
         _leaves = _past.State.Time;
         QueueBreaks(tour);
@@ -118,6 +135,13 @@ internal sealed class PastReader(VehicleSpec van, int index, long now, PlanWarni
         }
 
         return left;
+    }
+
+    /// <summary>The earliest departure with some loads.</summary>
+    private long EarliestWith(PlanStop[] loaded)
+    {
+        long ready = _past.State.Time == 0 ? van.Shift.Ready : _past.State.Time + van.TurnaroundMicros;
+        return loaded.Select(stop => stop.Request.ReleaseMicros).Append(ready).Max();
     }
 
     private long? ArrivalAt(PlanStop stop) => IsImplied(stop) ? null : TimesOf(stop, SiteOf(stop))?.Arrival;
@@ -156,7 +180,8 @@ internal sealed class PastReader(VehicleSpec van, int index, long now, PlanWarni
 
         by = Math.Min(by, now);
         RestUntil(times?.Arrival ?? by);
-        long arrival = Math.Min(by, (_leaves ?? _past.State.Time) + _past.MicrosTo(stop.Place));
+        long earliest = (_leaves ?? _past.State.Time) + _past.MicrosTo(stop.Place);
+        long arrival = Math.Min(by, stop.Site.BeginAt(Math.Max(earliest, stop.Request.ReleaseMicros)));
         long stay = stop.Site.StayAfter(_past.State.Place);
         (long arrived, long began, long ended) = times ?? (arrival, arrival, Math.Min(by, arrival + stay));
         _past.Drive(stop.Place, _leaves, arrived);
@@ -214,7 +239,7 @@ internal sealed class PastReader(VehicleSpec van, int index, long now, PlanWarni
 
     /// <summary>Records the way to where a vehicle on tour is now. Without a position, it drives on from its last stop.
     /// </summary>
-    private void GoOn(Vec3? position)
+    private void GoOn(Vec3? position, PlanStop[] underWay)
     {
         RestUntil(now);
         if (position is { } place && _past.State.Time < now)
@@ -224,6 +249,31 @@ internal sealed class PastReader(VehicleSpec van, int index, long now, PlanWarni
         else if (_leaves is { } leaves)
         {
             _past.Stand(Math.Min(leaves, now));
+            _past.CountUnlistedBreaks(now);
+            if (leaves <= now && underWay is [var next, ..])
+            {
+                DriveToWaitAt(next, leaves);
+            }
+        }
+    }
+
+    /// <summary>A route waits before a leg, but this driver has left. So a driver who is early for the next stop, or
+    /// should have served it by now, is at its door, unless a break falls due first.</summary>
+    private void DriveToWaitAt(PlanStop next, long left)
+    {
+        ServiceSite site = SiteOf(next);
+        long arrival = left + _past.MicrosTo(site.Place);
+        long begin = Math.Max(now, site.BeginAt(arrival));
+        if (now - site.BeginAt(arrival) > Overdue + site.ServiceMicros)
+        {
+            warnings.Add(
+                next.Row, $"{next.Request.Name} is not done, although {van.Name} should have got there long ago; "
+                + "it is taken to be there now, unless you give its position");
+        }
+
+        if (begin > arrival + PlannedTimes.Rounding && !_past.OpenBreaks().Any(rest => rest.Window.Ready <= begin))
+        {
+            _past.Drive(site.Place, left, arrival);
         }
     }
 }

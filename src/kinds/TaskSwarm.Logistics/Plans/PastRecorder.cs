@@ -12,7 +12,13 @@ internal sealed class PastRecorder(VehicleSpec van, int index)
     /// <summary>A break counts as one with a window if it began no longer than this before or after.</summary>
     private const long BreakTolerance = 45 * PlannedTimes.Minute;
 
+    /// <summary>A pause counts as a break even if it is so much shorter.</summary>
+    private const long PauseTolerance = 5 * PlannedTimes.Minute;
+
     private readonly List<PastStep> _steps = [];
+
+    /// <summary>Each time between two services, with the part of it that the driving did not need.</summary>
+    private readonly List<(long From, long Until, long Spare)> _pauses = [];
     private readonly SortedDictionary<int, long> _begun = [];
     private Vec3? _door;
 
@@ -44,6 +50,7 @@ internal sealed class PastRecorder(VehicleSpec van, int index)
     public void Drive(Vec3 to, long? departure, long arrival)
     {
         arrival = Math.Max(arrival, State.Time);
+        _pauses.Add((State.Time, arrival, arrival - State.Time - MicrosTo(to)));
         long left = Math.Clamp(departure ?? (arrival - MicrosTo(to)), State.Time, arrival);
         var leg = new RoadLeg(index, State.Place, to, TripTo(to, left).Millimetres, left, arrival - left);
         _steps.AddRange(new PastStep.LegBegin(leg, arrival, State.Load), new PastStep.LegEnd(arrival));
@@ -55,6 +62,7 @@ internal sealed class PastRecorder(VehicleSpec van, int index)
     {
         begin = Math.Max(begin, State.Time);
         end = Math.Max(end, begin);
+        _pauses.Add((State.Time, begin, begin - State.Time));
         _steps.AddRange(new PastStep.ServiceBegin(begin, stop), new PastStep.ServiceEnd(end, stop));
         _begun.TryAdd(stop.Request.Id, begin);
         int stops = van.StopsFor(stop, ref _door);
@@ -81,7 +89,31 @@ internal sealed class PastRecorder(VehicleSpec van, int index)
     }
 
     /// <summary>Stays where it is until a time.</summary>
-    public void Stand(long until) => State = State with { Time = Math.Max(State.Time, until) };
+    public void Stand(long until)
+    {
+        _pauses.Add((State.Time, until, until - State.Time));
+        State = State with { Time = Math.Max(State.Time, until) };
+    }
+
+    /// <summary>The breaks with windows that the driver has not had.</summary>
+    public IEnumerable<DriverBreak> OpenBreaks() =>
+        (van.Duty?.Breaks ?? []).Where((_, number) => ((State.Duty?.Rested ?? 0) >> number & 1) == 0);
+
+    /// <summary>Counts the breaks that a sheet does not list, and whose windows are over. On tour that takes a pause at
+    /// about their time; otherwise the driver has yet to take them.</summary>
+    public void CountUnlistedBreaks(long now)
+    {
+        bool isOnTour = _steps is not ([] or [.., PastStep.TourEnd]);
+        foreach ((int number, DriverBreak rest) in (van.Duty?.Breaks ?? []).Index())
+        {
+            bool hasPaused = _pauses.Exists(pause => pause.Spare >= rest.DurationMicros - PauseTolerance
+                && pause.From <= rest.Window.Due + BreakTolerance && pause.Until >= rest.Window.Ready);
+            if (rest.Window.Due < now && (hasPaused || !isOnTour))
+            {
+                CountAsHad(number);
+            }
+        }
+    }
 
     /// <summary>Ends the tour where the vehicle is.</summary>
     public void EndTour()
@@ -100,12 +132,6 @@ internal sealed class PastRecorder(VehicleSpec van, int index)
     /// <param name="now">The time of the new plan.</param>
     public VehiclePast Close(long now)
     {
-        // A break whose window is over can no longer be planned, whether the sheet lists it or not.
-        foreach ((int number, _) in (van.Duty?.Breaks ?? []).Index().Where(rest => rest.Item.Window.Due < now))
-        {
-            CountAsHad(number);
-        }
-
         RouteStart start = State;
         if (_steps is [] or [.., PastStep.TourEnd])
         {

@@ -59,7 +59,10 @@ internal sealed partial class PlanMatcher(
             if (order == Unknown || plan.Cancelled.Contains(order))
             {
                 string state = order == Unknown ? "unknown" : "cancelled";
-                warnings.Add(row, $"order {InstanceText.Quoted(row.Order)} is {state}; skipped");
+                string loss = scenario.Sections.FromPlan!.Now is null
+                    ? ""
+                    : ". If its vehicle has set out for it, that way is missing: give the vehicle's position";
+                warnings.Add(row, $"order {InstanceText.Quoted(row.Order)} is {state}; skipped{loss}");
                 continue;
             }
 

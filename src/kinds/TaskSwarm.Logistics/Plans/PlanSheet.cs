@@ -279,7 +279,7 @@ internal sealed class PlanSheet
         if (word is not ("" or "n" or "no" or "false" or "0" or "nein" or "falsch" or "open" or "pending" or "planned"
             or "todo" or "offen"))
         {
-            row.Refuse(column.Place, "done, yes, x, open, no or nothing");
+            row.Refuse(column.Place, "done, yes, x, open, no or nothing (to cancel an order, delete its rows)");
         }
 
         return false;

@@ -92,6 +92,26 @@ public sealed class HistoryTests : DispatcherTest
     }
 
     [Fact]
+    public void A_column_of_the_history_can_be_named_on_the_command_line()
+    {
+        Run(Van + Early + Later, "--history", History(title: "stamp"), "--column", "history.release=stamp");
+
+        Said.ShouldContain("39 orders that came in on 3 days");
+    }
+
+    [Fact]
+    public void The_date_and_the_time_of_an_order_may_stand_in_two_columns()
+    {
+        Run(Van + Early, "--history", Save("past.csv", """
+            Order No;x_km;y_km;Order Date;Order Time
+            1;10;0;16.03.2026;09:10
+            1;11;0;17.03.2026;09:25
+            """));
+
+        Said.ShouldContain("2 orders that came in on 2 days");
+    }
+
+    [Fact]
     public void Arrivals_give_one_digest_on_any_threads_and_cost_less_if_they_are_expected()
     {
         string day = Save("day.yaml", """

@@ -130,6 +130,43 @@ public sealed class PlanAgainTests : DispatcherTest
     }
 
     [Fact]
+    public void A_van_that_should_have_got_to_its_next_stop_is_there_and_keeps_its_departure()
+    {
+        Again(Day, SlowStart, "10:00");
+
+        Sheet("order departure").ShouldBe(["08:00", "a 08:40", "b 10:10", "c 10:30", ""]);
+        Said.ShouldContain("b is not done, although van should have got there long ago");
+    }
+
+    [Fact]
+    public void A_van_that_stands_at_its_last_stop_drives_home_only_when_it_leaves() =>
+        Again(Day, "vehicle,order,actual_arrival,actual_departure\nvan,a,08:10,08:20\nvan,b,08:30,08:40\n"
+            + "van,c,08:50,09:30", "09:30")[^1].ShouldBe("10:00");
+
+    [Fact]
+    public void Stops_that_are_done_without_times_were_served_as_early_as_can_be()
+    {
+        Again(Day, "vehicle,order,done\nvan,a,x\nvan,b,x\nvan,c,", "08:45")
+            .ShouldBe(["", "a 08:10", "b 08:30", "c 08:50", "09:30"]);
+
+        Said.ShouldContain("a is done, but has no time");
+    }
+
+    /// <summary>The break may begin from 08:15 to 08:25, and takes half an hour.</summary>
+    [Theory]
+    [InlineData("08:10,08:20", "08:30", "b 09:00", false)]
+    [InlineData("08:10,08:50", "08:55", "b 09:00", false)]
+    [InlineData("08:20,08:30", "08:35", "b 09:10", true)]
+    public void A_break_that_the_sheet_does_not_list_is_had_once(string atA, string now, string atB, bool isMissed)
+    {
+        Run(Day, "--from-plan", Save("sheet.csv", SlowStart.Replace("08:20,08:40", atA, StringComparison.Ordinal)),
+            "--now", now, "--set", "vehicles[0].breaks=[{ window: 08:15-08:25, duration: 30min }]");
+
+        Sheet("order arrival").ShouldContain(atB);
+        Said.Contains("leave no room for a break", StringComparison.Ordinal).ShouldBe(isMissed);
+    }
+
+    [Fact]
     public void A_fault_before_now_is_refused()
     {
         Try("run", Save("day.yaml", Head + Day), "--from-plan", Save("sheet.csv", SlowStart), "--now", "08:45",
