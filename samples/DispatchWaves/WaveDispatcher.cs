@@ -1,6 +1,6 @@
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Routing;
-using TaskSwarm.Routing.Futures;
+using TaskSwarm.Futures;
 
 namespace DispatchWaves;
 

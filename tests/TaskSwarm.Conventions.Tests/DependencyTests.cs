@@ -17,6 +17,7 @@ public sealed class DependencyTests
     [Theory]
     [InlineData("TaskSwarm.Kernel", "")]
     [InlineData("TaskSwarm.Routing", "TaskSwarm.Kernel")]
+    [InlineData("TaskSwarm.Futures", "TaskSwarm.Routing")]
     [InlineData("TaskSwarm.Streets", "TaskSwarm.Kernel")]
     [InlineData("TaskSwarm.Allocation", "TaskSwarm.Kernel TaskSwarm.Routing")]
     [InlineData("TaskSwarm.Learning", "TaskSwarm.Kernel")]
@@ -24,7 +25,7 @@ public sealed class DependencyTests
     [InlineData("TaskSwarm.Crews", "TaskSwarm.Kernel TaskSwarm.Scenarios")]
     [InlineData("TaskSwarm.Policies", "TaskSwarm.Learning TaskSwarm.Scenarios")]
     [InlineData("TaskSwarm.FormationFlight", "TaskSwarm.Scenarios")]
-    [InlineData("TaskSwarm.Logistics", "TaskSwarm.Routing TaskSwarm.Scenarios TaskSwarm.Streets")]
+    [InlineData("TaskSwarm.Logistics", "TaskSwarm.Futures TaskSwarm.Routing TaskSwarm.Scenarios TaskSwarm.Streets")]
     [InlineData("TaskSwarm.Assignment", "TaskSwarm.Crews")]
     [InlineData("TaskSwarm.Workflow", "TaskSwarm.Crews")]
     [InlineData("TaskSwarm.Manufacturing", "TaskSwarm.Crews")]
@@ -124,7 +125,7 @@ public sealed class DependencyTests
     [
         "TaskSwarm", "TaskSwarm.Actors", "TaskSwarm.Allocation", "TaskSwarm.App", "TaskSwarm.Assignment",
         "TaskSwarm.Cli", "TaskSwarm.Cluster", "TaskSwarm.ContentDelivery", "TaskSwarm.Crews", "TaskSwarm.Experiments",
-        "TaskSwarm.Foraging", "TaskSwarm.FormationFlight",
+        "TaskSwarm.Foraging", "TaskSwarm.FormationFlight", "TaskSwarm.Futures",
         "TaskSwarm.Hosting", "TaskSwarm.Kernel", "TaskSwarm.Learning", "TaskSwarm.Logistics", "TaskSwarm.Manufacturing",
         "TaskSwarm.ModelCollaboration", "TaskSwarm.Policies", "TaskSwarm.Reports", "TaskSwarm.Routing",
         "TaskSwarm.Scenarios", "TaskSwarm.Serving", "TaskSwarm.Store", "TaskSwarm.Streets", "TaskSwarm.Traffic",

@@ -11,6 +11,7 @@ internal static class Source
 
     public static readonly Assembly Kernel = typeof(TaskSwarm.Kernel.Runs.RunCore).Assembly;
     public static readonly Assembly Routing = Assembly.Load("TaskSwarm.Routing");
+    public static readonly Assembly Futures = Assembly.Load("TaskSwarm.Futures");
     public static readonly Assembly Streets = Assembly.Load("TaskSwarm.Streets");
     public static readonly Assembly Allocation = typeof(TaskSwarm.Allocation.ShippedStrategies).Assembly;
     public static readonly Assembly Learning = typeof(TaskSwarm.Learning.Models.Perceptron).Assembly;
@@ -29,7 +30,7 @@ internal static class Source
 
     /// <summary>The assemblies that determine the events of a run.</summary>
     public static readonly IReadOnlyList<Assembly> Deciding =
-        [Kernel, Routing, Allocation, Learning, Scenarios, Policies, Crews, Streets, .. Kinds];
+        [Kernel, Routing, Futures, Allocation, Learning, Scenarios, Policies, Crews, Streets, .. Kinds];
 
     /// <summary>The assemblies of all packages. The tool's own has no types but its entry point.</summary>
     public static readonly IReadOnlyList<Assembly> Packaged =

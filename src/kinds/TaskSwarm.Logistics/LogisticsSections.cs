@@ -66,7 +66,7 @@ internal sealed record LogisticsSections(
     [Field(
         "further requests, which come in at random during the day",
         FixedAtStart = "the requests are drawn at the start")]
-    ArrivalsSection? Arrivals)
+    RequestArrivals? Arrivals)
     : ICheckedSection
 {
     /// <summary>Those that are listed, and then those that <see cref="Arrivals"/> draws.</summary>

@@ -401,22 +401,16 @@ internal sealed partial class RouteEvaluator
         return best;
     }
 
-    /// <summary>On a route that is late wherever the break is: the first visit before whose trip its window is open,
-    /// or else the last before it closes.</summary>
+    /// <summary>On a route that is late wherever the break is: the last visit before whose trip its window has not
+    /// closed, so that it delays the fewest stops.</summary>
     private int PlaceOnLateRoute(BreakWindow window)
     {
         int place = 0;
         for (int k = 0; k < _count && _visits[k].Free <= window.Due; k++)
         {
-            if (_visits[k].HasBreak)
+            if (!_visits[k].HasBreak)
             {
-                continue;
-            }
-
-            place = k;
-            if (_visits[k].Free >= window.Ready)
-            {
-                break;
+                place = k;
             }
         }
 

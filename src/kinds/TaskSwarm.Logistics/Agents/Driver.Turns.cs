@@ -12,7 +12,7 @@ namespace TaskSwarm.Logistics.Agents;
 /// <param name="Leg">The leg up to there.</param>
 /// <param name="Route">The route from there, which begins with what the vehicle is heading for.</param>
 /// <param name="IsHomeward">Whether that is the end of its tour, and no stop.</param>
-internal sealed record Turn(RoadLeg Leg, Route Route, bool IsHomeward)
+internal sealed record Diversion(RoadLeg Leg, Route Route, bool IsHomeward)
 {
     /// <summary>Whether other stops from the turning point lead to the end of the leg all the same.</summary>
     public bool IsNeedlessFor(IReadOnlyList<Stop> stops) => IsHomeward
@@ -33,7 +33,7 @@ internal sealed partial class Driver
     private const int JunctionsTried = 6;
 
     /// <summary>The first turn from a time on; null if there is none, or the route from there would be late.</summary>
-    public Turn? TurnFrom(long time)
+    public Diversion? TurnFrom(long time)
     {
         bool isHeading = IsReturning || (_mode == Mode.Driving && Goal is { Kind: not StopKind.Charge });
         if (!isHeading || IsInRound || time < Departure || LegUntil(time) is not { } leg)
@@ -48,11 +48,11 @@ internal sealed partial class Driver
         }
 
         var route = new Route(Route.Vehicle, StartAfter(leg, at), [.. StopsAhead(), .. Route.Stops]);
-        return route.IsFeasible ? new Turn(leg, route, IsReturning) : null;
+        return route.IsFeasible ? new Diversion(leg, route, IsReturning) : null;
     }
 
     /// <summary>Drives only to the turning point, from which the route then starts.</summary>
-    public void Take(AgentContext context, Turn turn)
+    public void Take(AgentContext context, Diversion turn)
     {
         _mode = Mode.Turning;
         _skipsStop = false;

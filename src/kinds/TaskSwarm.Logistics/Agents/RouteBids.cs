@@ -22,7 +22,7 @@ internal sealed class RouteBids(FleetPlan plan, VehicleSpec spec, VehicleBidder 
     /// <param name="terms">The terms of the call.</param>
     /// <param name="now">The time, microseconds.</param>
     /// <param name="turn">Where the vehicle can leave its leg; null if it cannot.</param>
-    public BidDecision For(TransportRequest request, IMessage? terms, long now, Turn? turn)
+    public BidDecision For(TransportRequest request, IMessage? terms, long now, Diversion? turn)
     {
         if (bidder.Kept?.Bars(spec.Name, request.Id) == true)
         {
@@ -51,7 +51,7 @@ internal sealed class RouteBids(FleetPlan plan, VehicleSpec spec, VehicleBidder 
     /// <param name="turn">Where the vehicle can leave its leg; null if it cannot.</param>
     /// <param name="takeTurn">Makes it do so.</param>
     /// <returns>The less important requests that gave way; null if there is no room.</returns>
-    public int[]? Take(TransportRequest request, long now, Turn? turn, Action<Turn> takeTurn)
+    public int[]? Take(TransportRequest request, long now, Diversion? turn, Action<Diversion> takeTurn)
     {
         if (Cheapest(request, now, turn) is { } best)
         {
@@ -80,7 +80,7 @@ internal sealed class RouteBids(FleetPlan plan, VehicleSpec spec, VehicleBidder 
     private Route? WithRoomFor(TransportRequest request) =>
         Route.WithTourFor(request) ?? Route.InPlaceOfOthers(request, id => bidder.IsOpen(id) && !bidder.IsPinned(id));
 
-    private Option? Cheapest(TransportRequest request, long now, Turn? turn)
+    private Option? Cheapest(TransportRequest request, long now, Diversion? turn)
     {
         Option? ahead = CheapestOn(Route, request, addsTours: now >= plan.PlanningEndMicros);
         if (turn is null || CheapestOn(turn.Route, request, addsTours: true) is not { } turning
@@ -143,6 +143,6 @@ internal sealed class RouteBids(FleetPlan plan, VehicleSpec spec, VehicleBidder 
     private sealed record Option(Route Before, Route After, long Price)
     {
         /// <summary>Null if the vehicle finishes its leg first.</summary>
-        public Turn? Turn { get; init; }
+        public Diversion? Turn { get; init; }
     }
 }

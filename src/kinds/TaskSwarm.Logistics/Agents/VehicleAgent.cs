@@ -391,7 +391,7 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IIn
     private Route? TurningRoute(long now)
     {
         long from = now + (RepliesBeforeTurn * ReplyMicros);
-        Turn? turn = _driver.TurnFrom(from);
+        Diversion? turn = _driver.TurnFrom(from);
         _turnReported = turn is null ? null : from;
         return turn?.Route;
     }
@@ -401,7 +401,7 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IIn
     /// <returns>The call for the route as it is then.</returns>
     private FollowRoute TurnFor(AgentContext context, FollowRoute follow)
     {
-        Turn? turn = _turnReported >= context.Now.Micros ? _driver.TurnFrom(_turnReported.Value) : null;
+        Diversion? turn = _turnReported >= context.Now.Micros ? _driver.TurnFrom(_turnReported.Value) : null;
         _turnReported = null;
         if (turn is null || !CentralRoutePlanner.IsSame(turn.Route.Stops, follow.Before))
         {

@@ -6,7 +6,7 @@ using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Logistics.Agents;
 using TaskSwarm.Logistics.Reauction;
-using TaskSwarm.Routing.Futures;
+using TaskSwarm.Futures;
 using static System.FormattableString;
 
 namespace TaskSwarm.Logistics.Futures;

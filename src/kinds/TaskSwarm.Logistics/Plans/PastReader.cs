@@ -39,7 +39,7 @@ internal sealed class PastReader(VehicleSpec van, int index, long now, PlanWarni
         PlanStop[] underWay = [];
         int begun = 0;
         bool isBack = true;
-        while (isBack && begun < tours.Length && (begun <= lastWithDone || StartOf(tours[begun]) <= now))
+        while (isBack && begun < tours.Length && (begun <= lastWithDone || HasStarted(tours[begun])))
         {
             bool isOver = begun < lastWithDone || EndOf(tours[begun])?.IsDone == true;
             underWay = Drive(tours[begun], isOver);
@@ -80,6 +80,11 @@ internal sealed class PastReader(VehicleSpec van, int index, long now, PlanWarni
     /// <summary>Whether a pickup has no row of its own, so that the times of its row are those of the delivery.
     /// </summary>
     private static bool IsImplied(PlanStop stop) => stop is { Kind: StopKind.Pickup, HasOwnRow: false };
+
+    /// <summary>A start row may show the begin of a break, after which the tour leaves with loads that are yet to come.
+    /// </summary>
+    private bool HasStarted(PlanStop[] tour) => StartOf(tour) <= now
+        && !tour.Any(stop => stop.Kind == StopKind.DropOff && stop.Request.ReleaseMicros > now);
 
     private bool IsDone(PlanStop stop) =>
         stop.Row.IsDone ?? (TimesOf(stop, IsImplied(stop) ? stop.Request.Delivery : SiteOf(stop))?.Begin <= now);
@@ -179,7 +184,7 @@ internal sealed class PastReader(VehicleSpec van, int index, long now, PlanWarni
         }
 
         by = Math.Min(by, now);
-        RestUntil(times?.Arrival ?? by);
+        RestUntil(times?.Arrival ?? by, stop.Place);
         long earliest = (_leaves ?? _past.State.Time) + _past.MicrosTo(stop.Place);
         long arrival = Math.Min(by, stop.Site.BeginAt(Math.Max(earliest, stop.Request.ReleaseMicros)));
         long stay = stop.Site.StayAfter(_past.State.Place);
@@ -198,8 +203,9 @@ internal sealed class PastReader(VehicleSpec van, int index, long now, PlanWarni
         }
     }
 
-    /// <summary>Records the breaks that the sheet has between the last step and a time.</summary>
-    private void RestUntil(long time)
+    /// <summary>Records the breaks that the sheet has between the last step and a time. One that begins after the
+    /// vehicle has left lies on its way to a place.</summary>
+    private void RestUntil(long time, Vec3 goal)
     {
         while (_breaks.TryPeek(out PlanRow? row) && (row.Arrival ?? row.Departure ?? 0) <= time)
         {
@@ -208,6 +214,11 @@ internal sealed class PastReader(VehicleSpec van, int index, long now, PlanWarni
             // A planned break that the driver was too late for has not been taken.
             if (row is { Arrival: { } begin, Departure: { } end } && (row.IsDone == true || end > _past.State.Time))
             {
+                if (_leaves is { } left && begin > left + PlannedTimes.Rounding)
+                {
+                    _past.DriveTowards(goal, left, begin);
+                }
+
                 _past.Rest(begin, end);
                 _leaves = _past.State.Time;
             }
@@ -217,9 +228,9 @@ internal sealed class PastReader(VehicleSpec van, int index, long now, PlanWarni
     /// <summary>Records the way to the end of a tour whose stops are all done, if the vehicle has got there.</summary>
     private bool TryReturn(PlanStop[] tour, bool isLast, bool isOver, Vec3? position)
     {
-        RestUntil(Math.Min(now, EndOf(tour)?.Arrival ?? now));
         Vec3 end = van.IsOpenEnded ? _past.State.Place : van.LastPlace;
         Vec3 home = isLast ? end : van.Depot;
+        RestUntil(Math.Min(now, EndOf(tour)?.Arrival ?? now), position ?? home);
         long planned = Math.Max(_leaves ?? 0, _past.State.Time) + _past.MicrosTo(home);
         long? stated = EndOf(tour) is { } row ? row.Arrival ?? row.Departure : null;
 
@@ -241,7 +252,7 @@ internal sealed class PastReader(VehicleSpec van, int index, long now, PlanWarni
     /// </summary>
     private void GoOn(Vec3? position, PlanStop[] underWay)
     {
-        RestUntil(now);
+        RestUntil(now, position ?? (underWay is [var goal, ..] ? SiteOf(goal).Place : van.Depot));
         if (position is { } place && _past.State.Time < now)
         {
             _past.Drive(place, _leaves, now);
@@ -271,7 +282,8 @@ internal sealed class PastReader(VehicleSpec van, int index, long now, PlanWarni
                 + "it is taken to be there now, unless you give its position");
         }
 
-        if (begin > arrival + PlannedTimes.Rounding && !_past.OpenBreaks().Any(rest => rest.Window.Ready <= begin))
+        bool mayRest = _past.OpenBreaks().Any(rest => rest.Window.Ready <= begin) || _past.NeedsRestOnWayTo(site.Place);
+        if (begin > arrival + PlannedTimes.Rounding && !mayRest)
         {
             _past.Drive(site.Place, left, arrival);
         }

@@ -22,6 +22,12 @@ internal sealed class PastRecorder(VehicleSpec van, int index)
     private readonly SortedDictionary<int, long> _begun = [];
     private Vec3? _door;
 
+    /// <summary>What is left of a trip that a break has interrupted.</summary>
+    private (Vec3 To, Trip Trip)? _remainder;
+
+    /// <summary>The end of a break that the driver is having between two tours.</summary>
+    private long _restsUntil;
+
     /// <summary>Where the vehicle is, and from when on it is free.</summary>
     public RouteStart State { get; private set; } = new(van.Depot, 0, LoadVector.Zero, Driven: 0, InDepot: true);
 
@@ -52,10 +58,25 @@ internal sealed class PastRecorder(VehicleSpec van, int index)
         arrival = Math.Max(arrival, State.Time);
         _pauses.Add((State.Time, arrival, arrival - State.Time - MicrosTo(to)));
         long left = Math.Clamp(departure ?? (arrival - MicrosTo(to)), State.Time, arrival);
-        var leg = new RoadLeg(index, State.Place, to, TripTo(to, left).Millimetres, left, arrival - left);
-        _steps.AddRange(new PastStep.LegBegin(leg, arrival, State.Load), new PastStep.LegEnd(arrival));
-        State = State with { Place = to, Driven = State.Driven + leg.Millimetres };
-        Work(left, arrival, isDriving: true);
+        Cover(to, TripTo(to, left).Millimetres, left, arrival);
+    }
+
+    /// <summary>Drives towards a place from one time until another, or until it is there.</summary>
+    public void DriveTowards(Vec3 goal, long departure, long until)
+    {
+        long left = Math.Max(departure, State.Time);
+        Trip trip = TripTo(goal, left);
+        long micros = Math.Max(0, until - left);
+        if (micros >= trip.Micros)
+        {
+            Drive(goal, left, left + trip.Micros);
+            return;
+        }
+
+        double share = (double)micros / trip.Micros;
+        long millimetres = (long)(share * trip.Millimetres);
+        Cover(State.Place + ((goal - State.Place) * share), millimetres, left, left + micros);
+        _remainder = (goal, trip with { Millimetres = trip.Millimetres - millimetres, Micros = trip.Micros - micros });
     }
 
     public void Serve(Stop stop, long begin, long end)
@@ -95,9 +116,16 @@ internal sealed class PastRecorder(VehicleSpec van, int index)
         State = State with { Time = Math.Max(State.Time, until) };
     }
 
+    /// <summary>Whether a <see cref="BreakRule"/> stops the driver on the way to a place.</summary>
+    public bool NeedsRestOnWayTo(Vec3 place)
+    {
+        WorkClock clock = State.Duty?.Clock ?? default;
+        long micros = MicrosTo(place);
+        return van.Duty?.BreakAfter?.Drive(ref clock, State.Time, micros) > State.Time + micros;
+    }
+
     /// <summary>The breaks with windows that the driver has not had.</summary>
-    public IEnumerable<DriverBreak> OpenBreaks() =>
-        (van.Duty?.Breaks ?? []).Where((_, number) => ((State.Duty?.Rested ?? 0) >> number & 1) == 0);
+    public IEnumerable<DriverBreak> OpenBreaks() => (van.Duty?.Breaks ?? []).Where((_, number) => !HasHad(number));
 
     /// <summary>Counts the breaks that a sheet does not list, and whose windows are over. On tour that takes a pause at
     /// about their time; otherwise the driver has yet to take them.</summary>
@@ -110,6 +138,8 @@ internal sealed class PastRecorder(VehicleSpec van, int index)
                 && pause.From <= rest.Window.Due + BreakTolerance && pause.Until >= rest.Window.Ready);
             if (rest.Window.Due < now && (hasPaused || !isOnTour))
             {
+                bool isResting = !isOnTour && !HasHad(number);
+                _restsUntil = Math.Max(_restsUntil, isResting ? rest.EndFrom(State.Time) ?? 0 : 0);
                 CountAsHad(number);
             }
         }
@@ -139,22 +169,41 @@ internal sealed class PastRecorder(VehicleSpec van, int index)
             bool turnsAround = HasLeft && (isInDepot || van.HasOneTour);
             long ready = turnsAround ? start.Time + van.TurnaroundAfter(start.Driven) : van.Shift.Ready;
             long driven = isInDepot ? 0 : start.Driven;
+            ready = Math.Max(ready, _restsUntil);
             start = start with { Time = Math.Max(now, ready), InDepot = isInDepot, Driven = driven };
         }
 
         return new VehiclePast(_steps, start, _begun);
     }
 
-    private Trip TripTo(Vec3 place, long departure) =>
-        van.TripAt(State.Place, place, departure) is { Exists: true } trip
+    private void Cover(Vec3 to, long millimetres, long left, long arrival)
+    {
+        var leg = new RoadLeg(index, State.Place, to, millimetres, left, arrival - left);
+        _steps.AddRange(new PastStep.LegBegin(leg, arrival, State.Load), new PastStep.LegEnd(arrival));
+        State = State with { Place = to, Driven = State.Driven + millimetres };
+        _remainder = null;
+        Work(left, arrival, isDriving: true);
+    }
+
+    private Trip TripTo(Vec3 place, long departure)
+    {
+        if (_remainder is { } rest && rest.To == place)
+        {
+            return rest.Trip;
+        }
+
+        return van.TripAt(State.Place, place, departure) is { Exists: true } trip
             ? trip
             : van.StraightTrip(State.Place, place);
+    }
 
     private int BreakNear(long begin) => (van.Duty?.Breaks ?? []).Index()
-        .Where(rest => ((State.Duty!.Rested >> rest.Index) & 1) == 0)
+        .Where(rest => !HasHad(rest.Index))
         .Where(rest => begin >= rest.Item.Window.Ready - BreakTolerance)
         .Where(rest => begin <= rest.Item.Window.Due + BreakTolerance)
         .Select(rest => rest.Index).FirstOrDefault(BreakBegan.ByRule);
+
+    private bool HasHad(int number) => (((State.Duty?.Rested ?? 0) >> number) & 1) != 0;
 
     private void CountAsHad(int number) =>
         State = State with { Duty = State.Duty is { } log ? log with { Rested = log.Rested | (1UL << number) } : null };

@@ -113,7 +113,10 @@ internal sealed partial class PlanMatcher(
     {
         TransportRequest order = rows[0].Request;
         PlanStop? pickup = PickupAmong(rows);
-        PlanStop? last = Array.Find(rows, s => s != pickup && (order.IsCollected || s.Row.What != PlanRow.Pickup));
+
+        // What has happened wins over what was planned.
+        PlanStop? last = rows.OrderByDescending(stop => stop.Row.IsDone == true)
+            .FirstOrDefault(stop => stop != pickup && (order.IsCollected || stop.Row.What != PlanRow.Pickup));
         foreach (PlanStop again in rows.Where(stop => stop != pickup && stop != last))
         {
             int line = (last ?? pickup)!.Row.Place.Line;

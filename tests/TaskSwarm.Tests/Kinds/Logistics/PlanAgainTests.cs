@@ -166,6 +166,41 @@ public sealed class PlanAgainTests : DispatcherTest
         Said.Contains("leave no room for a break", StringComparison.Ordinal).ShouldBe(isMissed);
     }
 
+    [Theory]
+    [InlineData("08:27")]
+    [InlineData("08:50")]
+    [InlineData("09:30")]
+    public void A_break_at_the_roadside_stays_where_it_was(string now)
+    {
+        string[] rule = ["--set", "vehicles[0].breakAfter={ driving: 15min, takes: 20min }"];
+        Run(Day, ["--from-plan", Save("sheet.csv", "vehicle,order\nvan,a\nvan,b\nvan,c"), .. rule]);
+        string planned = Export("planned.csv");
+        string[] times = Sheet("what order arrival departure total_km");
+        times.ShouldContain("break 08:25 08:45 15.0");
+
+        Again(Day, planned, now, rule);
+
+        Sheet("what order arrival departure total_km").ShouldBe(times);
+    }
+
+    [Fact]
+    public void A_driver_who_is_having_lunch_in_the_depot_leaves_after_it() =>
+        Again(Day, "vehicle,order\nvan,a\nvan,b\nvan,c", "12:10",
+            "--set", "vehicles[0].breaks=[{ window: 12:00-12:00, duration: 30min }]").ShouldContain("a 12:40");
+
+    [Fact]
+    public void A_break_that_can_wait_does_not_delay_a_parcel_that_is_late_already() =>
+        Again(Day, SlowStart, "08:40", "--set", "requests[1].delivery.window=08:00-08:45",
+            "--set", "vehicles[0].breaks=[{ window: 08:30-09:00, duration: 30min }]").ShouldContain("b 08:50");
+
+    [Fact]
+    public void Of_two_rows_for_one_order_the_one_that_is_done_counts()
+    {
+        Again(Day, "vehicle,order,actual_arrival\nvan,b,\nvan,a,08:10\nvan,c,\nvan,b,08:30", "08:45");
+
+        Said.ShouldContain("of 3 orders, 2 are done by now");
+    }
+
     [Fact]
     public void A_fault_before_now_is_refused()
     {

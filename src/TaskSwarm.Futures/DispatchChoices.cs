@@ -1,7 +1,8 @@
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Routing;
 
-namespace TaskSwarm.Routing.Futures;
+namespace TaskSwarm.Futures;
 
 /// <summary>The known requests of a decision, and which of them are sent or held so far. Searches only read it.
 /// </summary>

@@ -1,6 +1,7 @@
 using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Routing;
 
-namespace TaskSwarm.Routing.Futures;
+namespace TaskSwarm.Futures;
 
 /// <summary>A plan for the known requests and for some that may come, and what it does now.</summary>
 internal sealed class Future(DispatchChoices choices, RoutingPlan plan)

@@ -9,7 +9,7 @@ using Amounts = System.Collections.Generic.IReadOnlyList<System.Collections.Gene
 namespace TaskSwarm.Logistics.Futures;
 
 [Section("arrivals of requests")]
-internal sealed record ArrivalsSection(
+internal sealed record RequestArrivals(
     [Field("mean time between two requests (a Poisson process)", Min = "1s", Max = "1d")] SimDuration Every,
     [Field("when they come in, as times of day")] Located<DayWindow> During,
     [Field("where their stops lie, spread evenly")] JamArea Area,

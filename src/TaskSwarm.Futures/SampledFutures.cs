@@ -1,8 +1,9 @@
 using System.Runtime.ExceptionServices;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Routing;
 
-namespace TaskSwarm.Routing.Futures;
+namespace TaskSwarm.Futures;
 
 /// <summary>What <see cref="SampledFutures"/> has decided.</summary>
 /// <param name="Plan">Routes for all known requests, also for those that wait.</param>
@@ -135,9 +136,8 @@ public sealed class SampledFutures(Func<RandomStream, IReadOnlyList<TransportReq
     {
         try
         {
-#pragma warning disable RS0030 // Each future has its own stream and its own plan, so their order does not matter.
+            // Each future has its own stream and its own plan, so their order does not matter.
             Parallel.For(0, count, work);
-#pragma warning restore RS0030
         }
         catch (AggregateException e)
         {
