@@ -1,6 +1,6 @@
+using TaskSwarm.Futures;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Routing;
-using TaskSwarm.Futures;
 
 namespace DispatchWaves;
 

@@ -29,7 +29,7 @@ internal static class HistoryOption
             !choice.Key.Contains('.', StringComparison.Ordinal) && !addressed.Contains(choice.Key)
             && titles.Any(title => choice.Value.Equals(title, StringComparison.OrdinalIgnoreCase)
                 || choice.Value.StartsWith(title + ":", StringComparison.OrdinalIgnoreCase));
-        Dictionary<string, string[]> own = columns.Where(choice => IsAddressed(choice.Key) || IsShared(choice))
+        var own = columns.Where(choice => IsAddressed(choice.Key) || IsShared(choice))
             .GroupBy(choice => IsAddressed(choice.Key) ? choice.Key[Prefix.Length..] : choice.Key, c => c.Value)
             .ToDictionary(meaning => meaning.Key, meaning => meaning.ToArray());
         return "history=" + JsonSerializer.Serialize(new { table = Path.GetFullPath(file), columns = own });

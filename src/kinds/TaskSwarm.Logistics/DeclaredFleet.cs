@@ -19,7 +19,7 @@ internal sealed class DeclaredFleet(ScenarioReading<LogisticsSections> scenario)
     private const long Boundless = long.MaxValue / 8;
 
     private readonly WorkingDays _days = new(scenario);
-    private readonly SkillTable _skills = new(scenario.Sections.Requests!);
+    private readonly SkillTable _skills = new(scenario.Sections.Requests!, scenario.Sections.Past?.Orders ?? []);
     private readonly List<string> _dimensions = Dimensions(scenario.Sections);
     private readonly Dictionary<string, Vec3> _depots = scenario.Sections.Depots!.ToDictionary(StringComparer.Ordinal);
     private bool _isGood = true;

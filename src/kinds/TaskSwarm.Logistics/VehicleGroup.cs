@@ -58,7 +58,7 @@ internal sealed record VehicleGroup(
     [Field("a break that falls due again and again")] BreakAfterDeclaration? BreakAfter,
     [Field(
         "where the vehicle is at fromPlan.now (default: where the plan implies)", Min = "-20000km", Max = "20000km",
-        Dimensions = 2)]
+        Dimensions = 2, FixedAtStart = "the plan is read at the start")]
     Vec3? Position)
     : ICheckedSection
 {

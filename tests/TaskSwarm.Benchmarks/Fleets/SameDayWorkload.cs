@@ -28,7 +28,7 @@ internal static class SameDayWorkload
         int[] seeds = [.. Enumerable.Range(first, count)];
         Console.WriteLine("| dispatcher | days | cost | from the depot | with pickups | late orders | seconds a day |");
         Console.WriteLine("|---|---:|---:|---:|---:|---:|---:|");
-        Outcome[][] all = new Outcome[Dispatchers.Length][];
+        var all = new Outcome[Dispatchers.Length][];
         foreach ((int index, (string name, string[] set)) in Dispatchers.Index())
         {
             TimeSpan before = Environment.CpuUsage.TotalTime;

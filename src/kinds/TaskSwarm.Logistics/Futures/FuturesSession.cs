@@ -1,3 +1,4 @@
+using TaskSwarm.Futures;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Random;
@@ -6,7 +7,6 @@ using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Logistics.Agents;
 using TaskSwarm.Logistics.Reauction;
-using TaskSwarm.Futures;
 using static System.FormattableString;
 
 namespace TaskSwarm.Logistics.Futures;

@@ -53,7 +53,7 @@ internal static class OutlookInput
         && found.Past.Any(order => roads.Locate(order.Delivery.Place).Node < 0);
 
     private static string? ObstacleOf(
-        ScenarioReading<LogisticsSections> scenario, FleetPlan plan, LogisticsInput found, IRouter router)
+        ScenarioReading<LogisticsSections> scenario, FleetPlan plan, LogisticsInput found, QuickRouter router)
     {
         if (found.Past.Count == 0)
         {

@@ -43,6 +43,7 @@ internal sealed class PastReader(VehicleSpec van, int index, long now, PlanWarni
         {
             bool isOver = begun < lastWithDone || EndOf(tours[begun])?.IsDone == true;
             underWay = Drive(tours[begun], isOver);
+            _leaves ??= isOver ? null : DepartureNotGiven(tours[begun], position);
             bool isLast = begun == tours.Length - 1;
             isBack = underWay is [] && TryReturn(tours[begun], isLast, isOver, begun >= lastWithDone ? position : null);
             begun++;
@@ -74,8 +75,10 @@ internal sealed class PastReader(VehicleSpec van, int index, long now, PlanWarni
 
     private static PlanRow? EndOf(PlanStop[] tour) => OtherRow(tour, "end");
 
-    private static PlanRow? OtherRow(PlanStop[] tour, string what) =>
-        tour[0].Row.Others.FirstOrDefault(row => row.Tour == tour[0].Row.Tour && row.What == what);
+    private static PlanRow? OtherRow(PlanStop[] tour, string what) => RowsOf(tour, what).FirstOrDefault();
+
+    private static IEnumerable<PlanRow> RowsOf(PlanStop[] tour, string what) =>
+        tour[0].Row.Others.Where(row => row.Tour == tour[0].Row.Tour && row.What == what);
 
     /// <summary>Whether a pickup has no row of its own, so that the times of its row are those of the delivery.
     /// </summary>
@@ -139,7 +142,20 @@ internal sealed class PastReader(VehicleSpec van, int index, long now, PlanWarni
             Serve(stop, by: done[k..].Select(ArrivalAt).FirstOrDefault(arrival => arrival is not null) ?? now);
         }
 
+        foreach (PlanRow charge in RowsOf(tour, "charge").Where(row => row.Departure <= _past.State.Time))
+        {
+            warnings.Add(charge, $"the way to this charger, and the range that {van.Name} gained there, are left out");
+        }
+
         return left;
+    }
+
+    /// <summary>When the vehicle leaves its last done stop, whose row does not say. A driver who notes departures is
+    /// still there.</summary>
+    private long DepartureNotGiven(PlanStop[] tour, Vec3? position)
+    {
+        bool notesDepartures = tour.Any(stop => stop.Row is { IsDone: true, Arrival: not null, Departure: not null });
+        return Math.Max(_past.State.Time, notesDepartures && position is null ? now : 0);
     }
 
     /// <summary>The earliest departure with some loads.</summary>
@@ -184,7 +200,7 @@ internal sealed class PastReader(VehicleSpec van, int index, long now, PlanWarni
         }
 
         by = Math.Min(by, now);
-        RestUntil(times?.Arrival ?? by, stop.Place);
+        RestUntil(times?.Arrival ?? by, stop.Place, arrival: times?.Arrival);
         long earliest = (_leaves ?? _past.State.Time) + _past.MicrosTo(stop.Place);
         long arrival = Math.Min(by, stop.Site.BeginAt(Math.Max(earliest, stop.Request.ReleaseMicros)));
         long stay = stop.Site.StayAfter(_past.State.Place);
@@ -197,31 +213,40 @@ internal sealed class PastReader(VehicleSpec van, int index, long now, PlanWarni
     private void QueueBreaks(PlanStop[] tour)
     {
         _breaks.Clear();
-        foreach (PlanRow row in tour[0].Row.Others.Where(row => row.Tour == tour[0].Row.Tour && row.What == "break"))
+        foreach (PlanRow row in RowsOf(tour, "break"))
         {
             _breaks.Enqueue(row);
         }
     }
 
     /// <summary>Records the breaks that the sheet has between the last step and a time. One that begins after the
-    /// vehicle has left lies on its way to a place.</summary>
-    private void RestUntil(long time, Vec3 goal)
+    /// vehicle has left lies on its way to a place, at which its arrival may be known.</summary>
+    private void RestUntil(long time, Vec3 goal, long? arrival = null)
     {
         while (_breaks.TryPeek(out PlanRow? row) && (row.Arrival ?? row.Departure ?? 0) <= time)
         {
             _breaks.Dequeue();
 
-            // A planned break that the driver was too late for has not been taken.
-            if (row is { Arrival: { } begin, Departure: { } end } && (row.IsDone == true || end > _past.State.Time))
+            if (row is not { Arrival: { } begin, Departure: { } end })
             {
-                if (_leaves is { } left && begin > left + PlannedTimes.Rounding)
-                {
-                    _past.DriveTowards(goal, left, begin);
-                }
-
-                _past.Rest(begin, end);
-                _leaves = _past.State.Time;
+                continue;
             }
+
+            // A planned break has not been taken if the actual times leave no room for it.
+            long needed = end - begin + _past.MicrosTo(goal) - PastRecorder.PauseTolerance;
+            bool isTight = arrival < end || arrival - _past.State.Time < needed;
+            if (row.IsDone != true && (begin + PlannedTimes.Minute < _past.State.Time || isTight))
+            {
+                continue;
+            }
+
+            if (_leaves is { } left && begin > left + PlannedTimes.Rounding)
+            {
+                _past.DriveTowards(goal, left, begin);
+            }
+
+            _past.Rest(begin, end);
+            _leaves = _past.State.Time;
         }
     }
 
@@ -261,7 +286,10 @@ internal sealed class PastReader(VehicleSpec van, int index, long now, PlanWarni
         {
             _past.Stand(Math.Min(leaves, now));
             _past.CountUnlistedBreaks(now);
-            if (leaves <= now && underWay is [var next, ..])
+
+            // The way to a charger is left to the route.
+            var ahead = new Route(van, _past.State, [.. underWay.Select(stop => stop.On(_route))]);
+            if (leaves <= now && underWay is [var next, ..] && ahead.NextCharge is null)
             {
                 DriveToWaitAt(next, leaves);
             }

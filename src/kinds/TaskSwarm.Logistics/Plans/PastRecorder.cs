@@ -13,7 +13,7 @@ internal sealed class PastRecorder(VehicleSpec van, int index)
     private const long BreakTolerance = 45 * PlannedTimes.Minute;
 
     /// <summary>A pause counts as a break even if it is so much shorter.</summary>
-    private const long PauseTolerance = 5 * PlannedTimes.Minute;
+    public const long PauseTolerance = 5 * PlannedTimes.Minute;
 
     private readonly List<PastStep> _steps = [];
 

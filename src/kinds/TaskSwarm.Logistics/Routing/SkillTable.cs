@@ -1,4 +1,5 @@
 using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Logistics.Futures;
 using TaskSwarm.Scenarios.Format;
 using static System.FormattableString;
 
@@ -6,13 +7,19 @@ namespace TaskSwarm.Logistics.Routing;
 
 /// <summary>The skills that requests require, each with its bit in <see cref="TransportRequest.Requires"/> and
 /// <see cref="VehicleSpec.Skills"/>.</summary>
-internal sealed class SkillTable(IEnumerable<RequestDeclaration> requests)
+internal sealed class SkillTable(IEnumerable<RequestDeclaration> requests, IEnumerable<PastOrder> history)
 {
     private const int MaxSkills = 64;
+    private const int MaxSkillsOfHistory = 32;
 
-    /// <summary>The names of the skills; the index is the number of the bit.</summary>
+    /// <summary>The names of the skills; the index is the number of the bit. Those of earlier days come first, so that
+    /// futures do not depend on what today's later orders require.</summary>
     public IReadOnlyList<string> Names { get; } =
-        [.. requests.SelectMany(r => r.Requires ?? []).Select(s => s.Value).Distinct(StringComparer.Ordinal)];
+    [
+        .. history.SelectMany(order => order.Requires ?? []).Select(s => s.Value).Distinct(StringComparer.Ordinal)
+            .Take(MaxSkillsOfHistory)
+            .Union(requests.SelectMany(r => r.Requires ?? []).Select(s => s.Value), StringComparer.Ordinal),
+    ];
 
     /// <summary>The bits of skills. One that no request requires has none.</summary>
     public ulong Of(IEnumerable<Located<string>>? skills) =>

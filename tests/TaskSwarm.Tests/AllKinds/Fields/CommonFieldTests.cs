@@ -38,6 +38,7 @@ public sealed class CommonFieldTests
         ("allocation.thinking", null, "allocation.thinking=70ms"),
         ("allocation.objective", null, "allocation.objective={ imbalance: 1 }"),
         ("allocation.objective", null, "allocation.objective={ cost: 1 }"),
+        ("allocation.objective", null, "allocation.objective={ response: 1 }"),
         ("allocation.topology", null, "allocation.topology=line"),
         ("allocation.rule", null, "allocation.rule=plain"),
         ("allocation.table", null, "allocation.table={ t: WORKER }"),

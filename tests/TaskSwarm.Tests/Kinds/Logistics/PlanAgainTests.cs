@@ -202,6 +202,45 @@ public sealed class PlanAgainTests : DispatcherTest
     }
 
     [Fact]
+    public void A_driver_who_has_arrived_and_noted_no_departure_is_still_there() =>
+        Again(Day, "vehicle,order,actual_arrival,actual_departure\nvan,a,08:10,08:20\nvan,b,08:30,\nvan,c,,", "09:30")
+            .ShouldContain("c 09:40");
+
+    [Fact]
+    public void A_planned_break_for_which_the_actual_times_leave_no_room_is_still_to_be_had()
+    {
+        const string Hurried = """
+            vehicle,what,order,arrival,departure,actual_arrival,actual_departure
+            van,start,,,08:00,,
+            van,delivery,a,08:10,08:20,08:15,08:25
+            van,break,,08:20,08:50,,
+            van,delivery,b,09:00,09:10,08:35,08:45
+            van,delivery,c,09:20,09:30,,
+            """;
+
+        Again(Day, Hurried, "08:45", "--set", "vehicles[0].breaks=[{ window: 08:20-08:45, duration: 30min }]")
+            .ShouldBe(["", "a 08:15", "b 08:35", "08:45", "c 09:25", "10:05"]);
+    }
+
+    [Fact]
+    public void A_van_that_is_charging_goes_on_as_planned()
+    {
+        string[] electric =
+        [
+            "--set", "chargers={ plug: [15km, 3km] }", "--set", "vehicles[0].range=46km",
+            "--set", "vehicles[0].chargeTime=2h",
+        ];
+        Run(Day, ["--from-plan", Save("sheet.csv", "vehicle,order\nvan,a\nvan,b\nvan,c"), .. electric]);
+        string planned = Export("planned.csv");
+        string charging = Sheet().First(row => row["what"] == "charge")["departure"];
+        string[] times = Sheet("what order arrival");
+
+        Again(Day, planned, charging, electric);
+
+        Sheet("what order arrival").ShouldBe(times);
+    }
+
+    [Fact]
     public void A_fault_before_now_is_refused()
     {
         Try("run", Save("day.yaml", Head + Day), "--from-plan", Save("sheet.csv", SlowStart), "--now", "08:45",

@@ -1,6 +1,12 @@
 describe: ["vehicles[].id", "vehicles[].breaks[].id", "requests[].pickup.id", "requests[].pickup.address",
            "requests[].delivery.id", "requests[].delivery.address", background.picture, background.southWest,
-           background.northEast, background.lines, "vehicles[].description", "vehicles[].breaks[].description"]
+           background.northEast, background.lines, "vehicles[].description", "vehicles[].breaks[].description",
+           "history[].pickup.id", "history[].pickup.address", "history[].delivery.id", "history[].delivery.address"]
+unproven:
+  "history[].pickup.node": is read as that of a request
+  "history[].delivery.node": is read as that of a request
+  "history[].pickup.daily": is read as that of a request
+  "history[].delivery.daily": is read as that of a request
 measure: [bestKnown.vehicles, bestKnown.distance]
 situations:
   - &base
@@ -188,3 +194,53 @@ situations:
     requests:
       - { name: a, delivery: { at: [9km, 4km], service: 1h } }
       - { name: b, delivery: { at: [9km, 5km], service: 1h } }
+  - <<: *base
+    name: broken
+    x-for: handover
+    traffic: []
+    faults: [{ at: 25min, crash: van-1, permanent: true }]
+    vehicles: [{ name: van, count: 2, depot: north, speed: 30km/h }]
+    requests: [{ name: a, load: { kg: 1 }, delivery: { at: [30km, 4km] } }]
+  - <<: *base
+    name: again
+    x-for: fromPlan.now|vehicles...position
+    x-try: { fromPlan.now: 3min, "vehicles[].position": [2km, 5km] }
+    traffic: []
+    fromPlan: { file: so-far.csv, now: 5min }
+    vehicles: [{ name: van, depot: north, speed: 30km/h, position: [3km, 4km] }]
+    requests: [{ name: a, delivery: { at: [30km, 4km] } }]
+  - <<: *base
+    name: arriving
+    x-for: arrivals
+    traffic: []
+    vehicles: [{ name: van, depot: north, speed: 30km/h, capacity: { kg: 2 } }]
+    requests: [{ name: a, delivery: { at: [2km, 4km] } }]
+    arrivals: { every: 15min, during: [0h, 1h], area: { centre: [1km, 1km], radius: 4km }, load: { kg: 1 }, within: 2h }
+  - <<: *base
+    name: expected
+    x-for: history
+    x-try:
+      "history[].day": b
+      "history[].release": 7h
+      "history[].load": { kg: 500 }
+      "history[].depot": south
+      "history[].requires": cold
+      "history[].pickup.at": [-900km, 4km]
+      "history[].pickup.window": [0s, 1min]
+      "history[].pickup.windows": [[0s, 1min]]
+      "history[].pickup.service": 9h
+      "history[].pickup.setup": 9h
+      "history[].delivery.at": [-900km, 4km]
+      "history[].delivery.window": [0s, 1min]
+      "history[].delivery.windows": [[0s, 1min]]
+      "history[].delivery.service": 9h
+      "history[].delivery.setup": 9h
+    depots: { south: [1km, -900km], north: [1km, 4km] }
+    traffic: []
+    vehicles:
+      - { name: van, depot: north, speed: 30km/h, capacity: { kg: 10 }, shift: [0h, 6h], turnaround: 5min }
+      - { name: bike, depot: south, speed: 15km/h, capacity: { kg: 1 }, shift: [0h, 1min], skills: [cold] }
+    requests: [{ name: a, release: 30min, load: { kg: 1 }, depot: north, delivery: { at: [9km, 4km] } }]
+    history:
+      - { day: a, release: 1h, load: { kg: 1 }, depot: north, delivery: { at: [9km, 5km] } }
+      - { day: a, release: 2h, load: { kg: 1 }, pickup: { at: [8km, 4km] }, delivery: { at: [9km, 3km] } }
