@@ -154,6 +154,8 @@ internal abstract class RouteSession(FleetPlan plan, FleetState fleet) : IAlloca
 internal abstract class ReauctionSession(FleetPlan plan, FleetState fleet, IReadOnlyCollection<int> waiting)
     : RouteSession(plan, fleet)
 {
+    private const int MaxBurstOfDayUnderWay = 3;
+
     private readonly ReauctionInitiator _auction = new(new AuctionState(plan.Fleet), plan.Reauction, plan.Depot);
 
     private readonly SortedDictionary<int, int> _holders = [];
@@ -237,8 +239,12 @@ internal abstract class ReauctionSession(FleetPlan plan, FleetState fleet, IRead
 
     /// <summary>A burst that does not fit gets the rounds that its requests would have got one by one, up to those of
     /// the planning. Later sessions come too late: by then the loads that are in the way are aboard.</summary>
-    private int RoundsToMakeRoom(int fresh) =>
-        (int)Math.Max(Plan.DayRounds, Math.Min((long)fresh * Plan.DayRounds, Plan.Reauction.Rounds));
+    private int RoundsToMakeRoom(int fresh)
+    {
+        // On a day that is planned again they are aboard already, and more rounds gain little.
+        int counted = Plan.Kept?.Past is null ? fresh : Math.Min(fresh, MaxBurstOfDayUnderWay);
+        return (int)Math.Max(Plan.DayRounds, Math.Min((long)counted * Plan.DayRounds, Plan.Reauction.Rounds));
+    }
 
     /// <summary>With a directory, only the vehicles called for new requests improve their routes during the day: the
     /// messages for a request must not grow with the fleet.</summary>
