@@ -11,7 +11,7 @@ namespace TaskSwarm.System.Tests;
 public sealed partial class ObservationTests
 {
     private const string Couriers = "scenarios/logistics/city-couriers.yaml";
-    private const string CouriersDigest = "c0233b887947e69c29ce126c6af921be";
+    private const string CouriersDigest = "89d43765d2a838f8483977373fc8cc51";
 
     private static readonly TimeSpan WaitLimit = TimeSpan.FromMinutes(2);
 
