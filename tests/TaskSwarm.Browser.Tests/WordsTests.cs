@@ -46,7 +46,7 @@ public sealed class WordsTests(WatchedStore store) : PageTest(store)
         IPage page = await ShowAsync(run, "task=mViewer_ID0000058");
         await Expect(page.Locator(".conclusion strong")).ToHaveTextAsync("done");
 
-        page = await ShowAsync(Store.Run, "task=order-04");
+        page = await ShowAsync(Store.Run, "task=order-27");
         await Expect(page.Locator(".conclusion strong")).ToHaveTextAsync("done in time");
         await Expect(page.Locator(".story .entries")).ToContainTextAsync("taken back: van-1 stopped answering");
         (await page.Locator(".story").InnerTextAsync()).ShouldNotMatch(Jargon);
@@ -82,7 +82,7 @@ public sealed class WordsTests(WatchedStore store) : PageTest(store)
         await OpenTabAsync(page, "Events");
 
         await Expect(page.Locator(".events [aria-current]")).ToContainTextAsync("van-1 crashed");
-        await Expect(page.Locator(".events")).ToContainTextAsync("order-33 is assigned to van-2");
+        await Expect(page.Locator(".events")).ToContainTextAsync("order-27 is assigned to van-2");
         Directory.Delete(folder, recursive: true);
     }
 
