@@ -96,7 +96,7 @@ internal static class CommandLine
             ScenarioCommands.New(terminal, catalog), ScenarioCommands.Import(terminal, catalog),
             ScenarioCommands.Kinds(terminal, catalog), ScenarioCommands.Schema(terminal, catalog),
             new DataCommand(terminal).Build(), new ModelCommand(terminal).Build(),
-            new MatrixCommand(terminal).Build(),
+            new LocateCommand(terminal).Build(), new MatrixCommand(terminal).Build(),
             InterfaceCommand.Build(terminal, catalog),
         };
         ScenarioCommands.AddOfKinds(root, terminal, catalog);

@@ -9,12 +9,26 @@ internal sealed record StreetMap(
     OsmPoint[] Points, OsmWay[] Ways, (int Node, string Tags)[] Barriers, OsmRestriction[] Restrictions)
 {
     /// <summary>Stored runs hold packed maps: another form needs another number.</summary>
-    private const int Form = 1;
+    private const int Form = 2;
+
+    /// <summary>It has the same layout, but fewer tags.</summary>
+    private const int PlainForm = 1;
 
     private const int MaxDrawnPoints = 60_000;
 
     /// <summary>Whether its file only has OpenStreetMap's format, and none of its data.</summary>
     public bool IsInvented { get; init; }
+
+    /// <summary>Whether it comes from a stored run whose vehicles drove by <see cref="StreetProfile.IsPlain"/> rules.
+    /// </summary>
+    public bool IsPlain { get; init; }
+
+    /// <summary>The different tags of ways and barriers that limit the size of vehicles.</summary>
+    public OsmTags[] SizeLimits => field ??=
+    [
+        .. Ways.Select(way => way.Tags).Concat(Barriers.Select(barrier => barrier.Tags)).Distinct()
+            .Where(OsmTags.LimitSize).Select(tags => new OsmTags(tags)),
+    ];
 
     /// <summary>What is shown wherever the map is drawn or exported.</summary>
     public string Credit => IsInvented ? "Invented streets" : "© OpenStreetMap contributors";
@@ -34,7 +48,13 @@ internal sealed record StreetMap(
         int north = 0;
         int east = 0;
         int node = 0;
-        return input.ReadInt32() != Form ? throw new InvalidDataException("streets of another version") : new(
+        int form = input.ReadInt32();
+        if (form is not (Form or PlainForm))
+        {
+            throw new InvalidDataException("streets of another version");
+        }
+
+        return new(
             List(() => new OsmPoint(north += input.ReadSInt32(), east += input.ReadSInt32())),
             List(() => new OsmWay(
                 input.ReadInt64(), input.ReadString(), input.ReadString(), List(() => node += input.ReadSInt32()))),
@@ -42,6 +62,7 @@ internal sealed record StreetMap(
             List(() => new OsmRestriction(input.ReadString(), Ids(), Ids(), Ids(), input.ReadInt64())))
         {
             IsInvented = !input.IsAtEnd && input.ReadBool(),
+            IsPlain = form == PlainForm,
         };
     }
 
@@ -67,7 +88,7 @@ internal sealed record StreetMap(
             int north = 0;
             int east = 0;
             int node = 0;
-            output.WriteInt32(Form);
+            output.WriteInt32(IsPlain ? PlainForm : Form);
             List(Points, p => Step(ref north, p.North), p => Step(ref east, p.East));
             List(Ways, w => output.WriteInt64(w.Id), w => output.WriteString(w.Name), w => output.WriteString(w.Tags),
                 w => List(w.Nodes, n => Step(ref node, n)));

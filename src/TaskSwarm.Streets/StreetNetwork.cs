@@ -7,18 +7,12 @@ namespace TaskSwarm.Streets;
 /// against it. Lengths are centimetres and times milliseconds, so sums are the same on every machine.</summary>
 internal sealed class StreetNetwork
 {
-    /// <summary>How far a place may be from its street.</summary>
-    public const double MaxMetres = 1000;
-
-    /// <summary>A street with doors is preferred to a tunnel or motorway that is so much nearer.</summary>
-    private const double DoorMetres = 150;
-
     /// <summary>Cells of the spatial index are 360 m high.</summary>
     private const int CellBits = 15;
 
     private readonly Dictionary<int, List<int>> _cells = [];
 
-    public StreetNetwork(StreetMap map, StreetProfile profile)
+    private StreetNetwork(StreetMap map, StreetProfile profile)
     {
         Map = map;
         Profile = profile;
@@ -46,7 +40,7 @@ internal sealed class StreetNetwork
         int JunctionAt(int node) => At(node) == StreetAccess.No ? Junctions++ : numbers[node];
         foreach (OsmWay way in ways)
         {
-            StreetUse use = uses[way.Tags]!;
+            StreetUse use = Timed(uses[way.Tags]!, way);
             for (int first = 0, last = 1, length = 0; last < way.Nodes.Length; last++)
             {
                 int tail = way.Nodes[first];
@@ -54,8 +48,7 @@ internal sealed class StreetNetwork
                 length += Index(map.Points[way.Nodes[last - 1]], map.Points[head]);
                 if (visits[head] > 1)
                 {
-                    bool isGated = At(tail) == StreetAccess.Destination || At(head) == StreetAccess.Destination;
-                    StreetUse own = isGated ? use with { IsForDestination = true } : use;
+                    StreetUse own = Behind(At(tail), Behind(At(head), use));
                     Edges.Add(new StreetEdge(way, first, last, JunctionAt(tail), JunctionAt(head), length, own));
                     first = last;
                     length = 0;
@@ -65,6 +58,9 @@ internal sealed class StreetNetwork
 
         Graph = new TurnGraph(this);
     }
+
+    /// <summary>Equal for the same map and profile.</summary>
+    public required string Key { get; init; }
 
     public StreetMap Map { get; }
 
@@ -76,38 +72,44 @@ internal sealed class StreetNetwork
 
     public TurnGraph Graph { get; }
 
-    /// <summary>The nearest point of a street, in one component or in any; null if none is near.</summary>
-    public StreetSpot? Snap(OsmPoint place, int? component)
+    public bool HasFerries => Edges.Exists(edge => edge.Use.IsFerry);
+
+    public bool HasZones => Edges.Exists(edge => edge.Use.Hours is not null);
+
+    /// <summary>The network of a profile on a packed map, shared by all who hold it.</summary>
+    /// <exception cref="InvalidDataException">The map is damaged.</exception>
+    public static StreetNetwork Of(byte[] packed, StreetProfile profile)
     {
-        (double Score, int Edge, int Offset, double Metres) best = (double.MaxValue, 0, 0, 0);
-        for (double reach = MaxMetres / 25; reach <= MaxMetres && best.Score > reach / 5; reach *= 5)
+        string file = StreetCache.KeyOf(packed);
+        StreetMap map = StreetCache.Shared(file, () => StreetMap.Unpack(packed));
+        StreetProfile own = profile.On(map);
+        return StreetCache.Shared(file + own.Key, () => new StreetNetwork(map, own) { Key = file + own.Key });
+    }
+
+    /// <summary>The point of an edge that is nearest to a place: centimetres from its tail, and metres from the place.
+    /// </summary>
+    public (int Offset, double Metres) NearestOn(int number, OsmPoint place)
+    {
+        StreetEdge edge = Edges[number];
+        (int Offset, double Metres) best = (0, double.MaxValue);
+        for (int i = edge.First, offset = 0; i < edge.Last; i++)
         {
-            foreach (int e in EdgesNear(place, reach).Where(e => component is null || Graph.Components[e] == component))
+            OsmPoint a = Map.Points[edge.Way.Nodes[i]];
+            OsmPoint b = Map.Points[edge.Way.Nodes[i + 1]];
+            Vec3 along = a.To(b);
+            Vec3 aside = a.To(place);
+            int length = LengthOf(a, b);
+            double share = Math.Clamp(aside.Dot(along) / Math.Max(1e-9, along.LengthSquared), 0, 1);
+            double metres = aside.DistanceTo(share * along);
+            if (metres < best.Metres)
             {
-                StreetEdge edge = Edges[e];
-                for (int i = edge.First, offset = 0; i < edge.Last; i++)
-                {
-                    OsmPoint a = Map.Points[edge.Way.Nodes[i]];
-                    OsmPoint b = Map.Points[edge.Way.Nodes[i + 1]];
-                    Vec3 along = a.To(b);
-                    Vec3 aside = a.To(place);
-                    int length = LengthOf(a, b);
-                    double share = Math.Clamp(aside.Dot(along) / Math.Max(1e-9, along.LengthSquared), 0, 1);
-                    double metres = aside.DistanceTo(share * along);
-
-                    // What is right on a motorway or in a tunnel, such as a broken van, is meant to be there.
-                    double score = metres + (edge.Use.HasDoors || metres < 0.5 ? 0 : DoorMetres);
-                    if (score < best.Score)
-                    {
-                        best = (score, e, offset + (int)Math.Round(share * length), metres);
-                    }
-
-                    offset += length;
-                }
+                best = (offset + (int)Math.Round(share * length), metres);
             }
+
+            offset += length;
         }
 
-        return best.Score <= MaxMetres ? Graph.SpotAt(best.Edge, best.Offset, best.Metres) : null;
+        return best;
     }
 
     /// <summary>The corners of a stretch with both ends, and their distances from its start.</summary>
@@ -131,9 +133,35 @@ internal sealed class StreetNetwork
 
     public GeoPoint PlaceOf(int edge, int offset) => CornersOf(new(edge, offset, offset)).First().At.Degrees;
 
+    /// <summary>The edges within some metres of a place, and more; an edge may come several times.</summary>
+    public IEnumerable<int> EdgesNear(OsmPoint place, double metres)
+    {
+        Vec3 unit = place.To(new OsmPoint(place.North + 1, place.East + 1));
+        IEnumerable<int> Around(int at, double size) => (int)((metres + 25) / Math.Max(size, 5e-4)) is var reach
+            ? Enumerable.Sequence((at - reach) >> CellBits, (at + reach) >> CellBits, 1) : [];
+        return Around(place.North, unit.Y).SelectMany(_ => Around(place.East, unit.X), CellAt)
+            .SelectMany(cell => _cells.GetValueOrDefault(cell) ?? []);
+    }
+
+    private static StreetUse Behind(StreetAccess gate, StreetUse use) =>
+        gate != StreetAccess.No && gate < use.Access ? use with { Access = gate } : use;
+
     private static int LengthOf(OsmPoint a, OsmPoint b) => (int)Math.Clamp(Math.Round(100 * a.To(b).Length), 2, 1e8);
 
     private static int CellAt(int row, int column) => (row * 100_003) + column;
+
+    /// <summary>Gives a ferry the speed at which it takes its tagged time.</summary>
+    private StreetUse Timed(StreetUse use, OsmWay way)
+    {
+        if (use.Crossing is not { } seconds)
+        {
+            return use;
+        }
+
+        long length = way.Nodes.Zip(way.Nodes.Skip(1), (a, b) => (long)LengthOf(Map.Points[a], Map.Points[b])).Sum();
+        double speed = length * 0.036 / seconds;
+        return use with { Forward = Math.Sign(use.Forward) * speed, Backward = Math.Sign(use.Backward) * speed };
+    }
 
     /// <summary>Enters a segment of the next edge into the cells of points 50 m apart, and returns its length.
     /// </summary>
@@ -153,15 +181,6 @@ internal sealed class StreetNetwork
 
         return length;
     }
-
-    private IEnumerable<int> EdgesNear(OsmPoint place, double metres)
-    {
-        Vec3 unit = place.To(new OsmPoint(place.North + 1, place.East + 1));
-        IEnumerable<int> Around(int at, double size) => (int)((metres + 25) / Math.Max(size, 5e-4)) is var reach
-            ? Enumerable.Sequence((at - reach) >> CellBits, (at + reach) >> CellBits, 1) : [];
-        return Around(place.North, unit.Y).SelectMany(_ => Around(place.East, unit.X), CellAt)
-            .SelectMany(cell => _cells.GetValueOrDefault(cell) ?? []);
-    }
 }
 
 /// <summary>The part of a way between two of its nodes, which are the junctions tail and head.</summary>
@@ -173,14 +192,15 @@ internal readonly record struct StreetStretch(int Edge, int From, int To)
 {
     public int Length => Math.Abs(To - From);
 
+    /// <summary>1 along the edge, -1 against it, and 0 if it is empty.</summary>
+    public int Direction => Math.Sign(To - From);
+
     public bool Covers(int offset) => offset >= Math.Min(From, To) && offset <= Math.Max(From, To);
 
     public bool Passes(ILookup<int, int> blocks) => Length > 0 && blocks[Edge].Any(Covers);
 }
 
-/// <summary>A point of an edge, some metres from a place, with the steps to and from the graph's states.</summary>
-internal sealed record StreetSpot(int Edge, int Offset, double Metres, StreetRamp[] Exits, StreetRamp[] Entries);
-
+/// <summary>A stretch of a way, and what it costs.</summary>
 internal sealed record StreetRamp(StreetStretch Stretch, StreetStep Step);
 
 /// <summary>The cost of a drive to or from a state or link. Searches minimise the weight: the time, plus penalties that

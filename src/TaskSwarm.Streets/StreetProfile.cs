@@ -1,15 +1,13 @@
-using System.Globalization;
-using System.Text.RegularExpressions;
-using TaskSwarm.Kernel.World;
 using static System.FormattableString;
 
 namespace TaskSwarm.Streets;
 
 /// <summary>What the tags of OpenStreetMap mean for one sort of vehicle.</summary>
-/// <param name="Name">Car, lorry, bicycle or foot.</param>
+/// <param name="Name">One of <see cref="Names"/>.</param>
 /// <param name="TopSpeed">In km/h.</param>
+/// <param name="TurnSeconds">How long it takes to turn round; 0 without a motor.</param>
 /// <param name="Modes">The keys of access that apply, the most specific first.</param>
-internal sealed record StreetProfile(string Name, double TopSpeed, params string[] Modes)
+internal sealed record StreetProfile(string Name, double TopSpeed, int TurnSeconds, params string[] Modes)
 {
     /// <summary>By class of highway, in km/h: those of OSRM's car, and of a bicycle where cars do not belong.</summary>
     private static readonly (string Class, double Speed)[] UsualSpeeds =
@@ -19,12 +17,16 @@ internal sealed record StreetProfile(string Name, double TopSpeed, params string
         ("cycleway", 15), ("path", 12), ("bridleway", 8), ("pedestrian", 8), ("footway", 8), ("steps", 2),
     ];
 
+    private static readonly StreetProfile Car = new("car", 200, 20, "motorcar", "motor_vehicle", "vehicle");
+
+    public static string[] Names { get; } = ["car", "van", "lorry", "bicycle", "foot"];
+
     public static IEnumerable<string> Classes => UsualSpeeds.Select(usual => usual.Class);
 
     /// <summary>Replace some of the usual speeds.</summary>
     public IReadOnlyList<(string Class, double Speed)> Speeds { get; init; } = [];
 
-    public (double Tonnes, double Height) Size { get; init; }
+    public VehicleSize Size { get; init; }
 
     /// <summary>Whether speed limits lengthen the time of a way. They always count when the way is chosen.</summary>
     public bool IsTimedByLimits { get; init; } = true;
@@ -32,20 +34,41 @@ internal sealed record StreetProfile(string Name, double TopSpeed, params string
     /// <summary>Whether places are snapped only to streets from which the others can be reached, and back.</summary>
     public bool NeedsWayBack { get; init; } = true;
 
+    /// <summary>Whether a stop is just the nearest point of a public street, at which walking and turning take no
+    /// time. Routino's ways are so, and those of runs that were stored with a map of the first form.</summary>
+    public bool IsPlain { get; init; }
+
     public string Key => string.Join(' ', Speeds.Select(s => Invariant($"{s.Class}={s.Speed}")))
-        + Invariant($" {Name} {Size.Tonnes} {Size.Height} {IsTimedByLimits} {NeedsWayBack}");
+        + Invariant($" {Name} {Modes[0]} {Size.Tonnes} {Size.Height} {Size.Width}")
+        + $" {IsTimedByLimits} {NeedsWayBack} {IsPlain}";
 
-    private bool HasMotor => Name is "car" or "lorry";
+    public bool HasMotor => TurnSeconds > 0;
 
-    public static StreetProfile? Of(string name, double? tonnes = null, double? height = null) => name switch
+    /// <summary>The profile of a name, for a vehicle of which a part of the size may be known; null for no such name.
+    /// </summary>
+    public static StreetProfile? Of(string name, VehicleSize size = default)
     {
-        "car" or "van" => new("car", 200, "motorcar", "motor_vehicle", "vehicle"),
-        "lorry" or "truck" or "hgv" =>
-            new("lorry", 80, "hgv", "motorcar", "motor_vehicle", "vehicle") { Size = (tonnes ?? 12, height ?? 3.8) },
-        "bicycle" or "bike" => new("bicycle", 15, "bicycle", "vehicle"),
-        "foot" => new("foot", 5, "foot"),
-        _ => null,
-    };
+        string[] heavy = ["hgv", "goods", .. Car.Modes];
+        return name switch
+        {
+            "car" => Car with { Size = size, Modes = size.IsHeavy ? heavy : Car.Modes },
+            "van" => new("van", Car.TopSpeed, 30, size.IsHeavy ? heavy : heavy[1..])
+            {
+                Size = size.Or(VehicleSize.Van),
+            },
+            "lorry" or "truck" or "hgv" => new("lorry", 80, 60, heavy) { Size = size.Or(VehicleSize.Lorry) },
+            "bicycle" or "bike" => new("bicycle", 15, 0, "bicycle", "vehicle"),
+            "foot" => new("foot", 5, 0, "foot"),
+            _ => null,
+        };
+    }
+
+    /// <summary>The profile as it drives on a map. On a plain one, a van was a car.</summary>
+    public StreetProfile On(StreetMap map)
+    {
+        StreetProfile own = map.IsPlain && Name == "van" ? Car with { Speeds = Speeds } : this;
+        return own with { Size = own.Size.RoundedUp(map, own.Modes[0]), IsPlain = IsPlain || map.IsPlain };
+    }
 
     /// <summary>Null for a way that it must not use.</summary>
     public StreetUse? UseOf(OsmTags way)
@@ -60,28 +83,44 @@ internal sealed record StreetProfile(string Name, double TopSpeed, params string
         string? oneWay = Name == "foot" ? way["oneway:foot"] : Own(way, "oneway:")
             ?? (!HasMotor && way.HasContraflow ? "no" : way["oneway"])
             ?? (way["junction"] is "roundabout" or "circular" || way.Class == "motorway" ? "yes" : null);
+        DeliveryHours? hours = HoursOf(way, isUsual);
         double usual = Math.Min(TopSpeed, UsualSpeeds.Concat(Speeds).LastOrDefault(s => s.Class == way.Class).Speed);
-        double Speed(string side, bool isAgainst) => isAgainst || AccessTo(way, isUsual, side) == StreetAccess.No ? 0
+        StreetAccess Access(string side) => AccessTo(way, isUsual, side, hours);
+        double Speed(string side, bool isAgainst) => isAgainst || Access(side) == StreetAccess.No ? 0
             : Math.Min(
                 Math.Min(usual, way.Limit("maxspeed:" + Modes[0]) ?? usual),
                 way.Limit("maxspeed" + side) ?? way.Limit("maxspeed") ?? way.Limit("zone:maxspeed") ?? usual);
         var use = new StreetUse(
-            Speed(":forward", oneWay is "-1" or "reverse"), Speed(":backward", oneWay is "yes" or "true" or "1"),
-            AccessTo(way, isUsual) == StreetAccess.Destination,
-            way.Class is not ("motorway" or "ferry") && way["tunnel"] is null or "no" && way["motorroad"] != "yes",
-            IsTimedByLimits ? null : usual);
+            Speed(":forward", oneWay is "-1" or "reverse"), Speed(":backward", oneWay is "yes" or "true" or "1"))
+        {
+            // What is barred in general may be open in one direction.
+            Access = Access("") == StreetAccess.No ? StreetAccess.Yes : Access(""),
+            HasDoors = way.Class is not ("motorway" or "ferry") && way["tunnel"] is null or "no"
+                && way["motorroad"] != "yes" && (IsPlain || !way.IsOffTheGround),
+            TimedAt = IsTimedByLimits ? null : usual,
+            IsLarge = way.IsLargeRoad && HasMotor && !IsPlain,
+            IsFerry = way.Class == "ferry",
+            Crossing = way.Crossing,
+            Hours = hours,
+        };
         bool isOpen = oneWay != "reversible" && !(HasMotor && way["area"] == "yes");
         return isOpen && use.Forward + use.Backward > 0 ? use : null;
     }
 
-    public StreetAccess AccessAt(OsmTags node) => AccessTo(node, node["barrier"] switch
+    public StreetAccess AccessAt(OsmTags node)
     {
-        "wall" or "fence" => false,
-        "stile" or "turnstile" or "full-height_turnstile" or "kissing_gate" => Name == "foot",
-        "bollard" or "block" or "chain" or "cycle_barrier" or "motorcycle_barrier" or "jersey_barrier" or "bus_trap"
-            or "sump_buster" or "planter" or "log" or "debris" or "post" or "yes" => !HasMotor,
-        _ => node["locked"] != "yes",
-    });
+        bool isUsual = node["barrier"] switch
+        {
+            "wall" or "fence" => false,
+            "stile" or "turnstile" or "full-height_turnstile" or "kissing_gate" => Name == "foot",
+            "bollard" or "block" or "chain" or "cycle_barrier" or "motorcycle_barrier" or "jersey_barrier" or "bus_trap"
+                or "sump_buster" or "planter" or "log" or "debris" or "post" or "yes" => !HasMotor,
+            _ => node["locked"] != "yes",
+        };
+
+        // The bollard of a pedestrian zone opens with the zone.
+        return AccessTo(node, isUsual, "", HoursOf(node, isUsual));
+    }
 
     /// <summary>Such as <c>no_left_turn</c>; null if the restriction is for others.</summary>
     public string? TurnRuleOf(OsmTags relation)
@@ -95,81 +134,85 @@ internal sealed record StreetProfile(string Name, double TopSpeed, params string
         return Own(relation, "restriction:") ?? (applies ? relation["restriction"] : null);
     }
 
+    /// <summary>When a street or barrier is open that is not always so; null for all others.</summary>
+    private DeliveryHours? HoursOf(OsmTags tags, bool isUsual)
+    {
+        string? rule = Modes.Append("access").Select(mode => tags[mode + ":conditional"])
+            .FirstOrDefault(value => value is not null);
+        if (rule is null || IsPlain || !HasMotor)
+        {
+            return null;
+        }
+
+        bool isZone = tags.Class == "pedestrian";
+        if (RightTo(tags, isUsual, "") >= StreetAccess.Destination)
+        {
+            return isZone ? DeliveryHours.UnlessClosed(rule) : null;
+        }
+
+        return isUsual || isZone || tags.Class is null ? DeliveryHours.WhenOpened(rule) : null;
+    }
+
+    private StreetAccess AccessTo(OsmTags tags, bool isUsual, string side, DeliveryHours? hours)
+    {
+        StreetAccess right = hours is null ? RightTo(tags, isUsual, side) : StreetAccess.Private;
+        if (Size.IsTooLarge(tags, side, Modes[0]))
+        {
+            return StreetAccess.No;
+        }
+
+        if (!Size.IsTooHeavy(tags, side, Modes[0]))
+        {
+            return right;
+        }
+
+        bool exemptsDeliveries = !IsPlain && tags["maxweight:conditional"]?.Split(['@', '(', ')', ' '],
+            StringSplitOptions.RemoveEmptyEntries) is ["none" or "no", "destination" or "delivery"];
+        return exemptsDeliveries ? (StreetAccess)Math.Min((int)right, (int)StreetAccess.Destination) : StreetAccess.No;
+    }
+
     /// <summary>The general key opens no footpath to cars.</summary>
-    private StreetAccess AccessTo(OsmTags tags, bool isUsual, string side = "") =>
-        Size != default && (Exceeds(Size.Tonnes, tags, side, "maxweight", "maxweightrating")
-            || Exceeds(Size.Height, tags, side, "maxheight", "maxheight:physical")) ? StreetAccess.No
-        : (Own(tags, "", side) ?? (isUsual ? tags["access"] ?? "yes" : "no")).Split(';').Max(word => word.Trim() switch
+    private StreetAccess RightTo(OsmTags tags, bool isUsual, string side) =>
+        (Own(tags, "", side) ?? (isUsual ? tags["access"] ?? "yes" : "no")).Split(';').Max(word => word.Trim() switch
         {
             "yes" or "designated" or "permissive" or "official" or "public" or "unknown" => StreetAccess.Yes,
             "destination" or "delivery" or "customers" or "discouraged" or "dismount" => StreetAccess.Destination,
+            "private" or "permit" or "residents" when !IsPlain && isUsual => StreetAccess.Private,
             _ => StreetAccess.No,
         });
-
-    private static bool Exceeds(double size, OsmTags tags, string side, params string[] keys) => keys
-        .SelectMany(key => new[] { key, key + side, key + ":hgv", key + ":hgv" + side })
-        .Any(key => tags.Limit(key) < size || tags[key] == "below_default");
 
     private string? Own(OsmTags tags, string prefix, string side = "") =>
         Modes.Select(mode => tags[prefix + mode + side] ?? tags[prefix + mode]).FirstOrDefault(v => v is not null);
 }
 
+/// <summary>Who may use a street, from nobody to all.</summary>
 internal enum StreetAccess
 {
     No,
+    Private,
     Destination,
     Yes,
 }
 
-/// <summary>The speeds on a way in km/h, 0 against a one-way street. Tunnels and motorways have no doors.</summary>
-internal sealed record StreetUse(
-    double Forward, double Backward, bool IsForDestination, bool HasDoors, double? TimedAt);
-
-/// <summary>The tags that matter for routing. Maps hold them as one text, so that equal ones are judged once.</summary>
-internal sealed partial class OsmTags(string text)
+/// <summary>The speeds on a way in km/h, 0 against a one-way street.</summary>
+internal sealed record StreetUse(double Forward, double Backward)
 {
-    private readonly Dictionary<string, string> _values = text.Split('\n').Select(tag => tag.Split('=', 2))
-        .DistinctBy(tag => tag[0]).ToDictionary(tag => tag[0], tag => tag[^1]);
+    public StreetAccess Access { get; init; }
 
-    public string? Class => this["highway"]?.Replace("_link", "", StringComparison.Ordinal) ?? this["route"];
+    /// <summary>False for tunnels, bridges, ramps, motorways and ferries.</summary>
+    public bool HasDoors { get; init; }
 
-    public bool HasContraflow => text.Contains("=opposite", StringComparison.Ordinal);
+    /// <summary>The speed by which it is timed, if not by those above.</summary>
+    public double? TimedAt { get; init; }
 
-    public MapLineKind Look => Class switch
-    {
-        null => MapLineKind.Water,
-        "motorway" or "trunk" or "primary" or "secondary" => MapLineKind.MainRoad,
-        "tertiary" or "unclassified" or "residential" or "living_street" or "road" => MapLineKind.Street,
-        _ => MapLineKind.Path,
-    };
+    /// <summary>Whether vehicles do not turn round on it.</summary>
+    public bool IsLarge { get; init; }
 
-    public string? this[string key] => _values.GetValueOrDefault(key);
+    public bool IsFerry { get; init; }
 
-    public static string Join((string Key, string Value)[] tags) =>
-        string.Join('\n', tags.Where(tag => Routing().IsMatch(tag.Key)).Select(tag => $"{tag.Key}={tag.Value}"));
+    /// <summary>The seconds that a ferry takes for the whole way, if they are known.</summary>
+    public double? Crossing { get; init; }
 
-    /// <summary>In km/h, tonnes or metres; null for none, or for a word that is not known.</summary>
-    public double? Limit(string key)
-    {
-        Match match = Measure().Match(this[key] ?? "");
-        double Number(int group) =>
-            double.Parse("0" + match.Groups[group].Value.Replace(',', '.'), CultureInfo.InvariantCulture);
-        return (Number(1), match.Success ? match.Groups[2].Value : this[key]?.Split(':')[^1]) switch
-        {
-            (_, "urban" or "nsl_restricted") => 50,
-            (_, "walk" or "living_street") => 7,
-            (0, _) => null,
-            (var miles, "mph") => miles * 1.609344,
-            (var feet, "'" or "ft") => (feet * 0.3048) + (Number(3) * 0.0254),
-            (var amount, var unit) => amount * unit switch { "kg" => 1e-3, "lbs" => 4.536e-4, "st" => 0.907, _ => 1 },
-        };
-    }
-
-    [GeneratedRegex("([0-9]+(?:[.,][0-9]+)?) *([a-z']*) *([0-9]*)")]
-    private static partial Regex Measure();
-
-    [GeneratedRegex("^(highway|route|area|service|junction|oneway|cycleway|tunnel|motorroad|barrier|locked|zone|type"
-        + "|access|vehicle|motor_vehicle|motorcar|hgv|bicycle|foot|max(speed|weight|weightrating|height)"
-        + "|restriction|except)(:|$)")]
-    private static partial Regex Routing();
+    /// <summary>When a pedestrian zone is open; null for a street that always is.</summary>
+    public DeliveryHours? Hours { get; init; }
 }

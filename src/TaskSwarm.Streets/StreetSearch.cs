@@ -43,8 +43,7 @@ internal sealed class StreetSearch(TurnGraph graph)
     /// <summary>The cost of the way to a goal. Its index is the goal's entry, or -1 within one edge.</summary>
     public StreetStep Best(StreetSpot start, StreetSpot goal)
     {
-        var direct = new StreetStretch(start.Edge, start.Offset, goal.Offset);
-        StreetStep best = start.Edge == goal.Edge && IsFree(direct) ? graph.StepOn(direct) : StreetStep.None;
+        StreetStep best = start.Edge == goal.Edge ? Direct(start, goal).Step : StreetStep.None;
         for (int i = 0; i < goal.Entries.Length; i++)
         {
             StreetRamp entry = goal.Entries[i];
@@ -59,21 +58,38 @@ internal sealed class StreetSearch(TurnGraph graph)
     }
 
     /// <summary>The way to a goal; empty if there is none.</summary>
-    public StreetStretch[] Way(StreetSpot start, StreetSpot goal)
+    public StreetRamp[] Way(StreetSpot start, StreetSpot goal)
     {
         if (Best(start, goal) is var best && best.Index < 0)
         {
-            return best.Exists ? [new(start.Edge, start.Offset, goal.Offset)] : [];
+            return best.Exists ? [Direct(start, goal)] : [];
         }
 
-        Stack<StreetStretch> way = new([goal.Entries[best.Index].Stretch]);
+        Stack<StreetRamp> way = new([goal.Entries[best.Index]]);
         int link = _labels[goal.Entries[best.Index].Step.Index].Index;
         for (; link >= 0; link = _labels[graph.Origins[link].State].Index)
         {
-            way.Push(graph.Whole(graph.Origins[link].Arc));
+            way.Push(new StreetRamp(graph.Whole(graph.Origins[link].Arc), graph.Links[link]));
         }
 
-        return [start.Exits[~link].Stretch, .. way];
+        return [start.Exits[~link], .. way];
+    }
+
+    /// <summary>The last stretch of the way to a goal; an empty one if there is none.</summary>
+    public StreetStretch Arrival(StreetSpot start, StreetSpot goal) => Best(start, goal) switch
+    {
+        { Exists: false } => default,
+        { Index: < 0 } => Direct(start, goal).Stretch,
+        { Index: var entry } => goal.Entries[entry].Stretch,
+    };
+
+    private StreetRamp Direct(StreetSpot start, StreetSpot goal)
+    {
+        var stretch = new StreetStretch(start.Edge, start.Offset, goal.Offset);
+        StreetStep drive = IsFree(stretch) ? graph.StepOn(stretch) : StreetStep.None;
+        bool staysThere = start.Door == goal.Door && stretch.Length == 0;
+        StreetStep whole = drive.Exists && !staysThere ? goal.Add(start.Add(drive, stretch), stretch) : drive;
+        return new StreetRamp(stretch, whole);
     }
 
     private bool IsFree(StreetStretch stretch) => _blocks is null || !stretch.Passes(_blocks);

@@ -1,7 +1,5 @@
 using System.Collections.Concurrent;
 using System.Runtime.InteropServices;
-using TaskSwarm.Kernel.World;
-using static System.FormattableString;
 
 namespace TaskSwarm.Streets;
 
@@ -10,41 +8,18 @@ internal sealed class StreetTable
 {
     public const int MaxPlaces = 10_000;
 
-    /// <summary>A place is named if its street is further away.</summary>
-    private const double NearMetres = 200;
-
-    /// <summary>A component with fewer states is a fragment, such as a car park or a clipped street.</summary>
-    private const int LeastComponent = 100;
-
     private readonly ConcurrentQueue<StreetSearch> _idle = [];
-    private readonly int _component;
+    private readonly StreetStops _stops;
+    private readonly StreetSpot[] _goals;
 
-    private StreetTable(StreetNetwork network, OsmPoint[] places, string networkKey, string key, int? home)
+    private StreetTable(StreetNetwork network, StreetPlace[] places, string key, int? home)
     {
         Network = network;
-        Places = places;
-        NetworkKey = networkKey;
+        Places = [.. places.Select(place => place.At)];
         Key = key;
-        TurnGraph graph = network.Graph;
-        StreetSpot?[] nearest = [.. places.AsParallel().AsOrdered().Select(place => network.Snap(place, null))];
-        int? wanted = home is { } row && nearest[row] is { } own ? graph.Components[own.Edge] : null;
-        _component = nearest.OfType<StreetSpot>().CountBy(spot => graph.Components[spot.Edge])
-            .Where(c => graph.Sizes.GetValueOrDefault(c.Key) >= LeastComponent)
-            .OrderByDescending(c => (c.Key == wanted, c.Value))
-            .Concat(graph.Sizes.OrderByDescending(c => c.Value)).FirstOrDefault().Key;
-        StreetSpot? Connected(StreetSpot? near, int place)
-        {
-            if (near is null || graph.Components[near.Edge] == _component)
-            {
-                return near;
-            }
-
-            return Snap(places[place]) is { } other && other.Metres <= near.Metres + NearMetres ? other : null;
-        }
-
-        Spots = network.Profile.NeedsWayBack ? [.. nearest.Select(Connected)] : nearest;
-        Faults = [.. places.Select((place, p) => FaultOf(place, nearest[p], Spots[p]))];
-        bool isSlow = (long)places.Length * graph.Links.Length > 1e7 && places.Length <= 4000;
+        _stops = new StreetStops(network, places, home);
+        _goals = [.. Spots.OfType<StreetSpot>()];
+        bool isSlow = (long)places.Length * network.Graph.Links.Length > 1e7 && places.Length <= 4000;
         byte[] table = StreetCache.OnDisk(key, isSlow, Measure);
         int size = 4 * places.Length;
         float[][] Rows(int half) => [.. places.Select(
@@ -57,16 +32,14 @@ internal sealed class StreetTable
 
     public OsmPoint[] Places { get; }
 
-    /// <summary>Equal for the same map and profile; <see cref="Key"/> also covers the places.</summary>
-    public string NetworkKey { get; }
-
+    /// <summary>Equal for the same map, profile and places.</summary>
     public string Key { get; }
 
-    /// <summary>Null for a place that cannot be reached.</summary>
-    public StreetSpot?[] Spots { get; }
+    /// <inheritdoc cref="StreetStops.Spots"/>
+    public StreetSpot?[] Spots => _stops.Spots;
 
-    /// <summary>What is wrong with each place, as a clause after its name; null if nothing.</summary>
-    public string?[] Faults { get; }
+    /// <inheritdoc cref="StreetStops.Faults"/>
+    public string?[] Faults => _stops.Faults;
 
     /// <summary>Tenths of a second; -1 where no way leads.</summary>
     public float[][] Times { get; }
@@ -75,27 +48,23 @@ internal sealed class StreetTable
     public float[][] Lengths { get; }
 
     /// <summary>Uses the streets that connect most places, or those around the one with a number.</summary>
-    /// <exception cref="InvalidDataException">The map is damaged.</exception>
-    public static StreetTable Of(byte[] map, StreetProfile profile, IEnumerable<GeoPoint> places, int? home = null)
+    public static StreetTable Of(StreetNetwork network, StreetPlace[] places, int? home = null)
     {
-        OsmPoint[] points = [.. places.Select(OsmPoint.Of)];
-        string file = StreetCache.KeyOf(map);
-        string network = file + profile.Key;
-        string key = StreetCache.KeyOf(MemoryMarshal.AsBytes(points.AsSpan()), network + home);
-        StreetNetwork Build() => new(StreetCache.Shared(file, () => StreetMap.Unpack(map)), profile);
-        return StreetCache.Shared(
-            key, () => new StreetTable(StreetCache.Shared(network, Build), points, network, key, home));
+        OsmPoint[] points = [.. places.Select(place => place.At)];
+        string rest = string.Join('\n', places.Select(place => $"{place.EntersZones} {place.Address}"));
+        string key = StreetCache.KeyOf(MemoryMarshal.AsBytes(points.AsSpan()), network.Key + home + rest);
+        return StreetCache.Shared(key, () => new StreetTable(network, places, key, home));
     }
 
-    /// <summary>Snaps onto the streets that connect most of the places.</summary>
-    public StreetSpot? Snap(OsmPoint place) => Network.Snap(place, _component);
+    /// <inheritdoc cref="StreetStops.Under"/>
+    public StreetSpot? Under(OsmPoint vehicle) => _stops.Under(vehicle);
 
     /// <inheritdoc cref="StreetSearch.Way"/>
-    public StreetStretch[] Way(StreetSpot start, StreetSpot goal, ILookup<int, int>? blocks)
+    public StreetRamp[] Way(StreetSpot start, StreetSpot goal, ILookup<int, int>? blocks)
     {
         StreetSearch search = Rent();
         search.Run(start, [goal], blocks);
-        StreetStretch[] way = search.Way(start, goal);
+        StreetRamp[] way = search.Way(start, goal);
         _idle.Enqueue(search);
         return way;
     }
@@ -107,7 +76,7 @@ internal sealed class StreetTable
     public void MeasureRow(StreetSpot from, Span<float> row)
     {
         StreetSearch search = Rent();
-        search.Run(from, [.. Spots.OfType<StreetSpot>()]);
+        search.Run(from, _goals);
         for (int to = 0; to < Spots.Length; to++)
         {
             if (Spots[to] is { } goal && search.Best(from, goal) is { Exists: true } way)
@@ -132,27 +101,5 @@ internal sealed class StreetTable
             Enumerable.Range(0, count).Where(p => Spots[p] is not null).ToArray(), cores,
             from => MeasureRow(Spots[from]!, MemoryMarshal.Cast<byte, float>(table.AsSpan(8 * count * from))));
         return table;
-    }
-
-    private string? FaultOf(OsmPoint place, StreetSpot? nearest, StreetSpot? spot)
-    {
-        if (spot?.Metres <= NearMetres)
-        {
-            return null;
-        }
-
-        if (spot is not null)
-        {
-            return Invariant($"is {spot.Metres:0} m from the nearest street by {Network.Profile.Name}; ")
-                + "ways end on that street, so check the place";
-        }
-
-        string why = nearest switch
-        {
-            not null => "its street is an island, with no way there and back; move the place, or take a larger extract",
-            null when Network.Map.Covers(place) => "it is over 1 km from any street; correct the place",
-            null => "it is outside the extract; correct the place, or take a larger extract",
-        };
-        return $"cannot be reached by {Network.Profile.Name}: {why}";
     }
 }

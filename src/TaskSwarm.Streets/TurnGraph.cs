@@ -7,7 +7,12 @@ namespace TaskSwarm.Streets;
 /// </summary>
 internal sealed class TurnGraph
 {
-    private const int DestinationPenalty = 1_800_000;
+    /// <summary>The milliseconds of detour that are preferred to a street for destinations, or to turning round on a
+    /// large road.</summary>
+    public const int DetourPenalty = 1_800_000;
+
+    /// <summary>A private way leads to its own doors, and to streets that have no other access.</summary>
+    private const int PrivatePenalty = 8 * DetourPenalty;
     private const int UTurnPenalty = 300_000;
 
     /// <summary>A U-turn pays only to evade a restriction. For so many arcs after one, states know the last arc.
@@ -19,7 +24,10 @@ internal sealed class TurnGraph
     private readonly List<StreetEdge> _edges;
     private readonly int _junctions;
     private readonly int[] _firstArc, _nextArc;
-    private readonly bool[] _isPublic;
+
+    /// <summary>By junction, the freest street that leads there.</summary>
+    private readonly StreetAccess[] _access;
+    private readonly int _turnTime;
     private readonly List<(int Parent, int Arc)> _prefixes = [];
     private readonly Dictionary<(int State, int Arc), int> _children = [];
     private readonly HashSet<(int State, int Arc)> _forbidden = [];
@@ -29,7 +37,8 @@ internal sealed class TurnGraph
     {
         _edges = network.Edges;
         _junctions = network.Junctions;
-        _isPublic = new bool[network.Junctions];
+        _access = new StreetAccess[network.Junctions];
+        _turnTime = network.Profile.IsPlain ? 0 : 1000 * network.Profile.TurnSeconds;
         _firstArc = [.. Enumerable.Repeat(-1, _junctions)];
         _nextArc = new int[2 * _edges.Count];
         foreach (int arc in Enumerable.Range(0, _nextArc.Length).Where(IsOpen))
@@ -37,10 +46,15 @@ internal sealed class TurnGraph
             int tail = Head(arc ^ 1);
             _nextArc[arc] = _firstArc[tail];
             _firstArc[tail] = arc;
-            _isPublic[Head(arc)] |= !_edges[arc / 2].Use.IsForDestination;
+            _access[Head(arc)] = (StreetAccess)Math.Max((int)_access[Head(arc)], (int)_edges[arc / 2].Use.Access);
         }
 
         Restrict(network);
+        foreach (int arc in Enumerable.Range(0, _nextArc.Length).Where(IsTwoWayLargeRoad))
+        {
+            StateAfter(arc);
+        }
+
         _prefixesAt = Enumerable.Range(_junctions, _prefixes.Count).ToLookup(JunctionOf);
         First = new int[_junctions + _prefixes.Count + 1];
         for (int state = 0; state + 1 < First.Length; state++)
@@ -55,7 +69,7 @@ internal sealed class TurnGraph
             foreach (int arc in Turns(state))
             {
                 Origins[link] = (state, arc);
-                Links[link++] = StepOn(Whole(arc), Next(state, arc), Penalty(state, arc));
+                Links[link++] = StepFrom(state, arc, Whole(arc), Next(state, arc));
             }
         }
 
@@ -88,14 +102,14 @@ internal sealed class TurnGraph
     public StreetStretch Whole(int arc) =>
         arc % 2 == 0 ? new(arc / 2, 0, _edges[arc / 2].Length) : new(arc / 2, _edges[arc / 2].Length, 0);
 
-    public StreetStep StepOn(StreetStretch stretch, int index = -1, int penalty = 0)
+    public StreetStep StepOn(StreetStretch stretch, int index = -1)
     {
         StreetUse use = _edges[stretch.Edge].Use;
         double limit = stretch.To > stretch.From ? use.Forward : use.Backward;
         double speed = stretch.Length == 0 ? 1 : limit;
         int Time(double kmh) => (int)Math.Min(1e8, Math.Round(stretch.Length * 36.0 / kmh));
         return speed == 0 ? StreetStep.None
-            : new(index, Time(speed) + penalty, Time(use.TimedAt ?? speed), stretch.Length);
+            : new(index, Time(speed), Time(use.TimedAt ?? speed), stretch.Length);
     }
 
     /// <summary>Within 10 cm of a junction, a spot is on all of its streets.</summary>
@@ -103,8 +117,13 @@ internal sealed class TurnGraph
     {
         int[] both = [2 * edge, (2 * edge) + 1];
         IEnumerable<int> StatesAt(int junction) => _prefixesAt[junction].Prepend(junction);
-        StreetRamp Ramp(int from, int to, int state, int penalty = 0) =>
-            new(new(edge, from, to), StepOn(new(edge, from, to), state, penalty));
+        StreetRamp Ramp(int from, int to, int state) => new(new(edge, from, to), StepOn(new(edge, from, to), state));
+        StreetRamp Entry(int state, int arc)
+        {
+            StreetStretch stretch = Whole(arc) with { To = offset };
+            return new StreetRamp(stretch, StepFrom(state, arc, stretch, state));
+        }
+
         if (Array.FindAll(both, arc => Math.Abs(Whole(arc).To - offset) <= 10) is [var ending, ..])
         {
             StreetRamp[] stays = [.. StatesAt(Head(ending)).Select(state => Ramp(offset, offset, state))];
@@ -114,10 +133,13 @@ internal sealed class TurnGraph
         return new StreetSpot(
             edge, offset, metres, [.. both.Where(IsOpen).Select(a => Ramp(offset, Whole(a).To, Next(Head(a ^ 1), a)))],
             [.. both.Where(IsOpen).SelectMany(arc => StatesAt(Head(arc ^ 1)).Where(state => !Forbids(state, arc))
-                .Select(state => Ramp(Whole(arc).From, offset, state, Penalty(state, arc))))]);
+                .Select(state => Entry(state, arc)))]);
     }
 
     private bool IsOpen(int arc) => (arc % 2 == 0 ? _edges[arc / 2].Use.Forward : _edges[arc / 2].Use.Backward) > 0;
+
+    /// <summary>The state after such an arc knows it, and so knows a U-turn.</summary>
+    private bool IsTwoWayLargeRoad(int arc) => _edges[arc / 2].Use.IsLarge && IsOpen(arc) && IsOpen(arc ^ 1);
 
     private int Head(int arc) => arc % 2 == 0 ? _edges[arc / 2].Head : _edges[arc / 2].Tail;
 
@@ -157,9 +179,25 @@ internal sealed class TurnGraph
     private bool Forbids(int state, int arc) =>
         state >= _junctions && (_forbidden.Contains((state, arc)) || Forbids(Suffix(state), arc));
 
-    private int Penalty(int state, int arc) =>
-        (state >= _junctions && _prefixes[state - _junctions].Arc == (arc ^ 1) ? UTurnPenalty : 0)
-        + (_edges[arc / 2].Use.IsForDestination && _isPublic[Head(arc ^ 1)] ? DestinationPenalty : 0);
+    /// <summary>A drive from a state into an arc, with the cost of turning round and of entering a restricted street.
+    /// </summary>
+    private StreetStep StepFrom(int state, int arc, StreetStretch stretch, int index)
+    {
+        StreetUse use = _edges[arc / 2].Use;
+        StreetStep step = StepOn(stretch, index);
+        if (state >= _junctions && _prefixes[state - _junctions].Arc == (arc ^ 1))
+        {
+            step = step.Then(new StreetStep(0, use.IsLarge ? DetourPenalty : UTurnPenalty, _turnTime, 0), index);
+        }
+
+        if (use.Access >= _access[Head(arc ^ 1)])
+        {
+            return step;
+        }
+
+        int penalty = use.Access == StreetAccess.Private ? PrivatePenalty : DetourPenalty;
+        return step with { Weight = step.Weight + penalty };
+    }
 
     /// <summary>The state after a sequence of arcs; states that do not exist yet are added.</summary>
     private int StateAfter(params int[] arcs)

@@ -57,6 +57,11 @@ internal sealed class InventedTown(int radius, int bends)
 
         _file.Way("waterway=river,name=Aller", [.. Enumerable.Range(-2 * radius, 4 * radius)
             .Select(j => _file.Node(PlaceOf(River(j / 2.0), j / 2.0)))]);
+        if (places is not [])
+        {
+            AddHouses();
+        }
+
         return _file;
     }
 
@@ -102,6 +107,27 @@ internal sealed class InventedTown(int radius, int bends)
         }
         while (TagsOf(at, step) == tags && !Begins(at, step));
         _waysTo[(at, step)] = _file.Way(tags, [.. nodes]);
+    }
+
+    /// <summary>Two houses face each other between two crossings, on the streets that run east.</summary>
+    private void AddHouses()
+    {
+        _file.Node(PlaceOf(0, 0), "place=town,name=Allerfeld");
+        foreach (Crossing at in All.Where(_nodes.ContainsKey))
+        {
+            if (TagsOf(at, (1, 0))?.Split("name=")[1].Split(',') is not [var street, .. var rest]
+                || rest.Contains("bridge=yes"))
+            {
+                continue;
+            }
+
+            foreach (int side in (int[])[0, 1])
+            {
+                int number = (2 * (at.I + radius)) + 1 + side;
+                _file.Node(
+                    PlaceOf(at.I + 0.5, at.J + 0.1 - (0.2 * side)), $"addr:street={street},addr:housenumber={number}");
+            }
+        }
     }
 
     /// <summary>The street from a crossing to the next; null if there is none.</summary>

@@ -34,6 +34,10 @@ internal sealed class OsmWriter
         _relations.Count + 1, "type=restriction," + tags,
         [("from", 1, from), ("via", isViaWay ? 1 : 0, via), ("to", 1, to)]));
 
+    /// <summary>A relation of ways that all have one role.</summary>
+    public void Relate(string tags, string role, params long[] ways) =>
+        _relations.Add((_relations.Count + 1, tags, [.. ways.Select(way => (role, 1L, way))]));
+
     public string Save(string path, bool isDense = true)
     {
         using FileStream file = File.Create(path);

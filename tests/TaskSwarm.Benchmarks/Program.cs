@@ -31,6 +31,7 @@ async Task<int> RunAsync() => (Option("--workload") ?? "") switch
     WavesWorkload.Name => WavesWorkload.Run(Option),
     SameDayWorkload.Name => SameDayWorkload.Run(Count("--first", 1001), Count("--count", 50)),
     RoutingWorkload.Name => RoutingWorkload.Run(Option),
+    AddressesWorkload.Name => AddressesWorkload.Run(Option("--benchmarks")),
     StreetsWorkload.Name => StreetsWorkload.Run(Option("--benchmarks")),
     TrafficWorkload.Name => TrafficWorkload.Run(
         Option("--set"), Option("--only") ?? "", Option("--policy"), Count("--repeats", 3)),

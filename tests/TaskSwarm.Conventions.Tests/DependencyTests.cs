@@ -18,7 +18,7 @@ public sealed class DependencyTests
     [InlineData("TaskSwarm.Kernel", "")]
     [InlineData("TaskSwarm.Routing", "TaskSwarm.Kernel")]
     [InlineData("TaskSwarm.Futures", "TaskSwarm.Routing")]
-    [InlineData("TaskSwarm.Streets", "TaskSwarm.Kernel")]
+    [InlineData("TaskSwarm.Streets", "TaskSwarm.Scenarios")]
     [InlineData("TaskSwarm.Allocation", "TaskSwarm.Kernel TaskSwarm.Routing")]
     [InlineData("TaskSwarm.Learning", "TaskSwarm.Kernel")]
     [InlineData("TaskSwarm.Scenarios", "TaskSwarm.Kernel")]

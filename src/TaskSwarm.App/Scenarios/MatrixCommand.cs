@@ -8,19 +8,21 @@ using TaskSwarm.Kernel.World;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
 using TaskSwarm.Streets;
+using TaskSwarm.Streets.Addresses;
 
 namespace TaskSwarm.App.Scenarios;
 
 /// <summary><c>matrix</c>: writes the trips between places as OSRM's table service does.</summary>
 internal sealed class MatrixCommand(Terminal terminal)
 {
-    private readonly Argument<string> _file = Options.FileArgument("Table of places, with lat and lon");
+    private readonly Argument<string> _file = Options.FileArgument("Table of places, with lat and lon or addresses");
     private readonly Option<string> _streets = Options.Required("--streets", "FILE.osm.pbf", "OpenStreetMap extract");
     private readonly Option<string> _out = Options.Required("--out", "FILE.json", "Table to write");
     private readonly Option<bool> _force = Options.Force();
+    private readonly Option<string[]> _column = TableOptions.Column();
 
     private readonly Option<string?> _profile =
-        Options.Choice("--profile", "Vehicle (default: car)", "car", "lorry", "bicycle", "foot");
+        Options.Choice("--profile", "Vehicle (default: car)", StreetProfile.Names);
 
     private readonly Option<string[]> _speed =
         Options.Repeated("--speed", "CLASS=KMH", "Speed on a class of highway, as in residential=20 (repeatable)");
@@ -35,7 +37,7 @@ internal sealed class MatrixCommand(Terminal terminal)
         "matrix", "Write travel times on streets in OSRM's table format",
         "matrix places.csv --streets town.osm.pbf --out table.json")
     {
-        _file, _streets, _out, _profile, _speed, _routino, _force,
+        _file, _streets, _out, _profile, _speed, _column, _routino, _force,
     }.Does(Write);
 
     private static (string, double) SpeedOf(string text) => text.Split('=') is [var name, var number]
@@ -97,12 +99,14 @@ internal sealed class MatrixCommand(Terminal terminal)
             Speeds = [.. (parsed.GetValue(_speed) ?? []).Select(SpeedOf)],
             IsTimedByLimits = !parsed.GetValue(_routino),
             NeedsWayBack = !parsed.GetValue(_routino),
+            IsPlain = parsed.GetValue(_routino),
         };
         Task<byte[]> map = Task.Run(() => OsmFile.Read(streets));
-        (SourcePlace Row, GeoPoint At)[] places = ReadPlaces(file);
+        (SourcePlace Row, StreetPlace Place)[] places = ReadPlaces(file, streets, parsed);
         try
         {
-            var table = StreetTable.Of(map.GetAwaiter().GetResult(), profile, places.Select(place => place.At));
+            var network = StreetNetwork.Of(map.GetAwaiter().GetResult(), profile);
+            var table = StreetTable.Of(network, [.. places.Select(place => place.Place)]);
             if (table.Spots.All(spot => spot is null))
             {
                 throw new UsageException(
@@ -120,14 +124,22 @@ internal sealed class MatrixCommand(Terminal terminal)
         }
     }
 
-    private (SourcePlace, GeoPoint)[] ReadPlaces(string file)
+    private (SourcePlace, StreetPlace)[] ReadPlaces(string file, string streets, ParseResult parsed)
     {
         List<Problem> problems = [];
         List<string> notes = [];
-        Dictionary<string, SourcePlace> rows = [];
-        TableColumn[] columns = [.. UsualColumns.Place("", "", "delivery_").Select(c => c with { IsRequired = true })];
-        var layout = new TableLayout("places", columns, row => row) { Places = UsualColumns.Places };
-        IReadOnlyList<JsonObject> read = TableImport.Read(file, layout, problems, notes, rows);
+        TableColumn[] columns =
+        [
+            .. UsualColumns.Place("", "", "delivery_").Select(column => column with { IsRequired = true }),
+            .. AddressColumns.OfDeliveries,
+        ];
+        TableLayout layout =
+            new TableLayout("places", columns, row => row) { Places = UsualColumns.Places }.WithAddresses("");
+        var choices = new TableChoices { Streets = streets, Columns = TableOptions.PairsOf(parsed, _column) };
+        List<TableItem> read = choices.Open(file, layout, problems, notes) is { } table
+            ? new TableReading(table, layout, choices).Read(Path.GetFileName(file), notes)
+            : [];
+        problems.AddRange(choices.Tables is [] ? [] : choices.Unused());
         if (problems is not [])
         {
             throw new UsageException(problems);
@@ -139,9 +151,14 @@ internal sealed class MatrixCommand(Terminal terminal)
         }
 
         // The table has no names, so a skipped row shifts the numbers of the places below it.
-        terminal.Error.WriteLines(notes.Where(note => note.Contains(": skipped row", StringComparison.Ordinal)));
-        return [.. read.Zip(rows.Values, (cells, row) => (row, DegreesIn(cells, row)))];
+        string[] worthSaying = [": skipped row", ": warning: ", " found exactly"];
+        terminal.Error.WriteLines(
+            notes.Where(note => worthSaying.Any(words => note.Contains(words, StringComparison.Ordinal))));
+        return [.. read.Select(row => (row.Place, PlaceOf(row)))];
     }
+
+    private static StreetPlace PlaceOf(TableItem row) => new(
+        OsmPoint.Of(DegreesIn(row.Record, row.Place)), (string?)row.Record[AddressColumns.Street]);
 
     private static GeoPoint DegreesIn(JsonObject cells, SourcePlace row) =>
         UsualColumns.PlaceIn(cells, "") is JsonObject at && (double?)at["lat"] is >= -85 and <= 85 and double lat

@@ -9,15 +9,20 @@ internal sealed class TableOptions
         "--vehicles", "VEHICLES.csv", "Vehicles for a table of orders: names, shifts and capacities");
 
     public Option<string?> Streets { get; } = Options.Text(
-        "--streets", "FILE.osm.pbf", "OpenStreetMap extract on whose streets vehicles drive");
+        "--streets", "FILE.osm.pbf", "OpenStreetMap extract, for streets and addresses");
 
     /// <summary>All but <see cref="Vehicles"/>, which <c>import</c> has from its importer.</summary>
     public Option<string[]>[] Choices { get; } =
     [
-        Options.Repeated("--column", "MEANING=COLUMN", "A column's meaning, as in weight='Gross Wt:lb' (repeatable)"),
-        Options.Repeated("--sheet", "NAME", "Sheet of the orders, or vehicles=NAME (default: the one that fits)"),
-        Options.Repeated("--depot", "LAT,LON", "Place of the depot of tables, or NAME=LAT,LON (repeatable)"),
+        Column(), Sheet(),
+        Options.Repeated("--depot", "LAT,LON", "Place or address of the depot, or NAME=LAT,LON (repeatable)"),
     ];
+
+    public static Option<string[]> Column() =>
+        Options.Repeated("--column", "MEANING=COLUMN", "A column's meaning, as in weight='Gross Wt:lb' (repeatable)");
+
+    public static Option<string[]> Sheet() =>
+        Options.Repeated("--sheet", "NAME", "Sheet of the orders, or vehicles=NAME (default: the one that fits)");
 
     /// <summary>What the user has chosen; null if nothing.</summary>
     public TableChoices? Read(ParseResult parsed)
@@ -50,7 +55,7 @@ internal sealed class TableOptions
         parsed.CommandResult.Children.OfType<System.CommandLine.Parsing.OptionResult>()
             .Any(given => given.Option.Name == option && !given.Implicit);
 
-    private static List<(string Key, string Value)> PairsOf(ParseResult parsed, Option<string[]> option) =>
+    public static List<(string Key, string Value)> PairsOf(ParseResult parsed, Option<string[]> option) =>
     [
         .. (parsed.GetValue(option) ?? [])
             .Select(text => text.Split('=', 2) is [var key, var value] ? (key, value) : ("", text)),

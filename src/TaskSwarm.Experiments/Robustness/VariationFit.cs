@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Numerics;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using TaskSwarm.Scenarios.Format;
@@ -15,6 +16,10 @@ internal sealed partial class VariationFit(string file, TableChoices choices)
     private const int LeastDays = 5;
     private const double DaySeconds = 86_400;
     private const double Noon = DaySeconds / 2;
+    private const int Minute = 60;
+
+    /// <summary>Some drivers note their times to five minutes.</summary>
+    private const int CoarsestClock = 5 * Minute;
 
     /// <summary>5 km in degrees of latitude.</summary>
     private const double AreaDegrees = 0.045;
@@ -82,12 +87,15 @@ internal sealed partial class VariationFit(string file, TableChoices choices)
                 "a trip joins two stops with the same date and vehicle");
         }
 
-        FitTravel(trips);
+        // A stay is planned in whole minutes, so only a trip's plan suffers from rounding.
+        double ofClocks = RoundingOf(stops, "actual", CoarsestClock);
+        double ofTrips = ofClocks + RoundingOf(stops, "planned", Minute);
+        FitTravel(trips, ofTrips);
         TimeSample[] services = !hasDepartures ? trips : Usable("stays", stops.Where(s => s.IsCall && !s.IsAway).Select(
             stop => TimeSample.Of(stop, how => stop.Time(how + "_departure") - stop.Begin(how))));
         if (services.Length >= LeastSamples)
         {
-            Set("service", Covariance(services, stop => stop), MeanOf(services));
+            Set("service", Variance(services, hasDepartures ? ofClocks : ofTrips), MeanOf(services));
         }
 
         void Warn(bool isDue, string text)
@@ -151,6 +159,20 @@ internal sealed partial class VariationFit(string file, TableChoices choices)
 
     private static double MeanOf(TimeSample[] all) => all.Sum(s => s.Actual) / all.Sum(s => s.Planned);
 
+    /// <summary>The variance, in square seconds, that rounding adds to the time between two clocks: a twelfth of the
+    /// square of their step for each (Sheppard's correction).</summary>
+    private static double RoundingOf(LoggedStop[] stops, string how, int coarsest)
+    {
+        BigInteger step = stops.SelectMany(stop => new[] { stop.Time(how + "_arrival"), stop.Time(how + "_departure") })
+            .OfType<double>().Aggregate(
+                (BigInteger)coarsest, (common, seconds) => BigInteger.GreatestCommonDivisor(common, (long)seconds));
+        return (double)(step * step) / 6;
+    }
+
+    /// <summary>The variance of the samples' factors over the square of their mean, without that of rounding.</summary>
+    private static double Variance(TimeSample[] all, double rounding) => Math.Max(
+        0, Covariance(all, stop => stop) - (all.Length * rounding / all.Sum(s => s.Planned * s.Planned)));
+
     /// <summary>The covariance of the factors of two samples in one group, but not in one part of it, over the square
     /// of their mean. Without parts, a sample pairs with itself too.</summary>
     private static double Covariance(
@@ -178,14 +200,14 @@ internal sealed partial class VariationFit(string file, TableChoices choices)
     }
 
     /// <summary>The factors of a day, an area and a trip multiply, and so do their variances plus one.</summary>
-    private void FitTravel(TimeSample[] trips)
+    private void FitTravel(TimeSample[] trips, double rounding)
     {
         int days = trips.DistinctBy(trip => trip.Stop.Day).Count();
         double ofArea = Covariance(trips, stop => (stop.Day, stop.Area), stop => stop);
         double ofDay = trips.DistinctBy(trip => (trip.Stop.Day, trip.Stop.Area)).Count() == days ? ofArea
             : Covariance(trips, stop => stop.Day, stop => (stop.Day, stop.Area));
         ofArea = Math.Max(ofArea, ofDay);
-        Set("travel", ((1 + Covariance(trips, stop => stop)) / (1 + ofArea)) - 1, MeanOf(trips));
+        Set("travel", ((1 + Variance(trips, rounding)) / (1 + ofArea)) - 1, MeanOf(trips));
         Set("areaJam", ((1 + ofArea) / (1 + ofDay)) - 1);
         if (days >= LeastDays)
         {

@@ -48,7 +48,12 @@ public sealed record RouteOrder(TaskId Task, string Name, Vec3? Pickup, Vec3 Del
 /// <summary>The external name of a stop, for route sheets and other programs.</summary>
 /// <param name="Id">Its number in the problem that was imported; null if it has none.</param>
 /// <param name="Address">Customer and address; null if they are unknown.</param>
-public readonly record struct StopLabel(long? Id, string? Address);
+public readonly record struct StopLabel(long? Id, string? Address)
+{
+    /// <summary>Further texts for the driver, by their titles; null for none. Those of a start are the vehicle's.
+    /// </summary>
+    public IReadOnlyList<KeyValuePair<string, string>>? Notes { get; init; }
+}
 
 /// <summary>What a vehicle did from leaving its depot to its return.</summary>
 /// <param name="Vehicle">The vehicle's name.</param>

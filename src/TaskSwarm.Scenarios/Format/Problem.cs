@@ -161,7 +161,7 @@ public static class Suggestion
         name.ToLowerInvariant().Replace("-", "", StringComparison.Ordinal).Replace("_", "", StringComparison.Ordinal);
 
     // Optimal string alignment: insertion, deletion, substitution and transposition of neighbours, each at cost 1.
-    private static int Distance(string a, string b)
+    internal static int Distance(string a, string b)
     {
         int[,] rows = new int[a.Length + 1, b.Length + 1];
         for (int i = 0; i <= a.Length; i++)

@@ -153,13 +153,26 @@ public sealed partial class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, S
         int before = problems.Count;
         raw = (MapNode)OverrideApplier.Apply(raw, new ScenarioOverrides { Set = overrides.Tables }, problems);
         Lazy<JsonNode?> schema = new(() => kind is null ? null : IScenarioFields.Of(kind, strategies).Schema());
-        MapNode listed =
-            TableSections.Read(raw, kind?.Tables ?? [], schema, ScenarioFile.FolderOf(source.File), problems, notes);
+        MapNode listed = TableSections.Read(
+            raw, kind?.Tables ?? [], schema, ScenarioFile.FolderOf(source.File), StreetsOf(raw, overrides), problems,
+            notes);
 
         // A table with errors has no rows, which would be reported as a second error.
         MapNode? whole = problems.Count > before ? null : DataSetLists.Read(listed, kind?.Importers ?? [], problems);
         inlined = whole is null || whole == raw ? null : ResolvedScenario.ToOrderedJson(whole);
         return whole;
+    }
+
+    /// <summary>The map of a scenario, or the one that an override gives it; null if there is none.</summary>
+    private static string? StreetsOf(MapNode root, ScenarioOverrides overrides)
+    {
+        IEnumerable<string> trusted = overrides.NamesNoNewFiles ? [] : overrides.Set;
+        var travel = new ScenarioOverrides
+        {
+            Set = [.. trusted.Where(set => set.StartsWith("travel", StringComparison.Ordinal))],
+        };
+        var changed = (MapNode)OverrideApplier.Apply(root, travel, new Problems());
+        return ((changed.Find("travel")?.Value as MapNode)?.Find("streets")?.Value as ScalarNode)?.Text;
     }
 
     private ScenarioResult Load(

@@ -20,11 +20,12 @@ public static class TableSections
     /// <param name="layouts">The tables that its kind knows. Where it knows none, the columns are the fields.</param>
     /// <param name="schema">The schema of its kind, which says what fields are lists.</param>
     /// <param name="folder">The folder of the scenario.</param>
+    /// <param name="streets">The map in which addresses are looked up, relative to that folder; null for none.</param>
     /// <param name="problems">Receives errors in the tables.</param>
     /// <param name="notes">Receives what was understood.</param>
     internal static MapNode Read(
-        MapNode root, IReadOnlyList<TableLayout> layouts, Lazy<JsonNode?> schema, string folder, Problems problems,
-        List<string> notes) =>
+        MapNode root, IReadOnlyList<TableLayout> layouts, Lazy<JsonNode?> schema, string folder, string? streets,
+        Problems problems, List<string> notes) =>
         (MapNode)root.Rewrite(node =>
         {
             if (node is not MapNode map || FileOf(map) is not { } table)
@@ -35,7 +36,7 @@ public static class TableSections
             string section = root.Entries.FirstOrDefault(entry => entry.Value == node)?.Key ?? "";
             string path = Path.Combine(folder, table.Text);
             var errors = new List<Problem>();
-            TableChoices choices = ChosenIn(map);
+            TableChoices choices = ChosenIn(map, streets is null ? null : Path.Combine(folder, streets));
             TableLayout[] known =
                 [.. layouts.Where(l => l.Section == section), new(section, [], ToFields) { KeepsOthers = true }];
             if (choices.Open(path, known[0], errors, notes) is not { } rows)
@@ -97,8 +98,9 @@ public static class TableSections
             ? table
             : null;
 
-    private static TableChoices ChosenIn(MapNode map) => new()
+    private static TableChoices ChosenIn(MapNode map, string? streets) => new()
     {
+        Streets = streets,
         Place = map.Place,
         Sheets = map.Find(SheetKey)?.Value is ScalarNode sheet ? [("", sheet.Text)] : [],
         Columns = [.. ((map.Find(ColumnsKey)?.Value as MapNode)?.Entries ?? [])

@@ -129,6 +129,9 @@ public sealed partial class ColumnReader(TableReading table, int place, TableCol
     /// <summary>Forgets what it has concluded from rows that have been skipped since.</summary>
     internal ColumnReader Anew() => new(table, place, column, how) { IsGuessed = IsGuessed };
 
+    internal ColumnReader AsOptional() =>
+        new(table, place, column with { IsRequired = false }, how) { IsGuessed = IsGuessed };
+
     /// <summary>Says how a number such as <c>1.200</c> was read, unless the user or the column has settled it.
     /// </summary>
     internal string? NoteOnMarks()
@@ -155,7 +158,9 @@ public sealed partial class ColumnReader(TableReading table, int place, TableCol
     }
 
     /// <summary>Whether the user wants a row to be skipped, because it has no value here.</summary>
-    internal bool Skips(TableRow row) => how.Contains("skip") && Peek(row) is null;
+    internal bool Skips(TableRow row) => SkipsRows && Peek(row) is null;
+
+    internal bool SkipsRows => how.Contains("skip");
 
     /// <summary>The value in a row; null if there is none or it cannot be read.</summary>
     public JsonNode? Peek(TableRow row) => TextIn(row) is { Length: > 0 } text ? Value(text) : null;
@@ -359,7 +364,12 @@ public sealed partial class ColumnReader(TableReading table, int place, TableCol
 
         if ((unit = unit == "" ? Unit : unit) == "")
         {
-            return isPlace ? AskUnitOfAxis() : AskUnitOfTime(["h", "min", "s"], 60);
+            return column.Form switch
+            {
+                CellForm.Metres => AskUnitOfAxis(),
+                CellForm.Number when column.Units is ["km"] => Not(UnitExpected, "m", "km"),
+                _ => AskUnitOfTime(["h", "min", "s"], 60),
+            };
         }
 
         return (column.Form, column.SizeOf(unit)) switch

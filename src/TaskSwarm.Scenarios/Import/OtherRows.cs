@@ -44,6 +44,11 @@ internal static partial class OtherRows
         List<TableRow> rows = table.Rows;
         List<ColumnReader> places = readers.FindAll(
             r => r.Column.HasPlaces || r.Column.Form is CellForm.Degrees or CellForm.Metres);
+        if (table.HasAddresses)
+        {
+            places.Add(table[IAddressLookup.Address]!);
+        }
+
         bool hasPlaces = places.Exists(place => place.Cells.Any());
         List<(int Line, string What)> taken = [];
         List<TableRow> kept = [];

@@ -64,8 +64,8 @@ public sealed class TableChoices
         // Orders have places and loads too, so their sheet could pass for that of the vehicles.
         bool IsTaken(TextTable head) => sheet is null && TableFile.IsWorkbook(path) && Tables.Exists(
             other => other.Table.PlaceOf(0).File == path && other.Table.Names.SequenceEqual(head.Names));
-        int Fit(TextTable head) =>
-            IsTaken(head) ? 0 : new TableReading(head, layout, new() { Columns = [.. Columns] }).Fit;
+        int Fit(TextTable head) => IsTaken(head) ? 0
+            : new TableReading(head, layout, new() { Columns = [.. Columns], Streets = Streets }).Fit;
         TextTable? table = TableFile.Open(path, problems, said, sheet, Fit);
         if (table is not null && IsTaken(table))
         {

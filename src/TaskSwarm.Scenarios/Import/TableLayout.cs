@@ -47,6 +47,13 @@ public sealed record TableLayout(
     /// <summary>Reports values of a row that do not go together.</summary>
     public Action<TableReading, TableRow, JsonObject>? Check { get; init; }
 
+    /// <summary>The key under which a row gets its cells in unknown columns, as a list of <c>title: text</c>; null to
+    /// drop them.</summary>
+    public string? OthersKey { get; init; }
+
+    /// <summary>Makes what gives places to the rows of a table, from their addresses and a map.</summary>
+    internal Func<TableReading, string, IAddressLookup>? LookUp { get; init; }
+
     /// <summary>Whether a user may mean this table by a word, or by none.</summary>
     internal bool IsCalled(string word) => word == "" || word == Section || word == Numbered + "s";
 

@@ -17,6 +17,9 @@ public sealed partial class TableReading
     private List<ColumnReader> _readers = [];
     private bool _lacksColumns;
 
+    /// <summary>Null without a map, or if the layout has no addresses.</summary>
+    private readonly IAddressLookup? _lookup;
+
     /// <param name="table">The table.</param>
     /// <param name="layout">The columns that are known.</param>
     /// <param name="choices">What the user has said; null where there is no way to say anything.</param>
@@ -48,6 +51,12 @@ public sealed partial class TableReading
             {
                 Find(column, likeness);
             }
+        }
+
+        _lookup = choices?.Streets is { } map ? layout.LookUp?.Invoke(this, map) : null;
+        if (HasAddresses)
+        {
+            MakePlacesOptional();
         }
 
         RequireColumns();
@@ -93,6 +102,12 @@ public sealed partial class TableReading
     /// <summary>Whether the user can say how a column is to be read.</summary>
     internal bool TakesOptions => _choices is not null;
 
+    /// <summary>Whether rows without degrees get their places from a map.</summary>
+    internal bool HasAddresses => _lookup is not null && this[IAddressLookup.Address] is not null;
+
+    /// <summary>Whether the user has given the place of the depots on the command line.</summary>
+    internal bool HasChosenDepot => _choices?.Depots.Exists(depot => depot.Key == "") == true;
+
     /// <summary>The reader of the column with a meaning; null if the table has none.</summary>
     public ColumnReader? this[string key] => _readers.Find(reader => reader.Column.Key == key);
 
@@ -116,9 +131,13 @@ public sealed partial class TableReading
         _skipped.AddRange(OtherRows.Take(this, _readers));
         _readers = _readers.ConvertAll(reader => reader.Anew());
         var keys = new Dictionary<string, int>(StringComparer.Ordinal);
-        JsonObject[] values = [.. Rows.Select(row => Read(row, keys))];
+        JsonObject?[] all = [.. Rows.Select(row => Read(row, keys))];
+        JsonObject[] values = [.. all.OfType<JsonObject>()];
+        HashSet<int> unplaced = [.. Rows.Where((_, i) => all[i] is null).Select(row => row.Line)];
+        Rows.RemoveAll(row => unplaced.Contains(row.Line));
         IEnumerable<string> meanings = _choices is null ? [] : Meanings(file, values);
-        IEnumerable<string> remarks = Remarks(values).Concat(Warnings());
+        IEnumerable<string> remarks =
+            HandOnOthers(values).Concat(Remarks(values)).Concat(Warnings()).Concat(_lookup?.Report() ?? []);
         foreach (string note in meanings.Concat(remarks.Select(remark => $"{file}: {remark}")))
         {
             notes.Add(note);
@@ -140,7 +159,8 @@ public sealed partial class TableReading
         })];
     }
 
-    private JsonObject Read(TableRow row, Dictionary<string, int> keys)
+    /// <summary>Null for a row that is skipped since its address is not found.</summary>
+    private JsonObject? Read(TableRow row, Dictionary<string, int> keys)
     {
         var values = new JsonObject();
         foreach (ColumnReader reader in _readers)
@@ -160,9 +180,42 @@ public sealed partial class TableReading
             }
         }
 
+        if (_lookup?.Locate(row, values) == false)
+        {
+            return null;
+        }
+
         Layout.Check?.Invoke(this, row, values);
         return values;
     }
+
+    /// <summary>Lets rows do without degrees. If all do, a number right after the street is that of the house.
+    /// </summary>
+    private void MakePlacesOptional()
+    {
+        _readers = _readers.ConvertAll(reader => IsPlace(reader.Column) ? reader.AsOptional() : reader);
+        int next = this[IAddressLookup.Address]!.Place + 1;
+        if (_readers.Exists(reader => IsPlace(reader.Column)) || this[IAddressLookup.HouseNumber] is not null
+            || IsChosen(IAddressLookup.HouseNumber) || next == Titles.Length
+            || !BareNumber().IsMatch(Table.Names[next])
+            || _readers.Exists(reader => reader.Place == next && IsChosen(reader.Column.Key)))
+        {
+            return;
+        }
+
+        ColumnReader? former = _readers.Find(reader => reader.Place == next);
+        _readers.RemoveAll(reader => reader == former);
+        _readers.Add(new ColumnReader(this, next, Layout.ColumnOf(IAddressLookup.HouseNumber)!, []));
+        foreach (Likeness likeness in Enum.GetValues<Likeness>())
+        {
+            if (former is not null && this[former.Column.Key] is null)
+            {
+                Find(former.Column, likeness);
+            }
+        }
+    }
+
+    private bool IsPlace(TableColumn column) => Layout.Places.Any(keys => keys.Contains(column.Key));
 
     /// <summary>Takes a choice if it names a meaning and a column of this table. A title may contain colons.</summary>
     private bool Choose(string key, string value)
@@ -275,7 +328,7 @@ public sealed partial class TableReading
         }
 
         foreach (TableColumn column in Layout.Columns.Where(column => !Has(column.Key) && !others.Contains(column.Key)
-            && (column.IsRequired || (way.Contains(column.Key) && way.Any(Has)))))
+            && (IsNeeded(column) || (way.Contains(column.Key) && way.Any(Has)))))
         {
             _lacksColumns = true;
             string guess = column.Form == CellForm.Degrees && degrees.TryDequeue(out int at) ? NameOf(at) : "COLUMN";
@@ -285,12 +338,19 @@ public sealed partial class TableReading
         }
     }
 
+    private bool IsNeeded(TableColumn column) => column.IsRequired && !(HasAddresses && IsPlace(column));
+
     private string OtherWaysThan(string[] way)
     {
         string[] others = [.. Layout.Places.Where(keys => keys != way)
             .Select(keys => string.Join(' ', keys.Select(key => Option(key, "COLUMN"))))];
-        return (others is [] ? "" : $", or give the place by {string.Join(" or ", others)}")
-            + "; addresses are not looked up";
+        string addresses = (Layout.LookUp, _lookup) switch
+        {
+            (null, _) => "addresses are not looked up",
+            (_, null) => "to look up addresses, give a map: --streets FILE.osm.pbf",
+            _ => $"to look up addresses, say {Option(IAddressLookup.Address, "COLUMN")}",
+        };
+        return (others is [] ? "" : $", or give the place by {string.Join(" or ", others)}") + $"; {addresses}";
     }
 
     /// <summary>Whole numbers are asked about as lengths, with degrees as the last answer.</summary>
@@ -362,15 +422,34 @@ public sealed partial class TableReading
         }
     }
 
-    private IEnumerable<string> Remarks(JsonObject[] values)
+    /// <summary>The columns that have no meaning, not even as the units of another.</summary>
+    private int[] LeftOut() => [.. Free.Where(place => !_unitColumns.Contains(place) || Free.Contains(place - 1))];
+
+    /// <summary>Gives the rows their other cells if the layout wants them, and says what becomes of these.</summary>
+    private string[] HandOnOthers(JsonObject[] values)
     {
-        int[] left = [.. Free.Where(place => !_unitColumns.Contains(place) || Free.Contains(place - 1))];
-        if (left.Length > 0)
+        int[] left = LeftOut();
+        if (left is [])
         {
-            yield return $"left out the columns {string.Join(", ", left.Select(place => Table.Names[place]))}";
+            return [];
         }
 
-        foreach (int place in left)
+        string TitlesOf(IEnumerable<int> places) => string.Join(", ", places.Select(place => Table.Names[place]));
+        string remark = $"left out the columns {TitlesOf(left)}";
+        if (Layout.OthersKey is { } key)
+        {
+            remark += "; route sheets show them as text";
+            remark += OtherCells.Add(this, left, values, key) is [_, ..] dropped
+                ? $", except for the longest: {TitlesOf(dropped)}"
+                : "";
+        }
+
+        return [remark];
+    }
+
+    private IEnumerable<string> Remarks(JsonObject[] values)
+    {
+        foreach (int place in LeftOut())
         {
             string title = TableColumn.Fold(ColumnTitle.Spaced(Table.Names[place]));
             if (Rows.FindAll(row => WithdrawnRows.IsMarked(title, row.Cells[place])) is [var first, ..] all)
@@ -417,6 +496,9 @@ public sealed partial class TableReading
             }
         }
     }
+
+    [GeneratedRegex(@"\A(?:nr|no|number|nummer|num|#)\.?\z", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    private static partial Regex BareNumber();
 
     [GeneratedRegex(@"(?<![0-9]):|:(?![0-9]{2})")]
     private static partial Regex ColonOutsideTimes();

@@ -26,6 +26,8 @@ internal sealed class DeclaredFleet(ScenarioReading<LogisticsSections> scenario)
 
     private LogisticsSections Sections => scenario.Sections;
 
+    private ZoneVisits Zones => field ??= new(scenario, _days);
+
     /// <summary>The dimensions of the vehicles' capacities; those of the loads too if a vehicle can carry everything.
     /// </summary>
     public static List<string> Dimensions(LogisticsSections sections)
@@ -71,7 +73,7 @@ internal sealed class DeclaredFleet(ScenarioReading<LogisticsSections> scenario)
             return [];
         }
 
-        var travel = new TravelInput(scenario, _days);
+        var travel = new TravelInput(scenario, _days, Zones);
         List<(Located<string> Name, VehicleSpec[] Vehicles)> groups =
             [.. Sections.Vehicles!.Select(group => (group.Name, VehiclesOf(group, travel)))];
         _isGood &= scenario.RequireUniqueNames(
@@ -142,8 +144,8 @@ internal sealed class DeclaredFleet(ScenarioReading<LogisticsSections> scenario)
     {
         int first = (2 * id) + 1;
         int second = (2 * id) + 2;
-        ServiceSite? pickup = declared.Pickup?.ToSite(_days, first);
-        ServiceSite? delivery = declared.Delivery?.ToSite(_days, second);
+        ServiceSite? pickup = Zones.SiteOf(declared.Pickup, first);
+        ServiceSite? delivery = Zones.SiteOf(declared.Delivery, second);
         bool isOneStop = declared.IsVisit || (delivery is null
             && (declared.Depot is null || starts.Concat(ends).All(place => place == depot)));
         return new TransportRequest(

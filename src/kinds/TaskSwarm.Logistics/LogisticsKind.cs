@@ -248,6 +248,7 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
                 },
                 .. plan.Kept is null ? [] : new[] { new MovedOrders(plan.Kept) },
                 new VainTrips(plan),
+                .. FerryTrips.ArePossible(plan) ? new[] { new FerryTrips(plan) } : [],
             ],
             CreateAudits = () =>
             [

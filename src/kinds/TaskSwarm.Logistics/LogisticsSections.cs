@@ -144,7 +144,9 @@ internal sealed record RequestDeclaration(
     [Field(
         "load that is taken aboard at the delivery, until the tour ends", Min = 0, Max = 1_000_000_000, MinItems = 1,
         MaxItems = LoadVector.MaxDimensions)]
-    Located<Amounts>? TakeBack) : ICheckedSection
+    Located<Amounts>? TakeBack,
+    [Field("texts for route sheets, such as \"phone: 555 0100\"", OrSingle = true, MaxItems = 1000)]
+    IReadOnlyList<string>? Notes) : ICheckedSection
 {
     /// <summary>Whether nothing is moved: a vehicle only visits the place.</summary>
     public bool IsVisit => Load is null && (Pickup is null || Delivery is null) && Depot is null;
@@ -187,7 +189,8 @@ internal sealed record SiteDeclaration(
     [Field("time to park and get in, once for consecutive stops at one place", Max = "1d", Default = "0s")]
     SimDuration Setup,
     [Field("whether its windows repeat every day", Default = false)] bool Daily,
-    [Field("customer and address, for route sheets")] string? Address,
+    [Field("customer and address, for route sheets; on streets, the stop prefers the street that it names")]
+    string? Address,
     [Field("id in plans for VROOM", Min = 0)] long? Id) : ICheckedSection
 {
     public void Check(SectionProblems problems)

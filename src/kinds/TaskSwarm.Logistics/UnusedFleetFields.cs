@@ -21,6 +21,11 @@ internal static class UnusedFleetFields
             scenario.WarnIfGiven("the scenario names no instance; vehicles have a fixedCost", "instanceFixedCost");
         }
 
+        if (sections.Travel?.Streets is null)
+        {
+            scenario.WarnIfGiven("only streets limit them", "vehicles.tonnes", "vehicles.height", "vehicles.width");
+        }
+
         if (sections.Vehicles?.Any(group => group.ChargeTime is not null) != true)
         {
             scenario.WarnIfGiven("no vehicle has a chargeTime", "chargers");

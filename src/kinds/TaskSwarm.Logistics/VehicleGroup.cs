@@ -42,7 +42,7 @@ internal sealed record VehicleGroup(
     [Field("maximum time from first leaving the depot to the end of the last tour", Above = "0s", Max = "3650d")]
     SimDuration? MaxDuty,
     [Field("breaks of their drivers", MinItems = 1, MaxItems = 64)] IReadOnlyList<BreakDeclaration>? Breaks,
-    [Name("travel time profile, such as truck or bike")] Located<string>? Profile,
+    [Name("travel time profile, such as van, truck or bike")] Located<string>? Profile,
     [Field("factor on its speed, also on that of a matrix or of streets", Min = 0.01, Max = 10, Default = 1)]
     double SpeedFactor,
     [Field("cost per hour of driving, in addition to wages", Min = 0, Max = 1_000_000, Default = 0)]
@@ -59,7 +59,12 @@ internal sealed record VehicleGroup(
     [Field(
         "where the vehicle is at fromPlan.now (default: where the plan implies)", Min = "-20000km", Max = "20000km",
         Dimensions = 2, FixedAtStart = "the plan is read at the start")]
-    Vec3? Position)
+    Vec3? Position,
+    [Field("gross weight, for limits on streets (default: the profile's)", Above = 0, Max = 200)] double? Tonnes,
+    [Field("height, for limits on streets (default: the profile's)", Above = "0m", Max = "10m")] double? Height,
+    [Field("width, for limits on streets (default: the profile's)", Above = "0m", Max = "10m")] double? Width,
+    [Field("texts for its route sheet, such as \"driver: Kim\"", OrSingle = true, MaxItems = 1000)]
+    IReadOnlyList<string>? Notes)
     : ICheckedSection
 {
     /// <summary>Converts cost per kilometre in the scenario's currency to internal units per millimetre.</summary>

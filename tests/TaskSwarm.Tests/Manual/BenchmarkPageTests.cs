@@ -29,6 +29,7 @@ public sealed class BenchmarkPageTests
         ("persistence", Without("pairs", "stored, s", "events")),
         ("start", Without("fastest", "times an empty program")),
         ("streets", Without()),
+        ("addresses", Without()),
         ("barrier", Without("of it waiting", "processor time", "bytes")),
         ("scaling", Without()),
         ("trials", Without()),

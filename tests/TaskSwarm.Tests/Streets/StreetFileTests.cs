@@ -22,7 +22,9 @@ public sealed class StreetFileTests : StreetTest
         Matrix(At(0, 0), At(3300, 0), At(100, 9000), At(1000, 5000), At(9000, 0)).ShouldBe(ExitCode.Done, Said);
 
         JsonNode table = JsonNode.Parse(File.ReadAllText(PathOf("table.json")))!;
-        table["durations"]![0]!.ToJsonString().ShouldBe("[0.0,300.0,null,null,null]");
+
+        // 300 s by car, and 300 m on foot.
+        table["durations"]![0]!.ToJsonString().ShouldBe("[0.0,516.0,null,null,null]");
         table["distances"]![1]!.ToJsonString().ShouldBe("[5000.0,0.0,null,null,null]");
         ((string?)table["sources"]![1]!["name"]).ShouldBe("East");
         Said.ShouldMatch(@"csv:3:.*is 300 m from.*\n.*csv:4:.*island.*\n.*csv:5:.*over 1 km.*\n.*csv:6:.*outside");
@@ -81,6 +83,17 @@ public sealed class StreetFileTests : StreetTest
         File.ReadAllText(PathOf("d.yaml")).ShouldContain("travel: { streets: ");
         Said.ShouldNotContain("warning");
         Said.ShouldNotContain("straight line");
+    }
+
+    [Fact]
+    public void The_shipped_addresses_are_all_in_the_shipped_town()
+    {
+        static string Table(string name) => WorkingCopy.PathOf("scenarios", "logistics", "tables", name);
+
+        Do("validate", Table("addresses.csv"), "--vehicles", Table("vans.csv"), "--streets", Table("town.osm.pbf"));
+
+        Said.ShouldContain("addresses.csv: 40 addresses: 40 found exactly");
+        Said.ShouldNotContain("warning");
     }
 
     private int Matrix(params GeoPoint[] places)

@@ -29,6 +29,11 @@ public sealed class StreetRuleTests : StreetTest
     [InlineData("highway=cycleway,access=yes", "car", 5, 5)]
     [InlineData("highway=construction", "foot", 5, 5)]
     [InlineData("hgv=no,maxweight=7.5", "car", 3, 3)]
+    [InlineData("hgv=no,maxweight=3.5,maxheight=2.6,maxwidth=2.1", "van", 3, 3)]
+    [InlineData("maxweight=2", "van", 5, 5)]
+    [InlineData("maxheight=1.9", "van", 5, 5)]
+    [InlineData("maxwidth=6'6\"", "van", 5, 5)]
+    [InlineData("goods=no", "van", 5, 5)]
     [InlineData("maxweight:forward=7.5", "lorry", 5, 3)]
     [InlineData("maxweightrating:hgv=7.5", "lorry", 5, 5)]
     [InlineData("maxheight:physical=3.2", "lorry", 5, 5)]
@@ -105,9 +110,11 @@ public sealed class StreetRuleTests : StreetTest
     public void The_way_back_between_two_places_of_a_one_way_segment_leads_round_the_block() =>
         Kilometres(Town("oneway=yes"), "car", At(1100, 20), At(1400, -20)).ShouldBe((0.3, 3.7));
 
-    [Fact]
-    public void A_street_for_deliveries_is_entered_for_a_stop_on_it() =>
-        Kilometres(Town("access=delivery"), "car", At(0, 0), At(1400, 0)).ShouldBe((1.4, 1.4));
+    [Theory]
+    [InlineData("access=delivery")]
+    [InlineData("maxweight=2,maxweight:conditional=none @ destination")]
+    public void A_street_for_deliveries_is_entered_for_a_stop_on_it(string tags) =>
+        Kilometres(Town(tags), "van", At(0, 0), At(1400, 0)).ShouldBe((1.4, 1.4));
 
     [Fact]
     public void A_place_is_neither_put_into_a_tunnel_nor_on_a_fragment()
@@ -140,10 +147,10 @@ public sealed class StreetRuleTests : StreetTest
         double[][] pairs = [.. File.ReadLines(monaco + "-pairs.csv").Skip(1)
             .Select(line => Array.ConvertAll(line.Split(','), n => double.Parse(n, CultureInfo.InvariantCulture)))];
 
-        var table = StreetTable.Of(
+        StreetTable table = Table(
             OsmFile.Read(monaco + ".osm.pbf"),
-            StreetProfile.Of("car")! with { IsTimedByLimits = false, NeedsWayBack = false },
-            pairs.SelectMany(p => new GeoPoint[] { new(p[0], p[1]), new(p[2], p[3]) }));
+            StreetProfile.Of("car")! with { IsTimedByLimits = false, NeedsWayBack = false, IsPlain = true },
+            [.. pairs.SelectMany(p => new GeoPoint[] { new(p[0], p[1]), new(p[2], p[3]) })]);
 
         foreach ((float[][] ours, int column) in new[] { (table.Times, 4), (table.Lengths, 5) })
         {
@@ -152,9 +159,6 @@ public sealed class StreetRuleTests : StreetTest
             gaps.Order().ElementAt(gaps.Length * 9 / 10).ShouldBeLessThan(0.05);
         }
     }
-
-    private StreetTable Table(OsmWriter town, string profile, params GeoPoint[] places) =>
-        StreetTable.Of(OsmFile.Read(town.Save(Map)), StreetProfile.Of(profile)!, places);
 
     private (double, double) Kilometres(OsmWriter town, string profile, GeoPoint? from = null, GeoPoint? to = null)
     {

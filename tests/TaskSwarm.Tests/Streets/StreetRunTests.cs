@@ -63,7 +63,7 @@ public sealed class StreetRunTests : StreetTest
     {
         Run(Day, "--set", "travel.closed=[{at: [2500m, 0m], during: 07:00-09:00}]",
             "--set", "requests[0].delivery.window=08:00-08:30");
-        Said.ShouldContain("has no way by car from hub and back that avoids all closures");
+        Said.ShouldContain("the closure leaves no way by car from hub and back for a;");
 
         Do("explain", "last", "a");
         _out.ToString().ShouldContain("traffic held van up");
@@ -161,7 +161,7 @@ public sealed class StreetRunTests : StreetTest
     [InlineData("travel.speeds={lane: 5km/h}", "one of motorway, trunk")]
     [InlineData("travel.matrix=table.json", "a matrix beside streets")]
     [InlineData("travel.streets=day.yaml", "another format; convert it")]
-    [InlineData("vehicles[0].profile=boat", "car, lorry, bicycle or foot")]
+    [InlineData("vehicles[0].profile=boat", "car, van, lorry, bicycle or foot")]
     [InlineData("depots.hub=[-5km, 0m]", "hub cannot be reached by car: it is outside the extract")]
     [InlineData("origin=null", "streets in a scenario without degrees")]
     public void A_mistake_is_named(string set, string said)

@@ -14,6 +14,11 @@ internal sealed class RiskMap
     private const double Border = 40;
     private const int Labelled = 5;
 
+    /// <summary>The most that a letter and a line of a label take, and its gap to the middle of its stop.</summary>
+    private const double LetterWidth = 8;
+    private const double LineHeight = 17;
+    private const double Gap = 11;
+
     /// <summary>From blue to red, which most colour-blind readers tell apart; riskier stops are larger too.</summary>
     private static readonly (double From, string Colour, string Name)[] Classes =
     [
@@ -60,8 +65,7 @@ internal sealed class RiskMap
                 "<path stroke='#222' stroke-width='3' d='M-6-6L6 6M6-6L-6 6'/>")),
             .. rated.Select(stop => At(stop.Place, Caption(stop), Invariant(
                 $"<circle r='{4 + (1.5 * ClassOf(stop))}' stroke='white' fill='{Classes[ClassOf(stop)].Colour}'/>"))),
-            .. rated.TakeLast(Labelled).Where(stop => ClassOf(stop) > 1)
-                .Select(stop => At(stop.Place, "", $"<text y='-13'>{WebUtility.HtmlEncode(Caption(stop))}</text>")),
+            .. Labels([.. rated.TakeLast(Labelled).Where(stop => ClassOf(stop) > 1).Reverse()]),
             "</svg><p>On time:", .. Classes.Select(c => $"<b style='color: {c.Colour}'>●</b> {c.Name} &nbsp;"),
             "■ start &nbsp;", _sheet.Undone is [] ? "" : "✕ left out &nbsp;",
             WebUtility.HtmlEncode(scene.Credit) + "</p>",
@@ -72,11 +76,42 @@ internal sealed class RiskMap
 
     private static string Caption(RouteStop stop) => $"{stop.Order!.Name}: {RouteTable.Percent(stop.Risk!.OnTime)}";
 
+    /// <summary>Puts each label in the nearest free place around its stop, and joins the two by a line.</summary>
+    private IEnumerable<string> Labels(RouteStop[] stops)
+    {
+        List<(Vec3 Middle, Vec3 Half)> taken = [.. stops.Select(s => (Pixel(s.Place), new Vec3(Gap - 2, Gap - 2, 0)))];
+        foreach (RouteStop stop in stops)
+        {
+            Vec3 at = Pixel(stop.Place);
+            var half = new Vec3(LetterWidth * Caption(stop).Length / 2, LineHeight / 2, 0);
+            bool IsFree(Vec3 middle) => middle.Y > half.Y && middle.Y < Height - half.Y && taken.TrueForAll(other =>
+                Math.Abs(other.Middle.X - middle.X) >= other.Half.X + half.X
+                || Math.Abs(other.Middle.Y - middle.Y) >= other.Half.Y + half.Y);
+
+            // Beyond all other labels and stops, there is room above or below.
+            Vec3 middle = Enumerable.Range(0, 4 * Labelled).SelectMany(
+                    _ => (int[])[-1, 1], (line, side) => side * (Gap + half.Y + (line * LineHeight)))
+                .Select(down => new Vec3(Math.Max(half.X, Math.Min(at.X, Width - half.X)), at.Y + down, 0))
+                .FirstOrDefault(IsFree, at);
+            taken.Add((middle, half));
+            double edge = middle.Y + (Math.Sign(at.Y - middle.Y) * half.Y);
+            yield return Invariant($"<path stroke='#222' stroke-width='.7' d='M{at.X:0.#} {at.Y:0.#}V{edge:0.#}'/>");
+        }
+
+        foreach ((RouteStop stop, (Vec3 middle, _)) in stops.Zip(taken.Skip(stops.Length)))
+        {
+            string text = WebUtility.HtmlEncode(Caption(stop));
+            yield return Invariant($"<text x='{middle.X:0.#}' y='{middle.Y:0.#}' dy='.35em'>{text}</text>");
+        }
+    }
+
     private string At(Vec3 place, string title, string shape) =>
         $"<g transform='translate({Point(place)})'><title>{WebUtility.HtmlEncode(title)}</title>{shape}</g>";
 
     private string Line(IEnumerable<Vec3> corners) => "M" + string.Join('L', corners.Select(Point));
 
-    private string Point(Vec3 place) => Invariant(
-        $"{(Width / 2) + ((place.X - _centre.X) * _scale):0.#} {(Height / 2) - ((place.Y - _centre.Y) * _scale):0.#}");
+    private string Point(Vec3 place) => Invariant($"{Pixel(place).X:0.#} {Pixel(place).Y:0.#}");
+
+    private Vec3 Pixel(Vec3 place) =>
+        new((Width / 2) + ((place.X - _centre.X) * _scale), (Height / 2) - ((place.Y - _centre.Y) * _scale), 0);
 }

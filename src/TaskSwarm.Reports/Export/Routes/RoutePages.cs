@@ -67,7 +67,11 @@ internal static class RoutePages
             ("On time", true, r => r.Stop!.Risk is { } risk ? RouteTable.Percent(risk.OnTime) : ""),
             ("Expect", false, r => RouteTable.Expected(r.Stop) is var (from, to) ? $"{Time(from)} – {Time(to)}" : ""),
         ];
-        return Page(vehicle, $"{sheet.Name}{date}: {Readable.Of(served, "stop")}, {way} km", rows,
+        (string, bool, Func<RouteRow, string>)[] notes = rows.Any(r => r.OrderLabel?.Notes is not null)
+            ? [("Notes", false, r => NotesOf(r.OrderLabel))]
+            : [];
+        string line = $"{sheet.Name}{date}: {Readable.Of(served, "stop")}, {way} km; {NotesOf(rows[0].Stop!.Label)}";
+        return Page(vehicle, line.TrimEnd(';', ' '), rows,
         [
             ("", true, r => $"{r.Number}"),
             ("Arrival", false, r => Time(r.Arrival)),
@@ -80,8 +84,12 @@ internal static class RoutePages
             ("km", true, r => Kilometres(r.Stop!.Metres)),
             ("Place", false, r => r.Stop!.TakenFrom is null ? r.Address ?? PlaceOf(sheet, r.Stop)
                 : $"{r.Address}: {PlaceOf(sheet, r.Stop)}"),
+            .. notes,
         ]);
     }
+
+    private static string NotesOf(StopLabel? label) =>
+        string.Join("; ", (label?.Notes ?? []).Select(note => $"{note.Key}: {note.Value}"));
 
     private static string Page<T>(
         string title, string line, IEnumerable<T> rows, (string Head, bool IsNumber, Func<T, string> Of)[] columns)

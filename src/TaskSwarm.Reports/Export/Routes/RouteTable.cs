@@ -49,11 +49,20 @@ internal static class RouteTable
             .Optional("address", "Customer and address, or the charger.", r => r.Address);
     }
 
-    public static ExportTable<RouteRow> Of(RouteSheet sheet) =>
-        Of(sheet.Routes.Dimensions, sheet.Map) is var table && sheet.Summary is null ? table : table
-            .Optional("on_time", "Share of the days on which service begins in time.", r => r.Stop?.Risk?.OnTime)
-            .Optional("expect_from", "Service begins earlier on one day in twenty.", r => Expected(r.Stop)?.From)
-            .Optional("expect_until", "Service begins later on one day in twenty.", r => Expected(r.Stop)?.Until);
+    public static ExportTable<RouteRow> Of(RouteSheet sheet)
+    {
+        ExportTable<RouteRow> table = Of(sheet.Routes.Dimensions, sheet.Map);
+        if (sheet.Summary is not null)
+        {
+            table.Optional("on_time", "Share of the days on which service begins in time.", r => r.Stop?.Risk?.OnTime)
+                .Optional("expect_from", "Service begins earlier on one day in twenty.", r => Expected(r.Stop)?.From)
+                .Optional("expect_until", "Service begins later on one day in twenty.", r => Expected(r.Stop)?.Until);
+        }
+
+        AddNotes(table, "order", sheet.Routes.Orders.Select(order => order.DeliveryLabel), row => row.OrderLabel);
+        AddNotes(table, "vehicle", sheet.Routes.Tours.Select(tour => tour.Stops[0].Label), r => r.Tour?.Stops[0].Label);
+        return table;
+    }
 
     /// <summary>Rounded down, so that 100 % means always.</summary>
     public static string Percent(double share) =>
@@ -102,6 +111,24 @@ internal static class RouteTable
     }
 
     public static double? Kilometres(double? metres) => metres is double m ? Math.Round(m / 1000, MetreDigits) : null;
+
+    /// <summary>Adds a column for each title among the notes of orders, or of vehicles.</summary>
+    private static void AddNotes(
+        ExportTable<RouteRow> table, string owner, IEnumerable<StopLabel> all, Func<RouteRow, StopLabel?> labelOf)
+    {
+        foreach (string title in all.SelectMany(label => label.Notes ?? [], (_, note) => note.Key).Distinct())
+        {
+            // A title is no formula either.
+            string name = title.TrimStart('=', '+', '-', '@');
+            while (name == "" || table.Columns.Any(c => c.Name.Equals(name, StringComparison.OrdinalIgnoreCase)))
+            {
+                name = $"{name} ({owner})".TrimStart();
+            }
+
+            table.Optional(
+                name, $"A note of the {owner}.", row => labelOf(row)?.Notes?.FirstOrDefault(n => n.Key == title).Value);
+        }
+    }
 }
 
 /// <summary>A row: either a stop of a tour, with the way of the vehicle until then, or an order that was not
@@ -120,6 +147,8 @@ internal sealed record RouteRow(DrivenTour? Tour, int? Number, RouteStop? Stop, 
     public string? Address => Stop?.TakenFrom is string vehicle
         ? $"from {vehicle}, where it broke down"
         : (Stop?.Label ?? Undone?.Order.DeliveryLabel)?.Address;
+
+    public StopLabel? OrderLabel => Order?.DeliveryLabel;
 
     public Vec3 Place => Stop?.Place ?? Undone?.Order.Delivery ?? Vec3.Zero;
 

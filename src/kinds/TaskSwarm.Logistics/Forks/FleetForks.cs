@@ -101,7 +101,7 @@ internal sealed class FleetForks(FleetPlan plan, ScenarioReading<LogisticsSectio
     {
         var before = StreetTravel.Of(oldRoads);
         var after = StreetTravel.Of(roads);
-        if (before?.Table.NetworkKey != after?.Table.NetworkKey)
+        if (before?.Table.Network.Key != after?.Table.Network.Key)
         {
             yield return new ForkLimit(
                 "travel",

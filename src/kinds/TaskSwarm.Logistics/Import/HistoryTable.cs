@@ -25,6 +25,7 @@ internal static class HistoryTable
             new(OrderDate, CellForm.Date, "order_date? created_date? booking_date? auftragsdatum? bestelldatum?"),
         ],
         ToRecord = ToPastOrder,
+        OthersKey = null,
     };
 
     /// <summary>Names may repeat from day to day.</summary>

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
 using TaskSwarm.Scenarios.Import;
+using TaskSwarm.Streets.Addresses;
 using static System.FormattableString;
 using static TaskSwarm.Scenarios.Import.UsualColumns;
 
@@ -19,6 +20,10 @@ internal static class OrderTables
     private const string From = "from";
     private const string To = "to";
     private const string Window = "window";
+    private const string Notes = "notes";
+
+    /// <summary>No vehicle drives so many kilometres, but many drive so many metres.</summary>
+    private const double DoubtfulRange = 10_000;
 
     // What these measure is told by their unit.
     private const string Amounts = "demand* demanda* quantity* qty* menge* load* amount* size* capacity*";
@@ -45,28 +50,23 @@ internal static class OrderTables
         + "range reichweite max_km charge_time turnaround reload speed eur_per_km cost_per_km per_km eur_per_hour "
         + "cost_per_hour per_hour wage fixed_cost";
 
-    private static readonly string[] PickupTimes = ["pickup.window", "pickup.from", "pickup.to", "pickup.date"];
+    private static readonly string[] PickupDetails =
+        ["pickup.window", "pickup.from", "pickup.to", "pickup.date", "pickup.address"];
 
-    private static readonly TableColumn[] Addresses =
-    [
-        new("customer", CellForm.Text, "customer", "customer_name", "recipient consignee", "kunde", "empfanger",
-            "name"),
-        new("address", CellForm.Text, "address", "street", "adresse", "anschrift", "straße", "strasse"),
-        new("postcode", CellForm.Text, "postcode", "postal_code", "zip", "plz"),
-        new("city", CellForm.Text, "city", "town", "ort", "stadt"),
-    ];
+    private static readonly string[] Sizes = ["tonnes", "height", "width"];
 
     /// <summary>The keys of loads and capacities.</summary>
     public static string[] Loads { get; } = ["kg", "parcels", "m3", "pallets", "units"];
 
     /// <summary>A table of orders: a delivery each, or a return if its column <c>type</c> says so.</summary>
-    public static TableLayout Orders { get; } = new(
+    public static TableLayout Orders { get; } = new TableLayout(
         "requests",
         [
             Name("order_id", "order_no", "order_number", "order", "auftrag", "auftragsnummer", "auftrag_nr",
                 "auftrags_nr", "bestellnummer", "lieferschein", "id", "reference", "nr", "name",
                 "order_code? order_ref? work_order? job? task? visit? ticket? stop? node? no? cust_no? customer_no?",
-                "job_no? job_number? con_no? lieferung? filiale?"),
+                "job_no? job_number? con_no? consignment? consignment_no? consignment_number? consignment_id? "
+                + "shipment_no? tracking_no? tracking_number? waybill? sendungsnummer? sendung? lieferung? filiale?"),
             .. Place("", "delivery_", "dropoff_", "", "to_", "location_", "drop_", "destination_", "dest_",
                 "koordinaten_")
                 .Select(column => column with { IsRequired = true }),
@@ -114,7 +114,9 @@ internal static class OrderTables
             new("depot", CellForm.Text, "depot", "warehouse", "lager"),
             new(Release, CellForm.Clock, "release? release_time? released? released_at? release_at? known_at? "
                 + "known_from? freigabe? freigabezeit?"),
-            .. Addresses,
+            new("customer", CellForm.Text, "customer", "customer_name", "recipient consignee", "kunde", "empfanger",
+                "name"),
+            .. AddressColumns.OfDeliveries, .. AddressColumns.OfPickups,
         ],
         ToRequest)
     {
@@ -126,9 +128,10 @@ internal static class OrderTables
         EstablishedTitles = $"{EstablishedInBoth} {EstablishedInOrders}".Split(' '),
         Numbered = "order",
         Check = Check,
-    };
+        OthersKey = Notes,
+    }.WithAddresses("", "pickup.");
 
-    public static TableLayout Vehicles { get; } = new(
+    public static TableLayout Vehicles { get; } = new TableLayout(
         "vehicles",
         [
             Name("vehicle", "vehicle_id", "plate", "registration", "kennzeichen", "fahrzeug", "name", "id",
@@ -139,6 +142,7 @@ internal static class OrderTables
             Depot("end", "end_depot", "end? ende? end_location?"),
             .. Place("", "start_", "depot_", "home_", "base_", "hub_", "start_location_", "", "current_"),
             .. Place("end.", "end_")[..2],
+            .. AddressColumns.Of("", "start_", "depot_", "home_", "base_", ""), .. AddressColumns.Of("end.", "end_"),
             .. Place("position.", "now_", "last_known_", "actual_").Where(column => column.Key != "position.at"),
             Hours("maxDuty", "max_duty max_duty_time max_arbeitszeit max_shift max_hours max_working_hours "
                 + "max_work_time max_working_time max_duration max_route_time shift_length shift_hours duty_hours",
@@ -160,7 +164,10 @@ internal static class OrderTables
                 Notation = (OrderCells.BreakAfter, "the limit and the break, such as 6h 30min or 4.5h driving 45min"),
             },
             Number("maxStops", "pcs", "max_stops max_stopps max_jobs max_drops"),
-            Number("range", "km", "range reichweite max_range", "max_km max_mi max_miles max_distance"),
+            Number("range", "km", "range reichweite max_range", "max_km max_mi max_miles max_distance") with
+            {
+                BareUnit = median => median < DoubtfulRange || IsNoLimit(median) ? "km" : null,
+            },
             new("chargeTime", CellForm.Time, "charge_time charging_time") { BareUnit = x => x > 12 ? "min" : null },
             Time("turnaround", "turnaround reload reload_time"),
             Number("count", "pcs", "count", "quantity qty", "anzahl", "num_vehicles number_of_vehicles"),
@@ -172,6 +179,15 @@ internal static class OrderTables
             Number("pallets", "pcs", Limits("pallets pallet paletten"), "pallets paletten pallet_spaces stellplatze"),
             Number("units", "pcs", Capacities.Replace("*", "?", StringComparison.Ordinal) + " capacity kapazitat",
                 "demand menge"),
+            Number("tonnes", "t", "gross_weight? gross_vehicle_weight? gvw? gvwr? gvm? mam? total_weight? tonnes? "
+                + "gesamtgewicht? zul_gesamtgewicht? zulassiges_gesamtgewicht? zgg? vehicle_weight?",
+                "weight? mass? gewicht?") with
+            {
+                BareUnit = median => median <= 200 ? "t" : "kg",
+                IsOftenThousands = true,
+            },
+            Length("height", "height? vehicle_height? hohe? hoehe? fahrzeughohe?"),
+            Length("width", "width? vehicle_width? breite? fahrzeugbreite?"),
             new("skills", CellForm.Words, "skills skill", "equipment", "ausstattung", "trade? trades?"),
             new("profile", CellForm.Text, "profile", "profil"),
             Number("speed", "km/h", "speed geschwindigkeit", "*"),
@@ -187,7 +203,8 @@ internal static class OrderTables
         EstablishedTitles = $"{EstablishedInBoth} {EstablishedInVehicles}".Split(' '),
         Numbered = "vehicle",
         Check = Check,
-    };
+        OthersKey = Notes,
+    }.WithAddresses("", "end.");
 
     /// <summary>The note for imports without speeds and streets.</summary>
     public static string AssumptionAt(string speed) => Invariant(
@@ -195,6 +212,21 @@ internal static class OrderTables
 
     private static TableColumn Number(string key, string unit, params string[] names) =>
         new(key, CellForm.Number, names) { Units = [unit] };
+
+    /// <summary>People write 99999 or 1000000 for no limit.</summary>
+    private static bool IsNoLimit(double number) => Invariant($"{number}") is var digits
+        && (digits.Trim('9') == "" || (digits.TrimEnd('0') == "1" && number >= 1e6));
+
+    /// <summary>The size of a vehicle, whose unit the numbers show.</summary>
+    private static TableColumn Length(string key, string names) => Number(key, "m", names) with
+    {
+        BareUnit = median => median switch
+        {
+            < 10 => "m",
+            < 1000 => "cm",
+            _ => "mm",
+        },
+    };
 
     /// <summary>Minutes, unless most are less than one or more than a working day.</summary>
     private static TableColumn Time(string key, params string[] names) => new(key, CellForm.Time, names)
@@ -273,7 +305,7 @@ internal static class OrderTables
             }
         }
 
-        WarnOfPickupTimesWithoutPlace(table, row, values);
+        WarnOfPickupWithoutPlace(table, row, values);
         WarnOfMidnightToMidnight(table, row, values);
 
         // From 9 to 5 is as doubtful in two cells as in one.
@@ -288,17 +320,18 @@ internal static class OrderTables
         }
     }
 
-    private static void WarnOfPickupTimesWithoutPlace(TableReading table, TableRow row, JsonObject values)
+    private static void WarnOfPickupWithoutPlace(TableReading table, TableRow row, JsonObject values)
     {
         if (PlaceIn(values, "pickup.") is not null)
         {
             return;
         }
 
-        foreach (string key in PickupTimes.Where(values.ContainsKey))
+        foreach (string key in PickupDetails.Where(values.ContainsKey))
         {
-            ColumnReader time = table[key]!;
-            time.Warn(row, "is ignored: the order has no pickup place", "add the columns pickup_lat and pickup_lon");
+            table[key]!.Warn(
+                row, "is ignored: the order has no pickup place",
+                "add the columns pickup_lat and pickup_lon, or pickup_address and a map");
         }
     }
 
@@ -325,15 +358,11 @@ internal static class OrderTables
     {
         JsonObject site = SiteOf(row, "", Joined(row[Window] ?? Between(row), Between(row, "second.")));
         Move(row, site, "service", "setup");
-        if (string.Join(", ", Addresses.Select(c => row[c.Key]).OfType<JsonNode>()) is { Length: > 0 } address)
-        {
-            site["address"] = address.ReplaceLineEndings(", ");
-        }
-
+        AddAddress(site, row, "", (string?)row["customer"]);
         var request = new JsonObject();
         Move(row, request, "name");
         AddLoad(row, request, "load");
-        Move(row, request, "priority", "requires");
+        Move(row, request, "priority", "requires", Notes);
         if ((string?)row[Release] is { } release)
         {
             // A time without a date is one of the order's own day.
@@ -344,6 +373,7 @@ internal static class OrderTables
         JsonObject pickup = SiteOf(row, "pickup.", row["pickup.window"] ?? Between(row, "pickup."));
         if (pickup["at"] is not null)
         {
+            AddAddress(pickup, row, "pickup.", customer: null);
             request["pickup"] = pickup;
             request["delivery"] = site;
             return request;
@@ -352,6 +382,15 @@ internal static class OrderTables
         Move(row, request, "depot");
         request[(string?)row["type"] == "pickup" ? "pickup" : "delivery"] = site;
         return request;
+    }
+
+    private static void AddAddress(JsonObject site, JsonObject row, string key, string? customer)
+    {
+        string?[] parts = [customer?.ReplaceLineEndings(", "), AddressColumns.Join(part => (string?)row[key + part])];
+        if (string.Join(", ", parts.Where(part => part is not (null or ""))) is [_, ..] address)
+        {
+            site["address"] = address;
+        }
     }
 
     private static JsonObject SiteOf(JsonObject row, string key, JsonNode? periods)
@@ -421,7 +460,8 @@ internal static class OrderTables
         }
 
         Move(row, vehicle, "breaks", "skills", "profile", "maxStops", "maxDuty", "chargeTime", "turnaround");
-        Move(row, vehicle, "breakAfter", "maxDriving", "costPerKm", "costPerHour", "fixedCost");
+        Move(row, vehicle, "breakAfter", "maxDriving", "costPerKm", "costPerHour", "fixedCost", Notes);
+        Move(row, vehicle, [.. Sizes.Where(size => (double?)row[size] > 0)]);
         return vehicle;
     }
 

@@ -109,7 +109,7 @@ internal sealed class OrdersImporter : ITableImporter
 
         string speed = haveSpeeds ? "at their own speeds" : OrderTables.UsualSpeed;
         notes.Add(scenario.Head["travel"] is null ? OrderTables.AssumptionAt(speed)
-            : "vehicles drive at the speeds of the streets; turns and signals take no time");
+            : "vehicles drive at the speeds of the streets; junctions and signals take no time");
         return scenario.ToYaml(path, other);
     }
 

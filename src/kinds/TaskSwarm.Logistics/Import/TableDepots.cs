@@ -2,6 +2,8 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
+using TaskSwarm.Streets;
+using TaskSwarm.Streets.Addresses;
 using static System.FormattableString;
 
 namespace TaskSwarm.Logistics.Import;
@@ -94,12 +96,36 @@ internal sealed partial class TableDepots(
             && depot.Text.Split(',').Select(ColumnReader.NumberOf).ToArray() is [{ } east, { } north]
             ? new JsonArray(east * x.Column.SizeOf(x.Unit), north * x.Column.SizeOf(x.Unit))
             : PlaceCell.Read(depot.Text) ?? PlaceCell.Read(depot.Text.Replace(",", ", ", StringComparison.Ordinal));
-        if (place is null)
+        _places[depot.Name] = place ?? LookUp(depot.Text) ?? [];
+    }
+
+    /// <summary>The place of an address; null if it has none, which is reported.</summary>
+    private JsonObject? LookUp(string text)
+    {
+        const string Expected = "a place such as 48.15,11.55";
+        AddressMatch? match;
+        try
         {
-            problems.Add(Refusal(depot.Text, "a place such as 48.15,11.55"));
+            match = choices.Streets is { } map ? AddressBook.Read(map).Find(text) : null;
+        }
+        catch (InvalidDataException e)
+        {
+            problems.Add(new Problem(new("--streets", 0, 0), "", e.Message, OsmFile.Expected));
+            return null;
         }
 
-        _places[depot.Name] = place ?? new JsonObject();
+        if (match?.At is not { Degrees: var degrees })
+        {
+            problems.Add(Refusal(text, $"{Expected}, or an address on a map") with { Hint = match?.Remark });
+            return null;
+        }
+
+        if (match.Quality != MatchQuality.Exact)
+        {
+            notes.Add($"--depot: warning: {AddressReport.Sentence(text, match)}");
+        }
+
+        return PlaceCell.At(degrees.Latitude, degrees.Longitude);
     }
 
     /// <summary>Takes out rows that call themselves a depot and, as benchmarks have it, a first row that alone has no

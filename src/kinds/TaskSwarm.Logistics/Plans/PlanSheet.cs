@@ -106,6 +106,11 @@ internal sealed class PlanSheet
         throw new InputException([.. first!.Distinct()]);
     }
 
+    /// <summary>Whether a further column with a title could be read in place of one that an exported sheet has, or
+    /// lacks. Its own title for vehicles wins over all others.</summary>
+    public static bool MayMistake(string title) => Layouts(needsTimes: true, Actuals).First().Columns
+        .Any(column => column.Key != "vehicle" && new ColumnTitle(title, "", "").Match(column, []) is not null);
+
     /// <summary>The usual layout, and one for sheets whose column <c>stop</c> or <c>id</c> is needed for names.
     /// </summary>
     private static IEnumerable<TableLayout> Layouts(bool needsTimes, TableColumn[] actuals)

@@ -18,6 +18,7 @@ internal sealed class RouteReader(FleetPlan plan, LogisticsSections sections, Wo
     private readonly VehicleDiary[] _diaries = [.. plan.Fleet.Select(v => new VehicleDiary(v))];
     private readonly int[] _carriers = [.. Enumerable.Repeat(Nobody, plan.Requests.Count)];
     private readonly Dictionary<int, int> _formerCarriers = [];
+    private readonly SheetNotes _notes = new();
     private readonly (VehicleGroup? Group, long? Id)[] _declared =
     [
         .. from vehicles in sections.Vehicles ?? []
@@ -142,12 +143,13 @@ internal sealed class RouteReader(FleetPlan plan, LogisticsSections sections, Wo
     {
         RequestDeclaration? written = sections.Requests?[request.Id];
         SiteDeclaration? last = request.IsCollected ? written?.Pickup ?? written?.Delivery : written?.Delivery;
+        KeyValuePair<string, string>[]? notes = _notes.Of(written?.Notes);
         return new RouteOrder(
             new TaskId(request.Id), request.Name, LiesInDepot(request.Id) ? null : request.Pickup?.Place,
             request.Delivery.Place, Amounts(request.Load, count))
         {
-            PickupLabel = new StopLabel(written?.Pickup?.Id, written?.Pickup?.Address),
-            DeliveryLabel = new StopLabel(last?.Id, last?.Address),
+            PickupLabel = new StopLabel(written?.Pickup?.Id, written?.Pickup?.Address) { Notes = notes },
+            DeliveryLabel = new StopLabel(last?.Id, last?.Address) { Notes = notes },
         };
     }
 
@@ -164,7 +166,7 @@ internal sealed class RouteReader(FleetPlan plan, LogisticsSections sections, Wo
             Label = stop.Kind switch
             {
                 RouteStopKind.Break => BreakLabel(vehicle, (int)stop.Label.Id!),
-                RouteStopKind.Start => new(null, _declared.ElementAtOrDefault(vehicle).Group?.Description),
+                RouteStopKind.Start => StartLabel(_declared.ElementAtOrDefault(vehicle).Group),
                 _ => stop.Label,
             },
             TakenFrom = stop.TakenFrom,
@@ -197,6 +199,9 @@ internal sealed class RouteReader(FleetPlan plan, LogisticsSections sections, Wo
             Late = stop.Late,
         };
     }
+
+    private StopLabel StartLabel(VehicleGroup? group) =>
+        new(null, group?.Description) { Notes = _notes.Of(group?.Notes) };
 
     private StopLabel BreakLabel(int vehicle, int number)
     {

@@ -1,25 +1,39 @@
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import;
 using TaskSwarm.Streets;
 
 namespace TaskSwarm.Logistics.Travel;
 
 /// <summary>Puts the places and closures of a scenario on its streets, and names those that are not.</summary>
-internal sealed class StreetInput(ScenarioReading<LogisticsSections> scenario, WorkingDays days, Located<string> path)
+internal sealed class StreetInput(
+    ScenarioReading<LogisticsSections> scenario, WorkingDays days, ZoneVisits zones, Located<string> path)
 {
     private const double ClosureMetres = 50;
 
-    private readonly Dictionary<string, StreetTravel> _profiles = [];
+    private readonly Dictionary<string, StreetTravel> _byProfile = [];
+    private readonly Dictionary<StreetNetwork, StreetTravel> _byNetwork = [];
     private readonly TravelSection _travel = scenario.Sections.Travel!;
     private readonly (string Name, Vec3 At)[] _places =
         [.. new MatrixPlaces(scenario).All.Concat(PastPlacesOf(scenario.Sections)).DistinctBy(place => place.At)];
 
+    private readonly ILookup<Vec3, (RequestDeclaration Request, SiteDeclaration Site)> _stops = (
+        from request in scenario.Sections.Requests!
+        from site in new[] { request.Pickup, request.Delivery }.OfType<SiteDeclaration>()
+        select (request, site)).ToLookup(stop => stop.site.At);
+
+    /// <summary>What has been warned of, for any profile: a closure, or a place with its fault.</summary>
+    private readonly HashSet<object> _warned = [];
+
     public Dictionary<Vec3, int> Rows => field ??= _places.Index().ToDictionary(p => p.Item.At, p => p.Index);
+
+    private MapProjection Plane => scenario.Map ?? throw new FileRefusedException(
+        path.Problem("streets in a scenario without degrees", "places with lat and lon, or an origin"));
 
     /// <summary>The streets of a group; null if its profile has none.</summary>
     public StreetTravel? For(VehicleGroup group, string name)
     {
-        if (StreetProfile.Of(name.ToLowerInvariant(), _travel.LorryTonnes, _travel.LorryHeight) is not { } profile)
+        if (ProfileOf(group, name.ToLowerInvariant()) is not { } profile)
         {
             return null;
         }
@@ -28,10 +42,12 @@ internal sealed class StreetInput(ScenarioReading<LogisticsSections> scenario, W
             : scenario.Sections.Depots!.Where(depot => depot.Key == end.Depot).Select(depot => depot.Value);
         int[] ends = [.. new[] { group.Depot.Value, group.End?.Value }.OfType<VehiclePlace>().SelectMany(PlaceOf)
             .Select(place => Rows[place])];
-        if (!_profiles.TryGetValue(profile.Name, out StreetTravel? streets))
+        if (!_byProfile.TryGetValue(profile.Key, out StreetTravel? streets))
         {
-            streets = Read(profile, ends.FirstOrDefault());
-            _profiles.Add(profile.Name, streets);
+            StreetNetwork network = NetworkOf(profile);
+            streets = _byNetwork.GetValueOrDefault(network) ?? Read(network, ends.FirstOrDefault());
+            _byNetwork[network] = streets;
+            _byProfile[profile.Key] = streets;
         }
 
         foreach (int row in ends.Where(row => streets.Table.Spots[row] is null))
@@ -47,52 +63,116 @@ internal sealed class StreetInput(ScenarioReading<LogisticsSections> scenario, W
     private static IEnumerable<(string Name, Vec3 At)> PastPlacesOf(LogisticsSections sections) =>
         (sections.Past?.Orders ?? []).SelectMany(order => order.Sites, (_, site) => ("history", site.At));
 
-    private StreetTravel Read(StreetProfile profile, int start)
+    private StreetProfile? ProfileOf(VehicleGroup group, string name)
     {
-        MapProjection plane = scenario.Map ?? throw new FileRefusedException(
-            path.Problem("streets in a scenario without degrees", "places with lat and lon, or an origin"));
-        StreetTable Around(int? row) => StreetTable.Of(
-            scenario.ReadBytes(path.Value, OsmFile.Read),
-            profile with { Speeds = [.. (_travel.Speeds ?? []).Select(s => (s.Key, s.Value * 3.6))] },
-            _places.Select(place => plane.ToEarth(place.At)), row);
-        StreetTable table;
+        var size = new VehicleSize(group.Tonnes ?? 0, group.Height ?? 0, group.Width ?? 0);
+        if (StreetProfile.Of(name)?.Name == "lorry")
+        {
+            size = size.Or(new VehicleSize(_travel.LorryTonnes ?? 0, _travel.LorryHeight ?? 0, 0));
+        }
+
+        return StreetProfile.Of(name, size) is { } profile
+            ? profile with { Speeds = [.. (_travel.Speeds ?? []).Select(speed => (speed.Key, speed.Value * 3.6))] }
+            : null;
+    }
+
+    private StreetNetwork NetworkOf(StreetProfile profile)
+    {
+        _ = Plane;
+        if (_places.Length > StreetTable.MaxPlaces)
+        {
+            throw new FileRefusedException(path.Problem(
+                $"{_places.Length} places", $"at most {StreetTable.MaxPlaces} on streets", "divide the day"));
+        }
+
         try
         {
-            if (_places.Length > StreetTable.MaxPlaces)
-            {
-                throw new FileRefusedException(path.Problem(
-                    $"{_places.Length} places", $"at most {StreetTable.MaxPlaces} on streets", "divide the day"));
-            }
-
-            StreetTable most = Around(null);
-            table = most.Spots[start] is not null ? most : Around(start);
+            return StreetNetwork.Of(scenario.ReadBytes(path.Value, OsmFile.Read), profile);
         }
         catch (Exception e) when (e is InvalidDataException or IOException)
         {
             throw new FileRefusedException(path.Problem($"\"{path.Value}\" ({e.Message})", OsmFile.Expected));
         }
+    }
 
+    private StreetTravel Read(StreetNetwork network, int start)
+    {
+        StreetPlace[] places =
+        [
+            .. _places.Select(place => new StreetPlace(
+                OsmPoint.Of(Plane.ToEarth(place.At)),
+                _stops[place.At].Select(stop => stop.Site.Address).FirstOrDefault(address => address is not null))),
+        ];
+        string?[] inZones = network.HasZones ? EnterZones(network, places) : new string?[places.Length];
+        var most = StreetTable.Of(network, places);
+        StreetTable table = most.Spots[start] is not null ? most : StreetTable.Of(network, places, start);
         foreach ((string name, Vec3 at) in scenario.Sections.Depots!.Concat(scenario.Sections.Chargers ?? [])
             .Where(place => table.Faults[Rows[place.Value]] is not null))
         {
             scenario.Note($"warning: {name} {table.Faults[Rows[at]]}");
         }
 
-        StreetClosure[] closures = [.. (_travel.Closed ?? []).Select(closed => ClosureOf(closed, table, plane))];
-        string key = $"{table.Key} {plane.Origin} {string.Join(' ', closures.Select(c => (c.Name, c.At, c.During)))}";
-        StreetTravel streets = StreetCache.Shared(key, () => new StreetTravel(table, plane, closures));
-        (string depot, Vec3 home) = _places[start];
-        string? FaultOf(Vec3 at) => streets.CutsOff(home, at) || streets.CutsOff(at, home)
-            ? $"has no way by {profile.Name} from {depot} and back that avoids all closures; its vehicle may wait for "
-                + "their end, with all its later stops"
-            : table.Faults[Rows[at]];
-        scenario.Warn(scenario.Sections.Requests!.SelectMany(
-            r => new[] { r.Pickup, r.Delivery }.OfType<SiteDeclaration>(), (r, s) => (r.Name, FaultOf(s.At))));
+        WarnOfStops(row => table.Spots[row] is null ? table.Faults[row] : null);
+        WarnOfStops(row => table.Spots[row] is not null && inZones[row] is null ? table.Faults[row] : null);
+        WarnOfStops(row => table.Spots[row] is null ? null : inZones[row]);
+        StreetClosure[] closures = [.. (_travel.Closed ?? []).Select(closed => ClosureOf(closed, table))];
+        string key = $"{table.Key} {Plane.Origin} {string.Join(' ', closures.Select(c => (c.Name, c.At, c.During)))}";
+        StreetTravel streets = StreetCache.Shared(key, () => new StreetTravel(table, Plane, closures));
+        WarnOfClosures(streets, start);
         return streets;
     }
 
+    /// <summary>Marks the places that are driven to in a pedestrian zone, and says of all in zones what becomes of
+    /// them.</summary>
+    private string?[] EnterZones(StreetNetwork network, StreetPlace[] places)
+    {
+        var kerbs = new Kerbs(network);
+        string?[] remarks = new string?[places.Length];
+        foreach (IGrouping<Vec3, (RequestDeclaration, SiteDeclaration)> stops in _stops)
+        {
+            int row = Rows[stops.Key];
+            if (kerbs.ZoneAround(places[row]) is { } hours)
+            {
+                bool enters = zones.TryEnter(stops, hours);
+                places[row] = places[row] with { EntersZones = enters };
+                remarks[row] = $"is in a pedestrian zone that is {zones.Describe(hours)}, so "
+                    + (enters ? "it is served in those hours" : "at its time the driver walks to it from outside");
+            }
+        }
+
+        return remarks;
+    }
+
+    private void WarnOfStops(Func<int, string?> faultAt) => scenario.Warn(
+        from stops in _stops
+        let fault = faultAt(Rows[stops.Key])
+        where fault is not null && _warned.Add((stops.Key, fault))
+        from stop in stops
+        select (stop.Request.Name, (string?)fault));
+
+    /// <summary>Names with each closure the orders that have no way round it.</summary>
+    private void WarnOfClosures(StreetTravel streets, int start)
+    {
+        (string depot, Vec3 home) = _places[start];
+        ILookup<StreetClosure, string> cutOff = (
+            from stops in _stops
+            from closure in streets.Barring(home, stops.Key).Concat(streets.Barring(stops.Key, home))
+            from stop in stops
+            select (closure, stop.Request.Name.Value)).ToLookup(order => order.closure, order => order.Value);
+        foreach ((ClosureDeclaration declared, StreetClosure closure) in (_travel.Closed ?? []).Zip(streets.Closures))
+        {
+            if (cutOff.Contains(closure) && _warned.Add(declared))
+            {
+                string fault = $"leaves no way by {streets.Table.Network.Profile.Name} from {depot} and back for "
+                    + $"{TableReading.Some(cutOff[closure].Distinct())}; their vehicles may wait for its end, with all "
+                    + "their later stops";
+                scenario.Warn([(declared.Subject, fault)]);
+            }
+        }
+    }
+
     /// <summary>A street is blocked in the middle between each two junctions.</summary>
-    private StreetClosure ClosureOf(ClosureDeclaration closed, StreetTable table, MapProjection plane)
+    private StreetClosure ClosureOf(ClosureDeclaration closed, StreetTable table)
     {
         StreetNetwork network = table.Network;
         string? name = closed.Street?.Value;
@@ -103,14 +183,14 @@ internal sealed class StreetInput(ScenarioReading<LogisticsSections> scenario, W
             blocks =
                 [.. network.Edges.Index().Where(e => IsMeant(e.Item.Way)).Select(e => (e.Index, e.Item.Length / 2))];
         }
-        else if (table.Snap(OsmPoint.Of(plane.ToEarth(at.Value))) is { Metres: <= ClosureMetres } spot)
+        else if (table.Under(OsmPoint.Of(Plane.ToEarth(at.Value))) is { Metres: <= ClosureMetres } spot)
         {
             blocks = [(spot.Edge, spot.Offset)];
         }
 
         if (blocks is [] && network.Map.Ways.Any(IsMeant))
         {
-            scenario.Note($"closing {name} changes no way by {network.Profile.Name}");
+            scenario.Warn([(closed.Subject, _warned.Add(closed) ? $"changes no way by {network.Profile.Name}" : null)]);
         }
         else if (blocks is [])
         {
@@ -121,7 +201,7 @@ internal sealed class StreetInput(ScenarioReading<LogisticsSections> scenario, W
 
         (int edge, int offset) = blocks.ElementAtOrDefault(blocks.Length / 2);
         return new StreetClosure(
-            name ?? "street", blocks is [] ? default : plane.ToPlane(network.PlaceOf(edge, offset)),
+            name ?? "street", blocks is [] ? default : Plane.ToPlane(network.PlaceOf(edge, offset)),
             days.On(0, closed.During), blocks.ToLookup(block => block.Edge, block => block.Offset),
             AdmitsVisitors: name is not null);
     }
@@ -134,6 +214,11 @@ internal sealed record ClosureDeclaration(
     [Field("a point at which the nearest street is blocked", Min = "-20000km", Max = "20000km", Dimensions = 2)]
     Located<Vec3>? At) : ICheckedSection
 {
+    /// <summary>What a warning calls it, at its line.</summary>
+    public Located<string> Subject => Street is { } street
+        ? street with { Value = $"closing {street.Value}" }
+        : new Located<string>("the closure", At!.Value.Place, At.Value.Path);
+
     public void Check(SectionProblems problems)
     {
         During.Check(problems, nameof(During));

@@ -60,9 +60,10 @@ internal sealed class StreetTravel(StreetTable table, MapProjection plane, Stree
     /// <summary>Whether the fastest way is closed at some time.</summary>
     public bool MeetsClosure(Vec3 from, Vec3 to) => closures is not [] && Ways(from, to) is [{ Passes: not [] }, ..];
 
-    /// <summary>Whether every way is closed at some time.</summary>
-    public bool CutsOff(Vec3 from, Vec3 to) =>
-        MeetsClosure(from, to) && Ways(from, to).All(way => way.Passes is not []);
+    /// <summary>If every way is closed at some time, the closures of the way that meets the fewest; else none.
+    /// </summary>
+    public IEnumerable<StreetClosure> Barring(Vec3 from, Vec3 to) => !MeetsClosure(from, to) ? []
+        : Ways(from, to).Select(way => way.Passes.Select(pass => pass.Closure).Distinct()).MinBy(met => met.Count())!;
 
     /// <summary>The leg that arrives first without passing a closed street: by a detour, a later departure, or both.
     /// Each way keeps the order of departures (FIFO), and so does the best of them.</summary>
@@ -111,7 +112,7 @@ internal sealed class StreetTravel(StreetTable table, MapProjection plane, Stree
     }
 
     private StreetSpot? Snap(Vec3 place) => OsmPoint.Of(plane.ToEarth(place)) is var point
-        && Array.IndexOf(table.Places, point) is >= 0 and var row ? table.Spots[row] : table.Snap(point);
+        && Array.IndexOf(table.Places, point) is >= 0 and var row ? table.Spots[row] : table.Under(point);
 
     private StreetWay[] Search(Vec3 from, Vec3 to)
     {
@@ -131,9 +132,9 @@ internal sealed class StreetTravel(StreetTable table, MapProjection plane, Stree
         {
             ILookup<int, int>? blocks = i == 0 ? null : avoided[i].SelectMany(closure => closure.Blocks)
                 .SelectMany(edge => edge, (edge, offset) => (edge.Key, offset)).ToLookup(b => b.Key, b => b.offset);
-            if (table.Way(start, goal, blocks) is [_, ..] stretches)
+            if (table.Way(start, goal, blocks) is [_, ..] steps)
             {
-                ways.Add(new StreetWay(table.Network, plane, stretches, binding, ways.Count));
+                ways.Add(new StreetWay(table.Network, plane, steps, binding, ways.Count));
                 avoided.AddRange([.. ways[^1].Passes.Select(pass => pass.Closure).Distinct()
                     .Select(c => avoided[i].Append(c).ToHashSet()).Where(s => !avoided.Exists(s.SetEquals))]);
             }
@@ -147,64 +148,3 @@ internal sealed class StreetTravel(StreetTable table, MapProjection plane, Stree
 /// on it, and have no other way.</summary>
 internal sealed record StreetClosure(
     string Name, Vec3 At, TimeWindow During, ILookup<int, int> Blocks, bool AdmitsVisitors);
-
-/// <summary>A way over streets. Shares are parts of its travel time.</summary>
-internal sealed class StreetWay
-{
-    private readonly Lazy<(double Share, Vec3 At, double Done)[]> _corners;
-
-    /// <summary>The share at the end of each stretch but the last.</summary>
-    private readonly double[] _junctions;
-
-    /// <summary>Rounds as the table does, and adds its rank in millimetres to tell it from ways as long.</summary>
-    public StreetWay(
-        StreetNetwork network, MapProjection plane, StreetStretch[] stretches, StreetClosure[] closures, int rank)
-    {
-        List<StreetStep> sums = [default];
-        foreach (StreetStretch stretch in stretches)
-        {
-            sums.Add(sums[^1].Then(network.Graph.StepOn(stretch), 0));
-        }
-
-        Trip = new Trip(((sums[^1].Length + 5) / 10 * 100L) + rank, (sums[^1].Time + 50) / 100 * 100_000L);
-        double Share(int i, double part) =>
-            (sums[i].Time + (part * (sums[i + 1].Time - sums[i].Time))) / Math.Max(1, sums[^1].Time);
-        Passes = [.. stretches.SelectMany((stretch, i) => closures.Where(closure => stretch.Passes(closure.Blocks))
-            .Select(closure => (closure, Share(i, 0), Share(i, 1))))];
-        _junctions = [.. Enumerable.Range(0, stretches.Length - 1).Select(i => Share(i, 1))];
-        _corners = new(() => [.. stretches.SelectMany((stretch, i) => network.CornersOf(stretch).Skip(Math.Sign(i))
-            .Select(c => (Share(i, c.Length / Math.Max(1.0, stretch.Length)), plane.ToPlane(c.At.Degrees),
-                (sums[i].Length + c.Length) / Math.Max(1.0, sums[^1].Length))))]);
-    }
-
-    public Trip Trip { get; }
-
-    /// <summary>The shares between which it is on the street of a closure.</summary>
-    public (StreetClosure Closure, double From, double To)[] Passes { get; }
-
-    public IEnumerable<(double Share, Vec3 At)> Corners => _corners.Value.Select(corner => (corner.Share, corner.At));
-
-    /// <summary>How much later a drive must begin to let the closures end that it meets, microseconds.</summary>
-    public long WaitAt(long departure, long micros) =>
-        Passes.Where(pass => departure + (pass.To * micros) > pass.Closure.During.Ready)
-            .Select(pass => pass.Closure.During.Due - departure - (long)(pass.From * micros)).Append(0).Max();
-
-    /// <summary>The junctions that it passes after a share, each as <see cref="After"/> gives it.</summary>
-    public IEnumerable<(Vec3 At, double Done)> JunctionsAfter(double share) =>
-        _junctions.Where(junction => junction > share).Select(After);
-
-    /// <summary>The position at a share, and the part of the length that is driven by then.</summary>
-    public (Vec3 At, double Done) After(double share)
-    {
-        (double Share, Vec3 At, double Done)[] corners = _corners.Value;
-        int next = Array.FindIndex(corners, corner => corner.Share > share);
-        if (next < 1)
-        {
-            return (corners[^1].At, 1);
-        }
-
-        (double before, Vec3 at, double done) = corners[next - 1];
-        double part = (share - before) / (corners[next].Share - before);
-        return (at + (part * (corners[next].At - at)), done + (part * (corners[next].Done - done)));
-    }
-}

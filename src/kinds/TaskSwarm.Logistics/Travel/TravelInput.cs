@@ -6,7 +6,7 @@ using TaskSwarm.Scenarios.Format;
 namespace TaskSwarm.Logistics.Travel;
 
 /// <summary>Makes the travel models of a scenario's vehicles, one for each profile.</summary>
-internal sealed class TravelInput(ScenarioReading<LogisticsSections> scenario, WorkingDays days)
+internal sealed class TravelInput(ScenarioReading<LogisticsSections> scenario, WorkingDays days, ZoneVisits zones)
 {
     /// <summary>The profile of vehicles that name none, as with VROOM.</summary>
     private const string UsualProfile = "car";
@@ -15,13 +15,14 @@ internal sealed class TravelInput(ScenarioReading<LogisticsSections> scenario, W
     private const double Incredible = 70;
 
     private readonly Dictionary<string, RoadTimes> _models = new(StringComparer.Ordinal);
+    private readonly Dictionary<(string Profile, StreetTravel Streets), RoadTimes> _onStreets = [];
     private readonly Dictionary<string, MatrixFile?> _files = new(StringComparer.Ordinal);
     private readonly HashSet<string> _idleProfiles = new(StringComparer.Ordinal);
     private readonly bool _hasSetups = scenario.Sections.Requests!.Any(
         r => r.Pickup?.Setup.Micros > 0 || r.Delivery?.Setup.Micros > 0);
 
     private readonly StreetInput? _streets =
-        scenario.Sections.Travel?.Streets is { } extract ? new(scenario, days, extract) : null;
+        scenario.Sections.Travel?.Streets is { } extract ? new(scenario, days, zones, extract) : null;
 
     private IEnumerable<Vec3> Chargers => (scenario.Sections.Chargers ?? []).Select(c => c.Value);
 
@@ -36,7 +37,8 @@ internal sealed class TravelInput(ScenarioReading<LogisticsSections> scenario, W
         TravelProfile profile = own ?? usual with { Matrix = usual.Matrix ?? scenario.Sections.Matrix };
         if (profile.Matrix is null && _streets?.For(group, name == "" ? UsualProfile : name) is { } streets)
         {
-            return _models.GetValueOrDefault(name) ?? (_models[name] = ModelOn(streets, profile));
+            return _onStreets.GetValueOrDefault((name, streets))
+                ?? (_onStreets[(name, streets)] = ModelOn(streets, profile));
         }
 
         MatrixFile? file = profile.Matrix is { } path ? Open(path) : null;
@@ -45,17 +47,17 @@ internal sealed class TravelInput(ScenarioReading<LogisticsSections> scenario, W
         if (name != "" && known is [] && profile.Matrix is null && _streets is null)
         {
             // A fleet's table names its profiles whether or not today's run has a map.
-            if (_idleProfiles.Add(name))
+            if (!IsUsual(name) && _idleProfiles.Add(name))
             {
                 scenario.Note($"warning: the profile {name} changes nothing without streets or a matrix; "
                     + "its vehicles drive at their speed");
             }
         }
         else if (group.Profile is { } named && !known.Contains(name)
-            && !(name == UsualProfile && file?.Profiles is null or [{ Profile: "" }])
+            && !(IsUsual(name) && file?.Profiles is null or [{ Profile: "" }])
             && (profile.Matrix is null || file is not null))
         {
-            string others = _streets is null ? "of the matrix's file" : "car, lorry, bicycle or foot";
+            string others = _streets is null ? "of the matrix's file" : "car, van, lorry, bicycle or foot";
             scenario.Problem(named.Problem(
                 $"\"{name}\", which is no profile", $"one of travel.profiles, or {others}",
                 Suggestion.DidYouMean(name, known)));
@@ -72,6 +74,9 @@ internal sealed class TravelInput(ScenarioReading<LogisticsSections> scenario, W
         bool isNeeded = file is not null || profile.Hours?.Count > 0 || _hasSetups || group.NeedsTravelModel;
         return !isNeeded ? null : _models.GetValueOrDefault(name) ?? (_models[name] = ModelOf(name, profile, file));
     }
+
+    /// <summary>Whether a profile needs no travel times of its own.</summary>
+    private static bool IsUsual(string profile) => profile is UsualProfile or "van";
 
     private RoadTimes ModelOn(StreetTravel streets, TravelProfile profile) => new(
         _streets!.Rows, PeriodsOf(profile, new(streets.Table.Times, 0.1), _ => null), new(streets.Table.Lengths, 0.1),

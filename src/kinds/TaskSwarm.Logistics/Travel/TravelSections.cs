@@ -18,12 +18,12 @@ internal sealed record TravelSection(
     SimDuration? TimeUnit,
     [Field("unit of distances, if a file does not state it", Above = "0m", Max = "1000km")]
     double? LengthUnit,
-    [Field("an OpenStreetMap extract (.osm.pbf), for the profiles car, lorry, bicycle and foot")]
+    [Field("an OpenStreetMap extract (.osm.pbf), for the profiles car, van, lorry, bicycle and foot")]
     Located<string>? Streets,
     [Field("speeds on streets by class of highway; 0 bars a class", Min = "0km/h", Max = "200km/h")]
     IReadOnlyList<KeyValuePair<string, double>>? Speeds,
-    [Field("weight of lorries on streets (default: 12)", Above = 0, Max = 200)] double? LorryTonnes,
-    [Field("height of lorries on streets (default: 3.8m)", Above = "0m", Max = "10m")] double? LorryHeight,
+    [Field("tonnes of lorries that state none (default: 12)", Above = 0, Max = 200)] double? LorryTonnes,
+    [Field("height of lorries that state none (default: 3.8m)", Above = "0m", Max = "10m")] double? LorryHeight,
     [Field("streets that are closed for a time, which plans do not foresee", MaxItems = 100)]
     IReadOnlyList<ClosureDeclaration>? Closed) : ICheckedSection
 {

@@ -20,6 +20,9 @@ const TRAIL_SECONDS = 2.5;
 /** With more agents than this, each is a plain triangle without a trail. */
 const CROWD = 2000;
 
+/** The routes of a larger fleet would hide its map. */
+const MOST_ROUTES = 100;
+
 /** With more agents than this, no stems show their heights. */
 const STEMS_MOST = 400;
 
@@ -190,11 +193,16 @@ export class Picture {
     const { world, palette, looks, lines } = this;
     const length = Math.min(TRAIL_SECONDS * view.speed, this.run.header.planned / 8);
     const last = this.run.hasLights ? 0.25 : 0.55;
+    const isFleet = this.run.header.scenery?.coloursAgents === true;
+    const showsRoutes = isFleet && world.status.length <= MOST_ROUTES && view.selected?.kind !== 'agent';
     // Trails would cover the colours of roads.
     for (let agent = 0; agent < world.status.length && world.status.length <= CROWD && !this.roads; agent++) {
       if (world.moves[agent] && world.status[agent]! < Status.Gone) {
         const tint = looks.tint(agent, palette);
         drawWay(lines, world, agent, time - length, time, { tint, width: 1.6, first: 0, last });
+        if (showsRoutes) {
+          drawWay(lines, world, agent, time, Infinity, { tint, width: 1.2, first: 0.5, last: 0.5, dash: 8 });
+        }
       }
     }
 

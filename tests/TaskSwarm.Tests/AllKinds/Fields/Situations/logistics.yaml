@@ -1,7 +1,8 @@
 describe: ["vehicles[].id", "vehicles[].breaks[].id", "requests[].pickup.id", "requests[].pickup.address",
            "requests[].delivery.id", "requests[].delivery.address", background.picture, background.southWest,
            background.northEast, background.lines, "vehicles[].description", "vehicles[].breaks[].description",
-           "history[].pickup.id", "history[].pickup.address", "history[].delivery.id", "history[].delivery.address"]
+           "history[].pickup.id", "history[].pickup.address", "history[].delivery.id", "history[].delivery.address",
+           "vehicles[].notes", "requests[].notes"]
 unproven:
   "history[].pickup.node": is read as that of a request
   "history[].delivery.node": is read as that of a request
@@ -53,8 +54,9 @@ situations:
       - { name: letter, release: 1h, requires: [slim], delivery: { at: [200, 200] } }
   - <<: *base
     name: streets
-    x-for: travel.(streets|speeds|lorry|closed)
+    x-for: travel.(streets|speeds|lorry|closed)|vehicles...(tonnes|height|width)
     x-try: { travel.streets: one-way.osm.pbf, travel.lorryTonnes: 40, travel.lorryHeight: 5m,
+             "vehicles[].tonnes": 40, "vehicles[].height": 5m, "vehicles[].width": 4m,
              "travel.closed[].street": West, "travel.closed[].at": [2500, 0], "travel.closed[].during": [0s, 5h] }
     origin: { lat: 0, lon: 10 }
     depots: { hub: [0, 0] }

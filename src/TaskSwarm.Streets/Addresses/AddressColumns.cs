@@ -1,0 +1,55 @@
+using TaskSwarm.Scenarios.Import;
+
+namespace TaskSwarm.Streets.Addresses;
+
+/// <summary>The columns of a table that give an address, in one or in several parts.</summary>
+internal static class AddressColumns
+{
+    public const string Street = IAddressLookup.Address;
+    public const string Number = IAddressLookup.HouseNumber;
+    public const string Postcode = "postcode";
+    public const string Town = "city";
+
+    public static TableColumn[] OfDeliveries { get; } =
+        Of("", "delivery_", "shipping_", "ship_to_", "dropoff_", "", "to_", "drop_", "destination_", "liefer_");
+
+    public static TableColumn[] OfPickups { get; } = Of("pickup.", "pickup_", "from_", "abhol_", "collection_");
+
+    /// <summary>The columns of one address.</summary>
+    /// <param name="key">What stands before their keys, such as <c>pickup.</c>.</param>
+    /// <param name="prefixes">What may stand before their names, the most specific first.</param>
+    public static TableColumn[] Of(string key, params string[] prefixes)
+    {
+        TableColumn Column(string own, params string[] names) => new(key + own, CellForm.Text,
+        [
+            .. from prefix in prefixes
+               from equal in names
+               select string.Join(' ', equal.Split(' ').Select(name => prefix + name)),
+        ]);
+        return
+        [
+            Column(Street, "address", "street", "adresse", "anschrift", "straße", "strasse", "street_address "
+                + "full_address street_name address_1 address_line_1 street_1 addr lieferadresse lieferanschrift "
+                + "straße_nr strasse_nr straße_hausnummer strasse_hausnummer osoite katuosoite katu rue adres straat"),
+            Column(Number, "house_number house_no house_nr street_number street_no building_number hausnummer haus_nr "
+                + "hnr huisnummer"),
+            Column(Postcode, "postcode", "postal_code", "zip", "plz", "zip_code postleitzahl postinumero code_postal"),
+            Column(Town, "city", "town", "ort", "stadt", "plz_ort village municipality gemeinde kaupunki "
+                + "postitoimipaikka ville plaats"),
+        ];
+    }
+
+    /// <summary>The same layout, whose rows may give their places by addresses if there is a map.</summary>
+    /// <param name="layout">A layout with such columns.</param>
+    /// <param name="keys">What stands before the keys of each place and its address.</param>
+    public static TableLayout WithAddresses(this TableLayout layout, params string[] keys) =>
+        layout with { LookUp = (table, map) => new AddressLookup(table, map, keys) };
+
+    /// <summary>An address on one line, from its parts by their keys; empty if it has none.</summary>
+    public static string Join(Func<string, string?> part)
+    {
+        string street = $"{part(Street)} {part(Number)}".Trim();
+        return string.Join(", ", new[] { street, part(Postcode), part(Town) }.Where(text => text is not (null or "")))
+            .ReplaceLineEndings(", ");
+    }
+}

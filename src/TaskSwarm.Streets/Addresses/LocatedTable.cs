@@ -1,0 +1,124 @@
+using System.Globalization;
+using System.Text.Json.Nodes;
+using TaskSwarm.Scenarios.Import;
+
+namespace TaskSwarm.Streets.Addresses;
+
+/// <summary>A table with all its cells, and with columns for the places of its addresses and how sure these are.
+/// </summary>
+internal sealed class LocatedTable
+{
+    private const string Pickup = "pickup.";
+
+    /// <summary>In the order of <see cref="MatchQuality"/>.</summary>
+    private static readonly string[] Qualities = ["exact", "guessed", "ambiguous", "not found"];
+
+    private readonly TableReading _table;
+    private readonly List<string> _titles;
+    private readonly (TableRow Row, Dictionary<int, string> Changed)[] _rows;
+    private readonly AddressReport _report = new();
+
+    public LocatedTable(TableReading table, AddressBook book)
+    {
+        _table = table;
+        _titles = [.. table.Table.Names];
+        OtherRows.Take(table, [table[AddressColumns.Street]!]);
+        _rows = [.. table.Rows.Select(row => (row, new Dictionary<int, string>()))];
+        foreach (string key in new[] { "", Pickup }.Where(key => table[key + AddressColumns.Street] is not null))
+        {
+            Locate(key, book);
+        }
+    }
+
+    public static TableLayout Layout { get; } = new TableLayout(
+        "places",
+        [
+            .. UsualColumns.Place("", "delivery_", "dropoff_", "", "to_"),
+            .. UsualColumns.Place(Pickup, "pickup_", "from_"),
+            AddressColumns.OfDeliveries[0] with { IsRequired = true },
+            .. AddressColumns.OfDeliveries[1..], .. AddressColumns.OfPickups,
+        ],
+        row => row)
+    {
+        Places = UsualColumns.Places,
+        Fillers = ["customer", "client", "order", "stop", "site", "location", "address", "depot", "start"],
+    }.WithAddresses("", Pickup);
+
+    /// <summary>Whether every address has a place.</summary>
+    public bool IsComplete => _report.Unplaced == 0;
+
+    public IEnumerable<string> Report() => _report.Sentences();
+
+    /// <summary>With the separator and the decimal mark of the original, by which its other numbers are read.</summary>
+    public string ToCsv()
+    {
+        string separator = _table.Table.Separator is [_] own ? own : ",";
+        string Line(IEnumerable<string> cells) => string.Join(separator, cells.Select(Quoted)) + "\r\n";
+        string Quoted(string cell)
+        {
+            bool isFormula = cell is ['=' or '+' or '-' or '@', ..] && ColumnReader.NumberOf(cell) is null;
+            string text = isFormula || cell.StartsWith('+') ? "'" + cell : cell;
+            return text.AsSpan().ContainsAny(separator + "\"\r\n")
+                ? $"\"{text.Replace("\"", "\"\"", StringComparison.Ordinal)}\""
+                : text;
+        }
+
+        return Line(_titles) + string.Concat(_rows.Select(row => Line(_titles.Select((_, column) =>
+            row.Changed.GetValueOrDefault(column) ?? row.Row.Cells.ElementAtOrDefault(column) ?? ""))));
+    }
+
+    private void Locate(string key, AddressBook book)
+    {
+        int ColumnFor(string name)
+        {
+            string title = key.Replace('.', '_') + name;
+            if (_table[key + name] is null && !_titles.Contains(title))
+            {
+                _titles.Add(title);
+            }
+
+            return _table[key + name]?.Place ?? _titles.IndexOf(title);
+        }
+
+        int[] columns = [.. ((string[])["lat", "lon", "match", "match_address", "match_remark"]).Select(ColumnFor)];
+        foreach ((TableRow row, Dictionary<int, string> changed) in _rows)
+        {
+            foreach ((int column, string cell) in columns.Zip(CellsOf(row, key, book)))
+            {
+                changed[column] = cell;
+            }
+        }
+    }
+
+    /// <summary>Only the degrees for a row that has its own.</summary>
+    private string[] CellsOf(TableRow row, string key, AddressBook book)
+    {
+        var own = new JsonObject();
+        foreach (string part in (string[])["lat", "lon", "at"])
+        {
+            own[key + part] = _table[key + part]?.Peek(row);
+        }
+
+        if (AddressLookup.HasPlace(own, key) && UsualColumns.PlaceIn(own, key) is { } place)
+        {
+            return [Degrees((double?)place["lat"]), Degrees((double?)place["lon"])];
+        }
+
+        string text = AddressColumns.Join(part => _table[key + part]?.TextIn(row));
+        if (key == Pickup && text == "")
+        {
+            return [];
+        }
+
+        AddressMatch match = text == "" ? AddressMatch.Missing("the row has no address", []) : book.Find(text);
+        _report.Add(row.Line, text, match);
+        return
+        [
+            Degrees(match.At?.Degrees.Latitude), Degrees(match.At?.Degrees.Longitude), Qualities[(int)match.Quality],
+            match.Address, match.Remark,
+        ];
+    }
+
+    private string Degrees(double? value) => (value?.ToString("0.0000000", CultureInfo.InvariantCulture) ?? "")
+        .Replace('.', _table.Table.Habits.HasDecimalComma == true ? ',' : '.');
+}

@@ -1,0 +1,29 @@
+using TaskSwarm.Logistics.Plans;
+
+namespace TaskSwarm.Logistics.Runs;
+
+/// <summary>Turns notes such as <c>phone: 555 0100</c> into the cells of a route sheet.</summary>
+internal sealed class SheetNotes
+{
+    private const string Untitled = "notes";
+
+    private readonly Dictionary<string, string> _titles = [];
+
+    /// <summary>The texts by their titles; null if there are none.</summary>
+    public KeyValuePair<string, string>[]? Of(IReadOnlyList<string>? notes) => notes?
+        .Select(note => note.Split(": ", 2) is [[_, ..] title, var text] ? (title, text) : (Untitled, note))
+        .GroupBy(note => TitleFor(note.Item1), note => note.Item2)
+        .Select(same => KeyValuePair.Create(same.Key, string.Join("; ", same))).ToArray();
+
+    /// <summary>A sheet may come back as a plan, in which an order's <c>status</c> would say that its stop is done.
+    /// </summary>
+    private string TitleFor(string title)
+    {
+        if (!_titles.TryGetValue(title, out string? own))
+        {
+            own = _titles[title] = PlanSheet.MayMistake(title) ? $"{title} (note)" : title;
+        }
+
+        return own;
+    }
+}

@@ -1,0 +1,99 @@
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Streets;
+using static System.FormattableString;
+
+namespace TaskSwarm.Logistics.Travel;
+
+/// <summary>Decides which stops in pedestrian zones are made while their zone is open. Their windows shrink to those
+/// hours, and vehicles drive to their doors. To all others, drivers walk.</summary>
+internal sealed class ZoneVisits(ScenarioReading<LogisticsSections> scenario, WorkingDays days)
+{
+    /// <summary>A window does not shrink below half an hour of a shift, which would leave the plan no choice.</summary>
+    private const long LeastMicros = 1_800_000_000;
+
+    private const long MinuteMicros = 60_000_000;
+
+    private readonly Dictionary<SiteDeclaration, TimeWindow[]> _windows = new(ReferenceEqualityComparer.Instance);
+
+    /// <summary>A day without a date is a working day.</summary>
+    private DayOfWeek FirstDay => scenario.Calendar?.At(new SimTime(days.Start)).DayOfWeek ?? DayOfWeek.Wednesday;
+
+    /// <summary>Puts all stops at one place into the hours of its zone, if each has time for that.</summary>
+    public bool TryEnter(IEnumerable<(RequestDeclaration Request, SiteDeclaration Site)> stops, DeliveryHours hours)
+    {
+        (SiteDeclaration Site, TimeWindow[] Windows)[] narrowed =
+            [.. stops.Select(stop => (stop.Site, WindowsWithin(hours, stop.Request, stop.Site)))];
+        if (Array.Exists(narrowed, stop => stop.Windows is []))
+        {
+            return false;
+        }
+
+        foreach ((SiteDeclaration site, TimeWindow[] windows) in narrowed)
+        {
+            _windows[site] = windows;
+        }
+
+        return true;
+    }
+
+    /// <summary>The hours of the first day, such as <c>06:00-11:00</c>.</summary>
+    public string Describe(DeliveryHours hours)
+    {
+        static string Clock(int minutes) => Invariant($"{minutes / 60:00}:{minutes % 60:00}");
+        string open = string.Join(" and ", hours.On(FirstDay).Select(h => $"{Clock(h.From)}-{Clock(h.To)}"));
+        return open == "" ? $"closed on {FirstDay}s" : $"open {open}";
+    }
+
+    /// <summary>The stop of a declaration, with the windows that its zone leaves it.</summary>
+    public ServiceSite? SiteOf(SiteDeclaration? declared, int node)
+    {
+        ServiceSite? site = declared?.ToSite(days, node);
+        if (site is null || !_windows.TryGetValue(declared!, out TimeWindow[]? windows))
+        {
+            return site;
+        }
+
+        return site with
+        {
+            Window = new TimeWindow(windows[0].Ready, windows[^1].Due),
+            Windows = windows.Length > 1 ? windows : null,
+        };
+    }
+
+    private static TimeWindow[] Overlaps(IEnumerable<TimeWindow> some, IEnumerable<TimeWindow> others) =>
+    [
+        .. from one in some
+           from other in others
+           let both = new TimeWindow(Math.Max(one.Ready, other.Ready), Math.Min(one.Due, other.Due))
+           where both.Ready <= both.Due
+           orderby both.Ready
+           select both,
+    ];
+
+    /// <summary>When service may begin, so that it ends before the zone closes; none if too little time is left.
+    /// </summary>
+    private TimeWindow[] WindowsWithin(DeliveryHours hours, RequestDeclaration request, SiteDeclaration declared)
+    {
+        ServiceSite site = declared.ToSite(days, 0);
+        TimeWindow[] own = [.. site.Windows ?? [site.Window]];
+        IEnumerable<TimeWindow> open =
+            from day in Enumerable.Range(0, days.Count)
+            from period in hours.On((DayOfWeek)(((int)FirstDay + day) % 7))
+            let whole = days.On(day, new DayWindow(new(period.From * MinuteMicros), new(period.To * MinuteMicros)))
+            select whole with { Due = whole.Due - site.ServiceMicros - site.SetupMicros };
+        TimeWindow[] narrowed = Overlaps(own, open);
+        TimeWindow[] shifts = Overlaps(Shifts(), [TimeWindow.Always with { Ready = KnownFrom(request) }]);
+        long? Longest(TimeWindow[] windows) => Overlaps(windows, shifts).Max(w => (long?)(w.Due - w.Ready));
+        return Longest(narrowed) >= Math.Min(LeastMicros, Longest(own) ?? 0) ? narrowed : [];
+    }
+
+    private long KnownFrom(RequestDeclaration request) =>
+        days.Start + Math.Max(request.Release?.Micros ?? 0, scenario.Sections.FromPlan?.Now?.Micros ?? 0);
+
+    private IEnumerable<TimeWindow> Shifts() =>
+        from shift in scenario.Sections.Vehicles!.Select(vehicles => vehicles.Shift).Distinct()
+        from day in Enumerable.Range(0, shift is null ? 1 : days.Count)
+        select shift is null ? TimeWindow.Always : days.On(day, shift);
+}

@@ -1,0 +1,135 @@
+using Shouldly;
+using TaskSwarm.App;
+using TaskSwarm.Scenarios.Import;
+using Xunit;
+
+namespace TaskSwarm.Tests.Streets;
+
+public sealed class AddressTableTests : StreetTest
+{
+    private const string Van = "vehicle,lat,lon|van,0,10";
+
+    public AddressTableTests() => TwoTowns().Save(Map);
+
+    [Theory]
+    [InlineData("order,address|a,\"Hauptstraße 3, Ostdorf\"", 9.2)]
+    [InlineData("order,street,house_number,city|a,Hauptstraße,3,Ostdorf|Total,,,", 9.2)]
+    [InlineData("Kunde;Straße;Nr;PLZ|a;Hauptstr.;1;2222|b;Hauptstr.;1;2222", 9.1)]
+    [InlineData("order,address,lat,lon|a,Nowhere 1,0,10.0089832", 1.0)]
+    [InlineData("order,address,lat,lon|a,Mühlenstraße 22,0,0|b,Mühlenstraße 22,,", 0.3)]
+    [InlineData("order,pickup_address,delivery_address|a,Mühlenstraße 22,Mühlenstraße 12", 0.3)]
+    public void Orders_are_driven_to_their_addresses_unless_they_have_degrees(string orders, double km)
+    {
+        Plan(orders, Van).ShouldBe(ExitCode.Done, Said);
+
+        FirstLeg().ShouldBe(km, 0.002);
+    }
+
+    [Theory]
+    [InlineData("vehicle,depot|van,Mühlenstraße 12", "")]
+    [InlineData("vehicle,start_address,start_city|van,Mühlenstraße 12,Westdorf", "")]
+    [InlineData("vehicle|van", "Mühlenstraße 12, Westdorf")]
+    public void A_depot_may_be_an_address(string vehicles, string depot)
+    {
+        Plan("order,address|a,Mühlenstraße 22", vehicles, depot == "" ? [] : ["--depot", depot]).ShouldBe(0, Said);
+
+        FirstLeg().ShouldBe(0.18, 0.002);
+    }
+
+    [Fact]
+    public void The_report_counts_exact_finds_and_names_each_guess()
+    {
+        Plan("order,address|a,Mühlenstraße 12|b,Mühlenstraße 32", Van).ShouldBe(ExitCode.Done, Said);
+
+        Said.ShouldContain("orders.csv: 2 addresses: 1 found exactly, 1 guessed");
+        Said.ShouldContain("warning: row 3: 'Mühlenstraße 32' is taken for Mühlenstraße 30, Westdorf");
+    }
+
+    [Fact]
+    public void Rows_without_one_place_stop_the_plan_unless_they_are_to_be_skipped()
+    {
+        const string Orders = "order,address|a,Hauptstraße 1|b,Müllerstraße 12|c,Mühlenstraße 12";
+
+        Plan(Orders, Van).ShouldBe(ExitCode.Usage);
+        Said.ShouldMatch("csv:2:.*'Hauptstraße 1, 2222 Ostdorf'.* address=address:skip\n.*csv:3:.*Mühlenstraße");
+
+        Plan(Orders, Van, "--column", "address=address:skip").ShouldBe(ExitCode.Done, Said);
+        Said.ShouldContain("warning: row 3 is skipped: 'Müllerstraße 12' is not found");
+        Sheet("order").ShouldBe(["", "c", ""]);
+    }
+
+    [Fact]
+    public void Addresses_without_a_map_ask_for_one()
+    {
+        Try("run", Csv("orders.csv", "order,address|a,Feldweg 1"), "--vehicles", Csv("vans.csv", Van)).ShouldBe(2);
+
+        Said.ShouldContain("to look up addresses, give a map: --streets");
+    }
+
+    [Fact]
+    public void A_table_of_a_scenario_is_looked_up_in_its_map_and_the_run_needs_neither_again()
+    {
+        string orders = Csv("orders.csv", "order,address|a,Mühlenstraße 22");
+        Run("""
+            travel: { streets: map.osm.pbf }
+            depots: { hub: { lat: 0, lon: 10 } }
+            vehicles: [{ name: van, depot: hub }]
+            requests: { table: orders.csv }
+            """);
+        File.Delete(orders);
+        File.Delete(Map);
+
+        FirstLeg().ShouldBe(0.3, 0.002);
+        Do("replay", "last", "--verify");
+    }
+
+    [Fact]
+    public void Located_places_are_written_beside_all_cells_and_can_be_corrected()
+    {
+        string orders = Csv("orders.csv", "order;address;kg;phone|a;Mühlenstraße 22;1,5;+41 5|b;Müllerstraße 1;2;");
+
+        Call(Shipped.Catalog, "locate", orders, "--streets", Map, "--out", PathOf("found.csv")).ShouldBe(1, Said);
+
+        string[] rows = File.ReadAllLines(PathOf("found.csv"));
+        rows[0].ShouldBe("order;address;kg;phone;lat;lon;match;match_address;match_remark");
+        rows[1].ShouldBe("a;Mühlenstraße 22;1,5;'+41 5;0,0001809;10,0026949;exact;Mühlenstraße 20-24, Westdorf;");
+        rows[2].ShouldStartWith("b;Müllerstraße 1;2;;;;not found;;");
+        Plan($"{rows[0]}|{rows[1]}|b;Müllerstraße 1;2;;0;10,0089832;;;", Van).ShouldBe(ExitCode.Done, Said);
+        ColumnReader.NumberOf(Sheet("total_km")[^1])!.Value.ShouldBe(2, 0.002);
+    }
+
+    [Fact]
+    public void The_sheet_carries_the_other_columns_as_text_and_comes_back_as_a_plan()
+    {
+        const string Orders = "order,address,phone,status,tour|a,Mühlenstraße 12,0043 1,done,=1+1|b,Mühlenstraße 22,,,";
+        const string Vans = "vehicle,lat,lon,driver,phone,shift|van,0,10,<Kim>,7,08:00-17:00";
+        Plan(Orders, Vans).ShouldBe(ExitCode.Done, Said);
+
+        Dictionary<string, string> stop = Sheet().Single(row => row["order"] == "a");
+        stop.TakeLast(5).Select(cell => $"{cell.Key}={cell.Value}").ShouldBe(
+            ["phone=0043 1", "status (note)=done", "tour (note)='=1+1", "driver=<Kim>", "phone (vehicle)=7"]);
+        Export("day.html").ShouldMatch("driver: &lt;Kim&gt;(.|\n)*phone: 0043 1");
+        Plan(Orders, Vans, "--from-plan", PathOf("routes.csv"), "--now", "07:00").ShouldBe(ExitCode.Done, Said);
+        Said.ShouldContain("2 of 2 orders taken over");
+    }
+
+    [Theory]
+    [InlineData("170000", ExitCode.Usage, "say --column vehicles.range=range:m or --column vehicles.range=range:km")]
+    [InlineData("99999", ExitCode.Done, "range: 99999 km")]
+    [InlineData("170000 m", ExitCode.Done, "range: 170 km")]
+    public void A_range_that_may_be_metres_is_a_question(string range, int code, string said)
+    {
+        Plan("Consignment No,lat,lon|0041,0,10.001", $"vehicle,lat,lon,range|van,0,10,{range}").ShouldBe(code, Said);
+
+        Said.ShouldContain(said);
+        Said.ShouldContain("name: \"0041\"");
+    }
+
+    private string Csv(string name, string rows) => Save(name, rows.Replace('|', '\n'));
+
+    private int Plan(string orders, string vehicles, params string[] options) => Try(
+    [
+        "run", Csv("orders.csv", orders), "--vehicles", Csv("vans.csv", vehicles), "--streets", Map,
+        "--host", "sequential", "--effort", "0.01", .. options,
+    ]);
+}
