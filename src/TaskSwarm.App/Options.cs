@@ -84,6 +84,17 @@ internal static class Options
 
     public static Argument<string> FileArgument(string description) => new("FILE") { Description = description };
 
+    /// <summary>The values of an argument that takes any number of words, and so would take a mistyped option.
+    /// </summary>
+    /// <exception cref="UsageException">One is an unknown option.</exception>
+    public static string[] Words(ParseResult parsed, Argument<string[]> argument)
+    {
+        string[] words = parsed.GetRequiredValue(argument);
+        return Array.Find(words, static word => word.StartsWith("--", StringComparison.Ordinal)) is { } option
+            ? throw new UsageException($"{parsed.CommandResult.Command.Name}: unknown option \"{option}\"")
+            : words;
+    }
+
     public static Option<string?> Seed() => Text("--seed", "N", "Random seed (default: the scenario's)");
 
     public static Option<string?> Strategy() =>

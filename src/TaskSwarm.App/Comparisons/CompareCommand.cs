@@ -39,12 +39,7 @@ internal sealed class CompareCommand(Terminal terminal, ScenarioCatalog catalog)
     private int Compare(ParseResult parsed)
     {
         var session = new ComparisonSession(terminal, catalog, _common, parsed);
-        string[] subjects = parsed.GetRequiredValue(_subjects);
-        string? option = Array.Find(subjects, static word => word.StartsWith("--", StringComparison.Ordinal));
-        if (option is not null)
-        {
-            throw new UsageException($"compare: unknown option \"{option}\"");
-        }
+        string[] subjects = Options.Words(parsed, _subjects);
 
         string[] strategies = Names(parsed, _strategies);
         string[] initiators = Names(parsed, _initiators);

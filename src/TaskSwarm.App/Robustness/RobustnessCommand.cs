@@ -137,7 +137,7 @@ internal sealed class RobustnessCommand(Terminal terminal, ScenarioCatalog catal
             choices.Columns.FindAll(choice => !hasFit || PlanColumns.IsAddressed(choice.Key));
         choices.Columns.RemoveAll(columns.Contains);
         string[] settings = [.. _fit.Fitted(parsed, choices), .. parsed.GetValue(_set) ?? []];
-        PlanSource[] sources = [.. parsed.GetRequiredValue(_plans).Select(word => Find(parsed, word))];
+        PlanSource[] sources = [.. Options.Words(parsed, _plans).Select(word => Find(parsed, word))];
         PlanSource? usual = parsed.GetValue(_scenario) is { } named
             ? Find(parsed, named, isScenario: true)
             : Array.Find(sources, source => source.Scenario is not null);

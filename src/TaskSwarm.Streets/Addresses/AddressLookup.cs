@@ -68,8 +68,8 @@ internal sealed partial class AddressLookup(TableReading table, string map, stri
         MatchQuality worst = table.TablesOfImport[0].PlaceReaders.Any() ? MatchQuality.Exact : MatchQuality.Ambiguous;
         if (Find(text)?.Quality <= worst)
         {
-            values.Remove(column.Column.Key);
             Place(row, values, key, column, text);
+            values[column.Column.Key] = UsualColumns.PlaceIn(values, key);
         }
     }
 

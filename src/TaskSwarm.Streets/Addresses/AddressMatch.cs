@@ -21,7 +21,7 @@ internal enum MatchQuality
 internal sealed record AddressMatch(MatchQuality Quality, OsmPoint? At, string Address, string Remark)
 {
     public static AddressMatch Missing(string why, IEnumerable<string> candidates) =>
-        new(MatchQuality.NotFound, null, "", why + Listed("; it has ", " and ", candidates));
+        new(MatchQuality.NotFound, null, "", why + Listed("; it has ", ", ", candidates));
 
     public static AddressMatch Question(IEnumerable<string> candidates) =>
         new(MatchQuality.Ambiguous, null, "", Listed("it may be ", " or ", candidates));

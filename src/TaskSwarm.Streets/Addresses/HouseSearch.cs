@@ -209,7 +209,7 @@ internal sealed class HouseSearch(Gazetteer areas, TypedAddress typed, StreetRea
         Spellings.IdentityOf(typed.TextOf(reading.Name)) == Spellings.IdentityOf(site.Street.Name);
 
     private bool IsInOtherTown(Site site, Site other) => Metres(site, other) > ApartMetres
-        && (areas.TownOf(site.House) != areas.TownOf(other.House)
+        && ((areas.TownOf(site.House) is { } town && town != areas.TownOf(other.House))
             || (_areas is not [] && site.House.Postcode != other.House.Postcode && other.House.Postcode is not null));
 
     private void DoubtFor(Site chosen, IEnumerable<Site> others)

@@ -246,6 +246,32 @@ public sealed class RobustnessTests : CommandLineTest
     }
 
     [Fact]
+    public void Clocks_that_are_rounded_to_minutes_add_no_spread()
+    {
+        // Trips of two to four minutes vary by a tenth, and stays of three minutes by a fifth.
+        var random = new Random(1);
+        double Varied(double seconds, double spread) => seconds * (1 + (spread * ((2 * random.Next(2)) - 1)));
+        static string Clock(double seconds) => Invariant($"{TimeSpan.FromMinutes(Math.Round(seconds / 60)):hh\\:mm}");
+        List<string> rows = ["date,van,eta,ata,etd,atd"];
+        for (int van = 0; van < 200; van++)
+        {
+            double planned = 28_800;
+            double actual = planned;
+            for (int stop = 0; stop < 40; stop++)
+            {
+                double trip = 120 + (120 * random.NextDouble());
+                string arrivals = $"{Clock(planned += trip)},{Clock(actual += Varied(trip, 0.1))}";
+                rows.Add(Invariant($"d,v{van},{arrivals},{Clock(planned += 180)},{Clock(actual += Varied(180, 0.2))}"));
+            }
+        }
+
+        var fitted = new VariationFit(Write("stops.csv", string.Join('\n', rows)), new())
+            .Read().Select(set => set.TrimEnd('%').Split('=')).ToDictionary(set => set[0][10..], set => Number(set[1]));
+
+        new[] { fitted["travel"], fitted["service"] }.ShouldBe([10, 20], 1);
+    }
+
+    [Fact]
     public void Jams_that_two_areas_do_not_share_are_no_jams_of_the_day()
     {
         // Trips of ten minutes take 8 or 12, in all four combinations of the areas.
@@ -263,6 +289,7 @@ public sealed class RobustnessTests : CommandLineTest
 
     [Theory]
     [InlineData("--scenario", "robustness", "plan.csv")]
+    [InlineData("robustness: unknown option \"--force\"", "robustness", "day.yaml", "--force")]
     [InlineData("expected a share from 50% to 99.9%", "run", "day.yaml", "--on-time", "100%")]
     [InlineData("--column actual_arrival=COLUMN", "robustness", "day.yaml", "--fit", "plan.csv")]
     public void A_wrong_command_gets_its_remedy(string remedy, params string[] words)

@@ -110,7 +110,7 @@ public sealed class AddressTableTests : StreetTest
             ["phone=0043 1", "status (note)=done", "tour (note)='=1+1", "driver=<Kim>", "phone (vehicle)=7"]);
         Export("day.html").ShouldMatch("driver: &lt;Kim&gt;(.|\n)*phone: 0043 1");
         Plan(Orders, Vans, "--from-plan", PathOf("routes.csv"), "--now", "07:00").ShouldBe(ExitCode.Done, Said);
-        Said.ShouldContain("2 of 2 orders taken over");
+        Said.ShouldContain("2 more taken over");
     }
 
     [Theory]

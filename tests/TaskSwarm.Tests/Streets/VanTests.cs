@@ -88,6 +88,7 @@ public sealed class VanTests : StreetTest
         Run(Day);
         _out.ToString().ShouldContain("van takes the ferry Otter (2 min)");
 
+        _out.GetStringBuilder().Clear();
         Run(Day, "--set", "travel.speeds={ferry: 0km/h}");
         _out.ToString().ShouldNotContain("takes the ferry");
     }
