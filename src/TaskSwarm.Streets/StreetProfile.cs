@@ -51,13 +51,14 @@ internal sealed record StreetProfile(string Name, double TopSpeed, int TurnSecon
         string[] heavy = ["hgv", "goods", .. Car.Modes];
         return name switch
         {
-            "car" => Car with { Size = size, Modes = size.IsHeavy ? heavy : Car.Modes },
-            "van" => new("van", Car.TopSpeed, 30, size.IsHeavy ? heavy : heavy[1..])
+            "car" or "pkw" => Car with { Size = size, Modes = size.IsHeavy ? heavy : Car.Modes },
+            "van" or "transporter" => new("van", Car.TopSpeed, 30, size.IsHeavy ? heavy : heavy[1..])
             {
                 Size = size.Or(VehicleSize.Van),
             },
-            "lorry" or "truck" or "hgv" => new("lorry", 80, 60, heavy) { Size = size.Or(VehicleSize.Lorry) },
-            "bicycle" or "bike" => new("bicycle", 15, 0, "bicycle", "vehicle"),
+            "lorry" or "truck" or "hgv" or "lkw" =>
+                new("lorry", 80, 60, heavy) { Size = size.Or(VehicleSize.Lorry) },
+            "bicycle" or "bike" or "fahrrad" => new("bicycle", 15, 0, "bicycle", "vehicle"),
             "foot" => new("foot", 5, 0, "foot"),
             _ => null,
         };

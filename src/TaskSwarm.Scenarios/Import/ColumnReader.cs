@@ -79,7 +79,7 @@ public sealed partial class ColumnReader(TableReading table, int place, TableCol
         && (table.Titles[place].Match(column, []) is null || Cells.Any(cell => cell.Length > 1));
 
     private double Median => _median ??=
-        Cells.Select(NumberOf).OfType<double>().Where(x => x != 0).Order().ToArray() is [_, ..] all
+        Cells.Select(AsRead).OfType<double>().Where(x => x != 0).Order().ToArray() is [_, ..] all
             ? all[(all.Length - 1) / 2]
             : 0;
 
@@ -171,9 +171,13 @@ public sealed partial class ColumnReader(TableReading table, int place, TableCol
         _expected = null;
         _answers = [];
         JsonNode? value = Peek(row);
-        if (value is null && _answers.Length > 0)
+        string answers = _answers is [] ? "" : "say " + string.Join(" or ", _answers);
+        if (value is null && answers != "" && column.NeverAsks && IsGuessed)
         {
-            string answers = "say " + string.Join(" or ", _answers);
+            Warn(row, $"is ignored; expected {_expected}", answers);
+        }
+        else if (value is null && answers != "")
+        {
             Refuse(row, _expected!, column.IsRequired ? answers : $"{answers}; {LeaveOut}");
             _errors = MaxErrors;
         }
@@ -254,6 +258,10 @@ public sealed partial class ColumnReader(TableReading table, int place, TableCol
             Warn(row, "is read as minutes", $"{With("s")} reads seconds");
         }
     }
+
+    /// <summary>The number in a cell without a unit; an amount may have separators of thousands.</summary>
+    private double? AsRead(string cell) =>
+        (column.Form == CellForm.Number ? Habits.Number(cell, isWhole: false) : null) ?? NumberOf(cell);
 
     private bool? Either(int form)
     {

@@ -100,6 +100,10 @@ public sealed partial record TableColumn(string Key, CellForm Form, params strin
     /// <summary>What a word that its notation does not know is taken for, with a note; null to refuse it.</summary>
     public string? Otherwise { get; init; }
 
+    /// <summary>Whether a cell that would be a question is ignored with a warning, unless the user has chosen the
+    /// column. That suits a meaning which is newer than some tables with its title.</summary>
+    public bool NeverAsks { get; init; }
+
     /// <summary>The note for a table in which a row has no value for it.</summary>
     public string? IfMissing { get; init; }
 

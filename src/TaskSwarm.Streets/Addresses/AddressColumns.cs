@@ -7,6 +7,8 @@ internal static class AddressColumns
 {
     public const string Street = IAddressLookup.Address;
     public const string Number = IAddressLookup.HouseNumber;
+    public const string Suffix = "house_suffix";
+    public const string SecondLine = "address_2";
     public const string Postcode = "postcode";
     public const string Town = "city";
 
@@ -33,6 +35,9 @@ internal static class AddressColumns
                 + "straße_nr strasse_nr straße_hausnummer strasse_hausnummer osoite katuosoite katu rue adres straat"),
             Column(Number, "house_number house_no house_nr street_number street_no building_number hausnummer haus_nr "
                 + "hnr huisnummer"),
+            Column(Suffix, "house_suffix house_number_suffix number_suffix house_letter zusatz hausnummerzusatz "
+                + "hausnr_zusatz toevoeging huisletter"),
+            Column(SecondLine, "address_2 address_line_2 street_2 adresszusatz"),
             Column(Postcode, "postcode", "postal_code", "zip", "plz", "zip_code postleitzahl postinumero code_postal"),
             Column(Town, "city", "town", "ort", "stadt", "plz_ort village municipality gemeinde kaupunki "
                 + "postitoimipaikka ville plaats"),
@@ -48,8 +53,15 @@ internal static class AddressColumns
     /// <summary>An address on one line, from its parts by their keys; empty if it has none.</summary>
     public static string Join(Func<string, string?> part)
     {
-        string street = $"{part(Street)} {part(Number)}".Trim();
-        return string.Join(", ", new[] { street, part(Postcode), part(Town) }.Where(text => text is not (null or "")))
-            .ReplaceLineEndings(", ");
+        string suffix = part(Suffix) switch
+        {
+            null or "" => "",
+            [>= '0' and <= '9', ..] digits => "-" + digits,
+            { Length: <= 3 } letters => " " + letters,
+            var remark => ", " + remark,
+        };
+        string street = $"{part(Street)} {part(Number)}".Trim() + suffix;
+        string?[] parts = [street, part(SecondLine), part(Postcode), part(Town)];
+        return string.Join(", ", parts.Where(text => text is not (null or ""))).ReplaceLineEndings(", ");
     }
 }

@@ -16,7 +16,7 @@ internal readonly partial record struct HouseNumber(int Value, string Rest)
            where number.Success && (part.Index == 0 || number.Length == part.Item.Length)
            select new HouseNumber(
                int.Parse(number.Groups[1].Value, CultureInfo.InvariantCulture),
-               number.Groups[2].Value.Replace(" ", "", StringComparison.Ordinal).Replace('–', '-').ToLowerInvariant()),
+               Plain(number.Groups[2].Value)),
     ];
 
     /// <summary>Whether it is a range with another number on its side of the street, as 12-16 is with 14.</summary>
@@ -34,8 +34,16 @@ internal readonly partial record struct HouseNumber(int Value, string Rest)
 
     public override string ToString() => Value.ToString(CultureInfo.InvariantCulture) + Rest;
 
+    /// <summary>Equal for <c>10/A</c> and <c>10a</c>, and for both ways to write a half.</summary>
+    private static string Plain(string rest)
+    {
+        string plain = rest.Replace(" 1/2", "½", StringComparison.Ordinal).Replace(" ", "", StringComparison.Ordinal)
+            .Replace('–', '-').ToLowerInvariant();
+        return plain is ['/' or '-', >= 'a' and <= 'z', ..] ? plain[1..] : plain;
+    }
+
     [GeneratedRegex(
-        @"\A([0-9]{1,5})(?![0-9])((?: ?(?:bis|ter|[a-z])(?!\p{L}))?(?: ?[-–/] ?[0-9]+[a-z]?)?)",
+        @"\A([0-9]{1,5})(?![0-9])((?: 1/2\b| ?½| ?[-/]? ?(?:bis|ter|[a-z])(?!\p{L}))?(?: ?[-–/] ?[0-9]+[a-z]?)?)",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex Form();
 }

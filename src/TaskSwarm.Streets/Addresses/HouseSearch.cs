@@ -24,10 +24,6 @@ internal sealed class HouseSearch(Gazetteer areas, TypedAddress typed, StreetRea
     /// <summary>Shorter words and numbers are no towns or postcodes.</summary>
     private const int LeastAreaLength = 3;
 
-    /// <summary>Words for a part of a house.</summary>
-    private static readonly string[] Indoors =
-        "apt apartment flat floor unit suite room top stock etage wohnung stiege krs kerros".Split(' ');
-
     private readonly List<string> _doubts = [];
     private readonly List<Phrase> _understood = [reading.Name];
 
@@ -78,8 +74,15 @@ internal sealed class HouseSearch(Gazetteer areas, TypedAddress typed, StreetRea
     {
         _understood.AddRange(reading.Number is null ? [] : [reading.Number]);
         List<(Phrase, string[])> found = [];
+
+        // A company before the address may have a town in its name.
+        bool IsInCompany(Phrase words) => words.Last < reading.Name.First && typed.IsPlain(words) && typed.GoesOn(words)
+            && !typed.AreTogether(words.Last, reading.Name.First);
         Phrase[] phrases =
-            [.. typed.Phrases.Where(p => p.Key.Length >= LeastAreaLength).OrderByDescending(p => p.Key.Length)];
+        [
+            .. typed.Phrases.Where(phrase => phrase.Key.Length >= LeastAreaLength && !IsInCompany(phrase))
+                .OrderByDescending(phrase => phrase.Key.Length),
+        ];
         void Take(Func<Phrase, string[]> find)
         {
             foreach (Phrase phrase in phrases.Where(phrase => !_understood.Exists(phrase.Overlaps)))
@@ -113,7 +116,8 @@ internal sealed class HouseSearch(Gazetteer areas, TypedAddress typed, StreetRea
 
     private int FitOf(Site site) => _areas.Sum(area => (int)MembershipOf(site, area));
 
-    /// <summary>Those with the number; else with a range that covers it; else with another letter after it.</summary>
+    /// <summary>Those with the number; else with a range that covers it; else with another letter after it; else with
+    /// it after a slash, as Czech houses have.</summary>
     private Site[] HousesAmong(Site[] sites)
     {
         if (_number is not { } number)
@@ -127,6 +131,7 @@ internal sealed class HouseSearch(Gazetteer areas, TypedAddress typed, StreetRea
             var all when all.Any(own => own.Covers(number)) => 1,
             var all when all.Contains(number with { Rest = "" }) => 3,
             var all when all.Any(own => own.Value == number.Value || own.Covers(number with { Rest = "" })) => 4,
+            var all when all.Any(own => own.Rest == $"/{number}") => 5,
             _ => int.MaxValue,
         };
 
@@ -273,11 +278,16 @@ internal sealed class HouseSearch(Gazetteer areas, TypedAddress typed, StreetRea
         }
 
         // A company before the address or a country after its town does no harm.
-        bool IsStrange(Phrase word) => word.First == word.Last && !_understood.Exists(word.Overlaps)
-            && !Indoors.Contains(word.Key) && (IsPartOfName(word) || (_areas is [] && MayBeArea(word, site)));
-        if (typed.Phrases.Where(IsStrange).Select(typed.TextOf).ToArray() is [_, ..] words)
+        Phrase[] unknown = Array.FindAll(typed.Phrases, p => p.First == p.Last && !_understood.Exists(p.Overlaps));
+        Phrase[] elsewhere = Array.FindAll(unknown, word => _areas is [] && MayBeArea(word, site));
+        if (site.House.Postcode is not null && elsewhere.Any(IsPostcode) && elsewhere.Any(typed.IsPlain))
         {
-            _doubts.Add($"'{string.Join(' ', words)}' is not understood");
+            return AddressMatch.Missing($"the map has no {TextOf(elsewhere)}", Labels([site]));
+        }
+
+        if (Array.FindAll(unknown, word => IsBesideStreet(word) || elsewhere.Contains(word)) is [_, ..] strange)
+        {
+            _doubts.Add($"'{TextOf(strange)}' is not understood");
         }
 
         HouseNumber? number = site.House.Numbers.Select(own => (HouseNumber?)own).MaxBy(own => own == _number);
@@ -286,8 +296,24 @@ internal sealed class HouseSearch(Gazetteer areas, TypedAddress typed, StreetRea
             string.Join("; ", _doubts.Distinct()));
     }
 
-    private bool IsPartOfName(Phrase word) => typed.IsPlain(word) && typed.AreTogether(word.First, reading.Name.First)
-        && (word.First == reading.Name.Last + 1 || word.First == reading.Name.First - 1);
+    private static bool IsPostcode(Phrase word) => word.Key.Count(char.IsAsciiDigit) >= TypedAddress.PostcodeDigits;
+
+    private string TextOf(Phrase[] words) => string.Join(' ', words.Select(typed.TextOf));
+
+    /// <summary>Whether a word may belong to the street's name, or a number to that of the house. A number after a
+    /// letter is a flat, as in <c>12 B 9</c>.</summary>
+    private bool IsBesideStreet(Phrase word)
+    {
+        bool Touches(Phrase? other) => other is not null && typed.AreTogether(word.First, other.First)
+            && (word.First == other.Last + 1 || word.First == other.First - 1);
+        if (typed.IsPlain(word))
+        {
+            return Touches(reading.Name);
+        }
+
+        bool isFlat = _number?.Rest is [>= 'a' and <= 'z'] && word.First > reading.Number!.Last;
+        return !isFlat && !IsPostcode(word) && (Touches(reading.Name) || Touches(reading.Number));
+    }
 
     private bool MayBeArea(Phrase word, Site site) => word.First > reading.Name.Last
         && word.Key.Length >= LeastAreaLength && (areas.TownOf(site.House) ?? site.House.Postcode) is not null;

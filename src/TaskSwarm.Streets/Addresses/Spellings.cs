@@ -11,7 +11,7 @@ internal static class Spellings
     private const int LeastWithTypo = 5;
 
     /// <summary>A name with many words that can be abbreviated gets only so many spellings.</summary>
-    private const int MaxSpellings = 24;
+    private const int MaxSpellings = 100;
 
     /// <summary>Whole words in English, French, Spanish, Italian, German and Finnish, and their abbreviations.
     /// </summary>
@@ -21,7 +21,13 @@ internal static class Spellings
         + "north n, south s, east e, west w, northeast ne, northwest nw, southeast se, southwest sw, mount mt, "
         + "saint st, sainte ste, rue r, route rte, chemin ch chem, impasse imp, allee all, avenida av avda, calle c, "
         + "plaza pl pza, via v, viale vle, piazza pza pzza, corso cso, sankt st, doktor dr, professor prof, "
-        + "burgermeister bgm, pohjoinen pohj, etelainen etel, itainen it, lantinen lant");
+        + "burgermeister bgm, burgemeester burg, general gal gen, eerste 1e, tweede 2e, derde 3e, first 1st, "
+        + "second 2nd, third 3rd, fourth 4th, fifth 5th, sixth 6th, seventh 7th, eighth 8th, ninth 9th, tenth 10th, "
+        + "pohjoinen pohj, etelainen etel, itainen it, lantinen lant");
+
+    /// <summary>After these, people leave out articles and first names, as in <c>Via Garibaldi</c>.</summary>
+    private static readonly string[] LeadingKinds =
+        "rue avenue boulevard place quai calle avenida paseo plaza carrer rua via viale piazza corso ulica".Split(' ');
 
     /// <summary>Endings in German, Dutch, Finnish and Swedish, and their abbreviations.</summary>
     private static readonly (string Word, string Short)[] Endings = Pairs(
@@ -84,9 +90,12 @@ internal static class Spellings
     private static string[] Abbreviated(string name)
     {
         string[] keys = [""];
-        foreach (string word in WordsOf(name))
+        string[] words = WordsOf(name);
+        foreach ((int index, string word) in words.Index())
         {
-            keys = [.. keys.SelectMany(_ => FormsOf(word), (key, form) => key + form).Take(MaxSpellings)];
+            bool mayLack = LeadingKinds.Contains(words[0]) && index > 0 && index < words.Length - 1;
+            string[] forms = [.. FormsOf(word).Concat(mayLack ? ["", word[..1]] : []).Distinct()];
+            keys = [.. forms.SelectMany(_ => keys, (form, key) => key + form).Take(MaxSpellings)];
         }
 
         return keys;

@@ -29,7 +29,7 @@ internal sealed partial class TypedAddress
             {
                 part++;
             }
-            else if (!word.Groups["sign"].Success)
+            else if (!word.Groups["noise"].Success)
             {
                 words.Add(new Word(word.Value, Spellings.KeyOf(word.Value), word.Index, part));
             }
@@ -65,20 +65,31 @@ internal sealed partial class TypedAddress
     public bool AreTogether(int one, int other) => _words[one].Part == _words[other].Part;
 
     /// <summary>The words of the house number that goes with a street; null if there is none. It follows the street or
-    /// leads it, if need be beyond a comma.</summary>
+    /// leads it, if need be beyond other words or a comma.</summary>
     public Phrase? NumberOf(Phrase street)
     {
         int after = street.Last + 1;
         int before = street.First - 1;
+        while (IsWordBeside(after, street.Last))
+        {
+            after++;
+        }
+
+        while (IsWordBeside(before, street.First))
+        {
+            before--;
+        }
+
         before -= IsLetterAfterNumber(before) ? 1 : 0;
-        (int At, bool IsTogether)[] choices =
-        [
-            .. new[] { after, before }.Where(at => at >= 0 && at < _words.Length && _words[at].IsNumber)
-                .Select(at => (at, AreTogether(at, at == after ? street.Last : street.First))),
-        ];
-        bool IsLong(int at) => _words[at].Text.TakeWhile(char.IsAsciiDigit).Count() >= PostcodeDigits;
-        int first = choices.Where(c => c.IsTogether || !IsLong(c.At)).OrderBy(c => (!c.IsTogether, IsLong(c.At)))
-            .Select(c => c.At).FirstOrDefault(-1);
+        int first = (
+            from choice in new[] { (At: after, End: street.Last), (At: before, End: street.First) }
+            where choice.At >= 0 && choice.At < _words.Length && _words[choice.At].IsNumber
+            let isNext = Math.Abs(choice.At - choice.End) == 1 || choice.At + 2 == street.First
+            let isTogether = AreTogether(choice.At, choice.End)
+            let isLong = _words[choice.At].Text.TakeWhile(char.IsAsciiDigit).Count() >= PostcodeDigits
+            where (isTogether && (isNext || !isLong)) || (isNext && !isLong)
+            orderby !isTogether, !isNext, isLong
+            select choice.At).FirstOrDefault(-1);
         if (first < 0)
         {
             return null;
@@ -91,14 +102,24 @@ internal sealed partial class TypedAddress
     private bool IsWordBeside(int at, int other) =>
         at >= 0 && at < _words.Length && !_words[at].IsNumber && AreTogether(at, other) && !IsLetterAfterNumber(at);
 
+    /// <summary>Not the first of several abbreviations, as in <c>1 a. d. Kirche</c>.</summary>
     private bool IsLetterAfterNumber(int at) => at > 0 && at < _words.Length
         && _words[at].Key is [>= 'a' and <= 'z'] or "bis" or "ter"
-        && _words[at - 1].Text.All(char.IsAsciiDigit) && AreTogether(at - 1, at);
+        && _words[at - 1].Text.All(char.IsAsciiDigit) && AreTogether(at - 1, at)
+        && !(_text.AsSpan(_words[at].Index) is [_, '.', ..] && at + 1 < _words.Length && AreTogether(at, at + 1));
 
-    [GeneratedRegex(
-        @"(?<comma>[,;\n|(])|(?<sign>\b(?:nr|no|n°)\.? ?(?=[0-9]))|[\p{L}\p{M}]+"
-        + @"|[0-9]+(?:(?:bis|ter|[a-z])(?!\p{L}))?(?: ?[-–/] ?[0-9]{1,3}[a-z]?(?![0-9\p{L}]))?",
-        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    /// <summary>A comma; what says nothing of the house, such as <c>Flat 2</c> or <c>3rd floor</c>; a word; a number.
+    /// </summary>
+    [GeneratedRegex("""
+        (?<comma>[,;\n|(])
+        | (?<noise>\b(?:nr|no|n\.?[°º]|num|n[uú]mero)\.?[ ]?(?=[0-9])
+            | \b(?:apt|apartment|flat|floor|unit|suite|ste|room|top|etage|wohnung|whg|stiege|as|bus|piso|postfach
+                |(?:p\.?[ ]?o\.?[ ]?)?box)\.?[ ]?\#?[0-9]+[a-z]?\b
+            | (?:[0-9]+(?:\.|st|nd|rd|th|e|er)|(?<=,[ ]?)[0-9]+)[ ]?(?:floor|og|etage|étage|stock|krs|kerros)\b)
+        | [\p{L}\p{M}]+
+        | [0-9]+(?:[ ]1/2\b|[ ]?½|(?:[ ]?[-/][ ]?)?(?:bis|ter|[a-z])(?![\p{L}]))?
+            (?:[ ]?[-–/][ ]?[0-9]{1,3}[a-z]?(?![0-9\p{L}]))?
+        """, RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.IgnorePatternWhitespace)]
     private static partial Regex Token();
 
     /// <summary>A word or number. Its part is the number of commas before it.</summary>

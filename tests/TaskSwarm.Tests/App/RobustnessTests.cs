@@ -250,7 +250,8 @@ public sealed class RobustnessTests : CommandLineTest
     {
         // Trips of two to four minutes vary by a tenth, and stays of three minutes by a fifth.
         var random = new Random(1);
-        double Varied(double seconds, double spread) => seconds * (1 + (spread * ((2 * random.Next(2)) - 1)));
+        double Varied(double time, double spread) =>
+            time * (1 + (spread * Math.Sqrt(12) * (random.NextDouble() - 0.5)));
         static string Clock(double seconds) => Invariant($"{TimeSpan.FromMinutes(Math.Round(seconds / 60)):hh\\:mm}");
         List<string> rows = ["date,van,eta,ata,etd,atd"];
         for (int van = 0; van < 200; van++)

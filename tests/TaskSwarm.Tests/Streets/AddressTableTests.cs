@@ -15,6 +15,8 @@ public sealed class AddressTableTests : StreetTest
     [InlineData("order,address|a,\"Hauptstraße 3, Ostdorf\"", 9.2)]
     [InlineData("order,street,house_number,city|a,Hauptstraße,3,Ostdorf|Total,,,", 9.2)]
     [InlineData("Kunde;Straße;Nr;PLZ|a;Hauptstr.;1;2222|b;Hauptstr.;1;2222", 9.1)]
+    [InlineData("order,street,hausnr,zusatz|a,Mühlenstraße,12,a", 0.16)]
+    [InlineData("order,Address Line 1,Address Line 2|a,Flat 12,22 Mühlenstraße", 0.3)]
     [InlineData("order,address,lat,lon|a,Nowhere 1,0,10.0089832", 1.0)]
     [InlineData("order,address,lat,lon|a,Mühlenstraße 22,0,0|b,Mühlenstraße 22,,", 0.3)]
     [InlineData("order,pickup_address,delivery_address|a,Mühlenstraße 22,Mühlenstraße 12", 0.3)]
@@ -123,6 +125,14 @@ public sealed class AddressTableTests : StreetTest
 
         Said.ShouldContain(said);
         Said.ShouldContain("name: \"0041\"");
+    }
+
+    [Fact]
+    public void A_release_that_would_be_a_question_is_ignored_with_a_warning()
+    {
+        Plan("order,lat,lon,release|a,0,10.001,03/04/2026", Van).ShouldBe(ExitCode.Done, Said);
+
+        Said.ShouldMatch("warning: release, row 2: .* is ignored; .*release:day-first");
     }
 
     private string Csv(string name, string rows) => Save(name, rows.Replace('|', '\n'));

@@ -19,6 +19,12 @@ public sealed class AddressTests : StreetTest
     [InlineData("Mühlenstraße 12, Wesdorf", 120, 20)]
     [InlineData("Mühlenstraße 12 A", 160, 20)]
     [InlineData("Mühlenstraße 12a", 160, 20)]
+    [InlineData("Mühlenstraße nº 12 / A", 160, 20)]
+    [InlineData("Mühlenstraße 12 A 9", 160, 20)]
+    [InlineData("Mühlenstraße 12 a. d. Kirche, Westdorf", 120, 20)]
+    [InlineData("Ostdorf Bau GmbH, Flat 22, 12 Mühlenstraße", 120, 20)]
+    [InlineData("Via Garibaldi 10a", 4000, 20)]
+    [InlineData("V. G. Garibaldi, 10 A", 4000, 20)]
     [InlineData("Mühlenstraße 22", 300, 20)]
     [InlineData("Mühlenstraße 30", 420, 30)]
     [InlineData("Mühlenstraße 7", 600, -20)]
@@ -48,6 +54,12 @@ public sealed class AddressTests : StreetTest
     [InlineData("Mühlenstraße 12, Berlin", 120, 20, "'Berlin' is not understood")]
     [InlineData("Hauptstraße 3", 9200, 20, "the map also has Hauptstraße, Westdorf")]
     [InlineData("Hauptstraße 3, Westdorf", 100, 520, "no number 3, and this is the nearest")]
+    [InlineData("Flat 3, Feldweg", 500, 1000, "it has no number")]
+    [InlineData("Feldweg, 3. OG", 500, 1000, "it has no number")]
+    [InlineData("Mühlenstraße 12 2", 120, 20, "'2' is not understood")]
+    [InlineData("22 & 12 Mühlenstraße", 120, 20, "'22' is not understood")]
+    [InlineData("12 1/2 Mühlenstraße", 120, 20, "no number 12½")]
+    [InlineData("12 Alte Mühlenstraße", 120, 20, "'Alte' is not understood")]
     [InlineData("Bodaweg 3", 3000, 20, "the map also has Bödaweg")]
     public void A_guess_says_why_it_is_one(string text, double x, double y, string why)
     {
@@ -63,6 +75,7 @@ public sealed class AddressTests : StreetTest
     [InlineData("Hauptstraße 99", "it may be 'Hauptstraße 99, ")]
     [InlineData("Müllerstraße 12", "no such street; it has 'Mühlenstraße'")]
     [InlineData("Mühlenstraße 12, Ostdorf", "no such street in Ostdorf; it has 'Mühlenstraße 12, 1111 Westdorf'")]
+    [InlineData("Mühlenstraße 12, 10115 Berlin", "the map has no 10115 Berlin; it has 'Mühlenstraße 12, 1111")]
     [InlineData("1111 Westdorf", "no such street")]
     [InlineData(", ;", "no such street")]
     public void An_address_without_one_place_gets_candidates(string text, string remark)

@@ -22,6 +22,8 @@ public sealed class VanTests : StreetTest
     [InlineData("maxwidth=2.2", "width|van,2300", 5)]
     [InlineData("maxweight=2.8", "payload,weight|van,900,2700", 3)]
     [InlineData("maxweight=2.8", "gross_weight_t|van,3", 5)]
+    [InlineData("maxweight=2.8", "gvw,height|van,\"3,500\",2.1", 5)]
+    [InlineData("maxheight=2.2", "height|van,9", 3)]
     [InlineData("hgv=no", "gvw|van,3.5", 3)]
     [InlineData("hgv=no", "gvw|van,7.5", 5)]
     public void Each_vehicle_obeys_the_limits_for_its_own_size(string bridge, string sizes, int km)

@@ -21,6 +21,8 @@ internal static class OrderTables
     private const string To = "to";
     private const string Window = "window";
     private const string Notes = "notes";
+    private const double MaxTonnes = 200;
+    private const double MaxMetres = 6;
 
     /// <summary>No vehicle drives so many kilometres, but many drive so many metres.</summary>
     private const double DoubtfulRange = 10_000;
@@ -53,7 +55,9 @@ internal static class OrderTables
     private static readonly string[] PickupDetails =
         ["pickup.window", "pickup.from", "pickup.to", "pickup.date", "pickup.address"];
 
-    private static readonly string[] Sizes = ["tonnes", "height", "width"];
+    /// <summary>The least and the most that a vehicle with a motor may measure.</summary>
+    private static readonly (string Key, double Least, double Most)[] Sizes =
+        [("tonnes", 0.05, MaxTonnes), ("height", 0.5, MaxMetres), ("width", 0.5, MaxMetres)];
 
     /// <summary>The keys of loads and capacities.</summary>
     public static string[] Loads { get; } = ["kg", "parcels", "m3", "pallets", "units"];
@@ -113,7 +117,7 @@ internal static class OrderTables
                 "trade?"),
             new("depot", CellForm.Text, "depot", "warehouse", "lager"),
             new(Release, CellForm.Clock, "release? release_time? released? released_at? release_at? known_at? "
-                + "known_from? freigabe? freigabezeit?"),
+                + "known_from? freigabe? freigabezeit?") { NeverAsks = true },
             new("customer", CellForm.Text, "customer", "customer_name", "recipient consignee", "kunde", "empfanger",
                 "name"),
             .. AddressColumns.OfDeliveries, .. AddressColumns.OfPickups,
@@ -183,8 +187,9 @@ internal static class OrderTables
                 + "gesamtgewicht? zul_gesamtgewicht? zulassiges_gesamtgewicht? zgg? vehicle_weight?",
                 "weight? mass? gewicht?") with
             {
-                BareUnit = median => median <= 200 ? "t" : "kg",
+                BareUnit = median => median <= MaxTonnes ? "t" : "kg",
                 IsOftenThousands = true,
+                NeverAsks = true,
             },
             Length("height", "height? vehicle_height? hohe? hoehe? fahrzeughohe?"),
             Length("width", "width? vehicle_width? breite? fahrzeugbreite?"),
@@ -222,10 +227,11 @@ internal static class OrderTables
     {
         BareUnit = median => median switch
         {
-            < 10 => "m",
-            < 1000 => "cm",
+            <= MaxMetres => "m",
+            < 100 * MaxMetres => "cm",
             _ => "mm",
         },
+        NeverAsks = true,
     };
 
     /// <summary>Minutes, unless most are less than one or more than a working day.</summary>
@@ -307,6 +313,7 @@ internal static class OrderTables
 
         WarnOfPickupWithoutPlace(table, row, values);
         WarnOfMidnightToMidnight(table, row, values);
+        DropOddSizes(table, row, values);
 
         // From 9 to 5 is as doubtful in two cells as in one.
         if ((string?)values[From] is [_, _, ':', ..] from && (string?)values[To] is [_, _, ':', ..] to
@@ -332,6 +339,20 @@ internal static class OrderTables
             table[key]!.Warn(
                 row, "is ignored: the order has no pickup place",
                 "add the columns pickup_lat and pickup_lon, or pickup_address and a map");
+        }
+    }
+
+    /// <summary>Such a number is in feet or inches, or measures something else.</summary>
+    private static void DropOddSizes(TableReading table, TableRow row, JsonObject values)
+    {
+        foreach ((string key, double least, double most) in Sizes)
+        {
+            if ((double?)values[key] is { } size && (size < least || size > most))
+            {
+                ColumnReader column = table[key]!;
+                column.Warn(row, "is ignored, since no vehicle is of that size", $"{column.With("UNIT")} says its unit");
+                values.Remove(key);
+            }
         }
     }
 
@@ -362,7 +383,7 @@ internal static class OrderTables
         var request = new JsonObject();
         Move(row, request, "name");
         AddLoad(row, request, "load");
-        Move(row, request, "priority", "requires", Notes);
+        Move(row, request, "priority", "requires");
         if ((string?)row[Release] is { } release)
         {
             // A time without a date is one of the order's own day.
@@ -376,11 +397,14 @@ internal static class OrderTables
             AddAddress(pickup, row, "pickup.", customer: null);
             request["pickup"] = pickup;
             request["delivery"] = site;
-            return request;
+        }
+        else
+        {
+            Move(row, request, "depot");
+            request[(string?)row["type"] == "pickup" ? "pickup" : "delivery"] = site;
         }
 
-        Move(row, request, "depot");
-        request[(string?)row["type"] == "pickup" ? "pickup" : "delivery"] = site;
+        Move(row, request, Notes);
         return request;
     }
 
@@ -460,8 +484,8 @@ internal static class OrderTables
         }
 
         Move(row, vehicle, "breaks", "skills", "profile", "maxStops", "maxDuty", "chargeTime", "turnaround");
-        Move(row, vehicle, "breakAfter", "maxDriving", "costPerKm", "costPerHour", "fixedCost", Notes);
-        Move(row, vehicle, [.. Sizes.Where(size => (double?)row[size] > 0)]);
+        Move(row, vehicle, "breakAfter", "maxDriving", "costPerKm", "costPerHour", "fixedCost");
+        Move(row, vehicle, "tonnes", "height", "width", Notes);
         return vehicle;
     }
 

@@ -107,6 +107,12 @@ internal sealed class OrdersImporter : ITableImporter
             notes.Add("no vehicle has a costPerKm: it is taken as 1 in the total cost; a column cost_per_km gives it");
         }
 
+        if (scenario.Head["travel"] is not null && vehicles.Count(v => v["profile"] is null) is > 0 and var cars)
+        {
+            notes.Add(Invariant($"{cars} of {vehicles.Count} vehicles have no profile, and drive as cars; ")
+                + "a column profile, or --column profile=COLUMN, makes them a van, lorry or bicycle");
+        }
+
         string speed = haveSpeeds ? "at their own speeds" : OrderTables.UsualSpeed;
         notes.Add(scenario.Head["travel"] is null ? OrderTables.AssumptionAt(speed)
             : "vehicles drive at the speeds of the streets; junctions and signals take no time");

@@ -124,6 +124,8 @@ internal sealed class PastRecorder(VehicleSpec van, int index)
         return van.Duty?.BreakAfter?.Drive(ref clock, State.Time, micros) > State.Time + micros;
     }
 
+    private bool IsOnTour => _steps is not ([] or [.., PastStep.TourEnd]);
+
     /// <summary>The breaks with windows that the driver has not had.</summary>
     public IEnumerable<DriverBreak> OpenBreaks() => (van.Duty?.Breaks ?? []).Where((_, number) => !HasHad(number));
 
@@ -131,14 +133,13 @@ internal sealed class PastRecorder(VehicleSpec van, int index)
     /// about their time; otherwise the driver has yet to take them.</summary>
     public void CountUnlistedBreaks(long now)
     {
-        bool isOnTour = _steps is not ([] or [.., PastStep.TourEnd]);
         foreach ((int number, DriverBreak rest) in (van.Duty?.Breaks ?? []).Index())
         {
             bool hasPaused = _pauses.Exists(pause => pause.Spare >= rest.DurationMicros - PauseTolerance
                 && pause.From <= rest.Window.Due + BreakTolerance && pause.Until >= rest.Window.Ready);
-            if (rest.Window.Due < now && (hasPaused || !isOnTour))
+            if (rest.Window.Due < now && (hasPaused || !IsOnTour))
             {
-                bool isResting = !isOnTour && !HasHad(number);
+                bool isResting = !IsOnTour && !HasHad(number);
                 _restsUntil = Math.Max(_restsUntil, isResting ? rest.EndFrom(State.Time) ?? 0 : 0);
                 CountAsHad(number);
             }
@@ -163,7 +164,7 @@ internal sealed class PastRecorder(VehicleSpec van, int index)
     public VehiclePast Close(long now)
     {
         RouteStart start = State;
-        if (_steps is [] or [.., PastStep.TourEnd])
+        if (!IsOnTour)
         {
             bool isInDepot = start.Place == van.Depot && !(HasLeft && van.IsOpenEnded);
             bool turnsAround = HasLeft && (isInDepot || van.HasOneTour);

@@ -65,9 +65,14 @@ internal sealed class PlanInput(ScenarioReading<LogisticsSections> scenario, Fle
         long? now = scenario.Sections.Planning.Micros + _section.Now?.Micros;
         for (int vehicle = 0; vehicle < routes.Length; vehicle++)
         {
-            routes[vehicle] = now is null
-                ? RouteOf(new Route(plan.Fleet[vehicle]), [.. stops[vehicle]])
-                : RestOfDay(vehicle, [.. stops[vehicle]], now.Value, pasts);
+            if (now is null)
+            {
+                routes[vehicle] = RouteOf(new Route(plan.Fleet[vehicle]), [.. stops[vehicle]]);
+                continue;
+            }
+
+            (VehiclePast done, routes[vehicle]) = DivideDay(vehicle, [.. stops[vehicle]], now.Value);
+            pasts.Add(done);
         }
 
         // The times of a vehicle that has set out are no longer those of the plan.
@@ -79,25 +84,22 @@ internal sealed class PlanInput(ScenarioReading<LogisticsSections> scenario, Fle
         return With(routes, known, times, past);
     }
 
-    /// <summary>The route of a vehicle after what it has done, which is added to a list. Loads aboard stay, and may be
-    /// late.</summary>
-    private Route RestOfDay(int vehicle, PlanStop[] stops, long now, List<VehiclePast> pasts)
+    /// <summary>What a vehicle has done, and its route from then on. Loads aboard stay, and may be late.</summary>
+    private (VehiclePast Past, Route Ahead) DivideDay(int vehicle, PlanStop[] stops, long now)
     {
         VehicleSpec van = plan.Fleet[vehicle];
         (VehiclePast past, PlanStop[] underWay, PlanStop[] later) =
-            new PastReader(van, vehicle, now, _warnings).Read(stops, PositionOf(vehicle));
+            new PastReader(van, vehicle, now, _warnings).Read(stops, Positions.ElementAtOrDefault(vehicle));
         var empty = new Route(van, past.Start, []);
         if (past.Start.InDepot)
         {
-            pasts.Add(past);
-            return RouteOf(empty, later);
+            return (past, RouteOf(empty, later));
         }
 
         // Nothing that is still to do happens before now, even where the driver is behind.
         Stop NotYet(Stop stop) => stop.Kind == StopKind.Reload ? stop : stop with { Site = stop.Site.NotBefore(now) };
         Stop[] ahead = [.. underWay.Select(stop => stop.On(empty)), ReloadOf(van), .. ToursOf(empty, later)];
         past = Unrounded(past, van, [.. ahead.Select(NotYet)]);
-        pasts.Add(past);
         var bidder = new VehicleBidder(van) { Aboard = past.Begun.Keys.ToHashSet() };
         bidder.Route.Reset(past.Start, ahead.Select(NotYet));
         Route route = WithLooseOrders(bidder.Route, later);
@@ -112,7 +114,7 @@ internal sealed class PlanInput(ScenarioReading<LogisticsSections> scenario, Fle
         }
 
         NotePlacements(whole, [.. late]);
-        return bidder.Route;
+        return (past, bidder.Route);
     }
 
     /// <summary>A sheet rounds to the second, which must not make a tour without slack late. If it would, the past ends
@@ -124,13 +126,12 @@ internal sealed class PlanInput(ScenarioReading<LogisticsSections> scenario, Fle
         return helps ? earlier : past;
     }
 
-    private Vec3? PositionOf(int vehicle)
-    {
-        var days = new WorkingDays(scenario);
-        return (scenario.Sections.Vehicles ?? [])
-            .SelectMany(group => Enumerable.Repeat(group.Position, group.Count * group.ShiftsOn(days)))
-            .ElementAtOrDefault(vehicle);
-    }
+    /// <summary>Where the scenario says that each vehicle is now.</summary>
+    private Vec3?[] Positions => field ??=
+    [
+        .. (scenario.Sections.Vehicles ?? []).SelectMany(
+            group => Enumerable.Repeat(group.Position, group.Count * group.ShiftsOn(new WorkingDays(scenario)))),
+    ];
 
     private void Report(PlanStop[] known, Route[] routes, PlannedTimes? times, DaySoFar? past)
     {

@@ -211,7 +211,7 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
         new FleetPrices(plan, Past));
 
     public RunPlot Plot(IReadOnlyList<string> agentNames) =>
-        new LogisticsPicture(plan.Fleet, _logs, _failures).Draw(name);
+        new LogisticsPicture(plan.Fleet, plan.Requests, _logs, _failures).Draw(name);
 
     public IEnumerable<GanttBar> Activities() => _logs.SelectMany((log, vehicle) => log.Spans.Select(
         s => new GanttBar(FleetDirectory.Vehicle(vehicle).Index, s.From, s.To, s.What)));
@@ -283,7 +283,7 @@ internal sealed class VehicleLog(VehicleSpec vehicle)
     /// <summary>Its activities with start and end, for the Gantt chart.</summary>
     public List<(double From, double To, string What)> Spans { get; } = [];
 
-    public List<(Vec3 At, StopKind Kind)> Stops { get; } = [];
+    public List<(Vec3 At, StopKind Kind, int Request)> Stops { get; } = [];
 
     public long Millimetres { get; private set; }
 
@@ -374,7 +374,7 @@ internal sealed class VehicleLog(VehicleSpec vehicle)
             Tours[^1].Nodes.Add(stop.Node);
         }
 
-        Stops.Add((stop.At, stop.Kind));
+        Stops.Add((stop.At, stop.Kind, stop.Request));
         Vec3? before = _door;
         _door = Stops[^1] == (vehicle.Depot, StopKind.Pickup) ? null : stop.At;
         _atSameDoor += _door is not null && _door == before && vehicle.Duty is not { CountsTasks: true } ? 1 : 0;
@@ -405,12 +405,17 @@ internal sealed class VehicleLog(VehicleSpec vehicle)
 
 /// <summary>The plot of a run: routes on the map, and a Gantt chart of the vehicles.</summary>
 internal sealed class LogisticsPicture(
-    IReadOnlyList<VehicleSpec> fleet, VehicleLog[] logs, List<(double Seconds, int Vehicle)> failures)
+    IReadOnlyList<VehicleSpec> fleet, IReadOnlyList<TransportRequest> requests, VehicleLog[] logs,
+    List<(double Seconds, int Vehicle)> failures)
 {
     private readonly int[] _used = [.. logs.Index().Where(log => log.Item.Tours.Count > 0).Select(log => log.Index)];
 
     public RunPlot Draw(string name) =>
         new(name, [Map() with { Ground = LogisticsScene.OnStreets(fleet, new()) }, Gantt()]);
+
+    /// <summary>A visit is a collection without a load.</summary>
+    private bool IsPickup(StopKind kind, int request) =>
+        kind == StopKind.Pickup || (kind == StopKind.Collection && requests[request].IsReturn);
 
     private MapPanel Map() => new(
         "Routes",
@@ -418,7 +423,7 @@ internal sealed class LogisticsPicture(
         [
             .. LogisticsScene.DepotsOf(fleet),
             .. _used.SelectMany(v => logs[v].Stops).Select(s => new Mark(
-                "", s.At, s.Kind is StopKind.Pickup or StopKind.Collection ? MarkKind.Pickup : MarkKind.Delivery)),
+                "", s.At, IsPickup(s.Kind, s.Request) ? MarkKind.Pickup : MarkKind.Delivery)),
             .. failures.Select(f => new Mark(Breakdown(f.Vehicle), PlaceAt(f.Seconds, f.Vehicle), MarkKind.Failure)),
         ]);
 

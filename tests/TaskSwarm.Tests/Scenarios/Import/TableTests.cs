@@ -106,8 +106,8 @@ public sealed class TableTests : IDisposable
 
         ScenarioResult loaded = Load("own.csv, columns: { name: who }");
 
-        RequestsOf(loaded).ShouldBe(Order);
-        loaded.Notes.ShouldContain("own.csv: left out the columns remark");
+        loaded.Document.ShouldContain(Order[..^1] + ""","notes":["remark: ring twice"]}""");
+        loaded.Notes.ShouldContain("own.csv: left out the columns remark; route sheets show them as text");
     }
 
     [Theory]

@@ -76,7 +76,7 @@ public sealed partial class TableHabitTests : DispatcherTest
     }
 
     private static string Lists(ImportResult read) => Seconds().Replace(
-        read.Scenario!.Split("depots:\n")[1],
+        Notes().Replace(read.Scenario!.Split("depots:\n")[1], ""),
         time => Invariant($"{TimeText.Parse(time.Value)!.Value.Micros / 60e6}min"));
 
     private static string Scenario(Item[] orders, Item[] vans) => string.Concat(
@@ -196,4 +196,8 @@ public sealed partial class TableHabitTests : DispatcherTest
     private static partial Regex OfferOfDecimalComma();
 
     private sealed record Item(double Lat, double Lon, double Kg, int Minutes, TimeOnly From, TimeOnly To);
+
+    /// <summary>The columns without a meaning differ from table to table.</summary>
+    [GeneratedRegex(@", notes: \[.*\](?= }$)", RegexOptions.Multiline)]
+    private static partial Regex Notes();
 }

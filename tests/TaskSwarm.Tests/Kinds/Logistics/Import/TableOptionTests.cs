@@ -216,7 +216,7 @@ public sealed partial class TableOptionTests : DispatcherTest
               lon     lon (deg): 11.5
               weight  kg (g): 0.5 kg
               type    type: pickup (1 without)
-            orders.csv: left out the columns remark
+            orders.csv: left out the columns remark; route sheets show them as text
             orders.csv: skipped row 2: units
             orders.csv: skipped row 5: a total
             orders.csv: skipped row 6: a footer

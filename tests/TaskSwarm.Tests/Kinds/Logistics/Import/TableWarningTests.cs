@@ -91,7 +91,7 @@ public sealed class TableWarningTests : DispatcherTest
     [InlineData(Order, "is_available", "0", "name: van", "although is_available says '0'; to leave them out, delete")]
     [InlineData(Order, "OutOfService", "yes", "name: van", "rows count although OutOfService says 'yes'")]
     [InlineData(Order, "status", "In repair", "name: van", "rows count although status says 'In repair'")]
-    [InlineData(Order, "profile", "car", "profile: car", "the profile car changes nothing without streets")]
+    [InlineData(Order, "profile", "bike", "profile: bike", "the profile bike changes nothing without streets")]
     [InlineData(Order, "shift_start,shift_end", "00:00,00:00", "00:00-24:00", "'00:00' is read as all day")]
     [InlineData(Order, "shift", "00:00 - 00:00", "name: van", "'00:00 - 00:00' is read as all day")]
     [InlineData(Order, "break_start", "12:00", "name: van", "'12:00' is ignored: a break needs both of its ends")]
