@@ -15,6 +15,8 @@ internal sealed partial class DeliveryHours
     private static readonly string[] Days = ["Su", "Mo", "Tu", "We", "Th", "Fr", "Sa"];
 
     private readonly BitArray _isOpen = new(Week * DayMinutes);
+    private readonly List<string> _conditions = [];
+    private bool _saysWhenClosed;
 
     /// <summary>The hours of a closed street; null if the tag opens it at no time that is understood.</summary>
     public static DeliveryHours? WhenOpened(string tag) => Of(tag, "yes", "delivery", "destination", "permissive");
@@ -24,6 +26,7 @@ internal sealed partial class DeliveryHours
     {
         DeliveryHours? hours = Of(tag, "no", "private");
         hours?._isOpen.Not();
+        hours?._saysWhenClosed = true;
         return hours;
     }
 
@@ -46,6 +49,9 @@ internal sealed partial class DeliveryHours
         }
     }
 
+    /// <summary>Such as <c>open Mo-Fr 06:00-11:00</c>.</summary>
+    public override string ToString() => $"{(_saysWhenClosed ? "closed" : "open")} {string.Join("; ", _conditions)}";
+
     private static DeliveryHours? Of(string tag, params string[] values)
     {
         var hours = new DeliveryHours();
@@ -58,6 +64,7 @@ internal sealed partial class DeliveryHours
                 continue;
             }
 
+            hours._conditions.Add(condition.Trim());
             foreach (Match times in Times().Matches(condition).Where(times => times.Length > 0))
             {
                 hours.Add(times);

@@ -133,8 +133,8 @@ internal sealed class StreetStops
 
         string why = nearest switch
         {
-            not null when _network.Profile.Size != default => "its street is an island for a vehicle of that size, with "
-                + "no way there and back; check its limits, move the place, or take a larger extract",
+            not null when _network.Profile.Size != default => "its street is an island for a vehicle of that size, "
+                + "with no way there and back; check its limits, move the place, or take a larger extract",
             not null => "its street is an island, with no way there and back; move the place, or take a larger extract",
             null when _network.Map.Covers(place) => "it is over 1 km from any street; correct the place",
             null => "it is outside the extract; correct the place, or take a larger extract",

@@ -189,21 +189,21 @@ public sealed partial class TableReading
         return values;
     }
 
-    /// <summary>Lets rows do without degrees. If all do, a number right after the street is that of the house.
-    /// </summary>
+    /// <summary>Lets rows do without degrees. A number right after the street is that of the house, unless it has
+    /// another meaning in a table with degrees.</summary>
     private void MakePlacesOptional()
     {
         _readers = _readers.ConvertAll(reader => IsPlace(reader.Column) ? reader.AsOptional() : reader);
         int next = this[IAddressLookup.Address]!.Place + 1;
-        if (_readers.Exists(reader => IsPlace(reader.Column)) || this[IAddressLookup.HouseNumber] is not null
-            || IsChosen(IAddressLookup.HouseNumber) || next == Titles.Length
-            || !BareNumber().IsMatch(Table.Names[next])
-            || _readers.Exists(reader => reader.Place == next && IsChosen(reader.Column.Key)))
+        ColumnReader? former = _readers.Find(reader => reader.Place == next);
+        bool isTaken = former is not null
+            && (IsChosen(former.Column.Key) || _readers.Exists(reader => IsPlace(reader.Column)));
+        if (isTaken || this[IAddressLookup.HouseNumber] is not null || IsChosen(IAddressLookup.HouseNumber)
+            || next == Titles.Length || !BareNumber().IsMatch(Table.Names[next]))
         {
             return;
         }
 
-        ColumnReader? former = _readers.Find(reader => reader.Place == next);
         _readers.RemoveAll(reader => reader == former);
         _readers.Add(new ColumnReader(this, next, Layout.ColumnOf(IAddressLookup.HouseNumber)!, []));
         foreach (Likeness likeness in Enum.GetValues<Likeness>())

@@ -15,7 +15,8 @@ internal static class AddressColumns
     public static TableColumn[] OfDeliveries { get; } =
         Of("", "delivery_", "shipping_", "ship_to_", "dropoff_", "", "to_", "drop_", "destination_", "liefer_");
 
-    public static TableColumn[] OfPickups { get; } = Of("pickup.", "pickup_", "from_", "abhol_", "collection_");
+    public static TableColumn[] OfPickups { get; } =
+        Of("pickup.", "pickup_", "from_", "abhol_", "abholung_", "collection_", "origin_");
 
     /// <summary>The columns of one address.</summary>
     /// <param name="key">What stands before their keys, such as <c>pickup.</c>.</param>

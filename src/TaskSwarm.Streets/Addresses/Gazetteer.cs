@@ -27,8 +27,8 @@ internal sealed class Gazetteer
     /// <summary>So many houses show where a postcode or a town lies.</summary>
     private const int Witnesses = 20;
 
-    private readonly Area[] _bordered;
-    private readonly Area[] _settlements;
+    private readonly Locality[] _bordered;
+    private readonly Locality[] _settlements;
     private readonly PointTree _middles;
     private readonly ILookup<string, House> _witnesses;
     private readonly Dictionary<string, string> _keys = [];
@@ -92,7 +92,7 @@ internal sealed class Gazetteer
     }
 
     /// <summary>The nearest first.</summary>
-    private IEnumerable<Area> SettlementsAround(House house, double metres) => _settlements is [] ? []
+    private IEnumerable<Locality> SettlementsAround(House house, double metres) => _settlements is [] ? []
         : _middles.Nearest(OnPlane(house.At)).TakeWhile(middle => middle.Distance < metres)
             .Select(middle => _settlements[middle.Point]);
 
@@ -103,10 +103,10 @@ internal sealed class Gazetteer
             return known;
         }
 
-        Area[] around = Array.FindAll(_bordered, area => area.Contains(house.At));
-        Area? nearest = SettlementsAround(house, TownMetres).FirstOrDefault(area => area.IsTown);
-        IEnumerable<Area> near =
-            SettlementsAround(house, DistrictMetres).Where(area => !area.IsTown).Append(nearest).OfType<Area>();
+        Locality[] around = Array.FindAll(_bordered, area => area.Contains(house.At));
+        Locality? nearest = SettlementsAround(house, TownMetres).FirstOrDefault(area => area.IsTown);
+        IEnumerable<Locality> near =
+            SettlementsAround(house, DistrictMetres).Where(area => !area.IsTown).Append(nearest).OfType<Locality>();
         Dictionary<string, Membership> memberships = [];
         foreach (string name in near.SelectMany(area => area.Names))
         {

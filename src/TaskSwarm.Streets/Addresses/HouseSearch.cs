@@ -280,7 +280,8 @@ internal sealed class HouseSearch(Gazetteer areas, TypedAddress typed, StreetRea
         // A company before the address or a country after its town does no harm.
         Phrase[] unknown = Array.FindAll(typed.Phrases, p => p.First == p.Last && !_understood.Exists(p.Overlaps));
         Phrase[] elsewhere = Array.FindAll(unknown, word => _areas is [] && MayBeArea(word, site));
-        if (site.House.Postcode is not null && elsewhere.Any(IsPostcode) && elsewhere.Any(typed.IsPlain))
+        if ((site.House.Postcode ?? site.House.Town) is not null
+            && elsewhere.Any(IsPostcode) && elsewhere.Any(typed.IsPlain))
         {
             return AddressMatch.Missing($"the map has no {TextOf(elsewhere)}", Labels([site]));
         }

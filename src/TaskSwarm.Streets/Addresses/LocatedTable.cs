@@ -22,6 +22,13 @@ internal sealed class LocatedTable
     {
         _table = table;
         _titles = [.. table.Table.Names];
+
+        // Beside degrees, a bare "No" would be the number of the order.
+        if (table[AddressColumns.Number] is { } number && table.Titles[number.Place].Match(number.Column, []) is null)
+        {
+            _titles[number.Place] = AddressColumns.Number;
+        }
+
         OtherRows.Take(table, [table[AddressColumns.Street]!]);
         _rows = [.. table.Rows.Select(row => (row, new Dictionary<int, string>()))];
         foreach (string key in new[] { "", Pickup }.Where(key => table[key + AddressColumns.Street] is not null))
@@ -83,15 +90,17 @@ internal sealed class LocatedTable
         int[] columns = [.. ((string[])["lat", "lon", "match", "match_address", "match_remark"]).Select(ColumnFor)];
         foreach ((TableRow row, Dictionary<int, string> changed) in _rows)
         {
-            foreach ((int column, string cell) in columns.Zip(CellsOf(row, key, book)))
+            string formerMatch = row.Cells.ElementAtOrDefault(columns[^2]) ?? "";
+            foreach ((int column, string cell) in columns.Zip(CellsOf(row, key, book, formerMatch)))
             {
                 changed[column] = cell;
             }
         }
     }
 
-    /// <summary>Only the degrees for a row that has its own.</summary>
-    private string[] CellsOf(TableRow row, string key, AddressBook book)
+    /// <summary>Only the degrees for a row that has its own. Those of a former match go if the address has been
+    /// corrected since.</summary>
+    private string[] CellsOf(TableRow row, string key, AddressBook book, string formerMatch)
     {
         var own = new JsonObject();
         foreach (string part in (string[])["lat", "lon", "at"])
@@ -99,12 +108,13 @@ internal sealed class LocatedTable
             own[key + part] = _table[key + part]?.Peek(row);
         }
 
-        if (AddressLookup.HasPlace(own, key) && UsualColumns.PlaceIn(own, key) is { } place)
+        string text = AddressColumns.Join(part => _table[key + part]?.TextIn(row));
+        bool isCorrected = formerMatch != "" && book.Find(text).Address != formerMatch;
+        if (!isCorrected && AddressLookup.HasPlace(own, key) && UsualColumns.PlaceIn(own, key) is { } place)
         {
             return [Degrees((double?)place["lat"]), Degrees((double?)place["lon"])];
         }
 
-        string text = AddressColumns.Join(part => _table[key + part]?.TextIn(row));
         if (key == Pickup && text == "")
         {
             return [];

@@ -29,7 +29,7 @@ internal sealed class OsmAddresses
     public OsmAddresses(PbfFile file)
     {
         PbfRelation[] relations = file.Collect(PbfItems.Relations, block => block.Relations(
-            tags => tags[Number] is not null || Area.IsBoundary(tags) || tags["type"] == "associatedStreet"));
+            tags => tags[Number] is not null || Locality.IsBoundary(tags) || tags["type"] == "associatedStreet"));
         HashSet<long> members = [.. relations.SelectMany(r => r.Members).Where(m => m.IsWay).Select(m => m.Id)];
         _ways = file.Collect(PbfItems.Ways, block => block.Ways()
                 .Where(way => members.Contains(way.Id) || IsAddressed(way.Tags) || NameOfStreet(way.Tags) is not null)
@@ -45,7 +45,7 @@ internal sealed class OsmAddresses
                 _points[n] = at;
             }
 
-            if (tags[Number] is not null || Area.IsSettlement(tags))
+            if (tags[Number] is not null || Locality.IsSettlement(tags))
             {
                 tagged[id] = (at, Needed(tags));
             }
@@ -59,22 +59,23 @@ internal sealed class OsmAddresses
         Houses = [.. AllHouses(relations).OfType<House>()];
         Areas =
         [
-            .. _nodes.Values.Where(node => Area.IsSettlement(node.Tags)).Select(node => Area.At(node.Tags, node.At)),
-            .. relations.Where(relation => Area.IsBoundary(relation.Tags)).Select(BoundaryOf).OfType<Area>(),
+            .. _nodes.Values.Where(node => Locality.IsSettlement(node.Tags))
+                .Select(node => Locality.At(node.Tags, node.At)),
+            .. relations.Where(relation => Locality.IsBoundary(relation.Tags)).Select(BoundaryOf).OfType<Locality>(),
         ];
         OtherNames =
         [
             .. (from way in _ways.Values
                 let name = NameOfStreet(way.Tags)
                 where name is not null
-                from other in Area.NamesIn(way.Tags).Skip(1)
+                from other in Locality.NamesIn(way.Tags).Skip(1)
                 select (name, other)).Distinct(),
         ];
     }
 
     public House[] Houses { get; }
 
-    public Area[] Areas { get; }
+    public Locality[] Areas { get; }
 
     /// <summary>What streets are also called, as in another language.</summary>
     public (string Name, string Other)[] OtherNames { get; }
@@ -209,7 +210,7 @@ internal sealed class OsmAddresses
     }
 
     /// <summary>Null if the extract has only a part of its border.</summary>
-    private Area? BoundaryOf(PbfRelation relation)
+    private Locality? BoundaryOf(PbfRelation relation)
     {
         List<OsmPoint[]> border = [];
         foreach (long id in relation.Ways("outer").Concat(relation.Ways("inner")).Concat(relation.Ways("")))
@@ -224,6 +225,6 @@ internal sealed class OsmAddresses
             border.Add(line);
         }
 
-        return border.Exists(line => line.Length > 1) ? Area.Within(relation.Tags, [.. border]) : null;
+        return border.Exists(line => line.Length > 1) ? Locality.Within(relation.Tags, [.. border]) : null;
     }
 }

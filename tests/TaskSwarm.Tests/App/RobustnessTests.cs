@@ -51,6 +51,22 @@ public sealed class RobustnessTests : CommandLineTest
     }
 
     [Fact]
+    public void The_labels_of_risky_stops_that_lie_together_do_not_cover_each_other()
+    {
+        string neighbours = string.Join(';', Enumerable.Range(1, 3).Select(
+            k => Invariant($"requests[]={{name: b{k}, delivery: {{at: [70km, {k}m], window: [0h, 90min]}}}}")));
+
+        Drive($"variation.travelFactor=1.15;{neighbours}", "--days", "10", "--out", PathOf("risk.html"));
+
+        // All four are at one pixel, and their letters are 13 high.
+        double[] lines = [.. File.ReadLines(PathOf("risk.html"))
+            .Where(line => line.StartsWith("<text x=", StringComparison.Ordinal))
+            .Select(line => Number(line.Split('\'')[3])).Order()];
+        lines.Length.ShouldBe(4);
+        lines.Zip(lines.Skip(1), (above, below) => below - above).ShouldAllBe(gap => gap > 13);
+    }
+
+    [Fact]
     public void Overtime_and_the_range_for_the_customer_are_quantiles_of_the_sums()
     {
         JsonNode plan = Drive(Spreads, "--days", "2000");

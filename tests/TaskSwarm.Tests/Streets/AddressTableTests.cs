@@ -101,6 +101,33 @@ public sealed class AddressTableTests : StreetTest
     }
 
     [Fact]
+    public void A_located_table_keeps_its_house_numbers_and_a_corrected_address_is_located_anew()
+    {
+        string[] Locate(string rows)
+        {
+            string found = PathOf("found.csv");
+            Call(Shipped.Catalog, "locate", Csv("a.csv", rows), "--streets", Map, "--out", found, "--force")
+                .ShouldBe(ExitCode.Done);
+            return File.ReadAllLines(found);
+        }
+
+        string[] first = Locate("Straße;Nr;Ort|Hauptstr.;1;Westdorf");
+        string[] second = Locate($"{first[0]}|{first[1].Replace(";Westdorf;", ";Ostdorf;", StringComparison.Ordinal)}");
+
+        Plan(string.Join('|', second), Van).ShouldBe(ExitCode.Done, Said);
+        FirstLeg().ShouldBe(9.1, 0.002);
+        Sheet("address")[1].ShouldBe("Hauptstr. 1, Ostdorf");
+    }
+
+    [Fact]
+    public void A_weight_that_is_read_as_the_payload_says_how_to_make_it_the_gross_weight()
+    {
+        Plan("order,address|a,Mühlenstraße 12", "vehicle,lat,lon,tonnes|van,0,10,7.5").ShouldBe(ExitCode.Done, Said);
+
+        Said.ShouldContain("if it is the gross weight, say --column vehicles.tonnes=tonnes");
+    }
+
+    [Fact]
     public void The_sheet_carries_the_other_columns_as_text_and_comes_back_as_a_plan()
     {
         const string Orders = "order,address,phone,status,tour|a,Mühlenstraße 12,0043 1,done,=1+1|b,Mühlenstraße 22,,,";

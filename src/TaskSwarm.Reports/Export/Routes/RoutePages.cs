@@ -11,6 +11,8 @@ namespace TaskSwarm.Reports.Export.Routes;
 /// done.</summary>
 internal static class RoutePages
 {
+    private const string Notes = "Notes";
+
     private const string Head = """
         <style>
         body { font: 10pt/1.35 system-ui, sans-serif; margin: 1.5em; }
@@ -68,7 +70,7 @@ internal static class RoutePages
             ("Expect", false, r => RouteTable.Expected(r.Stop) is var (from, to) ? $"{Time(from)} – {Time(to)}" : ""),
         ];
         (string, bool, Func<RouteRow, string>)[] notes = rows.Any(r => r.OrderLabel?.Notes is not null)
-            ? [("Notes", false, r => NotesOf(r.OrderLabel))]
+            ? [(Notes, false, r => NotesOf(r.OrderLabel))]
             : [];
         string line = $"{sheet.Name}{date}: {Readable.Of(served, "stop")}, {way} km; {NotesOf(rows[0].Stop!.Label)}";
         return Page(vehicle, line.TrimEnd(';', ' '), rows,
@@ -88,8 +90,8 @@ internal static class RoutePages
         ]);
     }
 
-    private static string NotesOf(StopLabel? label) =>
-        string.Join("; ", (label?.Notes ?? []).Select(note => $"{note.Key}: {note.Value}"));
+    private static string NotesOf(StopLabel? label) => string.Join("; ", (label?.Notes ?? []).Select(
+        note => note.Key.Equals(Notes, StringComparison.OrdinalIgnoreCase) ? note.Value : $"{note.Key}: {note.Value}"));
 
     private static string Page<T>(
         string title, string line, IEnumerable<T> rows, (string Head, bool IsNumber, Func<T, string> Of)[] columns)

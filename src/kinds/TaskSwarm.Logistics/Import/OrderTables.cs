@@ -350,7 +350,7 @@ internal static class OrderTables
             if ((double?)values[key] is { } size && (size < least || size > most))
             {
                 ColumnReader column = table[key]!;
-                column.Warn(row, "is ignored, since no vehicle is of that size", $"{column.With("UNIT")} says its unit");
+                column.Warn(row, "is ignored: no vehicle is of that size", $"{column.With("UNIT")} says its unit");
                 values.Remove(key);
             }
         }

@@ -58,6 +58,7 @@ internal sealed class OrdersImporter : ITableImporter
             new TableLoads(choices.Tables[0], choices.Tables[1], problems, notes).Match(orders, vehicles);
             Add(orders, OrderTables.Orders, scenario.Requests);
             Add(vehicles, OrderTables.Vehicles, scenario.Vehicles);
+            notes.AddRange(choices.Streets is null ? [] : DoubtsOnStreets(choices.Tables[1], scenario.Vehicles));
         }
 
         return problems.Count > 0
@@ -88,6 +89,23 @@ internal sealed class OrdersImporter : ITableImporter
         }
     }
 
+    /// <summary>What may let vehicles drive where they must not.</summary>
+    private static IEnumerable<string> DoubtsOnStreets(TableReading table, List<JsonObject> vehicles)
+    {
+        if (vehicles.Count(vehicle => vehicle["profile"] is null) is > 0 and var cars)
+        {
+            yield return Invariant($"{cars} of {vehicles.Count} vehicles have no profile, and drive as cars; ")
+                + "a column profile, or --column profile=COLUMN, makes them a van, lorry or bicycle";
+        }
+
+        if (table["tonnes"] is null && !table.IsChosen("kg") && table["kg"] is { } payload
+            && table.Titles[payload.Place].Match(table.Layout.ColumnOf("tonnes")!, []) is not null)
+        {
+            yield return $"warning: {payload.Title} is read as the payload, which does not count for limits on "
+                + $"streets; if it is the gross weight, say {table.Option("tonnes", table.NameOf(payload.Place))}";
+        }
+    }
+
     private static string Write(string path, string other, FleetScenario scenario, bool haveSpeeds, List<string> notes)
     {
         List<JsonObject> vehicles = scenario.Vehicles;
@@ -105,12 +123,6 @@ internal sealed class OrdersImporter : ITableImporter
             && vehicles.Exists(v => (v["costPerHour"] ?? v["fixedCost"]) is not null))
         {
             notes.Add("no vehicle has a costPerKm: it is taken as 1 in the total cost; a column cost_per_km gives it");
-        }
-
-        if (scenario.Head["travel"] is not null && vehicles.Count(v => v["profile"] is null) is > 0 and var cars)
-        {
-            notes.Add(Invariant($"{cars} of {vehicles.Count} vehicles have no profile, and drive as cars; ")
-                + "a column profile, or --column profile=COLUMN, makes them a van, lorry or bicycle");
         }
 
         string speed = haveSpeeds ? "at their own speeds" : OrderTables.UsualSpeed;

@@ -293,7 +293,7 @@ internal sealed class VehicleLog(VehicleSpec vehicle)
     public SimTime BusyUntil => _busyUntil;
 
     /// <summary>Number of stops: orders in a row at one door are one, loading in its own depot is none.</summary>
-    public int Served => Stops.Count(s => s != (vehicle.Depot, StopKind.Pickup)) - _atSameDoor;
+    public int Served => Stops.Count(s => (s.At, s.Kind) != (vehicle.Depot, StopKind.Pickup)) - _atSameDoor;
 
     public VehicleUse Use => new(Tours.Count, Millimetres, WorkedMicros, _drivingMicros);
 
@@ -376,7 +376,7 @@ internal sealed class VehicleLog(VehicleSpec vehicle)
 
         Stops.Add((stop.At, stop.Kind, stop.Request));
         Vec3? before = _door;
-        _door = Stops[^1] == (vehicle.Depot, StopKind.Pickup) ? null : stop.At;
+        _door = (stop.At, stop.Kind) == (vehicle.Depot, StopKind.Pickup) ? null : stop.At;
         _atSameDoor += _door is not null && _door == before && vehicle.Duty is not { CountsTasks: true } ? 1 : 0;
         Spend(stop.Began, ended, stop.LateMicros > 0 ? LateService : Service);
     }

@@ -45,7 +45,7 @@ internal sealed class StreetInput(
         if (!_byProfile.TryGetValue(profile.Key, out StreetTravel? streets))
         {
             StreetNetwork network = NetworkOf(profile);
-            streets = _byNetwork.GetValueOrDefault(network) ?? Read(network, ends.FirstOrDefault());
+            streets = _byNetwork.GetValueOrDefault(network) ?? Read(network, ends.FirstOrDefault(), group);
             _byNetwork[network] = streets;
             _byProfile[profile.Key] = streets;
         }
@@ -63,9 +63,12 @@ internal sealed class StreetInput(
     private static IEnumerable<(string Name, Vec3 At)> PastPlacesOf(LogisticsSections sections) =>
         (sections.Past?.Orders ?? []).SelectMany(order => order.Sites, (_, site) => ("history", site.At));
 
+    private static VehicleSize SizeOf(VehicleGroup group) =>
+        new(group.Tonnes ?? 0, group.Height ?? 0, group.Width ?? 0);
+
     private StreetProfile? ProfileOf(VehicleGroup group, string name)
     {
-        var size = new VehicleSize(group.Tonnes ?? 0, group.Height ?? 0, group.Width ?? 0);
+        VehicleSize size = SizeOf(group);
         if (StreetProfile.Of(name)?.Name == "lorry")
         {
             size = size.Or(new VehicleSize(_travel.LorryTonnes ?? 0, _travel.LorryHeight ?? 0, 0));
@@ -95,7 +98,7 @@ internal sealed class StreetInput(
         }
     }
 
-    private StreetTravel Read(StreetNetwork network, int start)
+    private StreetTravel Read(StreetNetwork network, int start, VehicleGroup group)
     {
         StreetPlace[] places =
         [
@@ -112,9 +115,12 @@ internal sealed class StreetInput(
             scenario.Note($"warning: {name} {table.Faults[Rows[at]]}");
         }
 
-        WarnOfStops(row => table.Spots[row] is null ? table.Faults[row] : null);
-        WarnOfStops(row => table.Spots[row] is not null && inZones[row] is null ? table.Faults[row] : null);
-        WarnOfStops(row => table.Spots[row] is null ? null : inZones[row]);
+        // Each kind of fault has a list of its own, so that many long walks hide no order that is left out.
+        bool sizesDiffer = scenario.Sections.Vehicles!.DistinctBy(SizeOf).Count() > 1;
+        string whose = sizesDiffer ? $" (for a vehicle like {group.Name.Value})" : "";
+        WarnOfStops(row => table.Spots[row] is null ? table.Faults[row] : null, whose);
+        WarnOfStops(row => table.Spots[row] is not null && inZones[row] is null ? table.Faults[row] : null, whose);
+        WarnOfStops(row => table.Spots[row] is null ? null : inZones[row], "");
         StreetClosure[] closures = [.. (_travel.Closed ?? []).Select(closed => ClosureOf(closed, table))];
         string key = $"{table.Key} {Plane.Origin} {string.Join(' ', closures.Select(c => (c.Name, c.At, c.During)))}";
         StreetTravel streets = StreetCache.Shared(key, () => new StreetTravel(table, Plane, closures));
@@ -135,20 +141,21 @@ internal sealed class StreetInput(
             {
                 bool enters = zones.TryEnter(stops, hours);
                 places[row] = places[row] with { EntersZones = enters };
-                remarks[row] = $"is in a pedestrian zone that is {zones.Describe(hours)}, so "
-                    + (enters ? "it is served in those hours" : "at its time the driver walks to it from outside");
+                string misfit = stops.Count() == 1 ? "its times do not fit" : "not all orders at its door fit";
+                remarks[row] = $"is in a pedestrian zone that is {hours}, "
+                    + (enters ? "so it is served while that is open" : $"and {misfit}, so the driver walks to it");
             }
         }
 
         return remarks;
     }
 
-    private void WarnOfStops(Func<int, string?> faultAt) => scenario.Warn(
+    private void WarnOfStops(Func<int, string?> faultAt, string whose) => scenario.Warn(
         from stops in _stops
         let fault = faultAt(Rows[stops.Key])
         where fault is not null && _warned.Add((stops.Key, fault))
         from stop in stops
-        select (stop.Request.Name, (string?)fault));
+        select (stop.Request.Name, (string?)(fault + whose)));
 
     /// <summary>Names with each closure the orders that have no way round it.</summary>
     private void WarnOfClosures(StreetTravel streets, int start)

@@ -2,7 +2,6 @@ using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Streets;
-using static System.FormattableString;
 
 namespace TaskSwarm.Logistics.Travel;
 
@@ -36,14 +35,6 @@ internal sealed class ZoneVisits(ScenarioReading<LogisticsSections> scenario, Wo
         }
 
         return true;
-    }
-
-    /// <summary>The hours of the first day, such as <c>06:00-11:00</c>.</summary>
-    public string Describe(DeliveryHours hours)
-    {
-        static string Clock(int minutes) => Invariant($"{minutes / 60:00}:{minutes % 60:00}");
-        string open = string.Join(" and ", hours.On(FirstDay).Select(h => $"{Clock(h.From)}-{Clock(h.To)}"));
-        return open == "" ? $"closed on {FirstDay}s" : $"open {open}";
     }
 
     /// <summary>The stop of a declaration, with the windows that its zone leaves it.</summary>

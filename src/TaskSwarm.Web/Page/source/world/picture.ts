@@ -201,7 +201,7 @@ export class Picture {
         const tint = looks.tint(agent, palette);
         drawWay(lines, world, agent, time - length, time, { tint, width: 1.6, first: 0, last });
         if (showsRoutes) {
-          drawWay(lines, world, agent, time, Infinity, { tint, width: 1.2, first: 0.5, last: 0.5, dash: 8 });
+          drawWay(lines, world, agent, time, Infinity, { tint, width: 1.8, first: 0.85, last: 0.85, dash: 8 });
         }
       }
     }

@@ -4,7 +4,7 @@ using TaskSwarm.Streets.Pbf;
 namespace TaskSwarm.Streets.Addresses;
 
 /// <summary>A town, a part of one or a region, which a map gives by its middle or by its border.</summary>
-internal sealed class Area
+internal sealed class Locality
 {
     /// <summary>Municipalities have these levels of administration in most countries; the lowest one is the town.
     /// </summary>
@@ -15,7 +15,7 @@ internal sealed class Area
     private readonly OsmPoint _low;
     private readonly OsmPoint _high;
 
-    private Area(PbfTags tags, OsmPoint[][] border)
+    private Locality(PbfTags tags, OsmPoint[][] border)
     {
         _border = border;
         OsmPoint[] all = [.. border.SelectMany(line => line)];
@@ -44,10 +44,10 @@ internal sealed class Area
 
     public OsmPoint Middle => _low.Towards(_high, 0.5);
 
-    public static Area At(PbfTags tags, OsmPoint middle) => new(tags, [[middle]]);
+    public static Locality At(PbfTags tags, OsmPoint middle) => new(tags, [[middle]]);
 
     /// <summary>An area within lines that form rings, in any order.</summary>
-    public static Area Within(PbfTags tags, OsmPoint[][] border) => new(tags, border);
+    public static Locality Within(PbfTags tags, OsmPoint[][] border) => new(tags, border);
 
     public static bool IsSettlement(PbfTags tags) => tags["name"] is not null
         && tags["place"] is "city" or "town" or "village" or "hamlet" or "suburb" or "quarter" or "neighbourhood";
