@@ -55,7 +55,7 @@ internal sealed class LargeNeighbourhoodSearch : ITermsRouter
 
     /// <summary>Tuned on the X instances of Uchoa et al. (2017). A pickup counts as half a request.</summary>
     private static double SearchFor(double requests) =>
-        Math.Min(MaxSearch, requests * requests * (200 + (8 * requests)));
+        Math.Min(MaxSearch, requests * requests * Math.Max(400, 5 * requests));
 }
 
 /// <summary>The central form of pure routing strategies: rejects every other problem.</summary>

@@ -51,6 +51,9 @@ public sealed record TableLayout(
     /// drop them.</summary>
     public string? OthersKey { get; init; }
 
+    /// <summary>Corrects the choice of columns that make sense only together.</summary>
+    internal Action<TableReading>? Regroup { get; init; }
+
     /// <summary>Makes what gives places to the rows of a table, from their addresses and a map.</summary>
     internal Func<TableReading, string, IAddressLookup>? LookUp { get; init; }
 

@@ -53,6 +53,7 @@ public sealed partial class TableReading
             }
         }
 
+        layout.Regroup?.Invoke(this);
         _lookup = choices?.Streets is { } map ? layout.LookUp?.Invoke(this, map) : null;
         if (HasAddresses)
         {
@@ -120,6 +121,16 @@ public sealed partial class TableReading
     /// <summary>Reports a problem, by default in the header, with the option that mends it.</summary>
     public void Ask(string column, string found, string expected, string? remedy, int? line = null) =>
         Table.Refuse(line, column, found, expected, _choices is null ? null : remedy);
+
+    /// <summary>Gives the meaning of a column to another, or to none.</summary>
+    internal void Move(ColumnReader reader, int? place)
+    {
+        _readers.Remove(reader);
+        if (place is { } other)
+        {
+            _readers.Add(new ColumnReader(this, other, reader.Column, []));
+        }
+    }
 
     /// <summary>Warns of what is read although it is in doubt. A column gets one warning for all its rows.</summary>
     internal void Warn(string column, string sentence, string remedy, int? line = null) =>

@@ -18,7 +18,7 @@ internal sealed class AddressBook
     private const int MaxSuggestions = 3;
 
     private readonly KeyIndex<NamedStreet> _streets;
-    private readonly ILookup<char, (string Key, NamedStreet Street)> _byInitial;
+    private readonly (string Key, NamedStreet Street)[] _names;
     private readonly Gazetteer _areas;
     private readonly Dictionary<string, AddressMatch> _matches = [];
     private readonly Lock _lock = new();
@@ -38,8 +38,7 @@ internal sealed class AddressBook
                select (alias.Other, street),
         ];
         _streets = new(names.SelectMany(name => Spellings.Of(name.Name), (name, key) => (key, name.Street)));
-        _byInitial = streets.Values.Select(street => (Key: Spellings.KeyOf(street.Name), Street: street))
-            .Where(street => street.Key != "").ToLookup(street => street.Key[0]);
+        _names = [.. streets.Values.Select(street => (Spellings.KeyOf(street.Name), street))];
         _areas = new Gazetteer(map);
     }
 
@@ -92,12 +91,15 @@ internal sealed class AddressBook
             ? number
             : null;
 
+    /// <summary>Streets that end in the typed words, and then those that begin alike and differ little.</summary>
     private string[] Suggestions(TypedAddress typed) =>
     [
         .. (from name in typed.Phrases
             where name.Key != "" && typed.IsPlain(name) && !typed.GoesOn(name) && !IsArea(name)
-            from street in _byInitial[name.Key[0]]
-            let distance = Suggestion.Distance(name.Key, street.Key)
+            from street in _names
+            let endsAlike = street.Key.EndsWith(name.Key, StringComparison.Ordinal)
+            where endsAlike || street.Key.StartsWith(name.Key[0])
+            let distance = endsAlike ? 0 : Suggestion.Distance(name.Key, street.Key)
             where 2 * distance <= Math.Max(name.Key.Length, street.Key.Length)
             orderby distance
             select street.Street.Name).Distinct().Take(MaxSuggestions),

@@ -37,7 +37,9 @@ internal sealed partial class AddressLookup(TableReading table, string map, stri
             }
             else if (street is not null && isNeeded)
             {
-                street.Refuse(row, "an address or degrees in every row", $"{street.With("skip")} skips such rows");
+                street.Refuse(
+                    row, "an address or degrees in every row",
+                    $"if the goods go to the billing address, copy it here; {street.With("skip")} skips such rows");
             }
             else if (!isNeeded && !IsOverruled(key))
             {

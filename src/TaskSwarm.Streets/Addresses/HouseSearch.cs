@@ -32,10 +32,24 @@ internal sealed class HouseSearch(Gazetteer areas, TypedAddress typed, StreetRea
     private readonly HouseNumber? _number = HouseNumber.In(reading.Number?.Key ?? "") is [var first, ..] ? first : null;
     private Site[] _sites = [];
 
+    /// <summary>Whether the letter after the number may be a stair, since a flat follows, as in <c>12 B 9</c>.
+    /// </summary>
+    private bool HasStair => _number?.Rest is [>= 'a' and <= 'z'] && typed.Phrases.Any(IsFlat);
+
     public AddressMatch Run()
     {
         Site[] everywhere = _sites = SitesAsSpelt();
-        (Phrase Words, string[] Keys)[] others = [.. AreasInAddress().Where(area => !TryNarrowTo(area.Keys))];
+
+        // A postcode is wrong more often than a town.
+        List<(Phrase Words, string[] Keys)> others = [];
+        foreach ((Phrase words, string[] keys) in AreasInAddress().OrderBy(area => !typed.IsPlain(area.Words)))
+        {
+            if (!TryNarrowTo(keys))
+            {
+                others.Add((words, keys));
+            }
+        }
+
         foreach ((Phrase words, string[] keys) in others)
         {
             Site[] near =
@@ -45,7 +59,7 @@ internal sealed class HouseSearch(Gazetteer areas, TypedAddress typed, StreetRea
                 return AddressMatch.Missing($"the map has no such street in {typed.TextOf(words)}", Labels(ByTown()));
             }
 
-            _sites = near is [] ? _sites : near;
+            _sites = _areas is [] ? near : _sites;
             _doubts.Add($"the map does not have it in {typed.TextOf(words)}");
         }
 
@@ -186,7 +200,7 @@ internal sealed class HouseSearch(Gazetteer areas, TypedAddress typed, StreetRea
             _doubts.Add(Invariant($"the map also has it {spread:0} m from there"));
         }
 
-        if (!IsNumbered(middle))
+        if (!IsNumbered(middle) && !(HasStair && middle.House.Numbers.Contains(_number!.Value with { Rest = "" })))
         {
             _doubts.Add($"the map has no number {_number}");
         }
@@ -301,8 +315,10 @@ internal sealed class HouseSearch(Gazetteer areas, TypedAddress typed, StreetRea
 
     private string TextOf(Phrase[] words) => string.Join(' ', words.Select(typed.TextOf));
 
-    /// <summary>Whether a word may belong to the street's name, or a number to that of the house. A number after a
-    /// letter is a flat, as in <c>12 B 9</c>.</summary>
+    private bool IsFlat(Phrase word) => word.First == reading.Number?.Last + 1 && word.Last == word.First
+        && typed.AreTogether(word.First, word.First - 1) && word.Key.All(char.IsAsciiDigit) && !IsPostcode(word);
+
+    /// <summary>Whether a word may belong to the street's name, or a number to that of the house.</summary>
     private bool IsBesideStreet(Phrase word)
     {
         bool Touches(Phrase? other) => other is not null && typed.AreTogether(word.First, other.First)
@@ -312,8 +328,7 @@ internal sealed class HouseSearch(Gazetteer areas, TypedAddress typed, StreetRea
             return Touches(reading.Name);
         }
 
-        bool isFlat = _number?.Rest is [>= 'a' and <= 'z'] && word.First > reading.Number!.Last;
-        return !isFlat && !IsPostcode(word) && (Touches(reading.Name) || Touches(reading.Number));
+        return !(HasStair && IsFlat(word)) && !IsPostcode(word) && (Touches(reading.Name) || Touches(reading.Number));
     }
 
     private bool MayBeArea(Phrase word, Site site) => word.First > reading.Name.Last

@@ -23,7 +23,7 @@ internal static class Spellings
         + "plaza pl pza, via v, viale vle, piazza pza pzza, corso cso, sankt st, doktor dr, professor prof, "
         + "burgermeister bgm, burgemeester burg, general gal gen, eerste 1e, tweede 2e, derde 3e, first 1st, "
         + "second 2nd, third 3rd, fourth 4th, fifth 5th, sixth 6th, seventh 7th, eighth 8th, ninth 9th, tenth 10th, "
-        + "pohjoinen pohj, etelainen etel, itainen it, lantinen lant");
+        + "pohjoinen pohj, etelainen etel et, itainen it, lantinen lant");
 
     /// <summary>After these, people leave out articles and first names, as in <c>Via Garibaldi</c>.</summary>
     private static readonly string[] LeadingKinds =
@@ -37,9 +37,13 @@ internal static class Spellings
     /// <summary>The key of a text as it stands.</summary>
     public static string KeyOf(string text) => string.Concat(WordsOf(text));
 
-    /// <summary>What is equal for <c>Zollstr.</c> and <c>Zoll-Straße</c>, but not for <c>Böda</c> and <c>Boda</c>.
+    /// <summary>What is equal for <c>Bödastr.</c> and <c>Boeda-Straße</c>, but not for <c>Bodastraße</c>.
     /// </summary>
-    public static string IdentityOf(string name) => string.Concat(WordsOf(name).Select(InFull)) + AccentsOf(name);
+    public static string IdentityOf(string name)
+    {
+        string spelledOut = SpelledOut(name);
+        return string.Concat(WordsOf(spelledOut).Select(InFull)) + AccentsOf(spelledOut);
+    }
 
     /// <summary>The letters with accents, in lower case.</summary>
     public static string AccentsOf(string text) => Ascii.IsValid(text) ? "" : string.Concat(
@@ -47,13 +51,8 @@ internal static class Spellings
 
     /// <summary>The keys of a name: as it stands first, then with abbreviations and with <c>ae</c> for <c>ä</c>.
     /// </summary>
-    public static string[] Of(string name)
-    {
-        string spelledOut = name.ToLowerInvariant().Replace("ä", "ae", StringComparison.Ordinal)
-            .Replace("ö", "oe", StringComparison.Ordinal).Replace("ü", "ue", StringComparison.Ordinal)
-            .Replace("ø", "oe", StringComparison.Ordinal).Replace("å", "aa", StringComparison.Ordinal);
-        return [.. Abbreviated(name).Concat(Abbreviated(spelledOut)).Where(key => key != "").Distinct()];
-    }
+    public static string[] Of(string name) =>
+        [.. Abbreviated(name).Concat(Abbreviated(SpelledOut(name))).Where(key => key != "").Distinct()];
 
     /// <summary>Whether a typed key differs from another by one letter that is wrong, missing, added or swapped.
     /// </summary>
@@ -85,7 +84,17 @@ internal static class Spellings
         return plain.Split('_', StringSplitOptions.RemoveEmptyEntries);
     }
 
-    private static string InFull(string word) => word.EndsWith("str", StringComparison.Ordinal) ? word + "asse" : word;
+    private static string SpelledOut(string name) => name.Normalize().ToLowerInvariant()
+        .Replace("ä", "ae", StringComparison.Ordinal).Replace("ö", "oe", StringComparison.Ordinal)
+        .Replace("ü", "ue", StringComparison.Ordinal).Replace("ø", "oe", StringComparison.Ordinal)
+        .Replace("å", "aa", StringComparison.Ordinal);
+
+    private static string InFull(string word) => word switch
+    {
+        [.., 's', 't', 'r'] => word + "asse",
+        [.., 'g', 'a', 's', 's'] => word + "e",
+        _ => word,
+    };
 
     private static string[] Abbreviated(string name)
     {

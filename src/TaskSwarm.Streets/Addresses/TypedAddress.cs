@@ -96,7 +96,8 @@ internal sealed partial class TypedAddress
         }
 
         int last = IsLetterAfterNumber(first + 1) && first + 1 != street.First ? first + 1 : first;
-        return new Phrase(first, last, string.Concat(_words[first..(last + 1)].Select(word => word.Text)));
+        string number = string.Concat(_words[first..(last + 1)].Select(word => word.Text));
+        return new Phrase(first, last, first < street.First ? FlatBeforeHouse().Replace(number, "") : number);
     }
 
     private bool IsWordBeside(int at, int other) =>
@@ -115,12 +116,17 @@ internal sealed partial class TypedAddress
         | (?<noise>\b(?:nr|no|n\.?[°º]|num|n[uú]mero)\.?[ ]?(?=[0-9])
             | \b(?:apt|apartment|flat|floor|unit|suite|ste|room|top|etage|wohnung|whg|stiege|as|bus|piso|postfach
                 |(?:p\.?[ ]?o\.?[ ]?)?box)\.?[ ]?\#?[0-9]+[a-z]?\b
+            | (?<=[0-9].*)\#[ ]?[0-9]+[a-z]?\b
             | (?:[0-9]+(?:\.|st|nd|rd|th|e|er)|(?<=,[ ]?)[0-9]+)[ ]?(?:floor|og|etage|étage|stock|krs|kerros)\b)
         | [\p{L}\p{M}]+
         | [0-9]+(?:[ ]1/2\b|[ ]?½|(?:[ ]?[-/][ ]?)?(?:bis|ter|[a-z])(?![\p{L}]))?
             (?:[ ]?[-–/][ ]?[0-9]{1,3}[a-z]?(?![0-9\p{L}]))?
         """, RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.IgnorePatternWhitespace)]
     private static partial Regex Token();
+
+    /// <summary>The flat in <c>4/16 Mill Road</c>.</summary>
+    [GeneratedRegex(@"\A[0-9]+/(?=[0-9])")]
+    private static partial Regex FlatBeforeHouse();
 
     /// <summary>A word or number. Its part is the number of commas before it.</summary>
     private sealed record Word(string Text, string Key, int Index, int Part)

@@ -4,6 +4,8 @@ using TaskSwarm.Crews.Runs;
 using TaskSwarm.Experiments.Comparison;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Maps;
 using TaskSwarm.Policies;
 using TaskSwarm.Reports;
 using TaskSwarm.Scenarios.Format;
@@ -56,6 +58,20 @@ public sealed class ReaderCaptureTests
         Check("kept", Shipped.Loader.LoadText(
             Path.Combine(folder, "kept.yaml"), Shipped.Kind("logistics").Template + "\nfromPlan: { file: plan.csv }",
             ScenarioOverrides.None), bytes);
+        var sound = new OsmWriter();
+        sound.Way("route=ferry,motorcar=yes", sound.Node(new GeoPoint(0, 10)), sound.Node(new GeoPoint(0, 10.01)));
+        sound.Save(Path.Combine(folder, "sound.osm.pbf"));
+        Check("ferry", Shipped.Loader.LoadText(Path.Combine(folder, "ferry.yaml"), """
+            taskswarm: 1
+            kind: logistics
+            name: ferry
+            duration: 2h
+            allocation: { heartbeat: 10s }
+            travel: { streets: sound.osm.pbf }
+            depots: { quay: { lat: 0, lon: 10 } }
+            vehicles: [{ name: van, depot: quay }]
+            requests: [{ name: post, delivery: { at: { lat: 0, lon: 10.01 }, service: 1h } }]
+            """, ScenarioOverrides.None), bytes);
         Directory.Delete(folder, recursive: true);
 
         bytes.Keys.ShouldBe(

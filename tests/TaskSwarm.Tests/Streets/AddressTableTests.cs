@@ -17,6 +17,8 @@ public sealed class AddressTableTests : StreetTest
     [InlineData("Kunde;Straße;Nr;PLZ|a;Hauptstr.;1;2222|b;Hauptstr.;1;2222", 9.1)]
     [InlineData("order,street,hausnr,zusatz|a,Mühlenstraße,12,a", 0.16)]
     [InlineData("order,Address Line 1,Address Line 2|a,Flat 12,22 Mühlenstraße", 0.3)]
+    [InlineData("Straße;Hausnr.;Ort;Lieferstraße;Lieferhausnr.|Hauptstr.;1;Ostdorf;Mühlenstr.;22", 0.3)]
+    [InlineData("street,house_number,city,shipping_address|Hauptstraße,1,Ostdorf,Mühlenstraße 22", 0.3)]
     [InlineData("order,address,lat,lon|a,Nowhere 1,0,10.0089832", 1.0)]
     [InlineData("order,address,lat,lon|a,Mühlenstraße 22,0,0|b,Mühlenstraße 22,,", 0.3)]
     [InlineData("order,pickup_address,delivery_address|a,Mühlenstraße 22,Mühlenstraße 12", 0.3)]
@@ -36,6 +38,17 @@ public sealed class AddressTableTests : StreetTest
         Plan("order,address|a,Mühlenstraße 22", vehicles, depot == "" ? [] : ["--depot", depot]).ShouldBe(0, Said);
 
         FirstLeg().ShouldBe(0.18, 0.002);
+    }
+
+    [Fact]
+    public void The_chosen_street_brings_the_other_parts_of_its_own_address()
+    {
+        const string Orders =
+            "Straße;Hausnr.;Ort;Lieferstraße;Lieferhausnr.;Lieferort|Hauptstr.;1;Ostdorf;Feldweg;3;Westdorf";
+
+        Plan(Orders, Van, "--column", "address=Straße").ShouldBe(ExitCode.Done, Said);
+
+        Sheet("address")[1].ShouldBe("Hauptstr. 1, Ostdorf");
     }
 
     [Fact]

@@ -25,6 +25,10 @@ public sealed class AddressTests : StreetTest
     [InlineData("Ostdorf Bau GmbH, Flat 22, 12 Mühlenstraße", 120, 20)]
     [InlineData("Via Garibaldi 10a", 4000, 20)]
     [InlineData("V. G. Garibaldi, 10 A", 4000, 20)]
+    [InlineData("Mühlenstraße 30 B 9", 420, 30)]
+    [InlineData("12 Mühlenstraße #22", 120, 20)]
+    [InlineData("22/12 Mühlenstraße", 120, 20)]
+    [InlineData("Mühlenstraße 50", 950, 20)]
     [InlineData("Mühlenstraße 22", 300, 20)]
     [InlineData("Mühlenstraße 30", 420, 30)]
     [InlineData("Mühlenstraße 7", 600, -20)]
@@ -60,6 +64,7 @@ public sealed class AddressTests : StreetTest
     [InlineData("22 & 12 Mühlenstraße", 120, 20, "'22' is not understood")]
     [InlineData("12 1/2 Mühlenstraße", 120, 20, "no number 12½")]
     [InlineData("12 Alte Mühlenstraße", 120, 20, "'Alte' is not understood")]
+    [InlineData("Hauptstraße 1, 1111 Ostdorf", 9100, 20, "the map does not have it in 1111")]
     [InlineData("Bodaweg 3", 3000, 20, "the map also has Bödaweg")]
     public void A_guess_says_why_it_is_one(string text, double x, double y, string why)
     {
@@ -76,6 +81,7 @@ public sealed class AddressTests : StreetTest
     [InlineData("Müllerstraße 12", "no such street; it has 'Mühlenstraße'")]
     [InlineData("Mühlenstraße 12, Ostdorf", "no such street in Ostdorf; it has 'Mühlenstraße 12, 1111 Westdorf'")]
     [InlineData("Mühlenstraße 12, 10115 Berlin", "the map has no 10115 Berlin; it has 'Mühlenstraße 12, 1111")]
+    [InlineData("5 Mary Road", "it has 'Saint Mary Road'")]
     [InlineData("1111 Westdorf", "no such street")]
     [InlineData(", ;", "no such street")]
     public void An_address_without_one_place_gets_candidates(string text, string remark)

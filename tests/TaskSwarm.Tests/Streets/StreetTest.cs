@@ -61,6 +61,7 @@ public abstract class StreetTest : DispatcherTest
         House(2000, 20, "North Main Street", "5");
         House(2500, 20, "Saint Mary Road", "5");
         House(4000, 20, "Via Giuseppe Garibaldi", "10/A");
+        House(950, 20, "Muehlenstr.", "50");
         House(3000, 20, "Bodaweg", "3");
         House(3500, 20, "Bödaweg", "3");
         map.Way(Road + ",name=Mühlenstraße,name:en=Mill Street", map.Node(At(0, 0)), border);
