@@ -150,12 +150,19 @@ internal sealed class StreetInput(
         return remarks;
     }
 
-    private void WarnOfStops(Func<int, string?> faultAt, string whose) => scenario.Warn(
-        from stops in _stops
-        let fault = faultAt(Rows[stops.Key])
-        where fault is not null && _warned.Add((stops.Key, fault))
-        from stop in stops
-        select (stop.Request.Name, (string?)(fault + whose)));
+    private void WarnOfStops(Func<int, string?> faultAt, string whose)
+    {
+        List<(Located<string> Name, string? Fault)> faults = [];
+        foreach (IGrouping<Vec3, (RequestDeclaration Request, SiteDeclaration)> stops in _stops)
+        {
+            if (faultAt(Rows[stops.Key]) is { } fault && _warned.Add((stops.Key, fault)))
+            {
+                faults.AddRange(stops.Select(stop => (stop.Request.Name, (string?)(fault + whose))));
+            }
+        }
+
+        scenario.Warn(faults);
+    }
 
     /// <summary>Names with each closure the orders that have no way round it.</summary>
     private void WarnOfClosures(StreetTravel streets, int start)
