@@ -10,8 +10,6 @@ namespace TaskSwarm.Streets.Addresses;
 /// <param name="keys">What stands before the keys of each place of a row and its address.</param>
 internal sealed partial class AddressLookup(TableReading table, string map, string[] keys) : IAddressLookup
 {
-    private const string Depot = "depot";
-
     private readonly AddressReport _report = new();
     private AddressBook? _book;
     private bool _isUnreadable;
@@ -26,7 +24,7 @@ internal sealed partial class AddressLookup(TableReading table, string map, stri
     public bool Locate(TableRow row, JsonObject values)
     {
         bool isKept = true;
-        foreach (string key in keys.Where(key => !HasPlace(values, key)))
+        foreach (string key in keys.Where(key => !HasPlace(values, key) && values[DepotOf(key)] is not JsonObject))
         {
             ColumnReader? street = table[key + AddressColumns.Street];
             string text = AddressColumns.Join(part => (string?)values[key + part]);
@@ -52,13 +50,16 @@ internal sealed partial class AddressLookup(TableReading table, string map, stri
 
     public IEnumerable<string> Report() => _report.Sentences();
 
+    /// <summary>The column in which a vehicle may have that place as degrees, as an address or by a name.</summary>
+    private static string DepotOf(string key) => key == "" ? "depot" : key.TrimEnd('.');
+
     /// <summary>Where vehicles start, <c>--depot</c> says.</summary>
     private bool IsOverruled(string key) => key == "" && table.HasChosenDepot;
 
     /// <summary>A vehicle's start or end is the name of a depot, unless it is an address.</summary>
     private void PlaceDepot(TableRow row, JsonObject values, string key)
     {
-        if (table[key == "" ? Depot : key.TrimEnd('.')] is not { Column.HasPlaces: true } column
+        if (table[DepotOf(key)] is not { Column.HasPlaces: true } column
             || values[column.Column.Key] is not JsonValue cell || !StreetAndNumber().IsMatch($"{cell}"))
         {
             return;

@@ -32,8 +32,9 @@ public sealed class AddressTableTests : StreetTest
     [Theory]
     [InlineData("vehicle,depot|van,Mühlenstraße 12", "")]
     [InlineData("vehicle,start_address,start_city|van,Mühlenstraße 12,Westdorf", "")]
+    [InlineData("vehicle,start,address|van,\"0.0, 10.001078\",Hauptstraße 3", "")]
     [InlineData("vehicle|van", "Mühlenstraße 12, Westdorf")]
-    public void A_depot_may_be_an_address(string vehicles, string depot)
+    public void A_depot_may_be_an_address_unless_it_has_degrees(string vehicles, string depot)
     {
         Plan("order,address|a,Mühlenstraße 22", vehicles, depot == "" ? [] : ["--depot", depot]).ShouldBe(0, Said);
 
