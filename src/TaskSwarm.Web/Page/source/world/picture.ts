@@ -193,15 +193,17 @@ export class Picture {
     const { world, palette, looks, lines } = this;
     const length = Math.min(TRAIL_SECONDS * view.speed, this.run.header.planned / 8);
     const last = this.run.hasLights ? 0.25 : 0.55;
-    const isFleet = this.run.header.scenery?.coloursAgents === true;
-    const showsRoutes = isFleet && world.status.length <= MOST_ROUTES && view.selected?.kind !== 'agent';
+    const { scenery } = this.run.header;
+    const showsRoutes = scenery?.coloursAgents === true && world.status.length <= MOST_ROUTES && !view.selected;
+    // Routes must stand out from streets, whose map has a credit. Straight ones cross everything, and stay faint.
+    const [width, opacity] = scenery?.credit ? [1.8, 0.85] : [1, 0.3];
     // Trails would cover the colours of roads.
     for (let agent = 0; agent < world.status.length && world.status.length <= CROWD && !this.roads; agent++) {
       if (world.moves[agent] && world.status[agent]! < Status.Gone) {
         const tint = looks.tint(agent, palette);
         drawWay(lines, world, agent, time - length, time, { tint, width: 1.6, first: 0, last });
         if (showsRoutes) {
-          drawWay(lines, world, agent, time, Infinity, { tint, width: 1.8, first: 0.85, last: 0.85, dash: 8 });
+          drawWay(lines, world, agent, time, Infinity, { tint, width, first: opacity, last: opacity, dash: 8 });
         }
       }
     }
