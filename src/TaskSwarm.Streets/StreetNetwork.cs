@@ -56,6 +56,7 @@ internal sealed class StreetNetwork
             }
         }
 
+        HasFerries = Edges.Exists(edge => edge.Use.IsFerry);
         Graph = new TurnGraph(this);
     }
 
@@ -72,7 +73,7 @@ internal sealed class StreetNetwork
 
     public TurnGraph Graph { get; }
 
-    public bool HasFerries => Edges.Exists(edge => edge.Use.IsFerry);
+    public bool HasFerries { get; }
 
     public bool HasZones => Edges.Exists(edge => edge.Use.Hours is not null);
 

@@ -21,7 +21,9 @@ internal readonly record struct VehicleSize(double Tonnes, double Height, double
 
     /// <summary>The same, with what it lacks from another.</summary>
     public VehicleSize Or(VehicleSize usual) => new(
-        Tonnes > 0 ? Tonnes : usual.Tonnes, Height > 0 ? Height : usual.Height, Width > 0 ? Width : usual.Width);
+        Tonnes > 0 ? Tonnes : usual.Tonnes,
+        Height > 0 ? Height : usual.Height,
+        Width > 0 ? Width : usual.Width);
 
     public bool IsTooHeavy(OsmTags tags, string side, string mode) => Exceeds(Tonnes, WeightKeys, tags, side, mode);
 

@@ -2,7 +2,6 @@ using System.CommandLine;
 using TaskSwarm.App.Output;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
-using TaskSwarm.Streets;
 using TaskSwarm.Streets.Addresses;
 
 namespace TaskSwarm.App.Scenarios;
@@ -12,7 +11,7 @@ namespace TaskSwarm.App.Scenarios;
 internal sealed class LocateCommand(Terminal terminal)
 {
     private readonly Argument<string> _file = Options.FileArgument("Table with addresses");
-    private readonly Option<string> _streets = Options.Required("--streets", "FILE.osm.pbf", "OpenStreetMap extract");
+    private readonly Option<string> _streets = StreetsOption.Required();
     private readonly Option<string> _out = Options.Required("--out", "FILE.csv", "Table to write");
     private readonly Option<string[]> _column = TableOptions.Column();
     private readonly Option<string[]> _sheet = TableOptions.Sheet();
@@ -33,7 +32,7 @@ internal sealed class LocateCommand(Terminal terminal)
         }
         catch (InvalidDataException e)
         {
-            throw new UsageException($"--streets: found \"{streets}\" ({e.Message}); expected {OsmFile.Expected}");
+            throw StreetsOption.Unreadable(streets, e);
         }
     }
 

@@ -16,7 +16,7 @@ namespace TaskSwarm.App.Scenarios;
 internal sealed class MatrixCommand(Terminal terminal)
 {
     private readonly Argument<string> _file = Options.FileArgument("Table of places, with lat and lon or addresses");
-    private readonly Option<string> _streets = Options.Required("--streets", "FILE.osm.pbf", "OpenStreetMap extract");
+    private readonly Option<string> _streets = StreetsOption.Required();
     private readonly Option<string> _out = Options.Required("--out", "FILE.json", "Table to write");
     private readonly Option<bool> _force = Options.Force();
     private readonly Option<string[]> _column = TableOptions.Column();
@@ -120,7 +120,7 @@ internal sealed class MatrixCommand(Terminal terminal)
         }
         catch (InvalidDataException e)
         {
-            throw new UsageException($"--streets: found \"{streets}\" ({e.Message}); expected {OsmFile.Expected}");
+            throw StreetsOption.Unreadable(streets, e);
         }
     }
 

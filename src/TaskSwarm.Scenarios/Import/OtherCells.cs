@@ -50,6 +50,12 @@ internal static class OtherCells
     private static string Cut(string text, int length)
     {
         string line = string.Concat(text.ReplaceLineEndings(" ").Select(c => char.IsControl(c) ? ' ' : c));
-        return line.Length <= length ? line : line[..(char.IsLowSurrogate(line[length]) ? length - 1 : length)] + "…";
+        if (line.Length <= length)
+        {
+            return line;
+        }
+
+        int end = char.IsLowSurrogate(line[length]) ? length - 1 : length;
+        return line[..end] + "…";
     }
 }
