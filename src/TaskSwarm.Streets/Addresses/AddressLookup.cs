@@ -29,9 +29,10 @@ internal sealed partial class AddressLookup(TableReading table, string map, stri
             ColumnReader? street = table[key + AddressColumns.Street];
             string text = AddressColumns.Join(part => (string?)values[key + part]);
             bool isNeeded = key == "" && table.Layout.ColumnOf("lat")!.IsRequired;
-            if (street is not null && values[street.Column.Key] is not null && (isNeeded || !IsOverruled(key)))
+            bool isGiven = street is not null && values[street.Column.Key] is not null;
+            if (isGiven && (isNeeded || Counts(street!, key)))
             {
-                isKept &= Place(row, values, key, street, text);
+                isKept &= Place(row, values, key, street!, text);
             }
             else if (street is not null && isNeeded)
             {
@@ -52,6 +53,15 @@ internal sealed partial class AddressLookup(TableReading table, string map, stri
 
     /// <summary>The column in which a vehicle may have that place as degrees, as an address or by a name.</summary>
     private static string DepotOf(string key) => key == "" ? "depot" : key.TrimEnd('.');
+
+    /// <summary>Beside orders in degrees, a vehicle's plain <c>address</c> may be its driver's home.</summary>
+    private bool Counts(ColumnReader street, string key)
+    {
+        TableReading orders = table.TablesOfImport[0];
+        bool isPlain = !table.IsChosen(street.Column.Key)
+            && table.Titles[street.Place].Match(AddressColumns.OfDeliveries[0], []) is not null;
+        return !IsOverruled(key) && !(isPlain && orders != table && orders.PlaceReaders.Any());
+    }
 
     /// <summary>Where vehicles start, <c>--depot</c> says.</summary>
     private bool IsOverruled(string key) => key == "" && table.HasChosenDepot;

@@ -53,6 +53,14 @@ public sealed class AddressTableTests : StreetTest
     }
 
     [Fact]
+    public void Beside_orders_in_degrees_the_plain_address_of_a_vehicle_does_not_move_the_depot()
+    {
+        Plan("order,lat,lon|depot,0,10|a,0,10.0089832", "vehicle,address|van,Far Lane 3").ShouldBe(ExitCode.Done, Said);
+
+        FirstLeg().ShouldBe(1, 0.002);
+    }
+
+    [Fact]
     public void The_report_counts_exact_finds_and_names_each_guess()
     {
         Plan("order,address|a,Mühlenstraße 12|b,Mühlenstraße 32", Van).ShouldBe(ExitCode.Done, Said);
@@ -159,6 +167,7 @@ public sealed class AddressTableTests : StreetTest
     [Theory]
     [InlineData("170000", ExitCode.Usage, "say --column vehicles.range=range:m or --column vehicles.range=range:km")]
     [InlineData("99999", ExitCode.Done, "range: 99999 km")]
+    [InlineData("100000", ExitCode.Done, "'100000' is read as kilometres, which is no limit")]
     [InlineData("170000 m", ExitCode.Done, "range: 170 km")]
     public void A_range_that_may_be_metres_is_a_question(string range, int code, string said)
     {

@@ -218,9 +218,9 @@ internal static class OrderTables
     private static TableColumn Number(string key, string unit, params string[] names) =>
         new(key, CellForm.Number, names) { Units = [unit] };
 
-    /// <summary>People write 99999 or 1000000 for no limit.</summary>
+    /// <summary>People write 99999 or 100000 for no limit.</summary>
     private static bool IsNoLimit(double number) => Invariant($"{number}") is var digits
-        && (digits.Trim('9') == "" || (digits.TrimEnd('0') == "1" && number >= 1e6));
+        && (digits.Trim('9') == "" || digits.TrimEnd('0') == "1");
 
     /// <summary>The size of a vehicle, whose unit the numbers show.</summary>
     private static TableColumn Length(string key, string names) => Number(key, "m", names) with
@@ -314,6 +314,11 @@ internal static class OrderTables
         WarnOfPickupWithoutPlace(table, row, values);
         WarnOfMidnightToMidnight(table, row, values);
         DropOddSizes(table, row, values);
+        if ((double?)values["range"] >= DoubtfulRange && table["range"] is { StatedUnit: null } range
+            && ColumnReader.Split(range.TextIn(row)).Unit == "")
+        {
+            range.Warn(row, "is read as kilometres, which is no limit", $"{range.With("m")} reads metres");
+        }
 
         // From 9 to 5 is as doubtful in two cells as in one.
         if ((string?)values[From] is [_, _, ':', ..] from && (string?)values[To] is [_, _, ':', ..] to
