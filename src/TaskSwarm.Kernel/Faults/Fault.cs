@@ -20,6 +20,9 @@ public abstract record Fault
 
         /// <summary>Whether the agent never restarts, whatever the squad's policy.</summary>
         public bool Permanent { get; init; }
+
+        /// <summary>What an <see cref="IMovesWhileDown"/> does after a permanent crash.</summary>
+        public Aftermath Then { get; init; }
     }
 
     /// <summary>An agent's speed is multiplied by a factor above 0 (0.5 is half as fast) for a while, or permanently:
@@ -41,6 +44,19 @@ public abstract record Fault
     /// <param name="MeanTimeToRepair">Mean time from crash to being up again.</param>
     public sealed record RandomCrashes(
         AgentId Agent, SimDuration MeanTimeBetweenFailures, SimDuration MeanTimeToRepair) : Fault;
+}
+
+/// <summary>What a drone does that is lost for good.</summary>
+public enum Aftermath
+{
+    /// <summary>Its flight controller brakes, lands where it is, and broadcasts its position until then.</summary>
+    Descend,
+
+    /// <summary>It loses all power: it falls, and broadcasts nothing.</summary>
+    Fall,
+
+    /// <summary>Its flight controller hovers for as long as the battery allows, and then descends.</summary>
+    Hover,
 }
 
 /// <summary>An agent crashed.</summary>

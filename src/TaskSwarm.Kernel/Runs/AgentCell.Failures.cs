@@ -3,6 +3,7 @@ using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Elections;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Peers;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Time;
 
@@ -14,9 +15,12 @@ public sealed partial class AgentCell
     /// <summary>When the agent crashed, while it awaits its restart; else <see cref="SimTime.Never"/>.</summary>
     internal SimTime DownSince => Status == AgentStatus.Down ? Rare.CrashedAt : SimTime.Never;
 
+    /// <summary>The agent, or the worker of a peer, if its body moves while it is down.</summary>
+    private IMovesWhileDown? MovingBody => (Agent is PeerAgent peer ? peer.Worker : Agent) as IMovesWhileDown;
+
     private AgentCrash? HandleCommand(RegionCore region, SimTime now, KernelCommand command)
     {
-        if (Status == AgentStatus.Stopped)
+        if (Status == AgentStatus.Stopped || (Status == AgentStatus.Down && MovingBody is { IsLost: true }))
         {
             return null;
         }
@@ -120,7 +124,8 @@ public sealed partial class AgentCell
 
         // Lack of memory depends on the machine, so a run must not go on with it as a crash.
         ErrorPolicy policy = error is OutOfMemoryException ? ErrorPolicy.Escalate : region.OnError;
-        if (policy == ErrorPolicy.Restart)
+        bool isInBody = Status == AgentStatus.Down && MovingBody is not null;
+        if (policy == ErrorPolicy.Restart && !isInBody)
         {
             return CrashUnderPolicy(region, now, "error: " + message, GoDown);
         }
@@ -128,6 +133,13 @@ public sealed partial class AgentCell
         if (policy == ErrorPolicy.Escalate)
         {
             region.Report(new RunFailure(Name, now, reactedTo, message, region.Seed, error.ToString()));
+        }
+
+        if (isInBody)
+        {
+            // Going down once more would run the same code again.
+            Leave(region, now, "error: " + message);
+            return null;
         }
 
         return GoDown(region, now, "error: " + message, SupervisionDirective.Stop, SimTime.Never);
@@ -192,22 +204,34 @@ public sealed partial class AgentCell
             region.Commit(this);
         }
 
-        if (directive == SupervisionDirective.Stop)
+        bool isLost = directive == SupervisionDirective.Stop;
+        IMovesWhileDown? body = MovingBody;
+        if (isLost && body is null)
         {
             Leave(region, now, cause);
-        }
-        else
-        {
-            Status = AgentStatus.Down;
-            region.PublishOutage(this);
-            if (upAt < SimTime.Never)
-            {
-                region.Route(ToItself(upAt, new KernelCommand.Revive(Incarnation)));
-            }
+            return wasUp ? new AgentCrash(directive, cause) : null;
         }
 
-        return wasUp ? new AgentCrash(directive, cause) : null;
+        Status = AgentStatus.Down;
+        region.PublishOutage(this);
+        if (upAt < SimTime.Never)
+        {
+            region.Route(ToItself(upAt, new KernelCommand.Revive(Incarnation)));
+        }
+
+        if (body is not null)
+        {
+            Aftermath? loss = isLost ? region.Run.Broadcasts.AftermathOf(Id, now) : null;
+            Guarded(region, now, "Down", (_, context) => body.OnDown(context, loss));
+        }
+
+        // The actor of a lost agent is needed until its body has come to rest.
+        bool needsActor = isLost && Status == AgentStatus.Down;
+        return wasUp ? new AgentCrash(needsActor ? SupervisionDirective.Restart : directive, cause) : null;
     }
+
+    private AgentCrash? MoveWhileDown(RegionCore region, SimTime now, IMovesWhileDown body, IMessage tag) =>
+        Guarded(region, now, tag.GetType().Name, (_, context) => body.OnTimerWhileDown(context, tag));
 
     internal void Leave(RegionCore region, SimTime now, string reason)
     {
@@ -227,6 +251,7 @@ public sealed partial class AgentCell
             SaveCheckpoint(rare.CrashedAt);
         }
 
+        IMovesWhileDown? failed = MovingBody;
         Agent = _blueprint.Create();
         Status = AgentStatus.Up;
         region.PublishOutage(this);
@@ -234,6 +259,11 @@ public sealed partial class AgentCell
         if (restored)
         {
             AgentState.Read(new StateReader(rare.Checkpoint), Agent);
+        }
+
+        if (failed is not null)
+        {
+            MovingBody!.TakeBodyOf(failed);
         }
 
         // The restart counts as a checkpoint, so that work lost before it is not counted again.

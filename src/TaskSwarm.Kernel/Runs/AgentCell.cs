@@ -259,7 +259,9 @@ public sealed partial class AgentCell
         if (Status != AgentStatus.Up)
         {
             region.CountDropped(envelope);
-            return null;
+            return Status == AgentStatus.Down && envelope.TimerOf == Incarnation && MovingBody is { } body
+                ? MoveWhileDown(region, envelope.Time, body, envelope.Payload)
+                : null;
         }
 
         if (!HasPartInElections)

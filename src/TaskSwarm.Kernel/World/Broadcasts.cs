@@ -25,6 +25,11 @@ public sealed class Broadcasts(RunCore run)
         .GroupBy(static silence => silence.Agent)
         .ToDictionary(static silences => silences.Key, static silences => silences.ToArray());
 
+    private readonly Dictionary<AgentId, Fault.Crash[]> _losses = run.Simulation.Faults.OfType<Fault.Crash>()
+        .Where(static crash => crash is { Permanent: true, Then: not Aftermath.Descend })
+        .GroupBy(static crash => crash.Agent)
+        .ToDictionary(static crashes => crashes.Key, static crashes => crashes.ToArray());
+
     /// <summary>How long a broadcast takes to a receiver, with the whole jitter; null if it never arrives.</summary>
     /// <param name="sender">Who broadcasts.</param>
     /// <param name="receiver">Who listens.</param>
@@ -49,7 +54,8 @@ public sealed class Broadcasts(RunCore run)
             return null;
         }
 
-        return link.Latency + link.Jitter;
+        bool hasNoPower = _losses.Count > 0 && AftermathOf(sender, run.World.DownSince(sender)) == Aftermath.Fall;
+        return hasNoPower ? null : link.Latency + link.Jitter;
     }
 
     /// <summary>The same between the published places of two agents. One that has left broadcasts nothing, and a role
@@ -66,6 +72,21 @@ public sealed class Broadcasts(RunCore run)
             ? world.Displacement(world.BodyOf(holder).Position, world.BodyOf(sender).Position).Length
             : 0;
         return DelayOf(sender, holder, at, metres);
+    }
+
+    /// <summary>What the scenario says of an agent that is lost at an instant. A fork begins a fault up to a window
+    /// late.</summary>
+    internal Aftermath AftermathOf(AgentId agent, SimTime lostAt)
+    {
+        foreach (Fault.Crash crash in _losses.GetValueOrDefault(agent, []))
+        {
+            if (crash.At <= lostAt && lostAt <= crash.At + _network.Lookahead)
+            {
+                return crash.Then;
+            }
+        }
+
+        return Aftermath.Descend;
     }
 
     /// <summary>The chance, from 0 to 1, that a link loses a broadcast over a distance, other than in a burst.

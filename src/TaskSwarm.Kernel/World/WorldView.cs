@@ -57,7 +57,7 @@ public sealed class WorldView
     public bool HasLeft(AgentId agent) => Table.HasLeft(agent.Index);
 
     /// <summary>When an agent crashed that has not restarted yet; <see cref="SimTime.Never"/> if it is up or has left.
-    /// Its body stays as last published, so a kind whose bodies move on by themselves computes where it is. Protocols
+    /// Its body stays as last published, unless it is an <see cref="IMovesWhileDown"/>. Protocols
     /// should learn of failures by heartbeats instead.</summary>
     public SimTime DownSince(AgentId agent) => Table.DownSince(agent.Index);
 

@@ -93,6 +93,9 @@ public abstract partial class ScenarioReading
     /// <summary>False if no agent ever bids, so that the network may be slower than the timeout for bids.</summary>
     public bool HasBids { get; set; } = true;
 
+    /// <summary>Whether agents are <see cref="IMovesWhileDown"/>, so that a crash can say what they do then.</summary>
+    public bool HasFlyingAgents { get; set; }
+
     /// <summary>Gives a contract net of many agents a directory, unless the scenario has chosen. Kinds call this where
     /// a directory costs less than 1% of quality, before they read <see cref="Allocation"/>.</summary>
     /// <param name="agents">How many agents could be called.</param>
@@ -340,6 +343,11 @@ public abstract partial class ScenarioReading
 
     private Simulation Combine(IReadOnlyList<AgentBlueprint> agents)
     {
+        if (!HasFlyingAgents)
+        {
+            WarnIfGiven("only the drones of a formation-flight move after a crash", "faults.then");
+        }
+
         if (agents.Count > ScenarioLimits.Agents)
         {
             this.Problem(

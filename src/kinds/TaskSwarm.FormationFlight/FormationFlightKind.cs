@@ -116,6 +116,7 @@ public sealed class FormationFlightKind : IScenarioKind<FormationFlightSections>
         }
 
         UnusedFlightFields.Warn(scenario, plan);
+        scenario.HasFlyingAgents = true;
         bool hasOwnClimb = scenario.States("drones", "maxClimb");
         bool hasStation = !scenario.HasPeers;
         Simulation? simulation = hasStation ? AssembleAround(scenario, plan) : AssemblePeers(scenario, plan);

@@ -21,7 +21,8 @@ internal sealed record CrashFault(
     [Field("time of the crash")] Located<SimDuration> At,
     [Agents("agents that crash: a name or pattern, or a list of them")] Names Crash,
     [Field("time until the restart, instead of the supervisor's back-off", Above = "0s")] SimDuration? Repair,
-    [Field("true: the agent never restarts, whatever the supervision policy", Default = false)] bool Permanent)
+    [Field("true: the agent never restarts, whatever the supervision policy", Default = false)] bool Permanent,
+    [Field("what a drone does after a permanent crash (default: descend)")] Aftermath? Then)
     : FaultDeclaration, ICheckedSection
 {
     public void Check(SectionProblems problems)
@@ -30,10 +31,22 @@ internal sealed record CrashFault(
         {
             problems.Add(nameof(Repair), "a repair of a permanent crash", "either repair or permanent: true");
         }
+
+        if (Then is not null && !Permanent)
+        {
+            problems.Add(
+                nameof(Then), "the end of a drone that restarts", "permanent: true beside it",
+                "until its restart, a drone hovers");
+        }
     }
 
     public override void AddTo(FaultPlan plan) => plan.AddEach(Crash, At, null, (id, from, _) =>
-        new Fault.Crash(id, from, Reason.ScriptedCrash) { RepairAfter = Repair, Permanent = Permanent });
+        new Fault.Crash(id, from, Reason.ScriptedCrash)
+        {
+            RepairAfter = Repair,
+            Permanent = Permanent,
+            Then = Then ?? Aftermath.Descend,
+        });
 }
 
 [Section("a cut")]

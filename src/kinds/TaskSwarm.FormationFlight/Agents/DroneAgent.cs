@@ -17,19 +17,23 @@ namespace TaskSwarm.FormationFlight.Agents;
 /// A drone: flies in fixed control ticks, bids for tasks that it can fly home from, holds one task at a time, leads the
 /// formation when elected, and goes home when its battery runs low or the ground station falls silent.
 /// </summary>
-/// <remarks>While it is down after a crash, its flight controller brakes and hovers. It keeps the slot from its
+/// <remarks>While it is down after a crash, its <see cref="FlightController"/> flies. It keeps the slot from its
 /// checkpoint until the ground station reports another holder.</remarks>
-internal sealed class DroneAgent : Agent, IParticipantHost
+internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
 {
     private const double LaunchShare = 0.5;
     private static readonly SimDuration BatteryCheck = SimDuration.FromMillis(1000);
 
     private readonly FlightPlan _plan;
     private readonly int _number;
-    private readonly DroneBody _body;
+    private readonly FlightController _controller;
     private readonly DronePilot _pilot;
     private readonly ContractNetParticipant _contracts;
     private readonly BatteryKeeper _battery;
+    private DroneBody _body;
+
+    /// <summary>The first tick that the body has not flown.</summary>
+    private SimTime _nextTick;
     private Withdrawal _withdrawal;
     private bool _isEmergency;
     private bool _isLinkLost;
@@ -41,6 +45,7 @@ internal sealed class DroneAgent : Agent, IParticipantHost
         _plan = plan.For(number);
         _number = number;
         _body = new DroneBody(_plan);
+        _controller = new FlightController(_plan);
         _pilot = new DronePilot(_plan, number);
         _battery = new BatteryKeeper(_plan, number);
         _contracts = new ContractNetParticipant(options, this);
@@ -52,6 +57,8 @@ internal sealed class DroneAgent : Agent, IParticipantHost
     public Vec3 Position => _body.Estimate.Position;
 
     public bool IsAirborne => _body.IsAirborne;
+
+    public bool IsLost => _controller.IsLost;
 
     public bool HasWithdrawn => _withdrawal != Withdrawal.None;
 
@@ -87,21 +94,49 @@ internal sealed class DroneAgent : Agent, IParticipantHost
 
     public override void OnStart(AgentContext context)
     {
-        _body.Place(
-            context, _plan.Show is null ? new Body(Pad, Launch(context)) : ShowStart(context), _plan.Model.Battery);
+        _body.Place(context, _plan.Show is null ? new Body(Pad, Launch(context)) : ShowStart(context));
         StartFlying(context);
     }
 
     public override void OnRestart(AgentContext context, bool restored)
     {
-        double energy = restored ? _body.State.EnergyJoules : _plan.Model.Battery * 0.5;
-        Body body = Surroundings.Locate(
-            _plan, context.World.BodyOf(context.Self), SimTime.Min(context.Now, context.World.DownSince(context.Self)),
-            Ticks.After(context.Now, _plan.Tick));
-        _body.Place(context, body, energy);
+        _body.Forget();
         _pilot.Restart(context);
         _contracts.OnRestart(context);
         StartFlying(context);
+    }
+
+    public void OnDown(AgentContext context, Aftermath? loss)
+    {
+        _controller.TakeOver(_body, loss);
+        if (context.Now == _nextTick)
+        {
+            OnTimerWhileDown(context, new FlightTick());
+        }
+        else
+        {
+            context.Schedule(Ticks.After(context.Now, _plan.Tick) - context.Now, new FlightTick());
+        }
+    }
+
+    public void OnTimerWhileDown(AgentContext context, IMessage tag)
+    {
+        _nextTick = context.Now + _plan.Tick;
+        if (_controller.Fly(context, _body))
+        {
+            context.Schedule(_plan.Tick, tag);
+        }
+        else if (IsLost || _body.FallCause is not null)
+        {
+            context.Stop(_body.FallCause is string cause ? $"fell: {cause}" : "is on the ground");
+        }
+    }
+
+    public void TakeBodyOf(IMovesWhileDown failed)
+    {
+        var before = (DroneAgent)failed;
+        _body = before._body;
+        _nextTick = before._nextTick;
     }
 
     public override void OnMessage(AgentContext context, AgentId sender, IMessage message)
@@ -139,8 +174,13 @@ internal sealed class DroneAgent : Agent, IParticipantHost
     {
         if (tag is FlightTick)
         {
-            context.Schedule(_plan.Tick, tag);
-            Fly(context);
+            // After a restart, the flight controller's last timer comes too.
+            if (context.Now >= _nextTick)
+            {
+                _nextTick = context.Now + _plan.Tick;
+                context.Schedule(_plan.Tick, tag);
+                Fly(context);
+            }
         }
         else if (tag is ReportTick)
         {
@@ -244,7 +284,8 @@ internal sealed class DroneAgent : Agent, IParticipantHost
         CheckFitness(context);
         Setpoint? setpoint =
             _withdrawal == Withdrawal.Fall ? null : _pilot.Steer(context, _body, ForcedLanding, _battery.Spot);
-        if (context.Now.Micros % _plan.Control.Sample.Micros == 0)
+        bool isRecorded = _plan.IsSampledAt(context.Now);
+        if (isRecorded)
         {
             _pilot.Sample(context, _body);
         }
@@ -252,14 +293,15 @@ internal sealed class DroneAgent : Agent, IParticipantHost
         bool wasAirborne = _body.IsAirborne;
         _body.Move(context, setpoint);
         _pilot.Formation.SendToNeighbours(context, _body.Estimate);
-        if (!_body.IsAirborne && _body.FallCause is string cause)
+        if (!wasAirborne && isRecorded && _body.FallCause is string cause)
         {
             context.Emit(new AgentCrashed($"fell: {cause}", SupervisionDirective.Stop, SimTime.Never));
             context.Stop($"fell: {cause}");
             return;
         }
 
-        if (wasAirborne && _pilot.IsLanding && _pilot.Lander.StandsOn(_pilot.Lander.Home, _body))
+        if (wasAirborne && _body.FallCause is null && _pilot.IsLanding
+            && _pilot.Lander.StandsOn(_pilot.Lander.Home, _body))
         {
             double fromHome = VectorMath.Horizontal(_body.State.Position - _pilot.Lander.Home).Length;
             context.Emit(new DroneLanded(Math.Round(fromHome, 1), _isEmergency || _pilot.Lander.IsStranded));

@@ -62,15 +62,23 @@ internal sealed class DroneBody(FlightPlan plan)
 
     private Terrain Terrain => plan.Airspace.Terrain;
 
-    /// <summary>Places the drone, at the start or after a restart.</summary>
-    public void Place(AgentContext context, Body body, double energyJoules)
+    /// <summary>Places the drone at the start, with a full battery.</summary>
+    public void Place(AgentContext context, Body body)
     {
-        State = new DroneState(body.Position, body.Velocity, energyJoules);
+        State = new DroneState(body.Position, body.Velocity, plan.Model.Battery);
+        context.Publish(body);
+    }
+
+    /// <summary>Forgets the fixes and the other drones, after a restart.</summary>
+    public void Forget()
+    {
         _gps.Reset();
         _said.Reset();
         Around.Reset();
-        context.Publish(body);
     }
+
+    /// <summary>Lets it fall, as the scenario asks; that is no accident of the flight.</summary>
+    public void CutMotors() => FallCause ??= "no power";
 
     public void Recharge()
     {
@@ -110,6 +118,30 @@ internal sealed class DroneBody(FlightPlan plan)
         else
         {
             Fly(context, setpoint.GetValueOrDefault());
+        }
+
+        context.Publish(State.Body);
+    }
+
+    /// <summary>Moves for one tick without a pilot. It brakes as the others expect, so that its stopping point rests,
+    /// or sinks at a speed, m/s.</summary>
+    public void Coast(AgentContext context, double sinking)
+    {
+        double seconds = plan.Tick.Seconds;
+        if (FallCause is not null)
+        {
+            Fly(context, default);
+        }
+        else
+        {
+            Vec3 down = VectorMath.Up * -sinking;
+            Body braked = plan.Ideal
+                ? Body.At(State.Position)
+                : SeparationGuard.Braked(new Body(State.Position, State.Velocity - down), plan.BrakingSeconds, seconds);
+            var next = new Body(braked.Position + (down * seconds), braked.Velocity + down);
+            Spend(
+                PowerModel.CruiseWatts(plan.Model, next.Velocity, plan.Wind.Mean) * seconds,
+                Terrain.HeightOf(next.Position) > 0 ? next : Body.At(Terrain.Below(next.Position)));
         }
 
         context.Publish(State.Body);
@@ -222,7 +254,7 @@ internal sealed class DroneBody(FlightPlan plan)
             if (!_touching.Contains(other.Id))
             {
                 _touching.Add(other.Id);
-                if (context.Self < other.Id || other.IsDown)
+                if (context.Self < other.Id)
                 {
                     context.Emit(new DronesCollided(other.Id));
                 }

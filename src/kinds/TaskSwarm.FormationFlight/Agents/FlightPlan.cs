@@ -136,6 +136,9 @@ internal sealed record FlightPlan
     public static string NameOf(int drone, int drones) =>
         "drone-" + Invariant($"{drone + 1}").PadLeft(Math.Max(2, Invariant($"{drones}").Length), '0');
 
+    /// <summary>Whether the drones' states are recorded in a tick.</summary>
+    public bool IsSampledAt(SimTime tick) => tick.Micros % Control.Sample.Micros == 0;
+
     /// <summary>A leg by its number; null before the first.</summary>
     public MissionLeg? LegAt(int number) => number >= 0 && number < Legs.Count ? Legs[number] : null;
 

@@ -10,7 +10,7 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Agents;
 
-/// <summary>A drone nearby. One that is down has a crashed computer, and only brakes.</summary>
+/// <summary>A drone nearby. One that is down has a crashed computer, and avoids nobody.</summary>
 internal readonly record struct Contact(AgentId Id, Body Body, bool IsDown, bool IsAirborne)
 {
     /// <summary>How long its broadcast took, if that was more than a tick; else zero.</summary>
@@ -66,23 +66,6 @@ internal sealed class Surroundings(FlightPlan plan)
     /// <summary>Indices into the hazards of the airspace.</summary>
     public List<int> Hazards => _hazards;
 
-    /// <summary>Where a drone is whose computer may be down: its flight controller brakes from the tick that it
-    /// missed.</summary>
-    public static Body Locate(FlightPlan plan, Body published, SimTime downSince, SimTime at)
-    {
-        if (downSince == SimTime.Never)
-        {
-            return published;
-        }
-
-        SimTime missed = Ticks.After(downSince + plan.Tick - new SimDuration(1), plan.Tick) - plan.Tick;
-        Body body = plan.Ideal
-            ? Body.At(published.Position)
-            : SeparationGuard.Braked(published, plan.BrakingSeconds, Math.Max(0, (at - missed).Seconds));
-        Terrain terrain = plan.Airspace.Terrain;
-        return terrain.HeightOf(body.Position) > 0 ? body : Body.At(terrain.Below(body.Position));
-    }
-
     public void Reset()
     {
         _nextScan = SimTime.Zero;
@@ -106,8 +89,7 @@ internal sealed class Surroundings(FlightPlan plan)
         {
             if (context.World.HasBody(drone))
             {
-                SimTime down = context.World.DownSince(drone);
-                _contacts.Add(ContactOf(drone, Locate(plan, context.World.BodyOf(drone), down, context.Now), down));
+                _contacts.Add(ContactOf(drone, context.World.BodyOf(drone), context.World.DownSince(drone)));
             }
         }
 
@@ -233,14 +215,8 @@ internal sealed class Surroundings(FlightPlan plan)
 
     /// <summary>A drone that was found around a place, as it truly is.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private Contact ContactOf(in Listener listener, Vec3 place, in Neighbour other)
-    {
-        SimTime down = listener.World.DownSince(other.Id);
-        var body = new Body(place + other.Offset, other.Velocity);
-        return down == SimTime.Never
-            ? new Contact(other.Id, body, IsDown: false, IsAirborne(body))
-            : ContactOf(other.Id, Locate(plan, body, down, listener.Now), down);
-    }
+    private Contact ContactOf(in Listener listener, Vec3 place, in Neighbour other) =>
+        ContactOf(other.Id, new Body(place + other.Offset, other.Velocity), listener.World.DownSince(other.Id));
 
     private Listener ListenerOf(AgentContext context) =>
         new(context.Self, context.Now, _position, _error, context.Broadcasts, context.World);

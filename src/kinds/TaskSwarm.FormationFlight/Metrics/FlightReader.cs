@@ -33,6 +33,9 @@ internal sealed class FlightReader(FlightPlan plan)
     private readonly List<SimTime> _losses = [];
     private readonly List<(int Leg, SimTime At)> _legs = [];
     private readonly List<(SimTime Until, double Metres)> _formerTolerances = [];
+    
+    /// <summary>The drones whose computers are down. They are in the air, but no part of the flock.</summary>
+    private readonly SortedSet<AgentId> _down = [];
     private readonly MissionVerdict _verdict = new(plan);
     private SimTime _openAt;
     private int _leg = -1;
@@ -92,8 +95,11 @@ internal sealed class FlightReader(FlightPlan plan)
                 _open.Add((record.Agent, sample));
                 Follow(record.Agent.Index, sample);
                 break;
-            case AgentCrashed when _last.ContainsKey(record.Agent.Index):
+            case AgentCrashed when record.Agent.Index < plan.Drones.Count:
                 Lose(record);
+                break;
+            case AgentRestarted:
+                _down.Remove(record.Agent);
                 break;
             case LegBegan began:
                 _leg = began.Leg;
@@ -179,9 +185,13 @@ internal sealed class FlightReader(FlightPlan plan)
 
     private void Lose(in EventRecord record)
     {
-        LoseSlot(record);
-        _moments.Add(new Moment(record.Time.Seconds, "crash"));
-        _failures.Add(new Mark("crash", _last[record.Agent.Index].Position, MarkKind.Failure));
+        _down.Add(record.Agent);
+        if (_last.TryGetValue(record.Agent.Index, out DroneSampled? last))
+        {
+            LoseSlot(record);
+            _moments.Add(new Moment(record.Time.Seconds, "crash"));
+            _failures.Add(new Mark("crash", last.Position, MarkKind.Failure));
+        }
     }
 
     /// <summary>Counts a loss only if the drone held a slot.</summary>
@@ -226,7 +236,10 @@ internal sealed class FlightReader(FlightPlan plan)
         }
 
         DroneSampled[] flying =
-            [.. _open.Select(o => o.Sample).Where(s => plan.Airspace.Terrain.HeightOf(s.Position) > 0)];
+        [
+            .. _open.Where(o => !_down.Contains(o.Agent)).Select(o => o.Sample)
+                .Where(s => plan.Airspace.Terrain.HeightOf(s.Position) > 0),
+        ];
         if (flying.Length > 0)
         {
             _lastFlying = flying;

@@ -34,6 +34,9 @@ internal sealed class MissionVerdict(FlightPlan plan)
 
     /// <summary>The drones that are lost, or have left the mission for good.</summary>
     private readonly SortedSet<AgentId> _gone = [];
+    
+    /// <summary>The drones that are lost, and not yet on the ground.</summary>
+    private readonly SortedSet<AgentId> _adrift = [];
     private readonly StripCoverage _strips = new(plan);
     private readonly Fallbacks _fallbacks = new(plan);
     private MissionGivenUp? _givenUp;
@@ -74,11 +77,9 @@ internal sealed class MissionVerdict(FlightPlan plan)
         _hasRead = true;
         _strips.OnEvent(record);
         _fallbacks.OnEvent(record);
-        if (record.Event is AgentStopped or DroneFell or DroneRetired or DroneWithdrew
-            && record.Agent.Index < plan.Drones.Count)
+        if (record.Agent.Index < plan.Drones.Count)
         {
-            _gone.Add(record.Agent);
-            _hasLostDrone |= record.Event is AgentStopped;
+            FollowLosses(record);
         }
 
         switch (record.Event)
@@ -184,6 +185,25 @@ internal sealed class MissionVerdict(FlightPlan plan)
 
     private static string Some(int count, string noun) => Invariant($"{count} {noun}{(count == 1 ? "" : "s")}");
 
+    private void FollowLosses(in EventRecord record)
+    {
+        bool isLost = record.Event is AgentStopped or AgentCrashed { Directive: SupervisionDirective.Stop };
+        _hasLostDrone |= isLost;
+        if (isLost || record.Event is DroneFell or DroneRetired or DroneWithdrew)
+        {
+            _gone.Add(record.Agent);
+        }
+
+        if (record.Event is AgentStopped)
+        {
+            _adrift.Remove(record.Agent);
+        }
+        else if (isLost)
+        {
+            _adrift.Add(record.Agent);
+        }
+    }
+
     private string? NearMiss(FlightPlan flight) =>
         !flight.Ideal && flight.Findings.Count == 0 && _closest < Allowance * flight.Control.Separation
             ? Invariant($"drones came within {_closest:0.##} m instead of {flight.Control.Separation:0.##} m")
@@ -203,6 +223,11 @@ internal sealed class MissionVerdict(FlightPlan plan)
         foreach ((string cause, int count) in _fallen)
         {
             yield return $"{Some(count, "drone")} fell ({cause})";
+        }
+
+        if (_adrift.Count > 0 && plan.Legs is [.., LandingLeg])
+        {
+            yield return $"{Some(_adrift.Count, "lost drone")} still in the air";
         }
 
         if (_breaches > 0)

@@ -1,0 +1,28 @@
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Faults;
+
+namespace TaskSwarm.Kernel.Agents;
+
+/// <summary>
+/// An agent whose body goes on moving after a crash, as a drone does under its flight controller. While it is down it
+/// gets no messages, but the timers that it has set since. If it is lost for good, it stays down until it calls
+/// <see cref="AgentContext.Stop"/>.
+/// </summary>
+public interface IMovesWhileDown
+{
+    /// <summary>Whether <see cref="OnDown"/> has told it of a loss.</summary>
+    bool IsLost { get; }
+
+    /// <summary>Called when the agent has gone down; its earlier timers are gone.</summary>
+    /// <param name="context">The agent's context.</param>
+    /// <param name="loss">What its body does if it is lost for good; null if it may restart.</param>
+    void OnDown(AgentContext context, Aftermath? loss);
+
+    /// <summary>Called instead of <see cref="Agent.OnTimer"/>. Timers that are due after the restart go to the new
+    /// instance.</summary>
+    void OnTimerWhileDown(AgentContext context, IMessage tag);
+
+    /// <summary>Called on the new instance before <see cref="Agent.OnRestart"/>, since no checkpoint takes a body back.
+    /// </summary>
+    void TakeBodyOf(IMovesWhileDown failed);
+}
