@@ -107,6 +107,7 @@ internal static class MetricUnit
         (".share", ShareOfOne),
         (".satisfaction", ShareOfOne),
         (".utilisation", ShareOfOne),
+        (".coverage", ShareOfOne),
         ("", null),
     ];
 

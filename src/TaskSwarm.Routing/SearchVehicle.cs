@@ -29,7 +29,7 @@ internal sealed class SearchVehicle : RouteVehicle
         MicrosPerTime = (float)_pace / NanosPerMicro;
 
         // The prices of the terms depend on the working time, of which a break is a part.
-        NeedsEvaluator = !HasFixedTrips || !SegmentsKnowDuty || (HasOneBreak && HasPrices);
+        NeedsEvaluator = !HasFixedTrips || !SegmentsKnowRules || (HasOneBreak && HasPrices);
         HasExactEstimates = !NeedsEvaluator && !HasPrices && !HasMaxStops;
     }
 

@@ -14,7 +14,16 @@ internal sealed class StressReport(ComparisonPlan plan, StressFacts calm, Stress
 {
     private string LateThing => calm.HasStops ? "stop" : "task";
 
+    private LimitReport? Limits =>
+        calm.Safeguard is { } safeguard ? new LimitReport(safeguard, result, CommandOf) : null;
+
     public IEnumerable<string> Lines()
+    {
+        IEnumerable<string> limits = Limits?.Lines() ?? [];
+        return result.Calm.Done == 0 ? limits : RankedLines().Concat(Limits is null ? [] : limits.Prepend(""));
+    }
+
+    private IEnumerable<string> RankedLines()
     {
         string name = plan.Scenario;
         if (result.Calm.Failure is string failure)
@@ -59,6 +68,7 @@ internal sealed class StressReport(ComparisonPlan plan, StressFacts calm, Stress
         hasOwnLinks = calm.HasOwnLinks,
         worst = result.Worst.Select(Fields),
         tried = result.Tried.Select(Fields),
+        safeguard = Limits?.Fields(),
     });
 
     /// <summary>The tasks done over the loss of messages, from the scenario's own loss on.</summary>

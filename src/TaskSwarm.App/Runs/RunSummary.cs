@@ -295,7 +295,9 @@ internal static class RunSummary
             .DistinctBy(name => string.Join('.', name.Split('.').Take(2)))
             .Take(MaxFigures);
         string[] cost = result.Metrics.Find(TotalCost) is null ? [] : [TotalCost];
-        foreach (string name in cost.Union(leading))
+        IEnumerable<string> always = result.Simulation.MetricGoals.Where(goal => goal.IsSummarised)
+            .Select(goal => goal.Pattern).Where(name => result.Metrics.Find(name) is not null);
+        foreach (string name in cost.Union(leading).Union(always))
         {
             var format = MetricFormat.Of(name);
             bool isPlain = format.Label == format.Group || format.Group == group;

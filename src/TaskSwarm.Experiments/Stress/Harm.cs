@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
@@ -12,6 +13,10 @@ namespace TaskSwarm.Experiments.Stress;
 /// <param name="Failure">Why the run or its mission failed; null if it did not.</param>
 internal sealed record Achievement(int Done, int Undone, int Late, double Seconds, string? Failure)
 {
+    /// <summary>The least distance of the scenario's <see cref="Safeguard"/>, m; null if the run has none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public double? Distance { get; init; }
+
     public static Achievement Of(RunResult run)
     {
         TaskRecord[] done = [.. run.Ledger.Tasks.Where(static task => task.State == TaskState.Done)];
@@ -22,7 +27,10 @@ internal sealed record Achievement(int Done, int Undone, int Late, double Second
             done.Select(static task => task.EndedAt.Seconds).DefaultIfEmpty().Max(),
             run.Failure?.Message
                 ?? (run.Violations is [var broken, ..] ? broken.ToText(run.AgentNames) : null)
-                ?? (Shortfall.IsFailure(run) ? shortfall.Text : null));
+                ?? (Shortfall.IsFailure(run) ? shortfall.Text : null))
+        {
+            Distance = run.Simulation.Safeguard is { } safeguard ? run.Metrics.Find(safeguard.Metric) : null,
+        };
     }
 }
 

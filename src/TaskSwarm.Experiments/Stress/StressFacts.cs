@@ -19,13 +19,19 @@ internal sealed record StressFacts(
     /// <summary>Shares of the time until the last task is done.</summary>
     private static readonly double[] Instants = [0.3, 0.05, 0.6, 0.85, 0.15, 0.45];
 
+    /// <summary>What the scenario must keep under ever worse conditions; null if it has no such rule.</summary>
+    public Safeguard? Safeguard { get; init; }
+
     public static StressFacts Of(RunResult run)
     {
         LinkSpec link = run.Simulation.Network.Link(0, 0);
         return new StressFacts(
             Achievement.Of(run), run.Failure?.Message, run.Ledger.Count, run.Metrics.Find("stops.late") is not null,
             run.Simulation.Network.Groups > 1, link.Loss, (link.Latency + link.Jitter).Seconds, [.. VictimsOf(run)],
-            [.. SidesOf(run.Simulation)]);
+            [.. SidesOf(run.Simulation)])
+        {
+            Safeguard = run.Simulation.Safeguard,
+        };
     }
 
     /// <summary>The single troubles for this calm run, in an order of which any beginning has all sorts.</summary>

@@ -1,4 +1,5 @@
 using TaskSwarm.Experiments.Comparison;
+using TaskSwarm.Kernel.Runs;
 
 namespace TaskSwarm.Experiments.Stress;
 
@@ -12,7 +13,12 @@ internal sealed record Trial(Trouble Trouble, Achievement Achievement, Harm Harm
 /// <param name="Untried">How many single troubles the limit on runs has left out.</param>
 /// <param name="Wanted">The troubles of the trials from 1 on, up to the first round that lacks a result.</param>
 internal sealed record StressResult(
-    Achievement Calm, IReadOnlyList<Trial> Tried, IReadOnlyList<Trial> Worst, int Untried, List<Trouble> Wanted);
+    Achievement Calm, IReadOnlyList<Trial> Tried, IReadOnlyList<Trial> Worst, int Untried, List<Trouble> Wanted)
+{
+    /// <summary>For each condition, how far the scenario's safeguard holds; empty if it has none, or if that fails in
+    /// the calm run.</summary>
+    public IReadOnlyList<StrainLimit> Limits { get; init; } = [];
+}
 
 /// <summary>
 /// Searches for what breaks a swarm: tries single troubles, then pairs of the worst, and shrinks those that cost most,
@@ -27,30 +33,58 @@ internal sealed class StressSearch(int budget, IReadOnlyDictionary<int, ResultsL
     /// <summary>The share of the runs that single troubles get.</summary>
     private const double ForSingles = 0.65;
 
+    /// <summary>The share of the runs that the limits of a safeguard may take beforehand.</summary>
+    private const double ForLimits = 0.5;
+
     private readonly List<Trial> _tried = [];
     private readonly List<Trouble> _wanted = [];
 
-    /// <returns>Null if the plan is no search, or has no calm run with work to lose.</returns>
+    /// <summary>The trials that are ranked by their harm: those that look for a limit have another question.</summary>
+    private IEnumerable<Trial> Ranked => _tried.Where(static trial => trial.Trouble is not Trouble.Strained);
+
+    /// <returns>Null if the plan is no search, or has no calm run with work or a safeguard to lose.</returns>
     public static StressResult? Of(ComparisonPlan plan, IReadOnlyDictionary<int, ResultsLine> results) =>
-        results.GetValueOrDefault(0)
-            is { Outcome: not "interrupted", Facts: { Error: null, Achievement.Done: > 0 } calm }
-            ? new StressSearch(plan.StressRuns ?? 0, results).From([.. calm.FirstTroubles()], calm.Achievement)
+        results.GetValueOrDefault(0) is { Outcome: not "interrupted", Facts: { Error: null } calm }
+        && (calm.Achievement.Done > 0 || calm.Safeguard is not null)
+            ? new StressSearch(plan.StressRuns ?? 0, results).From(calm)
             : null;
 
-    private StressResult From(Trouble[] singles, Achievement reference)
+    private StressResult From(StressFacts calm)
     {
-        Try(singles.Take((int)Math.Ceiling(ForSingles * budget)), reference);
-        int untried = singles.Length - _tried.Count;
-        Trial[] paired = [.. WorstOf(_tried).Take(MaxPaired)];
+        Achievement reference = calm.Achievement;
+        StrainLimit[] limits = calm.Safeguard is { } safeguard && !(reference.Distance < safeguard.Least)
+            ? LimitsOf(safeguard, reference)
+            : [];
+        Trouble[] singles = reference.Done > 0 ? [.. calm.FirstTroubles()] : [];
+        Try(singles.Take((int)Math.Ceiling(ForSingles * (budget - _tried.Count))), reference);
+        int untried = singles.Length - Ranked.Count();
+        Trial[] paired = [.. WorstOf(Ranked).Take(MaxPaired)];
         Try(
             paired.SelectMany((first, i) => paired.Skip(i + 1).Select(
                 second => new Trouble.Pair(first.Trouble, second.Trouble))),
             reference);
 
-        Trial[] worst = [.. WorstOf(_tried.Where(IsWorseThanItsParts)).Take(MaxReported)];
+        Trial[] worst = [.. WorstOf(Ranked.Where(IsWorseThanItsParts)).Take(MaxReported)];
         Shrink(worst, reference);
         return new StressResult(
-            reference, _tried, [.. worst.OrderByDescending(static trial => trial.Harm.Rank)], untried, _wanted);
+            reference, [.. Ranked], [.. worst.OrderByDescending(static trial => trial.Harm.Rank)], untried, _wanted)
+        {
+            Limits = limits,
+        };
+    }
+
+    /// <summary>In each round, every condition whose limit is still open gets one trial.</summary>
+    private StrainLimit[] LimitsOf(Safeguard safeguard, Achievement calm)
+    {
+        LimitSearch[] searches = [.. safeguard.Strains.Select(strain => new LimitSearch(safeguard, strain, Find))];
+        for (int tried = -1; tried < _tried.Count;)
+        {
+            tried = _tried.Count;
+            int left = (int)Math.Ceiling(ForLimits * budget) - tried;
+            Try([.. searches.Select(search => search.Next).OfType<Trouble>().Take(left)], calm);
+        }
+
+        return [.. searches.Select(search => search.Limit)];
     }
 
     private static IEnumerable<Trial> WorstOf(IEnumerable<Trial> trials) => trials

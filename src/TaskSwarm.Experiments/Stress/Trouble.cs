@@ -1,6 +1,7 @@
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using TaskSwarm.Hosting;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
 using static System.FormattableString;
 
@@ -107,6 +108,18 @@ internal abstract record Trouble
         public override string Subject => "delay";
 
         public override IEnumerable<Trouble> Milder => Shorter(Jitter) < Jitter ? [new Delay(Shorter(Jitter))] : [];
+    }
+
+    /// <summary>A condition at one of its levels.</summary>
+    public sealed record Strained(string Name, StrainLevel Level) : Trouble
+    {
+        public override IReadOnlyList<string> Settings => Level.Settings;
+
+        public override string Text => $"the {Name} is {Level.Text}";
+
+        public override string Subject => "strain " + Name;
+
+        public override IEnumerable<Trouble> Milder => [];
     }
 
     public sealed record Pair(Trouble First, Trouble Second) : Trouble

@@ -36,6 +36,9 @@ public sealed class MetricSet
 /// <param name="IsShown">Whether comparisons show it by default.</param>
 public sealed record MetricGoal(string Pattern, MetricDirection Direction, bool IsShown = true)
 {
+    /// <summary>Whether the summary of a run always has it, after the first few metrics of the kind.</summary>
+    public bool IsSummarised { get; init; }
+
     /// <summary>Whether the metric improves if tasks are left undone, as a distance or a cost does. It is compared only
     /// between runs that did as much.</summary>
     public bool GainsByUndoneTasks { get; init; }

@@ -23,6 +23,10 @@ public sealed record MapPanel(string Title, IReadOnlyList<Track> Tracks, IReadOn
 
     /// <summary>Has the lines below the tracks, and their credit.</summary>
     public Scene? Ground { get; init; }
+
+    /// <summary>Polygons that are filled in the colour of a warning, such as ground that was not seen. The legend has
+    /// the first name among them.</summary>
+    public IReadOnlyList<SceneArea> Areas { get; init; } = [];
 }
 
 /// <summary>A line chart over time.</summary>

@@ -23,6 +23,9 @@ public sealed record Scene
     /// <summary>Obstacles, and areas with a name, such as a group of machines.</summary>
     public IReadOnlyList<SceneArea> Areas { get; init; } = [];
 
+    /// <summary>The greatest height at which agents may fly, m; null if there is none.</summary>
+    public double? Ceiling { get; init; }
+
     /// <summary>Places of agents whose body does not say where they are.</summary>
     public IReadOnlyList<AgentPlace> Agents { get; init; } = [];
 

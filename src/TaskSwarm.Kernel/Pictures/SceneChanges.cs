@@ -10,6 +10,9 @@ namespace TaskSwarm.Kernel.Runs;
 /// </summary>
 public interface ISceneReader
 {
+    /// <summary>Areas that follow from the events so far, such as ground that no drone has seen.</summary>
+    IEnumerable<SceneArea> Areas => [];
+
     /// <summary>States how things are at time 0.</summary>
     void OnStart(ISceneChanges changes)
     {

@@ -86,6 +86,9 @@ public sealed record VehicleSpec(
     /// time.</summary>
     public long ChargeMicros { get; init; }
 
+    /// <summary>Null unless it is a drone whose range holds only without a load.</summary>
+    public DroneMass? Mass { get; init; }
+
     /// <summary>Whether its last tour ends at its last stop instead of <see cref="LastPlace"/>.</summary>
     public bool IsOpenEnded { get; init; }
 
@@ -134,6 +137,10 @@ public sealed record VehicleSpec(
     /// microseconds.</summary>
     public double CostOf(int tours, long length, long worked, long driving) =>
         ((double)length * CostPerMillimetre) + ((double)tours * FixedCost) + (Duty?.CostOf(worked, driving) ?? 0);
+
+    /// <summary>The range that a load takes on a way beyond its length, both in millimetres.</summary>
+    public long RangeLostTo(in LoadVector load, long millimetres) =>
+        Mass is null ? 0 : (long)(millimetres * Mass.ExtraFor(load));
 
     /// <summary>Time to charge for a distance, microseconds.</summary>
     public long ChargingFor(long millimetres) =>

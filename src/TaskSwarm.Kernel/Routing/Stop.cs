@@ -62,7 +62,8 @@ public readonly record struct RouteStart(Vec3 Place, long Time, LoadVector Load,
     /// <summary>The part of <see cref="Load"/> that stays aboard until the tour ends.</summary>
     public LoadVector Collected { get; init; }
 
-    /// <summary>The range that it has gained at chargers on the tour until then, millimetres.</summary>
+    /// <summary>The range that it has gained at chargers on the tour until then, less what a drone has lost to its
+    /// loads, millimetres.</summary>
     public long Charged { get; init; }
 
     /// <summary>What the vehicle has done in its shift; null before it first leaves, or if its working time has no

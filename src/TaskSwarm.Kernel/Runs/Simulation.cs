@@ -141,6 +141,9 @@ public sealed record Simulation
     /// <summary>Stands in for <see cref="IScenarioFacts.Unannounced"/> in a kind without facts.</summary>
     public Func<Predicate<TaskId>, IEnumerable<TaskSpec>>? Unannounced { get; init; }
 
+    /// <summary>What <c>stress</c> finds the limits of; null if the kind has no such rule.</summary>
+    public Safeguard? Safeguard { get; init; }
+
     /// <summary>What forks may change; null if the kind has no rules of its own for them.</summary>
     public ForkPolicy? Forks { get; init; }
 

@@ -16,9 +16,12 @@ internal static class MapDrawing
     private const int ManyMarks = 100;
     private const double Kilometre = 1000;
 
+    private static Color AreaFill => Palette.Alarm.WithAlpha(0.55);
+
     public static int Draw(Plot plot, MapPanel map)
     {
-        Extent extent = Extent.Empty.With(map.Tracks.SelectMany(t => t.Points)).With(
+        Extent extent = Extent.Empty.With(map.Tracks.SelectMany(t => t.Points))
+            .With(map.Areas.SelectMany(area => area.Corners)).With(
             from mark in map.Marks
             from sign in (int[])[-1, 1]
             select mark.At + new Vec3(sign * mark.Radius, sign * mark.Radius, 0));
@@ -42,6 +45,15 @@ internal static class MapDrawing
         foreach (Track track in map.Tracks.Where(t => t.Points.Count > 0))
         {
             DrawTrack(plot, track, unit, map.Tracks.Count);
+        }
+
+        foreach (SceneArea area in map.Areas)
+        {
+            ScottPlot.Plottables.Polygon filled =
+                plot.Add.Polygon([.. area.Corners.Select(c => new Coordinates(c.X / unit, c.Y / unit))]);
+            filled.FillColor = AreaFill;
+            filled.LineColor = AreaFill;
+            filled.LineWidth = 1;
         }
 
         foreach (IGrouping<MarkKind, Mark> marks in map.Marks
@@ -99,6 +111,9 @@ internal static class MapDrawing
         return
         [
             .. HeightFor(named.Length + kinds.Length) <= height ? named.Select(t => LineItem(t.Name, t.Colour)) : [],
+            .. map.Areas.Where(area => area.Name.Length > 0).Take(1)
+                .Select(area => new MarkStyle(area.Name, MarkerShape.FilledSquare, 11, AreaFill).Item),
+
             // In a side view the dots are the agents themselves, as its title says.
             .. kinds.Where(k => k != MarkKind.End || map.SideAxis is null).Select(k => MarkStyle.Of(k).Item),
         ];

@@ -39,7 +39,7 @@ internal sealed class PlaybackStage
                 a => !_places.ContainsKey(a) && !run.Movement.Has(a) && !run.Changes.ComesAndGoes(a)),
         ];
         _layout = new SceneLayout(homeless, run.Scene, taken);
-        Areas = [.. run.Scene.Areas, .. _layout.Areas];
+        Areas = [.. run.Scene.Areas, .. run.Changes.Areas, .. _layout.Areas];
         Grid = new PlaybackGrid(
             taken.With(_layout.Places.Values).With(_layout.Areas.SelectMany(a => new[] { a.Low, a.High })));
         bool isLaidOut = taken.IsEmpty || run.Tasks.AreLaidOut;

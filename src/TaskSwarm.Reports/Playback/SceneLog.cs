@@ -32,6 +32,9 @@ internal sealed class SceneLog : ISceneChanges
     /// <summary>The ticks at which each agent begins (1) and ceases (0) to be busy, in turn.</summary>
     public StepLog Work { get; }
 
+    /// <inheritdoc cref="ISceneReader.Areas"/>
+    public IEnumerable<SceneArea> Areas => _reader?.Areas ?? [];
+
     public void OnEvent(in EventRecord record)
     {
         if (record.Event is ILightEvent light)

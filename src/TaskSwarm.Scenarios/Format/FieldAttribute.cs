@@ -159,6 +159,10 @@ public sealed class SectionProblems
     /// <summary>Where the section starts.</summary>
     internal SourcePlace Place => _map.Place;
 
+    /// <summary>Whether a field is written, rather than left to its default.</summary>
+    /// <param name="member">The parameter or property, by <c>nameof</c>.</param>
+    public bool States(string member) => _map.Find(_section.KeyOf(member)) is not null;
+
     internal bool Has(string section, string key) => (_map.Find(section)?.Value as MapNode)?.Find(key) is not null;
 
     /// <summary>Reports a field that is inconsistent with the others.</summary>

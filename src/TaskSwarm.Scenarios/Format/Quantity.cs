@@ -40,6 +40,10 @@ internal sealed record Quantity(string Name, string Examples, bool AllowsBare, p
         new("ft", 3048, 10_000) { Also = "feet" },
         new("mi", 1_609_344, 1000) { Also = "mile miles", InTables = "meilen" });
 
+    // No table has it, and there a "C" means anything.
+    private static readonly Quantity Temperature =
+        new("a temperature", "25C or -5C", true, new Unit("C", 1) { Also = "°C degC" });
+
     private static readonly Quantity[] OfNumbers =
     [
         Length,
@@ -151,7 +155,7 @@ internal sealed record Quantity(string Name, string Examples, bool AllowsBare, p
     /// <summary>The quantity that has a unit, except time, which has its own type.</summary>
     /// <exception cref="ArgumentException">No quantity has this unit.</exception>
     public static Quantity In(string unit) =>
-        Array.Find(OfNumbers, quantity => Array.Exists(quantity.Units, known => known.Symbol == unit))
+        OfNumbers.Append(Temperature).FirstOrDefault(quantity => quantity.Units.Any(known => known.Symbol == unit))
         ?? throw new ArgumentException($"No quantity is measured in [{unit}].", nameof(unit));
 }
 

@@ -13,7 +13,7 @@ internal static class FleetPlanner
     private const string Field = nameof(FormationFlightSections.Drones);
     private const int MaxDrones = 100_000;
 
-    public static IReadOnlyList<DroneType> Types(ScenarioReading<FormationFlightSections> scenario)
+    public static IReadOnlyList<DroneType> Types(ScenarioReading<FormationFlightSections> scenario, Air air)
     {
         IReadOnlyList<DronesSection> types = scenario.Sections.Drones.Types();
         if (types.Count > 1 && types.Any(type => type.Paths is not null || type.Dynamics != types[0].Dynamics))
@@ -23,12 +23,20 @@ internal static class FleetPlanner
                 "one type for a show, and the same dynamics for all types");
         }
 
-        return
-        [
-            .. types.Select((type, i) => new DroneType(
-                types.Take(i).Sum(earlier => earlier.Size), type.Model,
-                type.Dynamics == Dynamics.Ideal ? GpsSection.Off : type.Gps, type.Sensor ?? 0)),
-        ];
+        return [.. types.Select((type, i) => TypeOf(type, types.Take(i).Sum(earlier => earlier.Size), air))];
+    }
+
+    private static DroneType TypeOf(DronesSection type, int first, Air air)
+    {
+        AircraftFit? fit = type.Maker is null ? null : new AircraftFit(type.Model, type.Maker);
+        DroneModel bare = fit?.Solve() ?? type.Model;
+        DroneModel model = bare.Carrying(type.Payload).InAir(air.DensityAt(0));
+        GpsSection gps = type.Dynamics == Dynamics.Ideal ? GpsSection.Off : type.Gps;
+        return new DroneType(first, model, gps, type.Sensor ?? 0)
+        {
+            Payload = type.Payload,
+            Figures = [.. fit?.FiguresOf(bare) ?? []],
+        };
     }
 
     /// <summary>A model whose motions all the models can follow, also against the wind.</summary>

@@ -1,6 +1,5 @@
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Control;
-using TaskSwarm.FormationFlight.Import.Shows;
 using TaskSwarm.FormationFlight.Metrics;
 using TaskSwarm.FormationFlight.Missions;
 using TaskSwarm.FormationFlight.Physics;
@@ -29,7 +28,7 @@ internal static class FlightPlanner
         DronesSection drones = sections.Drones;
         ControlSection control = sections.Control;
         FlockingParameters flock = sections.Flock;
-        IReadOnlyList<TimedPath>? show = drones.Paths is { } file ? ShowOf(scenario, file) : null;
+        IReadOnlyList<TimedPath>? show = drones.Paths is { } file ? ShowPlanner.Paths(scenario, file) : null;
         IReadOnlyList<Vec3>? pads = drones.Paths is null
             ? FleetPlanner.Starts(scenario)
             : show?.Select(path => path.Points[0].Position).ToArray();
@@ -39,7 +38,8 @@ internal static class FlightPlanner
         }
 
         bool isIdeal = drones.Dynamics == Dynamics.Ideal;
-        IReadOnlyList<DroneType> types = FleetPlanner.Types(scenario);
+        var air = Air.Of(sections.Air, scenario.Map?.Altitude);
+        IReadOnlyList<DroneType> types = FleetPlanner.Types(scenario, air);
         GpsSection gps = types.MaxBy(type => type.Gps.Noise)!.Gps;
         Airspace Over(IReadOnlyList<Vec3> spots) =>
             new(sections.Obstacles, Margins.Clearance(control, gps), sections.Fence, FenceMargin + (4 * gps.Noise))
@@ -56,6 +56,7 @@ internal static class FlightPlanner
             Gps = gps,
             GpsErrors = new GpsErrors(scenario.Seed, pads.Count),
             Wind = sections.Wind.Make(scenario.Seed),
+            Air = air,
             Obstacles = sections.Obstacles,
             Airspace = Over(pads),
             Control = control,
@@ -81,6 +82,7 @@ internal static class FlightPlanner
         plan = plan with
         {
             Legs = legs,
+            Field = sections.Mission?.Area,
             Ground = legs.Count > 0 ? new AgentId(pads.Count) : AgentId.None,
             Graph = GraphOf(scenario, drones.Slots ?? pads.Count, control),
             Guard = isIdeal || show is not null || control.Separation <= 0
@@ -95,27 +97,9 @@ internal static class FlightPlanner
         }
 
         PreflightCheck.Run(scenario, plan);
+        ConditionCheck.Run(scenario, plan);
         PadPlanner.Check(scenario, plan);
         return plan;
-    }
-
-    private static IReadOnlyList<TimedPath>? ShowOf(
-        ScenarioReading<FormationFlightSections> scenario, Located<string> file)
-    {
-        IReadOnlyList<TimedPath>? paths = ShowFiles.Read(scenario, file);
-        if (scenario.Sections.Drones.Count is int count && paths is not null && count != paths.Count)
-        {
-            scenario.Problem(file.Problem(
-                Invariant($"{paths.Count} paths"), Invariant($"{count}, one for each drone"),
-                "leave out drones.count"));
-        }
-
-        if (scenario.Sections.Control.Law != ControlLaw.VirtualStructure)
-        {
-            scenario.Problem(file.Problem("a show", "none with a control.law", "each drone follows its own path"));
-        }
-
-        return paths;
     }
 
     private static InteractionGraph? GraphOf(ScenarioReading scenario, int slots, ControlSection control)

@@ -47,6 +47,7 @@ public sealed class FormationFlightKind : IScenarioKind<FormationFlightSections>
     public IReadOnlyList<KeyFigure> KeyFigures { get; } =
     [
         new("targets found", "search.targets.found"), new("area searched", "search.coverage") { IsShare = true },
+        new("field seen", "formation.coverage") { IsShare = true },
         new("mean formation error", "formation.rmse.m.mean"), new("collisions", "collisions"),
         new("alignment", "order.phi.corr.final") { IsShare = true }, new("least separation", "separation.smallest.m"),
         KeyFigure.Faults, new("battery swaps", "battery.swaps"), new("waited on pads", "pads.waiting.seconds"),
@@ -57,6 +58,8 @@ public sealed class FormationFlightKind : IScenarioKind<FormationFlightSections>
     public IReadOnlyList<MetricGoal> MetricGoals { get; } =
     [
         new("search.targets.found", MetricDirection.Higher),
+        new("search.coverage", MetricDirection.Higher),
+        new("formation.coverage", MetricDirection.Higher),
         new("battery.*", MetricDirection.Lower) { GainsByUndoneTasks = true },
         new("pads.waiting.seconds", MetricDirection.Lower),
         new("formation.halted.seconds", MetricDirection.Lower),
@@ -64,15 +67,17 @@ public sealed class FormationFlightKind : IScenarioKind<FormationFlightSections>
         new("formation.rmse.final.m", MetricDirection.Lower),
         new("formation.rmse.m.mean", MetricDirection.Lower),
         new("formation.*.seconds.mean", MetricDirection.Lower),
-        new("collisions", MetricDirection.Lower),
-        new("energy.kj", MetricDirection.Lower) { GainsByUndoneTasks = true },
+        new("collisions", MetricDirection.Lower) { IsSummarised = true },
+        new("energy.kj", MetricDirection.Lower) { GainsByUndoneTasks = true, IsSummarised = true },
         new("drones.fallen", MetricDirection.Lower, IsShown: false),
         new("formation.slots.missed", MetricDirection.Lower, IsShown: false),
         new("formation.fallbacks", MetricDirection.Lower, IsShown: false),
         new("formation.rmse.*", MetricDirection.Lower, IsShown: false),
         new("formation.losses.recovered", MetricDirection.Higher, IsShown: false),
         new("collisions.*", MetricDirection.Lower, IsShown: false),
-        new("separation.smallest.m", MetricDirection.Higher, IsShown: false),
+        new("separation.smallest.m", MetricDirection.Higher, IsShown: false) { IsSummarised = true },
+        new("height.highest.m", MetricDirection.Unknown, IsShown: false) { IsSummarised = true },
+        new("speed.highest.metres.per.second", MetricDirection.Unknown, IsShown: false) { IsSummarised = true },
     ];
 
     /// <inheritdoc/>
@@ -128,6 +133,7 @@ public sealed class FormationFlightKind : IScenarioKind<FormationFlightSections>
             CreateReaders = () => [new FlightReader(plan)],
             CreateAudits = () => [new WaypointAudit(plan), new TrackAudit(plan), new SeparationAudit(plan)],
             Forks = new FlightForks(scenario.Sections),
+            Safeguard = FlightStrains.Of(scenario, plan),
             Scene = () => hasStation ? FlightScene.Of(plan) : FlightScene.Of(plan) with { Agents = [] },
         };
     }

@@ -13,6 +13,7 @@ namespace TaskSwarm.FormationFlight;
 internal sealed record FormationFlightSections(
     [Field("the drones, or a list with an entry for each type")] DronesSection Drones,
     [Field("the wind", Default = "{}")] WindSection Wind,
+    [Field("what the density of the air follows from", Default = "{}")] AirSection Air,
     [Field("obstacles to avoid", MaxItems = 10_000, Default = "[]")] IReadOnlyList<SolidObstacle> Obstacles,
     [Field("formations by name", MaxItems = 1000, Default = "{}")]
     IReadOnlyList<KeyValuePair<string, FormationPlan>> Formations,
@@ -56,6 +57,9 @@ internal sealed record DronesSection(
         Default = "full")]
     Dynamics Dynamics,
     [Inline] DroneModel Model,
+    [Field("figures of the data sheet, from which drag, rotorArea, efficiency and avionics follow")]
+    MakerFigures? Maker,
+    [Field("mass that each drone carries beside its own", Min = "0kg", Max = "1t", Default = "0kg")] double Payload,
     [Field("positioning accuracy: rtk, standard, off, or a receiver", Default = "rtk")] GpsSection Gps,
     [Field("range of a sensor that sees other drones without radio (default: none)", Above = "0m", Max = "10km")]
     double? Sensor,
@@ -74,6 +78,8 @@ internal sealed record DronesSection(
     /// <summary>The entries of a list, of which this is the first with the slots of all; or else this alone.</summary>
     public IReadOnlyList<DronesSection> Types() => Listed ?? [this];
 
+    public bool IsList => Listed is not null;
+
     /// <summary>Number of drones of this type; 0 if a show decides it.</summary>
     public int Size => Count ?? Start.Pads?.Count ?? 0;
 
@@ -90,6 +96,14 @@ internal sealed record DronesSection(
         if (Count > Start.Pads?.Count)
         {
             problems.Add(nameof(Count), $"{Count} drones", $"at most {Start.Pads!.Count}, one for each pad");
+        }
+
+        foreach (string needed in Maker is null ? [] : (string[])[nameof(Model.Mass), nameof(Model.Battery)])
+        {
+            if (!problems.States(needed))
+            {
+                problems.Add(needed, "nothing", "the value of the data sheet, since the maker's figures depend on it");
+            }
         }
 
         if (Slots > count)

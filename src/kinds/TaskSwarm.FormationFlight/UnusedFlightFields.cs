@@ -11,6 +11,18 @@ internal static class UnusedFlightFields
     {
         WarnOfStart(scenario);
         WarnOfSensor(scenario, plan);
+        if (plan.Types.All(type => type.Figures.Count > 0))
+        {
+            scenario.WarnIfGiven(
+                "it follows from the maker's figures",
+                "drones.drag", "drones.rotorArea", "drones.efficiency", "drones.avionics");
+        }
+
+        if (scenario.Sections.Mission?.Legs.All(leg => leg.Swath is null) == true)
+        {
+            scenario.WarnIfGiven("no leg has a swath", "mission.area");
+        }
+
         if (plan.Ground == AgentId.None)
         {
             scenario.WarnIfGiven("these drones have no tasks to bid for", "allocation.*", "faults.lie");
@@ -71,11 +83,7 @@ internal static class UnusedFlightFields
     private static void WarnOfStart(ScenarioReading<FormationFlightSections> scenario)
     {
         DronesSection drones = scenario.Sections.Drones;
-        if (drones.Paths is not null)
-        {
-            scenario.WarnIfGiven("each drone starts where its path begins", "drones.start.*");
-        }
-        else if (drones.Types().All(type => type.Start.Pads is not null))
+        if (drones.Types().All(type => type.Start.Pads is not null))
         {
             scenario.WarnIfGiven(
                 "start.pads gives the place of each drone", "drones.start.at", "drones.start.spacing",

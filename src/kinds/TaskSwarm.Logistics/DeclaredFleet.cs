@@ -18,6 +18,15 @@ internal sealed class DeclaredFleet(ScenarioReading<LogisticsSections> scenario)
     /// <summary>The capacity of a vehicle without a limit: sums of loads stay below it.</summary>
     private const long Boundless = long.MaxValue / 8;
 
+    /// <summary>The names of a dimension that is a mass, with the kilograms in its unit.</summary>
+    private static readonly SortedDictionary<string, double> KilogramsIn = new(StringComparer.OrdinalIgnoreCase)
+    {
+        ["kg"] = 1,
+        ["weight"] = 1,
+        ["g"] = 0.001,
+        ["lb"] = 0.453_592_37,
+    };
+
     private readonly WorkingDays _days = new(scenario);
     private readonly SkillTable _skills = new(scenario.Sections.Requests!, scenario.Sections.Past?.Orders ?? []);
     private readonly List<string> _dimensions = Dimensions(scenario.Sections);
@@ -98,7 +107,29 @@ internal sealed class DeclaredFleet(ScenarioReading<LogisticsSections> scenario)
             : new LoadVector(Boundless, Boundless, Boundless, Boundless);
         ITravelModel? roads = travel.For(group);
         ulong skills = _skills.Of(group.Skills);
-        return [.. group.Make(depot, capacity, _days, end).Select(v => v with { Roads = roads, Skills = skills })];
+        DroneMass? mass = MassOf(group);
+        IEnumerable<VehicleSpec> vehicles = group.Make(depot, capacity, _days, end);
+        return [.. vehicles.Select(vehicle => vehicle with { Roads = roads, Skills = skills, Mass = mass })];
+    }
+
+    private DroneMass? MassOf(VehicleGroup group)
+    {
+        if (group.Mass is not double kilograms)
+        {
+            return null;
+        }
+
+        int dimension = _dimensions.FindIndex(KilogramsIn.ContainsKey);
+        if (dimension < 0)
+        {
+            Report(group.Name.Problem(
+                $"\"{group.Name.Value}\" with a mass, but no load with one",
+                $"a dimension of capacity and loads that is called {string.Join(", ", KilogramsIn.Keys)}",
+                "or leave out mass"));
+            return null;
+        }
+
+        return new DroneMass(dimension, kilograms / KilogramsIn[_dimensions[dimension]] * LoadVector.Scale);
     }
 
     /// <summary>An order of an earlier day, without the loads, skills and depot that today's scenario does not know.

@@ -64,7 +64,9 @@ internal sealed record VehicleGroup(
     [Field("height, for limits on streets (default: the profile's)", Above = "0m", Max = "10m")] double? Height,
     [Field("width, for limits on streets (default: the profile's)", Above = "0m", Max = "10m")] double? Width,
     [Field("texts for its route sheet, such as \"driver: Kim\"", OrSingle = true, MaxItems = 1000)]
-    IReadOnlyList<string>? Notes)
+    IReadOnlyList<string>? Notes,
+    [Field("mass of a drone without load; its range then shrinks with the load's kg", Above = "0kg", Max = "10t")]
+    double? Mass)
     : ICheckedSection
 {
     /// <summary>Converts cost per kilometre in the scenario's currency to internal units per millimetre.</summary>
@@ -88,6 +90,11 @@ internal sealed record VehicleGroup(
         if (MaxTasks is not null && MaxStops is not null)
         {
             problems.Add(nameof(MaxTasks), "a second limit beside maxStops", "one of both");
+        }
+
+        if (Mass is not null && Range is null)
+        {
+            problems.Add(nameof(Range), "a mass without a range", "how far the drone gets without a load");
         }
 
         if (ChargeTime is not null && Range is null)

@@ -42,7 +42,7 @@ internal sealed class ChargingPlan
         for (int last = 0; last < stops.Length; last++)
         {
             visits.Add(stops[last]);
-            length += stops[last].Trip.Distance;
+            length += stops[last].RangeFor(stops[last].Trip);
             if (!stops[last].Node.EndsTour)
             {
                 continue;
@@ -72,7 +72,7 @@ internal sealed class ChargingPlan
         for (int leg = first; leg <= last; leg++)
         {
             options.AddRange(OptionsOn(leg, along, chargers));
-            along += _stops[leg].Trip.Distance;
+            along += RangeOn(leg, _stops[leg].Trip);
         }
 
         options.Add(new Option(last + 1, _places[last + 1], default, default, along, along));
@@ -92,7 +92,7 @@ internal sealed class ChargingPlan
             if (there.Exists && on.Exists && spare >= Duration.Zero)
             {
                 double shareOfRange = (double)spare.Micros / _vehicle.Spec.ChargeMicros;
-                near.Add(new Option(leg, at, there, on, along, along + direct.Distance)
+                near.Add(new Option(leg, at, there, on, along, along + RangeOn(leg, direct))
                 {
                     MaxChargeMillimetres = shareOfRange * _vehicle.Range.Millimetres,
                 });
@@ -100,7 +100,7 @@ internal sealed class ChargingPlan
         }
 
         // A long leg may need several chargers, which need not lie near its middle.
-        bool triesAll = near.Count <= Nearest || direct.Millimetres > _vehicle.Range.Millimetres / 2;
+        bool triesAll = near.Count <= Nearest || RangeOn(leg, direct).Millimetres > _vehicle.Range.Millimetres / 2;
         IEnumerable<Option> tried =
             triesAll ? near : near.OrderBy(o => o.There.Millimetres + o.On.Millimetres).Take(Nearest);
         return near.Count < 2 ? near : tried.OrderBy(o => o.There.Millimetres);
@@ -139,10 +139,10 @@ internal sealed class ChargingPlan
         }
 
         Trip trip = LastTripBetween(from, to);
-        Distance stretch = trip.Distance;
+        Distance stretch = RangeOn(to.Leg, trip);
         if (from.Leg != to.Leg)
         {
-            stretch += from.On.Distance + to.LegBegin - from.LegEnd;
+            stretch += RangeOn(from.Leg, from.On) + to.LegBegin - from.LegEnd;
         }
 
         Distance charge = stretch - Distance.Max(Distance.Zero, _vehicle.Range - from.Used);
@@ -160,6 +160,11 @@ internal sealed class ChargingPlan
     /// <summary>The last part of the way from one charger to the next: from it, or from the last stop between
     /// them.</summary>
     private Trip LastTripBetween(Option from, Option to) => from.Leg == to.Leg ? Between(from.At, to.At) : to.There;
+
+    /// <summary>The range that a trip takes with the load of a leg. The start and the end of a tour have no trips.
+    /// </summary>
+    private Distance RangeOn(int leg, Trip trip) =>
+        trip.Millimetres == 0 ? Distance.Zero : _stops[leg].RangeFor(trip);
 
     private Trip Between(in Waypoint from, in Waypoint to) => _vehicle.Spec.Roads!.Between(_vehicle.Spec, from, to, 0);
 
@@ -181,6 +186,7 @@ internal sealed class ChargingPlan
                 Node = new Node(new Stop(Tours.NoRequest, StopKind.Charge, site), charger.At),
                 Trip = LastTripBetween(charger.Before!, charger),
                 Charge = charge,
+                Extra = _stops[charger.Leg].Extra,
             });
         }
     }

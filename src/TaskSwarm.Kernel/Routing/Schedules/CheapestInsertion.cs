@@ -48,7 +48,7 @@ internal sealed class CheapestInsertion
         _estimatesAreBounds = vehicle.HasFixedTrips;
 
         // A bid is exact to the unit, and the price of driving time is rounded for the whole route.
-        _estimatesAreExact = vehicle.HasFixedTrips && vehicle.SegmentsKnowDuty && !vehicle.HasMaxStops
+        _estimatesAreExact = vehicle.HasFixedTrips && vehicle.SegmentsKnowRules && !vehicle.HasMaxStops
             && vehicle.PerDrivingMicro == 0;
         Segments.Begin(vehicle, nodes.Count);
         foreach (Node node in nodes)

@@ -9,6 +9,9 @@ internal struct Visit
     /// <summary>The range that the vehicle gains if this is a charger; null at all other nodes.</summary>
     public Distance? Charge;
 
+    /// <summary>The share by which its trip takes more range than its length; see <see cref="DroneMass"/>.</summary>
+    public double Extra;
+
     /// <summary>The time of set-up and service, or of the turnaround.</summary>
     public Duration Stay;
 
@@ -32,6 +35,10 @@ internal struct Visit
     public int BreakNumber;
 
     public readonly bool HasBreak => Break.Takes > Duration.Zero || Break.Overlaps;
+
+    /// <summary>The range that a trip takes with the load of the trip to this visit.</summary>
+    public readonly Distance RangeFor(Trip trip) =>
+        Extra == 0 ? trip.Distance : new Distance(trip.Millimetres + (long)(trip.Millimetres * Extra));
 }
 
 /// <summary>
@@ -124,6 +131,7 @@ internal sealed partial class RouteEvaluator
         visit.Node = node;
         visit.Trip = trip;
         visit.Charge = null;
+        visit.Extra = 0;
         visit.Release = default;
         _count++;
     }
@@ -183,7 +191,7 @@ internal sealed partial class RouteEvaluator
 
     private bool IsReload(int index) => index < Last && _visits[index].Node.EndsTour;
 
-    /// <summary>Follows the load, and sets <see cref="InitialLoad"/>.</summary>
+    /// <summary>Follows the load, and sets <see cref="InitialLoad"/> and <see cref="Visit.Extra"/>.</summary>
     private bool KeepsCapacity()
     {
         LoadVector capacity = Spec.Capacity;
@@ -191,9 +199,11 @@ internal sealed partial class RouteEvaluator
         InitialLoad = load;
         bool fits = load.FitsIn(capacity);
         int first = 0;
+        DroneMass? mass = Spec.Mass;
         for (int k = 0; k < Last; k++)
         {
             Node node = _visits[k].Node;
+            _visits[k].Extra = mass?.ExtraFor(load) ?? 0;
             if (node.EndsTour)
             {
                 // Any other load that is still aboard has missed its delivery.
@@ -206,6 +216,7 @@ internal sealed partial class RouteEvaluator
             fits &= load.IsNonNegative && load.FitsIn(capacity);
         }
 
+        _visits[Last].Extra = mass?.ExtraFor(load) ?? 0;
         return fits;
     }
 
@@ -248,7 +259,7 @@ internal sealed partial class RouteEvaluator
         {
             ref Visit visit = ref _visits[k];
             Length += visit.Trip.Distance;
-            rangeUsed += visit.Trip.Distance;
+            rangeUsed += visit.RangeFor(visit.Trip);
             busy += visit.Trip.Duration;
             allTripsExist &= visit.Trip.Exists;
             isInRange &= rangeUsed <= _vehicle.Range;

@@ -96,8 +96,10 @@ internal class RouteVehicle
     /// <summary>Whether its working time has a cost or a limit, or the times of its stops have a cost.</summary>
     public bool HasWorkingTimeRules { get; }
 
-    /// <summary>Whether segments know all rules and costs of its driver.</summary>
-    public bool SegmentsKnowDuty => !HasWorkingTimeRules && (HasOneBreak || Spec.Duty?.Breaks is null);
+    /// <summary>Whether segments know all rules and costs of its driver, and what its tours take of its range.
+    /// </summary>
+    public bool SegmentsKnowRules =>
+        !HasWorkingTimeRules && (HasOneBreak || Spec.Duty?.Breaks is null) && Spec.Mass is null;
 
     public Node NodeOf(Stop stop) => new(stop, Locate(Spec, stop.Place));
 

@@ -58,7 +58,11 @@ internal sealed record TrajectoryFormat(
         string?[] notes =
         [
             !HasLights && set.Agents.Any(agent => agent.HasLights) ? $"Lights are omitted: {Name} has none." : null,
-            Name == "qgc" ? "Plans hold no ceiling and no obstacles: set the greatest height on the autopilot." : null,
+            Name == "qgc" ? "Plans hold no obstacles." : null,
+            Name == "qgc" && set.Ceiling is double ceiling
+                ? Invariant($"Plans keep below the ceiling, but no autopilot reads it from them: set {ceiling:0.##} m ")
+                    + "as GF_MAX_VER_DIST in PX4, or FENCE_ALT_MAX in ArduPilot."
+                : null,
             Name == "qgc" && set.Agents.Count > 1 ? "Plans share no clock: drones do not keep their separation." : null,
             steps > MaxSteps
                 ? Invariant($"Each file has {steps} pieces, and a Crazyflie holds {MaxSteps}: lower --rate.")

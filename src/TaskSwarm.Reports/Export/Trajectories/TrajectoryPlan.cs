@@ -6,8 +6,9 @@ namespace TaskSwarm.Reports.Export.Trajectories;
 
 /// <summary>Writes the trajectory of one agent as a <c>.plan</c> of QGroundControl, for a multicopter: takeoff,
 /// waypoints with their speeds and waits, a landing if it landed, and the fence. A plan that is behind catches up no
-/// faster than the greatest speed flown, <paramref name="fastest"/>, m/s.</summary>
-internal sealed class TrajectoryPlan(MapProjection map, double fastest)
+/// faster than the greatest speed flown, <paramref name="fastest"/>, m/s. No item lies above the
+/// <paramref name="ceiling"/>, m.</summary>
+internal sealed class TrajectoryPlan(MapProjection map, double fastest, double? ceiling)
 {
     // Numbers of MAVLink's MAV_CMD.
     private const int Waypoint = 16;
@@ -47,7 +48,7 @@ internal sealed class TrajectoryPlan(MapProjection map, double fastest)
     public static void Write(TrajectorySet set, FlightPath agent, Stream stream)
     {
         List<TrajectoryPoint> points = [.. set.PointsOf(agent)];
-        var plan = new TrajectoryPlan(set.Map!, points.Max(point => point.Body.Velocity.Length));
+        var plan = new TrajectoryPlan(set.Map!, points.Max(point => point.Body.Velocity.Length), set.Ceiling);
         int[] rests = [.. Enumerable.Range(0, points.Count).Where(i => IsLanded(points[i]))];
         foreach ((int from, int to) in rests.Prepend(0).Zip(rests.Append(points.Count - 1)))
         {
@@ -62,6 +63,11 @@ internal sealed class TrajectoryPlan(MapProjection map, double fastest)
             polygon = area.Corners.Select(corner => TrajectoryMap.OnEarth(set.Map!, corner))
                 .Select(point => new[] { point.Latitude, point.Longitude }),
         });
+
+        // The format has no ceiling; ground stations ignore this field, and the import reads it.
+        object geoFence = set.Ceiling is double top
+            ? new { version = 2, circles = Array.Empty<int>(), polygons, ceiling = top }
+            : new { version = 2, circles = Array.Empty<int>(), polygons };
         JsonSerializer.Serialize(
             stream,
             new
@@ -79,7 +85,7 @@ internal sealed class TrajectoryPlan(MapProjection map, double fastest)
                     plannedHomePosition = new[] { home.Latitude, home.Longitude, set.Map!.Altitude ?? 0 },
                     items = plan._items,
                 },
-                geoFence = new { version = 2, circles = Array.Empty<int>(), polygons },
+                geoFence,
                 rallyPoints = new { version = 2, points = Array.Empty<int>() },
             },
             PlainJson.Indented);
@@ -113,7 +119,8 @@ internal sealed class TrajectoryPlan(MapProjection map, double fastest)
 
         // The climb and the step from there onto the path share the time that the drone took.
         Vec3 entry = points[first].Body.Position;
-        Vec3 above = start with { Z = Math.Max(entry.Z, Math.Clamp(top, SafeHeight / 2, SafeHeight)) };
+        double lowest = ceiling < SafeHeight ? Math.Min(top, SafeHeight / 2) : SafeHeight / 2;
+        Vec3 above = start with { Z = Math.Max(entry.Z, Math.Clamp(top, lowest, SafeHeight)) };
         _at = start with { Z = 0 };
         double share = above.Z / (above.Z + above.DistanceTo(entry));
         FlyTo(Takeoff, above, double.Lerp(_seconds, points[first].Seconds, share), 0);
@@ -162,7 +169,8 @@ internal sealed class TrajectoryPlan(MapProjection map, double fastest)
     private void Add(int command, double wait, Vec3 at)
     {
         GeoPoint point = TrajectoryMap.OnEarth(map, at);
-        Add(command, AboveHome, [wait, 0, 0, null, point.Latitude, point.Longitude, Math.Round(at.Z, 2)]);
+        double height = Math.Min(Math.Round(at.Z, 2), ceiling ?? double.MaxValue);
+        Add(command, AboveHome, [wait, 0, 0, null, point.Latitude, point.Longitude, height]);
     }
 
     private void Add(int command, int frame, double?[] parameters) => _items.Add(new

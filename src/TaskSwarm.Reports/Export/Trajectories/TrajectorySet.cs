@@ -34,6 +34,9 @@ internal sealed record TrajectorySet(IReadOnlyList<FlightPath> Agents, Trajector
     /// <summary>The polygons that agents stay inside, or outside if they are obstacles.</summary>
     public IReadOnlyList<SceneArea> Fence { get; private init; } = [];
 
+    /// <summary>The greatest height at which they may fly, m; null if there is none.</summary>
+    public double? Ceiling { get; private init; }
+
     /// <summary>Reads the trajectories of a run.</summary>
     /// <exception cref="RunArchiveException">The run has none in the time that is asked for.</exception>
     public static TrajectorySet Of(IRunHistory run, TrajectoryRequest request, CancellationToken cancellation = default)
@@ -68,10 +71,11 @@ internal sealed record TrajectorySet(IReadOnlyList<FlightPath> Agents, Trajector
                 + $"{run.Facts.Simulation.Kind} has none. Use --format csv for its positions.");
         }
 
+        Scene scene = run.Facts.Simulation.Scene();
         var set = new TrajectorySet(moving, request with { Map = request.Map ?? run.Facts.Simulation.Map })
         {
-            Fence = [.. (run.Facts.Simulation.Scene?.Invoke().Areas ?? [])
-                .Where(area => area.Form == AreaForm.Polygon && (area.IsObstacle || area.Name == "fence"))],
+            Fence = [.. scene.Areas.Where(a => a.Form == AreaForm.Polygon && (a.IsObstacle || a.Name == "fence"))],
+            Ceiling = scene.Ceiling,
         };
         return set.Millis > 0 ? set : throw new RunArchiveException(Invariant(
             $"The time range is empty: the trajectories end at {moving.Max(agent => agent.End):0.###} s."));

@@ -22,15 +22,16 @@ namespace TaskSwarm.FormationFlight.Agents;
 internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
 {
     private const double LaunchShare = 0.5;
+    private const double GroundedLaunchShare = 0.02;
     private static readonly SimDuration BatteryCheck = SimDuration.FromMillis(1000);
 
     private readonly FlightPlan _plan;
     private readonly int _number;
+    private readonly DroneBody _body;
     private readonly FlightController _controller;
     private readonly DronePilot _pilot;
     private readonly ContractNetParticipant _contracts;
     private readonly BatteryKeeper _battery;
-    private DroneBody _body;
 
     /// <summary>The first tick that the body has not flown.</summary>
     private SimTime _nextTick;
@@ -62,12 +63,12 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
 
     public bool HasWithdrawn => _withdrawal != Withdrawal.None;
 
-    /// <inheritdoc cref="Searcher.Found"/>
-    public ImmutableArray<int> Found => _pilot.Search.Found;
+    /// <inheritdoc cref="Lookout.Found"/>
+    public ImmutableArray<int> Found => _pilot.Lookout.Found;
 
     private bool HasGround => _plan.Ground != AgentId.None;
 
-    private Withdrawal Shortage => EnergyBudget.IsTooWindy(_plan) ? Withdrawal.Wind : Withdrawal.Battery;
+    private Withdrawal Shortage => EnergyBudget.MakesHeadway(_plan) ? Withdrawal.Battery : Withdrawal.Wind;
 
     private bool UsesPads => _plan.HasPads && !EnergyBudget.IsTooWindy(_plan);
 
@@ -100,7 +101,6 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
 
     public override void OnRestart(AgentContext context, bool restored)
     {
-        _body.Forget();
         _pilot.Restart(context);
         _contracts.OnRestart(context);
         StartFlying(context);
@@ -135,7 +135,7 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
     public void TakeBodyOf(IMovesWhileDown failed)
     {
         var before = (DroneAgent)failed;
-        _body = before._body;
+        _body.TakeOver(before._body);
         _nextTick = before._nextTick;
     }
 
@@ -269,10 +269,17 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
     }
 
     /// <summary>A flocking drone starts with a small random velocity: the flocking law needs an initial
-    /// direction.</summary>
-    private Vec3 Launch(AgentContext context) => !_plan.IsFlock ? Vec3.Zero
-        : new Vec3(context.Random.NextUniform(-1, 1), context.Random.NextUniform(-1, 1), 0)
-            * (_plan.Flock.Speed * LaunchShare);
+    /// direction. On the ground, a trace of it is enough.</summary>
+    private Vec3 Launch(AgentContext context)
+    {
+        if (!_plan.IsFlock)
+        {
+            return Vec3.Zero;
+        }
+
+        var direction = new Vec3(context.Random.NextUniform(-1, 1), context.Random.NextUniform(-1, 1), 0);
+        return direction * (_plan.Flock.Speed * (Pad.Z > 0 ? LaunchShare : GroundedLaunchShare));
+    }
 
     /// <summary>A show that begins in the air begins in motion.</summary>
     private Body ShowStart(AgentContext context) =>
@@ -311,6 +318,12 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
         _battery.Wait(context, _body, _pilot.Lander);
         if (_pilot.Outcome(context, _body) is { } outcome)
         {
+            if (outcome.Failure == Searcher.LeftGap)
+            {
+                // The station should know where the gap is when the strip is returned.
+                Report(context);
+            }
+
             Finish(context, outcome.Failure);
         }
     }
@@ -321,6 +334,11 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
         if (_body.FallCause is not null)
         {
             Withdraw(context, Withdrawal.Fall);
+        }
+
+        if (!_plan.Model.CanLift && !_plan.Ideal && _plan.Show is null)
+        {
+            Withdraw(context, Withdrawal.Weight);
         }
 
         if (_plan.Show is not null || !(_body.IsAirborne || UsesPads) || _withdrawal == Withdrawal.Fall)
@@ -455,7 +473,7 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
         double? error = _pilot.SlotError(context.Now, body.Position);
         var status = new StatusReport(
             body, _body.IsAirborne, _withdrawal, error is null ? -1 : _contracts.Held[0].Task.Id.Number,
-            Math.Round(error ?? 0, 3), _pilot.Search.Found);
-        context.Send(_plan.Ground, _plan.HasPads ? _battery.Report(status, _pilot.Search.Rest) : status);
+            Math.Round(error ?? 0, 3), Found, _pilot.Search.Rest);
+        context.Send(_plan.Ground, _plan.HasPads ? _battery.Report(status) : status);
     }
 }

@@ -28,6 +28,9 @@ internal sealed class DroneBody(FlightPlan plan)
     /// <summary>Drones of a flock touch at this distance, m; its collision distance is a measure of risk.</summary>
     private const double Span = 0.6;
 
+    /// <summary>The air counts as equally dense within layers of this height, m.</summary>
+    private const double LayerHeight = 20;
+
     private readonly GpsReceiver _gps = new(plan);
     private readonly OwnBroadcasts _said = new(plan);
     [Transient]
@@ -40,6 +43,10 @@ internal sealed class DroneBody(FlightPlan plan)
     private double _charged;
     private bool _isOutside;
     private int _light;
+
+    /// <summary>The drone in the air of the layer in which it was last; worked out again after a snapshot.</summary>
+    [Transient]
+    private (double Height, DroneModel Model) _layer = (double.NaN, plan.Model);
 
     /// <summary>True position, velocity and energy.</summary>
     public DroneState State { get; private set; }
@@ -62,6 +69,21 @@ internal sealed class DroneBody(FlightPlan plan)
 
     private Terrain Terrain => plan.Airspace.Terrain;
 
+    /// <summary>The drone in the air at its height.</summary>
+    private DroneModel Model
+    {
+        get
+        {
+            double height = Math.Round(State.Position.Z / LayerHeight) * LayerHeight;
+            if (height != _layer.Height)
+            {
+                _layer = (height, plan.ModelAt(height));
+            }
+
+            return _layer.Model;
+        }
+    }
+
     /// <summary>Places the drone at the start, with a full battery.</summary>
     public void Place(AgentContext context, Body body)
     {
@@ -69,12 +91,22 @@ internal sealed class DroneBody(FlightPlan plan)
         context.Publish(body);
     }
 
-    /// <summary>Forgets the fixes and the other drones, after a restart.</summary>
-    public void Forget()
+    /// <summary>Goes on, after a restart, as the body that has flown meanwhile. Fixes and other drones are forgotten.
+    /// </summary>
+    public void TakeOver(DroneBody flown)
     {
+        State = flown.State;
+        FallCause = flown.FallCause;
+        _charged = flown._charged;
+        _isOutside = flown._isOutside;
+        _light = flown._light;
+        _touching.Clear();
+        _touching.AddRange(flown._touching);
+        _hit.Clear();
+        _hit.AddRange(flown._hit);
         _gps.Reset();
         _said.Reset();
-        Around.Reset();
+        Around.Reset(flown.Around);
     }
 
     /// <summary>Lets it fall, as the scenario asks; that is no accident of the flight.</summary>
@@ -112,7 +144,7 @@ internal sealed class DroneBody(FlightPlan plan)
             (Vec3 velocity, Vec3 acceleration, _) = setpoint.GetValueOrDefault();
             Vec3 position = State.Position + ((velocity + (acceleration * (seconds / 2))) * seconds);
             Spend(
-                PowerModel.HoverWatts(plan.Model) * seconds,
+                PowerModel.HoverWatts(Model) * seconds,
                 new Body(position with { Z = Math.Max(Terrain.LevelAt(position), position.Z) }, velocity));
         }
         else
@@ -140,7 +172,7 @@ internal sealed class DroneBody(FlightPlan plan)
                 : SeparationGuard.Braked(new Body(State.Position, State.Velocity - down), plan.BrakingSeconds, seconds);
             var next = new Body(braked.Position + (down * seconds), braked.Velocity + down);
             Spend(
-                PowerModel.CruiseWatts(plan.Model, next.Velocity, plan.Wind.Mean) * seconds,
+                PowerModel.CruiseWatts(Model, next.Velocity, plan.Wind.Mean) * seconds,
                 Terrain.HeightOf(next.Position) > 0 ? next : Body.At(Terrain.Below(next.Position)));
         }
 
@@ -178,13 +210,13 @@ internal sealed class DroneBody(FlightPlan plan)
     {
         double seconds = plan.Tick.Seconds;
         Vec3 thrust = FallCause is null
-            ? DroneDynamics.Thrust(plan.Model, State.Velocity, Command(context, setpoint), _wind, seconds)
+            ? DroneDynamics.Thrust(Model, State.Velocity, Command(context, setpoint), _wind, seconds)
             : Vec3.Zero;
         Vec3 wind = plan.Wind.At(State.Position, context.Now.Seconds);
         _wind += (wind - _wind) * Math.Min(1, seconds / (WindSeconds + (seconds / 2)));
         double speed = State.Velocity.Length;
         double height = State.Position.Z;
-        State = DroneDynamics.Step(plan.Model, State, thrust, wind, seconds, Terrain);
+        State = DroneDynamics.Step(Model, State, thrust, wind, seconds, Terrain);
 
         // Ground that is higher than the drone was is the side of a plateau.
         if (IsAirborne ? State.EnergyJoules <= 0 : speed > HardLanding || State.Position.Z > height)

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using TaskSwarm.FormationFlight.Control;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 
@@ -51,11 +52,15 @@ internal sealed record LeaderState(int Term, int Leg, SimTime Departure, Body Le
 /// <param name="Task">The number of its slot's task; -1 without one.</param>
 /// <param name="Error">Length of the way to that slot, m.</param>
 /// <param name="Found">The targets that it has found, by number.</param>
+/// <param name="Rest">What is left of the strip that it began last.</param>
 internal sealed record StatusReport(
-    Body Body, bool IsAirborne, Withdrawal Withdrawal, int Task, double Error, ImmutableArray<int> Found) : IMessage
+    Body Body, bool IsAirborne, Withdrawal Withdrawal, int Task, double Error, ImmutableArray<int> Found,
+    StripRest? Rest) : IMessage
 {
-    public int SizeBytes => 56 + (2 * Found.Length);
+    public int SizeBytes => 56 + (2 * Found.Length) + (Rest is null ? 0 : 24);
 }
+
+internal sealed record StripRest(TaskId Task, Vec3 From, Vec3 To);
 
 /// <summary>Why a drone has left the mission for good.</summary>
 internal enum Withdrawal
@@ -73,6 +78,9 @@ internal enum Withdrawal
 
     /// <summary>It falls or has fallen.</summary>
     Fall,
+
+    /// <summary>It cannot lift its mass in this air.</summary>
+    Weight,
 }
 
 internal static class Withdrawals
@@ -82,6 +90,7 @@ internal static class Withdrawals
         Withdrawal.Battery => "battery low",
         Withdrawal.Radio => "out of radio range",
         Withdrawal.Wind => "wind too strong",
+        Withdrawal.Weight => "too heavy for its thrust",
         _ => "drone lost",
     };
 }

@@ -14,7 +14,8 @@ namespace TaskSwarm.FormationFlight.Agents;
 /// <summary>The static configuration of drones and ground station. Immutable and shared.</summary>
 internal sealed record FlightPlan
 {
-    /// <summary>In a plan <see cref="For"/> a drone its own model; else the limits that every type can keep.</summary>
+    /// <summary>In a plan <see cref="For"/> a drone its own model; else the limits that every type can keep. Both hold
+    /// in the air at the ground.</summary>
     public required DroneModel Model { get; init; }
 
     /// <summary>The types of the fleet, in the order of their drones.</summary>
@@ -50,6 +51,8 @@ internal sealed record FlightPlan
 
     public required WindField Wind { get; init; }
 
+    public Air Air { get; init; } = Air.Standard;
+
     public IReadOnlyList<SolidObstacle> Obstacles { get; init; } = [];
 
     public required Airspace Airspace { get; init; }
@@ -69,6 +72,9 @@ internal sealed record FlightPlan
 
     /// <summary>The legs of the mission; none for a flock.</summary>
     public IReadOnlyList<MissionLeg> Legs { get; init; } = [];
+
+    /// <summary>The field that legs with a swath are to cover; null for the ground along their course.</summary>
+    public IReadOnlyList<Vec3>? Field { get; init; }
 
     /// <summary>What is wrong with a show before it is flown, one clause each.</summary>
     public IReadOnlyList<string> Findings { get; init; } = [];
@@ -109,6 +115,8 @@ internal sealed record FlightPlan
     /// <summary>Whether the formation agrees on its place by itself, so that slots have none of their own.</summary>
     public bool IsAdrift => Control is { Law: ControlLaw.Consensus, Pin: <= 0 };
 
+    public SearchLeg? Search => Legs.OfType<SearchLeg>().FirstOrDefault();
+
     public ShowLeg? Show => Legs is [ShowLeg show] ? show : null;
 
     /// <summary>Time constant of braking, s, the same for all types: see <see cref="SeparationGuard"/>.</summary>
@@ -131,6 +139,17 @@ internal sealed record FlightPlan
         return Types.Count > 1
             ? this with { Model = type.Model, Gps = type.Gps, SensorRange = type.SensorRange }
             : this;
+    }
+
+    /// <summary>The <see cref="Model"/> in the air at a height, m.</summary>
+    public DroneModel ModelAt(double height) => Model.InAir(Air.DensityAt(height));
+
+    /// <summary>The names of the drones of a type, as the start of a clause; empty if there is only one type.</summary>
+    public string PrefixOf(DroneType type)
+    {
+        int next = Types.FirstOrDefault(other => other.First > type.First)?.First ?? Drones.Count;
+        IEnumerable<string> ends = new[] { type.First, next - 1 }.Distinct().Select(i => NameOf(i, Drones.Count));
+        return Types.Count == 1 ? "" : string.Join(" to ", ends) + ": ";
     }
 
     public static string NameOf(int drone, int drones) =>
@@ -161,7 +180,14 @@ internal sealed record FlightPlan
 }
 
 /// <summary>Drones that are alike, numbered from <paramref name="First"/>.</summary>
-internal sealed record DroneType(int First, DroneModel Model, GpsSection Gps, double SensorRange);
+internal sealed record DroneType(int First, DroneModel Model, GpsSection Gps, double SensorRange)
+{
+    /// <summary>The part of the model's mass that is payload, kg.</summary>
+    public double Payload { get; init; }
+
+    /// <summary>The maker's figures to which the model is fitted; empty if it is not.</summary>
+    public IReadOnlyList<FittedFigure> Figures { get; init; } = [];
+}
 
 internal enum BidMeasure
 {

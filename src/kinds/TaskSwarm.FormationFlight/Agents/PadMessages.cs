@@ -1,25 +1,19 @@
 using System.Collections.Immutable;
 using TaskSwarm.FormationFlight.Control;
 using TaskSwarm.Kernel.Events;
-using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
-using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Agents;
 
 /// <summary>A drone's periodic report where there are pads. It repeats everything, so any may be lost.</summary>
 /// <param name="Status">What it reports in every flight.</param>
 /// <param name="SecondsLeft">How long it could hover before it must leave for a pad.</param>
-/// <param name="Rest">What is left of its strip.</param>
 /// <param name="Bid">Null unless it needs a fresh battery.</param>
 /// <param name="LandedOn">The pad on which it waits for that.</param>
-internal sealed record PadReport(StatusReport Status, double SecondsLeft, StripRest? Rest, PadBid? Bid, int? LandedOn)
-    : IMessage
+internal sealed record PadReport(StatusReport Status, double SecondsLeft, PadBid? Bid, int? LandedOn) : IMessage
 {
-    public int SizeBytes => Status.SizeBytes + 40 + (8 * (Bid?.Offers.Length ?? 0));
+    public int SizeBytes => Status.SizeBytes + 16 + (8 * (Bid?.Offers.Length ?? 0));
 }
-
-internal sealed record StripRest(TaskId Task, Vec3 From, Vec3 To);
 
 /// <summary>A bid for a place on one of several pads, known by the time at which it was made.</summary>
 internal sealed record PadBid(SimTime Made, ImmutableArray<PadOffer> Offers)

@@ -66,8 +66,10 @@ internal sealed class Surroundings(FlightPlan plan)
     /// <summary>Indices into the hazards of the airspace.</summary>
     public List<int> Hazards => _hazards;
 
-    public void Reset()
+    /// <summary>Forgets all drones after a restart, but not how near one has come since the last sample.</summary>
+    public void Reset(Surroundings flown)
     {
+        _closest = flown._closest;
         _nextScan = SimTime.Zero;
         _nearby.Reset();
         _inRange.Reset();

@@ -66,9 +66,20 @@ internal sealed class WaypointAudit(FlightPlan plan) : RunAudit
     private LegSection? RouteOf(int leg) =>
         !plan.IsAdrift && plan.LegAt(leg) is FormationLeg { Route: { Waypoints.Count: > 0 } route } ? route : null;
 
-    private double[] OffsetsOf(int slots) => RouteOf(_leg) is null
-        ? []
-        : [.. ((FormationLeg)plan.Legs[_leg]).Shape.With(slots).Offsets.Take(slots).Select(offset => offset.Length)];
+    private double[] OffsetsOf(int slots)
+    {
+        if (RouteOf(_leg) is null)
+        {
+            return [];
+        }
+
+        var leg = (FormationLeg)plan.Legs[_leg];
+        return
+        [
+            .. leg.Shape.With(slots).Offsets.Take(slots)
+                .Select(offset => Math.Max(offset.Length, (offset + leg.Course.Swap.WayOf(offset)).Length)),
+        ];
+    }
 
     private void Follow(AgentId drone, SimTime now, DroneSampled sample)
     {

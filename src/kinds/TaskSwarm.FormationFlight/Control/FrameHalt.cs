@@ -17,6 +17,11 @@ internal readonly record struct FrameHalt(double Seconds)
 
         double pace = Math.Max(0, (seconds - Seconds + Loss) / (2 * Loss));
         Reference frame = course.At(Seconds + (Loss * pace * pace));
-        return frame with { Velocity = frame.Velocity * pace, TurnRate = frame.TurnRate * pace };
+        return frame with
+        {
+            Velocity = frame.Velocity * pace,
+            TurnRate = frame.TurnRate * pace,
+            SwapRate = frame.SwapRate * pace,
+        };
     }
 }

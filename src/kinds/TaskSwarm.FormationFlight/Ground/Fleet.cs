@@ -50,6 +50,9 @@ internal sealed class Fleet(FlightPlan plan, Predicate<AgentId> isUnheard)
 
     public Vec3 PositionOf(AgentId drone) => ReportOf(drone)?.Body.Position ?? plan.Pads[drone.Index];
 
+    public bool IsAirborne(AgentId drone) =>
+        ReportOf(drone)?.IsAirborne ?? plan.Airspace.Terrain.HeightOf(plan.Pads[drone.Index]) > 0;
+
     public AgentId HolderOf(TaskId task) => _holders.GetValueOrDefault(task, AgentId.None);
 
     /// <summary>Whether a drone is heard and takes tasks.</summary>

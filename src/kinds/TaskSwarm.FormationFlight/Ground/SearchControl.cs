@@ -10,7 +10,7 @@ namespace TaskSwarm.FormationFlight.Ground;
 
 /// <summary>
 /// Runs a search. Whenever drones are free, the tasks nearest to them are put out to tender, visits to finds before
-/// strips. The strip of a lost drone is announced again: whole, or with pads from where it was last reported. The
+/// strips. What a drone has not seen of its strip, by its last report, is announced again. The
 /// finder's report calls other drones to a target.
 /// </summary>
 internal sealed class SearchControl(FlightPlan plan, Fleet fleet, ContractNetInitiator contracts) : ILegControl
@@ -106,7 +106,7 @@ internal sealed class SearchControl(FlightPlan plan, Fleet fleet, ContractNetIni
             _failures[task.Id] = _failures.GetValueOrDefault(task.Id) + 1;
         }
 
-        return fleet.PadReportOf(lastHolder)?.Rest is { } rest && rest.Task == task.Id
+        return lastHolder != AgentId.None && fleet.ReportOf(lastHolder)?.Rest is { } rest && rest.Task == task.Id
             && rest.From.DistanceTo(rest.To) < task.Locations[0].DistanceTo(task.Locations[^1])
                 ? task with { Locations = [rest.From, rest.To] }
                 : task;
@@ -119,7 +119,13 @@ internal sealed class SearchControl(FlightPlan plan, Fleet fleet, ContractNetIni
     {
         if (fleet.Free.Any() && contracts.WaitingTasks.ToArray() is { Length: > 0 } waiting)
         {
-            foreach ((TaskId task, AgentId drone) in new SearchTender(plan, Leg, fleet, waiting, CanDo).Choose())
+            var lanes = new BusyLanes(Leg, plan.Guard?.Separation ?? 0);
+            foreach (TaskSpec held in contracts.OpenTasks.Where(task => fleet.HolderOf(task.Id) != AgentId.None))
+            {
+                lanes.Add(held.Id);
+            }
+
+            foreach ((TaskId task, AgentId drone) in new SearchTender(plan, Leg, fleet, waiting, CanDo, lanes).Choose())
             {
                 if (plan.HasPads || plan.Types.Count > 1)
                 {

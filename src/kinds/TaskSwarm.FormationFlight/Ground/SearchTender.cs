@@ -7,10 +7,11 @@ using TaskSwarm.Kernel.World;
 namespace TaskSwarm.FormationFlight.Ground;
 
 /// <summary>Chooses which of the waiting tasks of a search are put out to tender: for each free drone the nearest
-/// visit to a find, or else the nearest strip. A drone that leaves the only pad gets the farthest, and so works its
-/// way back while its battery drains.</summary>
+/// visit to a find, or else the nearest strip that is clear of those being flown. A drone that leaves the only pad gets
+/// the farthest, and so works its way back while its battery drains.</summary>
 internal sealed class SearchTender(
-    FlightPlan plan, SearchLeg leg, Fleet fleet, IReadOnlyList<TaskSpec> waiting, Func<AgentId, TaskId, bool> canDo)
+    FlightPlan plan, SearchLeg leg, Fleet fleet, IReadOnlyList<TaskSpec> waiting, Func<AgentId, TaskId, bool> canDo,
+    BusyLanes lanes)
 {
     /// <summary>Up to so many drones, one that is free takes a task however far away it is.</summary>
     private const int MaxWithoutReach = 50;
@@ -62,10 +63,20 @@ internal sealed class SearchTender(
     {
         bool IsWanted(TaskId task) => canDo(drone, task);
         bool setsOut = plan.BatteryPads.Count == 1 && fleet.ReportOf(drone)?.IsAirborne != true;
-        TaskId? taken = _visits.Take(fleet.PositionOf(drone), reach, IsWanted) ?? (leg.Detection[drone.Index] > 0
-            ? _strips.Take(fleet.PositionOf(drone), reach, IsWanted, setsOut)
-            : null);
-        return taken is TaskId task ? (task, drone) : null;
+        Vec3 position = fleet.PositionOf(drone);
+        TaskId? taken = _visits.Take(position, reach, IsWanted);
+        if (taken is null && leg.Detection[drone.Index] > 0)
+        {
+            taken = _strips.Take(position, reach, strip => IsWanted(strip) && lanes.IsClear(strip), setsOut);
+        }
+
+        if (taken is not TaskId task)
+        {
+            return null;
+        }
+
+        lanes.Add(task);
+        return (task, drone);
     }
 
     /// <summary>Tasks by the places at which they can be begun, two for each.</summary>

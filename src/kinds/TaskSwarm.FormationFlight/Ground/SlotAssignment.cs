@@ -59,7 +59,8 @@ internal sealed class SlotAssignment(FlightPlan plan, Fleet fleet)
             double cruiseSeconds = ways.Max(way =>
                 way.Length / (Share * EnergyBudget.SpeedAlong(plan, way.Normalized(), plan.Model.MaxSpeed)));
             double spare = leg.Route.OnTheWay ? plan.CruiseSpeed - leg.Route.Speed.Value : double.PositiveInfinity;
-            Transit = new Transit(from, SpeedProfile.Of(
+            bool takesOff = !plan.Ideal && !_matched.All(fleet.IsAirborne);
+            Transit = new Transit(takesOff ? from + TakeOff.Time : from, SpeedProfile.Of(
                 longest, Math.Min(longest / cruiseSeconds, Math.Max(Slowest, spare)),
                 Math.Min(Acceleration, 0.3 * plan.Model.Braking)));
         }

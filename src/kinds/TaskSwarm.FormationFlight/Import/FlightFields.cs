@@ -19,6 +19,7 @@ internal static class FlightFields
         new("fence.area", named => FromMap(named, (file, map) => Polygon(file, map, ZoneRole.Inclusion))),
         new("fence.keepOut", named => FromMap(named, KeepOut)),
         new("fence.keepOut.[]", named => FromMap(named, (file, map) => Polygon(file, map, ZoneRole.Exclusion))),
+        new("mission.area", named => FromMap(named, (file, map) => Polygon(file, map, ZoneRole.Area))),
         new("search.area", named => FromMap(named, (file, map) => Polygon(file, map, ZoneRole.Area))),
         new("search.targets", named => FromMap(named, (file, map) => PlaceJson.Level(PointsOf(file, map)))),
         new("formations.*.offsets", named => FromMap(named, (file, map) => PlaceJson.Of(PointsOf(file, map), 0))),
@@ -153,7 +154,8 @@ internal static class FlightFields
         throw file.Error(0, "polygon", "none", "a polygon, a geofence, or a table of at least 3 corners");
     }
 
-    private static MapFence FenceOf(FlightFile file, FlightMap map) => MapFence.Of(file, ZonesOf(file, map), map.Home);
+    private static MapFence FenceOf(FlightFile file, FlightMap map) =>
+        MapFence.Of(file, map is { Zones: [], Ceiling: not null } ? [] : ZonesOf(file, map), map.Home, map.Ceiling);
 
     /// <summary>The first polygon with a role, or else the first that has no contrary one.</summary>
     private static JsonArray Polygon(FlightFile file, FlightMap map, ZoneRole role)

@@ -1,6 +1,7 @@
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Control;
 using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Scenarios.Graphs;
 
@@ -14,6 +15,8 @@ internal static class FlightMetrics
     private const int MaxForSpectrum = 200;
     private const double FitFrom = 0.02;
     private const double FitTo = 0.0005;
+
+    private static readonly SimDuration LongestRelease = SimDuration.FromMillis(5000);
 
     public static void Report(FlightPlan plan, FlightReader reader, MetricSet metrics)
     {
@@ -65,7 +68,13 @@ internal static class FlightMetrics
 
         all.Report(metrics, "formation.rmse.m");
         standing.Report(metrics, "formation.rmse.formed.m");
-        metrics.Set("formation.rmse.final.m", reader.Instants.LastOrDefault(i => i.Holders > 0).Error);
+
+        // Drones give up their slots one after another, as they hear that the leg is over.
+        FlightInstant last = reader.Instants.LastOrDefault(i => i.Holders > 0);
+        FlightInstant complete = reader.Instants.LastOrDefault(
+            i => i.Leg == last.Leg && i.Holders > 0 && i.Holders >= last.Slots, last);
+        FlightInstant final = last.At - complete.At <= LongestRelease ? complete : last;
+        metrics.Set("formation.rmse.final.m", final.Holders > 0 ? final.Error : double.NaN);
         metrics.Set("order.correlation.mean", order.Mean);
         reader.TimesToForm().ToDistribution().Report(metrics, "formation.time.to.form.seconds");
         reader.TimesToReform().ToDistribution().Report(metrics, "formation.time.to.reform.seconds");

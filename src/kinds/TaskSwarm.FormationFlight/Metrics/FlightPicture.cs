@@ -39,6 +39,7 @@ internal static class FlightPicture
             .. (plan.Airspace.Fence?.Polygons ?? []).Select(p => new Track("fence", [.. p, p[0]], BlackInThePalette)),
             .. plan.Legs.OfType<SearchLeg>().Select(leg => new Track(
                 "search area", [.. leg.Search.Area, leg.Search.Area[0]], DashedBlack)),
+            .. plan.Field is { } area ? [new Track("field", [.. area, area[0]], DashedBlack)] : Array.Empty<Track>(),
         ];
         Mark[] marks =
         [
@@ -54,7 +55,7 @@ internal static class FlightPicture
         double[] seconds = [.. Enumerable.Range(0, Steps + 1).Select(step => end * step / Steps)];
         return new RunPlot("Formation flight",
         [
-            new MapPanel("Tracks and last slots", tracks, marks),
+            new MapPanel("Tracks and last slots", tracks, marks) { Areas = [.. reader.Gaps] },
             .. paths is [] ? [] : SideViews(plan, reader, paths, seconds).OfType<MapPanel>().Take(MaxSideViews),
             .. Charts(plan, reader, moments),
             new SeriesPanel("Height", "m", [.. Heights(paths, seconds)], moments),

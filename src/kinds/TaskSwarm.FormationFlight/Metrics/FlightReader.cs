@@ -1,7 +1,9 @@
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.FormationFlight.Coverage;
 using TaskSwarm.FormationFlight.Ground;
 using TaskSwarm.FormationFlight.Missions;
+using TaskSwarm.FormationFlight.Physics;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
@@ -10,6 +12,7 @@ using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
+using static System.FormattableString;
 
 namespace TaskSwarm.FormationFlight.Metrics;
 
@@ -33,10 +36,11 @@ internal sealed class FlightReader(FlightPlan plan)
     private readonly List<SimTime> _losses = [];
     private readonly List<(int Leg, SimTime At)> _legs = [];
     private readonly List<(SimTime Until, double Metres)> _formerTolerances = [];
-    
+
     /// <summary>The drones whose computers are down. They are in the air, but no part of the flock.</summary>
     private readonly SortedSet<AgentId> _down = [];
     private readonly MissionVerdict _verdict = new(plan);
+    private readonly CoverageReader _coverage = new(plan);
     private SimTime _openAt;
     private int _leg = -1;
     private int _slots;
@@ -45,6 +49,8 @@ internal sealed class FlightReader(FlightPlan plan)
     private int _retired;
     private int _leaders;
     private double _metres;
+    private double _highest;
+    private double _fastest;
     private Vec3[] _lastTargets = [];
     private DroneSampled[] _lastFlying = [];
 
@@ -60,13 +66,40 @@ internal sealed class FlightReader(FlightPlan plan)
     /// <summary>The heights of the drones of <see cref="Tracks"/>: seconds as X, metres as Z.</summary>
     public IEnumerable<IReadOnlyList<Vec3>> Heights => _heights.Values.Select(static path => path.Points);
 
-    public IReadOnlyList<string> Troubles => _verdict.Troubles;
+    public IReadOnlyList<string> Troubles => [.. _verdict.Troubles, .. _coverage.Troubles];
+
+    /// <summary>The ground that should have been seen, and was not.</summary>
+    public IEnumerable<SceneArea> Gaps => _coverage.Gaps;
 
     public bool HasFailed => _verdict.HasFailed;
 
-    public IReadOnlyList<string> Advice => plan.Sensing == Sensing.Exact ? [ExactSensing] : [];
+    public IReadOnlyList<string> Advice =>
+        [.. new[] { NeverFormed, plan.Sensing == Sensing.Exact ? ExactSensing : null }.OfType<string>()];
 
     public FlightPlan Plan => plan;
+
+    /// <summary>Why a leg that is flown has no time to form; null if all have one.</summary>
+    private string? NeverFormed
+    {
+        get
+        {
+            int[] legs =
+            [
+                .. _legs.Where(leg => leg.Leg < _verdict.LegsEnded && plan.LegAt(leg.Leg) is FormationLeg)
+                    .Where(leg => SecondsToForm(leg.At, leg.Leg) is null).Select(leg => leg.Leg + 1),
+            ];
+            double tolerance = plan.Control.Tolerance;
+            if (legs is not [int first, ..] || plan.IsAdrift)
+            {
+                return null;
+            }
+
+            bool isByNoise = plan.Gps.Noise > tolerance / 10;
+            return Invariant($"Leg {first} has no time to form: its drones were never all within {tolerance:0.##} m ")
+                + "(control.tolerance) of their slots at once."
+                + (isByNoise ? Invariant($" Their GPS has a noise of {plan.Gps.Noise:0.##} m.") : "");
+        }
+    }
 
     /// <summary>Refuses a fork that changes what is flown, and settles the past by the plan before it.</summary>
     public void TakeOver(FlightPlan old, ForkPoint fork)
@@ -83,6 +116,7 @@ internal sealed class FlightReader(FlightPlan plan)
     public void OnEvent(in EventRecord record)
     {
         _verdict.OnEvent(record);
+        _coverage.OnEvent(record);
         if (_open.Count > 0 && record.Time != _openAt)
         {
             CloseInstant();
@@ -139,6 +173,9 @@ internal sealed class FlightReader(FlightPlan plan)
 
         FlightMetrics.Report(plan, this, metrics);
         _verdict.Report(metrics);
+        _coverage.Report(metrics);
+        metrics.Set("height.highest.m", _highest);
+        metrics.Set("speed.highest.metres.per.second", Math.Round(_fastest, 3));
         metrics.Set("collisions", _collisions);
         metrics.Set("collisions.obstacles", _obstacleHits);
         metrics.Set("drones.retired", _retired);
@@ -218,6 +255,8 @@ internal sealed class FlightReader(FlightPlan plan)
         _tracks[drone].Add(sample.Position);
         _heights.GetValueOrDefault(drone)?.Add(new Vec3(_openAt.Seconds, 0, sample.Position.Z));
         _last[drone] = sample;
+        _highest = Math.Max(_highest, sample.Position.Z);
+        _fastest = Math.Max(_fastest, VectorMath.Horizontal(sample.Velocity).Length);
     }
 
     private void CloseInstant()

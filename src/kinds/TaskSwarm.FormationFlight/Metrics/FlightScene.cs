@@ -1,9 +1,11 @@
 using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Coverage;
 using TaskSwarm.FormationFlight.Missions;
 using TaskSwarm.FormationFlight.Physics;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 using static System.FormattableString;
 
@@ -25,7 +27,8 @@ internal static class FlightScene
         Tasks = [.. plan.Legs.SelectMany(leg => TasksOf(plan, leg))],
         Coordinators = plan.Ground == AgentId.None ? [] : [plan.Ground],
         // A flock has no work at all, so none of its drones is called idle.
-        CreateReader = plan.IsFlock ? null : () => new Flying(plan.Airspace.Terrain),
+        CreateReader = plan.IsFlock ? null : () => new Flying(plan),
+        Ceiling = plan.Airspace.Fence?.Ceiling,
     };
 
     /// <summary>Waypoints, the targets of a search, and pads.</summary>
@@ -56,8 +59,9 @@ internal static class FlightScene
         return
         [
             .. plan.Legs.OfType<SearchLeg>().Select(leg => SceneArea.Polygon("search", leg.Search.Area, 0)),
+            .. plan.Field is { } corners ? [SceneArea.Polygon("field", corners, 0)] : Array.Empty<SceneArea>(),
             .. fence?.Area is { } area ? [SceneArea.Polygon("fence", area, top)] : Array.Empty<SceneArea>(),
-            .. fence?.KeepOut.Select(corners => SceneArea.Polygon("keep out", corners, top, isObstacle: true)) ?? [],
+            .. fence?.KeepOut.Select(zone => SceneArea.Polygon("keep out", zone, top, isObstacle: true)) ?? [],
         ];
     }
 
@@ -85,16 +89,24 @@ internal static class FlightScene
     }
 
     /// <summary>Drones in the air are busy, also between two slots and on their way home.</summary>
-    private sealed class Flying(Terrain terrain) : ISceneReader
+    private sealed class Flying(FlightPlan plan) : ISceneReader
     {
         /// <summary>Height above which a drone flies, m.</summary>
         private const double Airborne = 0.5;
 
+        private readonly CoverageReader _coverage = new(plan);
+
+        /// <summary>The page gives areas that have a time the colour of a warning.</summary>
+        public IEnumerable<SceneArea> Areas =>
+            _coverage.Gaps.Select(gap => gap with { During = (SimTime.Zero, SimTime.Never) });
+
         public void OnEvent(in EventRecord record, ISceneChanges changes)
         {
+            _coverage.OnEvent(record);
             if (record.Event is DroneSampled or DroneLanded or DroneFell)
             {
-                bool flies = record.Event is DroneSampled sample && terrain.HeightOf(sample.Position) > Airborne;
+                bool flies = record.Event is DroneSampled sample 
+                    && plan.Airspace.Terrain.HeightOf(sample.Position) > Airborne;
                 changes.SetActivity(record.Agent, record.Time, flies ? AgentActivity.Busy : AgentActivity.None);
             }
         }

@@ -6,7 +6,6 @@ using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Kernel.World;
 using static System.FormattableString;
 
 namespace TaskSwarm.FormationFlight.Metrics;
@@ -34,10 +33,9 @@ internal sealed class MissionVerdict(FlightPlan plan)
 
     /// <summary>The drones that are lost, or have left the mission for good.</summary>
     private readonly SortedSet<AgentId> _gone = [];
-    
+
     /// <summary>The drones that are lost, and not yet on the ground.</summary>
     private readonly SortedSet<AgentId> _adrift = [];
-    private readonly StripCoverage _strips = new(plan);
     private readonly Fallbacks _fallbacks = new(plan);
     private MissionGivenUp? _givenUp;
 
@@ -52,7 +50,6 @@ internal sealed class MissionVerdict(FlightPlan plan)
     private int _breaches;
     private int _pathsLeft;
     private int _failedTasks;
-    private double _swept;
     private double _halted;
     private double _closest = double.PositiveInfinity;
 
@@ -70,12 +67,9 @@ internal sealed class MissionVerdict(FlightPlan plan)
 
     private bool HasNoDroneLeft => _hasLostDrone && _gone.Count == plan.Drones.Count && _legsEnded < plan.Legs.Count;
 
-    private SearchLeg? Search => plan.Legs.OfType<SearchLeg>().FirstOrDefault();
-
     public void OnEvent(in EventRecord record)
     {
         _hasRead = true;
-        _strips.OnEvent(record);
         _fallbacks.OnEvent(record);
         if (record.Agent.Index < plan.Drones.Count)
         {
@@ -110,10 +104,6 @@ internal sealed class MissionVerdict(FlightPlan plan)
                 break;
             case TargetFound found:
                 _found.TryAdd(found.Target, record.Time.Seconds);
-                break;
-            case TaskCompleted done when plan.LegOf(done.Task) is SearchLeg leg && leg.IsStrip(done.Task):
-                int strip = leg.IndexOf(done.Task);
-                _swept += _strips.Finish(strip) ? LengthOf(leg.Strips[strip]) : 0;
                 break;
             case LinkLost:
                 _unlinked.Add(record.Agent);
@@ -169,16 +159,12 @@ internal sealed class MissionVerdict(FlightPlan plan)
         metrics.Set("drones.landed", _landings.Count);
         metrics.Set("landing.from.home.largest.m", _landings.Select(l => l.FromHome).DefaultIfEmpty(double.NaN).Max());
         metrics.Set("fence.breaches", plan.Airspace.Fence is null ? double.NaN : _breaches);
-        if (Search is { } search)
+        if (plan.Search is not null)
         {
-            double flown = _swept + _strips.UnfinishedMetres;
-            metrics.Set("search.coverage", Math.Round(flown / search.Strips.Sum(LengthOf), 9));
             metrics.Set("search.targets.found", _found.Count);
             metrics.Set("search.last.found.seconds", _found.Values.DefaultIfEmpty(double.NaN).Max());
         }
     }
-
-    private static double LengthOf((Vec3 From, Vec3 To) strip) => strip.From.DistanceTo(strip.To);
 
     private static void Count(SortedDictionary<string, int> counts, string key) =>
         counts[key] = counts.GetValueOrDefault(key) + 1;
@@ -290,7 +276,7 @@ internal sealed class MissionVerdict(FlightPlan plan)
             yield return $"{Some(count, "drone")} left the mission ({reason}{(lacksPads ? $"; {Remedy}" : "")})";
         }
 
-        if (Search?.Search.Targets.Count is int targets && _found.Count < targets)
+        if (plan.Search?.Search.Targets.Count is int targets && _found.Count < targets)
         {
             yield return Invariant($"{targets - _found.Count} of {Some(targets, "target")} not found");
         }

@@ -31,6 +31,13 @@ internal sealed class CoursePlanner(FlightPlan plan, LegSection leg, int slots)
         {
             Vec3 from = i == 0 ? start.Origin : leg.Waypoints[i - 1];
             Vec3 to = leg.Waypoints[i];
+            if (AfterTakeOff(from, to) is Vec3 above)
+            {
+                frame.AddRange(Steps(from, [above], Math.Min(Lander.ClimbSpeed, leg.SpeedTo(i))));
+                flown.AddRange(Steps(from, [above], Math.Min(Lander.ClimbSpeed, leg.SpeedTo(i))));
+                from = above;
+            }
+
             List<Vec3>? way = avoids ? Dodge(from, to, leg.SpeedTo(i)) : [to];
 
             // A drone chases its slot, so it may enter a pocket or pass on the far side: four times the least detour.
@@ -45,9 +52,32 @@ internal sealed class CoursePlanner(FlightPlan plan, LegSection leg, int slots)
             }
         }
 
-        var course = new Course(start, frame, Gentle, leg.Heading is null ? shape.With(slots).Radius : null);
-        Course detoured = detours.Count == 0 ? course : new Course(start, flown, Gentle, null);
+        TurnPlanner? turns = leg.Heading is null ? TurnsOf(shape.With(slots)) : null;
+        var course = new Course(start, frame, turns);
+        Course detoured = detours.Count == 0 ? course : new Course(start, flown, turns);
         return new FormationLeg(shape, leg, course, slots, EnergyBudget.ForCourse(plan, detoured), detoured, detours);
+    }
+
+    /// <summary>The place straight above the start of a line that would climb from the ground at a slant; else null.
+    /// </summary>
+    private Vec3? AfterTakeOff(Vec3 from, Vec3 to)
+    {
+        const double Grounded = 0.5;
+        bool climbs = plan.Airspace.Terrain.HeightOf(from) < Grounded && to.Z - from.Z >= Grounded;
+        if (plan.Ideal || !climbs || Course.HeadingFor(to - from) is null)
+        {
+            return null;
+        }
+
+        Vec3 above = from + (VectorMath.Up * Math.Min(to.Z - from.Z, TakeOff.Height));
+        return plan.Airspace.IsClear(from, above) ? above : null;
+    }
+
+    private TurnPlanner TurnsOf(Formation shape)
+    {
+        Vec3 upwind = VectorMath.DirectionOr(-VectorMath.Horizontal(plan.Wind.Mean), new Vec3(1, 0, 0));
+        double fastest = EnergyBudget.SpeedAlong(plan, upwind, leg.Fastest.Value);
+        return new TurnPlanner(shape, fastest, Gentle, Margins.SafeSpacing(plan));
     }
 
     /// <summary>The way of a drone that follows the line until a hazard is near; null if there is none.</summary>

@@ -41,12 +41,15 @@ internal sealed record FlownPart(int Begun, int Ended, IReadOnlyList<int> Found,
         }
     }
 
+    private static bool IsSame(Reference old, Reference now) =>
+        old.Origin.DistanceTo(now.Origin) <= Rounding && old.Heading.DistanceTo(now.Heading) <= Rounding;
+
     private static bool IsSame(LegSection old, LegSection now) =>
         (old.Formation?.Value, old.Speed.Value) == (now.Formation?.Value, now.Speed.Value)
         && old.Waypoints.SequenceEqual(now.Waypoints)
         && old.Speeds.Select(speed => speed.Value).SequenceEqual(now.Speeds.Select(speed => speed.Value))
-        && (old.Heading, old.Hold, old.FormWithin, old.ArriveWithin, old.OnTheWay, old.Light)
-            == (now.Heading, now.Hold, now.FormWithin, now.ArriveWithin, now.OnTheWay, now.Light);
+        && (old.Heading, old.Hold, old.FormWithin, old.ArriveWithin, old.OnTheWay, old.Light, old.Swath)
+            == (now.Heading, now.Hold, now.FormWithin, now.ArriveWithin, now.OnTheWay, now.Light, now.Swath);
 
     private string? ChangeOf(FormationLeg old, FormationLeg now, bool isOver)
     {
@@ -63,6 +66,11 @@ internal sealed record FlownPart(int Begun, int Ended, IReadOnlyList<int> Found,
         if (isOver)
         {
             return IsSame(old.Route, now.Route) ? null : "changes";
+        }
+
+        if (old.Route.Swath != now.Route.Swath)
+        {
+            return "changes the swath of";
         }
 
         if (IsSameSoFar(old.Course, now.Course))
@@ -106,7 +114,7 @@ internal sealed record FlownPart(int Begun, int Ended, IReadOnlyList<int> Found,
     {
         double flown = Now.Seconds - Departure.Seconds;
         return old.Lines.Concat(now.Lines).Select(line => line.Begins).Append(old.Seconds).Append(flown)
-            .All(at => at > flown || old.At(at).Origin.DistanceTo(now.At(at).Origin) <= Rounding);
+            .All(at => at > flown || IsSame(old.At(at), now.At(at)));
     }
 
     /// <summary>The point that a drone is heading for counts as flown.</summary>

@@ -60,13 +60,17 @@ internal sealed record ShowLeg(IReadOnlyList<TimedPath> Paths) : MissionLeg("sho
 /// </summary>
 /// <param name="Search">The search as written.</param>
 /// <param name="Strips">The ends of each strip, m.</param>
+/// <param name="Spacing">The greatest distance between two neighbouring strips, m.</param>
 /// <param name="Detection">For each drone, the probability that it finds a target in one pass.</param>
 internal sealed record SearchLeg(
-    SearchSection Search, IReadOnlyList<(Vec3 From, Vec3 To)> Strips, IReadOnlyList<double> Detection)
+    SearchSection Search, IReadOnlyList<(Vec3 From, Vec3 To)> Strips, double Spacing, IReadOnlyList<double> Detection)
     : MissionLeg("search", Strips.Count + (Search.Targets.Count * Search.Call))
 {
     /// <summary>The targets, as seen from above.</summary>
     public PointTree Targets { get; } = new(Search.Targets.Select(VectorMath.Horizontal));
+
+    /// <summary>The width of the ground that a drone sees from a height, m.</summary>
+    public double SwathAt(double height) => Camera.SwathAt(Search.Swath, Search.Height, height);
 
     public bool IsStrip(TaskId task) => IndexOf(task) < Strips.Count;
 

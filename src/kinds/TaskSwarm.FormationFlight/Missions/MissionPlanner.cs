@@ -72,14 +72,20 @@ internal sealed class MissionPlanner(ScenarioReading<FormationFlightSections> sc
             }
             else if (ShapeOf(leg.Formation!.Value, shapes) is { } shape)
             {
-                FormationLeg flown = FormationOf(leg, shape, frame);
+                bool keepsHeading = legs.Count == 0 && scenario.States("mission", "heading");
+                Vec3? heading = leg.Heading?.Normalized() ?? (keepsHeading ? null : FirstHeading(frame.Origin, leg));
+                FormationLeg flown = FormationOf(leg, shape, frame with { Heading = heading ?? frame.Heading });
                 legs.Add(flown);
-                frame = flown.Course.End;
+                frame = flown.Course.Goal;
             }
         }
 
         return legs;
     }
+
+    /// <summary>A formation forms up facing its first line, which is quicker than forming and then turning.</summary>
+    private static Vec3? FirstHeading(Vec3 start, LegSection leg) => leg.Waypoints.Prepend(start)
+        .Zip(leg.Waypoints, (from, to) => Course.HeadingFor(to - from)).FirstOrDefault(heading => heading is not null);
 
     private int SlotsOf(FormationCache shape) =>
         Math.Min(Math.Min(Sections.Drones.Slots ?? Drones, Drones), shape.MaxSlots);
@@ -118,8 +124,6 @@ internal sealed class MissionPlanner(ScenarioReading<FormationFlightSections> sc
                 "drones need speed to spare to keep their slots"));
         }
 
-        start = start with { Heading = leg.Heading?.Normalized() ?? start.Heading };
-
         // Stored runs number the tasks of every leg as if all drones with a slot had one in it.
         return new CoursePlanner(plan, leg, SlotsOf(shape)).Plan(shape, start) with
         {
@@ -129,7 +133,15 @@ internal sealed class MissionPlanner(ScenarioReading<FormationFlightSections> sc
 
     private SearchLeg? SearchOf(SearchSection search)
     {
-        List<(Vec3 From, Vec3 To)>? strips = SearchPattern.Strips(search, plan);
+        double spacing = StripSpacing.For(search, plan.Gps.Noise);
+        List<(Vec3 From, Vec3 To)>? strips = SearchPattern.Strips(search, plan, spacing);
+        if (strips is null && spacing < StripSpacing.Asked(search))
+        {
+            scenario.Note(Invariant($"this GPS noise needs more than {SearchPattern.MaxStrips} strips; expect gaps"));
+            spacing = StripSpacing.Asked(search);
+            strips = SearchPattern.Strips(search, plan, spacing);
+        }
+
         if (strips is null or [])
         {
             scenario.Problem(
@@ -139,7 +151,10 @@ internal sealed class MissionPlanner(ScenarioReading<FormationFlightSections> sc
                     : "nothing that can be searched",
                 strips is null
                     ? "a wider swath or a smaller area"
-                    : "an area within the fence, at a height below its ceiling");
+                    : "an area within the fence, at a height below its ceiling",
+                search.Height > plan.Airspace.Ceiling
+                    ? Invariant($"with this GPS noise, drones stay below {plan.Airspace.Ceiling:0.#} m")
+                    : null);
             return null;
         }
 
@@ -155,6 +170,6 @@ internal sealed class MissionPlanner(ScenarioReading<FormationFlightSections> sc
             }
         }
 
-        return new SearchLeg(search, strips, [.. missed.Select(probability => 1 - probability)]);
+        return new SearchLeg(search, strips, spacing, [.. missed.Select(probability => 1 - probability)]);
     }
 }

@@ -10,10 +10,15 @@ namespace TaskSwarm.FormationFlight.Missions;
 [Section("the mission")]
 internal sealed record MissionSection(
     [Place("initial position of the formation: that of the leader's slot")] Vec3 At,
-    [Field("initial heading", Min = -1e6, Max = 1e6, Dimensions = 2, Default = "[1, 0]")]
+    [Field(
+        "initial heading; unless it is given, a leg with waypoints forms up facing the first", Min = -1e6, Max = 1e6,
+        Dimensions = 2, Default = "[1, 0]")]
     Vec3 Heading,
-    [Field("legs of the mission, in order", MinItems = 1, MaxItems = 1000)] IReadOnlyList<LegSection> Legs)
-    : ICheckedSection
+    [Field("legs of the mission, in order", MinItems = 1, MaxItems = 1000)] IReadOnlyList<LegSection> Legs,
+    [Place(
+        "corners of the field that legs with a swath are to cover (default: the ground along their course)",
+        Dimensions = 2, MinItems = 3, MaxItems = 10_000)]
+    IReadOnlyList<Vec3>? Area) : ICheckedSection
 {
     public void Check(SectionProblems problems) => RequireDirection(problems, nameof(Heading), Heading);
 
@@ -54,7 +59,9 @@ internal sealed record LegSection(
         "time allowed for a drone to arrive after the formation (default: as long as it gets closer)", Above = "0s")]
     SimDuration? ArriveWithin,
     [Field("whether the formation moves while it is still forming", Default = false)] bool OnTheWay,
-    [Field("colour of the lights of drones with a slot: a name, or \"#rrggbb\"", Default = "off")] string Light)
+    [Field("colour of the lights of drones with a slot: a name, or \"#rrggbb\"", Default = "off")] string Light,
+    [Field("width of the ground that each drone sees from its slot; gives the coverage", Above = "0m", Max = "10km")]
+    double? Swath)
     : ICheckedSection
 {
     public const int MaxWaypoints = 10_000;

@@ -1,8 +1,6 @@
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Control;
-using TaskSwarm.FormationFlight.Metrics;
 using TaskSwarm.FormationFlight.Physics;
-using TaskSwarm.FormationFlight.Piloting;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Scenarios.Format;
 using static System.FormattableString;
@@ -32,13 +30,6 @@ internal static class PreflightCheck
             NoteSlots(scenario, plan, leg);
         }
 
-        double noise = plan.Guard is null ? 0 : Margins.ForNoise(plan);
-        if (noise > 0 && ProximityPairs.SmallestDistance(plan.Pads) < plan.Control.Collision + noise)
-        {
-            scenario.Note("with this GPS noise, drones may collide above their pads; "
-                + Invariant($"raise drones.start.spacing above {plan.Control.Collision + noise:0.##} m"));
-        }
-
         int outside = plan.Pads.Count(pad => plan.Airspace.Fence?.Allows(pad) == false);
         if (outside > 0 && plan.Show is null)
         {
@@ -46,16 +37,6 @@ internal static class PreflightCheck
                 nameof(scenario.Sections.Fence),
                 Invariant($"{outside} of {plan.Pads.Count} drones beyond it at the start"),
                 "a fence around drones.start");
-        }
-
-        double wind = VectorMath.Horizontal(plan.Wind.Mean).Length + (Math.Sqrt(2) * plan.Wind.Gust);
-        if (!plan.Ideal && wind > GuaranteedWind(plan.Model))
-        {
-            scenario.Note(EnergyBudget.IsTooWindy(plan)
-                ? Invariant($"the drones cannot fly against a wind of more than {plan.Model.TopAirspeed:0.#} m/s")
-                : Invariant(
-                    $"in wind and gusts above {GuaranteedWind(plan.Model):0.#} m/s, drones may lack the thrust ")
-                    + "to keep their separation");
         }
 
         double farthest = plan.RadioRange > 0 ? Places(plan).Select(plan.Station.DistanceTo).DefaultIfEmpty().Max() : 0;
@@ -70,10 +51,6 @@ internal static class PreflightCheck
             scenario.Note("the arena is 230 m wide; that of the model's authors is flock.arena: { radius: 230m }");
         }
     }
-
-    /// <summary>The strongest wind, gusts included, whose drag leaves the thrust for braking, m/s.</summary>
-    public static double GuaranteedWind(DroneModel model) =>
-        model.TopAirspeed * Math.Sqrt(1 - (model.Braking / model.LevelAcceleration));
 
     /// <summary>Why no drone can be at a place, as a clause; null if one can.</summary>
     public static string? Obstruction(FlightPlan plan, Vec3 place)

@@ -30,16 +30,20 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb)
             return [];
         }
 
-        AddExtremes();
+        AddHeights();
+        AddRates();
         AddSpacing();
+        AddStrips();
+        AddAir();
         AddSome("slower", Formations.SelectMany(Slowed));
         ILookup<bool, string> ways = (plan.PlansWays && plan.Show is null ? Detours() : [])
             .ToLookup(named => double.IsFinite(named.Way.Metres), named => Describe(named.Name, named.Way));
         AddSome("detour", ways[true]);
         AddSome("warning", ways[false]);
-        for (int i = 0; i < plan.Types.Count && !plan.Ideal; i++)
+        foreach (DroneType type in plan.Ideal ? [] : plan.Types)
         {
-            AddEnergy(plan.Types[i].First, (plan.Types.ElementAtOrDefault(i + 1)?.First ?? plan.Drones.Count) - 1);
+            AddAircraft(type);
+            AddEnergy(type);
         }
 
         return _rows.OrderBy(row => row.Topic != "warning").Select(row => $"  {row.Topic,-10}{row.Text}")
@@ -58,28 +62,37 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb)
         _rows.AddRange(shown.Select(text => (topic, text)));
     }
 
-    private void AddExtremes()
+    private void AddHeights()
     {
-        double highest = plan.Legs.Max(leg => leg switch
-        {
-            FormationLeg flown => flown.Shape.With(flown.Slots).Offsets.Max(offset => offset.Z)
-                + flown.Detoured.Lines.Select(line => line.From.Z).Append(flown.Course.End.Origin.Z).Max(),
-            SearchLeg search => Visits(search).Select(place => place.Z).Append(search.Search.Height).Max(),
-            ShowLeg show => show.Paths.Max(path => path.Points.Max(point => point.Position.Z)),
-            _ => 0,
-        });
+        var layers = new FlightLayers(plan);
+        double asked = layers.Asked;
+        (string Name, double Height)[] others = [.. layers.Others()];
+        double highest = others.Select(layer => layer.Height).Append(asked).Max();
         double? ceiling = plan.Airspace.Fence?.Ceiling ?? (plan.Show is null ? null : ShowCheck.UsualCeiling);
-        Add("height", $"{highest:0.#} m ({(ceiling is null ? "no ceiling" : Invariant($"limit {ceiling:0.#}"))})");
-        if (plan.Show is null && highest > ceiling)
+        double givingWay = Math.Min(highest + layers.GivingWay, plan.Airspace.Ceiling);
+        string limit = ceiling is null ? "no ceiling" : Invariant($"limit {ceiling:0.#}");
+        string more = givingWay > highest ? Invariant($"; up to about {givingWay:0} where drones give way") : "";
+        Add("height", $"{highest:0.#} m ({limit}{more})");
+        if (others.Length > 0)
         {
-            Add("warning", $"a slot passes {highest - ceiling:0.#} m above the ceiling; its drone stays below");
+            IEnumerable<string> named = others.Prepend((Name: "work", Height: asked))
+                .Select(layer => Invariant($"{layer.Name} {layer.Height:0.#} m"));
+            Add("layers", $"{string.Join(", ", named)}");
+        }
+
+        if (plan.Show is null && asked > ceiling)
+        {
+            Add("warning", $"a slot passes {asked - ceiling:0.#} m above the ceiling; its drone stays below");
         }
 
         if (plan.Airspace.Terrain.Floor is < 0 and var floor)
         {
             Add("warning", $"the mission leads below the launch point; took the ground to be level at {floor} m");
         }
+    }
 
+    private void AddRates()
+    {
         double speed = 0;
         double climb = 0;
         double descent = 0;
@@ -124,6 +137,56 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb)
             Add("spacing", $"{least:0.##} m (limit {plan.Control.Separation:0.##}, safe from {safe:0.##})");
         }
     }
+
+    private void AddStrips()
+    {
+        foreach (SearchLeg leg in plan.Legs.OfType<SearchLeg>())
+        {
+            double asked = StripSpacing.Asked(leg.Search);
+            string why = leg.Spacing < asked
+                ? Invariant($" instead of {asked:0.#}, for a GPS noise of {plan.Gps.Noise:0.##} m")
+                : "";
+            Add("strips", $"{leg.Strips.Count}, at most {leg.Spacing:0.#} m apart{why}");
+        }
+    }
+
+    private void AddAir()
+    {
+        if (plan.Air != Air.Standard && !plan.Ideal)
+        {
+            string place = Invariant($"{plan.Air.Elevation:0} m above sea level and {plan.Air.Celsius:0} °C");
+            Add("air", $"{plan.Air.DensityAt(0):0%} of the standard density, at {place}");
+        }
+    }
+
+    /// <summary>What the fit has found, and what is left of the maker's time with this payload and air.</summary>
+    private void AddAircraft(DroneType type)
+    {
+        if (type.Figures.Count == 0 && type.Payload == 0)
+        {
+            return;
+        }
+
+        string who = plan.PrefixOf(type);
+        if (type.Figures.Count > 0)
+        {
+            Add("fitted", $"{who}{string.Join(", ", type.Figures.Select(Describe))}");
+        }
+
+        double minutes = type.Model.Battery / PowerModel.HoverWatts(type.Model) / 60;
+        string load = type.Payload > 0 ? Invariant($" with {type.Payload:0.###} kg") : "";
+        if (type.Model.CanLift)
+        {
+            Add("hovers", $"{who}{minutes:0.#} min here{load}, from full to empty");
+        }
+    }
+
+    private static string Describe(FittedFigure figure) => figure.Field switch
+    {
+        AircraftFit.HoverTime => Invariant($"hovers {figure.Reached / 60:0.#} min"),
+        AircraftFit.FlightTime => Invariant($"flies {figure.Reached / 60:0.#} min at {figure.Speed:0.#} m/s"),
+        _ => Invariant($"{figure.Reached / 1000:0.#} km at {figure.Speed:0.#} m/s"),
+    };
 
     private IEnumerable<string> Slowed(FormationLeg leg) => leg.Route.Waypoints.Prepend(leg.Course.At(0).Origin)
         .Zip(leg.Route.Waypoints, (from, to) => (to - from).Normalized())
@@ -172,8 +235,9 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb)
         }
     }
 
-    private void AddEnergy(int first, int last)
+    private void AddEnergy(DroneType type)
     {
+        int first = type.First;
         FlightPlan own = plan.For(first);
         (double joules, double metres) = plan.Show is { } show
             ? show.Paths.Max(path => (
@@ -181,8 +245,7 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb)
                 ShowCheck.Moves(path).Sum(m => m.Velocity.Length * m.Step)))
             : NeedOf(own, first);
         double usable = own.Model.Battery * (1 - own.Model.Reserve);
-        string[] names = [.. new[] { first, last }.Distinct().Select(i => FlightPlan.NameOf(i, plan.Drones.Count))];
-        string who = plan.Types.Count == 1 ? "" : string.Join(" to ", names) + ": ";
+        string who = plan.PrefixOf(type);
         string way = Length(metres) + (plan.Show is null ? " until landing" : "");
         Add("energy", $"{who}about {joules / WattHour:0.0} Wh for {way} (usable {usable / WattHour:0.#})");
         if (joules > usable && plan.BatteryPads.Count > 0)
@@ -192,10 +255,24 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb)
         }
         else if (!plan.HasPads && joules * EnergyBudget.Margin > usable)
         {
-            string pads = plan.Show is null ? ", or add pads: [{ swap: 60s }]" : "";
-            string verb = joules > usable ? "will" : "may";
-            Add("warning", $"{who}the battery {verb} not last; raise drones.battery{pads}");
+            Add("warning", $"{who}{Shortage(own, first, joules > usable ? "will" : "may", usable)}");
         }
+    }
+
+    /// <summary>Why a battery with some usable joules does not last: a larger one is no remedy for a storm.</summary>
+    private string Shortage(FlightPlan own, int drone, string verb, double usable)
+    {
+        double wind = VectorMath.Horizontal(plan.Wind.Mean).Length;
+        if (!EnergyBudget.MakesHeadway(own))
+        {
+            return Invariant($"the wind of {wind:0.#} m/s is too strong for this mission; wait for less wind");
+        }
+
+        string remedy = "raise drones.battery" + (plan.Show is null ? ", or add pads: [{ swap: 60s }]" : "");
+        FlightPlan calm = own with { Wind = WindField.Calm };
+        return plan.Show is null && wind > 0 && NeedOf(calm, drone).Joules * EnergyBudget.Margin <= usable
+            ? Invariant($"the battery {verb} not last in a wind of {wind:0.#} m/s, as it would in calm air; {remedy}")
+            : $"the battery {verb} not last; {remedy}";
     }
 
     /// <summary>From the work to the nearest pad and back, on average, J.</summary>

@@ -13,16 +13,17 @@ internal static class SearchPattern
     private const double StepShare = 0.1;
     private const double MaxSteps = 10_000;
 
-    /// <summary>The ends of the strips, without their parts in obstacles or beyond the fence; null if there would be
-    /// more than <see cref="MaxStrips"/>.</summary>
-    public static List<(Vec3 From, Vec3 To)>? Strips(SearchSection search, FlightPlan plan)
+    /// <summary>The ends of strips at most some metres apart, without their parts in obstacles or beyond the fence;
+    /// null if there would be more than <see cref="MaxStrips"/>.</summary>
+    public static List<(Vec3 From, Vec3 To)>? Strips(SearchSection search, FlightPlan plan, double spacing)
     {
         (Vec3 start, Vec3 end) = SideOf(search.Area, plan);
         Vec3 along = VectorMath.DirectionOr(end - start, new Vec3(1, 0, 0));
         Vec3[] corners = [.. search.Area.Select(corner => VectorMath.TurnBack(corner, along))];
-        double low = corners.Min(c => c.Y);
-        double high = corners.Max(c => c.Y);
-        double rows = Math.Ceiling(((high - low) / (search.Swath * (1 - search.Overlap))) - 1e-9);
+        double widening = StripSpacing.Widening(search, plan.Gps.Noise, spacing);
+        double low = corners.Min(c => c.Y) - widening;
+        double high = corners.Max(c => c.Y) + widening;
+        double rows = Math.Ceiling(((high - low) / spacing) - 1e-9);
         List<(Vec3 From, Vec3 To)> strips = [];
         for (int row = 0; row < rows && rows <= MaxStrips; row++)
         {

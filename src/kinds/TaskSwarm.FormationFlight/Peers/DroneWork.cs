@@ -32,7 +32,8 @@ internal sealed class DroneWork(SearchPeers plan, int number) : PeerWork(plan, n
 
     public override void GoOn(AgentContext context)
     {
-        for (; _found < _drone.Found.Length; _found++)
+        // What it finds on its way home comes too late for a visit.
+        for (; _found < _drone.Found.Length && !_isLanding; _found++)
         {
             foreach (TaskSpec visit in plan.Search.VisitsTo(plan.Flight, _drone.Found[_found], context.Now))
             {

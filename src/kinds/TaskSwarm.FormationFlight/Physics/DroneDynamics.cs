@@ -7,7 +7,7 @@ namespace TaskSwarm.FormationFlight.Physics;
 /// 25 cm propellers.</summary>
 internal sealed record DroneModel(
     [Field("mass of one drone with its battery", Above = "0kg", Max = "1t", Default = "1.2kg")] double Mass,
-    [Field("drag force divided by the square of the airspeed, kg/m", Min = 0, Max = 100, Default = 0.03)] double Drag,
+    [Field("drag at sea level over the square of the airspeed, kg/m", Min = 0, Max = 100, Default = 0.03)] double Drag,
     [Field("maximum commanded ground speed", Above = "0m/s", Max = "200m/s", Default = "12m/s")]
     double MaxSpeed,
     [Field("maximum commanded acceleration", Above = "0m/s2", Max = "200m/s2", Default = "5m/s2")]
@@ -16,7 +16,8 @@ internal sealed record DroneModel(
     [Field("maximum rate of descent", Above = "0m/s", Max = "200m/s", Default = "4m/s")] double MaxDescent,
     [Field("maximum angle between thrust and the vertical", Min = "5deg", Max = "85deg", Default = "45deg")]
     double MaxTilt,
-    [Field("maximum thrust-to-weight ratio", Min = 1.05, Max = 30, Default = 2)] double ThrustToWeight,
+    [Field("maximum thrust over weight, at sea level and without payload", Min = 1.05, Max = 30, Default = 2)]
+    double ThrustToWeight,
     [Field("energy of a full battery", Above = "0J", Default = "50Wh")] double Battery,
     [Field("share of the battery that must remain after landing at home", Default = "10%")] double Reserve,
     [Field("area swept by all rotors, m^2", Above = 0, Max = 1000, Default = 0.2)] double RotorArea,
@@ -34,19 +35,54 @@ internal sealed record DroneModel(
     /// <summary>The share of its thrust that a drone counts on for braking; the rest is for the wind.</summary>
     private const double BrakingShare = 0.6;
 
+    /// <summary>With less thrust for each unit of weight, a drone can neither climb nor steer.</summary>
+    private const double LeastLift = 1.02;
+
+    /// <summary>Density of the air around it, kg/m^3.</summary>
+    public double Density { get; private init; } = AirDensity;
+
+    /// <summary>The part of <see cref="Efficiency"/> that is that of the motors, whose losses fall with the power. The
+    /// rest are the losses of the blades.</summary>
+    public double MotorEfficiency { get; init; } = 1;
+
+    public bool CanLift => ThrustToWeight >= LeastLift;
+
     /// <summary>Largest level thrust over vertical thrust.</summary>
     public double TiltSlope { get; } = StableMath.Tan(MaxTilt);
 
     /// <summary>Highest level acceleration at constant height in still air, m/s^2.</summary>
     public double LevelAcceleration =>
-        Gravity * Math.Min(TiltSlope, Math.Sqrt((ThrustToWeight * ThrustToWeight) - 1));
+        Gravity * Math.Min(TiltSlope, Math.Sqrt((Lift * Lift) - 1));
 
     /// <summary>Airspeed at which drag takes all level thrust, m/s; infinite without drag.</summary>
     public double TopAirspeed => Math.Sqrt(Mass * LevelAcceleration / Drag);
 
+    /// <summary>The airspeed that leaves thrust to steer with, m/s; against more wind it makes no headway.</summary>
+    public double UsableAirspeed => 0.9 * TopAirspeed;
+
     /// <summary>Deceleration that is available in every direction, m/s^2.</summary>
     public double Braking =>
-        Math.Min(MaxAcceleration, BrakingShare * Math.Min(LevelAcceleration, Gravity * (ThrustToWeight - 1)));
+        Math.Min(MaxAcceleration, BrakingShare * Math.Min(LevelAcceleration, Gravity * (Lift - 1)));
+
+    /// <summary>A drone that cannot lift stays on the ground, but its limits must be numbers all the same.</summary>
+    private double Lift => Math.Max(LeastLift, ThrustToWeight);
+
+    /// <summary>The same drone with a payload, kg. Its greatest thrust stays as it is.</summary>
+    public DroneModel Carrying(double payload) =>
+        this with { Mass = Mass + payload, ThrustToWeight = ThrustToWeight * (Mass / (Mass + payload)) };
+
+    /// <summary>The same drone in air of a share of the density at sea level. Drag, and the thrust of rotors at their
+    /// top speed, are proportional to the density.</summary>
+    public DroneModel InAir(double share)
+    {
+        double factor = share * AirDensity / Density;
+        return this with
+        {
+            Density = share * AirDensity,
+            Drag = Drag * factor,
+            ThrustToWeight = ThrustToWeight * factor,
+        };
+    }
 
     /// <summary>A velocity within the limits of speed, climb and descent, in the same direction.</summary>
     public Vec3 Limit(Vec3 velocity)
@@ -60,8 +96,7 @@ internal sealed record DroneModel(
     /// (m/s) allows none.</summary>
     public double SpeedAlong(Vec3 direction, Vec3 wind)
     {
-        const double AirspeedShare = 0.9;
-        double airspeed = AirspeedShare * TopAirspeed;
+        double airspeed = UsableAirspeed;
         double tailwind = wind.Dot(direction);
         double squared = (airspeed * airspeed) - wind.LengthSquared + (tailwind * tailwind);
         return squared <= 0 ? 0 : Math.Clamp(tailwind + Math.Sqrt(squared), 0, Limit(direction * MaxSpeed).Length);

@@ -24,13 +24,14 @@ internal static class PowerModel
         }
 
         double newtons = model.Mass * size;
-        double hoverSquared = newtons / (2 * DroneModel.AirDensity * model.RotorArea);
+        double hoverSquared = newtons / (2 * model.Density * model.RotorArea);
         double axial = airVelocity.Dot(thrust) / size;
         double edgewiseSquared = Math.Max(0, airVelocity.LengthSquared - (axial * axial));
         axial = Math.Max(0, axial);
         double ideal = newtons * (axial + Induced(hoverSquared, axial, edgewiseSquared));
-        double losses = Math.Max(ideal, newtons * Math.Sqrt(hoverSquared)) * ((1 / model.Efficiency) - 1);
-        return ideal + losses + model.Avionics;
+        double ofBlades = (model.MotorEfficiency / model.Efficiency) - 1;
+        double losses = Math.Max(ideal, newtons * Math.Sqrt(hoverSquared)) * ofBlades;
+        return ((ideal + losses) / model.MotorEfficiency) + model.Avionics;
     }
 
     /// <summary>Power at a constant velocity (m/s) in a steady wind (m/s), W.</summary>

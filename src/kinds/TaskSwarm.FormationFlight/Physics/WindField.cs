@@ -20,6 +20,8 @@ internal sealed class WindField(Vec3 mean, double gust, double scale, double per
     private readonly double _perScale = 1 / scale;
     private readonly double _perPersistence = 1 / persistence;
 
+    public static WindField Calm { get; } = new(Vec3.Zero, 0, 1, 1, 0);
+
     public Vec3 Mean { get; } = mean;
 
     public double Gust { get; } = gust;

@@ -46,8 +46,8 @@ internal sealed class BatteryKeeper(FlightPlan plan, int number)
     /// <summary>Whether not even a fresh battery would take it home.</summary>
     public bool IsCutOff { get; private set; }
 
-    public PadReport Report(StatusReport status, StripRest? rest) =>
-        new(status, Math.Round(_secondsLeft), rest, _bid, _landed < SimTime.Never ? _pad : null);
+    public PadReport Report(StatusReport status) =>
+        new(status, Math.Round(_secondsLeft), _bid, _landed < SimTime.Never ? _pad : null);
 
     /// <summary>Why it cannot begin a task now; null if it can.</summary>
     public BidDecision? Refusal(SimTime now, DroneBody body, TaskSpec task)

@@ -17,16 +17,16 @@ internal readonly record struct TaskOutcome(string? Failure);
 internal sealed class DronePilot(FlightPlan plan, int number) : ITrack
 {
     private readonly Navigator _navigator = new(plan);
+    private readonly TakeOff _takeOff = new(plan);
     private MissionState _mission = MissionState.None;
     private TaskId? _task;
     private Vec3? _hover;
 
-    /// <summary>Until when it climbs straight up, to leave a pad above those who stand or land there.</summary>
-    private SimTime _climbsUntil;
-
     public SlotKeeper Formation { get; } = new(plan);
 
-    public Searcher Search { get; } = new(plan, number);
+    public Searcher Search { get; } = new(plan);
+
+    public Lookout Lookout { get; } = new(plan, number);
 
     /// <summary>Null unless the drones fly a show.</summary>
     public PathFollower? Show { get; } = plan.Show is { } show ? new PathFollower(plan, show.Paths[number]) : null;
@@ -89,6 +89,11 @@ internal sealed class DronePilot(FlightPlan plan, int number) : ITrack
     /// mission, and the way to a <paramref name="pad"/> both.</summary>
     public Setpoint? Steer(AgentContext context, DroneBody body, LandingPlace? forced, Vec3? pad)
     {
+        if (body.IsAirborne)
+        {
+            Lookout.Look(context, _mission.Leg, body.State.Position);
+        }
+
         Vec3? hover = _hover;
         _hover = null;
         LandingPlace? planned = (Leg as LandingLeg)?.Place;
@@ -116,14 +121,19 @@ internal sealed class DronePilot(FlightPlan plan, int number) : ITrack
             setpoint = Formation.Steer(context, body, _navigator);
         }
 
-        if (plan.HasPads && !body.IsAirborne && setpoint?.Velocity.Length >= Lander.ClimbSpeed)
+        if (setpoint is not null && !body.IsAirborne && Show is null)
         {
-            _climbsUntil = context.Now + SimDuration.FromSeconds(Lander.SafeHeight / Lander.ClimbSpeed);
+            _takeOff.Begin(context.Now, body.Estimate.Position, GoalAt(context.Now.Seconds, body));
         }
 
-        if (setpoint is not null || !body.IsAirborne)
+        if (setpoint is not null)
         {
-            return context.Now < _climbsUntil ? new Setpoint(VectorMath.Up * Lander.ClimbSpeed) : setpoint;
+            return _takeOff.Steer(context.Now) ?? setpoint;
+        }
+
+        if (!body.IsAirborne)
+        {
+            return null;
         }
 
         _hover = hover ?? SeparationGuard.StoppingPoint(body.Estimate, plan.Ideal ? 0 : plan.BrakingSeconds);
@@ -164,6 +174,22 @@ internal sealed class DronePilot(FlightPlan plan, int number) : ITrack
         (Vec3 target, int slot, int leg) = TargetAt(now, body);
         int light = body.FallCause is not null ? 0 : Show?.LightAt(now) ?? Formation.Light;
         body.Sample(context, target, slot, leg, light);
+    }
+
+    /// <summary>Where a drone with a setpoint is bound for.</summary>
+    private Vec3 GoalAt(double now, DroneBody body)
+    {
+        if (IsLanding)
+        {
+            return Lander.Home with { Z = Lander.SafeHeight };
+        }
+
+        if (plan.IsFlock)
+        {
+            return body.Estimate.Position with { Z = plan.Flock.Height };
+        }
+
+        return (Search.IsBusy ? Search.At(now) : Formation.At(now)).Position;
     }
 
     /// <summary>Where the drone should be; without a slot, where it is, and -1 for slot and leg.</summary>

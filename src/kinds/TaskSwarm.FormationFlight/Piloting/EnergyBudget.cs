@@ -26,6 +26,10 @@ internal static class EnergyBudget
     public static bool IsTooWindy(FlightPlan plan) =>
         !plan.Ideal && VectorMath.Horizontal(plan.Wind.Mean).Length >= plan.Model.TopAirspeed;
 
+    /// <summary>Whether a drone gets anywhere against the mean wind.</summary>
+    public static bool MakesHeadway(FlightPlan plan) =>
+        plan.Ideal || VectorMath.Horizontal(plan.Wind.Mean).Length < plan.Model.UsableAirspeed;
+
     /// <summary>Speed along a unit vector, m/s: at most <paramref name="wanted"/>, and what the limits and the wind
     /// allow, but above 0.</summary>
     public static double SpeedAlong(FlightPlan plan, Vec3 direction, double wanted)
@@ -37,8 +41,12 @@ internal static class EnergyBudget
     }
 
     /// <summary>To follow a course from its start to its end.</summary>
-    public static double ForCourse(FlightPlan plan, Course course) => course.Lines.Sum(line =>
-        PowerModel.CruiseWatts(plan.Model, line.Direction * line.Profile.Peak, plan.Wind.Mean) * line.Profile.Seconds);
+    public static double ForCourse(FlightPlan plan, Course course)
+    {
+        double turning = course.Seconds - course.Lines.Sum(line => line.Profile.Seconds);
+        return ForHover(plan, turning) + course.Lines.Sum(line => line.Profile.Seconds * PowerModel.CruiseWatts(
+            plan.ModelAt(line.From.Z), line.Direction * line.Profile.Peak, plan.Wind.Mean));
+    }
 
     /// <summary>To fly home from a position and land there with the reserve left.</summary>
     public static double ForHome(FlightPlan plan, Vec3 position, Vec3 pad)
@@ -99,6 +107,7 @@ internal static class EnergyBudget
     {
         Vec3 direction = (to - from).Normalized();
         speed = SpeedAlong(plan, direction, speed);
-        return PowerModel.CruiseWatts(plan.Model, direction * speed, plan.Wind.Mean) * from.DistanceTo(to) / speed;
+        DroneModel model = plan.ModelAt((from.Z + to.Z) / 2);
+        return PowerModel.CruiseWatts(model, direction * speed, plan.Wind.Mean) * from.DistanceTo(to) / speed;
     }
 }

@@ -59,7 +59,14 @@ internal sealed class Lander(FlightPlan plan, int number) : ITrack
     /// <summary>Its start, or its spot on the pad that it is bound for.</summary>
     public Vec3 Home { get; private set; } = plan.Pads[number];
 
-    private double Near { get; } = 1 + (1.5 * Margins.Separation(plan));
+    private double Near { get; } = NearIn(plan);
+
+    /// <summary>The height at which a drone flies from a position to a spot on the ground, m.</summary>
+    public static double HeightHome(FlightPlan plan, Vec3 position, Vec3 spot)
+    {
+        bool isFar = VectorMath.Horizontal(spot - position).Length > 3 * NearIn(plan);
+        return Math.Min(plan.Airspace.Ceiling, Math.Max(position.Z, spot.Z + (isFar ? SafeHeight : 1)));
+    }
 
     public Body At(double seconds) => Body.At(_bypass.FirstOrDefault(_spot with { Z = _height }));
 
@@ -148,6 +155,9 @@ internal sealed class Lander(FlightPlan plan, int number) : ITrack
                 : _spot.Z + (4 * plan.Gps.Noise));
     }
 
+    /// <summary>Level distance from its spot within which a drone descends, m.</summary>
+    private static double NearIn(FlightPlan plan) => 1 + (1.5 * Margins.Separation(plan));
+
     /// <summary>A drone that holds a slot above the spot will not leave, so the way leads down beside it.</summary>
     private bool IsBypassing(AgentContext context, DroneBody body)
     {
@@ -186,8 +196,7 @@ internal sealed class Lander(FlightPlan plan, int number) : ITrack
         _spot = plan.Airspace.LandingSpot(above);
         _blocked = 0;
         _bypass = [];
-        bool isFar = VectorMath.Horizontal(_spot - position).Length > 3 * Near;
-        _height = Math.Min(plan.Airspace.Ceiling, Math.Max(position.Z, _spot.Z + (isFar ? SafeHeight : 1)));
+        _height = HeightHome(plan, position, _spot);
         while (_height > _spot.Z + 2 && IsRoofedBelow(_height))
         {
             _height--;

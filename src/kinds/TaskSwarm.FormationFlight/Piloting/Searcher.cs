@@ -1,10 +1,7 @@
-using System.Collections.Immutable;
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Control;
 using TaskSwarm.FormationFlight.Missions;
-using TaskSwarm.FormationFlight.Physics;
 using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
@@ -12,23 +9,27 @@ using TaskSwarm.Kernel.World;
 namespace TaskSwarm.FormationFlight.Piloting;
 
 /// <summary>
-/// Flies a task of a search: to the nearer end of a strip and along it, looking at what passes within half a swath, or
-/// to the place of a find, where it stays for the task's duration.
+/// Flies a task of a search: to the nearer end of a strip and along it, or to the place of a find, where it stays for
+/// the task's duration. A strip in which it has left a gap is returned, so that the gap is announced again.
 /// </summary>
-internal sealed class Searcher(FlightPlan plan, int number) : ITrack
+internal sealed class Searcher(FlightPlan plan) : ITrack
 {
     /// <summary>The reason for which a drone returns a task that it gets no nearer to.</summary>
     public const string Unreachable = "cannot get there";
 
-    private const string Stream = "sensors";
+    /// <summary>The reason for which it returns a strip that it has not seen all of.</summary>
+    public const string LeftGap = "left a gap";
+
+    /// <summary>It returns a strip so many times at most: where no drone can hold the line, the gap stays.</summary>
+    private const int MaxReturns = 2;
     private const double MaxStallSeconds = 40;
 
     private readonly Progress _progress = new();
 
-    /// <summary>The targets that it has passed on this strip.</summary>
-    private readonly SortedSet<int> _passed = [];
-    [Transient]
-    private readonly List<int> _inSight = [];
+    private readonly StripLog _log = new();
+
+    /// <summary>The strips that it has returned for a gap, once for each time.</summary>
+    private readonly List<TaskId> _returned = [];
     private TaskId? _task;
     private Vec3 _from;
     private Vec3 _to;
@@ -38,16 +39,15 @@ internal sealed class Searcher(FlightPlan plan, int number) : ITrack
 
     public bool IsBusy => _task is not null;
 
-    /// <summary>The targets that it has found, by number.</summary>
-    public ImmutableArray<int> Found { get; private set; } = [];
-
     /// <summary>Null while the task goes on.</summary>
     public TaskOutcome? Outcome { get; private set; }
 
-    /// <summary>What is left of the strip that it began last; kept where there are pads.</summary>
-    public StripRest? Rest { get; private set; }
+    /// <inheritdoc cref="StripLog.Rest"/>
+    public StripRest? Rest => _log.Rest;
 
     private SearchLeg Leg => (SearchLeg)plan.LegOf(_task!.Value);
+
+    private bool IsOnStrip => Leg.IsStrip(_task!.Value);
 
     /// <summary>The end of a task that is nearer to a position, and the other one.</summary>
     public static (Vec3 Start, Vec3 End) EndsOf(TaskSpec task, Vec3 position)
@@ -73,7 +73,6 @@ internal sealed class Searcher(FlightPlan plan, int number) : ITrack
         (_from, _to) = EndsOf(task, position);
         double speed = EnergyBudget.SpeedAlong(plan, (_to - _from).Normalized(), Leg.Search.Speed);
         _profile = SpeedProfile.Of(_from.DistanceTo(_to), speed, 0.4 * plan.Model.Braking);
-        _passed.Clear();
         _progress.Reset();
     }
 
@@ -85,43 +84,61 @@ internal sealed class Searcher(FlightPlan plan, int number) : ITrack
         bool hasBegun = _began < SimTime.Never;
         double left = position.DistanceTo(hasBegun ? _to : _from);
         bool isDue = !hasBegun || (context.Now - _began).Seconds >= _profile.Seconds + _stay.Seconds;
-        if (isDue && left <= Math.Max(plan.Control.Tolerance, 2 * plan.Gps.Noise))
+        if (isDue && left <= Within(hasBegun))
         {
-            (_began, Outcome) = hasBegun ? (_began, new TaskOutcome(null)) : (context.Now, (TaskOutcome?)null);
-            _progress.Reset();
+            Arrive(context.Now, hasBegun);
         }
         else if (_progress.StalledFor(
-            context.Now, isDue && !navigator.IsInTraffic(body) ? Math.Max(left, navigator.WayLeft(position)) : null)
+            context.Now,
+            isDue && !navigator.IsInTraffic(body) ? Math.Max(left, navigator.WayLeft(position)) : null)
             > MaxStallSeconds)
         {
             Outcome = new TaskOutcome(Unreachable);
         }
-
-        if (hasBegun && Leg.IsStrip(_task!.Value))
+        else if (hasBegun && IsOnStrip)
         {
-            Look(context, body.State.Position);
-            Rest = plan.HasPads
-                ? new StripRest(
-                    _task.Value, position + VectorMath.NearestOnSegment(_from - position, _to - position), _to)
-                : null;
+            _log.Note(Leg, position, plan.Control.Tolerance);
         }
 
         return navigator.Follow(context, body, this, plan.CruiseSpeed);
     }
 
-    /// <summary>One draw for each target and strip, so that the control period has no influence.</summary>
-    private void Look(AgentContext context, Vec3 position)
+    /// <summary>The distance from an end at which it has arrived, m. A strip must not begin with a gap.</summary>
+    private double Within(bool hasBegun)
     {
-        SearchLeg leg = Leg;
-        leg.Targets.Within(VectorMath.Horizontal(position), leg.Search.Swath / 2, _inSight);
-        foreach (int target in _inSight)
+        double tolerance = plan.Control.Tolerance;
+        double usual = Math.Max(tolerance, 2 * plan.Gps.Noise);
+        if (hasBegun || !IsOnStrip)
         {
-            if (_passed.Add(target) && !Found.Contains(target)
-                && context.Stream(Stream).NextDouble() < leg.Detection[number])
+            return usual;
+        }
+
+        double narrowing = Leg.Search.Swath / 2 / Leg.Search.Height;
+        double exact = StripLog.SlackOf(Leg, tolerance) / StableMath.Hypot(1, narrowing);
+        return Math.Min(usual, Math.Max(exact, plan.Gps.Noise / 2));
+    }
+
+    private void Arrive(SimTime now, bool hasBegun)
+    {
+        TaskId task = _task!.Value;
+        _progress.Reset();
+        if (!hasBegun)
+        {
+            _began = now;
+            if (IsOnStrip)
             {
-                Found = Found.Add(target);
-                context.Emit(new TargetFound(target));
+                _log.Begin(task, _from, _to);
             }
+        }
+        else if (IsOnStrip && _log.HasGap && _returned.Count(earlier => earlier == task) < MaxReturns)
+        {
+            _log.End();
+            _returned.Add(task);
+            Outcome = new TaskOutcome(LeftGap);
+        }
+        else
+        {
+            Outcome = new TaskOutcome(null);
         }
     }
 }

@@ -12,10 +12,6 @@ namespace TaskSwarm.FormationFlight.Piloting;
 /// <summary>Keeps a drone in its slot by the control law, or in reserve behind and above the formation.</summary>
 internal sealed class SlotKeeper(FlightPlan plan) : ITrack
 {
-    /// <summary>A long transit from the ground is shallow, so drones first rise to this height, m, at this speed, m/s.
-    /// </summary>
-    private const double LiftHeight = 4, LiftSpeed = 2;
-
     /// <summary>A drone reports that it flies by the plan after so long, s. An election takes less.</summary>
     private const double FallbackSeconds = 5;
 
@@ -39,7 +35,7 @@ internal sealed class SlotKeeper(FlightPlan plan) : ITrack
     /// <summary>Own slot; -1 without one.</summary>
     public int Slot { get; private set; } = -1;
 
-    /// <summary>The colour of its light, 0xRRGGBB. It stays between two legs, so that formations do not flicker.
+    /// <summary>The colour of its light, 0xRRGGBB. It stays between two formations, so that they do not flicker.
     /// </summary>
     public int Light { get; private set; }
 
@@ -65,12 +61,9 @@ internal sealed class SlotKeeper(FlightPlan plan) : ITrack
         }
 
         (double distance, double speed) = longest.At(seconds - from.Seconds);
-        Vec3 position = body.Position + (gap * (1 - (distance / longest.Length)));
-        double lifted = Math.Min(
-            body.Position.Z,
-            plan.Airspace.Terrain.LevelAt(position) + Math.Min(LiftHeight, LiftSpeed * (seconds - from.Seconds)));
         return new Body(
-            position with { Z = Math.Max(position.Z, lifted) }, body.Velocity - (gap * (speed / longest.Length)));
+            body.Position + (gap * (1 - (distance / longest.Length))),
+            body.Velocity - (gap * (speed / longest.Length)));
     }
 
     /// <summary>Where its slot is at a time, s; null without a slot on the current leg.</summary>
@@ -85,6 +78,9 @@ internal sealed class SlotKeeper(FlightPlan plan) : ITrack
 
     public void Drop()
     {
+        bool goesOn = Leg is { } leg && leg.TaskOf(0).Number < _mission.Released
+            && plan.LegAt(leg.Number + 1) is FormationLeg;
+        Light = goesOn ? Light : 0;
         Slot = -1;
         _gap = null;
     }
@@ -165,7 +161,7 @@ internal sealed class SlotKeeper(FlightPlan plan) : ITrack
         }
 
         Reference frame = FrameAt(at.Seconds);
-        Vec3 own = position - VectorMath.Turn(Shape.Offsets[Slot], frame.Heading);
+        Vec3 own = position - frame.ArmOf(Shape.Offsets[Slot]);
         return plan.IsAdrift && Agreement(at, frame).Count > 0
             ? _agreement.Max(own.DistanceTo)
             : position.DistanceTo(place);
@@ -194,8 +190,7 @@ internal sealed class SlotKeeper(FlightPlan plan) : ITrack
 
             _offset = _entry.Offset(Shape, Slot, frame, body, now);
             Light = leg.Route.Rgb ?? 0;
-            Vec3 start = body.IsAirborne ? position : plan.Airspace.Terrain.Below(position);
-            _gap ??= transit < 0.5 ? start - frame.Place(_offset.Value) : Vec3.Zero;
+            _gap ??= transit < 0.5 ? GapTo(frame.Place(_offset.Value), body) : Vec3.Zero;
         }
         else if (_mission.Reserve >= 0 && Slot < 0)
         {
@@ -205,6 +200,14 @@ internal sealed class SlotKeeper(FlightPlan plan) : ITrack
         bool isByLaw = HasSlot && transit >= 1 && _offset == Shape.Offsets[Slot];
         return _offset is null ? null : navigator.Follow(
             context, body, this, byLaw: isByLaw ? ByLaw(context, position, _offset.Value) : null);
+    }
+
+    /// <summary>From the ground, a transit begins where the take-off ends.</summary>
+    private Vec3 GapTo(Vec3 place, DroneBody body)
+    {
+        Vec3 position = body.Estimate.Position;
+        Vec3 ground = plan.Airspace.Terrain.Below(position);
+        return (body.IsAirborne ? position : ground + (VectorMath.Up * TakeOff.HeightFor(plan, ground, place))) - place;
     }
 
     private Reference FrameAt(double seconds) => Halt.FrameOn(Leg!.Course, SinceDeparture(seconds));
@@ -225,7 +228,7 @@ internal sealed class SlotKeeper(FlightPlan plan) : ITrack
             List<Vec3> agreement = Agreement(context.Now, frame);
             NoteGuidance(context, isMissing: agreement.Count == 0 && plan.Graph!.Neighbours(Slot).Any(IsHeld));
             return ConsensusLaw.Tracking(
-                position - VectorMath.Turn(offset, frame.Heading), agreement, frame, frame.VelocityAt(offset),
+                position - frame.ArmOf(offset), agreement, frame, frame.VelocityAt(offset),
                 control.Gain.Value, _lead.Term > 0 ? control.Pin : 0);
         }
 
@@ -236,10 +239,11 @@ internal sealed class SlotKeeper(FlightPlan plan) : ITrack
             return null;
         }
 
-        Vec3 displacement = VectorMath.Turn(offset - Shape.Offsets[beacon.Slot], frame.Heading);
+        Vec3 leading = Shape.Offsets[beacon.Slot];
+        Vec3 displacement = frame.ArmOf(offset) - frame.ArmOf(leading);
         var leader = new Body(
             beacon.Leader.Position + (beacon.Leader.Velocity * (context.Now - beacon.At).Seconds),
-            beacon.Leader.Velocity - (VectorMath.RightOf(displacement) * frame.TurnRate));
+            beacon.Leader.Velocity + frame.VelocityAt(offset) - frame.VelocityAt(leading));
         return LeaderFollowerLaw.DesiredVelocity(
             position, leader, displacement, control.Gain.Value, control.Deceleration);
     }
@@ -266,7 +270,7 @@ internal sealed class SlotKeeper(FlightPlan plan) : ITrack
         {
             if (slot < shape.Count && now - at <= plan.Control.LeaderTimeout + plan.Tick)
             {
-                _agreement.Add(position - VectorMath.Turn(shape.Offsets[slot], frame.Heading));
+                _agreement.Add(position - frame.ArmOf(shape.Offsets[slot]));
             }
         }
 

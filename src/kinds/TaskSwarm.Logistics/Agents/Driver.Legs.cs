@@ -138,6 +138,7 @@ internal sealed partial class Driver
         }
 
         _odometer.BeginLeg(leg, plan.Traffic.Arrival(leg));
+        _odometer.Charged -= _spec.RangeLostTo(cargo.Carried, leg.Millimetres);
         RecordBreakBefore(context, Departure);
         ReportPosition(context);
         SchedulePositionUpdate(context);
@@ -157,6 +158,7 @@ internal sealed partial class Driver
         long until = at ?? context.Now.Micros;
         Rule?.Drive(ref _clock, Departure, until - Departure);
         LegDriven leg = _odometer.EndLeg(NotBeforeDeparture(until), cargo.PermilleOf(_spec.Capacity));
+        _odometer.Charged += _spec.RangeLostTo(cargo.Carried, _odometer.Leg.Millimetres - leg.Millimetres);
         context.Publish(_odometer.BodyAt(until));
 
         // Otherwise it was stopped during the break before the leg, and has not driven.

@@ -24,7 +24,8 @@ internal sealed class Odometer(Vec3 depot, VehicleSpec? vehicle = null)
     /// <summary>Length of the finished legs of the tour, millimetres.</summary>
     public long Driven { get; private set; }
 
-    /// <summary>Range gained at chargers on the tour, millimetres.</summary>
+    /// <summary>Range gained at chargers on the tour, less what loads take up to the end of the leg, millimetres.
+    /// </summary>
     public long Charged { get; set; }
 
     private long Duration => Arrival - Leg.DepartMicros;

@@ -66,7 +66,7 @@ internal sealed class RouteSteps(VehicleSpec spec, Route route)
         stop.Place, EndOfService(stop, arrival), NextLoad + stop.Change, Start.Driven + leg.Millimetres, InDepot: false)
     {
         Collected = Start.Collected + stop.Collected,
-        Charged = Start.Charged + (route.NextCharge?.Gain ?? 0),
+        Charged = Start.Charged + (route.NextCharge?.Gain ?? 0) - spec.RangeLostTo(NextLoad, leg.Millimetres),
         Duty = DutyWith(stop, leg.DepartMicros, arrival),
     };
 

@@ -295,7 +295,8 @@ internal sealed class RouteRefit(FleetPlan plan, int index, VehicleBidder bidder
         var route = new Route(spec, start, stops.Select(stop => DeliveryUnder(stop, under))
             .Select(stop => stop with { Site = new ServiceSite(stop.Place, TimeWindow.Always, 0) }));
         long needed = start.Driven - start.Charged + route.Length;
-        return needed <= spec.RangeMillimetres || (spec.ChargeMicros > 0 && route.IsFeasible);
+        bool isShort = spec.Mass is null && needed <= spec.RangeMillimetres;
+        return isShort || ((spec.ChargeMicros > 0 || spec.Mass is not null) && route.IsFeasible);
     }
 
     /// <summary>The delivery of a load aboard as a plan has it.</summary>

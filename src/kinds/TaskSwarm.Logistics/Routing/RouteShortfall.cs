@@ -77,8 +77,9 @@ internal static class RouteShortfall
         {
             double range = vehicle.RangeMillimetres / 1e6;
             double tour = LongestTour(far.With(request)!) / 1e6;
+            string loaded = vehicle.Mass is null ? "" : " empty, and less with a load,";
             return new UnmetConstraint(
-                Obstacle.Range, Invariant($"gets {range:0.#} km where its tour would be {tour:0.#} km"));
+                Obstacle.Range, Invariant($"gets {range:0.#} km{loaded} where its tour would be {tour:0.#} km"));
         }
 
         if (!HasRoomThroughout(route, request) && Fits(route, vehicle with { Capacity = Boundless }, request))

@@ -5,6 +5,8 @@ using Shouldly;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Peers;
 using TaskSwarm.Kernel.Runs;
 using Xunit;
 
@@ -89,8 +91,28 @@ internal static class Forgetful
         Agents = [.. simulation.Agents.Select(a => a with { Create = () => Wrap(a.Create) })],
     };
 
-    private static ForgetfulAgent Wrap(Func<Agent> create) =>
-        create() is IStopsAtCrash ? new ForgetfulMover(create) : new ForgetfulAgent(create);
+    private static ForgetfulAgent Wrap(Func<Agent> create) => create() switch
+    {
+        IMovesWhileDown or PeerAgent { Worker: IMovesWhileDown } => new ForgetfulDrone(create),
+        IStopsAtCrash => new ForgetfulMover(create),
+        _ => new ForgetfulAgent(create),
+    };
+
+    private sealed class ForgetfulDrone(Func<Agent> create) : ForgetfulAgent(create), IMovesWhileDown
+    {
+        public bool IsLost => BodyOf(Restored()).IsLost;
+
+        public void OnDown(AgentContext context, Aftermath? loss) =>
+            Renewed(inner => BodyOf(inner).OnDown(context, loss));
+
+        public void OnTimerWhileDown(AgentContext context, IMessage tag) =>
+            Renewed(inner => BodyOf(inner).OnTimerWhileDown(context, tag));
+
+        public void TakeBodyOf(IMovesWhileDown failed) =>
+            Renewed(inner => BodyOf(inner).TakeBodyOf(BodyOf(((ForgetfulDrone)failed).Restored())));
+
+        private static IMovesWhileDown BodyOf(Agent agent) => (IMovesWhileDown)((agent as PeerAgent)?.Worker ?? agent);
+    }
 
     private sealed class ForgetfulMover(Func<Agent> create) : ForgetfulAgent(create), IStopsAtCrash
     {
@@ -117,7 +139,7 @@ internal static class Forgetful
 
         public override void OnSpeedChanged(AgentContext context) => Renewed(inner => inner.OnSpeedChanged(context));
 
-        protected void Renewed(Action<Agent> react)
+        protected Agent Restored()
         {
             Agent inner = create();
             if (_state is not null)
@@ -127,6 +149,12 @@ internal static class Forgetful
                 Assert.True(reader.AtEnd);
             }
 
+            return inner;
+        }
+
+        protected void Renewed(Action<Agent> react)
+        {
+            Agent inner = Restored();
             react(inner);
             var writer = new StateWriter();
             AgentState.Write(writer, inner);

@@ -26,7 +26,7 @@ public sealed class SegmentLaws
         (int Seed, Route Route)[] infeasible =
         [
             .. RandomRoutes().Where(one => !one.Route.IsFeasible
-                && VehicleOf(one.Route) is { SegmentsKnowDuty: true, HasFixedTrips: true }),
+                && VehicleOf(one.Route) is { SegmentsKnowRules: true, HasFixedTrips: true }),
         ];
 
         infeasible.Length.ShouldBeGreaterThan(Seeds / 3);

@@ -73,6 +73,7 @@ public sealed class LargeFleetTests
         var search = new SearchSection([], 20, 0, 30, 6, [], [], 1, SimDuration.Zero);
         var leg = new SearchLeg(
             search, [.. Enumerable.Range(0, strips).Select(i => (new Vec3(20 * i, 0, 0), new Vec3(20 * i, 100, 0)))],
+            Spacing: 20,
             [.. Enumerable.Repeat(1.0, drones)]);
         var plan = new FlightPlan
         {
@@ -89,7 +90,7 @@ public sealed class LargeFleetTests
         plan.Drones.Skip(1).ToList().ForEach(drone => fleet.Assign(new TaskId(100 + drone.Index), drone));
         TaskSpec[] waiting = [.. leg.Strips.Select((s, i) => leg.MakeTask(i, "strip", SimTime.Zero, s.From, s.To))];
 
-        new SearchTender(plan, leg, fleet, waiting, (_, _) => true).Choose()
+        new SearchTender(plan, leg, fleet, waiting, (_, _) => true, new BusyLanes(leg, 3)).Choose()
             .Select(chosen => chosen.Task).ShouldBe(chosen is int task ? [new TaskId(task)] : []);
     }
 }

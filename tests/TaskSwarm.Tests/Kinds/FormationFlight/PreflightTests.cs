@@ -62,7 +62,8 @@ public sealed class PreflightTests
 
         report[1..^1].ShouldBe(
         [
-            "  height    90 m (limit 120)", "  speed     10 m/s (limit 12; up to that in transit and on detours)",
+            "  height    90 m (limit 120)", "  layers    work 90 m, transit 30 m, way home 30 m",
+            "  speed     10 m/s (limit 12; up to that in transit and on detours)",
             "  climb     6 m/s (limit 10)",
             "  descent   4 m/s (limit 4)", "  slower    to item 7: wind, climb or descent allow 6.7 of 10 m/s",
         ]);
@@ -116,8 +117,8 @@ public sealed class PreflightTests
 
     [Fact]
     public void Slots_nearer_than_the_noise_allows_are_noted() =>
-        Load("drones={ count: 2, gps: { noise: 2m }, start: { spacing: 20m } }").Notes.ShouldHaveSingleItem()
-            .ShouldMatch("8 m apart, but the safe spacing .* may collide");
+        Load("drones={ count: 2, gps: { noise: 2m }, start: { spacing: 20m } }", "control.tolerance=8m").Notes
+            .ShouldHaveSingleItem().ShouldMatch("8 m apart, but the safe spacing .* may collide");
 
     [Theory]
     [InlineData(5, 15.78)]

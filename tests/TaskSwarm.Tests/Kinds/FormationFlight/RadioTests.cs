@@ -154,7 +154,7 @@ public sealed class RadioTests
             return flown.Of<TaskCancelled>().Last().Seconds;
         }
 
-        EndWith("crash: drone-03, permanent: true").ShouldBe(EndWith("silence: drone-03"));
+        EndWith("crash: drone-03, permanent: true, then: fall").ShouldBe(EndWith("silence: drone-03"));
     }
 
     [Fact]
@@ -167,7 +167,8 @@ public sealed class RadioTests
             """, "duration=15s");
 
         flown.LastPlaceOf(0).X.ShouldBeInRange(40, 160);
-        flown.Metric("search.coverage").ShouldBe(flown.LastPlaceOf(0).X / 200, 0.002);
+        double halfDisc = Math.PI * 10 * 10 / 2;
+        flown.Metric("search.coverage").ShouldBe(((flown.LastPlaceOf(0).X * 20) + halfDisc) / (200 * 20), 0.003);
     }
 
     /// <summary>The places of the first drone after each tick.</summary>

@@ -125,6 +125,21 @@ public sealed class TrajectoryTests : CommandLineTest
     }
 
     [Fact]
+    public void A_plan_stays_below_a_low_ceiling_and_has_it_when_it_is_imported()
+    {
+        TrajectorySet low = SetOf(LiveHistory.Of(SomeFlight.Of(
+            Flight, "drones.count=1", "fence={ ceiling: 2.4m }", "mission.at=[0, 0, 1.2]",
+            "mission.legs[0].waypoints=[[10, 0, 1.2]]")));
+        using var stream = new MemoryStream();
+
+        TrajectoryPlan.Write(low, low.Agents[0], stream);
+
+        FlightMap plan = SomeFile.Of("a.plan", stream.ToArray()).Map(low.Map);
+        plan.Waypoints.ShouldAllBe(waypoint => waypoint.Z < 2.4);
+        plan.Ceiling.ShouldBe(2.4);
+    }
+
+    [Fact]
     public void The_plans_of_all_drones_are_imported_together_and_land_where_the_drones_did()
     {
         (string plans, string scenario) = (Path.Combine(_folder, "plans.zip"), Path.Combine(_folder, "again.yaml"));

@@ -21,6 +21,9 @@ internal sealed record FlightMap
 
     public IReadOnlyList<MapPoint> Points { get; init; } = [];
 
+    /// <summary>A ceiling that belongs to no polygon, as in an exported plan; null if there is none.</summary>
+    public double? Ceiling { get; init; }
+
     /// <summary>Whether the file has metres, not degrees.</summary>
     public bool IsInMetres { get; init; }
 

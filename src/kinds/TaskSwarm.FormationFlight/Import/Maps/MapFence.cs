@@ -4,11 +4,11 @@ using TaskSwarm.Kernel.World;
 namespace TaskSwarm.FormationFlight.Import.Maps;
 
 /// <summary>The polygons of a file as a fence. Without an area, drones may be anywhere but in the others.</summary>
-internal sealed record MapFence(MapZone? Area, IReadOnlyList<MapZone> KeepOut)
+internal sealed record MapFence(MapZone? Area, IReadOnlyList<MapZone> KeepOut, double? Ceiling)
 {
     /// <summary>The fence of some polygons. Its area is the one that is called a fence, preferably around the launch
     /// point, or else the largest; others that reach into it are kept out of.</summary>
-    public static MapFence Of(FlightFile file, IReadOnlyList<MapZone> zones, Vec3? home)
+    public static MapFence Of(FlightFile file, IReadOnlyList<MapZone> zones, Vec3? home, double? ceiling)
     {
         MapZone[] allowed = [.. zones.Where(zone => zone.Role != ZoneRole.Exclusion)
             .OrderByDescending(zone => zone.Role == ZoneRole.Inclusion)
@@ -26,14 +26,16 @@ internal sealed record MapFence(MapZone? Area, IReadOnlyList<MapZone> KeepOut)
             file.Note($"a fence has one area; left out {FlightFile.Count(others, "other polygon")}");
         }
 
-        return new MapFence(allowed.FirstOrDefault(), [.. zones.Where(z => z.Role == ZoneRole.Exclusion), .. inner]);
+        MapZone? area = allowed.FirstOrDefault();
+        MapZone[] keepOut = [.. zones.Where(zone => zone.Role == ZoneRole.Exclusion), .. inner];
+        return new MapFence(area, keepOut, area?.Ceiling ?? ceiling);
     }
 
     public JsonObject ToJson() => new(new KeyValuePair<string, JsonNode?>[]
     {
         new("area", Area is null ? null : PlaceJson.Level(Area.Corners)),
         new("keepOut", KeepOut.Count == 0 ? null : PlaceJson.Polygons(KeepOut)),
-        new("ceiling", Area?.Ceiling is { } ceiling ? PlaceJson.Metres(ceiling) : null),
+        new("ceiling", Ceiling is { } ceiling ? PlaceJson.Metres(ceiling) : null),
     }.Where(field => field.Value is not null));
 }
 

@@ -145,7 +145,7 @@ internal static class MapScenario
             file.Note($"left out {FlightFile.Count(map.Zones.Count - zones.Length, "polygon")} not named as a fence");
         }
 
-        text.Fence(MapFence.Of(file, zones, home));
+        text.Fence(MapFence.Of(file, zones, home, map.Ceiling));
         return text.ToString();
     }
 
@@ -216,10 +216,10 @@ internal static class MapScenario
         MapZone area = map.Zones.FirstOrDefault(zone => zone.Role == ZoneRole.Area)
             ?? map.Zones.First(zone => zone.Role == ZoneRole.Inclusion);
         MapZone[] zones = [.. map.Zones.Where(zone => zone.Role != ZoneRole.Area)];
-        var fence = MapFence.Of(file, zones, map.Home);
+        var fence = MapFence.Of(file, zones, map.Home, map.Ceiling);
         double side = Math.Sqrt(Math.Abs(area.SignedArea));
         double swath = Math.Clamp(Math.Round(side / 8), 5, 40);
-        double height = Math.Min(MapSite.UsualHeight, Math.Floor(0.75 * fence.Area?.Ceiling ?? MapSite.UsualHeight));
+        double height = Math.Min(MapSite.UsualHeight, Math.Floor(0.75 * fence.Ceiling ?? MapSite.UsualHeight));
         Vec3 home = map.Home ?? ClearPlace(area, fence);
         double seconds = (side * side / swath / Searchers / UsualSpeed * 1.5)
             + (4 * area.Corners.Max(home.DistanceTo) / UsualSpeed) + (20 * map.Points.Count);

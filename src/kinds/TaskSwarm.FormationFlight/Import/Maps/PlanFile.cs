@@ -28,10 +28,11 @@ internal static class PlanFile
         }
 
         double? speed = mission[mission["vehicleType"].Optional == FixedWing ? "cruiseSpeed" : "hoverSpeed"].Optional;
-        return MissionRoutes.Read(
+        FlightMap map = MissionRoutes.Read(
             file, site, home,
             [.. mission["items"].Items.SelectMany(item => ItemsOf(file, item)), .. FenceOf(root["geoFence"])],
             speed > 0 ? speed : null);
+        return root["geoFence"]["ceiling"].Optional is > 0 and var ceiling ? map with { Ceiling = ceiling } : map;
     }
 
     private static IEnumerable<MissionItem> ItemsOf(FlightFile file, JsonPart item)

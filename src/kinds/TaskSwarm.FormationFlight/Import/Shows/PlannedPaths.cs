@@ -36,7 +36,9 @@ internal static class PlannedPaths
             IEnumerable<int> steps = Enumerable.Range(0, (int)(path.End * Rate) + window + 1);
             return path with { Points = [.. steps.Select(k => new PathPoint(k / Rate, Mean(k), 0))] };
         })];
-        return new Show(paths, IsMission: true, shareFence ? MapFence.Of(show, plans[0].Zones, plans[0].Home) : null);
+        double? ceiling = plans.All(plan => plan.Ceiling is not null) ? plans.Max(plan => plan.Ceiling) : null;
+        var shared = MapFence.Of(show, shareFence ? plans[0].Zones : [], plans[0].Home, ceiling);
+        return new Show(paths, IsMission: true, shared);
     }
 
     private static List<PathPoint> CornersOf(FlightFile file, FlightMap plan)

@@ -9,7 +9,11 @@ using static System.FormattableString;
 namespace TaskSwarm.FormationFlight.Import.Shows;
 
 /// <summary>Timed paths. Those of missions, planned or logged, are not flown by show drones.</summary>
-internal sealed record Show(IReadOnlyList<TimedPath> Paths, bool IsMission = false, MapFence? Fence = null);
+internal sealed record Show(IReadOnlyList<TimedPath> Paths, bool IsMission = false, MapFence? Fence = null)
+{
+    /// <summary>Whether its format is usually flown from wherever the drone is, as Crazyswarm's is.</summary>
+    public bool MayBeRelative { get; init; }
+}
 
 /// <summary>Reads the files of a show: one for each drone in a zip archive or a folder, or a single one.</summary>
 internal static partial class ShowFiles
@@ -57,12 +61,12 @@ internal static partial class ShowFiles
 
     /// <summary>The show that <c>drones.paths</c> names; null if problems were reported. The scenario keeps its bytes,
     /// so a stored run needs the files no longer.</summary>
-    public static IReadOnlyList<TimedPath>? Read(ScenarioReading scenario, Located<string> path)
+    public static Show? Read(ScenarioReading scenario, Located<string> path)
     {
         try
         {
             var file = new FlightFile(path.Value, scenario.ReadBytes(path.Value, Load), scenario.Note);
-            return Read(file, new MapSite(file, scenario.Map)).Paths;
+            return Read(file, new MapSite(file, scenario.Map));
         }
         catch (InvalidDataException e)
         {
@@ -122,7 +126,7 @@ internal static partial class ShowFiles
         }
 
         return tables.All(table => table.IsPolynomial)
-            ? new Show(PolynomialPaths.Read(file, tables, budget))
+            ? new Show(PolynomialPaths.Read(file, tables, budget)) { MayBeRelative = true }
             : SampledPaths.Read(file, tables, site, budget);
     }
 

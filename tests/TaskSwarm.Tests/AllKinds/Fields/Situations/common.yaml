@@ -155,3 +155,12 @@ situations:
     jobs:
       templates: { job: { tasks: [{ name: a, work: 1 }, { name: b, work: 3 }] } }
       phases: [{ name: all, for: 90s, arrivals: [{ job: job, every: 4s }] }]
+  - taskswarm: 1
+    kind: formation-flight
+    name: lost-drone
+    x-for: faults.*then
+    x-fork: 2s
+    duration: 8s
+    drones: { count: 2, start: { at: [0, 0, 10] } }
+    control: { tick: 100ms, law: flocking }
+    faults: [{ at: 4s, crash: drone-01, permanent: true, then: fall }]

@@ -127,3 +127,21 @@ situations:
       - { count: 1, start: { at: [0, -20, 10] } }
   - { <<: *plain, name: one-type, x-for: drones...(paths|dynamics), x-try: { "drones[].paths": high.csv }, control: {},
       drones: [{ paths: low.csv }], duration: 15s }
+  - &maker
+    <<: *base
+    name: maker
+    x-for: drones.maker
+    drones: &mavic
+      count: 3
+      start: { at: [0, 0, 10] }
+      mass: 895g
+      battery: 77Wh
+      maker: { hoverTime: 40min, flightTime: 46min, flightSpeed: 9m/s, range: 30km, rangeSpeed: 14m/s }
+  - { <<: *maker, name: makers, x-for: drones...maker, drones: [*mavic] }
+  - <<: *base
+    name: swath
+    x-for: mission.(area|legs...swath)
+    mission:
+      at: [0, 0, 12]
+      area: [[0, -20], [30, -20], [30, 20], [0, 20]]
+      legs: [{ formation: first, hold: 0s }, { formation: first, waypoints: [[30, 0, 12]], swath: 6m }]

@@ -91,6 +91,13 @@ situations:
       - { name: far, release: 1h, delivery: { at: [15km, 4km] } }
       - { name: next, release: 7h, pickup: { at: [1km, 1km], window: [1h, 3h], daily: true },
           delivery: { at: [3km, 2km], window: [2h, 4h], daily: true } }
+  - <<: *base
+    name: drone
+    x-for: vehicles...mass
+    vehicles: [{ name: drone, depot: north, speed: 50km/h, capacity: { kg: 6 }, range: 20km, mass: 4kg, chargeTime: 30min }]
+    requests:
+      - { name: heavy, release: 1h, load: { kg: 5 }, delivery: { at: [4km, 0] } }
+      - { name: next, release: 1h, load: { kg: 5 }, delivery: { at: [0, 4km] } }
   - &bare
     taskswarm: 1
     kind: logistics

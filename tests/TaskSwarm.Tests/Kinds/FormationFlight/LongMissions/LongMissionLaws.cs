@@ -44,9 +44,13 @@ public sealed class LongMissionLaws(ITestOutputHelper output)
 
         var flown = FlownMission.Of(SomeFlight.Of(mission.Text));
         var referee = new MissionReferee(mission, flown);
+
+        // The zones of a random mission may lie in its area.
+        IEnumerable<string> troubles = flown.Troubles
+            .Where(trouble => !trouble.EndsWith("nearly all of it where drones may not fly", StringComparison.Ordinal));
         string[] findings =
         [
-            .. referee.Findings(), .. flown.Troubles, .. flown.Result.Violations.Select(v => $"{v}"),
+            .. referee.Findings(), .. troubles, .. flown.Result.Violations.Select(v => $"{v}"),
             .. flown.Result.Audit!.Findings.Select(finding => $"{finding}"),
             .. flown.Result.EndReason == "the mission is flown" ? [] : new[] { $"{flown.Result.EndReason}" },
         ];

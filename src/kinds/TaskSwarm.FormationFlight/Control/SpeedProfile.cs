@@ -1,0 +1,48 @@
+namespace TaskSwarm.FormationFlight.Control;
+
+/// <summary>A trapezoidal speed profile: constant acceleration to a peak speed, cruise, constant braking.</summary>
+/// <param name="Length">Distance, m.</param>
+/// <param name="Entry">Speed at the start, m/s.</param>
+/// <param name="Peak">Highest speed, m/s; above 0 unless the length is 0.</param>
+/// <param name="Exit">Speed at the end, m/s.</param>
+/// <param name="Acceleration">Of both ramps, m/s^2.</param>
+internal readonly record struct SpeedProfile(double Length, double Entry, double Peak, double Exit, double Acceleration)
+{
+    /// <summary>Duration, s.</summary>
+    public double Seconds => Length <= 0 ? 0 : (Length + LostFrom(Entry) + LostFrom(Exit)) / Peak;
+
+    /// <summary>The fastest profile that does not exceed <paramref name="cruise"/> (m/s). The length must suffice to
+    /// change from the entry speed to the exit speed.</summary>
+    public static SpeedProfile Of(double length, double cruise, double acceleration, double entry = 0, double exit = 0)
+    {
+        double reachable = Math.Sqrt((acceleration * length) + (((entry * entry) + (exit * exit)) / 2));
+        return new SpeedProfile(length, entry, Math.Min(cruise, reachable), exit, acceleration);
+    }
+
+    /// <summary>Distance (m) and speed (m/s) after some seconds; at rest before the start and after the end.</summary>
+    public (double Distance, double Speed) At(double seconds)
+    {
+        double left = Seconds - seconds;
+        if (seconds < 0 || left <= 0)
+        {
+            return (seconds < 0 ? 0 : Length, 0);
+        }
+
+        double rising = Entry + (Acceleration * seconds);
+        double falling = Exit + (Acceleration * left);
+        if (rising < Peak)
+        {
+            return ((Entry + rising) / 2 * seconds, rising);
+        }
+
+        if (falling < Peak)
+        {
+            return (Length - ((Exit + falling) / 2 * left), falling);
+        }
+
+        return ((Peak * seconds) - LostFrom(Entry), Peak);
+    }
+
+    /// <summary>By how much the ramp between a speed and the peak falls short of flying at the peak, m.</summary>
+    private double LostFrom(double speed) => (Peak - speed) * (Peak - speed) / (2 * Acceleration);
+}

@@ -1,0 +1,72 @@
+using TaskSwarm.FormationFlight.Physics;
+
+namespace TaskSwarm.FormationFlight.Control;
+
+/// <summary>How a formation takes one corner.</summary>
+/// <param name="Angle">By which its heading turns, rad, positive to the left.</param>
+/// <param name="Swaps">Whether it swaps sides meanwhile.</param>
+/// <param name="Sweep">The motion of the slot with the longest way.</param>
+/// <param name="IsOnTheSpot">Whether the origin waits at the corner; otherwise the turn is half done there.</param>
+internal readonly record struct Turn(double Angle, bool Swaps, SpeedProfile Sweep, bool IsOnTheSpot)
+{
+    /// <summary>The share of the turn that is done some seconds after its start, and the rate of that, 1/s.</summary>
+    public (double Share, double Rate) At(double seconds)
+    {
+        (double distance, double speed) = Sweep.At(seconds);
+        return Sweep.Length > 0 ? (distance / Sweep.Length, speed / Sweep.Length) : (1, 0);
+    }
+}
+
+/// <summary>Plans the turns of a formation, so that it faces along each line of its course from end to end.</summary>
+/// <param name="shape">The formation.</param>
+/// <param name="fastest">The speed that a slot can fly in every direction, m/s.</param>
+/// <param name="acceleration">That of the outermost slot, along its way and towards the origin, m/s^2.</param>
+/// <param name="spacing">The distance that slots keep while they swap sides, m.</param>
+internal sealed class TurnPlanner(Formation shape, double fastest, double acceleration, double spacing)
+{
+    /// <summary>Speed that a turn in flight adds at the outermost slot, m/s.</summary>
+    public const double PassingSpeed = 2;
+
+    /// <summary>A turn is flown without a stop if the outermost slot goes no farther for it, m.</summary>
+    private const double ShortSweep = 1;
+
+    /// <summary>The same for a slight turn, m.</summary>
+    private const double SlightSweep = 8;
+    private const double SlightAngle = 15 * Math.PI / 180;
+
+    private readonly Lazy<SideSwap?> _swap = new(() => SideSwap.Of(shape, spacing));
+
+    /// <summary>Level distance of the outermost slot from the origin, m.</summary>
+    public double Reach { get; } = shape.Offsets.Max(offset => VectorMath.Horizontal(offset).Length);
+
+    /// <summary>The swap of the turns that have one.</summary>
+    public SideSwap Swap => _swap.Value.GetValueOrDefault();
+
+    /// <summary>The turn for a change of course by an angle, rad, from -pi to pi.</summary>
+    public Turn For(double angle)
+    {
+        double sweep = Math.Abs(angle) * Reach;
+        if (sweep <= (Math.Abs(angle) <= SlightAngle ? SlightSweep : ShortSweep))
+        {
+            var passing = SpeedProfile.Of(Math.Max(ShortSweep, sweep), PassingSpeed, acceleration);
+            return new Turn(angle, Swaps: false, passing, IsOnTheSpot: false);
+        }
+
+        if (Math.Abs(angle) > Math.PI / 2 && _swap.Value is { } swap)
+        {
+            double rest = angle - Math.CopySign(Math.PI, angle);
+            double swapping = (Math.Abs(rest) * Reach) + shape.Offsets.Max(offset => swap.WayOf(offset).Length);
+
+            // At a right angle, a line would otherwise go either way round, by a rounding error.
+            if (swapping < sweep - ShortSweep)
+            {
+                return new Turn(rest, Swaps: true, OnTheSpot(swapping), IsOnTheSpot: true);
+            }
+        }
+
+        return new Turn(angle, Swaps: false, OnTheSpot(sweep), IsOnTheSpot: true);
+    }
+
+    private SpeedProfile OnTheSpot(double metres) =>
+        SpeedProfile.Of(metres, Math.Min(fastest, Math.Sqrt(acceleration * Reach)), acceleration);
+}

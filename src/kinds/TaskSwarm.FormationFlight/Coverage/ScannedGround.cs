@@ -1,0 +1,154 @@
+using System.Runtime.InteropServices;
+using TaskSwarm.FormationFlight.Physics;
+using TaskSwarm.Kernel.World;
+
+namespace TaskSwarm.FormationFlight.Coverage;
+
+/// <summary>Parallel lines on the ground, which cross a direction at equal distances.</summary>
+/// <param name="Along">That direction, a level unit vector.</param>
+/// <param name="Spacing">Their distance, m; 0 for no lines.</param>
+internal readonly record struct ScanLines(Vec3 Along, double Spacing)
+{
+    /// <summary>How far along the direction a line lies, m.</summary>
+    public double PlaceOf(int line) => (line + 0.5) * Spacing;
+
+    /// <summary>The first line at or after a place along the direction, m.</summary>
+    public int FirstFrom(double place) => (int)Math.Ceiling((place / Spacing) - 0.5);
+}
+
+/// <summary>A part of a scan line, in metres to the left of the direction.</summary>
+internal readonly record struct Stretch(double From, double To)
+{
+    public static Stretch None => new(double.PositiveInfinity, double.NegativeInfinity);
+
+    public double Length => To - From;
+
+    public Stretch With(double from, double to) => new(Math.Min(From, from), Math.Max(To, to));
+}
+
+/// <summary>A part of the ground, as the stretches that it takes of scan lines. The lines cross the tracks of the
+/// drones, so the narrow gaps between two tracks are measured exactly.</summary>
+internal sealed class ScannedGround
+{
+    /// <summary>For each line its stretches, in order and apart from each other.</summary>
+    private readonly Dictionary<int, List<Stretch>> _stretches = [];
+
+    public ScanLines Lines { get; set; }
+
+    /// <summary>The stretches of a line, in order.</summary>
+    public IReadOnlyList<Stretch> this[int line] => _stretches.GetValueOrDefault(line) ?? (IReadOnlyList<Stretch>)[];
+
+    /// <summary>Adds what a disc with a radius, m, passes on a straight way.</summary>
+    public void AddSweep(Vec3 from, Vec3 to, double radius)
+    {
+        Vec3 a = VectorMath.TurnBack(VectorMath.Horizontal(from), Lines.Along);
+        Vec3 b = VectorMath.TurnBack(VectorMath.Horizontal(to), Lines.Along);
+        Vec3 side = VectorMath.RightOf(b - a).Normalized() * radius;
+        int end = Lines.FirstFrom(Math.Max(a.X, b.X) + radius);
+        for (int line = Lines.FirstFrom(Math.Min(a.X, b.X) - radius); line < end; line++)
+        {
+            double x = Lines.PlaceOf(line);
+            Stretch swept = WithDisc(WithDisc(Stretch.None, a, radius, x), b, radius, x);
+            Add(line, WithSide(WithSide(swept, a + side, b + side, x), a - side, b - side, x));
+        }
+    }
+
+    /// <summary>Adds a polygon, by the even-odd rule.</summary>
+    /// <returns>The first line that it takes a part of, and the one after the last.</returns>
+    public (int First, int End) AddPolygon(IReadOnlyList<Vec3> polygon)
+    {
+        Vec3[] corners = [.. polygon.Select(corner => VectorMath.TurnBack(corner, Lines.Along))];
+        int first = Lines.FirstFrom(corners.Min(corner => corner.X));
+        int end = Lines.FirstFrom(corners.Max(corner => corner.X));
+        for (int line = first; line < end; line++)
+        {
+            double x = Lines.PlaceOf(line);
+            IEnumerable<double> crossings =
+                Polygon.Sides(corners).Select(side => CrossingOf(side.From, side.To, x)).OfType<double>().Order();
+            foreach (double[] pair in crossings.Chunk(2))
+            {
+                Add(line, new Stretch(pair[0], pair[^1]));
+            }
+        }
+
+        return (first, end);
+    }
+
+    /// <summary>The parts of a stretch of a line that this ground does not take.</summary>
+    public IEnumerable<Stretch> MissingOf(int line, Stretch wanted)
+    {
+        double from = wanted.From;
+        foreach (Stretch taken in this[line].Where(taken => taken.To > wanted.From && taken.From < wanted.To))
+        {
+            if (taken.From > from)
+            {
+                yield return new Stretch(from, taken.From);
+            }
+
+            from = taken.To;
+        }
+
+        if (from < wanted.To)
+        {
+            yield return new Stretch(from, wanted.To);
+        }
+    }
+
+    private static double? CrossingOf(Vec3 from, Vec3 to, double x) =>
+        from.X > x == to.X > x ? null : from.Y + ((to.Y - from.Y) * (x - from.X) / (to.X - from.X));
+
+    private static Stretch WithSide(Stretch stretch, Vec3 from, Vec3 to, double x) =>
+        CrossingOf(from, to, x) is double y ? stretch.With(y, y) : stretch;
+
+    private static Stretch WithDisc(Stretch stretch, Vec3 centre, double radius, double x)
+    {
+        double squared = (radius * radius) - ((x - centre.X) * (x - centre.X));
+        if (squared <= 0)
+        {
+            return stretch;
+        }
+
+        double half = Math.Sqrt(squared);
+        return stretch.With(centre.Y - half, centre.Y + half);
+    }
+
+    /// <summary>The index of the first stretch that ends at or after a place.</summary>
+    private static int FirstReaching(ReadOnlySpan<Stretch> stretches, double place)
+    {
+        int low = 0;
+        int high = stretches.Length;
+        while (low < high)
+        {
+            int middle = (low + high) / 2;
+            (low, high) = stretches[middle].To < place ? (middle + 1, high) : (low, middle);
+        }
+
+        return low;
+    }
+
+    private void Add(int line, Stretch added)
+    {
+        if (added.Length <= 0)
+        {
+            return;
+        }
+
+        List<Stretch> stretches = CollectionsMarshal.GetValueRefOrAddDefault(_stretches, line, out _) ??= [];
+        int first = FirstReaching(CollectionsMarshal.AsSpan(stretches), added.From);
+        int end = first;
+        for (; end < stretches.Count && stretches[end].From <= added.To; end++)
+        {
+            added = added.With(stretches[end].From, stretches[end].To);
+        }
+
+        if (end == first)
+        {
+            stretches.Insert(first, added);
+        }
+        else
+        {
+            stretches[first] = added;
+            stretches.RemoveRange(first + 1, end - first - 1);
+        }
+    }
+}

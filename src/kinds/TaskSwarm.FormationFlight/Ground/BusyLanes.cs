@@ -1,0 +1,29 @@
+using TaskSwarm.FormationFlight.Missions;
+using TaskSwarm.FormationFlight.Physics;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.World;
+
+namespace TaskSwarm.FormationFlight.Ground;
+
+/// <summary>The strips that drones are flying. On strips that are nearer to each other than the distance that drones
+/// keep, m, two drones would push each other aside, and both leave gaps.</summary>
+internal sealed class BusyLanes(SearchLeg leg, double distance)
+{
+    private readonly Vec3 _across = VectorMath.RightOf((leg.Strips[0].To - leg.Strips[0].From).Normalized());
+
+    /// <summary>Where the busy strips lie across the area, m.</summary>
+    private readonly SortedSet<double> _taken = [];
+
+    public void Add(TaskId task)
+    {
+        if (leg.IsStrip(task) && leg.Spacing < distance)
+        {
+            _taken.Add(PlaceOf(task));
+        }
+    }
+
+    public bool IsClear(TaskId strip) =>
+        _taken.Count == 0 || _taken.GetViewBetween(PlaceOf(strip) - distance, PlaceOf(strip) + distance).Count == 0;
+
+    private double PlaceOf(TaskId strip) => _across.Dot(leg.Strips[leg.IndexOf(strip)].From);
+}

@@ -1,0 +1,91 @@
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.FormationFlight.Piloting;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+
+namespace TaskSwarm.FormationFlight.Missions;
+
+/// <summary>The heights at which the parts of a flight take place, m, as far as they are known before take-off.
+/// </summary>
+internal sealed class FlightLayers(FlightPlan plan)
+{
+    /// <summary>The highest slot, strip or point of a show.</summary>
+    public double Asked => plan.Legs.Select(leg => leg switch
+    {
+        FormationLeg flown => TopOf(flown.Detoured) + flown.Shape.With(flown.Slots).Offsets.Max(offset => offset.Z),
+        SearchLeg search => search.Search.Height,
+        ShowLeg show => show.Paths.Max(path => path.Points.Max(point => point.Position.Z)),
+        _ => 0,
+    }).DefaultIfEmpty(plan.Flock.Height).Max();
+
+    /// <summary>The highest layer, without giving way.</summary>
+    public double Highest => Others().Select(layer => layer.Height).Append(Asked).Max();
+
+    /// <summary>How much higher a drone may climb to get past another one: twice the vertical distance that they keep,
+    /// since that one may be giving way too.</summary>
+    public double GivingWay => plan.Drones.Count > 1 && plan.Guard is { } guard ? 2 * guard.Downwash : 0;
+
+    /// <summary>The layers in which drones fly when they are not at their work.</summary>
+    public IEnumerable<(string Name, double Height)> Others()
+    {
+        if (plan.Show is not null || plan.IsFlock)
+        {
+            return [];
+        }
+
+        (string Name, double? Height)[] layers =
+        [
+            ("transit", TopOf(Approaches().Where(way => way.Leg is not LandingLeg))),
+            ("spares", Reserve),
+            ("finds", Visits),
+            ("way home", TopOf(Approaches().Where(way => way.Leg is LandingLeg { Place: LandingPlace.Home }))),
+        ];
+        return layers.Where(layer => layer.Height is not null)
+            .Select(layer => (layer.Name, Math.Min(layer.Height!.Value, plan.Airspace.Ceiling)));
+    }
+
+    private double? Reserve => plan.Legs.OfType<FormationLeg>().Where(leg => leg.Slots < plan.Drones.Count)
+        .Max(leg => (double?)(TopOf(leg.Course) + leg.ReservePlace(plan, leg.Slots, 0).Z));
+
+    private double? Visits => plan.Legs.OfType<SearchLeg>().Where(leg => leg.Search.Targets.Count > 0)
+        .SelectMany(leg => leg.VisitsTo(plan, 0, SimTime.Zero)).Max(visit => (double?)visit.Locations[0].Z);
+
+    private static double TopOf(Course course) =>
+        course.Lines.Select(line => line.From.Z).Append(course.End.Origin.Z).Max();
+
+    /// <summary>The ways between the legs, for the drone that starts highest and then takes the highest place.
+    /// </summary>
+    private IEnumerable<(MissionLeg Leg, Vec3 From, Vec3 To)> Approaches()
+    {
+        Vec3 pad = plan.Pads.MaxBy(start => start.Z);
+        Vec3 at = pad;
+        foreach (MissionLeg leg in plan.Legs)
+        {
+            (Vec3 start, Vec3 end) = leg switch
+            {
+                FormationLeg flown => EndsOf(flown),
+                SearchLeg { Strips: var strips } search =>
+                    (strips[0].From, strips[^1].To with { Z = Visits ?? search.Search.Height }),
+                LandingLeg { Place: LandingPlace.Home } =>
+                    (pad with { Z = Lander.HeightHome(plan, at, pad with { Z = 0 }) }, pad with { Z = 0 }),
+                _ => (at, plan.Airspace.Terrain.Below(at)),
+            };
+            yield return (leg, at, start);
+            at = end;
+        }
+    }
+
+    private (Vec3 Start, Vec3 End) EndsOf(FormationLeg leg)
+    {
+        Vec3[] reserve = leg.Slots < plan.Drones.Count ? [leg.ReservePlace(plan, leg.Slots, 0)] : [];
+        Vec3 highest = leg.Shape.With(leg.Slots).Offsets.Concat(reserve).MaxBy(offset => offset.Z);
+        return (leg.Course.At(0).Place(highest), leg.Course.End.Place(highest));
+    }
+
+    /// <summary>The highest corner of some ways, with their detours; null for none.</summary>
+    private double? TopOf(IEnumerable<(MissionLeg Leg, Vec3 From, Vec3 To)> ways) => ways
+        .SelectMany(way => (plan.PlansWays ? PathPlanner.Find(plan.Airspace, way.From, way.To) : null)
+            ?.Append(way.From) ?? [way.From, way.To])
+        .Max(corner => (double?)corner.Z);
+}

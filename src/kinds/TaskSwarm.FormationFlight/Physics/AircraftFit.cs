@@ -1,0 +1,129 @@
+using TaskSwarm.Kernel.World;
+
+namespace TaskSwarm.FormationFlight.Physics;
+
+/// <summary>A figure of a maker beside that of the fitted drone, in seconds or metres.</summary>
+/// <param name="Field">Its name in <c>drones.maker</c>.</param>
+/// <param name="Stated">What the maker says.</param>
+/// <param name="Reached">What the drone does.</param>
+/// <param name="Speed">The speed at which it does that, m/s.</param>
+internal readonly record struct FittedFigure(string Field, double Stated, double Reached, double Speed);
+
+/// <summary>
+/// Finds the rotor area, efficiency and drag with which the <see cref="PowerModel"/> gives a maker's figures: least
+/// squares on logarithms, by the method of Levenberg and Marquardt. What the figures leave open stays as is usual for
+/// a drone of that mass. The power of the avionics is part of the figures, and so of the efficiency.
+/// </summary>
+/// <remarks>The three unknowns are kept in a <see cref="Vec3"/>, as logarithms of their ratios to the usual values.
+/// A library's solver would not give the same bits on every processor.</remarks>
+internal sealed class AircraftFit(DroneModel stated, MakerFigures maker)
+{
+    public const string HoverTime = "hoverTime", FlightTime = "flightTime", Range = "range";
+
+    /// <summary>Usual values: mass for each square metre of rotors, kg; efficiency; drag of one kilogram, kg/m.
+    /// </summary>
+    private const double DiscLoading = 6, UsualEfficiency = 0.45, UsualDrag = 0.018;
+
+    /// <summary>The efficiency of motors and their controllers (Bauersfeld and Scaramuzza, IEEE RA-L 7(2), 2022).
+    /// </summary>
+    private const double Motors = 0.75;
+
+    /// <summary>No rotor is better than 90 %.</summary>
+    private const double BestEfficiency = 0.9 * Motors;
+
+    /// <summary>Weight of the usual values beside the figures.</summary>
+    private const double Prior = 0.002;
+
+    /// <summary>A formation must fly slower than <c>maxSpeed</c>.</summary>
+    private const double SpeedShare = 0.95;
+    private const int Speeds = 60, Steps = 60;
+    private const double Difference = 1e-4;
+
+    private static readonly Vec3[] Axes = [new(1, 0, 0), new(0, 1, 0), new(0, 0, 1)];
+
+    /// <summary>The fitted drone.</summary>
+    public DroneModel Solve()
+    {
+        Vec3 unknowns = Vec3.Zero;
+        double damping = 0.1;
+        for (int step = 0; step < Steps; step++)
+        {
+            Vec3 next = unknowns + StepFrom(unknowns, damping).ClampLength(1);
+            bool isBetter = Residuals(next).Sum(r => r * r) < Residuals(unknowns).Sum(r => r * r);
+            unknowns = isBetter ? next : unknowns;
+            damping *= isBetter ? 0.3 : 4;
+        }
+
+        DroneModel best = ModelOf(unknowns);
+        return best with { Efficiency = Math.Min(BestEfficiency, best.Efficiency) };
+    }
+
+    /// <summary>The stated figures, with those of a drone.</summary>
+    public IEnumerable<FittedFigure> FiguresOf(DroneModel model)
+    {
+        double Lasts(double speed) => model.Battery / PowerModel.CruiseWatts(model, new Vec3(speed, 0, 0), Vec3.Zero);
+        double fastest = Math.Min(SpeedShare * model.MaxSpeed, model.UsableAirspeed);
+        IEnumerable<double> speeds = Enumerable.Range(0, Speeds + 1).Select(step => fastest * step / Speeds);
+        if (maker.HoverTime is { } hover)
+        {
+            yield return new FittedFigure(HoverTime, hover.Seconds, Lasts(0), 0);
+        }
+
+        if (maker.FlightTime is { } flight)
+        {
+            double speed = Math.Min(maker.FlightSpeed ?? speeds.MaxBy(Lasts), model.UsableAirspeed);
+            yield return new FittedFigure(FlightTime, flight.Seconds, Lasts(speed), speed);
+        }
+
+        if (maker.Range is double range)
+        {
+            double speed = Math.Min(maker.RangeSpeed ?? speeds.MaxBy(v => v * Lasts(v)), model.UsableAirspeed);
+            yield return new FittedFigure(Range, range, speed * Lasts(speed), speed);
+        }
+    }
+
+    private DroneModel ModelOf(Vec3 unknowns) => stated with
+    {
+        Avionics = 0,
+        MotorEfficiency = Motors,
+        RotorArea = stated.Mass / DiscLoading * StableMath.Exp(unknowns.X),
+        Efficiency = Math.Min(Motors, UsualEfficiency * StableMath.Exp(unknowns.Y)),
+        Drag = UsualDrag * StableMath.Pow(stated.Mass, 2.0 / 3) * StableMath.Exp(unknowns.Z),
+    };
+
+    /// <summary>Misses of the figures, of the limit of efficiency, and of the speeds that the drone must reach; then
+    /// the distances from the usual values.</summary>
+    private double[] Residuals(Vec3 unknowns)
+    {
+        DroneModel model = ModelOf(unknowns);
+        double needed = Math.Max(model.MaxSpeed, Math.Max(maker.FlightSpeed ?? 0, maker.RangeSpeed ?? 0));
+        return
+        [
+            .. FiguresOf(model).Select(figure => StableMath.Log(figure.Reached / figure.Stated)),
+            Math.Max(0, unknowns.Y - StableMath.Log(BestEfficiency / UsualEfficiency)),
+            Math.Max(0, StableMath.Log(needed / model.TopAirspeed)),
+            .. Axes.Select(axis => Prior * axis.Dot(unknowns)),
+        ];
+    }
+
+    /// <summary>Solves the damped normal equations by Cramer's rule.</summary>
+    private Vec3 StepFrom(Vec3 unknowns, double damping)
+    {
+        double[] here = Residuals(unknowns);
+        double[][] moved = [.. Axes.Select(axis => Residuals(unknowns + (axis * Difference)))];
+        Vec3[] normal = [.. Axes.Select(axis => axis * damping)];
+        Vec3 downhill = Vec3.Zero;
+        foreach ((int i, double residual) in here.Index())
+        {
+            Vec3 slope = new Vec3(moved[0][i] - residual, moved[1][i] - residual, moved[2][i] - residual) / Difference;
+            downhill -= slope * residual;
+            for (int k = 0; k < Axes.Length; k++)
+            {
+                normal[k] += slope * slope.Dot(Axes[k]);
+            }
+        }
+
+        double Determinant(int column) => downhill.Dot(normal[(column + 1) % 3].Cross(normal[(column + 2) % 3]));
+        return new Vec3(Determinant(0), Determinant(1), Determinant(2)) / normal[0].Dot(normal[1].Cross(normal[2]));
+    }
+}

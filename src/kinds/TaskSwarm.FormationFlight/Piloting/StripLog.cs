@@ -1,0 +1,76 @@
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Missions;
+using TaskSwarm.FormationFlight.Physics;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.World;
+
+namespace TaskSwarm.FormationFlight.Piloting;
+
+/// <summary>What a drone has seen of the strip that it began last, by its own idea of where it was. It leaves a gap
+/// where wind or other drones keep it too far aside or too low.</summary>
+internal sealed class StripLog
+{
+    /// <summary>A gap is flown again from so far before it to so far behind it, m.</summary>
+    private const double Margin = 2;
+
+    private TaskId? _task;
+    private Vec3 _from;
+    private Vec3 _to;
+
+    /// <summary>Metres from the start: how far it has got, and the first and last place that it has missed.</summary>
+    private double _flown;
+    private double _gapFrom;
+    private double _gapTo;
+
+    public bool HasGap => _gapFrom <= _gapTo;
+
+    /// <summary>The shortest part of the strip that holds all that is still to see; null before the first strip.
+    /// </summary>
+    public StripRest? Rest
+    {
+        get
+        {
+            if (_task is not TaskId task)
+            {
+                return null;
+            }
+
+            double length = _from.DistanceTo(_to);
+            double first = Math.Max(0, Math.Min(_gapFrom - Margin, _flown));
+            double last = _flown >= length && HasGap ? Math.Min(length, _gapTo + Margin) : length;
+            Vec3 along = (_to - _from).Normalized();
+            return new StripRest(task, _from + (along * first), _from + (along * last));
+        }
+    }
+
+    /// <summary>How far aside a drone may be before its swath no longer meets that of the next strip, m.</summary>
+    public static double SlackOf(SearchLeg leg, double tolerance) =>
+        Math.Max(tolerance, (leg.Search.Swath - leg.Spacing) / 2);
+
+    public void Begin(TaskId task, Vec3 from, Vec3 to)
+    {
+        _task = task;
+        _from = from;
+        _to = to;
+        _flown = 0;
+        _gapFrom = double.PositiveInfinity;
+        _gapTo = double.NegativeInfinity;
+    }
+
+    /// <summary>Notes where the drone takes itself to be.</summary>
+    public void Note(SearchLeg leg, Vec3 position, double tolerance)
+    {
+        Vec3 along = (_to - _from).Normalized();
+        double flown = Math.Clamp(along.Dot(position - _from), 0, _from.DistanceTo(_to));
+        double aside = Math.Abs(VectorMath.RightOf(along).Dot(position - _from));
+        double narrower = (leg.Search.Swath - leg.SwathAt(position.Z)) / 2;
+        _flown = Math.Max(_flown, flown);
+        if (aside + narrower > SlackOf(leg, tolerance))
+        {
+            _gapFrom = Math.Min(_gapFrom, flown);
+            _gapTo = Math.Max(_gapTo, flown);
+        }
+    }
+
+    public void End() => _flown = _from.DistanceTo(_to);
+}

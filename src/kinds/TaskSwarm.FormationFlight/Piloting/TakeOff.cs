@@ -1,0 +1,58 @@
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Physics;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+
+namespace TaskSwarm.FormationFlight.Piloting;
+
+/// <summary>Lets a drone climb straight up before it travels. The climb ends by the clock, so a drone that another one
+/// keeps down does not wait for ever.</summary>
+internal sealed class TakeOff(FlightPlan plan)
+{
+    /// <summary>Height of the climb, m.</summary>
+    public const double Height = 5;
+
+    /// <summary>The same on the way to a place on the ground, m.</summary>
+    private const double Hop = 2;
+
+    /// <summary>A goal within this level distance is straight above, m.</summary>
+    private const double Overhead = 0.5;
+
+    /// <summary>A drone needs time to gather speed, so a low climb is a slow one, s.</summary>
+    private const double ShortestSeconds = 1.5;
+
+    private SimTime _until;
+    private double _speed;
+
+    /// <summary>The time that a formation allows for it.</summary>
+    public static SimDuration Time { get; } = SimDuration.FromMillis(2000);
+
+    /// <summary>How high a drone climbs from a place on the ground before it flies to a goal, m. It leaves a battery
+    /// pad above those who stand or land there.</summary>
+    public static double HeightFor(FlightPlan plan, Vec3 ground, Vec3 goal)
+    {
+        if (plan.Ideal)
+        {
+            return 0;
+        }
+
+        double rise = goal.Z - ground.Z;
+        bool isOverhead = VectorMath.Horizontal(goal - ground).Length < Overhead + (4 * plan.Gps.Noise);
+        double wanted = isOverhead || Math.Abs(rise) >= Overhead ? Math.Abs(rise) : Hop;
+        return Math.Min(Math.Min(wanted, plan.HasPads ? Lander.SafeHeight : Height), plan.Airspace.Ceiling - ground.Z);
+    }
+
+    /// <summary>Begins the climb of a drone on the ground, unless its goal is on the ground where it stands.</summary>
+    public void Begin(SimTime now, Vec3 position, Vec3 goal)
+    {
+        double height = HeightFor(plan, plan.Airspace.Terrain.Below(position), goal);
+        if (height >= Overhead)
+        {
+            _speed = Math.Min(Math.Min(Lander.ClimbSpeed, plan.Model.MaxClimb), height / ShortestSeconds);
+            _until = now + SimDuration.FromSeconds(height / _speed);
+        }
+    }
+
+    /// <summary>What to fly; null once the climb is over.</summary>
+    public Setpoint? Steer(SimTime now) => now < _until ? new Setpoint(VectorMath.Up * _speed) : null;
+}

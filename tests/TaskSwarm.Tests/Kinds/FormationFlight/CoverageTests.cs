@@ -1,0 +1,75 @@
+using Shouldly;
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.World;
+using Xunit;
+using static System.FormattableString;
+
+namespace TaskSwarm.Tests.Kinds.FormationFlight;
+
+public sealed class CoverageTests
+{
+    private const string Line = """
+        drones: { gps: off, start: { pads: [[0, 0, 20], [0, 20, 20], [0, -20, 20]] } }
+        control: { tick: 100ms }
+        formations: { f: { shape: line, spacing: 20m } }
+        mission: { at: [0, 0, 20], legs: [{ formation: f, waypoints: [[100, 0, 20]], swath: 10m }] }
+        """;
+
+    private const string Search = """
+        drones: { count: 3, start: { at: [-40, 0, 0], spacing: 20m } }
+        control: { tick: 100ms }
+        search: { area: [[0, 0], [200, 0], [200, 60], [0, 60]], swath: 10m, speed: 8m/s }
+        """;
+
+    [Fact]
+    public void Three_swaths_of_10_m_that_are_20_m_apart_see_three_fifths_and_leave_two_gaps()
+    {
+        var flown = FlownMission.Of(Line);
+
+        flown.Metric("formation.coverage").ShouldBe(0.6, 0.001);
+        flown.Troubles.ShouldBe(["40 % of the field was not seen"]);
+        var map = (MapPanel)flown.Result.Reader<IPlotSource>()!.Plot(flown.Result.AgentNames).Panels[0];
+        double[] corners =
+        [
+            .. map.Areas.Take(2).OrderBy(gap => gap.Low.Y)
+                .SelectMany(gap => new[] { gap.Low.X, gap.Low.Y, gap.High.X, gap.High.Y }),
+        ];
+        corners.ShouldBe([0, -15, 100, -5, 0, 5, 100, 15], 0.6);
+    }
+
+    [Fact]
+    public void Strips_overlap_as_the_noise_requires()
+    {
+        var flown = FlownMission.Of(Search, "drones.gps={ noise: 3m }");
+
+        flown.Metric("search.coverage").ShouldBeGreaterThan(0.99);
+        flown.Result.Simulation.Briefing!().ShouldContain(line => line.Contains("2.7 m apart instead of 9"));
+    }
+
+    [Fact]
+    public void A_gap_that_a_drone_leaves_to_pass_another_is_announced_again_by_itself()
+    {
+        // The first strip lies at 4.3 m. The second drone is down above it until the first has passed.
+        var flown = FlownMission.Of(
+            Search, "drones={ start: { pads: [[0, 4, 30], [100, 4.3, 30]] } }", "control.downwash=20m",
+            "faults=[{ at: 0.1s, crash: drone-02, repair: 25s }]");
+
+        TaskRecord strip = flown.Result.Ledger.Tasks.First();
+        strip.Reannouncements.ShouldBeGreaterThanOrEqualTo(1);
+        strip.State.ShouldBe(TaskState.Done);
+        flown.Metric("search.coverage").ShouldBeGreaterThan(0.999);
+    }
+
+    [Fact]
+    public void Ground_under_a_no_fly_zone_is_not_seen()
+    {
+        var flown = FlownMission.Of(Search, "fence.keepOut=[[[80, -20], [120, -20], [120, 80], [80, 80]]]");
+
+        // Of its 40 m, drones see less than 4 m from each side: half a swath, less the margin of the fence.
+        flown.Metric("search.coverage").ShouldBeInRange(0.8, 0.84);
+        flown.Troubles.ShouldHaveSingleItem().ShouldEndWith("nearly all of it where drones may not fly");
+    }
+}

@@ -1,0 +1,78 @@
+using Shouldly;
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.World;
+using Xunit;
+using static System.FormattableString;
+
+namespace TaskSwarm.Tests.Kinds.FormationFlight;
+
+public sealed class TakeOffTests
+{
+    private const string Far = """
+        drones: { count: 4 }
+        control: { tick: 100ms }
+        formations: { f: { shape: line } }
+        mission: { at: [300, 0, 20], legs: [{ formation: f }] }
+        """;
+
+    private const string Drones = "drones: { count: 4 }\n";
+
+    [Theory]
+    [InlineData(Far, "control.call=all")]
+    [InlineData(Far, "control.call=matched")]
+    [InlineData(Far, "drones.slots=2")]
+    [InlineData(Far, "mission={ at: [0, 0, 0], legs: [{ formation: f, waypoints: [[300, 0, 20]] }] }")]
+    [InlineData(Drones + "search: { area: [[200, 0], [260, 0], [260, 40]], swath: 20m }", "duration=30s")]
+    [InlineData(Drones + "control: { law: flocking }", "duration=30s")]
+    public void Drones_climb_before_they_travel(string mission, string setting)
+    {
+        var flown = FlownMission.Of(mission, setting);
+
+        flown.Samples.Where(s => s.Event.Position.Z < 1).Max(s => (s.Event.Velocity with { Z = 0 }).Length)
+            .ShouldBeLessThan(1);
+        flown.Metric("speed.highest.metres.per.second").ShouldBeGreaterThan(3);
+    }
+
+    [Fact]
+    public void The_report_has_the_layer_of_the_spares_and_no_drone_climbs_higher_than_it_says()
+    {
+        var flown = FlownMission.Of(Far, "drones.slots=3", "mission.legs[]={ land: home }");
+
+        string[] report = [.. flown.Result.Simulation.Briefing!()];
+        report.ShouldContain("  height    26 m (no ceiling; up to about 36 where drones give way)");
+        report.ShouldContain("  layers    work 20 m, transit 26 m, spares 26 m, way home 26 m");
+        flown.Metric("height.highest.m").ShouldBeInRange(25.9, 36);
+    }
+
+    [Fact]
+    public void A_low_mission_has_the_height_of_its_way_home()
+    {
+        Simulation low = SomeFlight.Of(
+            FlownMission.Text(Far), "drones.count=1", "mission.at=[100, 0, 3]", "mission.legs[]={ land: home }");
+
+        low.Briefing!().ShouldContain("  layers    work 3 m, transit 3 m, way home 10 m");
+    }
+
+    [Theory]
+    [InlineData("drones: { count: 1, gps: standard }\nfence: { ceiling: 22m }", "too near the ceiling of 22 m")]
+    [InlineData("drones: { count: 5, gps: standard }", "raise control.tolerance to 2.5m")]
+    [InlineData("drones: { count: 1 }\nwind: { mean: [-19, 0, 0], gust: 5m/s }", "wind of 19 m/s is beyond")]
+    public void A_mission_without_room_is_told_the_cause_before_take_off(string conditions, string cause) =>
+        SomeFlight.RemarksOn(FlownMission.Text(conditions + """
+
+            formations: { f: { shape: vee, spacing: 15m } }
+            mission: { at: [0, 0, 20], legs: [{ formation: f, waypoints: [[200, 0, 20]] }] }
+            """)).ShouldHaveSingleItem().ShouldContain(cause);
+
+    [Fact]
+    public void A_storm_is_not_blamed_on_the_battery()
+    {
+        var flown = FlownMission.Of(Far, "wind.mean=[-19, 0, 0]");
+
+        flown.Result.Simulation.Briefing!().ShouldNotContain(line => line.Contains("drones.battery"));
+        flown.Troubles.ShouldHaveSingleItem().ShouldEndWith("wind too strong");
+    }
+}
