@@ -27,19 +27,24 @@ internal static class ShowPlanner
             return null;
         }
 
-        if (scenario.Sections.Drones.Count is int count && count != paths.Count)
+        DronesSection drones = scenario.Sections.Drones;
+        if (paths is [var only] && (drones.Count ?? (show.MayBeRelative ? drones.Size : 1)) is > 1 and var copies)
+        {
+            paths = [.. Enumerable.Repeat(only, copies)];
+        }
+
+        if (drones.Count is int count && count != paths.Count)
         {
             scenario.Problem(file.Problem(
                 Invariant($"{paths.Count} paths"), Invariant($"{count}, one for each drone"),
                 "leave out drones.count"));
         }
 
-        StartSection start = scenario.Sections.Drones.Start;
+        StartSection start = drones.Start;
         bool isPlaced = start.Pads is not null || start.At != Vec3.Zero || start.Scatter > 0;
         Vec3 first = paths[0].Points[0].Position;
         bool shareStart = paths.Count > 1 && paths.All(path => path.Points[0].Position.DistanceTo(first) < SamePlace);
-        bool isAtZero = paths.Count == 1 && VectorMath.Horizontal(first).Length < SamePlace;
-        if (!shareStart && !(isPlaced && (show.MayBeRelative || isAtZero)))
+        if (!shareStart && !(isPlaced && show.MayBeRelative))
         {
             scenario.WarnIfGiven("each drone starts where its path begins", "drones.start.*");
             return paths;

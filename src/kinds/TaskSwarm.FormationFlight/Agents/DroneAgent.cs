@@ -108,7 +108,7 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
 
     public void OnDown(AgentContext context, Aftermath? loss)
     {
-        _controller.TakeOver(_body, loss);
+        _controller.TakeOver(context, _body, loss);
         if (context.Now == _nextTick)
         {
             OnTimerWhileDown(context, new FlightTick());

@@ -109,8 +109,15 @@ internal sealed class DroneBody(FlightPlan plan)
         Around.Reset(flown.Around);
     }
 
-    /// <summary>Lets it fall, as the scenario asks; that is no accident of the flight.</summary>
-    public void CutMotors() => FallCause ??= "no power";
+    /// <summary>Lets it fall, as the scenario asks.</summary>
+    public void CutMotors(AgentContext context)
+    {
+        if (FallCause is null)
+        {
+            FallCause = DroneFell.ByFault;
+            context.Emit(new DroneFell(FallCause));
+        }
+    }
 
     public void Recharge()
     {

@@ -128,6 +128,9 @@ internal sealed record DroneLanded(double FromHome, bool IsEmergency) : DomainEv
 /// <summary>A drone has lost its thrust, and falls.</summary>
 internal sealed record DroneFell(string Cause) : DomainEvent, INotableEvent
 {
+    /// <summary>The cause of a fall that the scenario asks for; that is no failure of the flight.</summary>
+    public const string ByFault = "power lost";
+
     EventNote? INotableEvent.Note => new($"falls: {Cause}", IsFault: true);
 }
 

@@ -3,11 +3,13 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Control;
 
-/// <summary>How a symmetric formation comes to face the other way without turning: each drone goes to the slot that
-/// mirrors its own, so that the left side becomes the right one.</summary>
-/// <param name="Slide">The way that all slots share, m. It is zero if the formation's origin is its middle.</param>
-/// <param name="Folds">Whether those behind the origin also go as far ahead of it, as the arms of a vee must.</param>
-internal readonly record struct SideSwap(Vec3 Slide, bool Folds)
+/// <summary>How a symmetric formation comes to face the other way without turning. Each drone keeps to its track and
+/// only moves along it, so that the left side becomes the right one.</summary>
+/// <param name="Slide">How far ahead all slots move, m: in a column its length, so that the last drone leads.</param>
+/// <param name="Folds">Whether instead those behind the origin go as far ahead of it, as the arms of a vee must.
+/// </param>
+/// <param name="IsOffCentre">Whether one side is longer, as in a line of four, and is then the other side.</param>
+internal readonly record struct SideSwap(double Slide, bool Folds, bool IsOffCentre)
 {
     /// <summary>Slots that are nearer are the same, m.</summary>
     private const double Rounding = 0.01;
@@ -17,22 +19,22 @@ internal readonly record struct SideSwap(Vec3 Slide, bool Folds)
     public static SideSwap? Of(Formation shape, double spacing)
     {
         var slots = new PointTree(shape.Offsets);
-        bool Fits(SideSwap swap) => shape.Offsets.Select(offset => offset + swap.WayOf(offset))
-            .All(moved => slots.Nearest(new Vec3(-moved.X, -moved.Y, moved.Z)).First().Distance < Rounding);
-
         double across = shape.Offsets.Min(offset => offset.Y) + shape.Offsets.Max(offset => offset.Y);
+        bool Fits(SideSwap swap) => shape.Offsets.Select(offset => offset + swap.WayOf(offset))
+            .All(moved => slots.Nearest(new Vec3(-moved.X, across - moved.Y, moved.Z)).First().Distance < Rounding);
+
         double along = shape.Rear + shape.Offsets.Max(offset => offset.X);
-        var slide = new SideSwap(new Vec3(-along, -across, 0), Folds: false);
+        var slide = new SideSwap(-along, Folds: false, IsOffCentre: Math.Abs(across) >= Rounding);
         if (Fits(slide))
         {
             return slide;
         }
 
-        var fold = new SideSwap(new Vec3(0, -across, 0), Folds: true);
+        SideSwap fold = slide with { Slide = 0, Folds = true };
         Vec3[] abreast = [.. shape.Offsets.Select(offset => offset with { X = 0 })];
         return Fits(fold) && ProximityPairs.SmallestDistance(abreast) >= spacing ? fold : null;
     }
 
     /// <summary>The way of a slot in the formation's frame, m.</summary>
-    public Vec3 WayOf(Vec3 offset) => Folds ? Slide with { X = -2 * offset.X } : Slide;
+    public Vec3 WayOf(Vec3 offset) => new(Folds ? -2 * offset.X : Slide, 0, 0);
 }

@@ -34,6 +34,10 @@ internal sealed class TurnPlanner(Formation shape, double fastest, double accele
     private const double SlightSweep = 8;
     private const double SlightAngle = 15 * Math.PI / 180;
 
+    /// <summary>A formation with a longer side swaps only from this angle on, since the swap changes its shape.
+    /// </summary>
+    private const double Reversal = 165 * Math.PI / 180;
+
     private readonly Lazy<SideSwap?> _swap = new(() => SideSwap.Of(shape, spacing));
 
     /// <summary>Level distance of the outermost slot from the origin, m.</summary>
@@ -52,7 +56,8 @@ internal sealed class TurnPlanner(Formation shape, double fastest, double accele
             return new Turn(angle, Swaps: false, passing, IsOnTheSpot: false);
         }
 
-        if (Math.Abs(angle) > Math.PI / 2 && _swap.Value is { } swap)
+        if (Math.Abs(angle) > Math.PI / 2 && _swap.Value is { } swap
+            && (!swap.IsOffCentre || Math.Abs(angle) >= Reversal))
         {
             double rest = angle - Math.CopySign(Math.PI, angle);
             double swapping = (Math.Abs(rest) * Reach) + shape.Offsets.Max(offset => swap.WayOf(offset).Length);

@@ -15,7 +15,7 @@ internal sealed class SurveyedGround(FlightPlan plan) : GroundSeen(plan)
 
     public override bool IsAsked => Legs.Any() && Area.Any();
 
-    public override double Height => Legs.First().Course.End.Origin.Z;
+    public override double Height => Legs.First().SwathHeight;
 
     public override IEnumerable<IReadOnlyList<Vec3>> Area =>
         Plan.Field is { } given ? [given] : Legs.SelectMany(BandsOf);
@@ -30,26 +30,27 @@ internal sealed class SurveyedGround(FlightPlan plan) : GroundSeen(plan)
             return null;
         }
 
-        Vec3 longest = LinesOf(flown).Select(line => line.To - line.From).DefaultIfEmpty().MaxBy(way => way.Length);
+        Vec3 longest = LinesOf(flown).Select(WayOf).DefaultIfEmpty().MaxBy(way => way.Length);
         return (VectorMath.DirectionOr(longest, flown.Course.End.Heading), swath);
     }
 
     protected override double SwathOf(int drone, DroneSampled sample)
     {
-        if (sample.Slot < 0 || Plan.LegAt(sample.Leg) is not FormationLeg { Route.Swath: double swath })
+        if (sample.Slot < 0 || Plan.LegAt(sample.Leg) is not FormationLeg { Route.Swath: double swath } leg)
         {
             return 0;
         }
 
-        Terrain terrain = Plan.Airspace.Terrain;
-        return Camera.SwathAt(swath, terrain.HeightOf(sample.Target), terrain.HeightOf(sample.Position));
+        double ground = Plan.Airspace.Terrain.LevelAt(sample.Position);
+        return Camera.SwathAt(swath, leg.SwathHeight - ground, sample.Position.Z - ground);
     }
 
-    /// <summary>The lines between the waypoints as seen from above, without those that only climb.</summary>
-    private static IEnumerable<(Vec3 From, Vec3 To)> LinesOf(FormationLeg leg) =>
-        leg.Route.Waypoints.Prepend(leg.Course.At(0).Origin).Zip(leg.Route.Waypoints)
-            .Where(line => Course.HeadingFor(line.Second - line.First) is not null)
-            .Select(line => (VectorMath.Horizontal(line.First), VectorMath.Horizontal(line.Second)));
+    /// <summary>The lines of the course without those that only climb.</summary>
+    private static IEnumerable<Course.Line> LinesOf(FormationLeg leg) =>
+        leg.Course.Lines.Where(line => Course.HeadingFor(line.Direction) is not null);
+
+    /// <summary>A line as seen from above, m.</summary>
+    private static Vec3 WayOf(Course.Line line) => VectorMath.Horizontal(line.Direction * line.Profile.Length);
 
     /// <summary>Along each line, the ground from the left edge of the leftmost swath to the right edge of the
     /// rightmost.</summary>
@@ -57,12 +58,13 @@ internal sealed class SurveyedGround(FlightPlan plan) : GroundSeen(plan)
     {
         double half = leg.Route.Swath!.Value / 2;
         IReadOnlyList<Vec3> offsets = leg.Shape.With(leg.Slots).Offsets;
-        foreach ((Vec3 from, Vec3 to) in LinesOf(leg))
+        foreach (Course.Line line in LinesOf(leg))
         {
-            Vec3 along = (to - from).Normalized();
-            Vec3 right = VectorMath.RightOf(along);
-            Vec3 heading = leg.Route.Heading?.Normalized() ?? along;
-            double[] aside = [.. offsets.Select(offset => VectorMath.Turn(offset, heading).Dot(right))];
+            Vec3 from = VectorMath.Horizontal(line.From);
+            Vec3 to = from + WayOf(line);
+            Vec3 right = VectorMath.RightOf(WayOf(line).Normalized());
+            Reference halfWay = leg.Course.At(line.Begins + (line.Profile.Seconds / 2));
+            double[] aside = [.. offsets.Select(offset => halfWay.ArmOf(offset).Dot(right))];
             Vec3 toLeft = right * (aside.Min() - half);
             Vec3 toRight = right * (aside.Max() + half);
             yield return [from + toLeft, from + toRight, to + toRight, to + toLeft];

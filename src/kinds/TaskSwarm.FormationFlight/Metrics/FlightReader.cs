@@ -158,7 +158,7 @@ internal sealed class FlightReader(FlightPlan plan)
                 _retired++;
                 LoseSlot(record);
                 break;
-            case DroneWithdrew or DroneFell:
+            case DroneWithdrew or DroneFell when !_down.Contains(record.Agent):
                 LoseSlot(record);
                 break;
         }

@@ -60,8 +60,9 @@ internal sealed class MissionVerdict(FlightPlan plan)
 
     public IEnumerable<int> Found => _found.Keys;
 
-    public bool HasFailed => _fallen.Count + _failedTasks + _breaches + _pathsLeft > 0 || _givenUp is not null
-        || HasNoDroneLeft || _landings.Exists(landing => landing.IsEmergency);
+    public bool HasFailed => _fallen.Keys.Any(cause => cause != DroneFell.ByFault)
+        || _failedTasks + _breaches + _pathsLeft > 0 || _givenUp is not null || HasNoDroneLeft
+        || _landings.Exists(landing => landing.IsEmergency);
 
     public IReadOnlyList<string> Troubles => _hasRead ? [.. Accidents().Concat(Omissions()).Concat(plan.Findings)] : [];
 

@@ -37,6 +37,9 @@ internal sealed record FormationLeg(
     /// <summary>Where the slots come to rest, m.</summary>
     public IEnumerable<Vec3> EndPlaces => Shape.With(Slots).Offsets.Select(Course.End.Place);
 
+    /// <summary>The height for which its swath is given, m: that of its highest waypoint.</summary>
+    public double SwathHeight { get; } = Route.Waypoints.DefaultIfEmpty(Course.End.Origin).Max(place => place.Z);
+
     /// <summary>The offset of a spare drone in the frame: behind and above the formation, in a column, or in a block if
     /// there are many.</summary>
     public Vec3 ReservePlace(FlightPlan plan, int slots, int rank)

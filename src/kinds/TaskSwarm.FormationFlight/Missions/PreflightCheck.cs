@@ -46,6 +46,13 @@ internal static class PreflightCheck
                 + Invariant($"{plan.RadioRange:0} m; drones that lose contact fly home"));
         }
 
+        if (plan.Search?.Search is { } search
+            && search.Targets.Count(target => IsOutside(search, target)) is > 0 and var astray)
+        {
+            scenario.Note(Invariant($"{astray} of {search.Targets.Count} targets lie outside search.area, where ")
+                + "drones find them only by chance");
+        }
+
         if (plan.IsFlock && plan.Flock.Arena.Place.IsDefault)
         {
             scenario.Note("the arena is 230 m wide; that of the model's authors is flock.arena: { radius: 230m }");
@@ -85,6 +92,11 @@ internal static class PreflightCheck
         SearchLeg search => search.Strips.SelectMany(strip => new[] { strip.From, strip.To }),
         _ => [],
     });
+
+    /// <summary>A target on the area's edge is within it.</summary>
+    private static bool IsOutside(SearchSection search, Vec3 target) =>
+        !Polygon.Contains(search.Area, target) && Polygon.Sides(search.Area)
+            .All(side => VectorMath.NearestOnSegment(side.From - target, side.To - target).Length > 1);
 
     /// <summary>An autopilot rejects a waypoint beyond the fence. It knows no obstacles, and a formation may pass on
     /// both sides of one, so a waypoint in an obstacle is only noted.</summary>

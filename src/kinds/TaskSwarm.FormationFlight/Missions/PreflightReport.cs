@@ -2,7 +2,6 @@ using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Control;
 using TaskSwarm.FormationFlight.Physics;
 using TaskSwarm.FormationFlight.Piloting;
-using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 using static System.FormattableString;
 
@@ -14,9 +13,6 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb)
 {
     private const int MaxNamed = 5;
     private const double WattHour = 3600;
-
-    /// <summary>Time of hovering that is counted for forming up, and for turning into a strip, s.</summary>
-    private const double SettlingSeconds = 5;
 
     private readonly List<(string Topic, string Text)> _rows = [];
 
@@ -34,12 +30,14 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb)
         AddRates();
         AddSpacing();
         AddStrips();
+        AddSome("swath", Formations.Where(leg => leg.Route.Swath is not null).Select(DescribeSwath).Distinct());
         AddAir();
         AddSome("slower", Formations.SelectMany(Slowed));
         ILookup<bool, string> ways = (plan.PlansWays && plan.Show is null ? Detours() : [])
             .ToLookup(named => double.IsFinite(named.Way.Metres), named => Describe(named.Name, named.Way));
         AddSome("detour", ways[true]);
         AddSome("warning", ways[false]);
+        AddSome("warning", Formations.Select(SlotBeyondFence).OfType<string>());
         foreach (DroneType type in plan.Ideal ? [] : plan.Types)
         {
             AddAircraft(type);
@@ -122,9 +120,6 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb)
         }
     }
 
-    private IEnumerable<Vec3> Visits(SearchLeg leg) => Enumerable.Range(0, leg.Search.Targets.Count)
-        .SelectMany(target => leg.VisitsTo(plan, target, SimTime.Zero)).Select(visit => visit.Locations[0]);
-
     private void AddSpacing()
     {
         double least = plan.Show is { } show
@@ -148,6 +143,38 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb)
                 : "";
             Add("strips", $"{leg.Strips.Count}, at most {leg.Spacing:0.#} m apart{why}");
         }
+    }
+
+    private static string DescribeSwath(FormationLeg leg)
+    {
+        double half = leg.Route.Swath!.Value / 2;
+        IReadOnlyList<Vec3> offsets = leg.Shape.With(leg.Slots).Offsets;
+        double left = half + offsets.Max(offset => offset.Y);
+        double right = half - offsets.Min(offset => offset.Y);
+        return Invariant($"{2 * half:0.#} m from a height of {leg.SwathHeight:0.#} m; ")
+            + Invariant($"together {left:0.#} m to the left and {right:0.#} m to the right");
+    }
+
+    /// <summary>The waypoints are within the fence, but the sides of a wide formation need not be.</summary>
+    private string? SlotBeyondFence(FormationLeg leg)
+    {
+        const int MaxLines = 200;
+        if (plan.Airspace.Fence is not { Area: { } area })
+        {
+            return null;
+        }
+
+        IReadOnlyList<Vec3> offsets = leg.Shape.With(leg.Slots).Offsets;
+        Vec3[] sides = [offsets.MinBy(offset => offset.Y), offsets.MaxBy(offset => offset.Y)];
+        IEnumerable<Vec3> places =
+            from line in leg.Course.Lines.Take(MaxLines)
+            from seconds in new[] { line.Begins, line.Begins + line.Profile.Seconds }
+            from side in sides
+            select leg.Course.At(seconds).Place(side);
+        return places.Where(place => !Polygon.Contains(area, place))
+            .Select(place => Invariant($"a slot of leg {leg.Number + 1} passes beyond the fence at ")
+                + Invariant($"[{place.X:0}, {place.Y:0}]; its drone stays inside, off its slot"))
+            .FirstOrDefault();
     }
 
     private void AddAir()
@@ -196,7 +223,8 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb)
             + Invariant($"{line.Speed:0.#} of {leg.Route.SpeedTo(line.i):0.#} m/s"));
 
     /// <summary>Without lines that end in a hazard: a formation may surround that.</summary>
-    private IEnumerable<(Detour Way, string Name)> Detours() => Approaches(plan.Pads[0])
+    private IEnumerable<(Detour Way, string Name)> Detours() =>
+        EnergyEstimate.Approaches(plan, plan.Pads[0])
         .SelectMany(line => ((line.Leg as FormationLeg)?.Detours ?? [])
             .Select(way => (way, Name: "to " + ((FormationLeg)line.Leg).Route.NameOf(way.Waypoint, line.Leg.Number)))
             .Prepend((
@@ -214,53 +242,33 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb)
             : $"{where}: no way past {what}";
     }
 
-    /// <summary>The line on which a drone gets to each leg. A mission that ends in the air needs a way home, too.
-    /// </summary>
-    private IEnumerable<(MissionLeg Leg, Vec3 From, Vec3 To)> Approaches(Vec3 pad)
-    {
-        Vec3 at = pad;
-        foreach (MissionLeg leg in plan.Legs is [.., LandingLeg]
-            ? plan.Legs
-            : plan.Legs.Append(new LandingLeg(LandingPlace.Home, 0)))
-        {
-            (Vec3 start, Vec3 end) = leg switch
-            {
-                FormationLeg flown => (flown.Course.At(0).Origin, flown.Course.End.Origin),
-                SearchLeg { Strips: var strips } => (strips[strips.Count / 2].From, strips[^1].To),
-                LandingLeg { Place: LandingPlace.Home } => (pad with { Z = at.Z }, pad with { Z = 0 }),
-                _ => (at, plan.Airspace.Terrain.Below(at)),
-            };
-            yield return (leg, at, start);
-            at = end;
-        }
-    }
-
     private void AddEnergy(DroneType type)
     {
-        int first = type.First;
-        FlightPlan own = plan.For(first);
-        (double joules, double metres) = plan.Show is { } show
-            ? show.Paths.Max(path => (
-                ShowCheck.Moves(path).Sum(m => PowerModel.CruiseWatts(own.Model, m.Velocity, plan.Wind.Mean) * m.Step),
-                ShowCheck.Moves(path).Sum(m => m.Velocity.Length * m.Step)))
-            : NeedOf(own, first);
-        double usable = own.Model.Battery * (1 - own.Model.Reserve);
+        FlightPlan own = plan.For(type.First);
         string who = plan.PrefixOf(type);
-        string way = Length(metres) + (plan.Show is null ? " until landing" : "");
-        Add("energy", $"{who}about {joules / WattHour:0.0} Wh for {way} (usable {usable / WattHour:0.#})");
-        if (joules > usable && plan.BatteryPads.Count > 0)
+        if (!own.Model.CanLift)
         {
-            double swaps = Math.Ceiling((joules - usable) / Math.Max(usable / 10, usable - RoundTrip(own, first)));
+            Add("warning", $"{who}the drones are too heavy for their thrust, and stay on the ground");
+            return;
+        }
+
+        var need = new EnergyEstimate(own, type.First);
+        double usable = own.Model.Battery * (1 - own.Model.Reserve);
+        string way = Length(need.Metres) + (plan.Show is null ? " until landing" : "");
+        Add("energy", $"{who}about {need.Joules / WattHour:0.0} Wh for {way} (usable {usable / WattHour:0.#})");
+        if (need.Joules > usable && plan.HasPads)
+        {
+            double swaps = Math.Ceiling((need.Joules - usable) / Math.Max(usable / 10, usable - need.RoundTrip()));
             Add("pads", $"{who}roughly {1 + swaps} batteries a drone");
         }
-        else if (!plan.HasPads && joules * EnergyBudget.Margin > usable)
+        else if (!plan.HasPads && need.ToFinish > usable)
         {
-            Add("warning", $"{who}{Shortage(own, first, joules > usable ? "will" : "may", usable)}");
+            Add("warning", $"{who}{Shortage(own, type.First, need, usable)}");
         }
     }
 
     /// <summary>Why a battery with some usable joules does not last: a larger one is no remedy for a storm.</summary>
-    private string Shortage(FlightPlan own, int drone, string verb, double usable)
+    private string Shortage(FlightPlan own, int drone, EnergyEstimate need, double usable)
     {
         double wind = VectorMath.Horizontal(plan.Wind.Mean).Length;
         if (!EnergyBudget.MakesHeadway(own))
@@ -269,57 +277,16 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb)
         }
 
         string remedy = "raise drones.battery" + (plan.Show is null ? ", or add pads: [{ swap: 60s }]" : "");
-        FlightPlan calm = own with { Wind = WindField.Calm };
-        return plan.Show is null && wind > 0 && NeedOf(calm, drone).Joules * EnergyBudget.Margin <= usable
-            ? Invariant($"the battery {verb} not last in a wind of {wind:0.#} m/s, as it would in calm air; {remedy}")
-            : $"the battery {verb} not last; {remedy}";
-    }
-
-    /// <summary>From the work to the nearest pad and back, on average, J.</summary>
-    private double RoundTrip(FlightPlan own, int drone)
-    {
-        var range = new PadRange(own, drone);
-        Vec3[] places = [.. PreflightCheck.Places(plan)];
-        return places.Where((_, i) => i % (1 + (2 * (places.Length / 40))) == 0).Average(place => range.ForReturn(place)
-            + EnergyBudget.ForWay(own, range.Spot(range.Nearest(place)), place, own.CruiseSpeed))
-            - (own.Model.Battery * own.Model.Reserve);
-    }
-
-    /// <summary>For a drone that flies in the leader's slot and sweeps an equal share of the strips and finds.
-    /// </summary>
-    private (double Joules, double Metres) NeedOf(FlightPlan own, int drone)
-    {
-        double joules = 0;
-        double metres = 0;
-        foreach ((MissionLeg leg, Vec3 from, Vec3 to) in Approaches(plan.Pads[drone]))
+        if (need.Joules * EnergyBudget.Margin <= usable)
         {
-            metres += PathPlanner.Length(from, PathPlanner.Find(plan.Airspace, from, to) ?? [to])
-                + (leg is LandingLeg ? Math.Abs(plan.Airspace.Terrain.HeightOf(to)) : 0);
-            joules += leg is LandingLeg
-                ? EnergyBudget.ForHome(own, from, to) - (own.Model.Battery * own.Model.Reserve)
-                : EnergyBudget.ForWay(own, from, to, own.CruiseSpeed);
-            if (leg is FormationLeg flown)
-            {
-                metres += flown.Detoured.Lines.Sum(line => line.Profile.Length);
-                joules += EnergyBudget.ForCourse(own, flown.Detoured)
-                    + EnergyBudget.ForHover(own, SettlingSeconds + flown.Route.Hold.Seconds);
-            }
-            else if (leg is SearchLeg { Strips: var strips } search && search.Detection[drone] > 0)
-            {
-                double share = Math.Ceiling((double)strips.Count / search.Detection.Count(p => p > 0));
-                metres += share * strips.Average(strip => strip.From.DistanceTo(strip.To));
-                joules += share * (EnergyBudget.ForHover(own, SettlingSeconds) + (strips.Average(strip =>
-                    EnergyBudget.ForWay(own, strip.From, strip.To, search.Search.Speed)
-                    + EnergyBudget.ForWay(own, strip.To, strip.From, search.Search.Speed)) / 2));
-                foreach (Vec3 visit in Visits(search))
-                {
-                    metres += 2 * to.DistanceTo(visit) / plan.Drones.Count;
-                    joules += (EnergyBudget.ForHover(own, SettlingSeconds + search.Search.Inspect.Seconds)
-                        + EnergyBudget.ForHover(own, 2 * to.DistanceTo(visit) / own.CruiseSpeed)) / plan.Drones.Count;
-                }
-            }
+            return Invariant($"drones will turn back, since they keep enough to get home from every point, which ")
+                + Invariant($"takes {need.ToFinish / WattHour:0.0} Wh; {remedy}");
         }
 
-        return (joules, metres);
+        string verb = need.Joules > usable ? "will" : "may";
+        FlightPlan calm = own with { Wind = WindField.Calm };
+        return wind > 0 && new EnergyEstimate(calm, drone).ToFinish <= usable
+            ? Invariant($"the battery {verb} not last in a wind of {wind:0.#} m/s, as it would in calm air; {remedy}")
+            : $"the battery {verb} not last; {remedy}";
     }
 }

@@ -44,8 +44,14 @@ internal static class EnergyBudget
     public static double ForCourse(FlightPlan plan, Course course)
     {
         double turning = course.Seconds - course.Lines.Sum(line => line.Profile.Seconds);
-        return ForHover(plan, turning) + course.Lines.Sum(line => line.Profile.Seconds * PowerModel.CruiseWatts(
-            plan.ModelAt(line.From.Z), line.Direction * line.Profile.Peak, plan.Wind.Mean));
+        return ForHover(plan, turning) + course.Lines.Sum(line => ForLine(plan, line));
+    }
+
+    /// <summary>To follow one line of a course.</summary>
+    public static double ForLine(FlightPlan plan, Course.Line line)
+    {
+        DroneModel model = plan.ModelAt(line.From.Z + (line.Direction.Z * line.Profile.Length / 2));
+        return PowerModel.CruiseWatts(model, line.Direction * line.Profile.Peak, plan.Wind.Mean) * line.Profile.Seconds;
     }
 
     /// <summary>To fly home from a position and land there with the reserve left.</summary>

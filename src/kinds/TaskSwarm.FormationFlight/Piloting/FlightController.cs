@@ -14,13 +14,13 @@ internal sealed class FlightController(FlightPlan plan)
     public bool IsLost => _loss is not null;
 
     /// <summary>Takes over; <paramref name="loss"/> is null if the computer may restart.</summary>
-    public void TakeOver(DroneBody body, Aftermath? loss)
+    public void TakeOver(AgentContext context, DroneBody body, Aftermath? loss)
     {
         _loss = loss;
         _descends = loss == Aftermath.Descend;
         if (loss == Aftermath.Fall && body.IsAirborne)
         {
-            body.CutMotors();
+            body.CutMotors(context);
         }
     }
 

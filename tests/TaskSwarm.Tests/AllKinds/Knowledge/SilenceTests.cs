@@ -58,7 +58,7 @@ public sealed class SilenceTests
         """).Ledger.Done.ShouldBe(40);
 
     [Fact]
-    public void A_flight_that_has_lost_all_drones_ends_at_once_as_a_failure()
+    public void A_flight_that_has_lost_all_drones_ends_as_a_failure_as_soon_as_they_are_down()
     {
         RunResult run = TextRuns.Run("""
             taskswarm: 1
@@ -68,10 +68,11 @@ public sealed class SilenceTests
             drones: { count: 2 }
             formations: { row: { shape: line, spacing: 8m } }
             mission: { at: [0, 0, 20], legs: [{ formation: row }] }
-            faults: [{ at: 3s, crash: "drone-*", permanent: true }]
+            faults: [{ at: 3s, crash: "drone-*", permanent: true, then: fall }]
             """);
 
-        run.SimulatedTime.Seconds.ShouldBeLessThan(4);
+        // They are still climbing, below 15 m.
+        run.SimulatedTime.Seconds.ShouldBeLessThan(3 + 3);
         run.EndReason.ShouldBe(DeadEnd);
         Shortfall.IsFailure(run).ShouldBeTrue();
         Shortfall.Of(run).Troubles.ShouldContain(trouble =>

@@ -40,6 +40,16 @@ public sealed class CoverageTests
         corners.ShouldBe([0, -15, 100, -5, 0, 5, 100, 15], 0.6);
     }
 
+    /// <summary>From 20 m down to 10 m, the swath narrows from 10 m to 5 m.</summary>
+    [Fact]
+    public void The_swath_narrows_below_the_highest_waypoint()
+    {
+        var flown = FlownMission.Of(
+            Line, "drones.count=1", "mission.legs[0].waypoints=[[100, 0, 20], [300, 0, 10]]");
+
+        flown.Metric("formation.coverage").ShouldBe((100 + (200 * 0.75)) / 300, 0.005);
+    }
+
     [Fact]
     public void Strips_overlap_as_the_noise_requires()
     {

@@ -43,6 +43,17 @@ public sealed class LostDroneTests
         flown.HasFailed.ShouldBeTrue();
     }
 
+    [Fact]
+    public void A_fall_that_hits_nobody_is_counted_and_named_but_no_failure()
+    {
+        var flown = FlownMission.Of(Stack, "faults=[{ at: 10s, crash: drone-01, permanent: true, then: fall }]");
+
+        flown.Metric("drones.fallen").ShouldBe(1);
+        flown.Metric("formation.losses").ShouldBe(1);
+        flown.Troubles.ShouldBe(["1 drone fell (power lost)"]);
+        flown.HasFailed.ShouldBeFalse();
+    }
+
     [Theory]
     [InlineData("", true)]
     [InlineData("drones.sensor=15m", false)]

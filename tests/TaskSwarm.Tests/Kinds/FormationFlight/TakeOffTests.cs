@@ -68,6 +68,27 @@ public sealed class TakeOffTests
             """)).ShouldHaveSingleItem().ShouldContain(cause);
 
     [Fact]
+    public void A_battery_that_lasts_for_the_course_but_not_for_the_way_home_from_its_top_is_a_warning()
+    {
+        var flown = FlownMission.Of(
+            Far, "drones={ count: 1, battery: 15Wh }",
+            "mission={ at: [0, 0, 10], legs: [{ formation: f, waypoints: [[0, 0, 500], [0, 0, 10]] }] }");
+
+        flown.Result.Simulation.Briefing!().ElementAt(1).ShouldStartWith("  warning   drones will turn back");
+        flown.Metric("drones.retired").ShouldBe(1);
+    }
+
+    [Fact]
+    public void A_side_of_a_formation_that_passes_beyond_the_fence_is_a_warning()
+    {
+        Simulation wide = SomeFlight.Of(
+            FlownMission.Text(Far), "fence.area=[[-50, -50], [400, -50], [400, 110], [-50, 110]]",
+            "mission.legs[0].waypoints=[[300, 100, 20], [0, 100, 20], [0, 50, 20]]", "formations.f.spacing=15m");
+
+        wide.Briefing!().ShouldContain(line => line.Contains("a slot of leg 1 passes beyond the fence at [300, 115]"));
+    }
+
+    [Fact]
     public void A_storm_is_not_blamed_on_the_battery()
     {
         var flown = FlownMission.Of(Far, "wind.mean=[-19, 0, 0]");

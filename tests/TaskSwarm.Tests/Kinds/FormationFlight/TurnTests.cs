@@ -28,20 +28,20 @@ public sealed class TurnTests
     }
 
     [Theory]
-    [InlineData("line", 5, 0)]
-    [InlineData("line", 4, 8)]
-    [InlineData("vee", 5, 0)]
-    [InlineData("column", 3, 0)]
-    public void A_symmetric_formation_swaps_sides_at_a_reversal(string shape, int drones, double aside)
+    [InlineData("line", 5)]
+    [InlineData("line", 4)]
+    [InlineData("vee", 5)]
+    [InlineData("column", 3)]
+    public void A_symmetric_formation_swaps_sides_at_a_reversal(string shape, int drones)
     {
         var flown = FlownMission.Of(Mission(shape, drones, "[100, 0, 40], [0, 0, 40]"));
 
-        // No drone crosses the course. A line of four has its longer arm on the left both ways, so it slides by a slot.
+        // Each drone comes back on the track on which it flew out.
         double formed = flown.Of<FormationReady>().Single().Seconds;
         foreach (IGrouping<int, double> drone
             in flown.Samples.Where(s => s.Seconds > formed + 2).GroupBy(s => s.Drone, s => s.Event.Position.Y))
         {
-            (drone.Max() - drone.Min()).ShouldBe(aside, 0.6);
+            (drone.Max() - drone.Min()).ShouldBeLessThan(0.6);
         }
 
         flown.Result.Audit!.Findings.ShouldBeEmpty();

@@ -31,7 +31,8 @@ internal sealed class AskedFormation
             double sweep = Math.Abs(angle) * reach;
             double rest = angle - (Math.Sign(angle) * Math.PI);
             double swap = (Math.Abs(rest) * reach) + (mirrored?.Zip(offsets, (a, b) => (a - b).Length).Max() ?? sweep);
-            if (Math.Abs(angle) > Math.PI / 2 && swap < sweep - 1)
+            bool isOffCentre = shape == "line" && slots % 2 == 0;
+            if (Math.Abs(angle) > (isOffCentre ? 165 : 90) * Math.PI / 180 && swap < sweep - 1)
             {
                 turned = new Pose(pose.Origin, pose.Heading + rest, pose.Offsets == offsets ? mirrored! : offsets);
                 sweep = swap;
@@ -82,8 +83,8 @@ internal sealed class AskedFormation
             return offsets.Length % 2 == 1 ? [.. offsets.Select(offset => offset with { X = -offset.X })] : null;
         }
 
-        Xyz middle = offsets.Aggregate((a, b) => a + b) * (1.0 / offsets.Length);
-        return [.. offsets.Select(offset => offset - (middle * 2))];
+        double length = -offsets.Min(offset => offset.X);
+        return [.. offsets.Select(offset => offset with { X = offset.X + length })];
     }
 
     private sealed record Pose(Xyz Origin, double Heading, Xyz[] Offsets);

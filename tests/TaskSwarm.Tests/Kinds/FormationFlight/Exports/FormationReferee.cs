@@ -1,11 +1,15 @@
 namespace TaskSwarm.Tests.Kinds.FormationFlight.Exports;
 
 /// <summary>Measures exported tracks against the formation that a mission asks for. A drone holds a slot while its
-/// light is on: the slot in which it is when the light goes off.</summary>
+/// light is on: the slot in which it is when the light goes off, or if it has not arrived by then, its next one.
+/// </summary>
 internal sealed class FormationReferee
 {
     /// <summary>The station begins a leg, and sends a formation off, at multiples of this time, s.</summary>
     private const double Beat = 0.5;
+
+    /// <summary>A drone that is nearer to a slot is in it, m.</summary>
+    private const double Arrived = 3;
 
     private readonly ExportedTracks _tracks;
 
@@ -31,9 +35,12 @@ internal sealed class FormationReferee
         {
             Xyz[] slots = asked.At((row * tracks.Step) - departure);
             double Off(int drone, int slot) => (slots[slot] - tracks.At(drone, row)).Length;
+            bool IsTaken(int slot, int drone) => HoldersIn(row).Any(other => Off(other, slot) < Off(drone, slot));
             foreach (int drone in HoldersIn(row).Where(d => row == tracks.Rows - 1 || !tracks.IsLit(d, row + 1)))
             {
-                slotOf[drone] = Enumerable.Range(0, slots.Length).MinBy(slot => Off(drone, slot));
+                int nearest = Enumerable.Range(0, slots.Length).MinBy(slot => Off(drone, slot));
+                bool hasArrived = Off(drone, nearest) < Arrived && !IsTaken(nearest, drone);
+                slotOf[drone] = hasArrived ? nearest : slotOf.GetValueOrDefault(drone, nearest);
             }
 
             _errors[row] = [.. HoldersIn(row).Select(drone => Off(drone, slotOf[drone]))];

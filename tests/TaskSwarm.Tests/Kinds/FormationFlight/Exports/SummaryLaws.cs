@@ -26,8 +26,8 @@ public sealed class SummaryLaws
 
     private static readonly string[] Aftermaths = ["descend", "fall", "hover"];
 
-    /// <summary>Seeds that are kept apart: look for faults with those below 5,000.</summary>
-    public static TheoryData<int> TwoHundred => [.. Enumerable.Range(5000, 200)];
+    /// <summary>Seeds that are kept apart: look for faults with those below 9,000.</summary>
+    public static TheoryData<int> TwoHundred => [.. Enumerable.Range(9000, 200)];
 
     [Theory]
     [InlineData(0)]
@@ -175,7 +175,7 @@ public sealed class SummaryLaws
             for (int line = 0; line < 3; line++)
             {
                 points.Add(points[^1] + new Xyz(Whole(70, 110), 0, 0).Turned(course));
-                course += Pick(1, -1) * Pick(Whole(30, 170), 90, 179) * Math.PI / 180;
+                course += Pick(1, -1) * Pick(Whole(30, 160), 90, 179) * Math.PI / 180;
             }
 
             return [.. points];

@@ -30,6 +30,14 @@ public sealed class RelativePathTests : CommandLineTest
     }
 
     [Fact]
+    public void A_single_path_is_flown_by_each_drone_from_its_pad()
+    {
+        FlownMission flown = Fly(secondStart: 0, "count: 2, start: { pads: [[10, 0, 0], [15, 5, 0]] }", "show/a.csv");
+
+        flown.LastPlaceOf(1).DistanceTo(new Vec3(16, 5, 2)).ShouldBeLessThan(0.2);
+    }
+
+    [Fact]
     public void Paths_that_begin_apart_stay_where_they_are()
     {
         FlownMission flown = Fly(secondStart: 20, "start: { pads: [[10, 0, 0], [15, 5, 0]] }");
@@ -37,14 +45,14 @@ public sealed class RelativePathTests : CommandLineTest
         flown.LastPlaceOf(1).DistanceTo(new Vec3(20, 1, 2)).ShouldBeLessThan(0.2);
     }
 
-    private FlownMission Fly(int secondStart, string fields)
+    private FlownMission Fly(int secondStart, string fields, string paths = "show")
     {
         string show = Directory.CreateDirectory(Path.Combine(_folder, "show")).FullName;
         const string Header = "Time [msec],x [m],y [m],z [m]\n";
         File.WriteAllText(Path.Combine(show, "a.csv"), Header + "0,0,0,0\n4000,1,0,2\n");
         File.WriteAllText(Path.Combine(show, "b.csv"), Header + $"0,{secondStart},0,0\n4000,{secondStart},1,2\n");
         string file = Path.Combine(_folder, "show.yaml");
-        File.WriteAllText(file, FlownMission.Text($"drones: {{ paths: show, {fields} }}"));
+        File.WriteAllText(file, FlownMission.Text($"drones: {{ paths: {paths}, {fields} }}"));
         Simulation simulation = SomeFlight.Loader().LoadFile(file, ScenarioOverrides.None).Simulation!;
         return FlownMission.Of(simulation);
     }
