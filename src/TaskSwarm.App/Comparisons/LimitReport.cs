@@ -74,9 +74,14 @@ internal sealed class LimitReport(Safeguard safeguard, StressResult result, Func
             clauses.Add($"tasks are left undone at {LevelOf(undone)}");
         }
 
+        if (limit is { Idle: { } idle, Fails: null })
+        {
+            clauses.Add($"nobody sets out at {LevelOf(idle)}");
+        }
+
         if (!limit.IsComplete)
         {
-            clauses.Add("raise --runs to try the other levels");
+            clauses.Add(clauses.Count == 0 ? "not tried; raise --runs" : "raise --runs to try the other levels");
         }
 
         return clauses.Count > 0 ? string.Join("; ", clauses) : "is already beyond the levels that are tried";

@@ -19,8 +19,12 @@ internal sealed class StressReport(ComparisonPlan plan, StressFacts calm, Stress
 
     public IEnumerable<string> Lines()
     {
-        IEnumerable<string> limits = Limits?.Lines() ?? [];
-        return result.Calm.Done == 0 ? limits : RankedLines().Concat(Limits is null ? [] : limits.Prepend(""));
+        if (Limits is not { } limits)
+        {
+            return RankedLines();
+        }
+
+        return result.Calm.Done == 0 ? limits.Lines() : [.. limits.Lines(), "", .. RankedLines()];
     }
 
     private IEnumerable<string> RankedLines()

@@ -11,13 +11,16 @@ internal sealed record StrainLimit(Strain Strain, Trial? Holds, Trial? Fails, bo
 {
     /// <summary>The mildest trial in which it has held, but tasks were left undone; null if there is none.</summary>
     public Trial? Undone { get; init; }
+
+    /// <summary>The mildest trial in which nothing was done, so that it says nothing; null if there is none.</summary>
+    public Trial? Idle { get; init; }
 }
 
 /// <summary>
 /// Finds the level of a condition at which a safeguard first fails. It goes up in strides, and then tries the levels
 /// that the last stride has passed. Bisection would not do: in the worst conditions nobody flies, and nothing fails.
 /// </summary>
-internal sealed class LimitSearch(Safeguard safeguard, Strain strain, Func<Trouble, Trial?> find)
+internal sealed class LimitSearch(Safeguard safeguard, Strain strain, Achievement calm, Func<Trouble, Trial?> find)
 {
     private const int Stride = 3;
 
@@ -33,7 +36,7 @@ internal sealed class LimitSearch(Safeguard safeguard, Strain strain, Func<Troub
         int end = strain.Levels.Count;
         while (held + 1 < end)
         {
-            int level = limit.Fails is null ? Math.Min(held + Stride, end - 1) : held + 1;
+            int level = end == strain.Levels.Count ? Math.Min(held + Stride, end - 1) : held + 1;
             var trouble = new Trouble.Strained(strain.Name, strain.Levels[level]);
             if (find(trouble) is not { } trial)
             {
@@ -43,6 +46,11 @@ internal sealed class LimitSearch(Safeguard safeguard, Strain strain, Func<Troub
             if (trial.Achievement.Distance < safeguard.Least)
             {
                 limit = limit with { Fails = trial };
+                end = level;
+            }
+            else if (trial.Achievement is { Done: 0, Distance: null } && calm is not { Done: 0, Distance: null })
+            {
+                limit = limit with { Idle = trial };
                 end = level;
             }
             else

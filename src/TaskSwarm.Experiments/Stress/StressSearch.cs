@@ -76,7 +76,8 @@ internal sealed class StressSearch(int budget, IReadOnlyDictionary<int, ResultsL
     /// <summary>In each round, every condition whose limit is still open gets one trial.</summary>
     private StrainLimit[] LimitsOf(Safeguard safeguard, Achievement calm)
     {
-        LimitSearch[] searches = [.. safeguard.Strains.Select(strain => new LimitSearch(safeguard, strain, Find))];
+        LimitSearch[] searches =
+            [.. safeguard.Strains.Select(strain => new LimitSearch(safeguard, strain, calm, Find))];
         for (int tried = -1; tried < _tried.Count;)
         {
             tried = _tried.Count;

@@ -240,7 +240,8 @@ internal sealed class DroneBody(FlightPlan plan)
         Vec3 velocity = plan.Model.Limit(setpoint.Velocity).ClampLength(plan.Model.MaxSpeed * context.SpeedFactor)
             + (distances is null ? Vec3.Zero : Around.Repulsion(distances, Reported.Position));
         Vec3 wanted = DroneDynamics.Track(
-            plan.Model, State.Velocity, velocity, setpoint.Acceleration, plan.Tick.Seconds);
+            plan.Model, State.Velocity, plan.Model.LimitInWind(velocity, _wind), setpoint.Acceleration,
+            plan.Tick.Seconds);
         if (plan.Show is not null)
         {
             return wanted;

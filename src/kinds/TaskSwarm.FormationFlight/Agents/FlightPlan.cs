@@ -115,6 +115,10 @@ internal sealed record FlightPlan
     /// <summary>Whether the formation agrees on its place by itself, so that slots have none of their own.</summary>
     public bool IsAdrift => Control is { Law: ControlLaw.Consensus, Pin: <= 0 };
 
+    /// <summary>Whether it matters where the formation is. Ideal drones without waypoints only study its shape.
+    /// </summary>
+    public bool HasPlaceToBe => Legs.OfType<FormationLeg>().Any(leg => !Ideal || leg.Route.Waypoints.Count > 0);
+
     public SearchLeg? Search => Legs.OfType<SearchLeg>().FirstOrDefault();
 
     public ShowLeg? Show => Legs is [ShowLeg show] ? show : null;

@@ -22,9 +22,8 @@ namespace TaskSwarm.FormationFlight.Metrics;
 internal sealed class FlightReader(FlightPlan plan)
     : IRunReader, IPlotSource, ITroubleSource, IAdviceSource
 {
-    private const string ExactSensing =
-        "sensing: exact is an ideal: each drone knew where the others truly were, whatever the network and the GPS. "
-        + "Without it, drones know only what they hear or sense.";
+    /// <summary>A formation that is adrift has missed its place if it ends so many tolerances from it.</summary>
+    private const double FarAdrift = 3;
 
     private readonly List<(AgentId Agent, DroneSampled Sample)> _open = [];
     private readonly List<FlightInstant> _instants = [];
@@ -66,40 +65,31 @@ internal sealed class FlightReader(FlightPlan plan)
     /// <summary>The heights of the drones of <see cref="Tracks"/>: seconds as X, metres as Z.</summary>
     public IEnumerable<IReadOnlyList<Vec3>> Heights => _heights.Values.Select(static path => path.Points);
 
-    public IReadOnlyList<string> Troubles => [.. _verdict.Troubles, .. _coverage.Troubles];
+    public IReadOnlyList<string> Troubles => [.. _verdict.Troubles, .. Drift, .. _coverage.Troubles];
 
     /// <summary>The ground that should have been seen, and was not.</summary>
     public IEnumerable<SceneArea> Gaps => _coverage.Gaps;
 
     public bool HasFailed => _verdict.HasFailed;
 
-    public IReadOnlyList<string> Advice =>
-        [.. new[] { NeverFormed, plan.Sensing == Sensing.Exact ? ExactSensing : null }.OfType<string>()];
+    public IReadOnlyList<string> Advice => [.. FlightAdvice.Of(plan, this)];
 
     public FlightPlan Plan => plan;
 
-    /// <summary>Why a leg that is flown has no time to form; null if all have one.</summary>
-    private string? NeverFormed
-    {
-        get
-        {
-            int[] legs =
-            [
-                .. _legs.Where(leg => leg.Leg < _verdict.LegsEnded && plan.LegAt(leg.Leg) is FormationLeg)
-                    .Where(leg => SecondsToForm(leg.At, leg.Leg) is null).Select(leg => leg.Leg + 1),
-            ];
-            double tolerance = plan.Control.Tolerance;
-            if (legs is not [int first, ..] || plan.IsAdrift)
-            {
-                return null;
-            }
+    /// <summary>The drones that are lost for good, and where they last were, m.</summary>
+    public IEnumerable<(int Drone, Vec3 At)> Lost => _verdict.Lost.Where(drone => _last.ContainsKey(drone.Index))
+        .Select(drone => (drone.Index, _last[drone.Index].Position));
 
-            bool isByNoise = plan.Gps.Noise > tolerance / 10;
-            return Invariant($"Leg {first} has no time to form: its drones were never all within {tolerance:0.##} m ")
-                + "(control.tolerance) of their slots at once."
-                + (isByNoise ? Invariant($" Their GPS has a noise of {plan.Gps.Noise:0.##} m.") : "");
-        }
-    }
+    /// <summary>The legs that are over, and never had all drones within the tolerance at once.</summary>
+    public IEnumerable<int> LegsNeverFormed => _legs
+        .Where(leg => leg.Leg < _verdict.LegsEnded && SecondsToForm(leg.At, leg.Leg) is null).Select(leg => leg.Leg);
+
+    /// <summary>A clause if a formation without a pin has ended far from its place.</summary>
+    private IEnumerable<string> Drift =>
+        plan is { IsAdrift: true, HasPlaceToBe: true } && _instants.LastOrDefault(i => i.Holders > 0) is var last
+        && last.Error > FarAdrift * plan.Control.Tolerance
+            ? [Invariant($"without control.pin, the formation ended {last.Error:0} m from its place")]
+            : [];
 
     /// <summary>Refuses a fork that changes what is flown, and settles the past by the plan before it.</summary>
     public void TakeOver(FlightPlan old, ForkPoint fork)

@@ -36,6 +36,7 @@ internal sealed class MissionVerdict(FlightPlan plan)
 
     /// <summary>The drones that are lost, and not yet on the ground.</summary>
     private readonly SortedSet<AgentId> _adrift = [];
+    private readonly SortedSet<AgentId> _lost = [];
     private readonly Fallbacks _fallbacks = new(plan);
     private MissionGivenUp? _givenUp;
 
@@ -59,6 +60,9 @@ internal sealed class MissionVerdict(FlightPlan plan)
     public int LegsEnded => _legsEnded;
 
     public IEnumerable<int> Found => _found.Keys;
+
+    /// <summary>The drones that are lost for good.</summary>
+    public IEnumerable<AgentId> Lost => _lost;
 
     public bool HasFailed => _fallen.Keys.Any(cause => cause != DroneFell.ByFault)
         || _failedTasks + _breaches + _pathsLeft > 0 || _givenUp is not null || HasNoDroneLeft
@@ -175,7 +179,12 @@ internal sealed class MissionVerdict(FlightPlan plan)
     private void FollowLosses(in EventRecord record)
     {
         bool isLost = record.Event is AgentStopped or AgentCrashed { Directive: SupervisionDirective.Stop };
-        _hasLostDrone |= isLost;
+        if (isLost)
+        {
+            _hasLostDrone = true;
+            _lost.Add(record.Agent);
+        }
+
         if (isLost || record.Event is DroneFell or DroneRetired or DroneWithdrew)
         {
             _gone.Add(record.Agent);

@@ -17,6 +17,12 @@ internal static class ConditionCheck
 
     public static void Run(ScenarioReading scenario, FlightPlan plan)
     {
+        if (plan.IsAdrift && plan.HasPlaceToBe)
+        {
+            scenario.Note("without control.pin, drones in consensus agree on a shape where they are: they fly neither "
+                + "to mission.at nor to its height, and get no pre-flight report; set control.pin, such as 0.5");
+        }
+
         if (plan.Ideal)
         {
             return;
@@ -112,8 +118,15 @@ internal static class ConditionCheck
 
     private static string? OfPads(FlightPlan plan)
     {
+        double spacing = ProximityPairs.SmallestDistance(plan.Pads);
+        if (plan.Show is not null && spacing < plan.Control.Collision)
+        {
+            return Invariant($"drones start {spacing:0.##} m apart, and collide within {plan.Control.Collision:0.##} ")
+                + "m; for small ones, set control: { separation: 0.2m, collision: 0.1m }";
+        }
+
         double noise = plan.Guard is null ? 0 : Margins.ForNoise(plan);
-        return noise > 0 && ProximityPairs.SmallestDistance(plan.Pads) < plan.Control.Collision + noise
+        return noise > 0 && spacing < plan.Control.Collision + noise
             ? "with this GPS noise, drones may collide above their pads; "
                 + Invariant($"raise drones.start.spacing above {plan.Control.Collision + noise:0.##} m")
             : null;

@@ -254,6 +254,13 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb)
 
         var need = new EnergyEstimate(own, type.First);
         double usable = own.Model.Battery * (1 - own.Model.Reserve);
+        if (!EnergyBudget.MakesHeadway(own) && need.ToFinish > usable)
+        {
+            double wind = VectorMath.Horizontal(plan.Wind.Mean).Length;
+            Add("warning", $"{who}the wind of {wind:0.#} m/s is too strong for this mission; wait for less wind");
+            return;
+        }
+
         string way = Length(need.Metres) + (plan.Show is null ? " until landing" : "");
         Add("energy", $"{who}about {need.Joules / WattHour:0.0} Wh for {way} (usable {usable / WattHour:0.#})");
         if (need.Joules > usable && plan.HasPads)
@@ -267,14 +274,10 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb)
         }
     }
 
-    /// <summary>Why a battery with some usable joules does not last: a larger one is no remedy for a storm.</summary>
+    /// <summary>Why a battery with some usable joules does not last.</summary>
     private string Shortage(FlightPlan own, int drone, EnergyEstimate need, double usable)
     {
         double wind = VectorMath.Horizontal(plan.Wind.Mean).Length;
-        if (!EnergyBudget.MakesHeadway(own))
-        {
-            return Invariant($"the wind of {wind:0.#} m/s is too strong for this mission; wait for less wind");
-        }
 
         string remedy = "raise drones.battery" + (plan.Show is null ? ", or add pads: [{ swap: 60s }]" : "");
         if (need.Joules * EnergyBudget.Margin <= usable)
@@ -286,7 +289,7 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb)
         string verb = need.Joules > usable ? "will" : "may";
         FlightPlan calm = own with { Wind = WindField.Calm };
         return wind > 0 && new EnergyEstimate(calm, drone).ToFinish <= usable
-            ? Invariant($"the battery {verb} not last in a wind of {wind:0.#} m/s, as it would in calm air; {remedy}")
+            ? Invariant($"the battery {verb} not last in a wind of {wind:0.#} m/s, only in calm air; {remedy}")
             : $"the battery {verb} not last; {remedy}";
     }
 }

@@ -41,6 +41,10 @@ internal sealed class AircraftFit(DroneModel stated, MakerFigures maker)
 
     private static readonly Vec3[] Axes = [new(1, 0, 0), new(0, 1, 0), new(0, 0, 1)];
 
+    /// <summary>A data sheet's speeds hold in still air, so the highest of them is a limit on the airspeed, m/s.
+    /// </summary>
+    private double Fastest => Math.Max(stated.MaxSpeed, Math.Max(maker.FlightSpeed ?? 0, maker.RangeSpeed ?? 0));
+
     /// <summary>The fitted drone.</summary>
     public DroneModel Solve()
     {
@@ -55,7 +59,7 @@ internal sealed class AircraftFit(DroneModel stated, MakerFigures maker)
         }
 
         DroneModel best = ModelOf(unknowns);
-        return best with { Efficiency = Math.Min(BestEfficiency, best.Efficiency) };
+        return best with { Efficiency = Math.Min(BestEfficiency, best.Efficiency), RatedAirspeed = Fastest };
     }
 
     /// <summary>The stated figures, with those of a drone.</summary>
@@ -96,12 +100,11 @@ internal sealed class AircraftFit(DroneModel stated, MakerFigures maker)
     private double[] Residuals(Vec3 unknowns)
     {
         DroneModel model = ModelOf(unknowns);
-        double needed = Math.Max(model.MaxSpeed, Math.Max(maker.FlightSpeed ?? 0, maker.RangeSpeed ?? 0));
         return
         [
             .. FiguresOf(model).Select(figure => StableMath.Log(figure.Reached / figure.Stated)),
             Math.Max(0, unknowns.Y - StableMath.Log(BestEfficiency / UsualEfficiency)),
-            Math.Max(0, StableMath.Log(needed / model.TopAirspeed)),
+            Math.Max(0, StableMath.Log(Fastest / model.TopAirspeed)),
             .. Axes.Select(axis => Prior * axis.Dot(unknowns)),
         ];
     }

@@ -38,6 +38,8 @@ internal sealed record DroneModel(
     /// <summary>With less thrust for each unit of weight, a drone can neither climb nor steer.</summary>
     private const double LeastLift = 1.02;
 
+    private const double UsableShare = 0.9;
+
     /// <summary>Density of the air around it, kg/m^3.</summary>
     public double Density { get; private init; } = AirDensity;
 
@@ -54,11 +56,16 @@ internal sealed record DroneModel(
     public double LevelAcceleration =>
         Gravity * Math.Min(TiltSlope, Math.Sqrt((Lift * Lift) - 1));
 
-    /// <summary>Airspeed at which drag takes all level thrust, m/s; infinite without drag.</summary>
-    public double TopAirspeed => Math.Sqrt(Mass * LevelAcceleration / Drag);
+    /// <summary>The speed through the air that its maker allows it, m/s; infinite if only its thrust limits that.
+    /// </summary>
+    public double RatedAirspeed { get; init; } = double.PositiveInfinity;
+
+    /// <summary>Airspeed at which drag takes all level thrust, or beyond which it does not fly, m/s; infinite without
+    /// drag.</summary>
+    public double TopAirspeed => Math.Min(Math.Sqrt(Mass * LevelAcceleration / Drag), RatedAirspeed / UsableShare);
 
     /// <summary>The airspeed that leaves thrust to steer with, m/s; against more wind it makes no headway.</summary>
-    public double UsableAirspeed => 0.9 * TopAirspeed;
+    public double UsableAirspeed => UsableShare * TopAirspeed;
 
     /// <summary>Deceleration that is available in every direction, m/s^2.</summary>
     public double Braking =>
@@ -90,6 +97,14 @@ internal sealed record DroneModel(
         Vec3 limited = velocity.ClampLength(MaxSpeed);
         double max = limited.Z > 0 ? MaxClimb : MaxDescent;
         return Math.Abs(limited.Z) > max ? limited * (max / Math.Abs(limited.Z)) : limited;
+    }
+
+    /// <summary>A velocity whose level airspeed in a wind is within the rating, and a little to steer with.</summary>
+    public Vec3 LimitInWind(Vec3 velocity, Vec3 wind)
+    {
+        Vec3 throughAir = VectorMath.Horizontal(velocity - wind);
+        double most = RatedAirspeed / UsableShare;
+        return throughAir.Length > most ? velocity - throughAir + throughAir.ClampLength(most) : velocity;
     }
 
     /// <summary>Highest speed over ground along a unit vector that leaves thrust to steer with, m/s; 0 if the wind

@@ -74,6 +74,14 @@ public sealed class AircraftTests
     }
 
     [Fact]
+    public void A_makers_top_speed_is_one_through_the_air()
+    {
+        var flown = FlownMission.Of(Flight(Mini4Pro, 12), "wind.mean=[-10, 0, 0]");
+
+        flown.Metric("speed.highest.metres.per.second").ShouldBe(16 - 10, 0.3);
+    }
+
+    [Fact]
     public void Figures_that_no_drone_could_have_are_named() =>
         SomeFlight.RemarksOn(FlownMission.Text(Flight("mass: 1kg, battery: 50Wh, maker: { hoverTime: 20min, "
                 + "flightTime: 5min, flightSpeed: 2m/s }", 0)))

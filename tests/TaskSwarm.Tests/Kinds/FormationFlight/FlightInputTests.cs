@@ -179,7 +179,8 @@ public sealed class FlightInputTests
         ["control.gain is at the stability limit, so the drones may never agree"],
         SomeFlight.RemarksOn(
             Head + $"drones: {{ count: {drones} }}\nformations: {{ l: {{ shape: line }} }}\n"
-            + "control: { law: consensus, gain: 10 }\nmission: { at: [0, 0, 9], legs: [{ formation: l }] }"));
+            + "control: { law: consensus, gain: 10 }\nmission: { at: [0, 0, 9], legs: [{ formation: l }] }")
+            .Where(remark => remark.Contains("gain", StringComparison.Ordinal)));
 
     [Fact]
     public void A_stored_run_with_a_slot_in_a_house_can_still_be_read()

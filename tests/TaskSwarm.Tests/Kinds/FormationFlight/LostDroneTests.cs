@@ -29,6 +29,8 @@ public sealed class LostDroneTests
         flown.LastPlaceOf(1).Z.ShouldBe(0);
         flown.SmallestDistance().ShouldBeGreaterThan(2.85);
         flown.HasFailed.ShouldBeFalse();
+        flown.Result.Reader<IAdviceSource>()!.Advice
+            .ShouldBe(["drone-02 is lost. It is on the ground at [0, 0], 0 m from its start."]);
     }
 
     [Fact]

@@ -89,6 +89,16 @@ public sealed class TakeOffTests
     }
 
     [Fact]
+    public void A_formation_in_consensus_without_a_pin_is_told_that_it_goes_nowhere()
+    {
+        var flown = FlownMission.Of(Far, "control.law=consensus");
+
+        flown.Troubles.ShouldHaveSingleItem().ShouldMatch("without control.pin, the formation ended 30. m from");
+        SomeFlight.RemarksOn(FlownMission.Text(Far).Replace("tick: 100ms", "law: consensus"))
+            .ShouldHaveSingleItem().ShouldContain("set control.pin");
+    }
+
+    [Fact]
     public void A_storm_is_not_blamed_on_the_battery()
     {
         var flown = FlownMission.Of(Far, "wind.mean=[-19, 0, 0]");

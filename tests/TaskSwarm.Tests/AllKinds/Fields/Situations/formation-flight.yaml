@@ -1,4 +1,4 @@
-measure: [control.sensing]
+measure: [control.sensing, mission.area, "mission.legs[].swath"]
 describe: ["obstacles[](sphere).name", "obstacles[](cylinder).name", "obstacles[](box).name", "search.sensors[].name",
            "mission.legs[].items"]
 situations:

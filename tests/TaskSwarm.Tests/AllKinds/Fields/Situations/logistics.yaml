@@ -94,7 +94,9 @@ situations:
   - <<: *base
     name: drone
     x-for: vehicles...mass
-    vehicles: [{ name: drone, depot: north, speed: 50km/h, capacity: { kg: 6 }, range: 20km, mass: 4kg, chargeTime: 30min }]
+    traffic: []
+    vehicles:
+      - { name: drone, depot: north, speed: 50km/h, capacity: { kg: 6 }, range: 20km, mass: 4kg, chargeTime: 30min }
     requests:
       - { name: heavy, release: 1h, load: { kg: 5 }, delivery: { at: [4km, 0] } }
       - { name: next, release: 1h, load: { kg: 5 }, delivery: { at: [0, 4km] } }

@@ -1,8 +1,8 @@
 namespace TaskSwarm.Tests.Kinds.FormationFlight.Exports;
 
 /// <summary>Measures exported tracks against the formation that a mission asks for. A drone holds a slot while its
-/// light is on: the slot in which it is when the light goes off, or if it has not arrived by then, its next one.
-/// </summary>
+/// light is on: the slot in which it is for longest in that spell, or if it never arrives, that of its next spell.
+/// Of two drones that hold one slot after a false alarm, the farther counts.</summary>
 internal sealed class FormationReferee
 {
     /// <summary>The station begins a leg, and sends a formation off, at multiples of this time, s.</summary>
@@ -10,6 +10,12 @@ internal sealed class FormationReferee
 
     /// <summary>A drone that is nearer to a slot is in it, m.</summary>
     private const double Arrived = 3;
+
+    /// <summary>A drone that is in a slot for less time only passes through it, s.</summary>
+    private const double Passing = 2;
+
+    /// <summary>Within this time, all drones have heard that their leg is over, s.</summary>
+    private const double Release = 5;
 
     private readonly ExportedTracks _tracks;
 
@@ -35,28 +41,46 @@ internal sealed class FormationReferee
         {
             Xyz[] slots = asked.At((row * tracks.Step) - departure);
             double Off(int drone, int slot) => (slots[slot] - tracks.At(drone, row)).Length;
-            bool IsTaken(int slot, int drone) => HoldersIn(row).Any(other => Off(other, slot) < Off(drone, slot));
             foreach (int drone in HoldersIn(row).Where(d => row == tracks.Rows - 1 || !tracks.IsLit(d, row + 1)))
             {
-                int nearest = Enumerable.Range(0, slots.Length).MinBy(slot => Off(drone, slot));
-                bool hasArrived = Off(drone, nearest) < Arrived && !IsTaken(nearest, drone);
-                slotOf[drone] = hasArrived ? nearest : slotOf.GetValueOrDefault(drone, nearest);
+                (int slot, int rows) = SlotOfSpell(drone, row, at => asked.At((at * tracks.Step) - departure));
+                if (rows * tracks.Step >= Passing || !slotOf.ContainsKey(drone))
+                {
+                    slotOf[drone] = slot;
+                }
             }
 
-            _errors[row] = [.. HoldersIn(row).Select(drone => Off(drone, slotOf[drone]))];
+            _errors[row] =
+                [.. HoldersIn(row).GroupBy(drone => slotOf[drone]).Select(same => same.Max(d => Off(d, same.Key)))];
         }
     }
 
     public double MeanError => _errors.Where(row => row.Length > 0).Average(RootMeanSquare);
 
-    /// <summary>The error when a number of slots were last held.</summary>
-    public double FinalError(int slots) => RootMeanSquare(_errors.Last(row => row.Length >= slots));
+    /// <summary>The error when the formation, as large as it was at its end, was last complete.</summary>
+    public double FinalError
+    {
+        get
+        {
+            double[][] ending = [.. _errors.Where(row => row.Length > 0).TakeLast((int)(Release / _tracks.Step))];
+            int slots = ending.Max(row => row.Length);
+            return RootMeanSquare(ending.Last(row => row.Length == slots));
+        }
+    }
 
     /// <summary>Seconds from the start of the leg until all of a number of slots were within a tolerance.</summary>
     public double TimeToForm(int slots, double tolerance) =>
         (Array.FindIndex(_errors, row => row.Length >= slots && row.Max() <= tolerance) * _tracks.Step) - Beat;
 
     private static double RootMeanSquare(double[] errors) => Math.Sqrt(errors.Average(error => error * error));
+
+    private (int Slot, int Rows) SlotOfSpell(int drone, int lastRow, Func<int, Xyz[]> slotsIn)
+    {
+        IEnumerable<int> rows = Enumerable.Range(0, lastRow + 1).Reverse().TakeWhile(row => _tracks.IsLit(drone, row));
+        int SlotIn(int row) => Array.FindIndex(slotsIn(row), slot => (slot - _tracks.At(drone, row)).Length < Arrived);
+        return rows.Select(SlotIn).Where(slot => slot >= 0).CountBy(slot => slot)
+            .OrderByDescending(count => count.Value).Select(count => (count.Key, count.Value)).FirstOrDefault();
+    }
 
     private IEnumerable<int> HoldersIn(int row) => _tracks.Drones.Where(drone => _tracks.IsLit(drone, row));
 }

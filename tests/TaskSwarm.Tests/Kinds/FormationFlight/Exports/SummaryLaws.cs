@@ -26,8 +26,8 @@ public sealed class SummaryLaws
 
     private static readonly string[] Aftermaths = ["descend", "fall", "hover"];
 
-    /// <summary>Seeds that are kept apart: look for faults with those below 9,000.</summary>
-    public static TheoryData<int> TwoHundred => [.. Enumerable.Range(9000, 200)];
+    /// <summary>Seeds that are kept apart: look for faults with those below 10,000.</summary>
+    public static TheoryData<int> TwoHundred => [.. Enumerable.Range(20_000, 200)];
 
     [Theory]
     [InlineData(0)]
@@ -87,7 +87,7 @@ public sealed class SummaryLaws
         run.Metric("formation.time.to.form.seconds.mean")
             .ShouldBe(referee.TimeToForm(slots, tolerance), tracks.Step + 1e-6, text);
         run.Metric("formation.rmse.m.mean").ShouldBe(referee.MeanError, Resolution, text);
-        run.Metric("formation.rmse.final.m").ShouldBe(referee.FinalError(slots + spares - 1), Resolution, text);
+        run.Metric("formation.rmse.final.m").ShouldBe(referee.FinalError, Resolution, text);
         run.Metric("formation.coverage").ShouldBe(
             tracks.ShareSeen(field, (d, row) => tracks.IsLit(d, row) ? Seen(swath, height, tracks.At(d, row)) : 0),
             ShareResolution, text);

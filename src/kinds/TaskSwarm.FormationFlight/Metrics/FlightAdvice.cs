@@ -1,0 +1,54 @@
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Missions;
+using TaskSwarm.FormationFlight.Physics;
+using TaskSwarm.Kernel.World;
+using static System.FormattableString;
+
+namespace TaskSwarm.FormationFlight.Metrics;
+
+/// <summary>The paragraphs below the summary of a flight.</summary>
+internal static class FlightAdvice
+{
+    private const int MaxNamed = 5;
+
+    private const string ExactSensing =
+        "sensing: exact is an ideal: each drone knew where the others truly were, whatever the network and the GPS. "
+        + "Without it, drones know only what they hear or sense.";
+
+    public static IEnumerable<string> Of(FlightPlan plan, FlightReader reader) => new[]
+    {
+        WhereLost(plan, [.. reader.Lost]),
+        NeverFormed(plan, reader.LegsNeverFormed),
+        plan.Sensing == Sensing.Exact ? ExactSensing : null,
+    }.OfType<string>();
+
+    private static string? WhereLost(FlightPlan plan, (int Drone, Vec3 At)[] lost)
+    {
+        string Describe((int Drone, Vec3 At) one)
+        {
+            double height = plan.Airspace.Terrain.HeightOf(one.At);
+            string where = height > 0 ? Invariant($"still {height:0} m above") : "on the ground at";
+            double metres = VectorMath.Horizontal(one.At - plan.Pads[one.Drone]).Length;
+            string place = Invariant($"[{Math.Round(one.At.X) + 0.0}, {Math.Round(one.At.Y) + 0.0}]");
+            return $"{FlightPlan.NameOf(one.Drone, plan.Drones.Count)} is lost. It is {where} {place}, "
+                + Invariant($"{metres:0} m from its start.");
+        }
+
+        string more = lost.Length > MaxNamed ? Invariant($" Another {lost.Length - MaxNamed} are lost too.") : "";
+        return lost.Length == 0 ? null : string.Join(' ', lost.Take(MaxNamed).Select(Describe)) + more;
+    }
+
+    private static string? NeverFormed(FlightPlan plan, IEnumerable<int> legs)
+    {
+        if (plan.IsAdrift || legs.Where(leg => plan.LegAt(leg) is FormationLeg).ToArray() is not [int first, ..])
+        {
+            return null;
+        }
+
+        double tolerance = plan.Control.Tolerance;
+        bool isByNoise = plan.Gps.Noise > tolerance / 10;
+        return Invariant($"Leg {first + 1} has no time to form: its drones were never all within {tolerance:0.##} m ")
+            + "(control.tolerance) of their slots at once."
+            + (isByNoise ? Invariant($" Their GPS has a noise of {plan.Gps.Noise:0.##} m.") : "");
+    }
+}
