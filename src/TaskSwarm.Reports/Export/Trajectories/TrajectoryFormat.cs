@@ -60,8 +60,8 @@ internal sealed record TrajectoryFormat(
             !HasLights && set.Agents.Any(agent => agent.HasLights) ? $"Lights are omitted: {Name} has none." : null,
             Name == "qgc" ? "Plans hold no obstacles." : null,
             Name == "qgc" && set.Ceiling is double ceiling
-                ? Invariant($"Plans keep below the ceiling, but no autopilot reads it from them: set {ceiling:0.##} m ")
-                    + "as GF_MAX_VER_DIST in PX4, or FENCE_ALT_MAX in ArduPilot."
+                ? Invariant($"Higher points are lowered to the ceiling of {ceiling:0.##} m. No autopilot reads it ")
+                    + "from a plan: set GF_MAX_VER_DIST in PX4, or FENCE_ALT_MAX in ArduPilot."
                 : null,
             Name == "qgc" && set.Agents.Count > 1 ? "Plans share no clock: drones do not keep their separation." : null,
             steps > MaxSteps

@@ -117,7 +117,7 @@ internal sealed class Course
                 continue;
             }
 
-            Turn? turn = null;
+            CornerTurn? turn = null;
             if (turns is not null && HeadingFor(step.To - at) is Vec3 ahead)
             {
                 Vec3 seen = VectorMath.TurnBack(ahead, heading);
@@ -149,7 +149,7 @@ internal sealed class Course
     }
 
     /// <returns>The turns, with the times at which they begin.</returns>
-    private List<(double Begins, Turn Turn)> TimeLines(List<Way> ways, double reach)
+    private List<(double Begins, CornerTurn Turn)> TimeLines(List<Way> ways, double reach)
     {
         double[] entries = new double[ways.Count + 1];
         for (int i = ways.Count - 1; i > 0; i--)
@@ -157,7 +157,7 @@ internal sealed class Course
             entries[i] = Math.Min(CornerSpeed(ways[i - 1], ways[i], reach), ways[i].Reachable(entries[i + 1]));
         }
 
-        List<(double Begins, Turn Turn)> turns = [];
+        List<(double Begins, CornerTurn Turn)> turns = [];
         foreach ((int i, Way way) in ways.Index())
         {
             if (way.Turn is { IsOnTheSpot: true } waited)
@@ -180,10 +180,10 @@ internal sealed class Course
         return turns;
     }
 
-    private void TimeTurns(List<(double Begins, Turn Turn)> turns)
+    private void TimeTurns(List<(double Begins, CornerTurn Turn)> turns)
     {
         TimedTurn last = default;
-        foreach ((double begins, Turn turn) in turns.OrderBy(timed => timed.Begins))
+        foreach ((double begins, CornerTurn turn) in turns.OrderBy(timed => timed.Begins))
         {
             int swapped = turn.Swaps ? 1 - last.SwappedAfter : last.SwappedAfter;
             double allEnd = Math.Max(last.AllEnd, begins + turn.Sweep.Seconds);
@@ -201,7 +201,7 @@ internal sealed class Course
     internal readonly record struct Line(double Begins, Vec3 From, Vec3 Direction, SpeedProfile Profile);
 
     /// <summary>A line before it is timed, with the turn at its start.</summary>
-    private readonly record struct Way(Vec3 From, Vec3 Direction, double Length, Step Step, Turn? Turn)
+    private readonly record struct Way(Vec3 From, Vec3 Direction, double Length, Step Step, CornerTurn? Turn)
     {
         /// <summary>The highest speed at one end for a speed at the other, m/s.</summary>
         public double Reachable(double speed) => Math.Sqrt((speed * speed) + (2 * Step.Acceleration * Length));
@@ -215,5 +215,5 @@ internal sealed class Course
     /// <param name="SwapChange">By how much it changes that.</param>
     /// <param name="AllEnd">When it and all earlier ones have ended, s.</param>
     private readonly record struct TimedTurn(
-        double Begins, Turn Turn, double AngleAfter, int SwappedAfter, int SwapChange, double AllEnd);
+        double Begins, CornerTurn Turn, double AngleAfter, int SwappedAfter, int SwapChange, double AllEnd);
 }

@@ -7,7 +7,7 @@ namespace TaskSwarm.FormationFlight.Control;
 /// <param name="Swaps">Whether it swaps sides meanwhile.</param>
 /// <param name="Sweep">The motion of the slot with the longest way.</param>
 /// <param name="IsOnTheSpot">Whether the origin waits at the corner; otherwise the turn is half done there.</param>
-internal readonly record struct Turn(double Angle, bool Swaps, SpeedProfile Sweep, bool IsOnTheSpot)
+internal readonly record struct CornerTurn(double Angle, bool Swaps, SpeedProfile Sweep, bool IsOnTheSpot)
 {
     /// <summary>The share of the turn that is done some seconds after its start, and the rate of that, 1/s.</summary>
     public (double Share, double Rate) At(double seconds)
@@ -47,13 +47,13 @@ internal sealed class TurnPlanner(Formation shape, double fastest, double accele
     public SideSwap Swap => _swap.Value.GetValueOrDefault();
 
     /// <summary>The turn for a change of course by an angle, rad, from -pi to pi.</summary>
-    public Turn For(double angle)
+    public CornerTurn For(double angle)
     {
         double sweep = Math.Abs(angle) * Reach;
         if (sweep <= (Math.Abs(angle) <= SlightAngle ? SlightSweep : ShortSweep))
         {
             var passing = SpeedProfile.Of(Math.Max(ShortSweep, sweep), PassingSpeed, acceleration);
-            return new Turn(angle, Swaps: false, passing, IsOnTheSpot: false);
+            return new CornerTurn(angle, Swaps: false, passing, IsOnTheSpot: false);
         }
 
         if (Math.Abs(angle) > Math.PI / 2 && _swap.Value is { } swap
@@ -65,11 +65,11 @@ internal sealed class TurnPlanner(Formation shape, double fastest, double accele
             // At a right angle, a line would otherwise go either way round, by a rounding error.
             if (swapping < sweep - ShortSweep)
             {
-                return new Turn(rest, Swaps: true, OnTheSpot(swapping), IsOnTheSpot: true);
+                return new CornerTurn(rest, Swaps: true, OnTheSpot(swapping), IsOnTheSpot: true);
             }
         }
 
-        return new Turn(angle, Swaps: false, OnTheSpot(sweep), IsOnTheSpot: true);
+        return new CornerTurn(angle, Swaps: false, OnTheSpot(sweep), IsOnTheSpot: true);
     }
 
     private SpeedProfile OnTheSpot(double metres) =>

@@ -17,26 +17,26 @@ internal readonly record struct ScanLines(Vec3 Along, double Spacing)
 }
 
 /// <summary>A part of a scan line, in metres to the left of the direction.</summary>
-internal readonly record struct Stretch(double From, double To)
+internal readonly record struct Chord(double From, double To)
 {
-    public static Stretch None => new(double.PositiveInfinity, double.NegativeInfinity);
+    public static Chord None => new(double.PositiveInfinity, double.NegativeInfinity);
 
     public double Length => To - From;
 
-    public Stretch With(double from, double to) => new(Math.Min(From, from), Math.Max(To, to));
+    public Chord With(double from, double to) => new(Math.Min(From, from), Math.Max(To, to));
 }
 
-/// <summary>A part of the ground, as the stretches that it takes of scan lines. The lines cross the tracks of the
+/// <summary>A part of the ground, as the chords that it takes of scan lines. The lines cross the tracks of the
 /// drones, so the narrow gaps between two tracks are measured exactly.</summary>
 internal sealed class ScannedGround
 {
-    /// <summary>For each line its stretches, in order and apart from each other.</summary>
-    private readonly Dictionary<int, List<Stretch>> _stretches = [];
+    /// <summary>For each line its chords, in order and apart from each other.</summary>
+    private readonly Dictionary<int, List<Chord>> _chords = [];
 
     public ScanLines Lines { get; set; }
 
-    /// <summary>The stretches of a line, in order.</summary>
-    public IReadOnlyList<Stretch> this[int line] => _stretches.GetValueOrDefault(line) ?? (IReadOnlyList<Stretch>)[];
+    /// <summary>The chords of a line, in order.</summary>
+    public IReadOnlyList<Chord> this[int line] => _chords.GetValueOrDefault(line) ?? (IReadOnlyList<Chord>)[];
 
     /// <summary>Adds what a disc with a radius, m, passes on a straight way.</summary>
     public void AddSweep(Vec3 from, Vec3 to, double radius)
@@ -48,7 +48,7 @@ internal sealed class ScannedGround
         for (int line = Lines.FirstFrom(Math.Min(a.X, b.X) - radius); line < end; line++)
         {
             double x = Lines.PlaceOf(line);
-            Stretch swept = WithDisc(WithDisc(Stretch.None, a, radius, x), b, radius, x);
+            Chord swept = WithDisc(WithDisc(Chord.None, a, radius, x), b, radius, x);
             Add(line, WithSide(WithSide(swept, a + side, b + side, x), a - side, b - side, x));
         }
     }
@@ -67,22 +67,22 @@ internal sealed class ScannedGround
                 Polygon.Sides(corners).Select(side => CrossingOf(side.From, side.To, x)).OfType<double>().Order();
             foreach (double[] pair in crossings.Chunk(2))
             {
-                Add(line, new Stretch(pair[0], pair[^1]));
+                Add(line, new Chord(pair[0], pair[^1]));
             }
         }
 
         return (first, end);
     }
 
-    /// <summary>The parts of a stretch of a line that this ground does not take.</summary>
-    public IEnumerable<Stretch> MissingOf(int line, Stretch wanted)
+    /// <summary>The parts of a chord of a line that this ground does not take.</summary>
+    public IEnumerable<Chord> MissingOf(int line, Chord wanted)
     {
         double from = wanted.From;
-        foreach (Stretch taken in this[line].Where(taken => taken.To > wanted.From && taken.From < wanted.To))
+        foreach (Chord taken in this[line].Where(taken => taken.To > wanted.From && taken.From < wanted.To))
         {
             if (taken.From > from)
             {
-                yield return new Stretch(from, taken.From);
+                yield return new Chord(from, taken.From);
             }
 
             from = taken.To;
@@ -90,65 +90,65 @@ internal sealed class ScannedGround
 
         if (from < wanted.To)
         {
-            yield return new Stretch(from, wanted.To);
+            yield return new Chord(from, wanted.To);
         }
     }
 
     private static double? CrossingOf(Vec3 from, Vec3 to, double x) =>
         from.X > x == to.X > x ? null : from.Y + ((to.Y - from.Y) * (x - from.X) / (to.X - from.X));
 
-    private static Stretch WithSide(Stretch stretch, Vec3 from, Vec3 to, double x) =>
-        CrossingOf(from, to, x) is double y ? stretch.With(y, y) : stretch;
+    private static Chord WithSide(Chord chord, Vec3 from, Vec3 to, double x) =>
+        CrossingOf(from, to, x) is double y ? chord.With(y, y) : chord;
 
-    private static Stretch WithDisc(Stretch stretch, Vec3 centre, double radius, double x)
+    private static Chord WithDisc(Chord chord, Vec3 centre, double radius, double x)
     {
         double squared = (radius * radius) - ((x - centre.X) * (x - centre.X));
         if (squared <= 0)
         {
-            return stretch;
+            return chord;
         }
 
         double half = Math.Sqrt(squared);
-        return stretch.With(centre.Y - half, centre.Y + half);
+        return chord.With(centre.Y - half, centre.Y + half);
     }
 
-    /// <summary>The index of the first stretch that ends at or after a place.</summary>
-    private static int FirstReaching(ReadOnlySpan<Stretch> stretches, double place)
+    /// <summary>The index of the first chord that ends at or after a place.</summary>
+    private static int FirstReaching(ReadOnlySpan<Chord> chords, double place)
     {
         int low = 0;
-        int high = stretches.Length;
+        int high = chords.Length;
         while (low < high)
         {
             int middle = (low + high) / 2;
-            (low, high) = stretches[middle].To < place ? (middle + 1, high) : (low, middle);
+            (low, high) = chords[middle].To < place ? (middle + 1, high) : (low, middle);
         }
 
         return low;
     }
 
-    private void Add(int line, Stretch added)
+    private void Add(int line, Chord added)
     {
         if (added.Length <= 0)
         {
             return;
         }
 
-        List<Stretch> stretches = CollectionsMarshal.GetValueRefOrAddDefault(_stretches, line, out _) ??= [];
-        int first = FirstReaching(CollectionsMarshal.AsSpan(stretches), added.From);
+        List<Chord> chords = CollectionsMarshal.GetValueRefOrAddDefault(_chords, line, out _) ??= [];
+        int first = FirstReaching(CollectionsMarshal.AsSpan(chords), added.From);
         int end = first;
-        for (; end < stretches.Count && stretches[end].From <= added.To; end++)
+        for (; end < chords.Count && chords[end].From <= added.To; end++)
         {
-            added = added.With(stretches[end].From, stretches[end].To);
+            added = added.With(chords[end].From, chords[end].To);
         }
 
         if (end == first)
         {
-            stretches.Insert(first, added);
+            chords.Insert(first, added);
         }
         else
         {
-            stretches[first] = added;
-            stretches.RemoveRange(first + 1, end - first - 1);
+            chords[first] = added;
+            chords.RemoveRange(first + 1, end - first - 1);
         }
     }
 }

@@ -23,6 +23,10 @@ internal sealed class SurveyedGround(FlightPlan plan) : GroundSeen(plan)
     private IEnumerable<FormationLeg> Legs =>
         Plan.Legs.OfType<FormationLeg>().Where(leg => leg.Route.Swath is not null);
 
+        /// <summary>How far a formation sees to the sides of each of its lines, m; the longest first.</summary>
+    public static IEnumerable<(double Left, double Right)> SidesOf(FormationLeg leg) =>
+        LinesOf(leg).OrderByDescending(line => Math.Round(WayOf(line).Length)).Select(line => SidesOf(leg, line));
+
     protected override (Vec3 Along, double Swath)? PassesOf(int leg)
     {
         if (Plan.LegAt(leg) is not FormationLeg { Route.Swath: double swath } flown)
@@ -42,7 +46,7 @@ internal sealed class SurveyedGround(FlightPlan plan) : GroundSeen(plan)
         }
 
         double ground = Plan.Airspace.Terrain.LevelAt(sample.Position);
-        return Camera.SwathAt(swath, leg.SwathHeight - ground, sample.Position.Z - ground);
+        return Footprint.SwathAt(swath, leg.SwathHeight - ground, sample.Position.Z - ground);
     }
 
     /// <summary>The lines of the course without those that only climb.</summary>
@@ -52,21 +56,29 @@ internal sealed class SurveyedGround(FlightPlan plan) : GroundSeen(plan)
     /// <summary>A line as seen from above, m.</summary>
     private static Vec3 WayOf(Course.Line line) => VectorMath.Horizontal(line.Direction * line.Profile.Length);
 
+    /// <summary>How far the formation sees to each side of a line, m. Its heading need not be that of the line.
+    /// </summary>
+    private static (double Left, double Right) SidesOf(FormationLeg leg, Course.Line line)
+    {
+        double half = leg.Route.Swath!.Value / 2;
+        Vec3 right = VectorMath.RightOf(WayOf(line).Normalized());
+        Reference halfWay = leg.Course.At(line.Begins + (line.Profile.Seconds / 2));
+        double[] aside = [.. leg.Shape.With(leg.Slots).Offsets.Select(offset => halfWay.ArmOf(offset).Dot(right))];
+        return (half - aside.Min(), half + aside.Max());
+    }
+
     /// <summary>Along each line, the ground from the left edge of the leftmost swath to the right edge of the
     /// rightmost.</summary>
     private static IEnumerable<IReadOnlyList<Vec3>> BandsOf(FormationLeg leg)
     {
-        double half = leg.Route.Swath!.Value / 2;
-        IReadOnlyList<Vec3> offsets = leg.Shape.With(leg.Slots).Offsets;
         foreach (Course.Line line in LinesOf(leg))
         {
             Vec3 from = VectorMath.Horizontal(line.From);
             Vec3 to = from + WayOf(line);
-            Vec3 right = VectorMath.RightOf(WayOf(line).Normalized());
-            Reference halfWay = leg.Course.At(line.Begins + (line.Profile.Seconds / 2));
-            double[] aside = [.. offsets.Select(offset => halfWay.ArmOf(offset).Dot(right))];
-            Vec3 toLeft = right * (aside.Min() - half);
-            Vec3 toRight = right * (aside.Max() + half);
+            Vec3 across = VectorMath.RightOf(WayOf(line).Normalized());
+            (double left, double right) = SidesOf(leg, line);
+            Vec3 toLeft = across * -left;
+            Vec3 toRight = across * right;
             yield return [from + toLeft, from + toRight, to + toRight, to + toLeft];
         }
     }

@@ -12,11 +12,11 @@ internal sealed class UnseenGround
     /// <summary>Pictures show the largest so many gaps.</summary>
     private const int MaxGaps = 500;
 
-    /// <summary>Narrower stretches, m, are rounding errors, and are not drawn.</summary>
+    /// <summary>Narrower chords, m, are rounding errors, and are not drawn.</summary>
     private const double Narrowest = 0.05;
 
     private readonly ScanLines _lines;
-    private readonly List<(int Line, Stretch Stretch)> _missing = [];
+    private readonly List<(int Line, Chord Chord)> _missing = [];
 
     public UnseenGround(ScannedGround seen, IEnumerable<IReadOnlyList<Vec3>> polygons)
     {
@@ -34,14 +34,14 @@ internal sealed class UnseenGround
         double whole = 0;
         for (int line = first; line < end; line++)
         {
-            foreach (Stretch wanted in area[line])
+            foreach (Chord wanted in area[line])
             {
                 whole += wanted.Length;
-                _missing.AddRange(seen.MissingOf(line, wanted).Select(stretch => (line, stretch)));
+                _missing.AddRange(seen.MissingOf(line, wanted).Select(chord => (line, chord)));
             }
         }
 
-        Share = whole > 0 ? _missing.Sum(missing => missing.Stretch.Length) / whole : 0;
+        Share = whole > 0 ? _missing.Sum(missing => missing.Chord.Length) / whole : 0;
     }
 
     /// <summary>Its share of the area, from 0 to 1.</summary>
@@ -51,18 +51,18 @@ internal sealed class UnseenGround
     public double ShareWhere(Predicate<Vec3> isOfSort)
     {
         const int Places = 500;
-        double step = _missing.Sum(missing => missing.Stretch.Length) / Places;
+        double step = _missing.Sum(missing => missing.Chord.Length) / Places;
         double next = step / 2;
         int count = 0;
-        foreach ((int line, Stretch stretch) in _missing)
+        foreach ((int line, Chord chord) in _missing)
         {
-            for (; next < stretch.Length; next += step)
+            for (; next < chord.Length; next += step)
             {
-                var place = new Vec3(_lines.PlaceOf(line), stretch.From + next, 0);
+                var place = new Vec3(_lines.PlaceOf(line), chord.From + next, 0);
                 count += isOfSort(VectorMath.Turn(place, _lines.Along)) ? 1 : 0;
             }
 
-            next -= stretch.Length;
+            next -= chord.Length;
         }
 
         return Share * count / Places;
@@ -70,29 +70,29 @@ internal sealed class UnseenGround
 
     /// <summary>The outlines of the largest gaps; only the first has a name.</summary>
     public IEnumerable<SceneArea> Gaps() => Patches()
-        .OrderByDescending(patch => patch.Stretches.Sum(stretch => stretch.Length)).Take(MaxGaps)
+        .OrderByDescending(patch => patch.Chords.Sum(chord => chord.Length)).Take(MaxGaps)
         .Select((patch, i) => SceneArea.Polygon(i == 0 ? Label : "", OutlineOf(patch), 0));
 
-    /// <summary>Joins each stretch to one on the line before that it touches.</summary>
+    /// <summary>Joins each chord to one on the line before that it touches.</summary>
     private List<Patch> Patches()
     {
         List<Patch> patches = [];
         List<Patch> open = [];
-        foreach (IGrouping<int, Stretch> line in _missing.Where(missing => missing.Stretch.Length >= Narrowest)
-            .GroupBy(missing => missing.Line, missing => missing.Stretch))
+        foreach (IGrouping<int, Chord> line in _missing.Where(missing => missing.Chord.Length >= Narrowest)
+            .GroupBy(missing => missing.Line, missing => missing.Chord))
         {
-            var before = new Queue<Patch>(open.Where(patch => patch.First + patch.Stretches.Count == line.Key));
+            var before = new Queue<Patch>(open.Where(patch => patch.First + patch.Chords.Count == line.Key));
             open = [];
-            foreach (Stretch stretch in line)
+            foreach (Chord chord in line)
             {
-                while (before.Count > 0 && before.Peek().Stretches[^1].To < stretch.From)
+                while (before.Count > 0 && before.Peek().Chords[^1].To < chord.From)
                 {
                     before.Dequeue();
                 }
 
-                bool goesOn = before.Count > 0 && before.Peek().Stretches[^1].From <= stretch.To;
+                bool goesOn = before.Count > 0 && before.Peek().Chords[^1].From <= chord.To;
                 Patch patch = goesOn ? before.Dequeue() : new Patch(line.Key, []);
-                patch.Stretches.Add(stretch);
+                patch.Chords.Add(chord);
                 open.Add(patch);
                 if (!goesOn)
                 {
@@ -104,33 +104,33 @@ internal sealed class UnseenGround
         return patches;
     }
 
-    /// <summary>Along the right ends of its stretches, and back along the left ones.</summary>
+    /// <summary>Along the right ends of its chords, and back along the left ones.</summary>
     private Vec3[] OutlineOf(Patch patch)
     {
-        IEnumerable<Vec3> right = SideOf(patch, stretch => stretch.From);
-        IEnumerable<Vec3> left = SideOf(patch, stretch => stretch.To);
+        IEnumerable<Vec3> right = SideOf(patch, chord => chord.From);
+        IEnumerable<Vec3> left = SideOf(patch, chord => chord.To);
         return [.. right.Concat(left.Reverse()).Select(corner => VectorMath.Turn(corner, _lines.Along))];
     }
 
-    /// <summary>Each stretch stands for the ground half-way to the next lines; equal ends share one edge.</summary>
-    private IEnumerable<Vec3> SideOf(Patch patch, Func<Stretch, double> endOf)
+    /// <summary>Each chord stands for the ground half-way to the next lines; equal ends share one edge.</summary>
+    private IEnumerable<Vec3> SideOf(Patch patch, Func<Chord, double> endOf)
     {
         double Border(int index) => (patch.First + index) * _lines.Spacing;
-        double end = endOf(patch.Stretches[0]);
+        double end = endOf(patch.Chords[0]);
         yield return new Vec3(Border(0), end, 0);
-        foreach ((int index, Stretch stretch) in patch.Stretches.Index())
+        foreach ((int index, Chord chord) in patch.Chords.Index())
         {
-            if (Math.Abs(endOf(stretch) - end) > _lines.Spacing / 4)
+            if (Math.Abs(endOf(chord) - end) > _lines.Spacing / 4)
             {
                 yield return new Vec3(Border(index), end, 0);
-                end = endOf(stretch);
+                end = endOf(chord);
                 yield return new Vec3(Border(index), end, 0);
             }
         }
 
-        yield return new Vec3(Border(patch.Stretches.Count), end, 0);
+        yield return new Vec3(Border(patch.Chords.Count), end, 0);
     }
 
-    /// <summary>A gap: one stretch on each of some lines from the first on.</summary>
-    private sealed record Patch(int First, List<Stretch> Stretches);
+    /// <summary>A gap: one chord on each of some lines from the first on.</summary>
+    private sealed record Patch(int First, List<Chord> Chords);
 }

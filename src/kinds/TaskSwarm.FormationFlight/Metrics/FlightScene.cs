@@ -105,7 +105,7 @@ internal static class FlightScene
             _coverage.OnEvent(record);
             if (record.Event is DroneSampled or DroneLanded or DroneFell)
             {
-                bool flies = record.Event is DroneSampled sample 
+                bool flies = record.Event is DroneSampled sample
                     && plan.Airspace.Terrain.HeightOf(sample.Position) > Airborne;
                 changes.SetActivity(record.Agent, record.Time, flies ? AgentActivity.Busy : AgentActivity.None);
             }

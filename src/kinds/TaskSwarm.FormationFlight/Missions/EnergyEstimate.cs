@@ -119,6 +119,20 @@ internal sealed class EnergyEstimate
 
         Metres += lines.Sum(line => line.Profile.Length);
         Joules += EnergyBudget.ForCourse(_plan, leg.Detoured) + EnergyBudget.ForHover(_plan, leg.Route.Hold.Seconds);
+        _peak = Math.Max(_peak, Joules + ForOutermostSlot(leg));
+    }
+
+    /// <summary>What the drone at the tip of a formation must have beyond the leader's use: for the longer way out,
+    /// and for the way home from its slot.</summary>
+    private double ForOutermostSlot(FormationLeg leg)
+    {
+        Vec3 pad = _plan.Pads[_drone];
+        Vec3 tip = leg.Shape.With(leg.Slots).Offsets.MaxBy(offset => offset.Length);
+        Reference start = leg.Course.At(0);
+        double farther = EnergyBudget.ForWay(_plan, pad, start.Place(tip), _plan.CruiseSpeed)
+            - EnergyBudget.ForWay(_plan, pad, start.Origin, _plan.CruiseSpeed);
+        return farther + EnergyBudget.ForHover(_plan, SettlingSeconds)
+            + EnergyBudget.ForHome(_plan, leg.Course.End.Place(tip), pad) - Reserve;
     }
 
     private void AddSearch(SearchLeg leg, Vec3 middle)

@@ -73,7 +73,7 @@ internal sealed record SearchLeg(
     public PointTree Targets { get; } = new(Search.Targets.Select(VectorMath.Horizontal));
 
     /// <summary>The width of the ground that a drone sees from a height, m.</summary>
-    public double SwathAt(double height) => Camera.SwathAt(Search.Swath, Search.Height, height);
+    public double SwathAt(double height) => Footprint.SwathAt(Search.Swath, Search.Height, height);
 
     public bool IsStrip(TaskId task) => IndexOf(task) < Strips.Count;
 

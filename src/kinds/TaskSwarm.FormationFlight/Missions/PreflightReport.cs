@@ -1,5 +1,6 @@
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.FormationFlight.Coverage;
 using TaskSwarm.FormationFlight.Physics;
 using TaskSwarm.FormationFlight.Piloting;
 using TaskSwarm.Kernel.World;
@@ -147,12 +148,17 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb)
 
     private static string DescribeSwath(FormationLeg leg)
     {
-        double half = leg.Route.Swath!.Value / 2;
-        IReadOnlyList<Vec3> offsets = leg.Shape.With(leg.Slots).Offsets;
-        double left = half + offsets.Max(offset => offset.Y);
-        double right = half - offsets.Min(offset => offset.Y);
-        return Invariant($"{2 * half:0.#} m from a height of {leg.SwathHeight:0.#} m; ")
-            + Invariant($"together {left:0.#} m to the left and {right:0.#} m to the right");
+        string own = Invariant($"{leg.Route.Swath:0.#} m from a height of {leg.SwathHeight:0.#} m");
+        if (SurveyedGround.SidesOf(leg).ToArray() is not [var (left, right), ..] sides)
+        {
+            return own;
+        }
+
+        double narrowest = sides.Min(line => line.Left + line.Right);
+        string sideways = narrowest < left + right - 1
+            ? Invariant($", and {narrowest:0.#} m in all where it flies sideways")
+            : "";
+        return Invariant($"{own}; together {left:0.#} m to the left and {right:0.#} m to the right{sideways}");
     }
 
     /// <summary>The waypoints are within the fence, but the sides of a wide formation need not be.</summary>

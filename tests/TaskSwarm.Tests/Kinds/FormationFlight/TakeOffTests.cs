@@ -78,6 +78,28 @@ public sealed class TakeOffTests
         flown.Metric("drones.retired").ShouldBe(1);
     }
 
+        [Theory]
+    [InlineData("9Wh", true)]
+    [InlineData("9.5Wh", false)]
+    public void The_report_warns_if_the_battery_is_too_small_for_the_outermost_slot(string battery, bool tooSmall)
+    {
+        var flown = FlownMission.Of(
+            Far, $"drones={{ count: 5, battery: {battery} }}", "formations={ f: { shape: line, spacing: 60m } }",
+            "mission={ at: [0, 0, 30], legs: [{ formation: f, speed: 10m/s, "
+            + "waypoints: [[150, 0, 30], [150, 150, 30], [0, 150, 30], [0, 0, 30]] }, { land: home }] }");
+
+        flown.Result.Simulation.Briefing!().Any(row => row.Contains("will turn back")).ShouldBe(tooSmall);
+        flown.HasFailed.ShouldBe(tooSmall);
+    }
+
+    [Fact]
+    public void A_line_that_flies_sideways_is_said_to_see_one_swath() => FlownMission.Of(
+            Far, "drones={ count: 3 }", "formations={ f: { shape: line, spacing: 20m } }",
+            "mission={ at: [0, 0, 30], legs: [{ formation: f, swath: 20m, heading: [1, 0], "
+            + "waypoints: [[100, 0, 30], [100, 50, 30]] }] }")
+        .Result.Simulation.Briefing!().ShouldContain(row =>
+            row.EndsWith("30 m to the left and 30 m to the right, and 20 m in all where it flies sideways"));
+
     [Fact]
     public void A_side_of_a_formation_that_passes_beyond_the_fence_is_a_warning()
     {
