@@ -19,6 +19,10 @@ spec:
   serviceName: taskswarm
   replicas: 3
   podManagementPolicy: Parallel
+  # Nodes of different builds refuse each other, so a rolling update would never get past its first pod. To update:
+  #   kubectl scale statefulset taskswarm --replicas 0 && kubectl wait --for=delete pod -l app=taskswarm --timeout 2m
+  #   kubectl apply -f kubernetes.yaml     # with the new image; this starts three nodes again
+  updateStrategy: { type: OnDelete }
   selector: { matchLabels: { app: taskswarm } }
   template:
     metadata:
@@ -53,6 +57,8 @@ spec:
           livenessProbe: { httpGet: { path: /live, port: health }, periodSeconds: 20 }
           resources:
             requests: { cpu: "2", memory: 2Gi }
+            # A node takes the number of its trials and the size of its heap from these, or else from the whole machine.
+            limits: { cpu: "2", memory: 2Gi }
 ---
 # Only nodes, and pods with the label app=taskswarm-client that ask for runs, reach the nodes; Prometheus, here in the
 # namespace monitoring, reaches the metrics. Probes come from the machine itself, which is always let in.

@@ -1,6 +1,8 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.Net;
+using System.Net.Sockets;
+using System.Text.Json;
 using Shouldly;
 using Xunit;
 using YamlDotNet.RepresentationModel;
@@ -142,6 +144,67 @@ public sealed class DeploymentTests : IDisposable
         string[] args = [.. ((YamlSequenceNode)pod["args"]).Select(static a => ((YamlScalarNode)a).Value!)];
         args[0].ShouldBe("node");
         args.Where(static a => a.StartsWith("--", StringComparison.Ordinal)).ShouldAllBe(a => help.Contains(a));
+    }
+
+        [Fact]
+    public void The_nodes_of_the_compose_file_know_each_other_and_share_a_store()
+    {
+        var stream = new YamlStream();
+        stream.Load(new StringReader(File.ReadAllText(Path.Combine(Repository.Root, "deploy/compose.yaml"))));
+        string help = InProcess.Run("node", "--help").Output;
+        foreach (string node in (string[])["node-1", "node-2", "node-3"])
+        {
+            string command = ((YamlScalarNode)stream.Documents[0].RootNode["services"][node]["command"]).Value!;
+
+            command.ShouldContain($"--host {node} --port 4053 --seed-nodes node-1:4053,node-2:4053,node-3:4053");
+            command.ShouldContain("--store postgresql://taskswarm@db/runs");
+            command.Split(' ').Where(word => word.StartsWith('-')).ShouldAllBe(option => help.Contains(option));
+        }
+    }
+
+    /// <summary>A node that listens on 127.0.0.1 alone, as it does by default, does not answer on 127.0.0.2.</summary>
+    [SkippableFact]
+    [Trait("Category", "Long")]
+    public async Task The_command_of_the_container_listens_on_the_ports_that_it_exposes()
+    {
+        Skip.IfNot(OperatingSystem.IsLinux(), "only Linux has a second loopback address");
+        string[] lines = File.ReadAllLines(Path.Combine(Repository.Root, "deploy/Containerfile"));
+        string settings = Path.Combine(_folder, "cluster.conf");
+        File.Copy(Path.Combine(Repository.Root, "config/cluster.conf"), settings);
+        string After(string start) => lines.Single(line => line.StartsWith(start, StringComparison.Ordinal))
+            [start.Length..].Replace("/app/config/cluster.conf", settings, StringComparison.Ordinal);
+        Run("sh", "-c", "sed " + After("RUN sed ")).ShouldBe(0);
+        var ports = After("EXPOSE ").Split(' ').ToDictionary(port => port, _ => Ports.Free());
+        string[] command = JsonSerializer.Deserialize<string[]>(After("CMD "))!;
+
+        using var node = TaskSwarmProcess.Start(
+            [.. command.Select(word => ports.TryGetValue(word, out int free) ? $"{free}" : word)]);
+
+        foreach (int port in ports.Values)
+        {
+            (await Listens("127.0.0.2", port)).ShouldBeTrue();
+        }
+
+        node.KillAfter(TimeSpan.Zero);
+    }
+
+    private static async Task<bool> Listens(string host, int port)
+    {
+        using var pause = new PeriodicTimer(TimeSpan.FromMilliseconds(200));
+        for (var clock = Stopwatch.StartNew(); clock.Elapsed < TimeSpan.FromMinutes(1);)
+        {
+            try
+            {
+                using var client = new TcpClient(host, port);
+                return true;
+            }
+            catch (SocketException)
+            {
+                await pause.WaitForNextTickAsync();
+            }
+        }
+
+        return false;
     }
 
     private static int? Run(string program, params string[] args)
