@@ -71,7 +71,7 @@ public sealed class PackageTests : IDisposable
         (await _stranger.TypeAsync(Stranger.CommandsUnder(Step, Tutorial))).ShouldContain("cheapest-first");
 
         string program = await File.ReadAllTextAsync(WorkingCopy.PathOf("samples", "Warehouse", "Program.cs"));
-        await File.WriteAllTextAsync(_stranger.PathOf("warehouse.cs"), "#:package TaskSwarm.App@0.2.0\n" + program);
+        await File.WriteAllTextAsync(_stranger.PathOf("warehouse.cs"), "#:package TaskSwarm.App@0.3.0\n" + program);
         File.Copy(WorkingCopy.PathOf("samples", "Warehouse", "depot.yaml"), _stranger.PathOf("depot.yaml"));
 
         (await WarehouseAsync("validate depot.yaml")).ShouldContain("valid (warehouse, 9 agents");

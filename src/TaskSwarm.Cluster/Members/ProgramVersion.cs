@@ -7,7 +7,7 @@ namespace TaskSwarm.Cluster.Members;
 
 /// <summary>The version of TaskSwarm that a member runs, announced as Akka's <c>app-version</c>. Nodes of different
 /// versions would compute a run that neither version gives.</summary>
-/// <param name="Name">The version with its commit, if the build knew one: <c>0.2.0+COMMIT</c>.</param>
+/// <param name="Name">The version with its commit, if the build knew one: <c>0.3.0+COMMIT</c>.</param>
 /// <param name="Source">A hash of the source code; null for versions that announce nothing.</param>
 internal sealed record ProgramVersion(string Name, string? Source)
 {
