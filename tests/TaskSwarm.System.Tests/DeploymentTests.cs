@@ -146,7 +146,7 @@ public sealed class DeploymentTests : IDisposable
         args.Where(static a => a.StartsWith("--", StringComparison.Ordinal)).ShouldAllBe(a => help.Contains(a));
     }
 
-        [Fact]
+    [Fact]
     public void The_nodes_of_the_compose_file_know_each_other_and_share_a_store()
     {
         var stream = new YamlStream();
@@ -174,7 +174,7 @@ public sealed class DeploymentTests : IDisposable
         string After(string start) => lines.Single(line => line.StartsWith(start, StringComparison.Ordinal))
             [start.Length..].Replace("/app/config/cluster.conf", settings, StringComparison.Ordinal);
         Run("sh", "-c", "sed " + After("RUN sed ")).ShouldBe(0);
-        var ports = After("EXPOSE ").Split(' ').ToDictionary(port => port, _ => Ports.Free());
+        Dictionary<string, int> ports = After("EXPOSE ").Split(' ').ToDictionary(port => port, _ => Ports.Free());
         string[] command = JsonSerializer.Deserialize<string[]>(After("CMD "))!;
 
         using var node = TaskSwarmProcess.Start(

@@ -56,7 +56,7 @@ internal sealed class LimitReport(Safeguard safeguard, StressResult result, Func
     };
 
     /// <summary>A distance that is kept because nobody does the work is no success, so that is said too.</summary>
-    private string Describe(StrainLimit limit)
+    private static string Describe(StrainLimit limit)
     {
         List<string> clauses = [];
         if (limit.Fails is { } failed)

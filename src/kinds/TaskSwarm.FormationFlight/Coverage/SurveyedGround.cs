@@ -23,7 +23,7 @@ internal sealed class SurveyedGround(FlightPlan plan) : GroundSeen(plan)
     private IEnumerable<FormationLeg> Legs =>
         Plan.Legs.OfType<FormationLeg>().Where(leg => leg.Route.Swath is not null);
 
-        /// <summary>How far a formation sees to the sides of each of its lines, m; the longest first.</summary>
+    /// <summary>How far a formation sees to the sides of each of its lines, m; the longest first.</summary>
     public static IEnumerable<(double Left, double Right)> SidesOf(FormationLeg leg) =>
         LinesOf(leg).OrderByDescending(line => Math.Round(WayOf(line).Length)).Select(line => SidesOf(leg, line));
 

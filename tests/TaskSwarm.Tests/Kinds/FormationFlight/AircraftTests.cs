@@ -1,9 +1,4 @@
 using Shouldly;
-using TaskSwarm.FormationFlight.Agents;
-using TaskSwarm.Kernel.Faults;
-using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Kernel.World;
 using Xunit;
 using static System.FormattableString;
 
@@ -63,8 +58,8 @@ public sealed class AircraftTests
     [Fact]
     public void A_drone_that_cannot_lift_its_payload_in_thin_air_is_told_so_and_stays_on_the_ground()
     {
-        string mission = Flight(Mavic3 + ", payload: 400g", 0).Replace("at: [0, 0, 5] }", "at: [0, 0, 0] }")
-            + "\nair: { elevation: 4000m }";
+        string mission = Flight(Mavic3 + ", payload: 400g", 0)
+            .Replace("at: [0, 0, 5] }", "at: [0, 0, 0] }", StringComparison.Ordinal) + "\nair: { elevation: 4000m }";
 
         var flown = FlownMission.Of(mission);
 

@@ -2,10 +2,7 @@ using Shouldly;
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Kernel.World;
 using Xunit;
-using static System.FormattableString;
 
 namespace TaskSwarm.Tests.Kinds.FormationFlight;
 

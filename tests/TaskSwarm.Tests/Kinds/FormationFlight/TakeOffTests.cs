@@ -1,11 +1,6 @@
 using Shouldly;
-using TaskSwarm.FormationFlight.Agents;
-using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Kernel.World;
 using Xunit;
-using static System.FormattableString;
 
 namespace TaskSwarm.Tests.Kinds.FormationFlight;
 
@@ -78,7 +73,7 @@ public sealed class TakeOffTests
         flown.Metric("drones.retired").ShouldBe(1);
     }
 
-        [Theory]
+    [Theory]
     [InlineData("9Wh", true)]
     [InlineData("9.5Wh", false)]
     public void The_report_warns_if_the_battery_is_too_small_for_the_outermost_slot(string battery, bool tooSmall)
@@ -88,7 +83,8 @@ public sealed class TakeOffTests
             "mission={ at: [0, 0, 30], legs: [{ formation: f, speed: 10m/s, "
             + "waypoints: [[150, 0, 30], [150, 150, 30], [0, 150, 30], [0, 0, 30]] }, { land: home }] }");
 
-        flown.Result.Simulation.Briefing!().Any(row => row.Contains("will turn back")).ShouldBe(tooSmall);
+        flown.Result.Simulation.Briefing!().Any(row => row.Contains("will turn back", StringComparison.Ordinal))
+            .ShouldBe(tooSmall);
         flown.HasFailed.ShouldBe(tooSmall);
     }
 
@@ -97,8 +93,8 @@ public sealed class TakeOffTests
             Far, "drones={ count: 3 }", "formations={ f: { shape: line, spacing: 20m } }",
             "mission={ at: [0, 0, 30], legs: [{ formation: f, swath: 20m, heading: [1, 0], "
             + "waypoints: [[100, 0, 30], [100, 50, 30]] }] }")
-        .Result.Simulation.Briefing!().ShouldContain(row =>
-            row.EndsWith("30 m to the left and 30 m to the right, and 20 m in all where it flies sideways"));
+        .Result.Simulation.Briefing!().Single(row => row.StartsWith("  swath", StringComparison.Ordinal))
+        .ShouldEndWith("30 m to the left and 30 m to the right, and 20 m in all where it flies sideways");
 
     [Fact]
     public void A_side_of_a_formation_that_passes_beyond_the_fence_is_a_warning()
@@ -116,7 +112,7 @@ public sealed class TakeOffTests
         var flown = FlownMission.Of(Far, "control.law=consensus");
 
         flown.Troubles.ShouldHaveSingleItem().ShouldMatch("without control.pin, the formation ended 30. m from");
-        SomeFlight.RemarksOn(FlownMission.Text(Far).Replace("tick: 100ms", "law: consensus"))
+        SomeFlight.RemarksOn(FlownMission.Text(Far).Replace("tick: 100ms", "law: consensus", StringComparison.Ordinal))
             .ShouldHaveSingleItem().ShouldContain("set control.pin");
     }
 

@@ -1,8 +1,5 @@
 using Shouldly;
 using TaskSwarm.FormationFlight.Agents;
-using TaskSwarm.Kernel.Faults;
-using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.World;
 using Xunit;
 using static System.FormattableString;
