@@ -84,7 +84,7 @@ public sealed class CoordinatorTests : TestKit
 
         RunFailed refusal = Ask<RunFailed>(coordinator, Order("first"));
 
-        refusal.Reason.ShouldStartWith("The cluster runs version 9.9.9 (source cafe), and this is version 0.3.0");
+        refusal.Reason.ShouldStartWith("The cluster runs version 9.9.9 (source cafe), and this is version 0.2.0");
         _drivers.ShouldBe(0);
     }
 
