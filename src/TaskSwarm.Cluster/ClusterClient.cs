@@ -1,45 +1,62 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
 using Akka.Actor;
-using Akka.Cluster;
+using TaskSwarm.Cluster.Commands;
 using TaskSwarm.Cluster.Jobs;
 using TaskSwarm.Cluster.Members;
 using TaskSwarm.Cluster.Messages;
 
 namespace TaskSwarm.Cluster;
 
-/// <summary>A cluster member that carries no regions and submits runs.</summary>
+/// <summary>Submits runs to a cluster, and asks for its status. With seed nodes it stays outside the membership, so
+/// neither its settings nor its connections can have a node removed.</summary>
 public sealed class ClusterClient : IAsyncDisposable
 {
     private static readonly TimeSpan AnswerTimeout = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan AskTime = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan PollTime = TimeSpan.FromMilliseconds(20);
 
     private readonly ClusterSettings _settings;
-    private ActorSystem _system;
-    private IActorRef _coordinator;
-    private IActorRef _queue;
-    private string[] _nodes = [];
-    private bool _isDisposed;
+    private readonly ActorSystem _system;
+    private readonly Contact _contact;
+    private bool _hasQueueAnswered;
 
-    private ClusterClient(ClusterSettings settings)
+    private ClusterClient(ClusterSettings settings, ActorSystem system)
     {
         _settings = settings;
-        (_system, _coordinator, _queue) = Join(settings, isAgain: false);
+        _system = system;
+        _contact = new Contact(system);
+        Func<IEnumerable<string>> seeds;
+        if (HasSeeds)
+        {
+            string[] given = [.. ClusterSystem.SeedsOfCommand(system, settings)];
+            seeds = () => given;
+        }
+        else
+        {
+            ClusterSystem.Join(system, settings);
+            seeds = OwnNodes;
+        }
+
+        system.ActorOf(Props.Create(() => new ContactActor(_contact, seeds)));
     }
 
-    private bool Joined => _settings.SeedNodes.Count > 0;
+    private bool HasSeeds => _settings.SeedNodes.Count > 0;
 
     private Akka.Cluster.Cluster Cluster => Akka.Cluster.Cluster.Get(_system);
 
-    private IEnumerable<Member> AllNodes => Cluster.State.Members.Where(static m => m.HasRole(ClusterNode.Role));
-
-    /// <summary>The address at which other members reach this one: <c>HOST:PORT</c>.</summary>
+    /// <summary>The address of this process: <c>HOST:PORT</c>. Nodes join there if it has started the cluster.
+    /// </summary>
     public string Seed => ClusterMember.At(Cluster.SelfAddress);
 
-    /// <summary>Starts a member.</summary>
+    /// <inheritdoc cref="MemberList.LostStore"/>
+    internal string? LostStore => _contact.Last?.LostStore;
+
+    /// <summary>Starts a client.</summary>
     /// <param name="settings">Cluster settings; without seed nodes the process starts a new cluster.</param>
     /// <exception cref="ClusterSetupException">The process cannot join or start a cluster with them.</exception>
-    public static ClusterClient Start(ClusterSettings settings) => new ClusterClient(settings);
+    public static ClusterClient Start(ClusterSettings settings) =>
+        ClusterSystem.Start(settings, isNode: false, static _ => { }, system => new ClusterClient(settings, system));
 
     /// <summary>Submits a run and waits for its end. Gives up after <see cref="RunOrder.JoinTimeout"/> without an
     /// answer.</summary>
@@ -51,109 +68,80 @@ public sealed class ClusterClient : IAsyncDisposable
     public async Task<ClusterRunOutcome> RunAsync(
         RunOrder order, Action<ClusterProgress> progress, Action<TimeSpan> silence, CancellationToken stop)
     {
-        order = order with { Trace = order.Trace ?? Activity.Current?.Id };
-        string asked = Joined
+        order = order with { Trace = order.Trace ?? Activity.Current?.Id, Submission = Submission.Now() };
+        string asked = HasSeeds
             ? $"no node is up at {string.Join(" or ", _settings.SeedNodes)}, or its TLS settings differ"
             : "no node has joined";
         var changes = new CoordinatorChanges();
-        while (true)
+        var ended = new TaskCompletionSource<ClusterMessage>(TaskCreationOptions.RunContinuationsAsynchronously);
+        Action<RunStatus> tell = status =>
         {
-            var ended = new TaskCompletionSource<ClusterMessage>(TaskCreationOptions.RunContinuationsAsynchronously);
-            Action<ClusterProgress, ActorPath> tell = (status, from) =>
-            {
-                order = order with { HasBegun = order.HasBegun || status.Divisions > 0 };
-                if (NodesNow() is { Length: > 0 } nodes)
-                {
-                    _nodes = nodes;
-                }
-
-                progress(changes.Add(status, ClusterMember.At(from.Address), from.Uid));
-            };
-
-            Func<string?> objection = () => VersionObjection() ?? StoreReach.Objection(order, _settings, NodesNow());
-            IActorRef client = _system.ActorOf(Props.Create(
-                () => new ClientActor(_coordinator, asked, order, objection, tell, ended, silence, stop)));
-            await WaitAsMemberAsync(ended.Task);
-            if (ended.Task.IsCompleted)
-            {
-                _system.Stop(client);
-                return OutcomeOf(await ended.Task, changes.DivisionsBefore);
-            }
-
-            if (_isDisposed || !Joined)
-            {
-                return new ClusterRunOutcome(
-                    default, "Lost the connection to the nodes.", order.FailureOnceLost);
-            }
-
-            // The run continues on the other side of a partition, or on nodes that are restarted. Ask for it there.
-            Rejoin();
+            order = order with { HasBegun = order.HasBegun || status.Progress.Divisions > 0 };
+            progress(changes.Add(status.Progress, status.Node, status.Incarnation));
+        };
+        Func<string?> objection = () => VersionObjection() ?? StoreReach.Objection(
+            order, _settings, _contact.Last?.Nodes().Select(static node => node.Shown.Address) ?? []);
+        IActorRef client = _system.ActorOf(Props.Create(
+            () => new ClientActor(_contact, asked, order, objection, tell, ended, silence, stop)));
+        if (await Task.WhenAny(ended.Task, _system.WhenTerminated) != ended.Task)
+        {
+            return new ClusterRunOutcome(default, "Lost the connection to the nodes.", order.FailureOnceLost);
         }
+
+        _system.Stop(client);
+        return OutcomeOf(await ended.Task, changes.DivisionsBefore);
     }
 
-    private void Rejoin() => (_system, _coordinator, _queue) = Join(
-        _settings with { SeedNodes = [.. _settings.SeedNodes.Union(_nodes)] }, isAgain: true);
-
     /// <summary>Repeats a request to the queue of jobs, also while nodes are restarted.</summary>
-    /// <returns>Null if stopped, or after the timeout, which is longer once the queue has answered.</returns>
+    /// <returns>Null if stopped, or after a silence of the timeout, which is longer once the queue has answered.
+    /// </returns>
     /// <exception cref="ClusterSetupException">The cluster runs another version.</exception>
     internal async Task<JobNews?> AskQueueAsync(ClusterMessage request, TimeSpan timeout, CancellationToken stop)
     {
-        if (_nodes.Length > 0 && timeout < RunOrder.RecoveryTime)
+        if (_hasQueueAnswered && timeout < RunOrder.RecoveryTime)
         {
             timeout = RunOrder.RecoveryTime;
         }
 
         var clock = Stopwatch.StartNew();
+        await UntilContactAsync(() => stop.IsCancellationRequested || clock.Elapsed > timeout);
         JobNews? news = null;
-        bool IsOver() => stop.IsCancellationRequested || clock.Elapsed > timeout || VersionObjection() is not null;
-        while (true)
+        TimeSpan left = timeout - clock.Elapsed;
+        if (_contact.Last is not null && VersionObjection() is null)
         {
-            await WaitAsMemberAsync(AskAsync(
-                self => MessageFragment.Send(_queue, request, self),
-                answer => (news ??= answer as JobNews) is not null, IsOver, AnswerTimeout));
-            if (news is not null || IsOver() || !Joined)
-            {
-                if (NodesNow() is { Length: > 0 } nodes)
-                {
-                    _nodes = nodes;
-                }
-
-                return VersionObjection() is string objection ? throw new ClusterSetupException(objection) : news;
-            }
-
-            Rejoin();
+            await AskAsync(
+                self => _contact.Send(JobQueue.Name, request, self),
+                answer => (news ??= answer as JobNews) is not null,
+                silence => stop.IsCancellationRequested || silence > left || VersionObjection() is not null);
         }
-    }
 
-    /// <summary>Waits until a task has ended or this process is out of the cluster. It leaves a cluster that all nodes
-    /// have left: when they are back, they form another.</summary>
-    private async Task WaitAsMemberAsync(Task task)
-    {
-        Task over = Task.WhenAny(task, _system.WhenTerminated);
-        while (await Task.WhenAny(over, Task.Delay(AskTime)) != over)
-        {
-            if (Joined && Cluster.IsUp && NodesNow().Length == 0 && _nodes.Length > 0)
-            {
-                await _system.Terminate();
-            }
-        }
+        _hasQueueAnswered |= news is not null;
+        return VersionObjection() is string objection ? throw new ClusterSetupException(objection) : news;
     }
 
     /// <summary>The nodes of this version that are up and reachable: <c>HOST:PORT</c>, by their addresses.</summary>
-    public IReadOnlyDictionary<string, string> Nodes() => AllNodes
-        .Where(m => m.Status == MemberStatus.Up && !Cluster.State.Unreachable.Contains(m))
-        .Where(m => _settings.Version.Suits(ProgramVersion.Of(m)))
-        .ToDictionary(m => m.Address.ToString(), m => ClusterMember.At(m.Address));
+    public IReadOnlyDictionary<string, string> Nodes() => (_contact.Current?.Nodes() ?? [])
+        .Where(node => node.Shown.State == "up" && _settings.Version.Suits(ProgramVersion.Read(node.Version)))
+        .ToDictionary(static node => node.Address, static node => node.Shown.Address);
 
     /// <summary>Why the cluster makes no run for this program, naming both versions; null if it does, or if no node is
     /// up yet.</summary>
-    internal string? VersionObjection() =>
-        ProgramVersion.OldestNode(Cluster.State) is Member node && _settings.Version.ObjectionTo(node) is string why
-            ? $"Node {why}. {ProgramVersion.Remedy}"
-            : null;
+    internal string? VersionObjection()
+    {
+        string? why = null;
+        if (_contact.Last?.Oldest() is KnownMember node)
+        {
+            why = _settings.Version.ObjectionTo(node.Shown.Address, ProgramVersion.Read(node.Version));
+        }
+        else if (_contact.OlderNode is string older)
+        {
+            why = $"{older} runs an older version, and this is version {_settings.Version}";
+        }
 
-    /// <summary>Whether this process has left the cluster or was cut off from it.</summary>
+        return why is null ? null : $"Node {why}. {ProgramVersion.Remedy}";
+    }
+
+    /// <summary>Whether this client is disposed, or the cluster that it has started has ended.</summary>
     public bool HasEnded => _system.WhenTerminated.IsCompleted;
 
     /// <summary>Has one node make a run alone, and waits for its answer.</summary>
@@ -167,39 +155,42 @@ public sealed class ClusterClient : IAsyncDisposable
         RunMade? made = null;
         await AskAsync(
             self => NodeActor.Send(_system, node, order, self), answer => (made ??= answer as RunMade) is not null,
-            () => stop.IsCancellationRequested || !Nodes().ContainsKey(node), AskTime);
+            _ => stop.IsCancellationRequested || !Nodes().ContainsKey(node));
         return made?.Answer;
     }
 
     /// <summary>The cluster's status. Waits until a coordinator answers.</summary>
+    /// <exception cref="ClusterSetupException">The cluster runs another version.</exception>
     public async Task<ClusterStatus> StatusAsync()
     {
         RunStatus? status = null;
-        await AskAsync(
-            self => MessageFragment.Send(_coordinator, new AskStatus(), self),
-            answer => (status ??= answer as RunStatus) is not null, static () => false, AskTime);
-        _ = status ?? throw new TimeoutException("This process is no longer a member of the cluster.");
-        ClusterEvent.CurrentClusterState state = Cluster.State;
-        ClusterMember Describe(Member m) => new(
-            ClusterMember.At(m.Address), string.Join(",", m.Roles.Order(StringComparer.Ordinal)),
-            state.Unreachable.Contains(m) ? "unreachable" : m.Status.ToString().ToLowerInvariant());
+        await UntilContactAsync(static () => false);
+        if (VersionObjection() is string objection)
+        {
+            throw new ClusterSetupException(objection);
+        }
 
-        Member[] nodes = [.. state.Members.Where(m => m.HasRole(ClusterNode.Role))];
-        IReadOnlyDictionary<string, NodeReport> reports = await HearAsync(
-            [.. nodes.Where(n => !state.Unreachable.Contains(n)).Select(n => n.Address.ToString())]);
+        await AskAsync(
+            self => _contact.Send(ClusterNode.CoordinatorName, new AskStatus(), self),
+            answer => (status ??= answer as RunStatus) is not null, static _ => false);
+        _ = status ?? throw new TimeoutException("This client has ended.");
+        MemberList list = _contact.Last!;
+        IEnumerable<KnownMember> reachable = list.Nodes().Where(static n => n.Shown.State != KnownMember.Unreachable);
+        IReadOnlyDictionary<string, NodeReport> reports = await HearAsync([.. reachable.Select(static n => n.Address)]);
         NodeReport? first = reports.Values.FirstOrDefault(r => r.Status.Coordinates);
-        NodeStatus StatusOf(Member node) => reports.TryGetValue(node.Address.ToString(), out NodeReport? report)
+        NodeStatus StatusOf(KnownMember node) => reports.TryGetValue(node.Address, out NodeReport? report)
             ? report.Status with
             {
-                Member = Describe(node),
+                Member = node.Shown,
                 HoldsUpShare = first is not null && first.Status.RunId == report.Status.RunId
                     ? first.WaitedFor.ElementAtOrDefault(report.Place)
                     : 0,
             }
-            : new NodeStatus(Describe(node), null);
+            : new NodeStatus(node.Shown, null);
 
         return new ClusterStatus(
-            [.. state.Members.Select(Describe)], status.RunId, status.Progress, [.. nodes.Select(StatusOf)]);
+            [.. list.Members.Select(static member => member.Shown)], status.RunId, status.Progress,
+            [.. list.Nodes().Select(StatusOf)]);
     }
 
     /// <summary>The status reports of the nodes that answer before the timeout.</summary>
@@ -218,53 +209,59 @@ public sealed class ClusterClient : IAsyncDisposable
         await AskAsync(
             AskSilentNodes,
             answer => answer is NodeReport own && reports.TryAdd(own.Node, own) && reports.Count == nodes.Count,
-            () => nodes.Count == 0 || clock.Elapsed > AnswerTimeout, AskTime);
+            _ => nodes.Count == 0 || clock.Elapsed > AnswerTimeout);
         return reports;
     }
 
-    /// <summary>Repeats a query until the answers are complete, it is given up, or this member has ended.</summary>
-    private async Task AskAsync(
-        Action<IActorRef> ask, Func<ClusterMessage, bool> completes, Func<bool> givesUp, TimeSpan interval)
+    private async Task UntilContactAsync(Func<bool> givesUp)
     {
-        var complete = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        Action<ClusterMessage> take = answer => _ = completes(answer) && complete.TrySetResult();
-        Task over = Task.WhenAny(complete.Task, _system.WhenTerminated);
-        IActorRef? asker = CoordinatedShutdown.Get(_system).ShutdownReason is null && !HasEnded
-            ? _system.ActorOf(Props.Create(() => new QueryActor(interval, ask, take)))
-            : null;
-        while (!over.IsCompleted && !givesUp())
+        while (_contact is { Last: null, OlderNode: null } && !HasEnded && !givesUp())
         {
-            await Task.WhenAny(over, Task.Delay(AskTime));
+            await Task.Delay(PollTime);
+        }
+    }
+
+    /// <summary>Repeats a query until the answers are complete, this client has ended, or the query is given up for the
+    /// time in which nothing has come.</summary>
+    private async Task AskAsync(
+        Action<IActorRef> ask, Func<ClusterMessage, bool> completes, Func<TimeSpan, bool> givesUp)
+    {
+        if (HasEnded || CoordinatedShutdown.Get(_system).ShutdownReason is not null)
+        {
+            return;
         }
 
-        asker?.Tell(PoisonPill.Instance);
+        var over = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        Action<ClusterMessage> take = answer => _ = completes(answer) && over.TrySetResult();
+        Action<TimeSpan> wait = silence => _ = givesUp(silence) && over.TrySetResult();
+        IActorRef asker = _system.ActorOf(Props.Create(() => new QueryActor(AskTime, ask, take, wait)));
+        await Task.WhenAny(over.Task, _system.WhenTerminated);
+        asker.Tell(PoisonPill.Instance);
     }
 
     /// <summary>Asks all nodes to leave.</summary>
     public void DismissAll()
     {
-        foreach (Member node in AllNodes)
+        foreach (string node in OwnNodes().Union(_contact.Last?.Nodes().Select(static node => node.Address) ?? []))
         {
-            NodeActor.Send(_system, node.Address.ToString(), new LeaveCluster(), null);
+            NodeActor.Send(_system, node, new LeaveCluster(), null);
         }
     }
 
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
-        _isDisposed = true;
-        await (Joined
-            ? CoordinatedShutdown.Get(_system).Run(CoordinatedShutdown.ClusterLeavingReason.Instance)
-            : _system.Terminate());
+        if (HasSeeds && !HasEnded && _contact.Current is MemberList list)
+        {
+            MessageFragment.Send(_system.ActorSelection(Reception.PathOf(list.Node)), new CommandLeaves(), null);
+        }
+
+        await _system.Terminate();
     }
 
-    private static (ActorSystem, IActorRef, IActorRef) Join(ClusterSettings settings, bool isAgain) =>
-        ClusterSystem.Start(settings, isNode: false, static _ => { }, system =>
-        {
-            ClusterSystem.Join(system, settings);
-            IActorRef coordinator = ClusterNode.ProxyOf(system, ClusterNode.CoordinatorName);
-            return (system, coordinator, ClusterNode.ProxyOf(system, JobQueue.Name));
-        }, checksSeeds: !isAgain);
+    /// <summary>The addresses of the nodes that have joined the cluster of this process.</summary>
+    private IEnumerable<string> OwnNodes() => Cluster.State.Members
+        .Where(static member => member.HasRole(ClusterNode.Role)).Select(static member => member.Address.ToString());
 
     private static ClusterRunOutcome OutcomeOf(ClusterMessage message, int divisionsBefore) => message is RunEnded how
         ? new ClusterRunOutcome(how.Ending, null, null)
@@ -272,6 +269,4 @@ public sealed class ClusterClient : IAsyncDisposable
             Cost = how.Cost with { Divisions = divisionsBefore + how.Cost.Divisions },
         }
         : new ClusterRunOutcome(default, ((RunFailed)message).Reason, ((RunFailed)message).Kind);
-
-    private string[] NodesNow() => [.. AllNodes.Select(static m => ClusterMember.At(m.Address))];
 }

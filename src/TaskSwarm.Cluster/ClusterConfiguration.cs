@@ -2,6 +2,7 @@ using Akka.Cluster.Sharding;
 using Akka.Cluster.Tools.Singleton;
 using Akka.Configuration;
 using Akka.DistributedData;
+using TaskSwarm.Cluster.Members;
 using TaskSwarm.Cluster.Messages;
 using TaskSwarm.Cluster.Tls;
 using Values = System.Collections.Generic.Dictionary<string, object>;
@@ -23,6 +24,11 @@ internal static class ClusterConfiguration
     /// the new node has stopped reading (https://github.com/akka/akka-core/issues/24393). Each then finds the other
     /// unreachable, and both are downed.</remarks>
     public static readonly TimeSpan RestartPause = TimeSpan.FromSeconds(2.5);
+
+    private const string SeedNodes = "akka.cluster.seed-nodes";
+
+    private const string OfClients =
+        "akka.coordinated-shutdown { run-by-actor-system-terminate = off, terminate-actor-system = off }";
 
     private static readonly string Defaults = $$"""
         taskswarm.nodes-share-files = off
@@ -75,6 +81,8 @@ internal static class ClusterConfiguration
             }
             singleton.hand-over-retry-interval = 300ms
             singleton-proxy.singleton-identification-interval = 300ms
+            # All requests are repeated, and one that was kept could start a run whose command has long given up.
+            singleton-proxy.buffer-size = 0
           }
         }
         akka.cluster.sharding {
@@ -106,11 +114,22 @@ internal static class ClusterConfiguration
         Config own = Read(settings);
         if (isForOneRun)
         {
-            own = OfOneRun(host, settings.Port, isNode).WithFallback(own);
+            own = OfOneRun(host, settings.Port).WithFallback(own);
         }
         else if (MemberAddress.IsAny(own.GetString(Transport + ".hostname", "")))
         {
             own = own.WithFallback(Under(Transport, new() { ["public-hostname"] = host }));
+        }
+
+        if (!isNode)
+        {
+            // A client's end need not wait until it has left: it is no member, or its cluster ends with it.
+            own = ConfigurationFactory.ParseString(OfClients).WithFallback(own);
+        }
+
+        if (!isNode && !isForOneRun)
+        {
+            own = ConfigurationFactory.ParseString($"{SeedNodes} = []").WithFallback(own);
         }
 
         bool isEncrypted = own.GetBoolean(Transport + ".enable-ssl", false);
@@ -124,7 +143,7 @@ internal static class ClusterConfiguration
                     ? NameOf(typeof(TlsTransport))
                     : "Akka.Remote.Transport.DotNetty.TcpTransport, Akka.Remote",
             }))
-            .WithFallback(Under("akka.cluster", new() { ["roles"] = Roles(settings.Roles, isNode) }))
+            .WithFallback(Under("akka.cluster", new() { ["roles"] = Roles(settings, isNode) }))
             .WithFallback(ConfigurationFactory.ParseString(Defaults))
             .WithFallback(ClusterSharding.DefaultConfig())
             .WithFallback(DistributedData.DefaultConfig())
@@ -136,6 +155,9 @@ internal static class ClusterConfiguration
     public static bool NodesShareFiles(ClusterSettings settings) =>
         Read(settings).GetString("taskswarm.nodes-share-files", "") is "on" or "true" or "yes";
 
+    /// <summary>The Akka addresses of the seed nodes in the user's settings.</summary>
+    public static IEnumerable<string> OwnSeeds(ClusterSettings settings) => Read(settings).GetStringList(SeedNodes, []);
+
     /// <summary>Every setting as it is without the user's.</summary>
     public static Config Usual() => Of(new ClusterSettings(), isNode: true)
         .WithFallback(ConfigurationFactory.FromResource<Akka.Cluster.Cluster>(
@@ -146,7 +168,7 @@ internal static class ClusterConfiguration
 
     /// <summary>The settings of a cluster that a client starts for itself. All its processes share this machine, so
     /// only one of them could use a port from the user's file.</summary>
-    private static Config OfOneRun(string host, int port, bool isNode) => Under(Transport, new()
+    private static Config OfOneRun(string host, int port) => Under(Transport, new()
     {
         ["hostname"] = host,
         ["port"] = port,
@@ -158,12 +180,6 @@ internal static class ClusterConfiguration
         {
             ["active-strategy"] = "keep-oldest",
             ["keep-oldest"] = new Values { ["down-if-alone"] = false },
-        }))
-        // Its end is that of the cluster: it need not wait until it has left.
-        .WithFallback(Under("akka.coordinated-shutdown", new()
-        {
-            ["run-by-actor-system-terminate"] = isNode,
-            ["terminate-actor-system"] = isNode,
         }));
 
     private static Config Read(ClusterSettings settings)
@@ -179,9 +195,9 @@ internal static class ClusterConfiguration
         }
     }
 
-    private static string[] Roles(IReadOnlyList<string> roles, bool isNode)
+    private static string[] Roles(ClusterSettings settings, bool isNode)
     {
-        foreach (string role in roles)
+        foreach (string role in settings.Roles)
         {
             if (role.Length == 0 || role.Any(static c => char.IsWhiteSpace(c) || char.IsControl(c) || c == ','))
             {
@@ -195,7 +211,9 @@ internal static class ClusterConfiguration
             }
         }
 
-        return [isNode ? ClusterNode.Role : ClusterNode.ClientRole, .. roles.Distinct()];
+        string[] fixedRoles =
+            isNode ? [ClusterNode.Role, .. MemberRoles.Of(settings.StoreName)] : [ClusterNode.ClientRole];
+        return [.. fixedRoles, .. settings.Roles.Distinct()];
     }
 
     /// <summary>Configuration built from values instead of text, so that no value needs HOCON escaping.</summary>

@@ -1,8 +1,8 @@
 using Akka.Actor;
 using Akka.Cluster.Sharding;
 using Akka.Cluster.Tools.Singleton;
-using Akka.Pattern;
 using Serilog;
+using TaskSwarm.Cluster.Commands;
 using TaskSwarm.Cluster.Jobs;
 using TaskSwarm.Cluster.Members;
 using TaskSwarm.Cluster.Messages;
@@ -19,7 +19,7 @@ public sealed class ClusterNode : IAsyncDisposable
     /// <summary>The role of members that carry regions.</summary>
     public const string Role = "node";
 
-    /// <summary>The role of members that only submit runs.</summary>
+    /// <summary>The role of a client that has started its cluster; other clients are no members.</summary>
     public const string ClientRole = "client";
 
     internal const string CoordinatorName = "coordinator";
@@ -62,7 +62,7 @@ public sealed class ClusterNode : IAsyncDisposable
     /// <summary>Why the cluster has removed the node, as a clause for users; null if it has not.</summary>
     public string? Removal => _fate.Removal;
 
-    /// <summary>Why the node has left a cluster of another version, naming both; null if it has not.</summary>
+    /// <summary>Why the node has left a cluster that it does not suit, for users; null if it has not.</summary>
     internal string? Refusal => _fate.Refusal;
 
     /// <summary>The nodes, <c>HOST:PORT</c>, of a second cluster that was found by seed nodes and takes precedence: the
@@ -106,25 +106,19 @@ public sealed class ClusterNode : IAsyncDisposable
             order, nodes, load, loader, log,
             started => new DividedRun(order, nodes, placement, current, Send, started));
         IActorRef shards = ShardsOf(system, placement);
-        ClusterSingletonManagerSettings oldest = ClusterSingletonManagerSettings.Create(system).WithRole(Role);
-        void Singleton(string name, Props props) =>
-            system.ActorOf(ClusterSingletonManager.Props(props, PoisonPill.Instance, oldest), name);
-        Singleton(
-            CoordinatorName,
+        StartSingleton(
+            system, CoordinatorName, Role,
             Props.Create(() => new CoordinatorActor(drive, nodes, placement, shards, settings.Version)));
-        IActorRef proxy = ProxyOf(system, CoordinatorName);
-        string journal = settings.Store?.AddJournalAsync(system).GetAwaiter().GetResult() ?? "";
-        long life = RunOrder.UniqueNumber();
-        Singleton(JobQueue.Name, BackoffSupervisor.Props(Backoff.OnStop(
-            Props.Create(() => new JobQueue(settings.Store, journal, nodes, proxy, loader, life, log)), "queue",
-            TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(10), randomFactor: 0.2, maxNrOfRetries: -1)));
+        IActorRef proxy = ProxyOf(system, CoordinatorName, Role);
         var fate = new NodeFate();
+        Func<IActorRef> queue = StartQueue(system, settings, nodes, proxy, fate, loader, log);
+        system.ActorOf(Props.Create(() => new Reception(proxy, queue, nodes)), Reception.Name);
         Action leave = () => LeaveNow(system, settings, fate);
-        var singles = new SingleRuns(loader, settings, log);
+        Func<Action<Action>, NodeTrials> trials = post => new NodeTrials(loader, settings, log, post);
         node = system.ActorOf(
-            Props.Create(() => new NodeActor(current, singles, nodes, proxy, leave, settings)), "node");
+            Props.Create(() => new NodeActor(current, trials, nodes, proxy, leave, settings)), "node");
         Action<string> warn = problem => log.Warning("{Problem:l}", problem);
-        system.ActorOf(Props.Create(() => new FateActor(settings.Version, fate, warn)));
+        system.ActorOf(Props.Create(() => new FateActor(settings.Version, settings.StoreName, fate, warn)));
         // Before the node counts as ended, so that the exporter still receives its last spans.
         system.RegisterOnTermination(current.Observation.Dispose);
         Join(system, settings, other =>
@@ -137,6 +131,40 @@ public sealed class ClusterNode : IAsyncDisposable
         });
         return new ClusterNode(system, node, fate, current.Observation);
     }
+
+    /// <summary>The queue is on the oldest node with a store. Nodes without one have a queue only while no node has a
+    /// store, so that such a node cannot hide the stored jobs by growing old.</summary>
+    /// <returns>The way to the queue that is in use.</returns>
+    private static Func<IActorRef> StartQueue(
+        ActorSystem system, ClusterSettings settings, AvailableNodes nodes, IActorRef coordinator, NodeFate fate,
+        ScenarioLoader loader, ILogger log)
+    {
+        var cluster = Akka.Cluster.Cluster.Get(system);
+        long life = cluster.SelfUniqueAddress.Uid;
+        string journal = settings.Store?.AddJournalAsync(system).GetAwaiter().GetResult() ?? "";
+        var queue = Props.Create(() => new JobQueue(settings.Store, journal, nodes, coordinator, loader, life, log));
+        StoreLease? lease =
+            settings.Store is null ? null : new(settings.Store, nodes, ClusterMember.At(cluster.SelfAddress), life);
+        Func<Task<LeaseState>> check =
+            () => lease?.RenewAsync() ?? Task.FromResult(new LeaseState(IsHeld: !nodes.HaveStore, null));
+        Action ended = () => lease?.Release();
+        Action<string> refuse = objection =>
+        {
+            fate.Refusal ??= objection;
+            cluster.Leave(cluster.SelfAddress);
+        };
+        StartSingleton(
+            system, JobQueue.Name, lease is null ? MemberRoles.WithoutStore : MemberRoles.WithStore,
+            Props.Create(() => new QueueKeeper(queue, check, ended, refuse, log)));
+        IActorRef stored = ProxyOf(system, JobQueue.Name, MemberRoles.WithStore);
+        IActorRef unstored = ProxyOf(system, JobQueue.Name, MemberRoles.WithoutStore);
+        return () => nodes.HaveStore ? stored : unstored;
+    }
+
+    private static void StartSingleton(ActorSystem system, string name, string role, Props props) => system.ActorOf(
+        ClusterSingletonManager.Props(
+            props, PoisonPill.Instance, ClusterSingletonManagerSettings.Create(system).WithRole(role)),
+        name);
 
     private static void Join(ActorSystem system, ClusterSettings settings, Action<IReadOnlyList<string>> giveWay)
     {
@@ -191,6 +219,6 @@ public sealed class ClusterNode : IAsyncDisposable
             new RegionAllocationStrategy(placement, me), PoisonPill.Instance);
     }
 
-    internal static IActorRef ProxyOf(ActorSystem system, string name) => system.ActorOf(
-        ClusterSingletonProxy.Props("/user/" + name, ClusterSingletonProxySettings.Create(system).WithRole(Role)));
+    private static IActorRef ProxyOf(ActorSystem system, string name, string role) => system.ActorOf(
+        ClusterSingletonProxy.Props("/user/" + name, ClusterSingletonProxySettings.Create(system).WithRole(role)));
 }

@@ -34,6 +34,12 @@ public sealed record ClusterSettings
     /// <summary>The store of a node's jobs; null to keep them in memory.</summary>
     internal Store.RunStore? Store { get; init; }
 
+    /// <summary>How the node announces its <see cref="Store"/>.</summary>
+    internal NamedStore? StoreName { get; init; }
+
+    /// <summary>The build that makes the trials of a kind, as their results name it.</summary>
+    internal Func<string, string> BuildOf { get; init; } = static _ => ProgramVersion.Own.Name;
+
     /// <summary>Starts this program again, for a node's trials; null to make them on threads.</summary>
     internal Func<ProcessStartInfo>? Worker { get; init; }
 

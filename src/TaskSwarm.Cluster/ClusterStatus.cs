@@ -89,6 +89,9 @@ public sealed record NodeStatus(ClusterMember Member, string? Doing)
 
     /// <summary>Message fragments resent on request since the node was started.</summary>
     public long FragmentsResent { get; init; }
+
+    /// <summary>Why it gets no trials; null if it does.</summary>
+    internal string? LeftOut { get; init; }
 }
 
 /// <summary>The outcome of a run on a cluster.</summary>

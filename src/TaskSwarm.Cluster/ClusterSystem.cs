@@ -24,11 +24,8 @@ internal static class ClusterSystem
     /// <param name="isNode">Whether it carries regions.</param>
     /// <param name="warn">Receives refused connections, and names that are waited for.</param>
     /// <param name="member">Starts the member.</param>
-    /// <param name="checksSeeds">False if the seed nodes have worked before: their names may be gone a while.</param>
     /// <exception cref="ClusterSetupException">The process cannot join or start a cluster with them.</exception>
-    public static T Start<T>(
-        ClusterSettings settings, bool isNode, Action<string> warn, Func<ActorSystem, T> member,
-        bool checksSeeds = true)
+    public static T Start<T>(ClusterSettings settings, bool isNode, Action<string> warn, Func<ActorSystem, T> member)
     {
         ActorSystem? system = null;
         try
@@ -48,9 +45,9 @@ internal static class ClusterSystem
             var pause = Task.Delay(mayBeRestarted ? ClusterConfiguration.RestartPause : TimeSpan.Zero);
             NameWait.Usual.Wait(
                 transport.GetString("hostname"), [.. seeds.Select(s => s.Host)], settings.NameTimeout, warn);
-            CheckSeedsAsync(checksSeeds ? seeds : [], credentials).GetAwaiter().GetResult();
+            CheckSeedsAsync(seeds, credentials).GetAwaiter().GetResult();
             pause.GetAwaiter().GetResult();
-            system = Create(setup, transport);
+            system = Create(NameOf(isCommand: !isNode && seeds.Length > 0), setup, transport);
             ReadSettings(system, ofNodes: isNode || seeds.Length == 0);
             return member(system);
         }
@@ -69,11 +66,7 @@ internal static class ClusterSystem
     {
         var cluster = Akka.Cluster.Cluster.Get(system);
         Address me = cluster.SelfAddress;
-        Address[] seeds =
-        [
-            .. settings.SeedNodes.Select(s => Address.Parse($"{me.Protocol}://{me.System}@{MemberAddress.Parse(s)}"))
-                .Distinct(),
-        ];
+        Address[] seeds = SeedsOf(me, settings);
         if (seeds.Length == 0)
         {
             cluster.Join(me);
@@ -90,6 +83,23 @@ internal static class ClusterSystem
 
         return seeds;
     }
+
+    /// <summary>The addresses at which a command looks for its cluster, also those of the user's Akka settings.
+    /// </summary>
+    public static IEnumerable<string> SeedsOfCommand(ActorSystem system, ClusterSettings settings) =>
+        SeedsOf(Akka.Cluster.Cluster.Get(system).SelfAddress, settings).Select(static seed => seed.ToString())
+            .Union(ClusterConfiguration.OwnSeeds(settings));
+
+    private static Address[] SeedsOf(Address me, ClusterSettings settings) =>
+    [
+        .. settings.SeedNodes.Select(MemberAddress.Parse).Distinct()
+            .Select(seed => Address.Parse($"{me.Protocol}://{ClusterConfiguration.SystemName}@{seed}")),
+    ];
+
+    /// <summary>Nodes answer a command on its own connection, which they find by its address. Commands on different
+    /// machines may both be 127.0.0.1 with one port, so each has a name of its own.</summary>
+    private static string NameOf(bool isCommand) =>
+        isCommand ? $"command-{Guid.NewGuid():N}" : ClusterConfiguration.SystemName;
 
     /// <summary>The error for an exception from the start of Akka or one of its modules, each of which parses its
     /// settings then and throws exceptions of its own types.</summary>
@@ -145,11 +155,11 @@ internal static class ClusterSystem
         }
     }
 
-    private static ActorSystem Create(ActorSystemSetup setup, Config transport)
+    private static ActorSystem Create(string name, ActorSystemSetup setup, Config transport)
     {
         try
         {
-            return ActorSystem.Create(ClusterConfiguration.SystemName, setup);
+            return ActorSystem.Create(name, setup);
         }
         catch (Exception e) when (Innermost(e) is SocketException cause)
         {

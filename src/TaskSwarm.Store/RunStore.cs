@@ -298,6 +298,22 @@ public sealed class RunStore : IAsyncDisposable
             return PersistenceSystem.AddJournal(system, Database);
         }, cancellation);
 
+    /// <summary>A random text that the store keeps from the first call on, whatever address it is opened by.</summary>
+    internal Task<string> IdentifyAsync() => Database.RetryAsync("while it was opened", async session =>
+    {
+        const string Name = "id";
+        await ClusterValues.TrySwapAsync(session, Name, found: null, Guid.NewGuid().ToByteArray());
+        return Convert.ToHexStringLower((await ClusterValues.FindAsync(session, Name))!);
+    }, _closing.Token);
+
+    /// <summary>A value of the cluster that keeps its jobs here; null if there is none.</summary>
+    internal Task<byte[]?> FindClusterValueAsync(string name) =>
+        ClusterValues.FindAsync(Reading("while a lease was read", _closing.Token), name);
+
+    /// <inheritdoc cref="ClusterValues.TrySwapAsync"/>
+    internal Task<bool> TrySwapClusterValueAsync(string name, byte[]? found, byte[] value) =>
+        ClusterValues.TrySwapAsync(Reading("while a lease was renewed", _closing.Token), name, found, value);
+
     /// <summary>Stores a part of a snapshot from any process, while the run has a writer.</summary>
     /// <returns>A reference for <see cref="SnapshotBlock.Parts"/>.</returns>
     internal async Task<byte[]> AddSnapshotPartAsync(string runId, ReadOnlySequence<byte> part) =>

@@ -14,6 +14,7 @@ internal sealed class ChaosOptions(string[] args)
           --cut-coordinator [--runs N]                            the coordinator's node is cut off, each time
           --restart-nodes [--runs N]                              each node is restarted in turn, on loopback
           --kill-majority [--runs N]                              two of three nodes are killed and come back, there too
+          --commands                                              commands with other settings, and on bad links
           --digests [--nodes 1,2,3,5] [--scenario FILE,...]       every shipped scenario on so many nodes
         """;
 
@@ -54,6 +55,9 @@ internal sealed class ChaosOptions(string[] args)
     /// <summary>Whether to compare digests.</summary>
     public bool ComparesDigests => args.Contains("--digests");
 
+    /// <summary>Whether to check that commands cost the cluster no node.</summary>
+    public bool TriesCommands => args.Contains("--commands");
+
     /// <summary>The faults of each run.</summary>
     public Faults Faults => args.Contains("--cut-coordinator") ? Faults.CutCoordinator
         : args.Contains("--restart-nodes") ? Faults.RestartNodes
@@ -65,7 +69,8 @@ internal sealed class ChaosOptions(string[] args)
     {
         string asked = Faults is Faults.RestartNodes or Faults.KillMajority ? "loopback" : Text("--network", "");
         string? obstacle = asked == "loopback" ? null : NamespaceNetwork.Obstacle();
-        if (asked == "loopback" || (asked.Length == 0 && obstacle is not null && Faults != Faults.CutCoordinator))
+        bool needsWire = Faults == Faults.CutCoordinator || TriesCommands;
+        if (asked == "loopback" || (asked.Length == 0 && obstacle is not null && !needsWire))
         {
             Console.WriteLine($"processes on loopback{(obstacle is null ? "" : $": {obstacle}")}");
             return static _ => new LoopbackNetwork();

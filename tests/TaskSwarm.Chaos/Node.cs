@@ -40,14 +40,14 @@ internal sealed class Node : IDisposable
     public string LastError => string.Join(' ', _errors.TakeLast(5));
 
     /// <summary>Starts a node.</summary>
-    public static Node Start(Launcher launcher, Place place, IEnumerable<Place> seeds)
+    public static Node Start(Launcher launcher, Place place, IEnumerable<Place> seeds, params string[] options)
     {
         string members = string.Join(',', seeds.Select(s => s.Address));
         Process process = launcher.Start(
             place,
             [
                 "node", "-v", "--host", place.Host, "--port", place.Port.ToString(CultureInfo.InvariantCulture),
-                .. members.Length == 0 ? Array.Empty<string>() : ["--seed-nodes", members],
+                .. members.Length == 0 ? Array.Empty<string>() : ["--seed-nodes", members], .. options,
             ]);
         var node = new Node(process, place);
         process.OutputDataReceived += (_, line) =>

@@ -42,6 +42,13 @@ using var end = PosixSignalRegistration.Create(PosixSignal.SIGTERM, context =>
 var launcher = new Launcher(options.Program);
 try
 {
+    if (options.TriesCommands)
+    {
+        using INetwork between = network(new Random(options.Seed));
+        using var commands = new CommandFaults(launcher, between);
+        return await commands.TryAsync(interrupt.Token) ? 0 : 1;
+    }
+
     return options.ComparesDigests
         ? await new Digests(launcher, network).CompareAsync(options.Scenarios, options.Nodes, interrupt.Token)
         : await StormAsync();

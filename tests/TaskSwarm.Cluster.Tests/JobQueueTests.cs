@@ -7,7 +7,6 @@ using TaskSwarm.Cluster.Members;
 using TaskSwarm.Cluster.Messages;
 using TaskSwarm.Experiments.Comparison;
 using TaskSwarm.Scenarios.Format;
-using TaskSwarm.Tests;
 using Xunit;
 
 namespace TaskSwarm.Cluster.Tests;
@@ -39,8 +38,8 @@ public sealed class JobQueueTests : TestKit
 
         Member node = Join("a", cores: 2);
 
-        (node.Hear<MakeRun>().Run.Seed, node.Hear<MakeRun>().Run.Seed).ShouldBe(("1", "2"));
-        NewsOf(Job).Running.ShouldBe(2);
+        (node.Hear<MakeTrial>().Trial.Seed, node.Hear<MakeTrial>().Trial.Seed).ShouldBe((1UL, 2UL));
+        NewsOf(Job).UnderWay.Count.ShouldBe(2);
     }
 
     [Fact]
@@ -49,10 +48,10 @@ public sealed class JobQueueTests : TestKit
         Submit(Job, seeds: 2);
         Member node = Join("a", cores: 1);
 
-        RunMade first = Made(node.Hear<MakeRun>());
+        TrialEnded first = Made(node.Hear<MakeTrial>());
         node.Say(first);
         node.Say(first);
-        MakeRun second = node.Hear<MakeRun>();
+        MakeTrial second = node.Hear<MakeTrial>();
         RowOf(Job).ShouldBe(new JobRow(Job, "compare", "tasks", "running", Trials: 2, Ended: 1));
         node.Say(Made(second));
 
@@ -65,8 +64,8 @@ public sealed class JobQueueTests : TestKit
         Submit(Job, seeds: 1);
         Member node = Join("a", cores: 1);
 
-        MakeRun order = node.Hear<MakeRun>();
-        node.Say(new RunMade(order.Number, new SingleRunAnswer(order.Trial.Failure("no memory").ToJson(), null)));
+        MakeTrial order = node.Hear<MakeTrial>();
+        node.Say(new TrialEnded(order.Number, order.Trial.Failure("no memory").ToJson()));
 
         (RowOf(Job).State, RowOf(Job).Detail).ShouldBe(("failed", "trial 0: no memory"));
     }
@@ -76,12 +75,12 @@ public sealed class JobQueueTests : TestKit
     {
         Submit(Job, seeds: 1);
         Member lost = Join("a", cores: 1);
-        MakeRun first = lost.Hear<MakeRun>();
+        MakeTrial first = lost.Hear<MakeTrial>();
 
         _nodes.Remove(lost.Address);
         Member other = Join("b", cores: 1);
 
-        other.Hear<MakeRun>().Run.Seed.ShouldBe("1");
+        other.Hear<MakeTrial>().Trial.Overrides.Seed.ShouldBe("1");
         lost.Say(Made(first));
         RowOf(Job).Ended.ShouldBe(0);
         NewsOf(Job).Notes.ShouldHaveSingleItem().ShouldContain("was lost");
@@ -93,9 +92,9 @@ public sealed class JobQueueTests : TestKit
         Submit(Job, seeds: 9);
         Submit("second", seeds: 9);
 
-        Join("a", cores: 4).Hear<MakeRun>();
+        Join("a", cores: 4).Hear<MakeTrial>();
 
-        (NewsOf(Job).Running, NewsOf("second").Running).ShouldBe((2, 2));
+        (NewsOf(Job).UnderWay.Count, NewsOf("second").UnderWay.Count).ShouldBe((2, 2));
     }
 
     [Fact]
@@ -104,7 +103,7 @@ public sealed class JobQueueTests : TestKit
         Submit(Job, seeds: 1);
         Member node = Join("a", cores: 1);
 
-        node.Say(new RunMade(node.Hear<MakeRun>().Number, new SingleRunAnswer(null, "it is too old")));
+        node.Say(new TrialEnded(node.Hear<MakeTrial>().Number, null, Objection: "it is too old"));
 
         RowOf(Job).Detail.ShouldStartWith("No node can make the runs: it is too old.");
     }
@@ -114,27 +113,86 @@ public sealed class JobQueueTests : TestKit
     {
         Submit(Job, seeds: 1);
         Member node = Join("a", cores: 1);
-        node.Hear<MakeRun>();
+        node.Hear<MakeTrial>();
 
         _client.Say(_queue, new CancelJob(Job));
         _client.Hear<JobNews>();
 
         _coordinator.Hear<StopRun>().RunId.ShouldBe(Job);
-        node.Hear<KeepRuns>().Numbers.ShouldBeEmpty();
+        node.Hear<KeepTrials>(keep => keep.Jobs is []).Numbers.ShouldBeEmpty();
         Submit(Job, seeds: 1).State.ShouldBe("cancelled");
     }
 
-    private static RunMade Made(MakeRun order) =>
-        new(order.Number, new SingleRunAnswer(order.Make(Shipped.Loader, default), null));
+    [Fact]
+    public void A_new_queue_goes_on_with_the_trials_that_a_node_holds()
+    {
+        Submit(Job, seeds: 2);
+
+        Member node = Join("a", cores: 1, new HeldTrial(77, Job, Trial: 1, Seconds: 30));
+
+        node.Hear<KeepTrials>().Numbers.ShouldBe([77]);
+        TrialUnderWay adopted = NewsOf(Job).UnderWay.ShouldHaveSingleItem();
+        (adopted.Seed, adopted.Seconds >= 30).ShouldBe((2UL, true));
+    }
+
+    [Fact]
+    public void A_core_has_its_next_trial_waiting_only_if_trials_are_short()
+    {
+        Submit(Job, seeds: 9);
+        Member node = Join("a", cores: 1);
+
+        node.Say(Made(node.Hear<MakeTrial>(), seconds: 0.1));
+        MakeTrial[] both = [node.Hear<MakeTrial>(), node.Hear<MakeTrial>()];
+        node.Say(Made(both[0], seconds: 60));
+        node.Say(Made(both[1], seconds: 60));
+
+        MakeTrial last = node.Hear<MakeTrial>();
+        node.Hear<KeepTrials>().Numbers.ShouldBe([last.Number]);
+    }
+
+    [Fact]
+    public void The_time_left_is_that_of_the_remaining_trials_on_the_cores_at_work()
+    {
+        Submit(Job, seeds: 7);
+        Member node = Join("a", cores: 2);
+
+        node.Say(Made(node.Hear<MakeTrial>(), seconds: 1000));
+
+        // Six trials of 1,000 s on two cores, less the moment for which two have run.
+        NewsOf(Job).Rows[0].SecondsLeft!.Value.ShouldBeInRange(2900, 3000);
+    }
+
+    [Fact]
+    public void Retry_repeats_only_the_trials_without_a_result_and_a_repeated_request_has_no_effect()
+    {
+        Submit(Job, seeds: 2);
+        Member node = Join("a", cores: 1);
+        node.Say(Made(node.Hear<MakeTrial>()));
+        node.Say(new TrialEnded(node.Hear<MakeTrial>().Number, null, new("took too long", IsOverdue: true)));
+        RowOf(Job).Detail.ShouldStartWith("trial 1: took too long on ");
+
+        _client.Say(_queue, new RetryJob(Job, Retries: 0, TrialSeconds: 90));
+        _client.Hear<JobNews>();
+        MakeTrial again = node.Hear<MakeTrial>();
+        node.Say(Made(again));
+        _client.Say(_queue, new RetryJob(Job, Retries: 0, TrialSeconds: 90));
+
+        (again.Trial.Number, again.LimitSeconds).ShouldBe((1, 90));
+        JobRow row = _client.Hear<JobNews>().Rows[0];
+        (row.State, row.Ended, row.Failed, row.Retries).ShouldBe(("completed", 2, 0, 1));
+    }
+
+    private static TrialEnded Made(MakeTrial order, double seconds = 10) =>
+        new(order.Number, (order.Trial.Failure("") with { Outcome = "completed", Digest = "cafe" }).ToJson())
+        {
+            Seconds = seconds,
+        };
 
     private JobRow Submit(string job, int seeds)
     {
         var plan = new ComparisonPlan(
             "tasks.yaml", "tasks", "workflow", "strategy", [new ComparisonColumn("own", ScenarioOverrides.None)],
-            [.. Enumerable.Range(1, seeds).Select(seed => (ulong)seed)], [])
-        {
-            Text = File.ReadAllText(WorkingCopy.PathOf("scenarios", "workflow", "three-tasks.yaml")),
-        };
+            [.. Enumerable.Range(1, seeds).Select(seed => (ulong)seed)], []);
         var first = new JobChange(new JobRow(job, "compare", "tasks", Trials: seeds), [], new JobOrder(plan, null));
         _client.Say(_queue, new SubmitJob(first.ToBytes()));
         return _client.Hear<JobNews>().Rows[0];
@@ -146,18 +204,18 @@ public sealed class JobQueueTests : TestKit
         return _client.Hear<JobNews>();
     }
 
-    private JobRow RowOf(string job) => NewsOf(job).Rows[0];
+    private JobRow RowOf(string job) => NewsOf(job).Rows[0] with { SecondsLeft = null };
 
     /// <summary>The queue writes to <c>ADDRESS/user/node</c>, so the address of a node is a path in this system.
     /// </summary>
-    private Member Join(string name, int cores)
+    private Member Join(string name, int cores, params HeldTrial[] held)
     {
         TestProbe probe = CreateTestProbe();
         IActorRef top = Sys.ActorOf(Props.Create(() => new Relay("user/node", probe)), name);
         var node = new Member(top.Path.ToString(), probe, _queue);
         _nodes.Add(node.Address, new HashSet<string>());
-        node.Hear<KeepRuns>();
-        node.Say(new RunsKept(node.Address, cores, []));
+        node.Hear<AskTrials>();
+        node.Say(new TrialsKept(node.Address, name[0], cores, 1 << 30, [Job, "second"], held, []));
         return node;
     }
 
@@ -165,8 +223,8 @@ public sealed class JobQueueTests : TestKit
     {
         public void Say(ClusterMessage message) => Probe.Say(Queue, message);
 
-        public T Hear<T>()
-            where T : ClusterMessage => Probe.Hear<T>();
+        public T Hear<T>(Predicate<T>? isWanted = null)
+            where T : ClusterMessage => Probe.Hear(isWanted);
     }
 
     /// <summary>Has descendants along a path, the last of which forwards to a probe.</summary>

@@ -2,8 +2,10 @@ using Akka.Actor;
 using FsCheck;
 using FsCheck.Fluent;
 using Shouldly;
+using TaskSwarm.Cluster.Commands;
 using TaskSwarm.Cluster.Jobs;
 using TaskSwarm.Cluster.Messages;
+using TaskSwarm.Experiments.Comparison;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Codec;
 using Xunit;
@@ -71,6 +73,28 @@ public sealed class MessageFragmentTests
         });
 
     [Fact]
+    public void A_large_message_crosses_once_in_few_fragments_at_a_time_however_often_it_is_repeated()
+    {
+        var large = new SubmitJob(new byte[20 * MessageFragment.MaxBytes]);
+        (Inbox sender, Inbox receiver) = (new(), new());
+        (MessageReceiver sending, MessageReceiver receiving) = (new(), new());
+        var taken = new List<ClusterMessage?>();
+        var rounds = new List<int>();
+
+        for (int round = 0; round < 10; round++)
+        {
+            MessageFragment.Send(receiver, large, sender);
+            rounds.Add(receiver.Fragments.Count(fragment => fragment.Count > 1));
+            taken.AddRange(receiver.Empty().Select(fragment => receiving.Take(fragment, sender, receiver)));
+            Array.ForEach(sender.Empty(), fragment => sending.Take(fragment, receiver, sender).ShouldBeNull());
+        }
+
+        // The message's type and length make a 21st fragment.
+        rounds.ShouldBe([0, 4, 4, 4, 4, 4, 1, 0, 0, 0]);
+        taken.OfType<SubmitJob>().Distinct().ShouldHaveSingleItem().Change.Length.ShouldBe(large.Change.Length);
+    }
+
+    [Fact]
     public async Task Nothing_but_fragments_is_read_off_the_wire()
     {
         var system = ActorSystem.Create("mail");
@@ -109,16 +133,36 @@ public sealed class MessageFragmentTests
             "1h", null, true, "drill", "0.1.0")),
         new RunMade(7, new SingleRunAnswer("{}", null)),
         new SubmitJob(new byte[] { 1 }), new CancelJob("k7"), new AskJobs("k7", 3, true),
-        new JobNews("sqlite:/a.db", [new JobRow("k7", "sweep", "vee", Trials: 4)], new byte[] { 2 }, 1, ["lost"]),
-        new KeepRuns([7, 8]), new RunsKept("a", 2, [8]),
+        new RetryJob("k7", 1, 90), new SubmitRun(Order with { Submission = Submission.Now() }),
+        new JobNews(
+            "sqlite:/a.db", [new JobRow("k7", "sweep", "vee", Trials: 4) { SecondsLeft = 3 }], new byte[] { 2 },
+            [new TrialUnderWay("k7", 1, "own", 2, "a:1", 0.5, 1)], ["lost"]),
+        new JobInput("k7", [new TrialScenario("vee.yaml", "{}", new Dictionary<string, string>())], "drill", "0.1.0"),
+        new MakeTrial(7, "k7", new PlannedTrial(1, "own", new() { Set = ["a=1"], Seed = "5" }, true, true), 90, 1024),
+        new TrialEnded(7, null, new TrialTrouble("out of memory", "; get more", 1024)), new AskTrials(),
+        new KeepTrials([7, 8], ["k7"]), new TrialsKept("a", 1, 2, 1024, ["k7"], [new HeldTrial(7, "k7", 1, 0.5)], [8]),
+        new MessageOffer(5, 2), new AskFragment(5, 1), new AskMembers(), new CommandLeaves(),
+        new MemberList("a", [new KnownMember("a", new ClusterMember("a:1", "node", "up"), true, "0.1.0")], "a", null),
         new NodeReport(
             "a", new NodeStatus(new ClusterMember("a", "node", "up"), "carrying") { Regions = [2] }, 1, [0.5]),
     ];
 
-    private sealed class Inbox : ICanTell
+    private sealed class Inbox : MinimalActorRef
     {
         public List<MessageFragment> Fragments { get; } = [];
 
-        public void Tell(object message, IActorRef sender) => Fragments.Add((MessageFragment)message);
+        public override ActorPath Path { get; } = new RootActorPath(Address.AllSystems) / $"{Guid.NewGuid():N}";
+
+        public override IActorRefProvider Provider => throw new NotSupportedException();
+
+        public MessageFragment[] Empty()
+        {
+            MessageFragment[] all = [.. Fragments];
+            Fragments.Clear();
+            return all;
+        }
+
+        protected override void TellInternal(object message, IActorRef sender) =>
+            Fragments.Add((MessageFragment)message);
     }
 }

@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using Serilog.Core;
 using Shouldly;
+using TaskSwarm.Cluster.Commands;
 using TaskSwarm.Cluster.Members;
 using TaskSwarm.Tests;
 using Xunit;

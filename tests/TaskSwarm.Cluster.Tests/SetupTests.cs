@@ -77,7 +77,7 @@ public sealed class SetupTests(Certificates certificates) : IClassFixture<Certif
         string[] roles = ["gpu@east", "!", "{", "}", "#", "\\", "$x", "${x}", "*", "\"", "\"\"\"", "a=b", "é", "//"];
 
         ClusterConfiguration.Of(new() { Roles = roles }, isNode: true).GetStringList("akka.cluster.roles")
-            .ShouldBe(["node", .. roles]);
+            .ShouldBe(["node", "without store", .. roles]);
     }
 
     [Theory]

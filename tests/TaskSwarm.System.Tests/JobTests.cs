@@ -1,8 +1,6 @@
 using System.Text.Json.Nodes;
 using Shouldly;
 using TaskSwarm.App.Clusters;
-using TaskSwarm.App.Output;
-using TaskSwarm.Cluster;
 using TaskSwarm.Cluster.Jobs;
 using TaskSwarm.Store.Tests;
 using Xunit;
@@ -10,26 +8,12 @@ using Xunit;
 namespace TaskSwarm.System.Tests;
 
 /// <summary>Jobs on node processes.</summary>
-public sealed class JobTests : IDisposable
+public sealed class JobTests : JobCluster
 {
-    private const string Chain = "scenarios/workflow/three-tasks.yaml";
-
-    private readonly string _folder = Directory.CreateTempSubdirectory("taskswarm-jobs-").FullName;
-    private readonly List<TaskSwarmProcess> _nodes = [];
-    private int[] _ports = [Ports.Free()];
-
-    private string Seeds => string.Join(',', _ports.Select(port => $"127.0.0.1:{port}"));
-
-    public void Dispose()
-    {
-        KillAll();
-        _nodes.ForEach(node => node.Dispose());
-        Directory.Delete(_folder, recursive: true);
-    }
-
     [Theory]
     [InlineData("expected --seed-nodes", "run", Chain)]
     [InlineData("expected --seed-nodes", "stress", Chain, "--nodes", "2")]
+    [InlineData("expected no --out", "robustness", "city-couriers", "--seed-nodes", "127.0.0.1:1", "--out", "a.csv")]
     [InlineData("expected no --plot", "stress", Chain, "--seed-nodes", "127.0.0.1:1", "--plot", "a.png")]
     public void A_command_that_would_have_to_stay_does_not_detach(string remedy, params string[] command)
     {
@@ -74,7 +58,8 @@ public sealed class JobTests : IDisposable
         before.ShouldBeLessThan(400);
         Row().Ended.ShouldBeGreaterThanOrEqualTo(before);
         OnCluster("jobs", "attach", job, "--format", "json").Output.ShouldBe(expected);
-        Row().ShouldBe(new JobRow(job, "sweep", "three-tasks", "completed", Trials: 400, Ended: 400));
+        (Row() with { Submission = null })
+            .ShouldBe(new JobRow(job, "sweep", "three-tasks", "completed", Trials: 400, Ended: 400));
     }
 
     [Fact]
@@ -83,7 +68,6 @@ public sealed class JobTests : IDisposable
     {
         string[] store = ["--store", Path.Combine(_folder, "runs.db")], json = ["--format", "json"];
         string[] quick = [Chain, "--set", "allocation.effort=0.01"], stress = ["stress", .. quick, "--runs", "12"];
-        string Submit(string[] command) => OnCluster([.. command, "--detach"]).Output.Trim();
         Start(_ports[0], store);
         string endless = Submit(["sweep", .. quick, "--seeds", "1..90000"]), search = Submit(stress);
 
@@ -103,37 +87,46 @@ public sealed class JobTests : IDisposable
 
     [Fact]
     [Trait("Category", "Long")]
-    public void A_trial_that_runs_out_of_memory_fails_alone()
+    public void Trials_beyond_their_time_limit_fail_and_are_retried_with_another_after_a_restart()
     {
-        string file = Path.Combine(_folder, "flock.yaml");
-        File.WriteAllText(file, """
-            taskswarm: 1
-            kind: formation-flight
-            name: flock
-            duration: 1s
-            drones: { count: 5, start: { at: [0, 0, 50], spacing: 50m } }
-            control: { law: flocking }
-            flock: { arena: 20km }
-            """);
-        _nodes.Add(TaskSwarmProcess.StartWithData(
-            _folder, Repository.Program, _folder, ["node", "--port", $"{_ports[0]}"], heapBytes: 100 << 20));
+        string[] store = ["--store", Path.Combine(_folder, "runs.db")];
+        string[] sweep = ["sweep", Chain, "--set", "allocation.effort=0.01", "--seeds", "1..3", "--format", "json"];
+        Start(_ports[0], store);
+        TaskSwarmProcess.Ended late = OnCluster([.. sweep, "--trial-timeout", "1ms"]);
+        KillAll();
+        Start(_ports[0], store);
 
-        TaskSwarmProcess.Ended ended =
-            OnCluster("sweep", file, "--set", "drones.count=5,60000,6", "--seeds", "1", "--format", "json");
+        TaskSwarmProcess.Ended retried = OnCluster("jobs", "retry", "last", "--trial-timeout", "5min");
+        KillAll();
+        Start(_ports[0], store);
 
-        ended.Error.ShouldContain("drones.count=60000, seed 1: out of memory in two attempts");
-        ended.Error.ShouldContain("with 100 MB of heap; give the node more memory");
-        (ended.Code, (int)ended.Json["completed"]!, _nodes[0].HasEnded(TimeSpan.Zero)).ShouldBe((1, 2, false));
+        (late.Code, retried.Code).ShouldBe((1, 0));
+        late.Error.ShouldContain($"seed 1: exceeded the time limit of 1 ms on {Seeds}");
+        retried.Output.ShouldStartWith("retrying 3 trials of ");
+        OnCluster("jobs", "attach", "last", "--format", "json").Output.ShouldBe(InProcess.Run(sweep).Output);
+        OnCluster("jobs", "retry", "last").Output.ShouldStartWith("nothing to retry");
     }
 
-    private JobClient Connect() => new(
-        new Terminal { Out = TextWriter.Null, Error = new StatusWriter(TextWriter.Null, watched: false) },
-        new ClusterRunSettings(new ClusterSettings { SeedNodes = Seeds.Split(',') }, 1, TimeSpan.FromMinutes(2)));
+    [Fact]
+    [Trait("Category", "Long")]
+    public void A_detached_robustness_is_reported_as_in_one_process_and_last_is_the_user_s_own_job()
+    {
+        string[] robustness =
+            ["robustness", "city-couriers", "--set", "variation.travel=30%", "--days", "20", "--renegotiate", "2"];
+        Start(_ports[0], "--store", Path.Combine(_folder, "runs.db"));
+        string own = Submit(robustness);
+        using JobClient client = Connect();
+        JobChange job = client.Follow(new JobChange(new JobRow(own, "", ""), []));
+        var other = new JobRow("other", "robustness", "city", "cancelled")
+        {
+            Submission = new("guest", "lab", "2026-01-01T00:00:00Z"),
+        };
+        client.Ask(new SubmitJob(new JobChange(other, [], job.Job).ToBytes()));
 
-    private TaskSwarmProcess.Ended OnCluster(params string[] args) => InProcess.Run([.. args, "--seed-nodes", Seeds]);
+        TaskSwarmProcess.Ended attached = OnCluster("jobs", "attach", "last");
 
-    private void Start(int port, params string[] options) =>
-        _nodes.Add(TaskSwarmProcess.Start(["node", "--port", $"{port}", "--seed-nodes", Seeds, .. options]));
-
-    private void KillAll() => _nodes.ForEach(node => node.KillAfter(TimeSpan.Zero));
+        attached.Output.ShouldBe(InProcess.Run(robustness).Output, attached.Error);
+        List()["jobs"]!.AsArray().Select(row => $"{row!["by"]}")
+            .ShouldBe([$"{Environment.UserName}@{Environment.MachineName}", "guest@lab"]);
+    }
 }

@@ -23,7 +23,8 @@ internal sealed class ClusterCommand(Terminal terminal)
 
     private int Show(ClusterStatus status)
     {
-        terminal.Out.WriteLines(status.Members.Select(member => $"{member.Address}  {member.State}  {member.Roles}"));
+        terminal.Out.WriteLines(status.Members.Select(member => $"{member.Address}  {member.State}  {member.Roles}"
+            + NodeStatusText.LeftOut(status.Nodes.FirstOrDefault(node => node.Member == member))));
         ClusterProgress progress = status.Progress;
         terminal.Out.WriteLine(status.RunId is null
             ? "no run"
@@ -90,11 +91,14 @@ internal static class NodeStatusText
 
         if (node.RunId is null)
         {
-            return $"{who}{node.Doing}; {Traffic(node)}";
+            return $"{who}{node.Doing}; {Traffic(node)}{LeftOut(node)}";
         }
 
-        return $"{who}{node.Doing}: run {node.RunId}, {Work(node)}; {Traffic(node)}";
+        return $"{who}{node.Doing}: run {node.RunId}, {Work(node)}; {Traffic(node)}{LeftOut(node)}";
     }
+
+    /// <summary>The end of a node's line; empty if it gets trials.</summary>
+    public static string LeftOut(NodeStatus? node) => node?.LeftOut is string why ? $"  left out of jobs: {why}" : "";
 
     /// <summary>A node's part of the cluster's current run.</summary>
     public static string Part(NodeStatus node) =>
@@ -130,6 +134,7 @@ internal static class NodeStatusText
         bytesSent = node.BytesSent,
         bytesReceived = node.BytesReceived,
         parcelsResent = node.FragmentsResent,
+        leftOut = node.LeftOut,
     };
 
     private static string Work(NodeStatus node)

@@ -27,6 +27,9 @@ internal sealed class JobClient : IDisposable
         _local = settings.StartNodes(_client);
     }
 
+    /// <inheritdoc cref="ClusterClient.LostStore"/>
+    public string? LostStore => _client.LostStore;
+
     /// <exception cref="UsageException">Other options need it to stay.</exception>
     public static bool Detaches(ParseResult parsed, Option<bool> detach, ClusterRunSettings? nodes)
     {
@@ -70,7 +73,7 @@ internal sealed class JobClient : IDisposable
         stop.ThrowIfCancellationRequested();
         if (news is not null)
         {
-            return news;
+            return news.Objection is string objection ? throw ClusterException.Usage(objection) : news;
         }
 
         string why;
@@ -105,11 +108,14 @@ internal sealed class JobClient : IDisposable
                 $"--store: a detached run is kept in the cluster's store, {kept}; expected that or no --store");
         }
 
-        Ask(new SubmitJob(job.ToBytes()));
+        Ask(new SubmitJob((job with { Row = job.Row with { Submission = Submission.Now() } }).ToBytes()));
         _terminal.Out.WriteLine(json ? RunJson.Text(new { job = job.Row.Job }) : job.Row.Job);
-        _terminal.Error.WriteLines(["Follow it with:", "  " + CommandOf("attach", job.Row.Job)]);
+        SayHowToFollow(job.Row.Job);
         return ExitCode.Done;
     }
+
+    public void SayHowToFollow(string job) =>
+        _terminal.Error.WriteLines(["Follow it with:", "  " + CommandOf("attach", job)]);
 
     public string CommandOf(params string[] words) => ShellCommand.AsStarted(
         _terminal, ShellCommand.Of(["jobs", .. words, .. (_settings with { Role = null }).ToResume()]));
@@ -157,7 +163,7 @@ internal sealed class JobClient : IDisposable
                 }
             }
 
-            heard?.Invoke(page, news.Running);
+            heard?.Invoke(page, news.UnderWay.Count);
             foreach ((int trial, ResultsLine result) in page.Results)
             {
                 if (!results.TryAdd(trial, result))

@@ -1,22 +1,23 @@
 using System.CommandLine;
-using System.Text.Json;
 using TaskSwarm.App.Comparisons;
 using TaskSwarm.App.Output;
+using TaskSwarm.App.Robustness;
 using TaskSwarm.App.Runs;
 using TaskSwarm.Cluster.Jobs;
 using TaskSwarm.Cluster.Messages;
 using TaskSwarm.Experiments.Comparison;
+using TaskSwarm.Hosting;
 using TaskSwarm.Scenarios;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Store;
 
 namespace TaskSwarm.App.Clusters;
 
-/// <summary><c>jobs</c>: lists, follows and cancels the jobs of a cluster, and repeats their trials.</summary>
+/// <summary><c>jobs</c>: lists, follows, cancels and retries the jobs of a cluster, and repeats their trials.</summary>
 internal sealed class JobsCommand(Terminal terminal, ScenarioCatalog catalog)
 {
     private readonly ClusterOptions _cluster = ClusterOptions.ToAsk();
-    private readonly Argument<string?> _job = new("JOB") { Description = "Job id, a prefix of it, or 'last'" };
+    private readonly Argument<string?> _job = new("JOB") { Description = "Job id, a prefix of it, or your 'last'" };
     private readonly Argument<string?> _listed = Options.Optional("JOB", "List the ended trials of this job");
     private readonly Argument<int> _trial = new("TRIAL") { Description = "Number of the trial in 'jobs list JOB'" };
     private readonly Option<string?> _format = Options.Format("text");
@@ -30,6 +31,7 @@ internal sealed class JobsCommand(Terminal terminal, ScenarioCatalog catalog)
         Of("list", "List jobs, oldest first, or the trials of one", List, [_listed], [_format]),
         Of("attach", "Wait for a job and report its result", Attach, [_job], [.. _report.OfReport, _store]),
         Of("cancel", "Stop a job, and keep what it has done", Cancel, [_job], []),
+        Of("retry", "Repeat the trials of an ended job that have no result", Retry, [_job], [_report.TrialTimeout]),
         Of("replay", "Repeat a trial here, and store it with all events", Replay, [_job, _trial], [_format, _store]),
     };
 
@@ -50,8 +52,14 @@ internal sealed class JobsCommand(Terminal terminal, ScenarioCatalog catalog)
             using var client = new JobClient(terminal, new(_cluster.Read(parsed), 1, RunOrder.UsualJoinTimeout));
             JobNews all = client.Ask(new AskJobs(null));
             string? id = parsed.GetValue((Argument<string?>)arguments[0]);
+            if (client.LostStore is string lost)
+            {
+                throw new ClusterException(
+                    $"The cluster's jobs are in {lost}, but no node with that store is up; start one with --store.");
+            }
+
             JobRow[] found = id == RunStore.Last
-                ? [.. all.Rows.TakeLast(1)]
+                ? LastOf(all.Rows, changesIt: name is "cancel" or "retry")
                 : [.. all.Rows.Where(row => row.Job.StartsWith(id ?? "", StringComparison.Ordinal))];
             if (id is not null && found is not [_])
             {
@@ -62,32 +70,37 @@ internal sealed class JobsCommand(Terminal terminal, ScenarioCatalog catalog)
         });
     }
 
-    private int List(ParseResult parsed, JobClient client, JobNews jobs)
+    /// <summary>The user's last job, also from another machine. Another user's is only looked at.</summary>
+    private JobRow[] LastOf(IReadOnlyList<JobRow> rows, bool changesIt)
     {
-        if (parsed.GetValue(_listed) is null)
+        var me = Submission.Now();
+        if (rows.LastOrDefault(row => row.Submission?.Who() == me.Who()) is JobRow own)
         {
-            return Print(parsed, "jobs", jobs.Rows);
+            return [own];
         }
 
-        return Print(parsed, "trials",
-            from result in TrialsOf(client, jobs).Results
-            let line = result.Value
-            orderby result.Key
-            select new { Trial = result.Key, line.Setting, line.Seed, line.Outcome, line.Digest, line.Reason });
+        JobRow? last = rows.LastOrDefault(row => (row.Submission?.User ?? me.User) == me.User);
+        if (last is null && rows is [.., JobRow foreign] && changesIt)
+        {
+            throw new UsageException(
+                $"last: {me.Who()} has no job; to mean that of {foreign.Submission!.Who()}, name it: {foreign.Job}");
+        }
+
+        last ??= rows is [.., JobRow any] ? any : null;
+        if (last?.Submission is Submission other)
+        {
+            terminal.Error.WriteLine($"last: {me.Who()} has no job; taking {last.Job} of {other.Who()}");
+        }
+
+        return last is null ? [] : [last];
     }
 
-    /// <summary>Prints rows as JSON, or as a table with the same names.</summary>
-    private int Print(ParseResult parsed, string name, IEnumerable<object> rows)
+    private int List(ParseResult parsed, JobClient client, JobNews jobs)
     {
-        JsonElement[] json = [.. rows.Select(row => JsonSerializer.SerializeToElement(row, ResultsFile.Json))];
-        terminal.Out.WriteLine(json switch
-        {
-            _ when parsed.GetValue(_format) == "json" => RunJson.Text(new Dictionary<string, object> { [name] = json }),
-            [] => $"no {name}",
-            _ => RunListText.Table(
-                [.. json[0].EnumerateObject().Select(field => field.Name)],
-                json.Select(row => row.EnumerateObject().Select(field => $"{field.Value}").ToArray())),
-        });
+        bool isJson = parsed.GetValue(_format) == "json";
+        terminal.Out.WriteLine(parsed.GetValue(_listed) is null
+            ? JobListing.OfJobs(jobs, isJson)
+            : JobListing.OfTrials(TrialsOf(client, jobs), jobs, isJson));
         return ExitCode.Done;
     }
 
@@ -110,12 +123,55 @@ internal sealed class JobsCommand(Terminal terminal, ScenarioCatalog catalog)
         return ExitCode.Done;
     }
 
+    private int Retry(ParseResult parsed, JobClient client, JobNews jobs)
+    {
+        if (jobs.Rows[0] is { Command: "run" } run)
+        {
+            throw new UsageException($"Job {run.Job} is one run, without trials; continue it with 'resume'.");
+        }
+
+        (JobRow row, KeyValuePair<int, ResultsLine>[] results, JobOrder? order) = TrialsOf(client, jobs);
+        if (row.IsOpen)
+        {
+            throw new ClusterException($"Job {row.Job} has not ended; wait for it, or cancel it first.");
+        }
+
+        Dictionary<int, ResultsLine> kept = results.ToDictionary();
+        ComparisonPlan plan = order!.Plan!;
+        Array.ForEach(plan.ToRetry(kept), trial => kept.Remove(trial));
+        int alike = kept.Values.Count(static result => !result.IsComplete);
+        if (alike > 0)
+        {
+            terminal.Error.WriteLine(
+                $"Not repeating {Readable.Of(alike, "trial")} that failed in the simulation, and would do so again.");
+        }
+
+        if (plan.Next(kept).Length is not (> 0 and int open))
+        {
+            terminal.Out.WriteLine($"nothing to retry in {row.Job}");
+            return alike > 0 ? ExitCode.Failed : ExitCode.Done;
+        }
+
+        var retry = new RetryJob(row.Job, row.Retries, parsed.GetValue(_report.TrialTimeout)?.TotalSeconds);
+        if (!client.Ask(retry).Rows.Any(now => now.Retries > row.Retries))
+        {
+            throw new ClusterException($"Job {row.Job} was not opened again, since its queue has moved; try again.");
+        }
+
+        terminal.Out.WriteLine($"retrying {Readable.Of(open, "trial")} of {row.Job}");
+        client.SayHowToFollow(row.Job);
+        return ExitCode.Done;
+    }
+
     private int Attach(ParseResult parsed, JobClient client, JobNews jobs)
     {
         JobRow row = jobs.Rows[0];
         if (row.Command == "robustness")
         {
-            throw new UsageException($"Only the command that made job {row.Job} can report it.");
+            _report.RequireOnly(parsed, row.Command, _report.Out);
+            string[] files = parsed.GetValue(_report.Out) is string file ? [file] : [];
+            return new RobustnessSession(terminal, catalog.Loader, files, parsed.GetValue(_report.Format) == "json")
+                .Attach(client, TrialsOf(client, jobs));
         }
 
         if (row.Command != "run")
@@ -170,11 +226,12 @@ internal sealed class JobsCommand(Terminal terminal, ScenarioCatalog catalog)
         string? store = parsed.GetValue(_store);
         PlannedTrial trial = plan.Trials(results).ElementAtOrDefault(number)
             ?? throw new UsageException($"{number}: no such trial; see '{client.CommandOf("list", job.Row.Job)}'");
-        ScenarioResult loaded = catalog.Loader.LoadText(plan.File, plan.Text, trial.Overrides, plan.Companions);
+        TrialScenario scenario = plan.Scenarios[trial.Scenario];
+        ScenarioResult loaded = scenario.Load(catalog.Loader, trial.Overrides);
         var output = new RunOutput(terminal, parsed.GetValue(_format) == "json", all: false, store);
         return _store.Use(store, create: true, use: archive =>
         {
-            RunReport report = output.Repeat(archive, plan.File, loaded);
+            RunReport report = output.Repeat(archive, scenario.File, loaded);
             string digest = results.GetValueOrDefault(number)?.Digest ?? report.Result.Digest;
             bool differs = digest != report.Result.Digest && report.Outcome != "interrupted";
             if (differs)

@@ -1,6 +1,8 @@
 using System.CommandLine;
+using System.Diagnostics;
 using System.Runtime.InteropServices;
 using Serilog.Core;
+using TaskSwarm.App.Comparisons;
 using TaskSwarm.App.Output;
 using TaskSwarm.App.Runs;
 using TaskSwarm.Cluster;
@@ -67,12 +69,20 @@ internal sealed class NodeCommand(Terminal terminal, ScenarioCatalog catalog)
 
     private int Run(ParseResult parsed)
     {
-        if (SingleRuns.IsWorker)
+        // Known before any file can be replaced, and so the build that this process runs.
+        var builds = catalog.Kinds.ToDictionary(static kind => kind.Name, ProgramBuild.Of);
+        string build = string.Join(';', builds.Values);
+        if (Environment.GetEnvironmentVariable(WorkerProcess.Variable) is string buildOfNode)
         {
+            if (buildOfNode != build)
+            {
+                return WorkerProcess.OtherBuild;
+            }
+
             // Signals to the whole group are meant for the node, with which a worker ends.
             using var ignored = new TerminationSignals(static () => { });
             using TelemetryExport? export = TelemetryOptions.Start(parsed.GetValue(_otlp));
-            SingleRuns.Serve(catalog.Loader);
+            WorkerProcess.Serve(catalog.Loader);
             return ExitCode.Done;
         }
 
@@ -81,7 +91,8 @@ internal sealed class NodeCommand(Terminal terminal, ScenarioCatalog catalog)
             Host = parsed.GetValue(_host) ?? "127.0.0.1",
             Port = parsed.GetValue(_port) ?? 0,
             ExchangePort = parsed.GetValue(_exchange) ?? 0,
-            Worker = static () => LocalNodes.Again(Environment.GetCommandLineArgs()[1..]),
+            Worker = () => WorkerOf(build),
+            BuildOf = kind => builds[kind],
             Roles = ClusterOptions.Words(parsed.GetValue(_roles)),
             EndsWithClients = parsed.GetValue(_once),
             NameTimeout = parsed.GetValue(_joinTimeout) ?? RunOrder.UsualJoinTimeout,
@@ -98,14 +109,28 @@ internal sealed class NodeCommand(Terminal terminal, ScenarioCatalog catalog)
         }
     }
 
+    private static ProcessStartInfo WorkerOf(string build)
+    {
+        ProcessStartInfo worker = LocalNodes.Again(Environment.GetCommandLineArgs()[1..]);
+        worker.Environment[WorkerProcess.Variable] = build;
+        return worker;
+    }
+
     private async Task<int> ServeAsync(ClusterSettings settings, ParseResult parsed, Logger log)
     {
         await using RunStore? store = parsed.GetValue(_store) is string uri and not StoreOption.None
             ? await StoreOption.OpenAsync(terminal, uri, create: true)
             : null;
-        settings = StoreReach.Objection(store?.Address.SqlitePath, settings, settings.SeedNodes) is string objection
-            ? throw new UsageException(objection)
-            : settings with { Store = store };
+        if (StoreReach.Objection(store?.Address.SqlitePath, settings, settings.SeedNodes) is string objection)
+        {
+            throw new UsageException(objection);
+        }
+
+        settings = settings with
+        {
+            Store = store,
+            StoreName = store is null ? null : new NamedStore(await store.IdentifyAsync(), $"{store.Address}"),
+        };
         await using var serving = new ServingNode(settings, other => ClusterNode.Start(other, catalog.Loader, log));
         await using HealthEndpoint? health = parsed.GetValue(_health) is int port
             ? await HealthEndpoint.StartAsync(
@@ -147,7 +172,7 @@ internal sealed class NodeCommand(Terminal terminal, ScenarioCatalog catalog)
             await node.Ended;
             if (node.Refusal is string refusal)
             {
-                throw ClusterException.Usage($"Cannot join the cluster: node {refusal}. {ProgramVersion.Remedy}");
+                throw ClusterException.Usage(refusal);
             }
 
             if (node.IsAskedToLeave || node.OtherCluster.Count == 0)

@@ -74,7 +74,8 @@ internal sealed class OnTimeOptions(Terminal terminal)
                 planner.Plan(missed.Select(stop => (stop.Order!.Task, stop.Risk!.OnTime))).Select(CsvWriter.Line)));
             PortableScenario slack = scenario.Following(PlanName, Encoding.UTF8.GetBytes(sheet));
             var plan = new TestedPlan(scenario, PlanName, slack.Plan());
-            rounds.Add((slack, plan, new(plan.Driver, plan.Drive(terminal, Checks, renegotiates: false, null, null))));
+            DayTrials checks = DayTrials.Of([plan], Checks, renegotiated: 0).MakeHere(terminal, scenario.Loader);
+            rounds.Add((slack, plan, new(plan.Driver, checks.DaysOf(0, renegotiated: false))));
             missed = Below(rounds[^1].Risk, enough);
         }
         while (missed.Length > 0 && rounds.Count < MaxRounds);

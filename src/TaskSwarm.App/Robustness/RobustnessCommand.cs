@@ -6,9 +6,9 @@ using TaskSwarm.App.Comparisons;
 using TaskSwarm.App.Output;
 using TaskSwarm.App.Runs;
 using TaskSwarm.App.Scenarios;
+using TaskSwarm.Cluster.Jobs;
 using TaskSwarm.Experiments.Robustness;
 using TaskSwarm.Hosting.Runs;
-using TaskSwarm.Reports.Export.Routes;
 using TaskSwarm.Scenarios;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
@@ -57,65 +57,46 @@ internal sealed class RobustnessCommand(Terminal terminal, ScenarioCatalog catal
         "robustness routes.xlsx --scenario day.yaml --set variation.breakdowns=1%")
     {
         _plans, _scenario, _days, _seed, _renegotiate, _day, _set, _fit.Fit, _tables.Choices[..2], _format, _all, _out,
-        _store, _nodes.OfNodes.Except([_nodes.Detach]),
+        _store, _nodes.OfNodes,
     }.Does(Test);
 
     private int Test(ParseResult parsed)
     {
         string[] files = parsed.GetValue(_out) ?? [];
-        foreach (string file in files)
-        {
-            if (Path.GetExtension(file).ToLowerInvariant() is not (".html" or ".xlsx" or ".csv" or ".geojson"))
-            {
-                throw new UsageException(
-                    $"--out {file}: expected .html, .xlsx, .csv or .geojson; for JSON use --format json");
-            }
-
-            OutputFile.Require(file, mayReplace: true, "--out");
-        }
-
+        bool isJson = parsed.GetValue(_format) == "json";
+        var session = new RobustnessSession(terminal, catalog.Loader, files, isJson);
+        ClusterRunSettings? nodes = _nodes.Nodes(parsed);
+        bool detaches = JobClient.Detaches(parsed, _nodes.Detach, nodes);
         (string[] Words, TestedPlan Plan)[] plans = [.. Read(parsed)];
         if (parsed.GetValue(_day) is { } day)
         {
-            if (plans.Length > 1 || files.Length > 0)
+            if (plans.Length > 1 || files.Length > 0 || detaches)
             {
-                throw new UsageException("--day: expected one plan, and no --out");
+                throw new UsageException("--day: expected one plan, and no --out or --detach");
             }
 
             return Open(parsed, plans[0].Plan.Scenario.With($"variation.day={day}"));
         }
 
         var days = new DayRange(1 + (MaxDays * (parsed.GetValue(_seed) - 1 ?? 0)), parsed.GetValue(_days) ?? UsualDays);
-        using JobClient? cluster = _nodes.Nodes(parsed) is { } nodes ? new JobClient(terminal, nodes) : null;
-        RiskReport[] reports = [.. plans.Select(plan => Drive(parsed, plan.Words, plan.Plan, days, cluster))];
-        var best = RiskReport.Best(reports);
-        string variation = best.Plan.Scenario.Simulation.Days!.Variation;
-        terminal.Out.WriteLines(parsed.GetValue(_format) == "json"
-            ? [RunJson.Text(
-                new { days = days.Count, variation, best = best.Name, plans = reports.Select(r => r.Json()) })]
-            : [.. reports.SelectMany(report => report.Lines(terminal, parsed.GetValue(_all))),
-                .. reports is [_] ? [] : RiskReport.Ranking(reports)]);
-        foreach (string file in files)
+        TestedPlan[] tested = [.. plans.Select(static plan => plan.Plan)];
+        var trials = DayTrials.Of(tested, days, parsed.GetValue(_renegotiate) ?? UsualRenegotiated);
+        string[] store = [.. ShellCommand.StoreWithoutPassword(parsed.GetValue(_store))];
+        var order = new RobustnessOrder(
+            [.. plans.Select(p => p.Words.Concat(store).ToArray())], parsed.GetValue(_all));
+        if (nodes is null)
         {
-            RouteFile.Check(best.Sheet, file);
+            trials.MakeHere(
+                terminal, catalog.Loader, parsed.GetValue(_nodes.Workers), parsed.GetValue(_nodes.TrialTimeout));
+            return session.Show(order, tested, trials);
         }
 
-        return files.Select(file => OutputFile.Report(
-            terminal, file, OutputFile.WriteStream(file, stream => RouteFile.Write(best.Sheet, file, stream)),
-            parsed.GetValue(_format) == "json" ? null : $"written, for {best.Name}")).DefaultIfEmpty().Max();
-    }
-
-    private RiskReport Drive(ParseResult parsed, string[] words, TestedPlan plan, DayRange days, JobClient? cluster)
-    {
-        int? workers = parsed.GetValue(_nodes.Workers);
-        int some = parsed.GetValue(_renegotiate) ?? UsualRenegotiated;
-        var risk = new PlanRisk(plan.Driver, plan.Drive(terminal, days, renegotiates: false, workers, cluster));
-        DayOutcome[] renegotiated = some == 0 ? []
-            : plan.Drive(
-                terminal, days with { Count = Math.Min(some, days.Count) }, renegotiates: true, workers, cluster);
-        return new RiskReport(words[0], plan, risk, renegotiated, ShellCommand.Of(
-            ["robustness", .. words, .. ShellCommand.StoreWithoutPassword(parsed.GetValue(_store)), "--day",
-                $"{risk.Worst.Day}"]));
+        JobChange job = _nodes.JobOf(parsed, trials.Plan, catalog.Loader);
+        job = job with { Job = job.Job! with { Robustness = order } };
+        using var client = new JobClient(terminal, nodes);
+        return detaches
+            ? client.Detach(job, isJson)
+            : session.Show(order, tested, trials.Make(terminal, (made, stop) => client.Collect(job, made, stop)));
     }
 
     private int Open(ParseResult parsed, PortableScenario day)

@@ -1,7 +1,3 @@
-using TaskSwarm.App.Clusters;
-using TaskSwarm.App.Output;
-using TaskSwarm.Cluster.Jobs;
-using TaskSwarm.Cluster.Messages;
 using TaskSwarm.Experiments.Comparison;
 using TaskSwarm.Experiments.Robustness;
 using TaskSwarm.Hosting.Runs;
@@ -10,7 +6,6 @@ using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Reports.Export.Routes;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
-using TaskSwarm.Store;
 
 namespace TaskSwarm.App.Robustness;
 
@@ -71,17 +66,18 @@ internal sealed class TestedPlan
     /// <summary>Nobody takes over, so nobody needs the heartbeats, which would be most of the events.</summary>
     private static readonly string[] AsIs = ["fromPlan.asIs=true", "allocation.heartbeat=400d"];
 
-    private readonly PortableScenario _negotiable;
-
     /// <inheritdoc cref="PortableScenario.Following"/>
     public TestedPlan(PortableScenario scenario, string plan, byte[]? content, params IEnumerable<string> settings)
+        : this(scenario.Following(
+            plan, content, ["faults=[]", "network=null", "variation.day=0", LongEnough(scenario), .. settings]))
     {
-        // A day that runs late must not be cut off.
-        string duration =
-            FormattableString.Invariant($"duration={Math.Ceiling(scenario.Simulation.End.Seconds) + 86_400}s");
-        _negotiable = scenario.Following(
-            plan, content, ["faults=[]", "network=null", "variation.day=0", duration, .. settings]);
-        Scenario = _negotiable.With(AsIs);
+    }
+
+    /// <param name="negotiable">The scenario of <see cref="Input"/>.</param>
+    public TestedPlan(PortableScenario negotiable)
+    {
+        Input = new TrialScenario(negotiable.File, negotiable.Loaded.Document, negotiable.Loaded.Companions);
+        Scenario = negotiable.With(AsIs);
         Driver = new DayDriver(Scenario.Simulation);
         LeftOut =
         [
@@ -89,6 +85,9 @@ internal sealed class TestedPlan
                 .Where(order => Driver.Calm.Ledger.Find(order.Task)?.State != TaskState.Cancelled),
         ];
     }
+
+    /// <summary>The scenario of its trials, in which the vehicles may renegotiate the plan.</summary>
+    public TrialScenario Input { get; }
 
     /// <summary>The scenario that only drives the plan.</summary>
     public PortableScenario Scenario { get; }
@@ -98,9 +97,12 @@ internal sealed class TestedPlan
     /// <summary>The orders that it does not serve.</summary>
     public IReadOnlyList<RouteOrder> LeftOut { get; }
 
-    /// <summary>The outcomes in the order of their days, wherever they were computed.</summary>
-    /// <exception cref="OperationCanceledException">The user has interrupted.</exception>
-    public DayOutcome[] Drive(Terminal terminal, DayRange days, bool renegotiates, int? workers, JobClient? cluster)
+    /// <summary>Whether a trial of <see cref="Trials"/> drives its days with renegotiation.</summary>
+    public static bool Renegotiates(ComparisonColumn trial) => !trial.Overrides.Set.SequenceEqual(AsIs);
+
+    /// <summary>The trials that drive it through some days, on its <see cref="Input"/>.</summary>
+    /// <exception cref="UsageException">They are too many.</exception>
+    public IEnumerable<ComparisonColumn> Trials(DayRange days, bool renegotiates)
     {
         if ((long)days.Count * Driver.Stops.Count > MaxStops)
         {
@@ -109,44 +111,19 @@ internal sealed class TestedPlan
         }
 
         // Both ways must do the same work: serve the planned orders, late if need be.
-        PortableScenario own = !renegotiates ? Scenario : _negotiable.With(
-            LeftOut.Select(order => "cancelled[]=" + TableImport.ToYaml(order.Name)).Append("lateService=true"));
-        int size = Math.Clamp(StopsOfTrial / (1 + Driver.Stops.Count), 10, Math.Max(10, days.Count / 8));
-        ComparisonColumn[] trials = [.. Enumerable.Range(days.First, days.Count).Chunk(size).Select(
-            some => new ComparisonColumn($"days from {some[0]}", new()) { Days = new(some[0], some.Length) })];
-        var plan = new ComparisonPlan(
-            own.File, own.Simulation.Name, own.Simulation.Kind, "setting", trials, [own.Simulation.Seed], [])
+        var overrides = new ScenarioOverrides
         {
-            Text = own.Loaded.Document,
-            Companions = own.Loaded.Companions,
+            Set = !renegotiates ? AsIs
+                : [.. LeftOut.Select(order => "cancelled[]=" + TableImport.ToYaml(order.Name)), "lateService=true"],
+            Seed = FormattableString.Invariant($"{Scenario.Simulation.Seed}"),
         };
-        ResultsLine[] results = Make(terminal, plan, renegotiates ? "renegotiating" : "driving", workers, cluster);
-        return Array.Find(results, result => !result.IsComplete) is { } failed
-            ? throw new ClusterException($"One of the {failed.Setting} has failed: {failed.Reason}")
-            : [.. results.SelectMany(result => result.Days!)];
+        string name = renegotiates ? "renegotiated days" : "days";
+        int size = Math.Clamp(StopsOfTrial / (1 + Driver.Stops.Count), 10, Math.Max(10, days.Count / 8));
+        return Enumerable.Range(days.First, days.Count).Chunk(size).Select(
+            some => new ComparisonColumn($"{name} from {some[0]}", overrides) { Days = new(some[0], some.Length) });
     }
 
-    private ResultsLine[] Make(Terminal terminal, ComparisonPlan plan, string doing, int? workers, JobClient? cluster)
-    {
-        var progress = new ComparisonProgress(plan.Runs);
-        using var signals = TerminationSignals.Announced(terminal, "Stopping");
-        using var display =
-            new ProgressDisplay(terminal, (_, _) => $"{doing}: {100 * progress.Ended / plan.Runs} % of the days");
-        if (cluster is null)
-        {
-            new ComparisonService(Scenario.Loader, plan.File, plan.Text, plan.Companions)
-                .Run(plan, workers ?? Environment.ProcessorCount, progress, signals.Token);
-        }
-        else
-        {
-            var row = new JobRow(RunStore.NewId(), "robustness", plan.Scenario, Trials: plan.Runs);
-            var order = new JobOrder(plan, null, SingleRun.VersionOf(Scenario.Loader, plan.Kind), workers);
-            cluster.Collect(new JobChange(row, [], order), progress, signals.Token);
-        }
-
-        signals.Token.ThrowIfCancellationRequested();
-        return progress.Ended < plan.Runs
-            ? throw new ClusterException("Not all days were driven, so there is no result.")
-            : [.. progress.Results.OrderBy(result => result.Key).Select(result => result.Value)];
-    }
+    /// <summary>A day that runs late must not be cut off.</summary>
+    private static string LongEnough(PortableScenario scenario) =>
+        FormattableString.Invariant($"duration={Math.Ceiling(scenario.Simulation.End.Seconds) + 86_400}s");
 }

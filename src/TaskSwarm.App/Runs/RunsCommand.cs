@@ -212,6 +212,6 @@ internal static class RunListText
         ["bytes"] = run.Bytes,
     };
 
-    private static string When(DateTimeOffset moment) =>
+    public static string When(DateTimeOffset moment) =>
         moment.ToLocalTime().ToString("yyyy-MM-dd HH:mm:ss", CultureInfo.InvariantCulture);
 }

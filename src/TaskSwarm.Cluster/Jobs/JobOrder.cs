@@ -1,6 +1,8 @@
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using TaskSwarm.Cluster.Messages;
 using TaskSwarm.Experiments.Comparison;
+using TaskSwarm.Experiments.Robustness;
 
 namespace TaskSwarm.Cluster.Jobs;
 
@@ -9,13 +11,31 @@ namespace TaskSwarm.Cluster.Jobs;
 /// <param name="Run">The run, without the store's address, which may have a password.</param>
 /// <param name="Version">The <see cref="SingleRun.Version"/> of the trials.</param>
 /// <param name="Workers">Most trials at a time; null for no limit.</param>
-internal sealed record JobOrder(ComparisonPlan? Plan, RunOrder? Run, string Version = "", int? Workers = null);
+internal sealed record JobOrder(ComparisonPlan? Plan, RunOrder? Run, string Version = "", int? Workers = null)
+{
+    /// <summary>For a job of <c>robustness</c>; null for others, and for those that older versions have stored.
+    /// </summary>
+    public RobustnessOrder? Robustness { get; init; }
+}
 
 /// <summary>A job as it is listed. That of a run has the run's id, and no trials.</summary>
 internal sealed record JobRow(
     string Job, string Command, string Scenario, string State = "queued", int Trials = 0, int Ended = 0, int Failed = 0,
     string Detail = "")
 {
+    /// <summary>Null for jobs that older versions have stored.</summary>
+    public Submission? Submission { get; init; }
+
+    /// <summary>The real time after which a trial is stopped; null for no limit.</summary>
+    public double? TrialSeconds { get; init; }
+
+    /// <summary>How often the job was opened again to repeat trials.</summary>
+    public int Retries { get; init; }
+
+    /// <summary>An estimate from the trials so far; null if there is none. It is not stored.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public double? SecondsLeft { get; init; }
+
     internal bool IsOpen => State is "queued" or "running";
 }
 
@@ -25,6 +45,10 @@ internal sealed record JobRow(
 internal sealed record JobChange(JobRow Row, KeyValuePair<int, ResultsLine>[] Results, JobOrder? Job = null)
 {
     public RunStart? Start { get; init; }
+
+    /// <summary>The trials whose results it removes, so that they are made again; null for none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int[]? Repeats { get; init; }
 
     public static JobChange Read(ReadOnlyMemory<byte> json) =>
         JsonSerializer.Deserialize<JobChange>(json.Span, ResultsFile.Json)!;
@@ -37,27 +61,3 @@ internal sealed record JobChange(JobRow Row, KeyValuePair<int, ResultsLine>[] Re
 /// <param name="Events">How many events of the run were stored.</param>
 /// <param name="Lost">How many coordinators before it have started from the same event.</param>
 internal sealed record RunStart(long Life, long Events, int Lost);
-
-/// <summary>To the queue: add the job of a <see cref="JobChange"/>, unless its id is known.</summary>
-internal sealed record SubmitJob(ReadOnlyMemory<byte> Change) : ClusterMessage;
-
-internal sealed record CancelJob(string Job) : ClusterMessage;
-
-/// <summary>To the queue: the results of a job after the first few? Without a job: the rows of all?</summary>
-internal sealed record AskJobs(string? Job, int Skip = 0, bool WantsInput = false) : ClusterMessage;
-
-/// <summary>The queue's answer to all requests.</summary>
-/// <param name="Store">The cluster's store, without a password; null if it has none.</param>
-/// <param name="Rows">The jobs that were asked for.</param>
-/// <param name="Change">Of one job: a <see cref="JobChange"/> with what was asked for.</param>
-/// <param name="Running">Its trials under way.</param>
-/// <param name="Notes">What has happened to its nodes, for users.</param>
-internal sealed record JobNews(
-    string? Store, IReadOnlyList<JobRow> Rows, ReadOnlyMemory<byte> Change, int Running, IReadOnlyList<string> Notes)
-    : ClusterMessage;
-
-/// <summary>The queue to a node, repeatedly: go on with these of my trials, and stop the others.</summary>
-internal sealed record KeepRuns(IReadOnlyList<long> Numbers) : ClusterMessage;
-
-/// <summary>The answer: how many trials the node takes at a time, and which of those it is not making.</summary>
-internal sealed record RunsKept(string Node, int Cores, IReadOnlyList<long> Missing) : ClusterMessage;

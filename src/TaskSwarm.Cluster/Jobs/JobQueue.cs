@@ -4,7 +4,6 @@ using Akka.Persistence;
 using Serilog;
 using TaskSwarm.Cluster.Members;
 using TaskSwarm.Cluster.Messages;
-using TaskSwarm.Experiments.Comparison;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Store;
@@ -14,7 +13,8 @@ namespace TaskSwarm.Cluster.Jobs;
 /// <summary>The jobs of a cluster, a singleton beside the coordinator: gives trials to free cores, and runs to the
 /// coordinator.</summary>
 /// <remarks>A trial may be made twice, but counts when its result is in the journal, whose sequence numbers fence a
-/// former singleton. At any failure of the journal the actor stops, and its supervisor has it recover.</remarks>
+/// former singleton. At any failure of the journal the actor stops, and its supervisor has it recover; the nodes keep
+/// their trials and results meanwhile.</remarks>
 internal sealed class JobQueue(
     RunStore? store, string journal, AvailableNodes nodes, IActorRef coordinator, ScenarioLoader loader, long life,
     ILogger log) : UntypedPersistentActor, IWithTimers
@@ -28,10 +28,14 @@ internal sealed class JobQueue(
     /// <summary>How long the input and results of an ended job stay in memory after their last use.</summary>
     private static readonly TimeSpan IdleLimit = TimeSpan.FromMinutes(10);
 
-    private readonly FragmentAssembler _fragments = new();
-    private readonly OrderedDictionary<string, Entry> _jobs = [];
-    private readonly Dictionary<long, (Entry Job, PlannedTrial Trial, string Node)> _running = [];
-    private readonly Dictionary<string, int> _cores = [];
+    private readonly MessageReceiver _receiver = new();
+    private readonly OrderedDictionary<string, QueuedJob> _jobs = [];
+
+    /// <summary>Those of the jobs that are open, oldest first; the others may be thousands.</summary>
+    private readonly List<QueuedJob> _open = [];
+    private TrialDispatch _trials = null!;
+    private QueuedJob? _loading;
+    private bool _isSaving;
     private long _request = RunOrder.UniqueNumber();
 
     /// <summary>The coordinator's run; it has no entry if its client has not detached.</summary>
@@ -41,12 +45,15 @@ internal sealed class JobQueue(
 
     public ITimerScheduler Timers { get; set; } = null!;
 
-    private IEnumerable<Entry> Open => _jobs.Values.Where(static job => job.Row.IsOpen);
+    private IEnumerable<QueuedJob> WithTrials =>
+        _open.Where(static job => job is { IsLoaded: true, Order.Plan: not null });
 
     public override void AroundPreStart()
     {
         JournalPluginId = journal;
         SnapshotPluginId = "akka.persistence.no-snapshot-store";
+        _trials = new TrialDispatch(
+            nodes, () => WithTrials, (node, message) => NodeActor.Send(Context.System, node, message, Self));
         base.AroundPreStart();
     }
 
@@ -69,13 +76,16 @@ internal sealed class JobQueue(
 
     protected override void OnCommand(object message)
     {
-        switch (message is MessageFragment fragment ? _fragments.Add(fragment) : message)
+        switch (message is MessageFragment fragment ? _receiver.Take(fragment, Sender, Self) : message)
         {
             case Tick:
-                Look();
+                SaveResults(then: Look);
                 break;
             case SubmitJob submit when JobChange.Read(submit.Change) is var first:
-                Save(_jobs.ContainsKey(first.Row.Job) ? null : first, () => Answer(new AskJobs(first.Row.Job)));
+                Open(_jobs.ContainsKey(first.Row.Job) ? null : first, first.Row.Job);
+                break;
+            case RetryJob retry:
+                Open(Retry(retry), retry.Job);
                 break;
             case CancelJob cancel:
                 MessageFragment.Send(coordinator, new StopRun(cancel.Job), Self);
@@ -84,13 +94,13 @@ internal sealed class JobQueue(
             case AskJobs ask:
                 Answer(ask);
                 break;
-            case RunsKept kept:
-                _cores[kept.Node] = kept.Cores;
-                Repeat(kept.Missing);
-                Dispatch();
+            case TrialsKept kept:
+                _trials.Hear(kept);
+                Advance();
                 break;
-            case RunMade made when _running.Remove(made.Number, out (Entry Job, PlannedTrial Trial, string Node) run):
-                Take(made.Answer, run.Job, run.Trial, run.Node);
+            case TrialEnded ended:
+                Save(_trials.Hear(ended));
+                Advance();
                 break;
             case RunStatus status:
                 Follow(status);
@@ -101,7 +111,7 @@ internal sealed class JobQueue(
             case (RunRecord run, string reason):
                 Save(Change(run.Id, run.State.ToString().ToLowerInvariant(), reason));
                 break;
-            case (Entry { Row.IsOpen: true } job, long events) when job.Start?.Life != life:
+            case (QueuedJob { Row.IsOpen: true } job, long events) when job.Start?.Life != life:
                 Start(job, events);
                 break;
             case RunFailed { Kind: RunFailureKind.Resumable } or Status.Failure:
@@ -111,7 +121,11 @@ internal sealed class JobQueue(
                 Save(Change(failed.RunId, "failed", failed.Reason));
                 break;
             case ReplayedMessage { Persistent.Payload: byte[] stored } when JobChange.Read(stored) is var old:
-                (_jobs[old.Row.Job] is { Used: not null, Row.IsOpen: false } wanted ? wanted : null)?.Add(old);
+                (old.Row.Job == _loading!.Row.Job ? _loading : null)?.Add(old);
+                break;
+            case RecoverySuccess:
+                _loading!.IsLoaded = true;
+                _loading = null;
                 break;
             case ReplayMessagesFailure failure:
                 Fail(failure.Cause);
@@ -127,18 +141,31 @@ internal sealed class JobQueue(
 
     /// <returns>Null if the job has ended: that is final.</returns>
     private JobChange? Change(string job, string state, string detail = "") =>
-        _jobs.GetValueOrDefault(job)?.Row is { IsOpen: true } row && row.State != state
-            ? new JobChange(row with { State = state, Detail = detail }, [])
+        _jobs.GetValueOrDefault(job) is { Row.IsOpen: true } open && open.Row.State != state
+            ? open.Change(state, detail)
             : null;
+
+    private JobChange? Retry(RetryJob retry) =>
+        _jobs.GetValueOrDefault(retry.Job) is { IsLoaded: true, Row.IsOpen: false, Order.Plan: not null } job
+        && job.Row.Retries == retry.Retries
+            ? job.Retry(retry.TrialSeconds)
+            : null;
+
+    private void Open(JobChange? change, string job) => Save(change, () =>
+    {
+        Answer(new AskJobs(job, Skip: int.MaxValue));
+        _trials.OfferInput();
+    });
 
     /// <summary>No other message is handled until the change is stored and applied.</summary>
     private void Save(JobChange? change, Action? then = null)
     {
         void Saved(byte[] stored)
         {
+            _isSaving = false;
             Apply(change);
             then?.Invoke();
-            Dispatch();
+            Advance();
         }
 
         if (change is null)
@@ -151,160 +178,154 @@ internal sealed class JobQueue(
         }
         else
         {
+            _isSaving = true;
             Persist(change.ToBytes(), Saved);
         }
     }
 
-    private Entry Apply(JobChange change)
+    /// <summary>Stores one change for each job that has new results, since a commit for each would be the limit of a
+    /// large cluster.</summary>
+    private void SaveResults(Action then)
     {
-        Entry job = _jobs[change.Row.Job] = _jobs.GetValueOrDefault(change.Row.Job) ?? new(change.Row, LastSequenceNr);
+        if (_open.Find(static job => job.Unsaved.Count > 0) is QueuedJob job)
+        {
+            Save(job.Change(), () => SaveResults(then));
+            return;
+        }
+
+        then();
+    }
+
+    private QueuedJob Apply(JobChange change)
+    {
+        if (!_jobs.TryGetValue(change.Row.Job, out QueuedJob? job))
+        {
+            _jobs[change.Row.Job] = job = new QueuedJob(change.Row, LastSequenceNr) { IsLoaded = true };
+        }
+
         job.Row = change.Row;
         job.Last = LastSequenceNr;
-        job.Add(change);
+        if (job.IsLoaded)
+        {
+            job.Add(change);
+        }
+
+        if (!job.Row.IsOpen)
+        {
+            _open.Remove(job);
+            _trials.Withdraw(job);
+        }
+        else if (!_open.Contains(job))
+        {
+            _open.Add(job);
+        }
+
         return job;
     }
 
-    private void Unload(Entry job)
+    private void Unload(QueuedJob job)
     {
-        _jobs[job.Row.Job] = new Entry(job.Row, job.First) { Last = job.Last };
+        _jobs[job.Row.Job] = new QueuedJob(job.Row, job.First) { Last = job.Last };
         if (store is null)
         {
             _jobs.Remove(job.Row.Job);
         }
     }
 
+    /// <summary>Has the journal replay a job that is not in memory. One replay at a time keeps its changes in order.
+    /// </summary>
+    private void Load(QueuedJob job)
+    {
+        job.Used = Stopwatch.StartNew();
+        if (!job.IsLoaded && _loading is null)
+        {
+            _loading = job;
+            Journal.Tell(new ReplayMessages(job.First, job.Last, long.MaxValue, PersistenceId, Self));
+        }
+    }
+
     private void Answer(AskJobs ask)
     {
-        IEnumerable<JobRow> rows = _jobs.Values.Select(RowOf).Append(_divided).OfType<JobRow>().DistinctBy(r => r.Job);
-        var news = new JobNews(
-            store?.Address.ToString(), [.. rows.Where(row => row.Job == (ask.Job ?? row.Job))], default, 0, []);
-        if (_jobs.TryGetValue(ask.Job ?? "", out Entry? job))
+        TrialUnderWay[] underWay = [.. _trials.UnderWay.Where(trial => trial.Job == (ask.Job ?? trial.Job))];
+        IEnumerable<JobRow> rows = _jobs.Values.Select(job => RowOf(job, underWay)).Append(_divided).OfType<JobRow>()
+            .Where(row => row.Job == (ask.Job ?? row.Job)).DistinctBy(static row => row.Job);
+        var news = new JobNews(store?.Address.ToString(), [.. rows], default, underWay, [.. _trials.LeftOut]);
+        if (_jobs.TryGetValue(ask.Job ?? "", out QueuedJob? job))
         {
-            if (job.Used is null)
-            {
-                Journal.Tell(new ReplayMessages(job.First, job.Last, long.MaxValue, PersistenceId, Self));
-            }
-
-            job.Used = Stopwatch.StartNew();
-            var page = new JobChange(
-                RowOf(job), [.. job.Results.Skip(ask.Skip).Take(PageSize)], ask.WantsInput ? job.Job : null);
-            news = news with { Change = page.ToBytes(), Running = Running(job), Notes = job.Notes };
+            Load(job);
+            JobChange page = job.IsLoaded
+                ? new(news.Rows[0], [.. job.Results.Skip(ask.Skip).Take(PageSize)], ask.WantsInput ? job.Order : null)
+                : new(news.Rows[0], []);
+            news = news with { Change = page.ToBytes(), Notes = [.. job.Notes] };
         }
 
         MessageFragment.Send(Sender, news, Self);
     }
 
-    private JobRow RowOf(Entry job)
+    private JobRow RowOf(QueuedJob job, TrialUnderWay[] underWay)
     {
-        if (!job.Row.IsOpen)
+        JobRow row = job.Row;
+        if (!row.IsOpen)
         {
-            return job.Row;
+            return row;
         }
 
-        if (job.Row.Job == _divided?.Job)
+        if (row.Job == _divided?.Job)
         {
-            return job.Row with { Detail = _divided.Detail };
+            return row with { Detail = _divided.Detail };
         }
 
-        if (job.Job!.Run is not null && _divided is not null)
+        if (job.Order?.Run is not null && _divided is not null)
         {
-            return job.Row with { State = "queued", Detail = $"behind run {_divided.Job} ({_divided.Detail})" };
+            return row with { State = "queued", Detail = $"behind run {_divided.Job} ({_divided.Detail})" };
         }
 
-        return job.Row with { State = Running(job) > 0 ? "running" : "queued" };
+        double[] ages = [.. underWay.Where(trial => trial.Job == row.Job).Select(static trial => trial.Seconds)];
+        return ages is []
+            ? row with { State = "queued" }
+            : row with { State = "running", SecondsLeft = job.SecondsLeft(ages) };
     }
-
-    private int Running(Entry job) => _running.Values.Count(run => run.Job == job);
 
     /// <summary>Any message may be lost, so the queue keeps asking what nodes and coordinator are doing.</summary>
     private void Look()
     {
-        Repeat([.. _running.Where(r => !nodes.IsMember(r.Value.Node) || !r.Value.Job.Row.IsOpen).Select(r => r.Key)]);
-        ILookup<string, long> numbers = _running.ToLookup(static run => run.Value.Node, static run => run.Key);
-        foreach (string node in nodes.With(null))
+        // After a recovery, a job that was retried is not in memory, since it had ended before.
+        if (_open.Find(static job => !job.IsLoaded) is QueuedJob retried)
         {
-            NodeActor.Send(Context.System, node, new KeepRuns([.. numbers[node]]), Self);
+            Load(retried);
+        }
+        else
+        {
+            _trials.Remind();
+            MessageFragment.Send(coordinator, new AskStatus(), Self);
         }
 
-        MessageFragment.Send(coordinator, new AskStatus(), Self);
-        Entry[] idle = [.. _jobs.Values.Where(static job => !job.Row.IsOpen && job.Used?.Elapsed > IdleLimit)];
-        foreach (Entry job in idle)
+        QueuedJob[] idle = [.. _jobs.Values.Where(static job => !job.Row.IsOpen && job.Used?.Elapsed > IdleLimit)];
+        foreach (QueuedJob job in idle)
         {
             Unload(job);
         }
     }
 
-    private void Repeat(IReadOnlyList<long> lost)
+    /// <summary>Gives out trials. A job that has none left needs its results stored, to get more or to end.</summary>
+    private void Advance()
     {
-        foreach (long number in lost)
+        if (_isSaving)
         {
-            if (_running.Remove(number, out (Entry Job, PlannedTrial Trial, string Node) run) && run.Job.Row.IsOpen)
-            {
-                run.Job.Waiting.Push(run.Trial);
-                run.Job.Notes.Add($"Node {run.Node.Split('@')[^1]} was lost; its run moves to another node.");
-            }
+            return;
         }
-    }
 
-    private void Take(SingleRunAnswer answer, Entry job, PlannedTrial trial, string node)
-    {
-        if (answer.Objection is string why)
+        foreach (QueuedJob job in WithTrials)
         {
-            job.Waiting.Push(trial);
-            job.Objectors.Add(node);
-            job.Notes.Add($"Node {node.Split('@')[^1]} gets no runs: {why}");
-            string detail = $"No node can make the runs: {why}. {ProgramVersion.Remedy}";
-            Save(job.Objectors.IsSupersetOf(nodes.With(null)) ? Change(job.Row.Job, "failed", detail) : null);
-        }
-        else if (job.Row is { IsOpen: true } row)
-        {
-            var line = ResultsLine.Read(answer.Result!);
-            row = row with { Ended = row.Ended + 1, Failed = row.Failed + (line.IsComplete ? 0 : 1) };
-            Save(new JobChange(row, [new(trial.Number, line)]));
-        }
-    }
-
-    /// <summary>Gives each free core a trial of the job that has the fewest under way.</summary>
-    private void Dispatch()
-    {
-        Entry[] open = [.. Open.Where(static job => job.Job!.Plan is not null)];
-        foreach (Entry job in open.Where(job => job.Waiting.Count == 0 && Running(job) == 0))
-        {
-            job.Waiting = new Stack<PlannedTrial>(job.Job!.Plan!.Next(job.Results).AsEnumerable().Reverse());
-            if (job.Waiting.Count == 0)
+            job.Refill();
+            if (job.IsIdle || (store is null && job.Unsaved.Count > 0))
             {
-                // For stress a failed trial is a finding; it fails itself if it gets no further than the calm run.
-                bool hasFailed = job.Job.Plan.StressRuns is null ? job.Row.Failed > 0 : job.Row.Ended == 1;
-                JobRow row = job.Row with { State = hasFailed ? "failed" : "completed", Trials = job.Row.Ended };
-                string reason = job.Results.Where(static r => !r.Value.IsComplete).OrderBy(static r => r.Key)
-                    .Select(static r => $"trial {r.Key}: {r.Value.Reason}").FirstOrDefault("no trouble to try");
-                Save(new(row with { Detail = hasFailed ? reason : "" }, []));
+                Save(job.Unsaved.Count > 0 ? job.Change() : job.End());
                 return;
             }
         }
 
-        var busy = _running.Values.CountBy(static run => run.Node).ToDictionary();
-        IEnumerable<string> free =
-            from node in nodes.With(null)
-            from core in Enumerable.Range(0, _cores.GetValueOrDefault(node)).Skip(busy.GetValueOrDefault(node))
-            orderby core
-            select node;
-        foreach (string node in free)
-        {
-            if (open.Where(j => j.Waiting.Count > 0 && !j.Objectors.Contains(node) && Running(j) != j.Job!.Workers)
-                .MinBy(Running) is { Job.Plan: ComparisonPlan plan } job)
-            {
-                long number = RunOrder.UniqueNumber();
-                PlannedTrial trial = job.Waiting.Pop();
-                ScenarioOverrides own = trial.Overrides;
-                _running[number] = (job, trial, node);
-                var run = new SingleRun(
-                    plan.File, plan.Text, plan.Companions, own.Set, own.Seed!, own.Duration, own.Strategy,
-                    trial.HasAwards, plan.Kind, job.Job.Version);
-                NodeActor.Send(
-                    Context.System, node, new MakeRun(number, run, trial.Name, trial.HasFacts, trial.Days), Self);
-            }
-        }
+        _trials.GiveOut();
     }
 
     /// <summary>An idle coordinator gets the oldest open run, and answers with its end if it has just made it.
@@ -313,7 +334,10 @@ internal sealed class JobQueue(
     {
         (string? id, ClusterProgress far) = status;
         string detail = far.WaitsFor is null ? $"at {far.Now}" : $"waits for {far.WaitsFor}";
-        _divided = id is null ? null : new JobRow(id, "run", "-", "running", Detail: detail);
+        _divided = id is null ? null : new JobRow(id, "run", "-", "running", Detail: detail)
+        {
+            Submission = status.Submission,
+        };
         if (id is not null && _jobs.GetValueOrDefault(id)?.Row.State == "cancelled")
         {
             MessageFragment.Send(coordinator, new StopQueuedRun(id), Self);
@@ -322,7 +346,7 @@ internal sealed class JobQueue(
         {
             Save(far.Divisions > 0 ? Change(id, "running") : null);
         }
-        else if (Open.FirstOrDefault(static job => job.Job!.Run is not null) is { Job.Run: RunOrder order } next)
+        else if (_open.Find(static job => job.Order?.Run is not null) is { Order.Run: RunOrder order } next)
         {
             if (next.Start?.Life != life)
             {
@@ -337,7 +361,7 @@ internal sealed class JobQueue(
         }
     }
 
-    private void Start(Entry job, long events)
+    private void Start(QueuedJob job, long events)
     {
         int lost = job.Start?.Events >= events ? job.Start.Lost + 1 : 0;
         string reason = $"The run lost its coordinator {lost} times without progress, probably for lack of memory; "
@@ -345,7 +369,7 @@ internal sealed class JobQueue(
         Save(
             lost < MaxStarts ? new(job.Row, []) { Start = new(life, events, lost) }
                 : Change(job.Row.Job, "failed", reason),
-            Look);
+            () => MessageFragment.Send(coordinator, new AskStatus(), Self));
     }
 
     private async Task<(RunRecord Run, string Reason)> EndOfAsync(string id)
@@ -360,42 +384,6 @@ internal sealed class JobQueue(
         catch (RunArchiveException e)
         {
             return (run, e.Message);
-        }
-    }
-
-    /// <summary>A job, with the sequence numbers between which the journal has its changes.</summary>
-    private sealed class Entry(JobRow row, long first)
-    {
-        public JobRow Row { get; set; } = row;
-
-        public long First => first;
-
-        public long Last { get; set; }
-
-        /// <summary>Time since the last use; null while only the journal has the job and its results.</summary>
-        public Stopwatch? Used { get; set; }
-
-        public JobOrder? Job { get; private set; }
-
-        public RunStart? Start { get; private set; }
-
-        public OrderedDictionary<int, ResultsLine> Results { get; } = [];
-
-        public Stack<PlannedTrial> Waiting { get; set; } = [];
-
-        public HashSet<string> Objectors { get; } = [];
-
-        public List<string> Notes { get; } = [];
-
-        public void Add(JobChange change)
-        {
-            Job = Job ?? change.Job;
-            Start = change.Start ?? Start;
-            Used = Stopwatch.StartNew();
-            foreach (KeyValuePair<int, ResultsLine> result in change.Results)
-            {
-                Results.TryAdd(result.Key, result.Value);
-            }
         }
     }
 }

@@ -6,9 +6,26 @@ internal sealed class AvailableNodes
     private readonly Lock _lock = new();
     private readonly SortedDictionary<string, IReadOnlySet<string>> _nodes = new(StringComparer.Ordinal);
     private readonly SortedSet<string> _departing = new(StringComparer.Ordinal);
+    private readonly HashSet<long> _everKnown = [];
+    private string? _store;
 
     /// <summary>Raised after each change, on any thread.</summary>
     public event Action? Changed;
+
+    /// <summary>Whether a node has a store, so that the queue of jobs is on such a node.</summary>
+    public bool HaveStore
+    {
+        get
+        {
+            lock (_lock)
+            {
+                return _nodes.Values.Any(static roles => roles.Contains(MemberRoles.WithStore));
+            }
+        }
+    }
+
+    /// <summary>The address of the store that nodes have had, if none of them is left; else null.</summary>
+    public string? LostStore => HaveStore ? null : Volatile.Read(ref _store);
 
     /// <summary>The addresses of the nodes with a role, or with null of all, in order.</summary>
     public IReadOnlyList<string> With(string? role)
@@ -32,7 +49,21 @@ internal sealed class AvailableNodes
         }
     }
 
-    public void Add(string node, IReadOnlySet<string> roles) => Change(() => _nodes.TryAdd(node, roles));
+    /// <summary>Whether the process with Akka's unique number is a node of this cluster, or has been.</summary>
+    public bool HasKnown(long life)
+    {
+        lock (_lock)
+        {
+            return _everKnown.Contains(life);
+        }
+    }
+
+    public void Add(string node, IReadOnlySet<string> roles, long life = 0) => Change(() =>
+    {
+        _everKnown.Add(life);
+        _store = MemberRoles.StoreOf(roles)?.Address ?? _store;
+        return _nodes.TryAdd(node, roles);
+    });
 
     public void Remove(string node) => Change(() => _nodes.Remove(node) | _departing.Remove(node));
 

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Akka.Actor;
 using TaskSwarm.Cluster.Messages;
 
@@ -6,13 +7,15 @@ namespace TaskSwarm.Cluster.Members;
 /// <summary>An actor that receives messages of other members and reassembles their fragments.</summary>
 internal abstract class ClusterActor : ReceiveActor, IWithTimers
 {
-    private readonly FragmentAssembler _fragments = new();
+    private readonly MessageReceiver _receiver = new();
+    private long _heard = Stopwatch.GetTimestamp();
 
     protected ClusterActor()
     {
         Receive<MessageFragment>(fragment =>
         {
-            if (_fragments.Add(fragment) is ClusterMessage message)
+            _heard = Stopwatch.GetTimestamp();
+            if (_receiver.Take(fragment, Sender, Self) is ClusterMessage message)
             {
                 OnMessage(message);
             }
@@ -21,6 +24,9 @@ internal abstract class ClusterActor : ReceiveActor, IWithTimers
     }
 
     public ITimerScheduler Timers { get; set; } = null!;
+
+    /// <summary>Time since anything came from another member, if only a part of a large message.</summary>
+    protected TimeSpan Silence => Stopwatch.GetElapsedTime(_heard);
 
     protected abstract void OnMessage(ClusterMessage message);
 
@@ -32,14 +38,24 @@ internal abstract class ClusterActor : ReceiveActor, IWithTimers
     protected void Every(TimeSpan interval, Action action) => Timers.StartPeriodicTimer(action, action, interval);
 }
 
-/// <summary>Repeats a query to other members until it is stopped, and passes on the answers.</summary>
-internal sealed class QueryActor(TimeSpan interval, Action<IActorRef> ask, Action<ClusterMessage> answered)
-    : ClusterActor
+/// <summary>Repeats a query to other members until it is stopped. It passes on the answers, and at each interval its
+/// <see cref="ClusterActor.Silence"/>.</summary>
+internal sealed class QueryActor(
+    TimeSpan interval, Action<IActorRef> ask, Action<ClusterMessage> answered, Action<TimeSpan> waits) : ClusterActor
 {
     protected override void PreStart()
     {
         ask(Self);
-        Every(interval, () => ask(Self));
+        Every(interval, () =>
+        {
+            waits(Silence);
+
+            // Otherwise a large question or answer is under way.
+            if (Silence > interval / 2)
+            {
+                ask(Self);
+            }
+        });
     }
 
     protected override void OnMessage(ClusterMessage message) => answered(message);

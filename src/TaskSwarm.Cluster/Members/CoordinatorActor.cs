@@ -33,6 +33,9 @@ internal sealed class CoordinatorActor(
             case EnsureRun ensure:
                 Ensure(ensure.Order);
                 break;
+            case SubmitRun submit:
+                Start(submit.Order, isQueued: false);
+                break;
             case AskRun ask:
                 AnswerFor(ask.RunId);
                 break;
@@ -53,7 +56,7 @@ internal sealed class CoordinatorActor(
                 nodes.Depart(depart.Node);
                 break;
             case AskStatus:
-                Answer(_driver?.Status ?? new RunStatus(null, ClusterProgress.None));
+                Report(_driver?.Status ?? new RunStatus(null, ClusterProgress.None));
                 break;
         }
     }
@@ -86,7 +89,12 @@ internal sealed class CoordinatorActor(
             return;
         }
 
-        if (_ended.TryGetValue(order.RunId, out Ended? ended) && ended.Order.Request != order.Request)
+        Start(order, isQueued: sender.HasRole(ClusterNode.Role));
+    }
+
+    private void Start(RunOrder order, bool isQueued)
+    {
+        if (_ended.TryGetValue(order.RunId, out Ended? ended) && ended.Request != order.Request)
         {
             // A new request for an interrupted run resumes it.
             _ended.Remove(order.RunId);
@@ -95,10 +103,10 @@ internal sealed class CoordinatorActor(
         if (_run is null && !_ended.ContainsKey(order.RunId))
         {
             _run = order.RunId;
-            _isQueued = sender.HasRole(ClusterNode.Role);
+            _isQueued = isQueued;
             IActorRef self = Self;
             _driver = drive(order);
-            _driver.Start(how => self.Tell(() => OnEnded(new Ended(order, how))));
+            _driver.Start(how => self.Tell(() => OnEnded(new Ended(order.RunId, order.Request, how))));
         }
 
         AnswerFor(order.RunId);
@@ -112,7 +120,7 @@ internal sealed class CoordinatorActor(
         }
         else if (_run == run)
         {
-            Answer(_driver!.Status);
+            Report(_driver!.Status);
         }
         else if (_run is null)
         {
@@ -121,17 +129,20 @@ internal sealed class CoordinatorActor(
         else
         {
             // One run at a time; waiting clients ask again.
-            Answer(new RunStatus(run, ClusterProgress.None with { WaitsFor = $"run {_run}" }));
+            Report(new RunStatus(run, ClusterProgress.None with { WaitsFor = $"run {_run}" }));
         }
     }
 
+    private void Report(RunStatus status) =>
+        Answer(status with { Node = ClusterMember.At(_cluster.SelfAddress), Incarnation = Self.Path.Uid });
+
     private void OnEnded(Ended ended)
     {
-        _ended[ended.Order.RunId] = ended;
+        _ended[ended.RunId] = ended;
         _driver?.Dispose();
         _driver = null;
         _run = null;
     }
 
-    private sealed record Ended(RunOrder Order, ClusterMessage How);
+    private sealed record Ended(string RunId, long Request, ClusterMessage How);
 }

@@ -1,5 +1,6 @@
 using Akka.Actor;
 using Akka.Cluster;
+using TaskSwarm.Cluster.Commands;
 using TaskSwarm.Cluster.Jobs;
 using TaskSwarm.Cluster.Messages;
 using TaskSwarm.Cluster.Runs;
@@ -19,7 +20,7 @@ internal sealed class NodeActor : ClusterActor
     private static readonly TimeSpan ReminderTime = TimeSpan.FromSeconds(2);
 
     private readonly CurrentPart _current;
-    private readonly SingleRuns _singles;
+    private readonly NodeTrials _trials;
     private readonly AvailableNodes _nodes;
     private readonly IActorRef _coordinator;
     private readonly Action _leave;
@@ -30,11 +31,12 @@ internal sealed class NodeActor : ClusterActor
     private long? _brokenDivision;
 
     public NodeActor(
-        CurrentPart current, SingleRuns singles, AvailableNodes nodes, IActorRef coordinator, Action leave,
-        ClusterSettings settings)
+        CurrentPart current, Func<Action<Action>, NodeTrials> trials, AvailableNodes nodes, IActorRef coordinator,
+        Action leave, ClusterSettings settings)
     {
         _current = current;
-        _singles = singles;
+        IActorRef self = Self;
+        _trials = trials(action => self.Tell(action));
         _nodes = nodes;
         _coordinator = coordinator;
         _leave = leave;
@@ -53,7 +55,7 @@ internal sealed class NodeActor : ClusterActor
     public static void Send(ActorSystem system, string address, ClusterMessage message, IActorRef? from) =>
         MessageFragment.Send(system.ActorSelection(PathOf(address)), message, from);
 
-    private static string PathOf(string address) => address + "/user/node";
+    public static string PathOf(string address) => address + "/user/node";
 
     protected override void PreStart()
     {
@@ -67,8 +69,8 @@ internal sealed class NodeActor : ClusterActor
     {
         _cluster.Unsubscribe(Self);
         _current.Drop("this node stops");
-        _singles.Keep([]);
-        _singles.Release();
+        _trials.DropAll();
+        _trials.Release();
     }
 
     protected override void OnMessage(ClusterMessage message)
@@ -85,7 +87,7 @@ internal sealed class NodeActor : ClusterActor
                 _current.Links.Take(offer);
                 break;
             case TakePart part:
-                _singles.Release();
+                _trials.Release();
                 Take(part);
                 break;
             case DropPart drop:
@@ -103,12 +105,23 @@ internal sealed class NodeActor : ClusterActor
                 DropBrokenPart();
                 break;
             case MakeRun order when !_departing:
-                IActorRef client = Sender;
-                IActorRef self = Self;
-                _singles.Make(order, made => MessageFragment.Send(client, made, self));
+                _trials.Make(order, ReplyTo(Sender));
                 break;
-            case KeepRuns keep:
-                Answer(new RunsKept(Address, _departing ? 0 : _singles.Cores, _singles.Keep(keep.Numbers)));
+            case MakeTrial order when !_departing:
+                _trials.Make(order);
+                break;
+            case JobInput input:
+                _trials.Add(input);
+                AnswerQueue(null);
+                break;
+            case AskTrials:
+                AnswerQueue(null);
+                break;
+            case KeepTrials keep:
+                AnswerQueue(keep);
+                break;
+            case CommandLeaves:
+                _departing |= _settings.EndsWithClients;
                 break;
             case LeaveCluster:
                 // Hand over the regions before leaving.
@@ -122,6 +135,17 @@ internal sealed class NodeActor : ClusterActor
         }
     }
 
+    private Action<ClusterMessage> ReplyTo(IActorRef asker) => message => Send(asker, message);
+
+    private void AnswerQueue(KeepTrials? keep)
+    {
+        _trials.ToQueue = ReplyTo(Sender);
+        long[] missing = keep is null ? [] : _trials.Keep(keep);
+        Answer(new TrialsKept(
+            Address, _cluster.SelfUniqueAddress.Uid, _departing ? 0 : _trials.Cores, WorkerPool.HeapLimit, _trials.Jobs,
+            _trials.OfQueue, missing));
+    }
+
     private NodeReport Report()
     {
         var me = new ClusterMember(ClusterMember.At(_cluster.SelfAddress), "", "");
@@ -132,7 +156,7 @@ internal sealed class NodeActor : ClusterActor
         }
         else if (_current.Part is null)
         {
-            doing = _singles.IsBusy ? "sweeping" : "idle";
+            doing = _trials.IsBusy ? "sweeping" : "idle";
         }
         else if (_current.Exchange is null)
         {
@@ -144,6 +168,7 @@ internal sealed class NodeActor : ClusterActor
             BytesSent = Traffic.Sent,
             BytesReceived = Traffic.Received,
             FragmentsResent = Traffic.Resent,
+            LeftOut = _trials.LeftOut,
         });
     }
 
@@ -202,7 +227,7 @@ internal sealed class NodeActor : ClusterActor
     {
         if (member.HasRole(ClusterNode.Role) && _settings.Version.Suits(ProgramVersion.Of(member)))
         {
-            _nodes.Add(member.Address.ToString(), member.Roles);
+            _nodes.Add(member.Address.ToString(), member.Roles, member.UniqueAddress.Uid);
         }
     }
 
@@ -246,6 +271,7 @@ internal sealed class NodeActor : ClusterActor
 
     private void Remind()
     {
+        _trials.DropAbandoned();
         if (Unfinished is RunOrder order)
         {
             Send(_coordinator, new AskRun(order.RunId));

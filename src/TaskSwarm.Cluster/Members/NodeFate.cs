@@ -11,21 +11,24 @@ internal sealed class NodeFate
     /// <summary>Why the cluster has marked the node as down, for users; null if it has not.</summary>
     internal volatile string? Removal;
 
-    /// <summary>Why the node's version does not suit its cluster, for users; null if it does.</summary>
+    /// <summary>Why the node's version or store does not suit its cluster, for users; null if it does.</summary>
     internal volatile string? Refusal;
 
     /// <summary>The nodes of the cluster for which the node leaves its own; empty if it does not.</summary>
     internal volatile IReadOnlyList<string> OtherCluster = [];
 }
 
-/// <summary>Records why the cluster removes this node, and keeps all nodes at the version of the oldest.</summary>
+/// <summary>Records why the cluster removes this node, and keeps all nodes at the version and the store of the
+/// oldest.</summary>
 /// <remarks>A node of another version leaves by itself, and the oldest makes it leave too, since the first versions did
 /// not check. Akka has no way to refuse a member before it joins.</remarks>
-internal sealed class FateActor(ProgramVersion own, NodeFate fate, Action<string> warn) : UntypedActor
+internal sealed class FateActor(ProgramVersion own, NamedStore? store, NodeFate fate, Action<string> warn)
+    : UntypedActor
 {
     private readonly Akka.Cluster.Cluster _cluster = Akka.Cluster.Cluster.Get(Context.System);
     private readonly SortedSet<string> _unreachable = new(StringComparer.Ordinal);
     private readonly HashSet<UniqueAddress> _refused = [];
+    private bool _hasWarned;
 
     protected override void OnReceive(object message)
     {
@@ -48,7 +51,8 @@ internal sealed class FateActor(ProgramVersion own, NodeFate fate, Action<string
                 _cluster.SendCurrentClusterState(Self);
                 break;
             case ClusterEvent.CurrentClusterState state when ProgramVersion.OldestNode(state) is Member oldest:
-                Check(state, oldest);
+                CheckVersion(state, oldest);
+                CheckStore(state);
                 break;
         }
     }
@@ -67,11 +71,38 @@ internal sealed class FateActor(ProgramVersion own, NodeFate fate, Action<string
             : "other members could not reach it for too long";
     }
 
-    private void Check(ClusterEvent.CurrentClusterState state, Member oldest)
+    /// <summary>Jobs would go to one store or the other, by the age of the nodes. A node without a store does no harm,
+    /// since it does not get their queue.</summary>
+    private void CheckStore(ClusterEvent.CurrentClusterState state)
+    {
+        Member? keeper = state.Members
+            .Where(static m => m.HasRole(MemberRoles.WithStore) && m.Status is MemberStatus.Up or MemberStatus.Leaving)
+            .Min(Member.AgeOrdering);
+        if (keeper is null || MemberRoles.StoreOf(keeper.Roles) is not NamedStore theirs || theirs.Id == store?.Id)
+        {
+            return;
+        }
+
+        string where = $"node {ClusterMember.At(keeper.Address)} keeps the cluster's jobs in {theirs.Address}";
+        if (store is not null)
+        {
+            fate.Refusal ??= $"Cannot join the cluster: {where}, and {store.Address} is another store. Give all nodes "
+                + "the same --store.";
+            _cluster.Leave(_cluster.SelfAddress);
+        }
+        else if (!_hasWarned)
+        {
+            _hasWarned = true;
+            warn($"This node has no store, but {where}. It works on jobs, but cannot keep them if the nodes with the "
+                + "store are lost; give it the same --store.");
+        }
+    }
+
+    private void CheckVersion(ClusterEvent.CurrentClusterState state, Member oldest)
     {
         if (own.ObjectionTo(oldest) is string objection)
         {
-            fate.Refusal ??= objection;
+            fate.Refusal ??= $"Cannot join the cluster: node {objection}. {ProgramVersion.Remedy}";
             _cluster.Leave(_cluster.SelfAddress);
         }
         else if (oldest.UniqueAddress == _cluster.SelfUniqueAddress)

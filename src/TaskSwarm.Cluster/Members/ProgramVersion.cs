@@ -22,8 +22,11 @@ internal sealed record ProgramVersion(string Name, string? Source)
     public string Announcement => $"{Mark} {Name.Replace('.', '_')} {Source}";
 
     /// <summary>The version that a member has announced.</summary>
-    public static ProgramVersion Of(Member member) =>
-        member.AppVersion.Version.Split(' ') is [Mark, string name, string source]
+    public static ProgramVersion Of(Member member) => Read(member.AppVersion.Version);
+
+    /// <summary>Reads an <see cref="Announcement"/>.</summary>
+    public static ProgramVersion Read(string announcement) =>
+        announcement.Split(' ') is [Mark, string name, string source]
             ? new ProgramVersion(name.Replace('_', '.'), source)
             : new ProgramVersion("0.2.0", null);
 
@@ -39,9 +42,11 @@ internal sealed record ProgramVersion(string Name, string? Source)
         && (Name == other.Name || Name.Split('+')[0] == other.Name || Name == other.Name.Split('+')[0]);
 
     /// <summary>Why this process cannot work with a member, naming both versions; null if it can.</summary>
-    public string? ObjectionTo(Member member) => Of(member) is var other && Suits(other)
-        ? null
-        : $"{ClusterMember.At(member.Address)} runs version {other}, and this is version {this}";
+    public string? ObjectionTo(Member member) => ObjectionTo(ClusterMember.At(member.Address), Of(member));
+
+    /// <inheritdoc cref="ObjectionTo(Member)"/>
+    public string? ObjectionTo(string node, ProgramVersion other) =>
+        Suits(other) ? null : $"{node} runs version {other}, and this is version {this}";
 
     public override string ToString() =>
         Source is null ? $"{Name} (a build too old to announce its source)" : $"{Name} (source {Source})";

@@ -25,7 +25,7 @@ internal sealed class SeedActor(IReadOnlyList<Address> seeds, Action<IReadOnlyLi
     private static readonly TimeSpan AnswerLife = TimeSpan.FromSeconds(5);
 
     /// <summary>How long seed nodes must be silent before a cluster is formed without them.</summary>
-    private static readonly TimeSpan Silence = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan SeedSilence = TimeSpan.FromSeconds(10);
 
     private readonly Akka.Cluster.Cluster _cluster = Akka.Cluster.Cluster.Get(Context.System);
     private readonly string[] _seeds = [.. seeds.Select(ClusterMember.At)];
@@ -59,7 +59,7 @@ internal sealed class SeedActor(IReadOnlyList<Address> seeds, Action<IReadOnlyLi
             Note(report);
         }
 
-        // A client would be left behind, with its run or sweep.
+        // The command that has started a cluster for itself would be left behind.
         if (SeedRules.GivesWay(nodes, report.Nodes) && _cluster.State.Members.All(IsNode))
         {
             giveWay(report.Nodes);
@@ -97,7 +97,7 @@ internal sealed class SeedActor(IReadOnlyList<Address> seeds, Action<IReadOnlyLi
         bool IsWaiting(string seed) =>
             _waiting.TryGetValue(seed, out long heard) && Stopwatch.GetElapsedTime(heard) < AnswerLife;
         TimeSpan quiet = Stopwatch.GetElapsedTime(_heardOfCluster);
-        bool isOverdue = quiet > Silence && quiet > _cluster.Settings.SeedNodeTimeout;
+        bool isOverdue = quiet > SeedSilence && quiet > _cluster.Settings.SeedNodeTimeout;
         if (!_hasJoined && SeedRules.Forms(Me, _seeds, IsWaiting, isOverdue))
         {
             _hasJoined = true;

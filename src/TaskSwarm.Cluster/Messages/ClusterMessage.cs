@@ -19,8 +19,11 @@ internal abstract record ClusterMessage
         RecordTypes.Read<ClusterMessage>(new StateReader(bytes));
 }
 
-/// <summary>To the coordinator, repeated until it knows the run: execute this run.</summary>
+/// <summary>A node to the coordinator, repeated until it knows the run: execute this run.</summary>
 internal sealed record EnsureRun(RunOrder Order) : ClusterMessage;
+
+/// <summary>The same from a command, which has checked the cluster's version.</summary>
+internal sealed record SubmitRun(RunOrder Order) : ClusterMessage;
 
 /// <summary>To the coordinator, repeatedly: the status of this run?</summary>
 internal sealed record AskRun(string RunId) : ClusterMessage;
@@ -36,7 +39,17 @@ internal sealed record StopQueuedRun(string RunId) : ClusterMessage;
 
 /// <summary>The coordinator's answer to a status query, and to the client while its run goes on.</summary>
 /// <remarks>The id is null if there is no run.</remarks>
-internal sealed record RunStatus(string? RunId, ClusterProgress Progress) : ClusterMessage;
+internal sealed record RunStatus(string? RunId, ClusterProgress Progress) : ClusterMessage
+{
+    /// <summary>The coordinator's node: <c>HOST:PORT</c>.</summary>
+    public string Node { get; init; } = "";
+
+    /// <summary>Tells the coordinator from a former one at the same address.</summary>
+    public long Incarnation { get; init; }
+
+    /// <inheritdoc cref="RunOrder.Submission"/>
+    public Submission? Submission { get; init; }
+}
 
 /// <summary>The coordinator's answer about an unknown run: the order has to be sent first.</summary>
 internal sealed record RunUnknown(string RunId) : ClusterMessage;

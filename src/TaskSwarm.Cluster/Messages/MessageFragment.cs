@@ -23,19 +23,38 @@ internal sealed record MessageFragment(long Id, int Index, int Count, ReadOnlyMe
 
     public static int CountOf(int bytes) => Math.Max(1, (bytes + MaxBytes - 1) / MaxBytes);
 
-    /// <summary>Sends a message in fragments. Thread-safe.</summary>
+    /// <summary>The fragment of a message's bytes with an index.</summary>
+    public static MessageFragment Of(long id, byte[] bytes, int index)
+    {
+        int at = index * MaxBytes;
+        return new(id, index, CountOf(bytes.Length), bytes.AsMemory(at, Math.Min(MaxBytes, bytes.Length - at)));
+    }
+
+    /// <summary>Sends a message. One that needs several fragments is only offered, and must come from an actor with a
+    /// <see cref="MessageReceiver"/>. Thread-safe.</summary>
     public static void Send(ICanTell to, ClusterMessage message, IActorRef? from)
     {
+        if (OfferedMessages.Find(message) is MessageOffer repeated)
+        {
+            Send(to, repeated, from);
+            return;
+        }
+
         byte[] bytes = message.ToBytes();
-        Traffic.CountSent(bytes.Length);
         long id = Interlocked.Increment(ref _last);
         int count = CountOf(bytes.Length);
+
+        // The barrier asks for its reports piece by piece itself, and cannot afford another round trip.
+        if (count > 1 && message is not WindowReports)
+        {
+            Send(to, OfferedMessages.Add(message, id, bytes), from);
+            return;
+        }
+
+        Traffic.CountSent(bytes.Length);
         for (int i = 0; i < count; i++)
         {
-            int at = i * MaxBytes;
-            to.Tell(
-                new MessageFragment(id, i, count, bytes.AsMemory(at, Math.Min(MaxBytes, bytes.Length - at))),
-                from ?? ActorRefs.NoSender!);
+            to.Tell(Of(id, bytes, i), from ?? ActorRefs.NoSender!);
         }
     }
 }

@@ -59,6 +59,9 @@ public sealed record RunOrder(
     /// <inheritdoc cref="OutsideAccess.MaxUsd"/>
     internal double MaxUsd { get; init; } = OutsideAccess.UsualMaxUsd;
 
+    /// <summary>Who has submitted the run; null for a detached one, whose job says so.</summary>
+    internal Submission? Submission { get; init; }
+
     /// <summary>The run as its coordinator executes it.</summary>
     internal RunSpec Spec => new(Version) { Id = RunId, File = File, Keep = (RunKeep)Keep, Reproduce = Reproduce };
 

@@ -1,6 +1,4 @@
 using TaskSwarm.Cluster.Members;
-using TaskSwarm.Experiments.Comparison;
-using TaskSwarm.Experiments.Robustness;
 using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.Cluster.Messages;
@@ -34,19 +32,8 @@ public sealed record SingleRun(
 /// <param name="Objection">Why the node makes no run for this client; null if it does.</param>
 public sealed record SingleRunAnswer(string? Result, string? Objection);
 
-/// <summary>To a node: make this run. The queue names its trials; a client gives no name, and repeats its order until
-/// the node has answered.</summary>
-internal sealed record MakeRun(
-    long Number, SingleRun Run, string? Name = null, bool HasFacts = false, DayRange? Days = null) : ClusterMessage
-{
-    public PlannedTrial Trial => new(
-        0, Name ?? "", new() { Set = Run.Set, Seed = Run.Seed, Duration = Run.Duration, Strategy = Run.Strategy },
-        Run.HasAwards, HasFacts)
-    { Days = Days };
-
-    public string Make(ScenarioLoader loader, CancellationToken stop) =>
-        new ComparisonService(loader, Run.File, Run.Text, Run.Companions).Make(Trial, stop).ToJson();
-}
+/// <summary>A client to a node, repeated until the node has answered: make this run.</summary>
+internal sealed record MakeRun(long Number, SingleRun Run) : ClusterMessage;
 
 /// <summary>A node to a client: the run's result.</summary>
 internal sealed record RunMade(long Number, SingleRunAnswer Answer) : ClusterMessage;

@@ -40,7 +40,10 @@ internal sealed class RunDriver(
                 progress.Failures, stage.Divisions, stage.Divided?.Lines ?? [])
             {
                 WaitsFor = WaitsFor,
-            });
+            })
+            {
+                Submission = order.Submission,
+            };
         }
     }
 

@@ -1,14 +1,11 @@
 using System.Collections.Concurrent;
-using System.Globalization;
-using System.Text.Json.Serialization;
 using Serilog.Core;
 using TaskSwarm.Experiments.Robustness;
 using TaskSwarm.Experiments.Stress;
-using TaskSwarm.Experiments.Sweeps;
+using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Answers;
 using TaskSwarm.Kernel.Events;
-using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
@@ -22,8 +19,7 @@ namespace TaskSwarm.Experiments.Comparison;
 /// instance, so that its result does not depend on the others. Runs with the same seed are paired (common random
 /// numbers): arrivals, faults and every agent's random streams depend only on the seed, not on the strategy.
 /// </summary>
-internal sealed class ComparisonService(
-    ScenarioLoader loader, string file, string text, IReadOnlyDictionary<string, string> companions)
+internal sealed class ComparisonService(ScenarioLoader loader, IReadOnlyList<TrialScenario> scenarios)
 {
     private const int StackBytes = 16 * 1024 * 1024;
 
@@ -32,6 +28,12 @@ internal sealed class ComparisonService(
 
     /// <summary>The door that all runs share; null if they may ask nobody.</summary>
     public Func<Simulation, AnswerDoor>? DoorFor { get; init; }
+
+    /// <summary>The real time after which a trial fails; null for no limit.</summary>
+    public TimeSpan? TrialLimit { get; init; }
+
+    /// <summary>Why a trial has failed that took too long.</summary>
+    public static string Overdue(TimeSpan limit) => $"exceeded the time limit of {Readable.Time(limit.TotalSeconds)}";
 
     /// <summary>Starts a thread that can make runs.</summary>
     public static Thread Start(ThreadStart work)
@@ -52,7 +54,7 @@ internal sealed class ComparisonService(
                 while (!cancellation.IsCancellationRequested && open.TryDequeue(out PlannedTrial? trial))
                 {
                     progress.Begin();
-                    progress.End(trial.Number, Make(trial, cancellation));
+                    progress.End(trial.Number, MakeInTime(trial, cancellation));
                 }
             }
 
@@ -69,7 +71,8 @@ internal sealed class ComparisonService(
     {
         try
         {
-            ScenarioResult loaded = loader.LoadText(file, text, trial.Overrides, companions);
+            TrialScenario scenario = scenarios[trial.Scenario];
+            ScenarioResult loaded = scenario.Load(loader, trial.Overrides);
             if (loaded.Simulation is not Simulation own)
             {
                 return trial.Failure(loaded.Problems[0].ToString());
@@ -85,7 +88,11 @@ internal sealed class ComparisonService(
 
             AwardLog? awards = trial.HasAwards ? new AwardLog() : null;
             Simulation all = awards is null ? own : own with { CreateReaders = () => [.. own.CreateReaders(), awards] };
-            _calm ??= trial.HasFacts ? new CalmPast(own) : null;
+            if (_calm is null && trial.HasFacts)
+            {
+                _calm = new CalmPast(trial.Calm is null ? own : scenario.Load(loader, trial.Calm).Simulation!);
+            }
+
             RunCore core = _calm?.Fork(all, trial.SameUntil) ?? new RunCore(all, regions: 1);
             core.Door = DoorFor?.Invoke(all) ?? core.Door;
             RunResult result = new RunService(Logger.None).Carry(
@@ -106,83 +113,17 @@ internal sealed class ComparisonService(
             return trial.Failure($"{e.GetType().Name}: {e.Message.ReplaceLineEndings(" ")}");
         }
     }
-}
 
-/// <summary>One run of a plan, with its seed among the overrides, and what its result has beside metrics.</summary>
-internal sealed record PlannedTrial(
-    int Number, string Name, ScenarioOverrides Overrides, bool HasAwards, bool HasFacts, SimTime SameUntil = default)
-{
-    /// <inheritdoc cref="ComparisonColumn.Days"/>
-    public DayRange? Days { get; init; }
-
-    public ulong Seed => ulong.Parse(Overrides.Seed!, CultureInfo.InvariantCulture);
-
-    public ResultsLine Failure(string reason) => new(Name, Seed, "failed", reason, null, [], null);
-}
-
-/// <summary>A validated comparison: every column can run, with at least one seed. A column is a <c>strategy</c>, a
-/// <c>setting</c> or a <c>run</c>. Empty metrics mean the default selection.</summary>
-internal sealed record ComparisonPlan(
-    string File, string Scenario, string Kind, string ColumnWord, IReadOnlyList<ComparisonColumn> Columns,
-    IReadOnlyList<ulong> Seeds, IReadOnlyList<string> Metrics)
-{
-    /// <summary>The scenario's text: a pipe can be read only once, and a file may change meanwhile.</summary>
-    public string Text { get; init; } = "";
-
-    /// <summary>The texts of referenced files; see <see cref="ScenarioResult.Companions"/>.</summary>
-    public IReadOnlyDictionary<string, string> Companions { get; init; } = new Dictionary<string, string>();
-
-    /// <summary>The hash of the resolved scenario of the first column and seed; see <see cref="ScenarioResult.Hash"/>.
-    /// </summary>
-    public string Hash { get; init; } = "";
-
-    /// <summary>The directions of the kind's metrics.</summary>
-    public IReadOnlyList<MetricGoal> Goals { get; init; } = [];
-
-    /// <summary>The design of a sweep, whose points are the columns; null for other comparisons.</summary>
-    public SweepDesign? Design { get; init; }
-
-    /// <summary>Whether the first different awards are reported.</summary>
-    public bool HasDivergences { get; init; } = true;
-
-    /// <summary>For a search for troubles of the only column and seed: most runs with one. Else null.</summary>
-    public int? StressRuns { get; init; }
-
-    public int Runs => StressRuns + 1 ?? (Columns.Count * Seeds.Count);
-
-    /// <summary>Trials are numbered seed by seed, so that an interrupted comparison still has complete pairs.</summary>
-    public int NumberOf(int column, int seed) => (seed * Columns.Count) + column;
-
-    /// <summary>The trials in order, as far as the results so far determine them.</summary>
-    public IEnumerable<PlannedTrial> Trials(IReadOnlyDictionary<int, ResultsLine> results)
+    /// <summary>Executes one run, and fails it at the <see cref="TrialLimit"/>.</summary>
+    public ResultsLine MakeInTime(PlannedTrial trial, CancellationToken cancellation)
     {
-        IEnumerable<PlannedTrial> trials = Seeds.SelectMany((seed, s) => Columns.Select((column, c) => new PlannedTrial(
-            NumberOf(c, s), column.Name, column.Overrides with { Seed = seed.ToString(CultureInfo.InvariantCulture) },
-            HasDivergences && s == 0, StressRuns is not null)
-        { Days = column.Days }));
-        ScenarioOverrides calm = trials.First().Overrides;
-        return trials.Concat(StressSearch.Of(this, results)?.Wanted.Select((trouble, i) => new PlannedTrial(
-            i + 1, trouble.Text, calm with { Set = [.. calm.Set, .. trouble.Settings] }, HasAwards: false,
-            HasFacts: true, trouble.SameUntil)) ?? []);
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        stop.CancelAfter(TrialLimit ?? Timeout.InfiniteTimeSpan);
+        ResultsLine result = Make(trial, stop.Token);
+        return result.Outcome == "interrupted" && !cancellation.IsCancellationRequested && TrialLimit is TimeSpan limit
+            ? trial.Failure(Overdue(limit))
+            : result;
     }
-
-    /// <summary>The trials to make before asking again; none at the end.</summary>
-    public PlannedTrial[] Next(IReadOnlyDictionary<int, ResultsLine> results) =>
-        [.. Trials(results).Where(trial => !results.ContainsKey(trial.Number))];
-
-    public ComparisonResult ResultOf(IReadOnlyDictionary<int, ResultsLine> results) => ComparisonResult.Of(this,
-    [
-        .. Columns.Select((_, c) => Seeds.Select(
-            (_, s) => results.GetValueOrDefault(NumberOf(c, s))?.ToRun(c, s, this) ?? new ComparedRun(c, s)).ToArray()),
-    ]);
-}
-
-/// <summary>One alternative of a comparison: a strategy, or a set of scenario values, without the seed.</summary>
-internal sealed record ComparisonColumn(string Name, ScenarioOverrides Overrides)
-{
-    /// <summary>The days through which its plan is driven; null for a single run.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public DayRange? Days { get; init; }
 }
 
 /// <summary>The progress of a comparison. Thread-safe. The file has earlier runs, and receives the others.</summary>

@@ -107,7 +107,8 @@ internal sealed class ResultsFile : IDisposable
             return;
         }
 
-        run = run with { Version = _version == _headVersion ? null : _version };
+        string maker = run.Origin?.Build ?? _version;
+        run = run with { Version = maker == _headVersion ? null : maker, Origin = null };
         byte[] line = LineOf(run with { Check = run.Checksum() });
         lock (_lock)
         {
@@ -379,6 +380,10 @@ internal sealed record ResultsLine(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Version { get; init; }
 
+    /// <summary>Where a cluster has made the run; null for one of this process, and in a file.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public TrialOrigin? Origin { get; init; }
+
     /// <summary>A checksum of the other fields.</summary>
     public string Check { get; init; } = "";
 
@@ -419,12 +424,19 @@ internal sealed record ResultsLine(
         HasMissedPurpose = HasMissedPurpose,
         Findings = Findings,
         Digest = Digest,
-        Version = Version is null ? null : ReleaseOf(Version),
+        Version = (Version ?? Origin?.Build) is string maker ? ReleaseOf(maker) : null,
         Metrics = new SortedDictionary<string, double>(Metrics, StringComparer.Ordinal),
         Goals = plan.Goals,
         Awards = Awards?.Select(a => a.ToAward()).ToArray(),
     };
 }
+
+/// <summary>The last attempt at a trial.</summary>
+/// <param name="Node">Its node: <c>HOST:PORT</c>.</param>
+/// <param name="Build">The version and build of the node's program.</param>
+/// <param name="Seconds">The real time that it took.</param>
+/// <param name="Attempts">The number of attempts, with this one.</param>
+internal sealed record TrialOrigin(string Node, string Build, double Seconds, int Attempts);
 
 /// <summary>A <see cref="FirstAward"/> with its times in microseconds.</summary>
 internal sealed record ResultsAward(

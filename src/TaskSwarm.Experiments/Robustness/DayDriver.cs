@@ -8,6 +8,12 @@ namespace TaskSwarm.Experiments.Robustness;
 /// <summary>The days of one trial, by their seeds.</summary>
 internal sealed record DayRange(int First, int Count);
 
+/// <summary>What the report of <c>robustness</c> needs beside its trials, whose scenarios are those of its plans.
+/// </summary>
+/// <param name="Plans">For each plan, the arguments that give it alone the same days; its name is the first.</param>
+/// <param name="ShowsAll">Whether all stops are listed.</param>
+internal sealed record RobustnessOrder(IReadOnlyList<string[]> Plans, bool ShowsAll);
+
 /// <summary>What became of a plan on a day. Stops are numbered as in <see cref="DayDriver.Stops"/>.</summary>
 /// <param name="Day">Its seed.</param>
 /// <param name="Cost">In the scenario's unit.</param>

@@ -27,7 +27,13 @@ internal sealed record Weather
     /// <summary>Whether partitioned places can still send, but not receive.</summary>
     public bool OnlyInwards { get; init; }
 
-    /// <summary>Whether the partition blocks a packet.</summary>
-    public bool Stops(int from, int to) =>
-        Cut.Contains(from) != Cut.Contains(to) && (!OnlyInwards || Cut.Contains(to));
+    /// <summary>Pairs of places between which no packet passes, in either direction.</summary>
+    public IReadOnlyList<(int, int)> Broken { get; init; } = [];
+
+    /// <summary>The bits per second that places can send; the others have no limit.</summary>
+    public IReadOnlyDictionary<int, double> Uplinks { get; init; } = new Dictionary<int, double>();
+
+    /// <summary>Whether the partition or a broken link blocks a packet.</summary>
+    public bool Stops(int from, int to) => Broken.Contains((from, to)) || Broken.Contains((to, from))
+        || (Cut.Contains(from) != Cut.Contains(to) && (!OnlyInwards || Cut.Contains(to)));
 }

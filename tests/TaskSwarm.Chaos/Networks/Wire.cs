@@ -13,6 +13,8 @@ internal sealed class Wire(Random random) : IDisposable
     private const int DestinationsLastByte = 19;
 
     private readonly Tap?[] _taps = new Tap?[256];
+    private readonly long[] _busyUntil = new long[256];
+    private readonly long[] _sent = new long[256];
     private readonly Lock _chance = new();
     private readonly PriorityQueue<(Tap To, byte[] Packet), long> _late = new();
     private readonly object _lateLock = new();
@@ -28,6 +30,9 @@ internal sealed class Wire(Random random) : IDisposable
         get => Volatile.Read(ref _weather);
         set => Volatile.Write(ref _weather, value);
     }
+
+    /// <summary>Bytes that a place has sent so far, with the packets' headers.</summary>
+    public long SentBy(Place place) => Interlocked.Read(ref _sent[place.Number]);
 
     /// <summary>Packets delivered so far.</summary>
     public long Carried => Interlocked.Read(ref _carried);
@@ -89,10 +94,20 @@ internal sealed class Wire(Random random) : IDisposable
 
     private void Forward(int from, Tap to, ReadOnlySpan<byte> packet)
     {
+        Interlocked.Add(ref _sent[from], packet.Length);
         Weather weather = Weather;
         if (weather.Stops(from, to.Number))
         {
             Interlocked.Increment(ref _stopped);
+            return;
+        }
+
+        if (weather.Uplinks.TryGetValue(from, out double bitsPerSecond))
+        {
+            long now = Stopwatch.GetTimestamp();
+            long ticks = (long)(8 * packet.Length / bitsPerSecond * Stopwatch.Frequency);
+            _busyUntil[from] = Math.Max(now, _busyUntil[from]) + ticks;
+            Post(to, packet.ToArray(), Stopwatch.GetElapsedTime(now, _busyUntil[from]));
             return;
         }
 

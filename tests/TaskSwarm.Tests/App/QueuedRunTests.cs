@@ -86,7 +86,8 @@ public sealed class QueuedRunTests : CommandLineTest, IAsyncLifetime
         await (_queue?.GracefulStop(Limit) ?? Task.CompletedTask);
         Action<ClusterMessage> hear = (_heard = []).Enqueue;
         Action<IActorRef> silent = static _ => { };
-        _peer = _system.ActorOf(Props.Create(() => new QueryActor(Limit, silent, hear)));
+        Action<TimeSpan> waits = static _ => { };
+        _peer = _system.ActorOf(Props.Create(() => new QueryActor(Limit, silent, hear, waits)));
         _queue = _system.ActorOf(Props.Create(
             () => new JobQueue(_store, _journal, new(), _peer, Loader, life, Serilog.Core.Logger.None)));
     }

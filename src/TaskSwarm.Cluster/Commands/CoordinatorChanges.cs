@@ -1,4 +1,4 @@
-namespace TaskSwarm.Cluster.Members;
+namespace TaskSwarm.Cluster.Commands;
 
 /// <summary>Joins the progress that the coordinators of one run report: each counts its divisions from 0.</summary>
 internal sealed class CoordinatorChanges

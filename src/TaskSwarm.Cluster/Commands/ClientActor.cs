@@ -1,0 +1,128 @@
+using System.Diagnostics;
+using System.Globalization;
+using TaskSwarm.Cluster.Members;
+using TaskSwarm.Cluster.Messages;
+
+namespace TaskSwarm.Cluster.Commands;
+
+/// <summary>Requests one run from the coordinator until the run has ended, even if the coordinator changes. It
+/// orders only once the nodes are known, and <c>objection</c> has nothing against them.</summary>
+internal sealed class ClientActor(
+    Contact contact, string expected, RunOrder order, Func<string?> objection, Action<RunStatus> progress,
+    TaskCompletionSource<ClusterMessage> ended, Action<TimeSpan> silent, CancellationToken stop) : ClusterActor
+{
+    private static readonly TimeSpan AskTime = TimeSpan.FromMilliseconds(300);
+    private static readonly TimeSpan StopTime = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan LongSilence = TimeSpan.FromSeconds(20);
+
+    /// <summary>One object, so that its files are sent once however often it is repeated.</summary>
+    private SubmitRun _submit = new(order);
+    private Stopwatch? _stopping;
+    private bool _told;
+    private bool _isKnown;
+    private bool _waits = true;
+
+    private RunOrder Order => _submit.Order;
+
+    protected override void PreStart()
+    {
+        Ask();
+        Every(AskTime, Ask);
+        Every(StopTime, () =>
+        {
+            if (stop.IsCancellationRequested)
+            {
+                Ask();
+            }
+        });
+    }
+
+    protected override void OnMessage(ClusterMessage message)
+    {
+        _told = false;
+        switch (message)
+        {
+            case RunStatus status when status.RunId == Order.RunId:
+                _isKnown = true;
+                _waits = status.Progress.WaitsFor is not null;
+                if (!Order.HasBegun && status.Progress.Divisions > 0)
+                {
+                    _submit = new SubmitRun(Order with { HasBegun = true });
+                }
+
+                progress(status);
+                break;
+            case RunUnknown unknown when unknown.RunId == Order.RunId:
+                // A new coordinator has replaced the former one.
+                _isKnown = false;
+                break;
+            case RunEnded how when how.RunId == Order.RunId:
+            case RunFailed failed when failed.RunId == Order.RunId:
+                ended.TrySetResult(message);
+                break;
+        }
+    }
+
+    private void Ask()
+    {
+        if (stop.IsCancellationRequested)
+        {
+            _stopping ??= Stopwatch.StartNew();
+            Tell(new StopRun(Order.RunId));
+            if (_waits && !Order.HasBegun)
+            {
+                // The cluster may never form, or be busy with another run for hours. If it knows the run, the request
+                // to stop must have left this process before that ends.
+                if (!_isKnown || _stopping.Elapsed > AskTime)
+                {
+                    Fail("The run was stopped before it had started.", RunFailureKind.Stopped);
+                }
+
+                return;
+            }
+        }
+
+        Request();
+        if (Silence > Order.WaitLimit)
+        {
+            string why = Order.HasBegun ? "it has gone down, or this process no longer reaches it" : expected;
+            Fail(string.Create(
+                CultureInfo.InvariantCulture,
+                $"The cluster has not answered for {Order.WaitLimit.TotalSeconds} s: {why}."), Order.FailureOnceLost);
+        }
+        else if (!_told && Silence > LongSilence)
+        {
+            _told = true;
+            silent(LongSilence);
+        }
+
+        if (stop.IsCancellationRequested && Silence > StopTimeout)
+        {
+            // A stop request must not wait for an unreachable cluster.
+            Fail("The coordinator does not answer; the run may not have stopped.", Order.FailureOnceLost);
+        }
+    }
+
+    private void Request()
+    {
+        bool areNodesKnown = contact.Last is not null;
+        if (_isKnown)
+        {
+            Tell(new AskRun(Order.RunId));
+        }
+        else if (objection() is string reason)
+        {
+            Fail(reason, Order.HasBegun ? Order.FailureOnceLost : RunFailureKind.Invalid);
+        }
+        else if (areNodesKnown)
+        {
+            Tell(_submit);
+        }
+    }
+
+    private void Tell(ClusterMessage message) => contact.Send(ClusterNode.CoordinatorName, message, Self);
+
+    private void Fail(string reason, RunFailureKind kind) =>
+        ended.TrySetResult(new RunFailed(Order.RunId, reason, kind));
+}

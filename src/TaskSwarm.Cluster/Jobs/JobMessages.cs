@@ -1,0 +1,35 @@
+using TaskSwarm.Cluster.Messages;
+
+namespace TaskSwarm.Cluster.Jobs;
+
+/// <summary>To the queue: add the job of a <see cref="JobChange"/>, unless its id is known.</summary>
+internal sealed record SubmitJob(ReadOnlyMemory<byte> Change) : ClusterMessage;
+
+internal sealed record CancelJob(string Job) : ClusterMessage;
+
+/// <summary>To the queue, after the job's results were asked for: open it again for its failed trials.</summary>
+/// <param name="Job">The job, which has ended.</param>
+/// <param name="Retries">Its <see cref="JobRow.Retries"/>, so that a repeated message has no effect.</param>
+/// <param name="TrialSeconds">Its time limit from now on; null to keep it.</param>
+internal sealed record RetryJob(string Job, int Retries, double? TrialSeconds) : ClusterMessage;
+
+/// <summary>To the queue: the results of a job after the first few? Without a job: the rows of all?</summary>
+internal sealed record AskJobs(string? Job, int Skip = 0, bool WantsInput = false) : ClusterMessage;
+
+/// <summary>The queue's answer to all requests.</summary>
+/// <param name="Store">The cluster's store, without a password; null if it has none.</param>
+/// <param name="Rows">The jobs that were asked for.</param>
+/// <param name="Change">Of one job: a <see cref="JobChange"/> with what was asked for.</param>
+/// <param name="UnderWay">Their trials under way.</param>
+/// <param name="Notes">What has happened to the nodes of one job, or which nodes are left out, for users.</param>
+internal sealed record JobNews(
+    string? Store, IReadOnlyList<JobRow> Rows, ReadOnlyMemory<byte> Change, IReadOnlyList<TrialUnderWay> UnderWay,
+    IReadOnlyList<string> Notes) : ClusterMessage
+{
+    /// <summary>Why the cluster takes no jobs, for users; null if it does.</summary>
+    public string? Objection { get; init; }
+}
+
+/// <summary>A trial that a node, <c>HOST:PORT</c>, has been making for some seconds.</summary>
+internal sealed record TrialUnderWay(
+    string Job, int Trial, string Setting, ulong Seed, string Node, double Seconds, int Attempt);

@@ -1,0 +1,73 @@
+using System.Diagnostics;
+using System.Text.Json;
+using TaskSwarm.Cluster.Members;
+using TaskSwarm.Store;
+using TaskSwarm.Store.Writing;
+
+namespace TaskSwarm.Cluster.Jobs;
+
+/// <summary>Keeps a second cluster from the jobs of a store. The node with the queue rewrites a value in the store, and
+/// a node of another cluster takes over only after it has seen that value unchanged for a while. No clocks are
+/// compared.</summary>
+/// <remarks>Within one cluster the queue moves without a wait: the journal fences a former queue.</remarks>
+/// <param name="store">The store.</param>
+/// <param name="nodes">The nodes of this cluster.</param>
+/// <param name="node">This node: <c>HOST:PORT</c>.</param>
+/// <param name="life">Its unique number in the cluster.</param>
+internal sealed class StoreLease(RunStore store, AvailableNodes nodes, string node, long life)
+{
+    private const string Name = "lease";
+
+    private readonly Owner _process = Owner.Create();
+    private Holder? _seen;
+    private long _seenSince;
+    private bool _isRenewed;
+
+    /// <summary>How long the lease of another cluster must stay unchanged before it counts as given up.</summary>
+    public TimeSpan Patience { get; init; } = TimeSpan.FromSeconds(10);
+
+    /// <summary>Lets other clusters of this process see that the holder is gone.</summary>
+    public void Release() => _process.Leave();
+
+    /// <summary>Takes or renews the lease, if it is free or this cluster's. Not to be called twice at once.</summary>
+    /// <exception cref="StoreException">The store has failed.</exception>
+    public async Task<LeaseState> RenewAsync()
+    {
+        // The time in which the store was down does not count, since the holder could not renew it either.
+        Holder? before = _seen;
+        _seen = null;
+        byte[]? found = await store.FindClusterValueAsync(Name);
+        Holder? holder = found is null ? null : JsonSerializer.Deserialize<Holder>(found);
+        if (holder is not null && !IsOurs(holder) && holder.Process.IsAlive(Patience))
+        {
+            _seen = holder;
+            if (before?.Life != holder.Life || before.Beat != holder.Beat)
+            {
+                _seenSince = Stopwatch.GetTimestamp();
+                _isRenewed = before is not null;
+            }
+
+            if (Stopwatch.GetElapsedTime(_seenSince) < Patience)
+            {
+                return new LeaseState(IsHeld: false, _isRenewed ? ObjectionTo(holder) : null);
+            }
+        }
+
+        _process.Enter();
+        var own = new Holder(node, life, _process, holder?.Beat + 1 ?? 0);
+        bool isHeld = await store.TrySwapClusterValueAsync(Name, found, JsonSerializer.SerializeToUtf8Bytes(own));
+        return new LeaseState(isHeld, null);
+    }
+
+    private bool IsOurs(Holder holder) => holder.Life == life || nodes.HasKnown(holder.Life);
+
+    private string ObjectionTo(Holder holder) =>
+        $"The store {store.Address} keeps the jobs of another cluster, with the node {holder.Node}. Join that cluster "
+        + "with --seed-nodes, or give this one a store of its own.";
+
+    private sealed record Holder(string Node, long Life, Owner Process, long Beat);
+}
+
+/// <summary>Whether this node holds the lease, and for users why not, once another cluster is known to be alive.
+/// </summary>
+internal sealed record LeaseState(bool IsHeld, string? Objection);

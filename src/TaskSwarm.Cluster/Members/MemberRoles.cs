@@ -1,0 +1,26 @@
+namespace TaskSwarm.Cluster.Members;
+
+/// <summary>The roles by which a node announces its store. They have spaces, which no user's role may have.</summary>
+internal static class MemberRoles
+{
+    public const string WithStore = "with store";
+    public const string WithoutStore = "without store";
+
+    private const string Store = "store";
+
+    public static string[] Of(NamedStore? store) =>
+        store is null ? [WithoutStore] : [WithStore, $"{Store} {store.Id} {store.Address}"];
+
+    /// <returns>Null if the member has no store.</returns>
+    public static NamedStore? StoreOf(IEnumerable<string> roles) => roles.Select(static role => role.Split(' ', 3))
+        .Where(static words => words is [Store, _, _]).Select(static words => new NamedStore(words[1], words[2]))
+        .FirstOrDefault();
+
+    /// <summary>The roles that users know, separated by commas.</summary>
+    public static string Shown(IEnumerable<string> roles) => string.Join(
+        ',', roles.Where(static role => !role.Contains(' ', StringComparison.Ordinal)).Order(StringComparer.Ordinal));
+}
+
+/// <summary>A store by the id that it holds, since one database has many addresses. The address has no password.
+/// </summary>
+internal sealed record NamedStore(string Id, string Address);

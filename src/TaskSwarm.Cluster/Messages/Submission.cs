@@ -1,0 +1,16 @@
+using System.Globalization;
+
+namespace TaskSwarm.Cluster.Messages;
+
+/// <summary>Who has submitted a job or a run, and when. The command says so itself, so it proves nothing.</summary>
+/// <param name="User">The name of the user's account.</param>
+/// <param name="Machine">The name of the user's machine.</param>
+/// <param name="Time">The instant in UTC, as in <c>2026-03-01T09:30:00Z</c>.</param>
+internal sealed record Submission(string User, string Machine, string Time)
+{
+    public static Submission Now() => new(
+        Environment.UserName, Environment.MachineName,
+        DateTimeOffset.UtcNow.ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture));
+
+    public string Who() => $"{User}@{Machine}";
+}

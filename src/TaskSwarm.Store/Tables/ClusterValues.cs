@@ -1,0 +1,25 @@
+using TaskSwarm.Store.Databases;
+
+namespace TaskSwarm.Store.Tables;
+
+/// <summary>Small values by which the nodes of a cluster recognise their store and each other. They are blobs under an
+/// id that no run can have, which older versions pass over.</summary>
+internal static class ClusterValues
+{
+    private const string Run = "taskswarm:cluster";
+
+    /// <returns>Null if there is no such value.</returns>
+    public static Task<byte[]?> FindAsync(Session session, string name) => session
+        .Sql("SELECT content FROM taskswarm_blobs WHERE run = @run AND name = @name", ("run", Run), ("name", name))
+        .RowAsync(static row => row.Bytes(0));
+
+    /// <summary>Writes a value, unless another process has changed it since it was found.</summary>
+    public static async Task<bool> TrySwapAsync(Session session, string name, byte[]? found, byte[] value) =>
+        await session.Sql(
+            """
+            INSERT INTO taskswarm_blobs(run, name, sum, content) VALUES(@run, @name, @none, @value)
+            ON CONFLICT(run, name) DO UPDATE SET content = @value WHERE taskswarm_blobs.content = @found
+            """,
+            ("run", Run), ("name", name), ("none", Array.Empty<byte>()), ("value", value), ("found", found ?? []))
+            .RunAsync() == 1;
+}
