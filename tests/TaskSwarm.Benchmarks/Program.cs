@@ -44,6 +44,7 @@ async Task<int> RunAsync() => (Option("--workload") ?? "") switch
         Numbers("--nodes", "1,2,3,4,6,8"), Number("--windows", 3000), Count("--repeats", 3)),
     ScalingWorkload.Name => ScalingWorkload.Run(
         [.. args.Where(arg => arg.EndsWith(".yaml", StringComparison.Ordinal))], Option("--store") ?? "none"),
+    ScalingWorkload.WeakName => ScalingWorkload.RunWeak(Option("--store") ?? "none"),
     TrialsWorkload.Name => TrialsWorkload.Run(Count("--nodes", 4), Count("--trials", 400)),
     DirectoryWorkload.Name => DirectoryWorkload.Run(
         Numbers("--agents", "100,300,1000,10000"), Number("--most", 1000), Count("--first", 8), Count("--seeds", 5)),

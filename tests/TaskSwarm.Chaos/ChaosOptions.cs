@@ -15,6 +15,7 @@ internal sealed class ChaosOptions(string[] args)
           --restart-nodes [--runs N]                              each node is restarted in turn, on loopback
           --kill-majority [--runs N]                              two of three nodes are killed and come back, there too
           --commands                                              commands with other settings, and on bad links
+          --window-cost [--nodes 2,4,8]                           the time of a window with 1 ms between nodes
           --digests [--nodes 1,2,3,5] [--scenario FILE,...]       every shipped scenario on so many nodes
         """;
 
@@ -58,6 +59,9 @@ internal sealed class ChaosOptions(string[] args)
     /// <summary>Whether to check that commands cost the cluster no node.</summary>
     public bool TriesCommands => args.Contains("--commands");
 
+    /// <summary>Whether to measure the time of a window.</summary>
+    public bool MeasuresWindows => args.Contains("--window-cost");
+
     /// <summary>The faults of each run.</summary>
     public Faults Faults => args.Contains("--cut-coordinator") ? Faults.CutCoordinator
         : args.Contains("--restart-nodes") ? Faults.RestartNodes
@@ -69,7 +73,7 @@ internal sealed class ChaosOptions(string[] args)
     {
         string asked = Faults is Faults.RestartNodes or Faults.KillMajority ? "loopback" : Text("--network", "");
         string? obstacle = asked == "loopback" ? null : NamespaceNetwork.Obstacle();
-        bool needsWire = Faults == Faults.CutCoordinator || TriesCommands;
+        bool needsWire = Faults == Faults.CutCoordinator || TriesCommands || MeasuresWindows;
         if (asked == "loopback" || (asked.Length == 0 && obstacle is not null && !needsWire))
         {
             Console.WriteLine($"processes on loopback{(obstacle is null ? "" : $": {obstacle}")}");

@@ -42,6 +42,12 @@ using var end = PosixSignalRegistration.Create(PosixSignal.SIGTERM, context =>
 var launcher = new Launcher(options.Program);
 try
 {
+    if (options.MeasuresWindows)
+    {
+        await WindowCost.MeasureAsync(launcher, network, options.Nodes);
+        return 0;
+    }
+
     if (options.TriesCommands)
     {
         using INetwork between = network(new Random(options.Seed));

@@ -36,7 +36,7 @@ internal sealed class RunRecording(RunService service, StorageSettings settings,
                     recorder.Part = part;
                     return recorder;
                 },
-                outside.DoorFor(timeline.Last), stop.Token);
+                outside.DoorFor(timeline.Last), stop.Token, isDivided: request.Host.Carrier is not null);
             result = service.Carry(run, request.Host, request.Started, stop.Token);
             if (past.Snapshot is null && result.Outcome == RunOutcome.Completed)
             {

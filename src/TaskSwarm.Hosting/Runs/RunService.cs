@@ -19,7 +19,8 @@ internal sealed class RunService(ILogger log)
     {
         long begun = Stopwatch.GetTimestamp();
         using var outside = new OutsideSession(request.Outside, new AnswerShelf());
-        var run = new RunCore(simulation, request.Host.FirstRegions) { Door = outside.DoorFor(simulation) };
+        var run = RunCore.AtStart(simulation, request.Host.FirstRegions, request.Host.Carrier is not null);
+        run.Door = outside.DoorFor(simulation);
         RunResult result = Carry(run, request.Host, request.Started, request.Cancellation);
         if (result.Outcome == RunOutcome.Completed)
         {

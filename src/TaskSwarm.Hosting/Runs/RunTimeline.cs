@@ -52,13 +52,14 @@ internal sealed class RunTimeline(IReadOnlyList<(SimTime From, Simulation Simula
     /// <returns>The run, ready for a host.</returns>
     /// <exception cref="RunArchiveException">A fork's change is not compatible with the run.</exception>
     public RunCore Open(
-        RunPast past, int regions, Func<int, IRunRecorder> recorder, AnswerDoor door, CancellationToken cancellation)
+        RunPast past, int regions, Func<int, IRunRecorder> recorder, AnswerDoor door, CancellationToken cancellation,
+        bool isDivided = false)
     {
         RequireFiles();
         int part = past.Snapshot?.Part ?? 0;
         RunCore run = past.Snapshot is StoredState snapshot
             ? Reading(snapshot, reader => RunCore.Restore(parts[part].Simulation, RegionsOf(part, regions), reader))
-            : new RunCore(parts[0].Simulation, RegionsOf(0, regions));
+            : RunCore.AtStart(parts[0].Simulation, RegionsOf(0, regions), isDivided && parts.Count == 1);
         run.Recorder = recorder(part);
         run.Door = door;
         run.RepeatInputs(past.Inputs);

@@ -28,19 +28,13 @@ public sealed partial class AgentCell
     [Transient]
     private Agent? _agent;
 
-    internal AgentCell(AgentId id, string name, AgentBlueprint blueprint, int squad, bool isRemote)
+    internal AgentCell(AgentId id, string name, AgentBlueprint blueprint, int squad)
     {
         Id = id;
         Name = name;
         _blueprint = blueprint;
         Squad = squad;
         Digest = StableHash.Of(name);
-        if (!isRemote)
-        {
-            Agent = blueprint.Create();
-            AsyncReactions.Refuse(Agent.GetType());
-            AgentState.RequireKept(Agent);
-        }
     }
 
     /// <summary>The agent's number.</summary>
@@ -154,6 +148,14 @@ public sealed partial class AgentCell
         _rare = null;
         _firstPurpose = null;
         _firstStream = null;
+    }
+
+    /// <summary>Creates the agent as it is at the start of the run.</summary>
+    internal void CreateAgent()
+    {
+        Agent = _blueprint.Create();
+        AsyncReactions.Refuse(Agent.GetType());
+        AgentState.RequireKept(Agent);
     }
 
     private Agent Elsewhere() => throw new InvalidOperationException($"Agent {Name} lives in another process.");

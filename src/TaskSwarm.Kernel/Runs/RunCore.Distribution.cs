@@ -12,6 +12,9 @@ public sealed partial class RunCore
     private int[] _here = [];
     private bool _commitsEvents = true;
 
+    /// <summary>Whether no agent exists yet, since most will live in other processes.</summary>
+    private bool _awaitsDivision;
+
     /// <summary>Synchronises windows with other processes; null: all regions are local.</summary>
     public IWindowExchange? Exchange { get; private set; }
 
@@ -44,6 +47,15 @@ public sealed partial class RunCore
             run.RestoreShare(state);
         }
 
+        return run;
+    }
+
+    /// <summary>Creates a run at its start, without the agents if it is to be divided: <see cref="Distribute"/> then
+    /// creates those that stay in this process.</summary>
+    internal static RunCore AtStart(Simulation simulation, int regions, bool awaitsDivision)
+    {
+        var run = new RunCore(regions, simulation, share: null, awaitsDivision);
+        run.PlanStart();
         return run;
     }
 
@@ -137,10 +149,19 @@ public sealed partial class RunCore
     {
         Detach(here, commitsEvents);
         Exchange = exchange;
-        foreach (AgentCell cell in _cells.Where(c => !IsLocal(c.Id)))
+        foreach (AgentCell cell in _cells)
         {
-            cell.Release();
+            if (!IsLocal(cell.Id))
+            {
+                cell.Release();
+            }
+            else if (_awaitsDivision)
+            {
+                cell.CreateAgent();
+            }
         }
+
+        _awaitsDivision = false;
     }
 
     /// <summary>Makes a whole run of a distributed one, whose last window's reports included the states of all regions.

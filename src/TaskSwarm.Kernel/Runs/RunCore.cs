@@ -44,9 +44,10 @@ public sealed partial class RunCore
 
     /// <summary>Creates a run without pending events, into which a snapshot is restored.</summary>
     /// <remarks>A share is the regions of a process that commits no events.</remarks>
-    internal RunCore(int regions, Simulation simulation, IReadOnlyList<int>? share = null)
+    internal RunCore(int regions, Simulation simulation, IReadOnlyList<int>? share = null, bool awaitsDivision = false)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(regions, 1);
+        _awaitsDivision = awaitsDivision;
         Simulation = simulation;
         World = new WorldView(simulation.World);
         Succession = new Succession(simulation, World);
@@ -304,7 +305,12 @@ public sealed partial class RunCore
     {
         int squad = RequireSquad(blueprint, name);
         var id = new AgentId(_cells.Count);
-        var cell = new AgentCell(id, name, blueprint, squad, _regions[region].IsRemote);
+        var cell = new AgentCell(id, name, blueprint, squad);
+        if (!_regions[region].IsRemote && !_awaitsDivision)
+        {
+            cell.CreateAgent();
+        }
+
         cell.Election = Simulation.ElectionOf(id);
         cell.MayBeSucceeded = cell.Election is null
             ? Succession.RoleOf(id) is not null && Simulation.Faults.Count + Simulation.Network.Cuts.Count > 0

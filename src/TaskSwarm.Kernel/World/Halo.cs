@@ -24,9 +24,7 @@ internal sealed class Halo(Predicate<AgentId> isLocal, Func<BodyTable> fetch)
     /// <summary>Fixes the area, with a margin that is a share of its shorter side; while no agent reacts.</summary>
     public Area Fix(double margin)
     {
-        Area seen = _area.Value;
-        double by = margin * Math.Max(0, Math.Min(seen.Width, seen.Height));
-        _area = new(new Area(seen.Left - by, seen.Right + by, seen.Bottom - by, seen.Top + by));
+        _area = new(_area.Value.Widened(margin));
         _isFixed = true;
         return _area.Value;
     }
@@ -65,6 +63,13 @@ internal readonly record struct Area(double Left, double Right, double Bottom, d
 
     public bool Holds(Vec3 at, double radius) =>
         at.X - radius >= Left && at.X + radius <= Right && at.Y - radius >= Bottom && at.Y + radius <= Top;
+
+    /// <summary>With a margin on all sides, which is a share of its shorter side.</summary>
+    public Area Widened(double margin)
+    {
+        double by = margin * Math.Max(0, Math.Min(Width, Height));
+        return new Area(Left - by, Right + by, Bottom - by, Top + by);
+    }
 
     public Area With(Vec3 at, double radius) => new(
         Math.Min(Left, at.X - radius), Math.Max(Right, at.X + radius),

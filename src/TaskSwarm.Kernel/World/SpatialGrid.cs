@@ -19,6 +19,9 @@ internal sealed class SpatialGrid(WorldView world, WorldSpec spec)
 
     private readonly bool _wrapX = spec.WrapX > 0;
     private readonly bool _wrapY = spec.WrapY > 0;
+
+    /// <summary>The agents in the grid, ascending.</summary>
+    private readonly List<int> _agents = [];
     private double _minX;
     private double _minY;
     private double _cellX;
@@ -41,9 +44,11 @@ internal sealed class SpatialGrid(WorldView world, WorldSpec spec)
 
     /// <summary>Indexes the published bodies.</summary>
     /// <param name="radius">The usual radius of queries, in metres; affects only their speed.</param>
-    public void Fill(double radius)
+    /// <param name="within">The area in which all queries will lie; null for everywhere.</param>
+    public void Fill(double radius, Area? within)
     {
-        (double minX, double maxX, double minY, double maxY, int present) = Extent();
+        (double minX, double maxX, double minY, double maxY) = Select(within);
+        int present = _agents.Count;
         _minX = _wrapX ? 0 : minX;
         _minY = _wrapY ? 0 : minY;
         double width = _wrapX ? spec.WrapX : Math.Max(maxX - minX, radius);
@@ -159,28 +164,22 @@ internal sealed class SpatialGrid(WorldView world, WorldSpec spec)
         CollectionsMarshal.SetCount(found, count);
     }
 
-    private (double MinX, double MaxX, double MinY, double MaxY, int Present) Extent()
+    /// <returns>The extent of the agents that it has selected.</returns>
+    private Area Select(Area? within)
     {
-        double minX = double.MaxValue;
-        double maxX = double.MinValue;
-        double minY = double.MaxValue;
-        double maxY = double.MinValue;
-        int present = 0;
+        Area extent = Area.None;
+        _agents.Clear();
         ReadOnlySpan<Body> bodies = world.Table.Bodies;
         for (int i = 0; i < bodies.Length; i++)
         {
-            if (world.Table.IsPresent(i))
+            if (within?.Holds(bodies[i].Position, 0) != false && world.Table.IsPresent(i))
             {
-                Vec3 p = bodies[i].Position;
-                minX = Math.Min(minX, p.X);
-                maxX = Math.Max(maxX, p.X);
-                minY = Math.Min(minY, p.Y);
-                maxY = Math.Max(maxY, p.Y);
-                present++;
+                extent = extent.With(bodies[i].Position, 0);
+                _agents.Add(i);
             }
         }
 
-        return present == 0 ? (0, 0, 0, 0, 0) : (minX, maxX, minY, maxY, present);
+        return _agents.Count == 0 ? default : extent;
     }
 
     private static int Cells(double wanted, double budget) => (int)Math.Clamp(Math.Floor(wanted), 1, budget);
@@ -216,7 +215,7 @@ internal sealed class SpatialGrid(WorldView world, WorldSpec spec)
         int cells = _columns * _rows;
         if (_starts.Length <= cells)
         {
-            _starts = new int[cells + 1];
+            _starts = new int[cells + 1 + (cells / 8)];
         }
 
         Array.Clear(_starts, 0, cells + 1);
@@ -225,29 +224,25 @@ internal sealed class SpatialGrid(WorldView world, WorldSpec spec)
         int places = present + Vector256<double>.Count;
         if (_x.Length < places)
         {
+            // The agents in an area come and go.
+            places += places / 8;
             _keys = new long[places];
             _velocities = new Vec3[places];
             _x = new double[places];
             _y = new double[places];
             _z = new double[places];
-        }
-
-        if (_cellOf.Length < world.Table.Bodies.Length)
-        {
-            _cellOf = new int[world.Table.Bodies.Length];
+            _cellOf = new int[places];
         }
     }
 
     private void Sort()
     {
         ReadOnlySpan<Body> bodies = world.Table.Bodies;
+        ReadOnlySpan<int> agents = CollectionsMarshal.AsSpan(_agents);
         int cells = _columns * _rows;
-        for (int i = 0; i < bodies.Length; i++)
+        for (int i = 0; i < agents.Length; i++)
         {
-            if (world.Table.IsPresent(i))
-            {
-                _starts[_cellOf[i] = CellOf(bodies[i].Position)]++;
-            }
+            _starts[_cellOf[i] = CellOf(bodies[agents[i]].Position)]++;
         }
 
         for (int c = 1; c <= cells; c++)
@@ -258,17 +253,15 @@ internal sealed class SpatialGrid(WorldView world, WorldSpec spec)
         _isInside = true;
 
         // Each agent takes the last free place of its cell, so that a start moves from the cell's end to its begin.
-        for (int i = bodies.Length - 1; i >= 0; i--)
+        for (int i = agents.Length - 1; i >= 0; i--)
         {
-            if (world.Table.IsPresent(i))
-            {
-                int place = --_starts[_cellOf[i]];
-                _keys[place] = ((long)i << 32) | (uint)place;
-                Vec3 inside = Inside(bodies[i].Position);
-                _isInside &= inside == bodies[i].Position;
-                (_x[place], _y[place], _z[place]) = inside;
-                _velocities[place] = bodies[i].Velocity;
-            }
+            ref readonly Body body = ref bodies[agents[i]];
+            int place = --_starts[_cellOf[i]];
+            _keys[place] = ((long)agents[i] << 32) | (uint)place;
+            Vec3 inside = Inside(body.Position);
+            _isInside &= inside == body.Position;
+            (_x[place], _y[place], _z[place]) = inside;
+            _velocities[place] = body.Velocity;
         }
     }
 

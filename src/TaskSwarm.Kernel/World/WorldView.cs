@@ -11,6 +11,7 @@ public sealed class WorldView
 {
     private readonly WorldSpec _spec;
     private readonly SpatialGrid _grid;
+    private readonly FieldOfView _view = new();
     private int _indexed = -1;
     private WorldView? _whole;
 
@@ -87,10 +88,12 @@ public sealed class WorldView
             return;
         }
 
-        if (_indexed != Table.Version)
+        bool isCovered = _view.Look(at, radius);
+        if (_indexed != Table.Version || !isCovered)
         {
-            // Results depend on the published bodies alone and are sorted by number, so the cell size does not matter.
-            _grid.Fill(radius);
+            // Results depend on the published bodies alone and are sorted by number, so neither the cell size nor the
+            // area matters.
+            _grid.Fill(radius, _view.Choose(at, radius, isCovered && _spec is { WrapX: <= 0, WrapY: <= 0 }));
             _indexed = Table.Version;
             Table.IsSensed = true;
         }

@@ -4,23 +4,29 @@ using System.Net;
 using System.Net.Sockets;
 using TaskSwarm.App.Clusters;
 using TaskSwarm.App.Output;
+using TaskSwarm.Benchmarks.Scaling;
 
 namespace TaskSwarm.Benchmarks.Workloads;
 
 /// <summary>A sweep as a stored job on warm nodes of one core each: the processor time of one process over that of the
-/// busiest node with its worker. Linux only; run it in the root of the working copy.</summary>
+/// busiest node with its worker, less its idle rate. Linux only; run it in the root of the working copy.</summary>
 internal static class TrialsWorkload
 {
     public const string Name = "trials";
+
+    /// <summary>The trials that each process makes before the measurement.</summary>
+    private const int WarmUp = 30;
 
     public static int Run(int count, int trials)
     {
         DirectoryInfo folder = Directory.CreateTempSubdirectory("taskswarm-trials-");
         string[] ports = [.. Enumerable.Range(0, count).Select(_ => FreePort())];
         string[] cluster = ["--seed-nodes", string.Join(',', ports.Select(port => $"127.0.0.1:{port}"))];
-        Sweep(trials / 8, "--workers", "1");
+
+        // All cores are busy in both measurements, since each slows the others down.
+        Sweep(WarmUp);
         TimeSpan begun = Environment.CpuUsage.TotalTime;
-        string expected = Sweep(trials, "--workers", "1");
+        string expected = Sweep(trials);
         double alone = (Environment.CpuUsage.TotalTime - begun).TotalSeconds;
         Process[] nodes =
         [
@@ -29,11 +35,21 @@ internal static class TrialsWorkload
         try
         {
             Array.ForEach(nodes, node => node.StandardOutput.ReadLine());
-            Sweep(count * trials / 8, cluster);
+            Sweep(count * WarmUp, cluster);
+            double[] idle = NodeUse.IdleRates(() => [.. nodes.Select(node => Seconds(node).All)]);
             (double Own, double All)[] before = [.. nodes.Select(Seconds)];
+            var clock = Stopwatch.StartNew();
             bool isSame = Sweep(trials, cluster) == expected;
-            (double own, double all) = nodes.Select(Seconds)
-                .Zip(before, (now, then) => (now.Own - then.Own, All: now.All - then.All)).MaxBy(used => used.All);
+            (double Own, double All) UsedBy(Process node, int i)
+            {
+                double anyway = idle[i] * clock.Elapsed.TotalSeconds;
+                (double own, double all) = Seconds(node);
+                return (own - before[i].Own - anyway, all - before[i].All - anyway);
+            }
+
+            (double Own, double All)[] used = [.. nodes.Select(UsedBy)];
+            Console.Error.WriteLine(string.Join(", ", used.Select(static node => $"{node.All:0.0} s ({node.Own:0.0})")));
+            (double own, double all) = used.MaxBy(static node => node.All);
             Console.WriteLine("| trials | nodes | one process (s) | busiest node (s) | not in trials (s) | ratio |");
             Console.WriteLine("|---:|---:|---:|---:|---:|---:|");
             Console.WriteLine(FormattableString.Invariant(
