@@ -1,8 +1,8 @@
 # Three nodes and PostgreSQL on one machine. No port is published, so commands run in a container too:
 #   export PGPASSWORD=...     # choose one
 #   docker compose -f deploy/compose.yaml up --build --detach
-#   docker compose -f deploy/compose.yaml run --rm --use-aliases client \
-#       sweep v-formation --set network.loss=0%,5% --seed-nodes node-1:4053 --config /app/client.conf
+#   docker compose -f deploy/compose.yaml run --rm client \
+#       sweep v-formation --set network.loss=0%,5% --seed-nodes node-1:4053
 name: taskswarm
 
 x-node: &node
@@ -59,11 +59,6 @@ services:
     pull_policy: never
     profiles: [client]
     environment: *password
-    configs: [{ source: client, target: /app/client.conf }]
-
-configs:
-  client:
-    content: akka.remote.dot-netty.tcp.hostname = "client"
 
 volumes:
   runs:

@@ -31,7 +31,7 @@ internal sealed class CommandFaults(Launcher launcher, INetwork network) : IDisp
         Node[] three = await StartClusterAsync(3);
         bool[] passed = await Task.WhenAll(PauseNodeAsync(pair, stop), ReachOneNodeAsync(three, stop));
         three = Array.TrueForAll(three, static node => node.IsAlive) ? three : await StartClusterAsync(3);
-        return await SendLargeFileAsync(three, stop) && passed is [true, true];
+        return await SendLargeFileAsync(three, stop) && await BreakLinkAsync(three, stop) && passed is [true, true];
     }
 
     public void Dispose()
@@ -100,6 +100,16 @@ internal sealed class CommandFaults(Launcher launcher, INetwork network) : IDisp
         long sent = network.Wire.SentBy(place);
         wrong ??= sent > 1.1 * FileBytes ? "the file was sent more than once" : null;
         return Judge(Invariant($"a file of 8 MB over 20 Mbit/s ({sent / 1e6:0.0} MB were sent)"), nodes, wrong);
+    }
+
+    /// <summary>Between nodes it is otherwise, as the manual says: neither end of a broken link can be trusted.
+    /// </summary>
+    private async Task<bool> BreakLinkAsync(Node[] nodes, CancellationToken stop)
+    {
+        network.Wire!.Weather = new Weather { Broken = [(nodes[1].Place.Number, nodes[2].Place.Number)] };
+        await Task.WhenAny(Task.WhenAll(nodes[1].Ended, nodes[2].Ended), Moments.AfterAsync(Limit, stop));
+        bool areRemoved = nodes[1..].All(static node => !node.IsAlive && node.ExitCode == 1);
+        return Judge("a broken link between two nodes removes both", nodes[..1], areRemoved ? null : "it did not");
     }
 
     private static bool Judge(string what, Node[] nodes, string? wrong)

@@ -11,6 +11,7 @@ namespace TaskSwarm.System.Tests;
 public sealed partial class ManualExampleTests : IDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("taskswarm-manual-").FullName;
+    private readonly List<TaskSwarmProcess> _background = [];
 
     public static TheoryData<string> Pages =>
     [
@@ -19,7 +20,16 @@ public sealed partial class ManualExampleTests : IDisposable
             .Where(page => Prompt().IsMatch(TextOf(page))).Order(StringComparer.Ordinal),
     ];
 
-    public void Dispose() => Directory.Delete(_folder, recursive: true);
+    public void Dispose()
+    {
+        foreach (TaskSwarmProcess process in _background)
+        {
+            process.KillAfter(TimeSpan.Zero);
+            process.Dispose();
+        }
+
+        Directory.Delete(_folder, recursive: true);
+    }
 
     [Theory]
     [MemberData(nameof(Pages))]
@@ -78,6 +88,8 @@ public sealed partial class ManualExampleTests : IDisposable
         ];
         return words switch
         {
+            ["taskswarm", .. string[] args, "&"] => StartInBackground(args),
+
             // Nodes are copies of the process that starts them, so it cannot be the test host.
             ["taskswarm", .. string[] args] when args.Contains("--nodes") => RunProcess(Repository.Program, args),
             ["taskswarm", .. string[] args] => InProcess.RunIn(_folder, args),
@@ -89,6 +101,12 @@ public sealed partial class ManualExampleTests : IDisposable
             ["cat", string file] => new(0, File.ReadAllText(Path.Combine(_folder, file)), ""),
             _ => throw new NotSupportedException($"An example starts taskswarm or a sample, not '{command}'."),
         };
+    }
+
+    private TaskSwarmProcess.Ended StartInBackground(string[] args)
+    {
+        _background.Add(TaskSwarmProcess.StartWithData(_folder, Repository.Program, _folder, args));
+        return new TaskSwarmProcess.Ended(0, "", "");
     }
 
     private TaskSwarmProcess.Ended RunProcess(string program, string[] args)

@@ -13,7 +13,7 @@ internal static class JobListing
     {
         if (isJson)
         {
-            return RunJson.Text(new { jobs = jobs.Rows.Select(Json), underWay = UnderWay(jobs), notes = jobs.Notes });
+            return RunJson.Text(new { jobs = jobs.Rows.Select(Json), underWay = Json(jobs), notes = jobs.Notes });
         }
 
         return Text(jobs, jobs.Rows is [] ? "no jobs" : RunListText.Table(
@@ -26,7 +26,7 @@ internal static class JobListing
         KeyValuePair<int, ResultsLine>[] trials = [.. job.Results.OrderBy(static result => result.Key)];
         if (isJson)
         {
-            return RunJson.Text(new { trials = trials.Select(Json), underWay = UnderWay(jobs), notes = jobs.Notes });
+            return RunJson.Text(new { trials = trials.Select(Json), underWay = Json(jobs), notes = jobs.Notes });
         }
 
         return Text(jobs, trials is [] ? "no trials" : RunListText.Table(
@@ -51,6 +51,17 @@ internal static class JobListing
     [
         .. jobs.Rows.SelectMany(row => jobs.UnderWay.Where(trial => trial.Job == row.Job).OrderBy(t => t.Trial)),
     ];
+
+    private static IEnumerable<object> Json(JobNews jobs) => UnderWay(jobs).Select(static trial => new
+    {
+        job = trial.Job,
+        trial = trial.Trial,
+        setting = trial.Setting,
+        seed = trial.Seed,
+        node = trial.Node,
+        seconds = trial.Seconds,
+        attempt = trial.Attempt,
+    });
 
     private static object Json(JobRow row) => new
     {

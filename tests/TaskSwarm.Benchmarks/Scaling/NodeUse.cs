@@ -10,13 +10,14 @@ namespace TaskSwarm.Benchmarks.Scaling;
 internal sealed record NodeUse(double[] Seconds, long[] Megabytes, string Digest)
 {
     private const int LimitSeconds = 1200;
+    private const int IdleSamples = 2;
 
-    private static readonly TimeSpan IdleTime = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan IdleTime = TimeSpan.FromSeconds(2);
 
     /// <summary>Runs a scenario on new nodes with one worker each, after another has had their code compiled.</summary>
     public static NodeUse Of(string scenario, string warmUp, int count, string store)
     {
-        string[] ports = [.. Enumerable.Range(0, count).Select(_ => Workloads.TrialsWorkload.FreePort())];
+        string[] ports = Ports(count);
         string settings = Path.GetTempFileName();
         File.WriteAllText(settings, BenchmarkNode.Configuration);
         string[] cluster = ["--seed-nodes", $"127.0.0.1:{ports[0]}", "--config", settings];
@@ -48,14 +49,24 @@ internal sealed record NodeUse(double[] Seconds, long[] Megabytes, string Digest
         }
     }
 
-    /// <summary>The processor seconds that idle nodes use in a second, once they have finished compiling.</summary>
+    /// <summary>The processor seconds that idle nodes use in a second: the least of some, since they may still be
+    /// compiling.</summary>
     public static double[] IdleRates(Func<double[]> used)
     {
-        Thread.Sleep(IdleTime / 3);
-        double[] before = used();
-        Thread.Sleep(IdleTime);
-        return [.. used().Select((after, i) => (after - before[i]) / IdleTime.TotalSeconds)];
+        double[] Rates(int _)
+        {
+            double[] before = used();
+            Thread.Sleep(IdleTime);
+            return [.. used().Select((after, i) => (after - before[i]) / IdleTime.TotalSeconds)];
+        }
+
+        return Enumerable.Range(0, IdleSamples).Select(Rates).Aggregate((a, b) => [.. a.Zip(b, Math.Min)]);
     }
+
+    /// <summary>Ports in a row below those that the system gives to connections, which could take one meanwhile.
+    /// </summary>
+    public static string[] Ports(int count) =>
+        [.. Enumerable.Range(Random.Shared.Next(10_000, 30_000), count).Select(static port => $"{port}")];
 
     private static Process Start(string[] arguments) =>
         Process.Start(new ProcessStartInfo("dotnet", arguments) { RedirectStandardOutput = true })!;

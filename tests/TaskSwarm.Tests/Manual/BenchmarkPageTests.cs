@@ -32,6 +32,7 @@ public sealed class BenchmarkPageTests
         ("addresses", Without()),
         ("barrier", Without("of it waiting", "processor time", "bytes")),
         ("scaling", Without()),
+        ("weak-scaling", Without()),
         ("trials", Without()),
         ("idle", Without("events", "seconds", "ms")),
         ("growth", Without("usual size", "time ratio", "MB ratio", "messages")),

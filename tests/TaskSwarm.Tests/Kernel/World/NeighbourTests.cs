@@ -29,6 +29,32 @@ public sealed class NeighbourTests
         });
 
     [Fact]
+    public void A_region_that_has_looked_at_one_corner_finds_all_wherever_it_looks_next()
+    {
+        var random = new System.Random(1);
+        var world = new WorldView(WorldSpec.Unbounded);
+        world.Resize(200);
+        Vec3 Within(double metres) => new(metres * random.NextDouble(), metres * random.NextDouble(), 0);
+        var found = new List<Neighbour>();
+        for (int window = 0; window < 100; window++)
+        {
+            Vec3[] points = [.. Enumerable.Range(0, 200).Select(_ => Within(100))];
+            for (int i = 0; i < points.Length; i++)
+            {
+                world.Publish(i, Body.At(points[i]));
+            }
+
+            for (int look = 0; look < 10; look++)
+            {
+                Vec3 at = Within(random.Next(200) == 0 ? 100 : 20);
+                world.Neighbours(at, 10, new AgentId(200), found);
+                found.Select(n => n.Id.Index)
+                    .ShouldBe(Enumerable.Range(0, 200).Where(i => (points[i] - at).LengthSquared <= 100));
+            }
+        }
+    }
+
+    [Fact]
     public void On_a_torus_the_shortest_way_round_is_taken()
     {
         var world = new WorldView(new WorldSpec { WrapX = 100, WrapY = 50 });
