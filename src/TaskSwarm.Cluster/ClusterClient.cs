@@ -18,14 +18,14 @@ public sealed class ClusterClient : IAsyncDisposable
 
     private readonly ClusterSettings _settings;
     private readonly ActorSystem _system;
-    private readonly Contact _contact;
+    private readonly ContactNode _contact;
     private bool _hasQueueAnswered;
 
     private ClusterClient(ClusterSettings settings, ActorSystem system)
     {
         _settings = settings;
         _system = system;
-        _contact = new Contact(system);
+        _contact = new ContactNode(system);
         Func<IEnumerable<string>> seeds;
         if (HasSeeds)
         {
@@ -92,11 +92,13 @@ public sealed class ClusterClient : IAsyncDisposable
         return OutcomeOf(await ended.Task, changes.DivisionsBefore);
     }
 
-    /// <summary>Repeats a request to the queue of jobs, also while nodes are restarted.</summary>
+    /// <summary>Repeats a request to the queue of jobs, also while nodes are restarted. Once a node has answered,
+    /// <paramref name="waits"/> receives the time for which the queue has not, on any thread.</summary>
     /// <returns>Null if stopped, or after a silence of the timeout, which is longer once the queue has answered.
     /// </returns>
     /// <exception cref="ClusterSetupException">The cluster runs another version.</exception>
-    internal async Task<JobNews?> AskQueueAsync(ClusterMessage request, TimeSpan timeout, CancellationToken stop)
+    internal async Task<JobNews?> AskQueueAsync(
+        ClusterMessage request, TimeSpan timeout, Action<TimeSpan> waits, CancellationToken stop)
     {
         if (_hasQueueAnswered && timeout < RunOrder.RecoveryTime)
         {
@@ -107,12 +109,17 @@ public sealed class ClusterClient : IAsyncDisposable
         await UntilContactAsync(() => stop.IsCancellationRequested || clock.Elapsed > timeout);
         JobNews? news = null;
         TimeSpan left = timeout - clock.Elapsed;
+        bool GivesUp(TimeSpan silence)
+        {
+            waits(silence);
+            return stop.IsCancellationRequested || silence > left || VersionObjection() is not null;
+        }
+
         if (_contact.Last is not null && VersionObjection() is null)
         {
             await AskAsync(
                 self => _contact.Send(JobQueue.Name, request, self),
-                answer => (news ??= answer as JobNews) is not null,
-                silence => stop.IsCancellationRequested || silence > left || VersionObjection() is not null);
+                answer => (news ??= answer as JobNews) is not null, GivesUp);
         }
 
         _hasQueueAnswered |= news is not null;

@@ -79,10 +79,18 @@ public sealed class ClusterNode : IAsyncDisposable
 
     /// <summary>Starts a node with a custom source of runs.</summary>
     internal static ClusterNode Start(
-        ClusterSettings settings, Func<RunOrder, Simulation> load, ScenarioLoader loader, ILogger log) =>
-        ClusterSystem.Start(
+        ClusterSettings settings, Func<RunOrder, Simulation> load, ScenarioLoader loader, ILogger log)
+    {
+        if (settings.Store is Store.RunStore store)
+        {
+            string id = store.IdentifyAsync().GetAwaiter().GetResult();
+            settings = settings with { StoreName = new NamedStore(id, store.Address.ToString()) };
+        }
+
+        return ClusterSystem.Start(
             settings, isNode: true, problem => log.Warning("{Problem:l}", problem),
             system => StartIn(system, settings, load, loader, log));
+    }
 
     private static ClusterNode StartIn(
         ActorSystem system, ClusterSettings settings, Func<RunOrder, Simulation> load, ScenarioLoader loader,

@@ -34,7 +34,7 @@ public sealed record ClusterSettings
     /// <summary>The store of a node's jobs; null to keep them in memory.</summary>
     internal Store.RunStore? Store { get; init; }
 
-    /// <summary>How the node announces its <see cref="Store"/>.</summary>
+    /// <summary>How the node announces its <see cref="Store"/>; set when it starts.</summary>
     internal NamedStore? StoreName { get; init; }
 
     /// <summary>The build that makes the trials of a kind, as their results name it.</summary>

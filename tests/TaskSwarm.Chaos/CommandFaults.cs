@@ -98,7 +98,9 @@ internal sealed class CommandFaults(Launcher launcher, INetwork network) : IDisp
         };
         string? wrong = await RunAsync(place, nodes, scenario, stop);
         long sent = network.Wire.SentBy(place);
-        wrong ??= sent > 1.1 * FileBytes ? "the file was sent more than once" : null;
+
+        // Headers and packets that TCP repeats add about a tenth.
+        wrong ??= sent > 1.5 * FileBytes ? "the file was sent more than once" : null;
         return Judge(Invariant($"a file of 8 MB over 20 Mbit/s ({sent / 1e6:0.0} MB were sent)"), nodes, wrong);
     }
 

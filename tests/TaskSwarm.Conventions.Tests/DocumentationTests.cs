@@ -31,6 +31,15 @@ public sealed partial class DocumentationTests
         .ShouldBe(["README.md", "explanation", "how-to", "reference", "tutorials"]);
 
     [Fact]
+    public void Every_page_is_in_the_menu_of_the_site()
+    {
+        string menu = File.ReadAllText(Source.At("docs/toc.yml"));
+
+        Manual.Select(page => page.Name["docs/".Length..])
+            .Where(page => !menu.Contains($"href: {page}", StringComparison.Ordinal)).ShouldBe(["README.md"]);
+    }
+
+    [Fact]
     public void Every_page_is_within_two_links_of_the_front_page()
     {
         string[] near = [.. PagesLinkedFrom("README.md")];

@@ -25,16 +25,8 @@ public abstract class JobCluster : IDisposable
         GC.SuppressFinalize(this);
     }
 
-    private protected static void Until(Func<bool> condition)
-    {
-        bool HoldsAfterPause()
-        {
-            Thread.Sleep(200);
-            return condition();
-        }
-
-        SpinWait.SpinUntil(HoldsAfterPause, TimeSpan.FromMinutes(3)).ShouldBeTrue();
-    }
+    private protected static void Until(Func<bool> condition) =>
+        SpinWait.SpinUntil(condition, TimeSpan.FromMinutes(3)).ShouldBeTrue();
 
     private protected JobClient Connect() => new(
         new Terminal { Out = TextWriter.Null, Error = new StatusWriter(TextWriter.Null, watched: false) },

@@ -134,7 +134,7 @@ internal static class NodeStatusText
         bytesSent = node.BytesSent,
         bytesReceived = node.BytesReceived,
         parcelsResent = node.FragmentsResent,
-        leftOut = node.LeftOut,
+        leftOut = node.LeftOut ?? "",
     };
 
     private static string Work(NodeStatus node)

@@ -13,6 +13,7 @@ namespace TaskSwarm.App.Clusters;
 internal sealed class JobClient : IDisposable
 {
     private static readonly TimeSpan AskTime = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan LongSilence = TimeSpan.FromSeconds(8);
 
     private readonly Terminal _terminal;
     private readonly ClusterRunSettings _settings;
@@ -26,9 +27,6 @@ internal sealed class JobClient : IDisposable
         _client = ClusterClient.Start(settings.Cluster);
         _local = settings.StartNodes(_client);
     }
-
-    /// <inheritdoc cref="ClusterClient.LostStore"/>
-    public string? LostStore => _client.LostStore;
 
     /// <exception cref="UsageException">Other options need it to stay.</exception>
     public static bool Detaches(ParseResult parsed, Option<bool> detach, ClusterRunSettings? nodes)
@@ -69,7 +67,19 @@ internal sealed class JobClient : IDisposable
     public JobNews Ask(ClusterMessage request, CancellationToken stop = default)
     {
         using var over = CancellationTokenSource.CreateLinkedTokenSource(stop, _local?.AllGone ?? default);
-        JobNews? news = _client.AskQueueAsync(request, _settings.JoinTimeout, over.Token).GetAwaiter().GetResult();
+        bool isSaid = _local is not null;
+        void Wait(TimeSpan silence)
+        {
+            if (silence > LongSilence && !isSaid)
+            {
+                isSaid = true;
+                _terminal.Error.WriteLine(
+                    "The cluster's queue does not answer; its store may be down, or its node lost. Still trying.");
+            }
+        }
+
+        JobNews? news = _client.AskQueueAsync(request, _settings.JoinTimeout, Wait, over.Token)
+            .GetAwaiter().GetResult();
         stop.ThrowIfCancellationRequested();
         if (news is not null)
         {
@@ -97,10 +107,21 @@ internal sealed class JobClient : IDisposable
         throw new ClusterException(why);
     }
 
+    /// <summary>As <see cref="Ask"/>, for a request that a queue without the cluster's store would answer wrongly.
+    /// </summary>
+    public JobNews AskKeeper(ClusterMessage request)
+    {
+        JobNews news = Ask(request);
+        return news.Store is null && _client.LostStore is string lost
+            ? throw new ClusterException(
+                $"The cluster's jobs are in {lost}, but no node with that store is up; start one with --store.")
+            : news;
+    }
+
     /// <summary>Submits a job that is to outlast this process, and prints its id once it is stored.</summary>
     public int Detach(JobChange job, bool json, string? store = null)
     {
-        string kept = Ask(new AskJobs(job.Row.Job)).Store ?? throw new UsageException(
+        string kept = AskKeeper(new AskJobs(job.Row.Job)).Store ?? throw new UsageException(
             "--detach: the cluster has no store to keep the job; start all its nodes with --store URI");
         if (store is StoreOption.None || (store is not null && StoreOption.AddressOf(store).ToString() != kept))
         {
@@ -186,10 +207,12 @@ internal sealed class JobClient : IDisposable
     /// <summary>Gathers the results of a job. An interruption cancels it, unless it was only attached to.</summary>
     public void Collect(JobChange job, ComparisonProgress progress, CancellationToken stop)
     {
+        var heard = new OrderedDictionary<int, ResultsLine>(job.Results);
         void Hear(JobChange page, int running)
         {
             foreach (KeyValuePair<int, ResultsLine> result in page.Results)
             {
+                heard.TryAdd(result.Key, result.Value);
                 progress.End(result.Key, result.Value);
             }
 
@@ -213,18 +236,33 @@ internal sealed class JobClient : IDisposable
         {
             if (job.Job is not null)
             {
-                Interrupt(job.Row.Job);
+                Interrupt(job with { Results = [.. heard] }, Hear);
             }
         }
     }
 
-    /// <summary>Cancels a job at an interruption, which must not wait for an unreachable cluster.</summary>
-    private void Interrupt(string job)
+    /// <summary>Cancels a job at an interruption, and gathers its last results. That must not wait for an unreachable
+    /// cluster.</summary>
+    private void Interrupt(JobChange job, Action<JobChange, int> heard)
     {
-        using var limit = new CancellationTokenSource(_client.Nodes().Count == 0 ? TimeSpan.Zero : 10 * AskTime);
-        if (_local is null && _client.AskQueueAsync(new CancelJob(job), TimeSpan.MaxValue, limit.Token).Result is null)
+        if (_local is not null)
         {
-            _terminal.Error.WriteLine($"The cluster does not answer; job {job} may not have stopped.");
+            return;
+        }
+
+        using var limit = new CancellationTokenSource(_client.Nodes().Count == 0 ? TimeSpan.Zero : 10 * AskTime);
+        string id = job.Row.Job;
+        try
+        {
+            if (Ask(new CancelJob(id), limit.Token).Rows.Any(row => row.Job == id))
+            {
+                Follow(job, heard, limit.Token);
+                _terminal.Error.WriteLines(["The job is cancelled. Continue it with:", "  " + CommandOf("retry", id)]);
+            }
+        }
+        catch (Exception e) when (e is OperationCanceledException or ClusterException)
+        {
+            _terminal.Error.WriteLine($"The cluster does not answer; job {id} may go on, or have more results.");
         }
     }
 

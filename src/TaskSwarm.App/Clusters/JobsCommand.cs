@@ -50,14 +50,8 @@ internal sealed class JobsCommand(Terminal terminal, ScenarioCatalog catalog)
         return command.Does(parsed =>
         {
             using var client = new JobClient(terminal, new(_cluster.Read(parsed), 1, RunOrder.UsualJoinTimeout));
-            JobNews all = client.Ask(new AskJobs(null));
+            JobNews all = client.AskKeeper(new AskJobs(null));
             string? id = parsed.GetValue((Argument<string?>)arguments[0]);
-            if (client.LostStore is string lost)
-            {
-                throw new ClusterException(
-                    $"The cluster's jobs are in {lost}, but no node with that store is up; start one with --store.");
-            }
-
             JobRow[] found = id == RunStore.Last
                 ? LastOf(all.Rows, changesIt: name is "cancel" or "retry")
                 : [.. all.Rows.Where(row => row.Job.StartsWith(id ?? "", StringComparison.Ordinal))];
@@ -138,7 +132,11 @@ internal sealed class JobsCommand(Terminal terminal, ScenarioCatalog catalog)
 
         Dictionary<int, ResultsLine> kept = results.ToDictionary();
         ComparisonPlan plan = order!.Plan!;
-        Array.ForEach(plan.ToRetry(kept), trial => kept.Remove(trial));
+        foreach (int trial in plan.ToRetry(kept))
+        {
+            kept.Remove(trial);
+        }
+
         int alike = kept.Values.Count(static result => !result.IsComplete);
         if (alike > 0)
         {

@@ -7,7 +7,6 @@ using TaskSwarm.App.Output;
 using TaskSwarm.App.Runs;
 using TaskSwarm.Cluster;
 using TaskSwarm.Cluster.Jobs;
-using TaskSwarm.Cluster.Members;
 using TaskSwarm.Cluster.Messages;
 using TaskSwarm.Hosting.Telemetry;
 using TaskSwarm.Scenarios;
@@ -72,7 +71,7 @@ internal sealed class NodeCommand(Terminal terminal, ScenarioCatalog catalog)
         // Known before any file can be replaced, and so the build that this process runs.
         var builds = catalog.Kinds.ToDictionary(static kind => kind.Name, ProgramBuild.Of);
         string build = string.Join(';', builds.Values);
-        if (Environment.GetEnvironmentVariable(WorkerProcess.Variable) is string buildOfNode)
+        if (WorkerProcess.BuildOfNode is string buildOfNode)
         {
             if (buildOfNode != build)
             {
@@ -126,11 +125,7 @@ internal sealed class NodeCommand(Terminal terminal, ScenarioCatalog catalog)
             throw new UsageException(objection);
         }
 
-        settings = settings with
-        {
-            Store = store,
-            StoreName = store is null ? null : new NamedStore(await store.IdentifyAsync(), $"{store.Address}"),
-        };
+        settings = settings with { Store = store };
         await using var serving = new ServingNode(settings, other => ClusterNode.Start(other, catalog.Loader, log));
         await using HealthEndpoint? health = parsed.GetValue(_health) is int port
             ? await HealthEndpoint.StartAsync(

@@ -165,6 +165,11 @@ internal sealed class ComparisonSession(
             return ExitCode.Interrupted;
         }
 
+        if (calm.Digest is null)
+        {
+            throw new ClusterException($"{plan.File}: the run without a fault has no result: {calm.Reason}");
+        }
+
         StressResult result = StressSearch.Of(plan, results) ?? throw new UsageException(
             $"{plan.File}: " + (calm.Facts is { Error: null }
                 ? $"does no task, so there is no work to lose; '{CommandLine.Program} sweep' compares any metric"

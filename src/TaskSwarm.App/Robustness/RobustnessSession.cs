@@ -43,7 +43,11 @@ internal sealed class RobustnessSession
             $"Job {job.Row.Job} is of an older version; only the command that made it could report it.");
         DayTrials trials = new DayTrials(job.Job.Plan!).Make(_terminal, (progress, stop) =>
         {
-            Array.ForEach(job.Results, result => progress.End(result.Key, result.Value));
+            foreach ((int trial, ResultsLine result) in job.Results)
+            {
+                progress.End(trial, result);
+            }
+
             client.Collect(job with { Job = null }, progress, stop);
         });
         TestedPlan Load(TrialScenario input) =>

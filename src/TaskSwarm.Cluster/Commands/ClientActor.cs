@@ -8,7 +8,7 @@ namespace TaskSwarm.Cluster.Commands;
 /// <summary>Requests one run from the coordinator until the run has ended, even if the coordinator changes. It
 /// orders only once the nodes are known, and <c>objection</c> has nothing against them.</summary>
 internal sealed class ClientActor(
-    Contact contact, string expected, RunOrder order, Func<string?> objection, Action<RunStatus> progress,
+    ContactNode contact, string expected, RunOrder order, Func<string?> objection, Action<RunStatus> progress,
     TaskCompletionSource<ClusterMessage> ended, Action<TimeSpan> silent, CancellationToken stop) : ClusterActor
 {
     private static readonly TimeSpan AskTime = TimeSpan.FromMilliseconds(300);

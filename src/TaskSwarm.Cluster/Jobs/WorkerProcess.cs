@@ -40,6 +40,9 @@ internal sealed class WorkerProcess
         _process.BeginErrorReadLine();
     }
 
+    /// <summary>The build of the node that has started this process; null if it is no worker.</summary>
+    public static string? BuildOfNode => Environment.GetEnvironmentVariable(Variable);
+
     /// <summary>The job whose input it has; null for none.</summary>
     public string? Job { get; private set; }
 

@@ -50,8 +50,8 @@ public sealed partial class RunCore
         return run;
     }
 
-    /// <summary>Creates a run at its start, without the agents if it is to be divided: <see cref="Distribute"/> then
-    /// creates those that stay in this process.</summary>
+    /// <summary>Creates a run at its start, without the agents if it is to be divided: <see cref="Distribute"/> or the
+    /// first window then creates those that stay in this process.</summary>
     internal static RunCore AtStart(Simulation simulation, int regions, bool awaitsDivision)
     {
         var run = new RunCore(regions, simulation, share: null, awaitsDivision);
@@ -149,19 +149,26 @@ public sealed partial class RunCore
     {
         Detach(here, commitsEvents);
         Exchange = exchange;
-        foreach (AgentCell cell in _cells)
+        foreach (AgentCell cell in _cells.Where(c => !IsLocal(c.Id)))
         {
-            if (!IsLocal(cell.Id))
-            {
-                cell.Release();
-            }
-            else if (_awaitsDivision)
-            {
-                cell.CreateAgent();
-            }
+            cell.Release();
+        }
+
+        CreateAwaitedAgents();
+    }
+
+    private void CreateAwaitedAgents()
+    {
+        if (!_awaitsDivision)
+        {
+            return;
         }
 
         _awaitsDivision = false;
+        foreach (AgentCell cell in _cells.Where(c => IsLocal(c.Id)))
+        {
+            cell.CreateAgent();
+        }
     }
 
     /// <summary>Makes a whole run of a distributed one, whose last window's reports included the states of all regions.

@@ -165,6 +165,7 @@ public sealed partial class RunCore
     /// <returns>False when the run is over.</returns>
     public bool TryOpenWindow(out Window window)
     {
+        CreateAwaitedAgents();
         SimTime start = NextEvent;
         window = default;
         if (_ended || _isWindowDropped || start > Simulation.End || !Inspect(start, isEnd: false))

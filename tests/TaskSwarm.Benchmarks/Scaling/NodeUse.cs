@@ -56,7 +56,7 @@ internal sealed record NodeUse(double[] Seconds, long[] Megabytes, string Digest
         double[] Rates(int _)
         {
             double[] before = used();
-            Thread.Sleep(IdleTime);
+            Task.Delay(IdleTime).Wait();
             return [.. used().Select((after, i) => (after - before[i]) / IdleTime.TotalSeconds)];
         }
 

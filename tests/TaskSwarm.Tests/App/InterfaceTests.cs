@@ -9,6 +9,7 @@ using TaskSwarm.App.Clusters;
 using TaskSwarm.App.Interface;
 using TaskSwarm.App.Runs;
 using TaskSwarm.Cluster;
+using TaskSwarm.Cluster.Jobs;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Audits;
 using TaskSwarm.Kernel.Runs;
@@ -133,7 +134,11 @@ public sealed partial class InterfaceTests : CommandLineTest
 
         $"{jobs["jobs"]![0]!["detail"]}".ShouldEndWith(error);
         $"{jobs["jobs"]![1]!["detail"]}".ShouldStartWith("trial 1: recruit");
-        ShouldBeListed([.. Fields("--detach", run), .. Fields("jobs list", jobs), .. Fields("jobs list", trials)]);
+        var busy = new JobNews(
+            null, [new JobRow("k7", "sweep", "drill") { SecondsLeft = 9 }], default,
+            [new TrialUnderWay("k7", 0, "does=work", 1, "a:1", 2, 1)], ["Node b:1 is left out."]);
+        JsonNode[] lists = [jobs, trials, JsonNode.Parse(JobListing.OfJobs(busy, isJson: true))!];
+        ShouldBeListed([.. Fields("--detach", run), .. lists.SelectMany(list => Fields("jobs list", list))]);
     }
 
     [Fact]

@@ -7,7 +7,7 @@ namespace TaskSwarm.Cluster.Commands;
 
 /// <summary>The node through which a command speaks to a cluster, and what it has told of the members. Thread-safe.
 /// </summary>
-internal sealed class Contact(ActorSystem system)
+internal sealed class ContactNode(ActorSystem system)
 {
     private static readonly TimeSpan ListLife = TimeSpan.FromSeconds(10);
 
@@ -46,7 +46,7 @@ internal sealed class Contact(ActorSystem system)
 /// <summary>Stays with one node for as long as it answers and reaches the coordinator; otherwise asks all.</summary>
 /// <param name="contact">Receives the answers.</param>
 /// <param name="seeds">The addresses of nodes that are known without an answer.</param>
-internal sealed class ContactActor(Contact contact, Func<IEnumerable<string>> seeds) : ClusterActor
+internal sealed class ContactActor(ContactNode contact, Func<IEnumerable<string>> seeds) : ClusterActor
 {
     private static readonly TimeSpan SearchTime = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan AskTime = TimeSpan.FromMilliseconds(500);

@@ -1,0 +1,60 @@
+# The menu of the site; see eng/site/docfx.json. Each entry takes the title of its page.
+- name: Tutorials
+  items:
+    - href: tutorials/first-run.md
+    - href: tutorials/route-sheets.md
+    - href: tutorials/own-agents.md
+- name: How-to guides
+  items:
+    - href: how-to/install.md
+    - href: how-to/watch.md
+    - href: how-to/stored-runs.md
+    - href: how-to/check-results.md
+    - href: how-to/compare.md
+    - href: how-to/export.md
+    - href: how-to/failures.md
+    - href: how-to/network.md
+    - href: how-to/leaders.md
+    - href: how-to/peers.md
+    - href: how-to/cluster.md
+    - href: how-to/jobs.md
+    - href: how-to/data-sets.md
+    - href: how-to/python.md
+    - href: how-to/processes.md
+    - href: how-to/formation-flight.md
+    - href: how-to/flight-files.md
+    - href: how-to/long-missions.md
+    - href: how-to/surveys.md
+    - href: how-to/aircraft.md
+    - href: how-to/logistics.md
+    - href: how-to/addresses.md
+    - href: how-to/streets.md
+    - href: how-to/road-times.md
+    - href: how-to/keep-a-plan.md
+    - href: how-to/same-day.md
+    - href: how-to/robustness.md
+    - href: how-to/crews.md
+    - href: how-to/models.md
+    - href: how-to/teams.md
+    - href: how-to/serving.md
+    - href: how-to/traffic.md
+    - href: how-to/content-delivery.md
+    - href: how-to/learning.md
+- name: Reference
+  items:
+    - href: reference/glossary.md
+    - href: reference/commands.md
+    - href: reference/scenario-files.md
+    - href: reference/fields.md
+    - href: reference/tables.md
+    - href: reference/exports.md
+    - href: reference/strategies.md
+    - href: reference/store.md
+    - href: reference/compatibility.md
+    - href: reference/benchmarks.md
+- name: Explanation
+  items:
+    - href: explanation/concepts.md
+    - href: explanation/negotiation.md
+    - href: explanation/determinism.md
+    - href: explanation/performance.md
