@@ -1,8 +1,8 @@
 - name: Manual
-  href: ../../docs/toc.yml
+  href: ../../docs/
   topicHref: ../../docs/README.md
 - name: API
-  href: ../../artifacts/api/toc.yml
+  href: ../../artifacts/api/
   topicUid: TaskSwarm
 - name: Changelog
   href: ../../CHANGELOG.md

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Text.Json.Nodes;
 using Shouldly;
 using TaskSwarm.App.Clusters;
@@ -109,6 +110,24 @@ public sealed class JobTests : JobCluster
 
     [Fact]
     [Trait("Category", "Long")]
+    public void An_interrupted_command_reports_all_trials_that_its_job_has_ended()
+    {
+        string results = Path.Combine(_folder, "results.jsonl");
+        Start(_ports[0], "--store", Path.Combine(_folder, "runs.db"));
+        using var sweep = TaskSwarmProcess.Start(
+            "sweep", Chain, "--set", "allocation.effort=0.01", "--seeds", "1..9000", "--results", results, "--format",
+            "json", "--seed-nodes", Seeds);
+        Until(() => File.Exists(results) && new FileInfo(results).Length > 20_000);
+
+        using var signal = Process.Start("kill", ["-TERM", $"{sweep.Id}"]);
+
+        int reported = (int)sweep.End().Json["completed"]!;
+        JsonNode job = List()["jobs"]![0]!;
+        ($"{job["state"]}", (int)job["ended"]!).ShouldBe(("cancelled", reported));
+    }
+
+    [Fact]
+    [Trait("Category", "Long")]
     public void A_detached_robustness_is_reported_as_in_one_process_and_last_is_the_user_s_own_job()
     {
         string[] robustness =
@@ -126,6 +145,7 @@ public sealed class JobTests : JobCluster
         TaskSwarmProcess.Ended attached = OnCluster("jobs", "attach", "last");
 
         attached.Output.ShouldBe(InProcess.Run(robustness).Output, attached.Error);
+        OnCluster("jobs", "replay", own, "1").Error.ShouldContain("is not one run, but 10 days; repeat one of them");
         List()["jobs"]!.AsArray().Select(row => $"{row!["by"]}")
             .ShouldBe([$"{Environment.UserName}@{Environment.MachineName}", "guest@lab"]);
     }

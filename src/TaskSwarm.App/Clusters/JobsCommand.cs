@@ -6,7 +6,9 @@ using TaskSwarm.App.Runs;
 using TaskSwarm.Cluster.Jobs;
 using TaskSwarm.Cluster.Messages;
 using TaskSwarm.Experiments.Comparison;
+using TaskSwarm.Experiments.Robustness;
 using TaskSwarm.Hosting;
+using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Scenarios;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Store;
@@ -121,7 +123,8 @@ internal sealed class JobsCommand(Terminal terminal, ScenarioCatalog catalog)
     {
         if (jobs.Rows[0] is { Command: "run" } run)
         {
-            throw new UsageException($"Job {run.Job} is one run, without trials; continue it with 'resume'.");
+            throw new UsageException(
+                $"Job {run.Job} is one run, without trials; 'jobs attach' says whether it can be resumed.");
         }
 
         (JobRow row, KeyValuePair<int, ResultsLine>[] results, JobOrder? order) = TrialsOf(client, jobs);
@@ -205,7 +208,14 @@ internal sealed class JobsCommand(Terminal terminal, ScenarioCatalog catalog)
         {
             try
             {
-                int code = output.Show(archive.FindAsync(row.Job).GetAwaiter().GetResult());
+                PersistedRun run = archive.FindAsync(row.Job).GetAwaiter().GetResult();
+                int code = output.Show(run);
+                if (row.State == "cancelled" && run.HasEnded)
+                {
+                    terminal.Error.WriteLine("Its run has reached its end nevertheless, or was resumed since.");
+                    return code;
+                }
+
                 return isUndone ? ExitCode.Failed : code;
             }
             catch (RunNotFoundException) when (isUndone)
@@ -224,6 +234,14 @@ internal sealed class JobsCommand(Terminal terminal, ScenarioCatalog catalog)
         string? store = parsed.GetValue(_store);
         PlannedTrial trial = plan.Trials(results).ElementAtOrDefault(number)
             ?? throw new UsageException($"{number}: no such trial; see '{client.CommandOf("list", job.Row.Job)}'");
+        if (trial.Days is DayRange days)
+        {
+            string[] words = job.Job.Robustness?.Plans[trial.Scenario] ?? ["PLAN"];
+            throw new UsageException(
+                $"Trial {number} is not one run, but {Readable.Of(days.Count, "day")}; repeat one of them with: "
+                + ShellCommand.Of(["robustness", .. words, "--day", $"{days.First}"]));
+        }
+
         TrialScenario scenario = plan.Scenarios[trial.Scenario];
         ScenarioResult loaded = scenario.Load(catalog.Loader, trial.Overrides);
         var output = new RunOutput(terminal, parsed.GetValue(_format) == "json", all: false, store);

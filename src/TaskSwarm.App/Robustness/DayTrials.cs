@@ -22,7 +22,11 @@ internal sealed class DayTrials(ComparisonPlan plan)
         DayRange some = days with { Count = Math.Min(renegotiated, days.Count) };
         IEnumerable<ComparisonColumn> trials = plans.SelectMany(
             (tested, index) => tested.Trials(days, renegotiates: false).Concat(tested.Trials(some, renegotiates: true))
-                .Select(trial => trial with { Scenario = index }));
+                .Select(trial => trial with
+                {
+                    Name = plans.Count == 1 ? trial.Name : $"{trial.Name} of plan {index + 1}",
+                    Scenario = index,
+                }));
         TrialScenario first = plans[0].Input;
         Simulation day = plans[0].Scenario.Simulation;
         return new DayTrials(new ComparisonPlan(first.File, day.Name, day.Kind, "setting", [.. trials], [day.Seed], [])
