@@ -53,10 +53,11 @@ internal sealed record NodeUse(double[] Seconds, long[] Megabytes, string Digest
     /// compiling.</summary>
     public static double[] IdleRates(Func<double[]> used)
     {
+        using var samples = new PeriodicTimer(IdleTime);
         double[] Rates(int _)
         {
             double[] before = used();
-            Task.Delay(IdleTime).Wait();
+            samples.WaitForNextTickAsync().AsTask().Wait();
             return [.. used().Select((after, i) => (after - before[i]) / IdleTime.TotalSeconds)];
         }
 
