@@ -167,12 +167,12 @@ public sealed class ClusterClient : IAsyncDisposable
     }
 
     /// <summary>The cluster's status. Waits until a coordinator answers.</summary>
-    /// <exception cref="ClusterSetupException">The cluster runs another version.</exception>
+    /// <exception cref="ClusterSetupException">The cluster is too old to answer a client outside it.</exception>
     public async Task<ClusterStatus> StatusAsync()
     {
         RunStatus? status = null;
         await UntilContactAsync(static () => false);
-        if (VersionObjection() is string objection)
+        if (_contact.Last is null && VersionObjection() is string objection)
         {
             throw new ClusterSetupException(objection);
         }

@@ -1,6 +1,7 @@
 using Shouldly;
 using TaskSwarm.Cluster.Members;
 using TaskSwarm.Cluster.Messages;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Tests;
 using Xunit;
@@ -27,6 +28,26 @@ public sealed class VersionTests
     }
 
     [Fact]
+    public async Task A_node_makes_the_single_run_of_a_client_only_if_their_versions_agree()
+    {
+        await using var node = ClusterNode.Start(new ClusterSettings(), Shipped.Loader, Serilog.Core.Logger.None);
+        await using var client = ClusterClient.Start(new ClusterSettings { SeedNodes = [node.Seed] });
+        await client.StatusAsync().WaitAsync(WaitLimit);
+        string text = File.ReadAllText(WorkingCopy.PathOf("scenarios", "workflow", "three-tasks.yaml"));
+        var run = new SingleRun(
+            "a.yaml", text, new Dictionary<string, string>(), [], "1", null, null, false, "workflow",
+            SingleRun.VersionOf(Shipped.Loader, "workflow"));
+
+        SingleRunAnswer? made = await client.MakeAsync(node.Address, run, default).WaitAsync(WaitLimit);
+        SingleRunAnswer? refused =
+            await client.MakeAsync(node.Address, run with { Version = "0.1.0" }, default).WaitAsync(WaitLimit);
+
+        ScenarioResult loaded = Shipped.Loader.LoadText("a.yaml", text, new ScenarioOverrides { Seed = "1" });
+        made!.Result.ShouldNotBeNull().ShouldContain(SequentialHost.Run(loaded.Simulation!).Digest);
+        refused!.Objection.ShouldEndWith("this is 0.1.0");
+    }
+
+    [Fact]
     public async Task A_node_and_a_client_of_another_version_are_refused_with_both_versions()
     {
         var warnings = new Warnings();
@@ -46,6 +67,7 @@ public sealed class VersionTests
 
         outcome.Failure.ShouldBe(RunFailureKind.Invalid);
         client.Nodes().ShouldBeEmpty();
+        (await client.StatusAsync().WaitAsync(WaitLimit)).Members.ShouldContain(member => member.Address == node.Seed);
         string?[] messages =
             [outcome.Reason, client.VersionObjection(), stranger.Refusal, await warnings.Next.WaitAsync(WaitLimit)];
         messages.ShouldAllBe(m => m!.Contains($"version {Later}") && m.Contains($"version {ProgramVersion.Own}"));
