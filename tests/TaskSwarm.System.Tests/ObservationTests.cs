@@ -74,7 +74,7 @@ public sealed partial class ObservationTests
 
         ShouldBePrometheusText(after);
         Sample(after, "taskswarm_regions").ShouldBeGreaterThan(0);
-        Sample(after, "taskswarm_members").ShouldBeGreaterThanOrEqualTo(3);
+        Sample(after, "taskswarm_members").ShouldBe(2, "the command is no member");
         Sample(after, "taskswarm_wire_sent_bytes_total").ShouldBeGreaterThan(
             Sample(before, "taskswarm_wire_sent_bytes_total"));
         Sample(after, "taskswarm_barrier_wait_seconds_count").ShouldBeGreaterThan(0);
