@@ -50,8 +50,8 @@ public sealed partial class RunCore
         return run;
     }
 
-    /// <summary>Creates a run at its start, without the agents if it is to be divided: <see cref="Distribute"/> or the
-    /// first window then creates those that stay in this process.</summary>
+    /// <summary>Creates a run at its start, without the agents if it is to be divided: <see cref="Distribute"/> then
+    /// creates those that stay in this process. A first window or a capture before that creates all.</summary>
     internal static RunCore AtStart(Simulation simulation, int regions, bool awaitsDivision)
     {
         var run = new RunCore(regions, simulation, share: null, awaitsDivision);
@@ -71,6 +71,7 @@ public sealed partial class RunCore
             throw new InvalidOperationException("Only a whole run that can be captured can be divided.");
         }
 
+        CreateAwaitedAgents();
         bool[] isShared = [.. _regions.Select(region => regions.Contains(region.Number))];
         CaptureCounters(writer);
         FieldCodec<int[]>.Write(writer, _regionOf);

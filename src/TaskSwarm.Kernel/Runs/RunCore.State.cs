@@ -33,6 +33,7 @@ public sealed partial class RunCore
 
     internal void CaptureWith(IReadOnlyList<IRunReader> readers, StateWriter writer)
     {
+        CreateAwaitedAgents();
         CaptureHead(readers, writer);
         CaptureCells(writer);
         CaptureBodies(writer);
