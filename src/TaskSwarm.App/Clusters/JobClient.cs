@@ -129,7 +129,7 @@ internal sealed class JobClient : IDisposable
                 $"--store: a detached run is kept in the cluster's store, {kept}; expected that or no --store");
         }
 
-        Ask(new SubmitJob((job with { Row = job.Row with { Submission = Submission.Now() } }).ToBytes()));
+        Ask(new SubmitJob(job.ToBytes()));
         _terminal.Out.WriteLine(json ? RunJson.Text(new { job = job.Row.Job }) : job.Row.Job);
         SayHowToFollow(job.Row.Job);
         return ExitCode.Done;

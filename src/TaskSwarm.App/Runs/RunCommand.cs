@@ -9,6 +9,7 @@ using TaskSwarm.App.Robustness;
 using TaskSwarm.App.Scenarios;
 using TaskSwarm.App.Viewing;
 using TaskSwarm.Cluster.Jobs;
+using TaskSwarm.Cluster.Messages;
 using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Answers;
 using TaskSwarm.Hosting.Runs;
@@ -321,7 +322,8 @@ internal sealed class ScenarioRun(
             }
 
             var job = new JobOrder(null, cluster!.Order(request, scenario) with { Store = null });
-            return client.Detach(new(new(spec.Id, "run", simulation.Name), [], job), output.IsJson, options.Store);
+            var row = new JobRow(spec.Id, "run", simulation.Name) { Submission = Submission.Now() };
+            return client.Detach(new JobChange(row, [], job), output.IsJson, options.Store);
         }
 
         int Execute() => Report(cluster is not null

@@ -10,8 +10,8 @@ using TaskSwarm.Store;
 
 namespace TaskSwarm.Cluster.Jobs;
 
-/// <summary>The jobs of a cluster, a singleton beside the coordinator: gives trials to free cores, and runs to the
-/// coordinator.</summary>
+/// <summary>The jobs of a cluster: gives trials to free cores, and runs to the coordinator. Its
+/// <see cref="QueueKeeper"/> starts it on one node.</summary>
 /// <remarks>A trial may be made twice, but counts when its result is in the journal, whose sequence numbers fence a
 /// former singleton. At any failure of the journal the actor stops, and its supervisor has it recover; the nodes keep
 /// their trials and results meanwhile.</remarks>

@@ -22,7 +22,7 @@ internal sealed class QueueKeeper(
 
     private IActorRef? _queue;
     private string? _objection;
-    private string? _failure;
+    private bool _isStoreDown;
     private bool _hasHeld;
 
     public ITimerScheduler Timers { get; set; } = null!;
@@ -57,12 +57,12 @@ internal sealed class QueueKeeper(
 
     private void NoteFailure(string reason)
     {
-        if (_failure is null)
+        if (!_isStoreDown)
         {
             log.Warning("Jobs wait for the store: {Reason:l}", reason);
         }
 
-        _failure = reason;
+        _isStoreDown = true;
     }
 
     private void Follow(LeaseState state)
@@ -72,7 +72,7 @@ internal sealed class QueueKeeper(
             (_hasHeld ? objection => log.Warning("{Objection:l}", objection) : refuse)(state.Objection);
         }
 
-        _failure = null;
+        _isStoreDown = false;
         _objection = state.Objection;
         _hasHeld |= state.IsHeld;
         if (state.IsHeld)

@@ -126,13 +126,15 @@ internal sealed class TrialDispatch(
             node.Succeed();
 
             // A trial that needs all the memory of a node says nothing against one that had only a share for it.
+            if (ended.WasAlone)
+            {
+                return null;
+            }
+
             foreach ((TrialNode other, TrialTrouble trouble) in trial.Failures.Where(f => f.Node != node))
             {
-                if (!ended.WasAlone)
-                {
-                    other.Blame(trouble);
-                    NoteIfLeftOut(job, other);
-                }
+                other.Blame(trouble);
+                NoteIfLeftOut(job, other);
             }
 
             return null;

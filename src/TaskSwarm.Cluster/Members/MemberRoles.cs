@@ -1,3 +1,5 @@
+using Akka.Cluster;
+
 namespace TaskSwarm.Cluster.Members;
 
 /// <summary>The roles by which a node announces its store. They have spaces, which no user's role may have.</summary>
@@ -19,6 +21,11 @@ internal static class MemberRoles
     /// <summary>The roles that users know, separated by commas.</summary>
     public static string Shown(IEnumerable<string> roles) => string.Join(
         ',', roles.Where(static role => !role.Contains(' ', StringComparison.Ordinal)).Order(StringComparer.Ordinal));
+
+    /// <summary>The member with a role that has been up for longest; null if none is up.</summary>
+    public static Member? OldestWith(string role, ClusterEvent.CurrentClusterState cluster) => cluster.Members
+        .Where(member => member.HasRole(role) && member.Status is MemberStatus.Up or MemberStatus.Leaving)
+        .Min(Member.AgeOrdering);
 }
 
 /// <summary>A store by the id that it holds, since one database has many addresses. The address has no password.

@@ -75,9 +75,7 @@ internal sealed class FateActor(ProgramVersion own, NamedStore? store, NodeFate 
     /// since it does not get their queue.</summary>
     private void CheckStore(ClusterEvent.CurrentClusterState state)
     {
-        Member? keeper = state.Members
-            .Where(static m => m.HasRole(MemberRoles.WithStore) && m.Status is MemberStatus.Up or MemberStatus.Leaving)
-            .Min(Member.AgeOrdering);
+        Member? keeper = MemberRoles.OldestWith(MemberRoles.WithStore, state);
         if (keeper is null || MemberRoles.StoreOf(keeper.Roles) is not NamedStore theirs || theirs.Id == store?.Id)
         {
             return;

@@ -32,9 +32,8 @@ internal sealed record ProgramVersion(string Name, string? Source)
 
     /// <summary>The node whose version is that of a cluster: the oldest, which is the coordinator's. Null while none
     /// is up.</summary>
-    public static Member? OldestNode(ClusterEvent.CurrentClusterState cluster) => cluster.Members
-        .Where(static m => m.HasRole(ClusterNode.Role) && m.Status is MemberStatus.Up or MemberStatus.Leaving)
-        .Min(Member.AgeOrdering);
+    public static Member? OldestNode(ClusterEvent.CurrentClusterState cluster) =>
+        MemberRoles.OldestWith(ClusterNode.Role, cluster);
 
     /// <summary>Whether two members may work on one run. A build without git, as in a container, names no commit.
     /// </summary>
