@@ -1,4 +1,5 @@
 using System.Text;
+using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Time;
@@ -8,20 +9,41 @@ namespace TaskSwarm.Reports.Explain;
 /// <summary>The history of one task or agent in simulated time, and a conclusion that names the cause.</summary>
 internal sealed record Explanation(string Subject, IReadOnlyList<HistoryEntry> Lines, Conclusion Conclusion)
 {
-    /// <summary>The explanation as text: one line per entry, then the conclusion.</summary>
+    /// <summary>The explanation as text: a line for each entry or row of equal ones, then the conclusion.</summary>
     /// <param name="clock">Shows instants; null for seconds since the start of the run.</param>
     public string ToText(RunClock? clock = null)
     {
         string TimeOf(HistoryEntry line) => clock?.TextOf(line.At) ?? line.At.ToString();
         StringBuilder text = new StringBuilder(Subject).Append('\n');
         int width = Lines.Select(l => TimeOf(l).Length).DefaultIfEmpty(0).Max();
-        foreach (HistoryEntry line in Lines)
+        for (int first = 0, repeats; first < Lines.Count; first += repeats)
         {
+            HistoryEntry line = Lines[first];
             string time = clock is null ? TimeOf(line).PadLeft(width) : TimeOf(line).PadRight(width);
-            text.Append("  ").Append(time).Append("  ").Append(line.Sentence.ToText(clock)).Append('\n');
+            text.Append("  ").Append(time).Append("  ").Append(line.Sentence.ToText(clock));
+            repeats = RepeatsFrom(first);
+            if (repeats > 1)
+            {
+                string last = TimeOf(Lines[first + repeats - 1]);
+                text.Append(" (").Append(Readable.Count(repeats)).Append(" times, until ").Append(last).Append(')');
+            }
+
+            text.Append('\n');
         }
 
         return text.Append(Conclusion.Sentence.ToText(clock)).Append('\n').ToString();
+    }
+
+    /// <summary>How many entries in a row say the same, as those of a task that waits for a long time.</summary>
+    private int RepeatsFrom(int first)
+    {
+        int next = first + 1;
+        while (next < Lines.Count && Lines[next].Sentence.Equals(Lines[first].Sentence))
+        {
+            next++;
+        }
+
+        return next - first;
     }
 }
 

@@ -408,6 +408,9 @@ internal sealed class LogisticsPicture(
     IReadOnlyList<VehicleSpec> fleet, IReadOnlyList<TransportRequest> requests, VehicleLog[] logs,
     List<(double Seconds, int Vehicle)> failures)
 {
+    /// <summary>With more requests, their names would hide the routes.</summary>
+    private const int MostNamed = 12;
+
     private readonly int[] _used = [.. logs.Index().Where(log => log.Item.Tours.Count > 0).Select(log => log.Index)];
 
     public RunPlot Draw(string name) =>
@@ -417,21 +420,38 @@ internal sealed class LogisticsPicture(
     private bool IsPickup(StopKind kind, int request) =>
         kind == StopKind.Pickup || (kind == StopKind.Collection && requests[request].IsReturn);
 
+    private string NameOf(int request) => requests.Count <= MostNamed ? requests[request].Name : "";
+
     private MapPanel Map() => new(
         "Routes",
         [.. _used.SelectMany(v => logs[v].PathsOf(fleet[v]).Select(path => new Track(fleet[v].Name, path, v)))],
         [
             .. LogisticsScene.DepotsOf(fleet),
             .. _used.SelectMany(v => logs[v].Stops).Select(s => new Mark(
-                "", s.At, IsPickup(s.Kind, s.Request) ? MarkKind.Pickup : MarkKind.Delivery)),
+                NameOf(s.Request), s.At, IsPickup(s.Kind, s.Request) ? MarkKind.Pickup : MarkKind.Delivery)),
             .. failures.Select(f => new Mark(Breakdown(f.Vehicle), PlaceAt(f.Seconds, f.Vehicle), MarkKind.Failure)),
         ]);
 
     private GanttPanel Gantt() => new(
         "Vehicles",
         [.. _used.Select(v => fleet[v].Name)],
-        [.. _used.SelectMany((v, row) => logs[v].Spans.Select(s => new GanttBar(row, s.From, s.To, s.What)))],
+        [.. _used.SelectMany(BarsOf)],
         [.. failures.Select(f => new Moment(f.Seconds, Breakdown(f.Vehicle)))]);
+
+    /// <summary>The leg of a breakdown lasts until the repair, so it is divided where the vehicle stopped.</summary>
+    private IEnumerable<GanttBar> BarsOf(int vehicle, int row)
+    {
+        double[] breakdowns = [.. failures.Where(f => f.Vehicle == vehicle).Select(f => f.Seconds)];
+        foreach ((double from, double to, string what) in logs[vehicle].Spans)
+        {
+            double stopped = what == VehicleLog.Driving ? breakdowns.FirstOrDefault(at => at >= from, to) : to;
+            yield return new GanttBar(row, from, Math.Min(stopped, to), what);
+            if (stopped < to)
+            {
+                yield return new GanttBar(row, stopped, to, "down");
+            }
+        }
+    }
 
     private string Breakdown(int vehicle) => fleet[vehicle].Name + " broke down";
 

@@ -78,6 +78,26 @@ public sealed class LatenessTests : DispatcherTest
         Explain("a").ShouldContain("on the way 1800");
     }
 
+    /// <summary>The van stands from 08:10 to 09:10, and there is no other to call.</summary>
+    [Fact]
+    public void A_wait_for_the_only_van_is_one_line_of_its_history_and_no_driving_in_the_plot()
+    {
+        Run("""
+            depots: { hub: [0, 0] }
+            vehicles: [{ name: van, depot: hub, speed: 60km/h, shift: 08:00-18:00 }]
+            requests: [{ name: flour, load: { kg: 1 }, delivery: { at: [30km, 0km], window: 08:00-08:40 } }]
+            faults: [{ at: '08:10', crash: van, repair: 1h }]
+            """, "--set", "allocation.heartbeat=1min", "--plot", PathOf("day.svg"));
+
+        Do("explain", "last", "flour");
+
+        _out.ToString().Split('\n').Where(line => line.Contains("still waiting", StringComparison.Ordinal))
+            .ShouldHaveSingleItem().ShouldMatch(@"to ask \(\d+ times, until 09:0\d(:\d\d)?\)$");
+        string plot = File.ReadAllText(PathOf("day.svg"));
+        plot.ShouldMatch(@">\s*down\s*<");
+        plot.ShouldMatch(@">\s*flour\s*<");
+    }
+
     /// <summary>The job is announced with exactly its four hours left in the shift; negotiation takes 30 ms.</summary>
     [Fact]
     public void The_night_in_which_work_pauses_is_no_work()
