@@ -2,8 +2,11 @@
 - name: Tutorials
   items:
     - href: tutorials/first-run.md
+    - href: tutorials/first-flight.md
     - href: tutorials/route-sheets.md
+    - href: tutorials/first-team.md
     - href: tutorials/own-agents.md
+    - href: tutorials/python-agent.md
 - name: How-to guides
   items:
     - href: how-to/install.md
@@ -46,7 +49,10 @@
     - href: reference/commands.md
     - href: reference/scenario-files.md
     - href: reference/fields.md
+    - href: reference/fleets.md
+    - href: reference/flights.md
     - href: reference/tables.md
+    - href: reference/imports.md
     - href: reference/exports.md
     - href: reference/strategies.md
     - href: reference/store.md

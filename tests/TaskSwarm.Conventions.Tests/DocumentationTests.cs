@@ -48,6 +48,16 @@ public sealed partial class DocumentationTests
     }
 
     [Fact]
+    public void Every_guide_and_tutorial_but_the_installation_shows_a_picture_that_its_example_draws() => Manual
+        .Where(page => page.Name.Split('/')[1] is "how-to" or "tutorials" && !DrawnPicture().IsMatch(page.Text))
+        .Select(page => page.Name).ShouldBe(["docs/how-to/install.md"]);
+
+    [Fact]
+    public void No_example_leaves_out_lines_but_the_one_that_is_the_id_of_a_job() => Manual
+        .SelectMany(page => page.Text.Split('\n').Where(line => line.Trim() == "...").Select(_ => page.Name))
+        .ShouldBe(["docs/how-to/jobs.md"]);
+
+    [Fact]
     public void Every_page_and_heading_that_a_shipped_file_mentions_exists() => (
         from file in Read(FilesIn(ShippedFolders, "*"))
         from mention in Mention().Matches(file.Text)
@@ -103,7 +113,7 @@ public sealed partial class DocumentationTests
     [Fact]
     public void The_tutorial_on_agents_shows_the_whole_sample_that_it_runs() =>
         FirstProgram("docs/tutorials/own-agents.md")
-            .ShouldBe("csharp\n" + File.ReadAllText(Source.At("samples/Couriers/Program.cs")));
+            .ShouldBe(File.ReadAllText(Source.At("samples/Couriers/Program.cs")));
 
     private static IEnumerable<string> FilesIn(string[] folders, string pattern) =>
         folders.SelectMany(f => Directory.EnumerateFiles(Source.At(f), pattern, SearchOption.AllDirectories));
@@ -128,7 +138,8 @@ public sealed partial class DocumentationTests
     private static string AnchorOf(string heading) => string.Concat(
         heading.ToLowerInvariant().Replace(' ', '-').Where(c => char.IsLetterOrDigit(c) || c is '-' or '_'));
 
-    private static string FirstProgram(string page) => File.ReadAllText(Source.At(page)).Split("```")[1];
+    private static string FirstProgram(string page) =>
+        File.ReadAllText(Source.At(page)).Split("```csharp\n")[1].Split("```")[0];
 
     [GeneratedRegex(@"\]\((?!https?:|mailto:)([^)#\s]+)(?:#[^)]*)?\)|<img src=""(?<1>[^""]+)")]
     private static partial Regex Link();
@@ -139,6 +150,10 @@ public sealed partial class DocumentationTests
 
     [GeneratedRegex(@"\]\((?!https?:)(?<file>[^)#\s]*)#(?<anchor>[^)]*)\)")]
     private static partial Regex AnchorLink();
+
+    /// <summary>A file that a command or a Python program plots, and further down the picture of that name.</summary>
+    [GeneratedRegex(@"(?ms)(?:^\$ [^\n]* --plot |plot="")([\w-]+\.png).*<img src=""\.\./images/\1""")]
+    private static partial Regex DrawnPicture();
 
     [GeneratedRegex("(?m)^#+ (.*)$")]
     private static partial Regex Heading();

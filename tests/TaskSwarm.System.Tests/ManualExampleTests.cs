@@ -4,14 +4,15 @@ using Xunit;
 
 namespace TaskSwarm.System.Tests;
 
-/// <summary>Runs the <c>console</c> blocks of the manual, and compares what they print with the page.</summary>
+/// <summary>Runs the <c>console</c> blocks of the manual, and compares what they print and draw with the page.
+/// </summary>
 /// <remarks>No other test runs meanwhile, because each page gets its own working directory and default store.</remarks>
 [CollectionDefinition(nameof(ManualExampleTests), DisableParallelization = true)]
 [Collection(nameof(ManualExampleTests))]
-public sealed partial class ManualExampleTests : IDisposable
+public sealed partial class ManualExampleTests
 {
-    private readonly string _folder = Directory.CreateTempSubdirectory("taskswarm-manual-").FullName;
-    private readonly List<TaskSwarmProcess> _background = [];
+    /// <summary>Whether stale output and pictures are rewritten, instead of failing the test.</summary>
+    private static readonly bool Updates = Environment.GetEnvironmentVariable("TASKSWARM_UPDATE_MANUAL") == "1";
 
     public static TheoryData<string> Pages =>
     [
@@ -20,42 +21,30 @@ public sealed partial class ManualExampleTests : IDisposable
             .Where(page => Prompt().IsMatch(TextOf(page))).Order(StringComparer.Ordinal),
     ];
 
-    public void Dispose()
-    {
-        foreach (TaskSwarmProcess process in _background)
-        {
-            process.KillAfter(TimeSpan.Zero);
-            process.Dispose();
-        }
-
-        Directory.Delete(_folder, recursive: true);
-    }
-
-    [Theory]
+    [SkippableTheory]
     [MemberData(nameof(Pages))]
     [Trait("Category", "Long")]
-    public void Every_example_prints_what_its_page_shows(string page)
+    public void Every_example_prints_and_draws_what_its_page_shows(string page)
     {
-        foreach (string name in (string[])["scenarios", "samples"])
-        {
-            Directory.CreateSymbolicLink(Path.Combine(_folder, name), Path.Combine(Repository.Root, name));
-        }
-
         string text = TextOf(page);
-        foreach (Match file in NamedFile().Matches(text).Concat(NamedTable().Matches(text)))
+        Block().Matches(text).Sum(block => Step().Count(block.Value))
+            .ShouldBe(Prompt().Count(text), "a command with a prompt belongs in a console block");
+        using var shell = new ManualShell();
+        foreach (Match file in NamedScenario().Matches(text).Concat(NamedFile().Matches(text)))
         {
-            File.WriteAllText(Path.Combine(_folder, file.Groups["name"].Value), file.Groups["text"].Value);
+            File.WriteAllText(shell.PathOf(file.Groups["name"].Value), file.Groups["text"].Value);
         }
 
-        Match[] steps = [.. Block().Matches(text).SelectMany(block => Step().Matches(block.Groups[1].Value))];
-        steps.Length.ShouldBe(Prompt().Count(text), "a command with a prompt belongs in a console block");
-        foreach (Match step in steps)
+        string current = Block().Replace(text, block => Step().Replace(block.Value, step => Repeat(step, shell)));
+
+        if (current != text)
         {
-            (string command, string expected) = (step.Groups[1].Value, step.Groups[2].Value);
-            TaskSwarmProcess.Ended ended = Run(command);
-            ended.Code.ShouldBe(0, $"{command}: {ended.Error}");
-            string output = (ended.Output + ended.Error).ReplaceLineEndings("\n");
-            Matches(output, expected).ShouldBeTrue($"{command}\n\nprints\n\n{output}\n\ninstead of\n\n{expected}");
+            File.WriteAllText(Path.Combine(Repository.Root, page), current);
+        }
+
+        foreach (string name in Picture().Matches(text).Select(picture => picture.Groups["name"].Value))
+        {
+            ComparePicture(shell.PathOf(name), Path.Combine(Repository.Root, "docs", "images", name));
         }
     }
 
@@ -66,73 +55,66 @@ public sealed partial class ManualExampleTests : IDisposable
     [InlineData("b 2\n...\n", false)]
     [InlineData("a ...\nc 3\n", false)]
     [InlineData("...\nb 3\n...\n", false)]
-    public void Only_three_dots_stand_for_output_that_is_left_out(string expected, bool matches) =>
-        Matches("a 1\nb 2\nc 3\n", expected).ShouldBe(matches);
+    public void Only_three_dots_stand_for_output_that_is_left_out(string shown, bool matches) =>
+        ShownOutput.Matches("a 1\nb 2\nc 3\n", shown).ShouldBe(matches);
+
+    [Theory]
+    [InlineData("a 1\nnote\n", true)]
+    [InlineData("a 1\n\nNext:\n  watch  ...\nnote\n", true)]
+    [InlineData("a 1\n\nNext:\n  ask why  ...\nnote\n", false)]
+    [InlineData("a 1\n", false)]
+    public void A_page_may_leave_out_the_next_steps_but_not_what_follows_them(string shown, bool matches) =>
+        ShownOutput.Matches("a 1\n\nNext:\n  watch  view k7f2\nnote\n", shown).ShouldBe(matches);
 
     private static string TextOf(string page) =>
         File.ReadAllText(Path.Combine(Repository.Root, page)).ReplaceLineEndings("\n");
 
-    private static bool Matches(string output, string expected) =>
-        Regex.IsMatch(output, $"^{string.Concat(expected.Split('\n')[..^1].Select(PatternOf))}$");
-
-    // A line of three dots matches any lines; three dots within a line match any text.
-    private static string PatternOf(string line) => line.Trim() == "..."
-        ? "(?:.*\n)*?"
-        : string.Join(".*", line.Split("...").Select(Regex.Escape)) + "\n";
-
-    private TaskSwarmProcess.Ended Run(string command)
+    /// <summary>Runs a command of a page, and returns it with the output that the page is to show.</summary>
+    private static string Repeat(Match step, ManualShell shell)
     {
-        string[] words =
-        [
-            .. Word().Matches(command).Select(word => string.Concat(word.Groups["part"].Captures.Select(c => c.Value))),
-        ];
-        return words switch
+        (string command, string shown) = (step.Groups["command"].Value, step.Groups["output"].Value);
+        TaskSwarmProcess.Ended ended = shell.Run(command);
+        ended.Code.ShouldBe(0, $"{command}: {ended.Output}{ended.Error}");
+        string output = (ended.Output + ended.Error).ReplaceLineEndings("\n");
+        if (ShownOutput.Matches(output, shown))
         {
-            ["taskswarm", .. string[] args, "&"] => StartInBackground(args),
+            return step.Value;
+        }
 
-            // Nodes are copies of the process that starts them, so it cannot be the test host.
-            ["taskswarm", .. string[] args] when args.Contains("--nodes") => RunProcess(Repository.Program, args),
-            ["taskswarm", .. string[] args] => InProcess.RunIn(_folder, args),
-            ["dotnet", "run", "-c", "Release", "--project", string project, .. string[] args] => RunProcess(
-                Path.Combine(
-                    Repository.Root, project, "bin", Repository.Configuration, "net10.0",
-                    Path.GetFileName(project) + ".dll"),
-                [.. args.Skip(1)]),
-            ["cat", string file] => new(0, File.ReadAllText(Path.Combine(_folder, file)), ""),
-            _ => throw new NotSupportedException($"An example starts taskswarm or a sample, not '{command}'."),
-        };
+        Updates.ShouldBeTrue($"{command}\n\nprints\n\n{output}\n\ninstead of\n\n{shown}");
+        return $"$ {command}\n{ShownOutput.Of(output, shell.Ids, shell.Folder, like: shown)}";
     }
 
-    private TaskSwarmProcess.Ended StartInBackground(string[] args)
+    /// <summary>A picture that no command of the page has drawn is a screenshot, or belongs to another page.</summary>
+    private static void ComparePicture(string drawn, string shown)
     {
-        _background.Add(TaskSwarmProcess.StartWithData(_folder, Repository.Program, _folder, args));
-        return new TaskSwarmProcess.Ended(0, "", "");
-    }
+        // Other systems draw letters with other pixels.
+        if (!OperatingSystem.IsLinux() || !File.Exists(drawn) || Pictures.LookAlike(drawn, shown))
+        {
+            return;
+        }
 
-    private TaskSwarmProcess.Ended RunProcess(string program, string[] args)
-    {
-        using var process = TaskSwarmProcess.StartWithData(_folder, program, _folder, args);
-        return process.End();
+        Updates.ShouldBeTrue($"{shown} is not what the example draws; TASKSWARM_UPDATE_MANUAL=1 replaces it");
+        File.Copy(drawn, shown, overwrite: true);
     }
 
     [GeneratedRegex(@"(?m)^ *\$ ")]
     private static partial Regex Prompt();
 
-    [GeneratedRegex("(?ms)^```console\n(.*?)^```$")]
+    [GeneratedRegex("(?ms)(?<=^```console\n).*?(?=^```$)")]
     private static partial Regex Block();
 
-    [GeneratedRegex(@"(?m)^\$ (.+)\n((?:(?!\$ ).*\n)*)")]
+    [GeneratedRegex(@"(?m)^\$ (?<command>.+)\n(?<output>(?:(?!\$ ).*\n)*)")]
     private static partial Regex Step();
 
     /// <summary>A scenario for the reader to save, under the name in its first line.</summary>
     [GeneratedRegex(@"(?ms)^```yaml\n(?<text># (?<name>[\w-]+\.yaml)\n.*?)^```$")]
+    private static partial Regex NamedScenario();
+
+    /// <summary>A table or a program for the reader to save, under the name that ends the sentence above it.</summary>
+    [GeneratedRegex(@"(?ms)`(?<name>[\w-]+\.(?:csv|cs|py))`:\n\n```\w+\n(?<text>.*?)^```$")]
     private static partial Regex NamedFile();
 
-    /// <summary>A table for the reader to save, under the name that ends the sentence above it.</summary>
-    [GeneratedRegex(@"(?ms)`(?<name>[\w-]+\.csv)`:\n\n```csv\n(?<text>.*?)^```$")]
-    private static partial Regex NamedTable();
-
-    /// <summary>A word as a shell splits it, in parts without their quotes.</summary>
-    [GeneratedRegex("""(?:(?<part>[^ "'])|"(?<part>[^"]*)"|'(?<part>[^']*)')+""")]
-    private static partial Regex Word();
+    [GeneratedRegex(@"<img src=""[^""]*images/(?<name>[\w-]+\.png)""")]
+    private static partial Regex Picture();
 }

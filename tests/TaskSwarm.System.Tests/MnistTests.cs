@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Shouldly;
 using Xunit;
 
@@ -39,6 +40,6 @@ public sealed class MnistTests
     }
 
     private static void RequireMnist() => Skip.If(
-        InProcess.Run("data", "list").Output.Contains("mnist        not there", StringComparison.Ordinal),
+        Regex.IsMatch(InProcess.Run("data", "list").Output, "(?m)^mnist +not there"),
         "MNIST is not there: taskswarm data get mnist");
 }
