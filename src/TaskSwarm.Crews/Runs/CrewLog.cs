@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Audits;
 using TaskSwarm.Kernel.Codec;
@@ -136,7 +137,7 @@ public sealed class CrewLog(CrewPlan plan, string name) : IRunReader, IPlotSourc
                     _splits.Overhead + judged.OverheadShare);
                 break;
             case AgentCrashed:
-                _moments.Add(new Moment(record.Time.Seconds, "crash"));
+                _moments.Add(new Moment(record.Time.Seconds, $"{NameOf(record.Agent)} crashes"));
                 break;
         }
     }
@@ -192,10 +193,16 @@ public sealed class CrewLog(CrewPlan plan, string name) : IRunReader, IPlotSourc
     }
 
     /// <inheritdoc/>
-    public RunPlot Plot(IReadOnlyList<string> agentNames)
+    public RunPlot Plot(IReadOnlyList<string> agentNames) => PlotWith(new LostWork());
+
+    /// <summary>The Gantt chart, with the work that was broken off.</summary>
+    internal RunPlot PlotWith(LostWork lost)
     {
         string[] rows = [.. Plan.Whole.Agents.Select(a => a.Name)];
-        return new RunPlot(Name, [new GanttPanel("Agents", rows, [.. Bars()], _moments)]);
+        IEnumerable<GanttBar> brokenOff = lost.All.Select(work => new GanttBar(
+            work.Unit, work.Start.Seconds, work.End.Seconds, LostWork.Activity,
+            Plan.Whole.Tasks[PlaceOf(work.Task).Task].Name));
+        return new RunPlot(Name, [new GanttPanel("Agents", rows, [.. Bars(), .. brokenOff], _moments)]);
     }
 
     /// <inheritdoc/>
@@ -206,6 +213,9 @@ public sealed class CrewLog(CrewPlan plan, string name) : IRunReader, IPlotSourc
 
     private IEnumerable<GanttBar> Bars() => _done.Concat(Redundant()).SelectMany(d => d.Agents.Select(a => new GanttBar(
         a, d.Start.Seconds, d.End.Seconds, Plan.Whole.Tasks[d.Task].Name, Plan.Whole.Tasks[d.Task].Name)));
+
+    internal string NameOf(AgentId agent) =>
+        Plan.Whole.Agents.ElementAtOrDefault(CrewAgents.PlaceOf(agent))?.Name ?? CrewAgents.DispatcherName;
 
     /// <summary>The finished work on tasks that another execution has done too.</summary>
     internal IEnumerable<CrewExecution> Redundant()

@@ -4,6 +4,7 @@ using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Elections;
 using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Forks;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Monitors;
 using TaskSwarm.Kernel.Negotiation;
@@ -417,7 +418,8 @@ internal static class TaskMetrics
             return;
         }
 
-        metrics.Set("tasks.success.rate", (double)ledger.Done / total);
+        int wanted = total - ledger.Tasks.Count(IsRemovedFromScenario);
+        metrics.Set("tasks.success.rate", wanted == 0 ? 1 : (double)ledger.Done / wanted);
         metrics.Set("tasks.reannouncements", ledger.Tasks.Sum(t => t.Reannouncements));
         metrics.Set("tasks.reallocations", ledger.Tasks.Sum(t => Math.Max(0, t.Attempts - 1)));
 
@@ -427,6 +429,9 @@ internal static class TaskMetrics
         Lateness(ledger, metrics);
         Fairness(ledger, metrics);
     }
+
+    private static bool IsRemovedFromScenario(TaskRecord task) =>
+        task.State == TaskState.Cancelled && task.Reason == Revision.Cancelled.Text;
 
     private static void Times(TaskLedger ledger, MetricSet metrics)
     {

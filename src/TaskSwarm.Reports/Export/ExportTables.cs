@@ -85,7 +85,7 @@ internal static class ExportTables
             .Column("task", "Task number.", r => r.Value.Id.Number)
             .Column("task_name", "Task name, unique in the run.", r => r.Value.Name)
             .Column("state", "State at the end of the run: " + States() + ".", r => r.Value.State.Word())
-            .Column("release_s", "When it became known.", r => r.Value.Release.Seconds, "s")
+            .Column("release_s", "When it may begin at the earliest.", r => r.Value.Release.Seconds, "s")
             .Column("announced_s", "When it was first announced.", r => r.Value.AnnouncedAt.Seconds, "s")
             .Optional("awarded_s", "When it was first awarded.", r => Seconds(r.Value.FirstAwardAt), "s")
             .Optional("started_s", "When the last attempt began.", r => Seconds(r.Value.StartedAt), "s")

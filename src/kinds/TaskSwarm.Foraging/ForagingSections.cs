@@ -23,7 +23,10 @@ public sealed record ForagingSections(
     [Field("penalty for lifting a load with too little help", Min = 0, Max = 1000, Default = 0)]
     double Penalty,
     [Field("number of fields, which run episodes in parallel", Min = 1, Max = 10_000, Default = 1)] int Fields,
-    [Field("total number of episodes, without learning", Min = 1, Max = 100_000_000, Default = 1)] int Episodes,
+    [Field(
+        "total number of episodes without learning, rounded up to a multiple of fields", Min = 1, Max = 100_000_000,
+        Default = 1)]
+    int Episodes,
     [Field("duration of a step; during training, steps follow without delay", Above = "0s", Max = "1h", Default = "1s")]
     SimDuration Step,
     [Field("timeout for the players' actions; those that miss it do nothing", Above = "0s", Max = "1h",

@@ -9,7 +9,7 @@ namespace TaskSwarm.FormationFlight.Missions;
 /// <summary>The section <c>mission</c>: initial pose of the formation, and its legs.</summary>
 [Section("the mission")]
 internal sealed record MissionSection(
-    [Place("initial position of the formation: that of the leader's slot")] Vec3 At,
+    [Place("initial position of the formation: that of its leader, or the centre of a circle")] Vec3 At,
     [Field(
         "initial heading; unless it is given, a leg with waypoints forms up facing the first", Min = -1e6, Max = 1e6,
         Dimensions = 2, Default = "[1, 0]")]

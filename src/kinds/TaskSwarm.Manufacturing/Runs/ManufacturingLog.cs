@@ -128,7 +128,7 @@ internal sealed class ManufacturingLog(CrewLog crew, IReadOnlyList<ShopJob> jobs
         foreach ((int machine, SortedDictionary<string, double> shares) in _machines.Shares(end).Index())
         {
             double from = 0;
-            foreach (string state in new[] { "busy", "setup", "blocked", "starved", "down" })
+            foreach (string state in new[] { "busy", "setup", "blocked", "starved", "down" }.Where(s => shares[s] > 0))
             {
                 bars.Add(new GanttBar(
                     machine, from, from + (shares[state] * length), state == "setup" ? "set-up" : state,

@@ -126,10 +126,18 @@ internal sealed class Corridor
     private IEnumerable<List<(int Vehicle, double Metres, double Seconds)>> Stretches(
         IEnumerable<(int Vehicle, double Metres, double Seconds)> way)
     {
-        double crossing = 1.1 * 2 * _roads.Max(r => r.To.Width);
+        // A vehicle is seen once a second, so up to a second's way before and behind the crossing is missing too.
+        double crossing = 2 * _roads.Max(r => r.To.Width + r.Limit);
         var stretch = new List<(int Vehicle, double Metres, double Seconds)>();
         foreach ((int Vehicle, double Metres, double Seconds)[] drive in way.Chunk(2))
         {
+            // A vehicle that leaves the stop line in the step in which it starts reports the drive that led there.
+            if (stretch.Count > 0 && drive[0].Seconds < stretch[^1].Seconds)
+            {
+                stretch.Add(drive[1]);
+                continue;
+            }
+
             if (stretch.Count > 0 && Math.Abs(drive[0].Metres - stretch[^1].Metres) > crossing)
             {
                 yield return stretch;

@@ -33,7 +33,7 @@ internal sealed class WorkflowLog(CrewLog crew, WorkflowPlans plans, IReadOnlyLi
         _lost.OnEvent(record);
         if (record.Event is AgentCrashed)
         {
-            _moments.Add(new Moment(record.Time.Seconds, $"{NameOf(record.Agent)} lost"));
+            _moments.Add(new Moment(record.Time.Seconds, $"{_crew.NameOf(record.Agent)} lost"));
         }
     }
 
@@ -47,22 +47,28 @@ internal sealed class WorkflowLog(CrewLog crew, WorkflowPlans plans, IReadOnlyLi
     }
 
     public RunPlot Plot(IReadOnlyList<string> agentNames) => WorkflowPicture.Of(
-        _crew.Name, _crew.Plan, _tasks, Executed().Concat(_lost.Of(_crew)),
+        _crew.Name, _crew.Plan, _tasks, Executed().Concat(Lost()),
         [.. _phases.Concat(SlowDowns()).Concat(_moments).OrderBy(m => m.Seconds)]);
 
-    public IEnumerable<GanttBar> Activities() => Executed().Concat(_lost.Of(_crew))
+    public IEnumerable<GanttBar> Activities() => Executed().Concat(Lost())
         .Select(work => CrewLog.OfAgent(WorkflowPicture.BarOf(work, _tasks, work.Unit)));
 
     public string PlanJson() => CheckerPlan.Write(_crew.Plan, _tasks, Executed());
 
     private IEnumerable<Moment> SlowDowns() => faults.OfType<Fault.SlowDown>()
-        .Select(f => new Moment(f.At.Seconds, Invariant($"{NameOf(f.Agent)} x{f.Factor}")));
+        .Select(f => new Moment(f.At.Seconds, Invariant($"{_crew.NameOf(f.Agent)} x{f.Factor}")));
 
     private IEnumerable<UnitWork> Executed() =>
         _crew.Done.Select(d => new UnitWork(d.Task, d.Part, d.Agents[0], d.Start, d.End, IsLost: false));
 
-    private string NameOf(AgentId agent) =>
-        agent.Index == 0 ? CrewAgents.DispatcherName : _crew.Plan.Whole.Agents[agent.Index - 1].Name;
+    private IEnumerable<UnitWork> Lost()
+    {
+        foreach ((TaskId id, int unit, SimTime start, SimTime end) in _lost.All)
+        {
+            (int task, int part) = _crew.PlaceOf(id);
+            yield return new UnitWork(task, part, unit, start, end, IsLost: true);
+        }
+    }
 }
 
 /// <summary>Metrics of the jobs that arrived during the run: in total and per phase.</summary>
@@ -154,52 +160,4 @@ internal sealed class SplitMetrics(CrewLog crew)
     }
 
     private int IndexOf(TaskId task) => crew.PlaceOf(task).Task;
-}
-
-/// <summary>Work that was started but not completed: its unit failed, or it was withdrawn as too slow.</summary>
-internal sealed class LostWork
-{
-    private readonly SortedDictionary<(TaskId Task, int Attempt), (int Unit, SimTime Start)> _running = [];
-    private readonly List<(TaskId Task, int Unit, SimTime Start, SimTime End)> _crashed = [];
-    private readonly List<(TaskId Task, int Unit, SimTime Start, SimTime End)> _stopped = [];
-
-    public IEnumerable<UnitWork> Of(CrewLog crew) => _crashed.Concat(_stopped).Select(w =>
-    {
-        (int task, int part) = crew.PlaceOf(w.Task);
-        return new UnitWork(task, part, w.Unit, w.Start, w.End, IsLost: true);
-    });
-
-    public void OnEvent(in EventRecord record)
-    {
-        switch (record.Event)
-        {
-            case WorkBegan began:
-                _running[(began.Task, began.Attempt)] = (began.Team[0], record.Time);
-                break;
-            case WorkCommitted committed:
-                _running.Remove((committed.Task, committed.Attempt));
-                break;
-            case WorkStopped stop when _running.Remove((stop.Task, stop.Attempt), out (int Unit, SimTime Start) work):
-                _stopped.Add((stop.Task, work.Unit, work.Start, record.Time));
-                break;
-            case AgentCrashed:
-                int lost = record.Agent.Index - 1;
-                foreach (((TaskId Task, int) key, (int Unit, SimTime Start) begun) in
-                    _running.Where(r => r.Value.Unit == lost).ToArray())
-                {
-                    _running.Remove(key);
-                    _crashed.Add((key.Task, lost, begun.Start, record.Time));
-                }
-
-                break;
-        }
-    }
-
-    public void Report(MetricSet metrics)
-    {
-        metrics.Set("lost.in.crashes", _crashed.Count);
-        metrics.Set("lost.in.crashes.seconds", _crashed.Sum(w => (w.End - w.Start).Micros) / 1e6);
-        metrics.Set("lost.taken.back", _stopped.Count);
-        metrics.Set("lost.taken.back.seconds", _stopped.Sum(w => (w.End - w.Start).Micros) / 1e6);
-    }
 }

@@ -17,8 +17,6 @@ internal static class WorkflowPicture
     // With more rows than this the chart has one row per unit, regardless of its cores.
     private const int MaxRows = 250;
 
-    private const string Lost = "lost";
-
     public static RunPlot Of(
         string name, CrewPlan plan, IReadOnlyList<PlannedTask> tasks, IEnumerable<UnitWork> all,
         IReadOnlyList<Moment> moments)
@@ -36,8 +34,8 @@ internal static class WorkflowPicture
     }
 
     public static GanttBar BarOf(UnitWork work, IReadOnlyList<PlannedTask> tasks, int row) => new(
-        row, work.Start.Seconds, work.End.Seconds, work.IsLost ? Lost : KindOf(tasks[work.Task].Declared.Name.Value),
-        tasks[work.Task].Name);
+        row, work.Start.Seconds, work.End.Seconds,
+        work.IsLost ? LostWork.Activity : KindOf(tasks[work.Task].Declared.Name.Value), tasks[work.Task].Name);
 
     /// <summary>The kind of a task, derived from its name: the part before an underscore, a dot or a trailing
     /// number.</summary>

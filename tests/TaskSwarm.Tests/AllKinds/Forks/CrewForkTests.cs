@@ -118,6 +118,10 @@ public sealed class CrewForkTests
         Ways, way => Forked.Of(scenario, way).At(Middle, set).End().Ledger.Tasks.Select(task => task.State)
             .ShouldBe([TaskState.Done, TaskState.Done, TaskState.Cancelled], way));
 
+    [Fact]
+    public void A_task_that_a_fork_has_removed_does_not_lower_the_success_rate() =>
+        Forked.Of(Unit).At(Middle, "cancelled[]=c").End().Metrics.Find("tasks.success.rate").ShouldBe(1);
+
     [Theory]
     [InlineData(Robot, "c", "agents[]={ name: two }", "agents[0]=null")]
     [InlineData(Unit, "c", "units[]={ name: two, speed: 4 }")]

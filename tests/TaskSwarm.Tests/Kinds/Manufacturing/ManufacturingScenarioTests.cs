@@ -332,7 +332,7 @@ public sealed class ManufacturingScenarioTests
         panels.Length.ShouldBe(2);
         panels.ShouldAllBe(p => p.Rows.Count == 1);
         panels[0].Bars.Count(b => b.What == "set-up").ShouldBe(2);
-        panels[1].Bars.Select(b => b.What).ShouldBe(["busy", "set-up", "blocked", "starved", "down"]);
+        panels[1].Bars.Select(b => b.What).ShouldBe(["busy", "set-up"]);
         panels[1].Bars[^1].ToSeconds.ShouldBe(65, 0.01);
     }
 

@@ -1,0 +1,53 @@
+using Shouldly;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Scenarios.Format;
+using Xunit;
+
+namespace TaskSwarm.Tests.App;
+
+/// <summary>What the plots of small runs show.</summary>
+public sealed class PlotContentTests
+{
+    /// <summary>After 10 s of planning and 60 s on her way, anna works until she crashes.</summary>
+    [Fact]
+    public void The_chart_of_a_crew_shows_who_crashed_and_the_work_that_was_lost()
+    {
+        GanttPanel chart = PanelOf<GanttPanel>("""
+            kind: assignment
+            duration: 1h
+            agents:
+              - { name: anna, at: [0m, 0m], speed: 1m/s }
+              - { name: ben, at: [300m, 0m], speed: 1m/s }
+            tasks: [{ name: pump, at: [60m, 0m], duration: 5min }]
+            faults: [{ at: 2min, crash: anna, permanent: true }]
+            """);
+
+        chart.Bars.Single(bar => bar.Row == 0).ShouldBe(new GanttBar(0, 70, 120, "lost", "pump"));
+        chart.Moments.ShouldBe([new Moment(120, "anna crashes")]);
+    }
+
+    [Fact]
+    public void A_car_that_waits_at_red_signals_is_one_line_that_never_goes_back_in_time()
+    {
+        TimeSpacePanel diagram = PanelOf<TimeSpacePanel>("""
+            kind: traffic
+            duration: 15min
+            allocation: { strategy: fixed-time }
+            grid: { columns: 2, rows: 1 }
+            vehicles: [{ name: car, from: west-1, to: east-1, at: 30s }]
+            """);
+
+        IReadOnlyList<double> seconds = diagram.Paths.ShouldHaveSingleItem().Seconds;
+        seconds.ShouldBe(seconds.Order());
+        diagram.Paths[0].Values[^1].ShouldBe(900, tolerance: 30, "three roads of 300 m");
+    }
+
+    private static T PanelOf<T>(string sections)
+        where T : PlotPanel
+    {
+        RunResult run = SequentialHost.Run(
+            Shipped.Loader.LoadText("some.yaml", "taskswarm: 1\nname: some\n" + sections, ScenarioOverrides.None)
+                .Simulation!);
+        return run.Readers.OfType<IPlotSource>().First().Plot(run.AgentNames).Panels.OfType<T>().Single();
+    }
+}
