@@ -151,8 +151,9 @@ public sealed class ClusterNode : IAsyncDisposable
         long life = cluster.SelfUniqueAddress.Uid;
         string journal = settings.Store?.AddJournalAsync(system).GetAwaiter().GetResult() ?? "";
         var queue = Props.Create(() => new JobQueue(settings.Store, journal, nodes, coordinator, loader, life, log));
-        StoreLease? lease =
-            settings.Store is null ? null : new(settings.Store, nodes, ClusterMember.At(cluster.SelfAddress), life);
+        StoreLease? lease = settings.Store is null
+            ? null
+            : new(settings.Store, nodes.HasKnown, ClusterMember.At(cluster.SelfAddress), life);
         Func<Task<LeaseState>> check =
             () => lease?.RenewAsync() ?? Task.FromResult(new LeaseState(IsHeld: !nodes.HaveStore, null));
         Action ended = () => lease?.Release();

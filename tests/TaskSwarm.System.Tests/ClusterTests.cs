@@ -195,7 +195,7 @@ public sealed class ClusterTests(ClusterTests.Nodes nodes) : IClassFixture<Clust
         TaskSwarmProcess.Ended ended = run.End();
         first.KillAfter(TimeSpan.Zero);
         ended.Code.ShouldBe(0, ended.Error);
-        ended.Error.ShouldContain("was lost; its run moves to another node");
+        ended.Error.ShouldContain("was lost; its trials move to other nodes");
         ended.Output.ShouldBe(InProcess.Run(sweep).Output);
     }
 
@@ -219,7 +219,7 @@ public sealed class ClusterTests(ClusterTests.Nodes nodes) : IClassFixture<Clust
 
         TaskSwarmProcess.Ended ended = run.End();
         ended.Code.ShouldBe(0, ended.Error);
-        ended.Error.ShouldContain("was lost; its run moves to another node");
+        ended.Error.ShouldContain("was lost; its trials move to other nodes");
         ended.Output.ShouldBe(InProcess.Run(sweep).Output);
     }
 

@@ -165,7 +165,7 @@ internal sealed class JobClient : IDisposable
 
                 if (!isFirst)
                 {
-                    _terminal.Error.WriteLine("The coordinator was lost; its run moves to another node.");
+                    _terminal.Error.WriteLine("The coordinator was lost; its trials move to other nodes.");
                 }
 
                 row = job.Row with { Ended = results.Count, Failed = results.Values.Count(line => !line.IsComplete) };

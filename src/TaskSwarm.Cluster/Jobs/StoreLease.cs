@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Text.Json;
-using TaskSwarm.Cluster.Members;
 using TaskSwarm.Store;
 using TaskSwarm.Store.Writing;
 
@@ -9,12 +8,14 @@ namespace TaskSwarm.Cluster.Jobs;
 /// <summary>Keeps a second cluster from the jobs of a store. The node with the queue rewrites a value in the store, and
 /// a node of another cluster takes over only after it has seen that value unchanged for a while. No clocks are
 /// compared.</summary>
-/// <remarks>Within one cluster the queue moves without a wait: the journal fences a former queue.</remarks>
+/// <remarks>Within one cluster the queue moves without a wait: the journal fences a former queue. A cluster that has
+/// lost the node with its queue needs some seconds to notice that, in which another may take the lease. So the value
+/// names the holder from which it was taken, and that holder's cluster takes it back.</remarks>
 /// <param name="store">The store.</param>
-/// <param name="nodes">The nodes of this cluster.</param>
+/// <param name="hasKnown">Whether a node with this number is or was in this cluster.</param>
 /// <param name="node">This node: <c>HOST:PORT</c>.</param>
 /// <param name="life">Its unique number in the cluster.</param>
-internal sealed class StoreLease(RunStore store, AvailableNodes nodes, string node, long life)
+internal sealed class StoreLease(RunStore store, Func<long, bool> hasKnown, string node, long life)
 {
     private const string Name = "lease";
 
@@ -38,7 +39,7 @@ internal sealed class StoreLease(RunStore store, AvailableNodes nodes, string no
         _seen = null;
         byte[]? found = await store.FindClusterValueAsync(Name);
         Holder? holder = found is null ? null : JsonSerializer.Deserialize<Holder>(found);
-        if (holder is not null && !IsOurs(holder) && holder.Process.IsAlive(Patience))
+        if (holder is not null && !IsOurs(holder.Life) && !IsOurs(holder.TakenFrom) && holder.Process.IsAlive(Patience))
         {
             _seen = holder;
             if (before?.Life != holder.Life || before.Beat != holder.Beat)
@@ -54,18 +55,30 @@ internal sealed class StoreLease(RunStore store, AvailableNodes nodes, string no
         }
 
         _process.Enter();
-        var own = new Holder(node, life, _process, holder?.Beat + 1 ?? 0);
+        var own = new Holder(node, life, _process, holder?.Beat + 1 ?? 0, TakenFrom(holder));
         bool isHeld = await store.TrySwapClusterValueAsync(Name, found, JsonSerializer.SerializeToUtf8Bytes(own));
         return new LeaseState(isHeld, null);
     }
 
-    private bool IsOurs(Holder holder) => holder.Life == life || nodes.HasKnown(holder.Life);
+    private bool IsOurs(long? other) => other is long known && (known == life || hasKnown(known));
+
+    /// <summary>The last holder of another cluster, which may still want the lease back; null if there is none.
+    /// </summary>
+    private long? TakenFrom(Holder? holder)
+    {
+        if (holder is null || IsOurs(holder.TakenFrom))
+        {
+            return null;
+        }
+
+        return IsOurs(holder.Life) ? holder.TakenFrom : holder.Life;
+    }
 
     private string ObjectionTo(Holder holder) =>
         $"The store {store.Address} keeps the jobs of another cluster, with the node {holder.Node}. Join that cluster "
         + "with --seed-nodes, or give this one a store of its own.";
 
-    private sealed record Holder(string Node, long Life, Owner Process, long Beat);
+    private sealed record Holder(string Node, long Life, Owner Process, long Beat, long? TakenFrom);
 }
 
 /// <summary>Whether this node holds the lease, and for users why not, once another cluster is known to be alive.

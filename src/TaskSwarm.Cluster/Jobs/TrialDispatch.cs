@@ -289,7 +289,7 @@ internal sealed class TrialDispatch(
     {
         foreach (Attempt attempt in node.Attempts)
         {
-            attempt.Job.Note($"Node {node.Name} was lost; its run moves to another node.");
+            attempt.Job.Note($"Node {node.Name} was lost; its trials move to other nodes.");
         }
 
         TakeBack(node, static _ => true);
