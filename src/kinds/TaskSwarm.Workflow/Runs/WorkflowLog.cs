@@ -1,6 +1,4 @@
-using TaskSwarm.Crews;
 using TaskSwarm.Crews.Runs;
-using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Metrics;
