@@ -14,6 +14,9 @@ namespace TaskSwarm.Manufacturing.Runs;
 internal sealed class ManufacturingLog(CrewLog crew, IReadOnlyList<ShopJob> jobs, double? best)
     : IRunReader, IPlanSource, IPlotSource, IActivitySource
 {
+    /// <summary>The states of a machine, in the order of its bar.</summary>
+    private static readonly string[] States = ["busy", "setup", "blocked", "starved", "down"];
+
     private readonly MachineHistory _machines = new(crew.Plan, () => crew.Periods);
     private SimTime _now;
     private int _reworked;
@@ -128,7 +131,7 @@ internal sealed class ManufacturingLog(CrewLog crew, IReadOnlyList<ShopJob> jobs
         foreach ((int machine, SortedDictionary<string, double> shares) in _machines.Shares(end).Index())
         {
             double from = 0;
-            foreach (string state in new[] { "busy", "setup", "blocked", "starved", "down" }.Where(s => shares[s] > 0))
+            foreach (string state in States.Where(state => shares[state] > 0))
             {
                 bars.Add(new GanttBar(
                     machine, from, from + (shares[state] * length), state == "setup" ? "set-up" : state,
