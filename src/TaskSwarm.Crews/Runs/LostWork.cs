@@ -34,7 +34,7 @@ internal sealed class LostWork
                 _stopped.Add((stop.Task, work.Unit, work.Start, record.Time));
                 break;
             case AgentCrashed:
-                int lost = record.Agent.Index - 1;
+                int lost = CrewAgents.PlaceOf(record.Agent);
                 foreach (((TaskId Task, int) key, (int Unit, SimTime Start) begun) in
                     _running.Where(r => r.Value.Unit == lost).ToArray())
                 {
