@@ -219,8 +219,16 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
         return Beyond(main) * LeastShare >= task.Late.Micros ? main.Use : time.Parts[0].Use;
     }
 
-    private static TimeSpent LongestOf(TimeDivision time, TimeUse use) =>
-        time.Spans(use).OrderByDescending(s => s.Until - s.From).FirstOrDefault();
+    /// <summary>The span that has held the task up longest. One that is longer may have passed while the task waited
+    /// for something else, such as a closed shift before its release.</summary>
+    private static TimeSpent LongestOf(TimeDivision time, TimeUse use)
+    {
+        static TimeSpent Longest(IEnumerable<TimeSpent> spans) =>
+            spans.OrderByDescending(s => s.Until - s.From).FirstOrDefault();
+
+        TimeSpent counted = Longest(time.Counted.Where(part => part.Use == use));
+        return Longest(time.Spans(use).Where(s => s.From <= counted.From && s.Until >= counted.Until));
+    }
 
     /// <summary>The time may have passed with an earlier holder.</summary>
     private static AgentId HolderDuring(TaskLife task, AwardRecord last, TimeDivision time, TimeUse use) =>

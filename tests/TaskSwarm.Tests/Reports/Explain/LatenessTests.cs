@@ -116,6 +116,22 @@ public sealed class LatenessTests : DispatcherTest
         Explain("--agent=m").ShouldContain("worked 17 %");
     }
 
+    /// <summary>The saw works from 22:00 to 27:00, and the drill from 27:00 to 30:00 and from 46:00 to 47:00.</summary>
+    [Fact]
+    public void A_closed_shift_before_the_release_is_not_named_as_the_cause()
+    {
+        RunKind("""
+            kind: manufacturing
+            duration: 4d
+            machines: [{ name: saw }, { name: drill }]
+            shifts: { open: [{ from: '22:00', for: 8h }], pause: true }
+            jobs:
+              - { name: j, release: 20h, due: 40h, operations: [{ on: saw, takes: 5h }, { on: drill, takes: 4h }] }
+            """);
+
+        Explain("j/2").ShouldContain("the shift of drill was closed until 46:00: that took 57600s.");
+    }
+
     [Theory]
     [InlineData("0.5", "", "a fault slowed van to 50 % of its speed")]
     [InlineData("0.99", "{ during: 08:00-10:00, factor: 0.5 }", "traffic held van up")]
