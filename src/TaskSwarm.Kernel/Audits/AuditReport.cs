@@ -92,9 +92,11 @@ internal sealed record AuditReport(
         }
     }
 
+    /// <summary>A load can exceed its capacity, which is a rule of its own.</summary>
     private static IEnumerable<AuditFinding> OfShares(RunResult result) => result.Metrics.Values
-        .Where(static metric => metric.Value is < -1e-6 or > 1 + 1e-6
-            && metric.Key.EndsWith(".share", StringComparison.Ordinal))
+        .Where(static metric => metric.Key.EndsWith(".share", StringComparison.Ordinal))
+        .Where(static metric => metric.Value < -1e-6
+            || (metric.Value > 1 + 1e-6 && !metric.Key.EndsWith(".load.share", StringComparison.Ordinal)))
         .Select(static metric => new AuditFinding(
             AuditFinding.Totals, metric.Key, Invariant($"is {100 * metric.Value:0.##} %, which no share can be")));
 }

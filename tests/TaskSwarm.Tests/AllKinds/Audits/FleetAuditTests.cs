@@ -93,6 +93,10 @@ public sealed class FleetAuditTests
         Forgery.OfMetric(Day, metric, value).ShouldBe([$"totals: {metric} {finding}"]);
 
     [Fact]
+    public void A_load_above_the_capacity_is_no_impossible_share() =>
+        Forgery.OfMetric(Day, "vehicle.van.load.share", 1.4).ShouldBeEmpty();
+
+    [Fact]
     public void A_repair_is_not_paid_as_driving_time() => TextRuns.Run(
         Day.Replace("name: van", "name: van, costPerDrivingHour: 60", StringComparison.Ordinal)
         + "allocation: { heartbeat: 10s }\nfaults: [{ at: 135min, crash: van, repair: 2h }]")
