@@ -41,6 +41,7 @@ public sealed class BorderLaws
 
     [Theory]
     [InlineData("formation-flight", "v-formation", "duration=6s", "faults[0].at=1s", "faults[1].at=2s")]
+    [InlineData("formation-flight", "flock-300", "duration=5s", "control.collision=20m")]
     [InlineData("logistics", "city-couriers", "duration=20min")]
     [InlineData("workflow", "three-tasks")]
     [InlineData("assignment", "three-resources")]
@@ -97,6 +98,20 @@ public sealed class BorderLaws
         RunResult result = await new Nodes(walk, 3).RunAsync(null);
 
         result.Reader<Surveyor>()!.Sums.ShouldBe(SequentialHost.Run(walk).Reader<Surveyor>()!.Sums);
+    }
+
+    [Fact]
+    public async Task Other_nodes_sum_up_the_events_of_their_regions_and_the_sums_come_before_the_events()
+    {
+        Simulation walk = Walk(1, surprise: 0) with { Faults = [], CreateReaders = () => [new Counter()] };
+
+        RunResult result = await new Nodes(walk, 4).RunAsync(null);
+
+        // The coordinator has the first of four strips.
+        Counter counter = result.Reader<Counter>()!;
+        var start = new RunCore(walk, 4);
+        counter.Summed.SetEquals(counter.Read.Where(e => start.RegionOf(e.Agent) > 0)).ShouldBeTrue();
+        counter.Summed.Count.ShouldBeGreaterThan(counter.Read.Count / 2);
     }
 
     [Fact]
@@ -300,6 +315,26 @@ public sealed class BorderLaws
     private sealed class Listener(Action onEvent) : IRunReader
     {
         public void OnEvent(in EventRecord record) => onEvent();
+    }
+
+    private sealed record Seen(IReadOnlyList<(SimTime At, AgentId Agent)> Events) : RegionSum;
+
+    private sealed class Counter : IRegionReader
+    {
+        public HashSet<(SimTime At, AgentId Agent)> Summed { get; } = [];
+
+        public HashSet<(SimTime At, AgentId Agent)> Read { get; } = [];
+
+        public IEnumerable<RegionSum> SumUp(IReadOnlyList<EventRecord> events) =>
+            [new Seen([.. events.Select(e => (e.Time, e.Agent))])];
+
+        public void OnSum(RegionSum sum)
+        {
+            Read.Overlaps(((Seen)sum).Events).ShouldBeFalse();
+            Summed.UnionWith(((Seen)sum).Events);
+        }
+
+        public void OnEvent(in EventRecord record) => Read.Add((record.Time, record.Agent));
     }
 
     /// <summary>The nodes of a division, each on a thread with actors of its own.</summary>

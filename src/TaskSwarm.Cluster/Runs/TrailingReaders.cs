@@ -11,7 +11,7 @@ internal sealed class TrailingReaders(RunCore run) : IReaderTrail
     private const int MaxUnread = 250_000;
 
     private readonly Lock _lock = new();
-    private readonly Queue<(EventRecord[] Events, MessageRecord[] Messages)> _windows = new();
+    private readonly Queue<UnreadWindow> _windows = new();
     private Task _reading = Task.CompletedTask;
     private bool _isReading;
     private volatile int _unread;
@@ -19,22 +19,24 @@ internal sealed class TrailingReaders(RunCore run) : IReaderTrail
     /// <summary>Fewer records than this are read sooner than a thread starts.</summary>
     public int ManyRecords { get; init; } = 1000;
 
-    public void Add(ReadOnlySpan<EventRecord> events, ReadOnlySpan<MessageRecord> messages)
+    public void Add(
+        ReadOnlySpan<ReaderSum> sums, ReadOnlySpan<EventRecord> events, ReadOnlySpan<MessageRecord> messages)
     {
         if (_unread >= MaxUnread || _reading.IsFaulted)
         {
             CatchUp();
         }
 
-        if (!TryPostpone(events, messages))
+        if (!TryPostpone(sums, events, messages))
         {
-            run.Read(events, messages);
+            run.Read(sums, events, messages);
         }
     }
 
     public void CatchUp() => _reading.GetAwaiter().GetResult();
 
-    private bool TryPostpone(ReadOnlySpan<EventRecord> events, ReadOnlySpan<MessageRecord> messages)
+    private bool TryPostpone(
+        ReadOnlySpan<ReaderSum> sums, ReadOnlySpan<EventRecord> events, ReadOnlySpan<MessageRecord> messages)
     {
         lock (_lock)
         {
@@ -44,7 +46,7 @@ internal sealed class TrailingReaders(RunCore run) : IReaderTrail
                 return false;
             }
 
-            _windows.Enqueue((events.ToArray(), messages.ToArray()));
+            _windows.Enqueue(new UnreadWindow([.. sums], [.. events], [.. messages]));
             _unread += records;
             if (!_isReading)
             {
@@ -60,17 +62,17 @@ internal sealed class TrailingReaders(RunCore run) : IReaderTrail
 
     private void ReadAll()
     {
-        while (TakeNext() is (EventRecord[] events, MessageRecord[] messages))
+        while (TakeNext() is UnreadWindow window)
         {
-            run.Read(events, messages);
+            run.Read(window.Sums, window.Events, window.Messages);
         }
     }
 
-    private (EventRecord[] Events, MessageRecord[] Messages)? TakeNext()
+    private UnreadWindow? TakeNext()
     {
         lock (_lock)
         {
-            _isReading = _windows.TryDequeue(out (EventRecord[] Events, MessageRecord[] Messages) next);
+            _isReading = _windows.TryDequeue(out UnreadWindow next);
             if (!_isReading)
             {
                 return null;
@@ -80,4 +82,6 @@ internal sealed class TrailingReaders(RunCore run) : IReaderTrail
             return next;
         }
     }
+
+    private readonly record struct UnreadWindow(ReaderSum[] Sums, EventRecord[] Events, MessageRecord[] Messages);
 }

@@ -33,6 +33,10 @@ internal sealed class Outbox
     [Transient]
     public List<MessageRecord> Messages { get; } = [];
 
+    /// <summary>What the process of a remote region has summed up of its events.</summary>
+    [Transient]
+    public List<ReaderSum> Sums { get; } = [];
+
     [Transient]
     public List<SpawnRequest> Spawns { get; } = [];
 
@@ -97,6 +101,7 @@ internal sealed class Outbox
         Count = 0;
         Events.Clear();
         Messages.Clear();
+        Sums.Clear();
         Bodies.Clear();
         Removed.Clear();
         Outages.Clear();

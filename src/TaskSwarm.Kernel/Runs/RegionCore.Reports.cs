@@ -106,7 +106,7 @@ public sealed partial class RegionCore
         }
 
         FieldCodec<CommittedWindow?>.Write(writer, !commitsEvents ? null : new CommittedWindow(
-            Events, ChainSum(), _outbox.Events, _outbox.Messages, withState));
+            Events, ChainSum(), _outbox.Events, _outbox.Messages, _run.SumUp(_outbox.Events), withState));
         if (commitsEvents && withState)
         {
             var state = new StateWriter { PieceBytes = writer.PieceBytes };
@@ -153,6 +153,7 @@ public sealed partial class RegionCore
             _remoteSum = whole.ChainSum;
             _outbox.Events.AddRange(whole.Events);
             _outbox.Messages.AddRange(whole.Messages);
+            _outbox.Sums.AddRange(whole.Sums);
             StoredPart = whole.HasState ? reader.Read<byte[]?>() : null;
             _remoteState = whole.HasState ? reader.ReadSequence() : null;
         }
@@ -271,5 +272,5 @@ public sealed partial class RegionCore
     /// <summary>The part of a window's report for the process that commits events.</summary>
     private sealed record CommittedWindow(
         long Handled, ulong ChainSum, IReadOnlyList<EventRecord> Events, IReadOnlyList<MessageRecord> Messages,
-        bool HasState);
+        IReadOnlyList<ReaderSum> Sums, bool HasState);
 }

@@ -12,6 +12,7 @@ namespace TaskSwarm.Kernel.Runs;
 public sealed partial class RunCore
 {
     private readonly List<EventRecord> _committed = [];
+    private readonly List<ReaderSum> _sums = [];
     private List<MessageRecord> _said = [];
     private List<SimTime>?[] _squadRestarts;
     private long _events;
@@ -111,24 +112,27 @@ public sealed partial class RunCore
             GatherMessages();
         }
 
+        ReadOnlySpan<ReaderSum> sums = CollectionsMarshal.AsSpan(_sums);
         ReadOnlySpan<EventRecord> events = CollectionsMarshal.AsSpan(_committed);
         ReadOnlySpan<MessageRecord> messages = CollectionsMarshal.AsSpan(_said);
         if (Trail is null)
         {
-            Read(events, messages);
+            Read(sums, events, messages);
         }
         else
         {
-            Trail.Add(events, messages);
+            Trail.Add(sums, events, messages);
         }
     }
 
     private void GatherEvents()
     {
         _committed.Clear();
+        _sums.Clear();
         foreach (RegionCore region in _regions)
         {
             _committed.AddRange(region.Outbox.Events);
+            _sums.AddRange(region.Outbox.Sums);
         }
 
         if (!IsInOrder(_committed))

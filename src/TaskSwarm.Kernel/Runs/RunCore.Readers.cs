@@ -13,6 +13,7 @@ public sealed partial class RunCore
 {
     private readonly IRunReader[] _readers;
     private readonly IMessageReader[] _messageReaders;
+    private readonly IRegionReader[] _regionReaders;
     private readonly IAgentInspector[] _inspectors;
     private readonly TaskLedger _ledger;
     private bool? _readsWorld;
@@ -44,9 +45,31 @@ public sealed partial class RunCore
         .. simulation.CreateAudits(),
     ];
 
-    /// <summary>Gives the readers the events of a window and then its messages, both in commit order.</summary>
-    internal void Read(ReadOnlySpan<EventRecord> events, ReadOnlySpan<MessageRecord> messages)
+    /// <summary>The readers' sums of one region's events in a window.</summary>
+    internal List<ReaderSum> SumUp(IReadOnlyList<EventRecord> events)
     {
+        List<ReaderSum> sums = [];
+        for (int reader = 0; reader < _regionReaders.Length && events.Count > 0; reader++)
+        {
+            foreach (RegionSum sum in _regionReaders[reader].SumUp(events))
+            {
+                sums.Add(new ReaderSum(reader, sum));
+            }
+        }
+
+        return sums;
+    }
+
+    /// <summary>Gives the readers the regions' sums of a window, then its events, and then its messages, all in commit
+    /// order.</summary>
+    internal void Read(
+        ReadOnlySpan<ReaderSum> sums, ReadOnlySpan<EventRecord> events, ReadOnlySpan<MessageRecord> messages)
+    {
+        foreach ((int reader, RegionSum sum) in sums)
+        {
+            _regionReaders[reader].OnSum(sum);
+        }
+
         foreach (EventRecord said in events)
         {
             if (_ledger.Reconcile(said) is not EventRecord record)
@@ -90,7 +113,7 @@ public sealed partial class RunCore
 internal interface IReaderTrail
 {
     /// <summary>Takes a window, whose memory the run reuses afterwards.</summary>
-    void Add(ReadOnlySpan<EventRecord> events, ReadOnlySpan<MessageRecord> messages);
+    void Add(ReadOnlySpan<ReaderSum> sums, ReadOnlySpan<EventRecord> events, ReadOnlySpan<MessageRecord> messages);
 
     /// <summary>Blocks until all windows are read, and throws what a reader has thrown.</summary>
     void CatchUp();

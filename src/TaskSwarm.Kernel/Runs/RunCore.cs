@@ -57,6 +57,7 @@ public sealed partial class RunCore
         _readers = ReadersOf(simulation);
         _ledger = (TaskLedger)_readers[0];
         _messageReaders = [.. _readers.OfType<IMessageReader>()];
+        _regionReaders = [.. _readers.OfType<IRegionReader>()];
         _inspectors = [.. _readers.OfType<IAgentInspector>()];
         _regions = CreateRegions(regions, []);
         _squadNumbers = simulation.Squads.Index().ToDictionary(s => s.Item.Name, s => s.Index, StringComparer.Ordinal);

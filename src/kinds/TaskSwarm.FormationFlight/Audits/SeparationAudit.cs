@@ -2,6 +2,7 @@ using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Metrics;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Audits;
+using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
@@ -12,7 +13,7 @@ namespace TaskSwarm.FormationFlight.Audits;
 
 /// <summary>Finds the closest approach from the positions of the drones. The run itself only reports what they sensed,
 /// and a drone that overlooks another neither avoids nor reports it.</summary>
-internal sealed class SeparationAudit(FlightPlan plan) : RunAudit
+internal sealed class SeparationAudit(FlightPlan plan) : RunAudit, IRegionReader
 {
     private const string Separation = "separation";
 
@@ -26,12 +27,32 @@ internal sealed class SeparationAudit(FlightPlan plan) : RunAudit
     private readonly List<AgentId> _drones = [];
     private readonly List<Vec3> _places = [];
 
+    /// <summary>What regions have found at the latest instant, and at later ones.</summary>
+    [Transient]
+    private readonly List<RegionApproach> _regions = [];
+
     private SimTime _instant;
     private bool _isAdmitted;
     private double _closest = double.PositiveInfinity;
     private AuditFinding? _finding;
 
     public override IReadOnlyList<string> Rules => _least > 0 && plan.Drones.Count > 1 ? [Separation] : [];
+
+    /// <summary>A distance below this is too close, m.</summary>
+    private double Limit => Math.Max(0, _least - Rounding);
+
+    public IEnumerable<RegionSum> SumUp(IReadOnlyList<EventRecord> events) => _least <= 0
+        ? []
+        : AirborneSwarm.In(plan, events).Select(instant =>
+            new RegionApproach(instant.At, instant.Swarm.Drones, ClosestIn(instant.Swarm, Limit, [])));
+
+    public void OnSum(RegionSum sum)
+    {
+        if (!_isAdmitted)
+        {
+            _regions.Add((RegionApproach)sum);
+        }
+    }
 
     public override void OnEvent(in EventRecord record)
     {
@@ -47,6 +68,7 @@ internal sealed class SeparationAudit(FlightPlan plan) : RunAudit
             _instant = record.Time;
             _drones.Clear();
             _places.Clear();
+            _regions.RemoveAll(region => region.At < _instant);
         }
 
         _isAdmitted = sample.Closest >= 0 && sample.Closest < _least;
@@ -60,20 +82,57 @@ internal sealed class SeparationAudit(FlightPlan plan) : RunAudit
     public override IEnumerable<AuditFinding> Conclude(RunResult result) =>
         !_isAdmitted && Closest().Finding is { } finding ? [finding] : [];
 
+    /// <summary>The closest approach below a distance in metres; null without one.</summary>
+    private static Approach? ClosestIn(AirborneSwarm swarm, double metres, IEnumerable<RegionApproach> regions)
+    {
+        Approach? closest = null;
+        void Consider(Approach pair)
+        {
+            if (pair.Metres < metres && (closest is null || pair.Rank.CompareTo(closest.Rank) < 0))
+            {
+                closest = pair;
+            }
+        }
+
+        foreach (RegionApproach region in regions)
+        {
+            if (swarm.TryAddRegion(region.Drones) is not null && region.Closest is not null)
+            {
+                Consider(region.Closest);
+            }
+        }
+
+        swarm.ForEachOpenPair(metres, (a, b, distance) =>
+            Consider(new Approach(distance, swarm.Drones[Math.Min(a, b)], swarm.Drones[Math.Max(a, b)])));
+        return closest;
+    }
+
     /// <summary>The closest approach that is too close, the latest instant included.</summary>
     private (double Metres, AuditFinding? Finding) Closest()
     {
-        double metres = Math.Min(_closest, _least - Rounding);
-        int one = -1;
-        int other = -1;
-        ProximityPairs.ForEach(_places, Math.Max(0, metres), (a, b, distance) =>
-            (metres, one, other) = distance < metres ? (distance, a, b) : (metres, one, other));
-        return one < 0 ? (_closest, _finding) : (metres, new AuditFinding(
-            Separation, NameOf(Math.Min(one, other)),
-            Invariant($"comes within {metres:0.##} m of {NameOf(Math.Max(one, other))} ")
-                + Invariant($"instead of {plan.Control.Separation:0.##} m"),
+        var swarm = new AirborneSwarm([.. _drones.Select(drone => drone.Index)], [.. _places]);
+        IEnumerable<RegionApproach> regions = _regions.Where(region => region.At == _instant);
+        if (ClosestIn(swarm, Math.Min(_closest, Limit), regions) is not (double metres, int one, int other))
+        {
+            return (_closest, _finding);
+        }
+
+        return (metres, new AuditFinding(
+            Separation, NameOf(one),
+            Invariant($"comes within {metres:0.##} m of {NameOf(other)} instead of {plan.Control.Separation:0.##} m"),
             _instant));
     }
 
-    private string NameOf(int place) => FlightPlan.NameOf(_drones[place].Index, plan.Drones.Count);
+    private string NameOf(int drone) => FlightPlan.NameOf(drone, plan.Drones.Count);
+
+    /// <summary>The distance between two drones, the one with the lower number first.</summary>
+    private sealed record Approach(double Metres, int One, int Other)
+    {
+        /// <summary>Rounded samples can have equal distances, and the order of a search depends on the regions.
+        /// </summary>
+        public (double, int, int) Rank => (Metres, One, Other);
+    }
+
+    /// <summary>The drones that one region had in the air at an instant, and the closest that are too close.</summary>
+    private sealed record RegionApproach(SimTime At, int[] Drones, Approach? Closest) : RegionSum;
 }

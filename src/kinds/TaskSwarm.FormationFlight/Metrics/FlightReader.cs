@@ -5,6 +5,7 @@ using TaskSwarm.FormationFlight.Ground;
 using TaskSwarm.FormationFlight.Missions;
 using TaskSwarm.FormationFlight.Physics;
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Forks;
@@ -20,7 +21,7 @@ namespace TaskSwarm.FormationFlight.Metrics;
 /// Reads a flight from its committed events: groups samples into instants of the whole swarm, for metrics and plots.
 /// </summary>
 internal sealed class FlightReader(FlightPlan plan)
-    : IRunReader, IPlotSource, ITroubleSource, IAdviceSource
+    : IRegionReader, IPlotSource, ITroubleSource, IAdviceSource
 {
     /// <summary>A formation that is adrift has missed its place if it ends so many tolerances from it.</summary>
     private const double FarAdrift = 3;
@@ -40,6 +41,10 @@ internal sealed class FlightReader(FlightPlan plan)
     private readonly SortedSet<AgentId> _down = [];
     private readonly MissionVerdict _verdict = new(plan);
     private readonly CoverageReader _coverage = new(plan);
+
+    /// <summary>What regions have found at the instants that are not closed yet.</summary>
+    [Transient]
+    private readonly List<RegionClusters> _regions = [];
     private SimTime _openAt;
     private int _leg = -1;
     private int _slots;
@@ -84,6 +89,8 @@ internal sealed class FlightReader(FlightPlan plan)
     public IEnumerable<int> LegsNeverFormed => _legs
         .Where(leg => leg.Leg < _verdict.LegsEnded && SecondsToForm(leg.At, leg.Leg) is null).Select(leg => leg.Leg);
 
+    private ClusterSearch Clusters => new(plan.Flock.ClusterRange, plan.Control.Collision, IsDense: !plan.IsFlock);
+
     /// <summary>A clause if the run has ended before all drones were home: the station waits only for those that it
     /// hears.</summary>
     private IEnumerable<string> StillAirborne => _verdict.Returning.Count(IsAirborne) is > 0 and int count
@@ -108,6 +115,11 @@ internal sealed class FlightReader(FlightPlan plan)
             _formerTolerances.Add((fork.Now, old.Control.Tolerance));
         }
     }
+
+    public IEnumerable<RegionSum> SumUp(IReadOnlyList<EventRecord> events) => AirborneSwarm.In(plan, events)
+        .Select(instant => new RegionClusters(instant.At, instant.Swarm.Drones, Clusters.In(instant.Swarm)));
+
+    public void OnSum(RegionSum sum) => _regions.Add((RegionClusters)sum);
 
     public void OnEvent(in EventRecord record)
     {
@@ -276,25 +288,30 @@ internal sealed class FlightReader(FlightPlan plan)
             _lastTargets = targets;
         }
 
-        DroneSampled[] flying =
-        [
-            .. _open.Where(o => !_down.Contains(o.Agent)).Select(o => o.Sample)
-                .Where(s => plan.Airspace.Terrain.HeightOf(s.Position) > 0),
-        ];
-        if (flying.Length > 0)
-        {
-            _lastFlying = flying;
-        }
-
-        FlockSnapshot snapshot = FlockMeasures.Measure(
-            [.. flying.Select(s => s.Position)], [.. flying.Select(s => s.Velocity)], plan.Flock, plan.Arena,
-            plan.Control.Collision, isDense: !plan.IsFlock);
+        FlockSnapshot snapshot = MeasureFlock();
         double near = _open.Select(o => o.Sample.Closest).Where(c => c >= 0).DefaultIfEmpty(double.NaN).Min();
         _instants.Add(new FlightInstant(
             _openAt, _leg, holders.Length, _slots, FormationError.Rms(positions, targets),
             FormationError.ShapeRms(positions, targets), snapshot, near,
             holders.Select(s => s.Position.DistanceTo(s.Target)).DefaultIfEmpty().Max()));
         _open.Clear();
+        _regions.RemoveAll(region => region.At <= _openAt);
+    }
+
+    private FlockSnapshot MeasureFlock()
+    {
+        List<(AgentId Agent, DroneSampled Sample)> flying =
+            _open.FindAll(o => !_down.Contains(o.Agent) && plan.Airspace.Terrain.HeightOf(o.Sample.Position) > 0);
+        if (flying.Count == 0)
+        {
+            return default;
+        }
+
+        _lastFlying = [.. flying.Select(o => o.Sample)];
+        var swarm = new AirborneSwarm([.. flying.Select(o => o.Agent.Index)], [.. _lastFlying.Select(s => s.Position)]);
+        SwarmClusters clusters = Clusters.In(swarm, _regions.Where(region => region.At == _openAt));
+        return FlockMeasures.Measure(
+            swarm.Places, [.. _lastFlying.Select(s => s.Velocity)], plan.Flock, plan.Arena, clusters);
     }
 }
 

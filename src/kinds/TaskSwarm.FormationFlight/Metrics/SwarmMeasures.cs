@@ -37,31 +37,16 @@ internal static class SwarmMeasures
 /// <summary>Computes the order parameters of Vasarhelyi et al. 2018 at one instant.</summary>
 internal static class FlockMeasures
 {
-    /// <summary>Order parameters of drones in index order; lengths in m, velocities in m/s.
-    /// <paramref name="isDense"/> says that they are probably one tight cluster, and affects only the speed.</summary>
+    /// <summary>Order parameters of one or more drones in index order; lengths in m, velocities in m/s.</summary>
     public static FlockSnapshot Measure(
         IReadOnlyList<Vec3> positions,
         IReadOnlyList<Vec3> velocities,
         FlockingParameters parameters,
         Arena? arena,
-        double collisionDistance,
-        bool isDense = false)
+        SwarmClusters clusters)
     {
         int n = positions.Count;
-        if (n == 0)
-        {
-            return default;
-        }
-
-        // A formation has a hundred pairs in range for each drone. If the nearest connect it, the rest add nothing.
-        double range = parameters.ClusterRange;
-        double near = isDense ? Math.Min(range, Math.Max(range / 4, collisionDistance)) : range;
-        (int[] component, int colliding, double smallest) = Clusters(positions, near, collisionDistance);
-        if (near < range && component.Contains(1))
-        {
-            (component, colliding, smallest) = Clusters(positions, range, collisionDistance);
-        }
-
+        (int[] component, int colliding, double smallest) = clusters;
         int[] sizes = new int[component.Max() + 1];
         foreach (int c in component)
         {
@@ -77,40 +62,6 @@ internal static class FlockMeasures
             sizes.Count(s => s == 1),
             MeanPenetration(positions, arena),
             smallest);
-    }
-
-    /// <summary>The cluster of each drone, numbered by their first drones; by union-find.</summary>
-    private static (int[] Component, int Colliding, double Smallest) Clusters(
-        IReadOnlyList<Vec3> positions, double range, double collisionDistance)
-    {
-        int[] parent = [.. Enumerable.Range(0, positions.Count)];
-        int Root(int drone)
-        {
-            while (parent[drone] != drone)
-            {
-                drone = parent[drone] = parent[parent[drone]];
-            }
-
-            return drone;
-        }
-
-        int colliding = 0;
-        double smallest = double.PositiveInfinity;
-        ProximityPairs.ForEach(positions, range, (a, b, distance) =>
-        {
-            a = Root(a);
-            b = Root(b);
-            parent[Math.Max(a, b)] = Math.Min(a, b);
-            colliding += distance < collisionDistance ? 1 : 0;
-            smallest = Math.Min(smallest, distance);
-        });
-        int[] component = new int[parent.Length];
-        for (int drone = 0, next = 0; drone < parent.Length; drone++)
-        {
-            component[drone] = Root(drone) == drone ? next++ : component[Root(drone)];
-        }
-
-        return (component, colliding, smallest);
     }
 
     /// <summary>

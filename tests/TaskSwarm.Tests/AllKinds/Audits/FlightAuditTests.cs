@@ -1,5 +1,10 @@
 using Shouldly;
 using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Audits;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Audits;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 using Xunit;
 
@@ -64,6 +69,34 @@ public sealed class FlightAuditTests
                 Flight,
                 s => s.Position.Y > 4 ? s with { Position = s.Position - new Vec3(0, 6, 0), Closest = sensed } : s)
             .ShouldBe(findings);
+
+    [Theory]
+    [InlineData("aaaaa")]
+    [InlineData("abbbb")]
+    [InlineData("aabbb")]
+    [InlineData("bbcaa")]
+    [InlineData("edcba")]
+    public void The_first_of_the_closest_pairs_is_found_whatever_the_regions_of_the_drones(string regions)
+    {
+        // The second and third are 2 m apart, and so are the last two. The coordinator has the region a.
+        double[] places = [30, 27.5, 25.5, 2, 0];
+        string five = Flight.Replace(
+            "[0, 8, 10]", "[0, 8, 10], [0, 16, 10], [0, 24, 10], [0, 32, 10]", StringComparison.Ordinal);
+        SeparationAudit audit = TextRuns.Load(five).CreateAudits().OfType<SeparationAudit>().Single();
+        EventRecord[] samples =
+        [
+            .. places.Select((x, drone) => new EventRecord(
+                SimTime.FromSeconds(1), new AgentId(drone), 0,
+                new DroneSampled(new Vec3(x, 0, 10), Vec3.Zero, Vec3.Zero, -1, -1, 0, Closest: -1))),
+        ];
+
+        samples.GroupBy(sample => regions[sample.Agent.Index]).Where(region => region.Key != 'a')
+            .SelectMany(region => audit.SumUp([.. region])).ToList().ForEach(audit.OnSum);
+        Array.ForEach(samples, sample => audit.OnEvent(sample));
+
+        AuditFinding finding = audit.Conclude(null!).ShouldHaveSingleItem();
+        $"{finding.Subject} {finding.Text}".ShouldBe("drone-02 comes within 2 m of drone-03 instead of 3 m");
+    }
 
     [Theory]
     [InlineData("distance.km", "0.2")]

@@ -83,7 +83,7 @@ public sealed class FlockingTests
         Vec3[] positions = [Vec3.Zero, new(10, 0, 0), new(500, 0, 0), new(500, 2, 0), new(0, 900, 0)];
         Vec3[] velocities = [right, right, right, -right, new(0, 4, 0)];
 
-        FlockSnapshot snapshot = FlockMeasures.Measure(positions, velocities, P, new Arena(Vec3.Zero, 1000), 3);
+        FlockSnapshot snapshot = Measure(positions, velocities, new Arena(Vec3.Zero, 1000));
 
         Assert.Equal(0, snapshot.Correlation, 1e-12);
         Assert.Equal(1, snapshot.Speed, 1e-12);
@@ -104,10 +104,10 @@ public sealed class FlockingTests
         Vec3[] positions = [.. Enumerable.Range(0, 5).Select(i => new Vec3(i * ranges * P.ClusterRange, 0, 0))];
         Vec3[] velocities = [.. Enumerable.Range(0, 5).Select(i => new Vec3(1, i, 0))];
 
-        FlockSnapshot dense = FlockMeasures.Measure(positions, velocities, P, null, 3, isDense: true);
+        FlockSnapshot dense = Measure(positions, velocities, null, isDense: true);
 
         Assert.Equal(clusters, dense.Clusters);
-        Assert.Equal(FlockMeasures.Measure(positions, velocities, P, null, 3), dense);
+        Assert.Equal(Measure(positions, velocities, null), dense);
     }
 
     [Property]
@@ -134,11 +134,17 @@ public sealed class FlockingTests
             flock = [.. flock.Select((self, i) => Fly(self, [.. flock.Where((_, j) => j != i)], arena, Tick))];
         }
 
-        FlockSnapshot end = FlockMeasures.Measure(
-            [.. flock.Select(b => b.Position)], [.. flock.Select(b => b.Velocity)], P, arena, 3);
+        FlockSnapshot end = Measure([.. flock.Select(b => b.Position)], [.. flock.Select(b => b.Velocity)], arena);
         Assert.True(end.Correlation > 0.8, $"correlation {end.Correlation}");
         Assert.Equal(0, end.CollidingShare);
         Assert.True(end.Speed > 0.7, $"speed {end.Speed}");
+    }
+
+    private static FlockSnapshot Measure(Vec3[] positions, Vec3[] velocities, Arena? arena, bool isDense = false)
+    {
+        var swarm = new AirborneSwarm([.. Enumerable.Range(0, positions.Length)], positions);
+        SwarmClusters clusters = new ClusterSearch(P.ClusterRange, Collision: 3, isDense).In(swarm);
+        return FlockMeasures.Measure(positions, velocities, P, arena, clusters);
     }
 
     private static Body Fly(Body self, Body[] others, Arena arena, double tick)
