@@ -22,11 +22,12 @@ internal sealed record ClusterSearch(double Range, double Collision, bool IsDens
         }
 
         // A formation has a hundred pairs in range for each drone. If the nearest connect it, the rest add nothing.
-        double near = IsDense ? Math.Min(Range, Math.Max(Range / 4, Collision)) : Range;
-        swarm.ForEachOpenPair(near, (a, b, distance) => known.Add(a, b, distance, distance < Collision));
-        if (near < Range && !known.IsOneCluster)
+        double radius = IsDense ? Math.Min(Range, Math.Max(Range / 4, Collision)) : Range;
+        swarm.ForEachOpenPair(radius, (a, b, distance) => known.Add(a, b, distance, distance < Collision));
+        while (radius < Range && !known.IsOneCluster)
         {
-            swarm.ForEachOpenPair(Range, (a, b, distance) => known.Add(a, b, distance, collides: false));
+            radius = Math.Min(Range, 2 * radius);
+            swarm.ForEachOpenPair(radius, (a, b, distance) => known.Add(a, b, distance, collides: false));
         }
 
         return known.Clusters();

@@ -275,12 +275,7 @@ internal sealed class FlightReader(FlightPlan plan)
 
     private void CloseInstant()
     {
-        // A drone that the station has given up may still fly in the slot of its successor, who is farther away.
-        DroneSampled[] holders =
-        [
-            .. _open.Select(o => o.Sample).Where(s => s.Slot >= 0 && s.Slot < _slots && s.Leg == _leg)
-                .OrderByDescending(s => s.Position.DistanceTo(s.Target)).DistinctBy(s => s.Slot).OrderBy(s => s.Slot),
-        ];
+        DroneSampled[] holders = Holders();
         Vec3[] positions = [.. holders.Select(s => s.Position)];
         Vec3[] targets = [.. holders.Select(s => s.Target)];
         if (targets.Length > 0)
@@ -296,6 +291,29 @@ internal sealed class FlightReader(FlightPlan plan)
             holders.Select(s => s.Position.DistanceTo(s.Target)).DefaultIfEmpty().Max()));
         _open.Clear();
         _regions.RemoveAll(region => region.At <= _openAt);
+    }
+
+    /// <summary>The samples of the drones that hold the leg's slots, by slot.</summary>
+    private DroneSampled[] Holders()
+    {
+        static double ErrorOf(DroneSampled sample) => sample.Position.DistanceTo(sample.Target);
+
+        var holders = new DroneSampled?[_slots];
+        foreach ((_, DroneSampled sample) in _open)
+        {
+            if (sample.Slot < 0 || sample.Slot >= _slots || sample.Leg != _leg)
+            {
+                continue;
+            }
+
+            // A drone that the station has given up may still fly in the slot of its successor, who is farther away.
+            if (holders[sample.Slot] is not DroneSampled other || ErrorOf(sample) > ErrorOf(other))
+            {
+                holders[sample.Slot] = sample;
+            }
+        }
+
+        return [.. holders.OfType<DroneSampled>()];
     }
 
     private FlockSnapshot MeasureFlock()

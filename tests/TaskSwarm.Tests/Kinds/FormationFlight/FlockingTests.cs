@@ -97,6 +97,7 @@ public sealed class FlockingTests
 
     [Theory]
     [InlineData(0.1, 1)]
+    [InlineData(0.4, 1)]
     [InlineData(0.9, 1)]
     [InlineData(1.1, 5)]
     public void Drones_that_are_taken_to_be_dense_have_the_same_clusters(double ranges, int clusters)
