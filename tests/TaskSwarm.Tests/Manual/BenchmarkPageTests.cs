@@ -49,18 +49,25 @@ public sealed class BenchmarkPageTests
                 results.Select(result =>
                     $"    {result.Command.Replace("--workload", "bench", StringComparison.Ordinal)}\n"));
             results.ShouldNotBeEmpty($"No result of {part} has been saved.");
-            string text = $"{commands}\n{show([.. results.SelectMany(result => result.Rows)])}";
+            string processors = string.Join(" and on ", results.Select(ProcessorOf).Distinct());
+            string table = show([.. results.SelectMany(result => result.Rows)]);
+            string text = $"{commands}\nMeasured on {processors}.\n\n{table}";
             ManualPage.ShouldHave(Page, part, text);
         }
     }
 
     [Fact]
-    public void The_benchmark_page_names_the_machines_of_the_saved_results() => ManualPage.ShouldHave(
-        Page, "machine", $"Measured on {string.Join(" and on ", Results.Values.Select(r => r.Machine).Distinct())}.");
+    public void The_benchmark_page_names_the_systems_of_the_saved_results() => ManualPage.ShouldHave(
+        Page, "system", $"The system was {string.Join(", or ", Results.Values.Select(SystemOf).Distinct())}.");
 
     [Fact]
     public void Every_saved_result_is_shown_in_exactly_one_table() =>
         Results.Keys.Where(file => Parts.Count(part => Starts(file, part.Name)) != 1).ShouldBeEmpty();
+
+    private static string ProcessorOf(BenchmarkResult result) =>
+        result.Machine.Split(", ", 2)[0].Replace("1 cores", "1 core", StringComparison.Ordinal);
+
+    private static string SystemOf(BenchmarkResult result) => result.Machine.Split(", ", 2)[1];
 
     private static Func<JsonObject[], string> Without(params string[] hidden) => rows =>
     {
