@@ -72,8 +72,12 @@ internal sealed class RunTimes(RunFacts facts, RunAccount account)
     {
         long micros = 0;
         SimTime until = SimTime.Zero;
-        foreach (TimeSpent time in TimesOf(agent, SimTime.Zero, facts.SimulatedTime)
-            .Where(t => t.Use is TimeUse.Work or TimeUse.Travel or TimeUse.Traffic)
+        TimeSpent[] busy =
+        [
+            .. TimesOf(agent, SimTime.Zero, facts.SimulatedTime)
+                .Where(t => t.Use is TimeUse.Work or TimeUse.Travel or TimeUse.Traffic),
+        ];
+        foreach (TimeSpent time in busy.Concat(BrokenOff(agent, busy))
             .Concat(Outages.Find(agent).Select(o => new TimeSpent(TimeUse.Repair, o.From, o.Until)))
             .OrderBy(t => t.From))
         {
@@ -98,6 +102,14 @@ internal sealed class RunTimes(RunFacts facts, RunAccount account)
 
     /// <summary>Whether an agent has reported work that took no time, such as a stop without service.</summary>
     public bool TookNoTime(AgentId agent, TaskId task) => _instant.Contains((agent, task));
+
+    /// <summary>Work that an agent began and did not finish. Most kinds report only work that succeeds.</summary>
+    private IEnumerable<TimeSpent> BrokenOff(AgentId agent, TimeSpent[] reported) => Begun[agent]
+        .Where(begun => account.Find(begun.Task!.Value)!.Awards.Exists(a => a.Winner == agent && IsBrokenOff(a)))
+        .Where(begun => !reported.Any(time => time.From < begun.Until && time.Until > begun.From))
+        .SelectMany(WithoutPauses);
+
+    private static bool IsBrokenOff(AwardRecord award) => award.Reason is not null || award.GivenUp is not null;
 
     private void Add(in EventRecord record, AgentId agent, in TimeSpent time)
     {

@@ -298,6 +298,21 @@ public sealed class ExplainTests
         smith.Conclusion.Sentence.ToText().ShouldContain("it worked 80 % of the time");
     }
 
+    /// <summary>From the opening at 10 s to the end at 70 s, Ann is down for 10 s and works for the other 50 s.
+    /// </summary>
+    [Fact]
+    public void Work_that_a_crash_breaks_off_is_not_idle_time()
+    {
+        Simulation day = Load("contract-net", """
+            agents: [{ name: ann }]
+            tasks: [{ name: one, duration: 20s }, { name: two, duration: 20s }]
+            faults: [{ at: 40s, crash: ann, repair: 10s }]
+            """);
+
+        Explainer.Agent(LiveHistory.Of(day), "ann").Conclusion.Sentence.ToText()
+            .ShouldContain("it worked 71 % of the time and was idle 14 %, down 14 %");
+    }
+
     private static Explanation Cut(Workshop shop, double from, double until) => Explain(shop with
     {
         Cuts = [new LinkCut(Stage.At(from), Stage.At(until), new HashSet<AgentId> { Foreman })],
