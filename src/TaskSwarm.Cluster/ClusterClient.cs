@@ -92,8 +92,9 @@ public sealed class ClusterClient : IAsyncDisposable
         return OutcomeOf(await ended.Task, changes.DivisionsBefore);
     }
 
-    /// <summary>Repeats a request to the queue of jobs, also while nodes are restarted. Once a node has answered,
-    /// <paramref name="waits"/> receives the time for which the queue has not, on any thread.</summary>
+    /// <summary>Repeats a request to the queue of jobs, also while nodes are restarted. <paramref name="waits"/>
+    /// receives the time for which no node has answered, and then that for which the queue has not, on any thread.
+    /// </summary>
     /// <returns>Null if stopped, or after a silence of the timeout, which is longer once the queue has answered.
     /// </returns>
     /// <exception cref="ClusterSetupException">The cluster runs another version.</exception>
@@ -106,7 +107,11 @@ public sealed class ClusterClient : IAsyncDisposable
         }
 
         var clock = Stopwatch.StartNew();
-        await UntilContactAsync(() => stop.IsCancellationRequested || clock.Elapsed > timeout);
+        await UntilContactAsync(() =>
+        {
+            waits(clock.Elapsed);
+            return stop.IsCancellationRequested || clock.Elapsed > timeout;
+        });
         JobNews? news = null;
         TimeSpan left = timeout - clock.Elapsed;
         bool GivesUp(TimeSpan silence)

@@ -28,6 +28,8 @@ internal sealed class JobClient : IDisposable
         _local = settings.StartNodes(_client);
     }
 
+    private string Seeds => string.Join(" or ", _settings.Cluster.SeedNodes);
+
     /// <exception cref="UsageException">Other options need it to stay.</exception>
     public static bool Detaches(ParseResult parsed, Option<bool> detach, ClusterRunSettings? nodes)
     {
@@ -73,8 +75,10 @@ internal sealed class JobClient : IDisposable
             if (silence > LongSilence && !isSaid)
             {
                 isSaid = true;
-                _terminal.Error.WriteLine(
-                    "The cluster's queue does not answer; its store may be down, or its node lost. Still trying.");
+                string cause = _client.Nodes().Count > 0
+                    ? "The cluster's queue does not answer; its store may be down, or its node lost."
+                    : $"No node answers at {Seeds}.";
+                _terminal.Error.WriteLine($"{cause} Still trying.");
             }
         }
 
@@ -101,7 +105,7 @@ internal sealed class JobClient : IDisposable
         }
         else
         {
-            why = $"No node is up at {string.Join(" or ", _settings.Cluster.SeedNodes)}, or its TLS settings differ.";
+            why = $"No node is up at {Seeds}, or its TLS settings differ.";
         }
 
         throw new ClusterException(why);

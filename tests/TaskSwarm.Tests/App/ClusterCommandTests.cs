@@ -44,6 +44,17 @@ public sealed class ClusterCommandTests : IDisposable
         JsonNode.Parse(output)!["errors"]![0]!.GetValue<string>().ShouldContain("no node is up at 127.0.0.1:1");
     }
 
+    [Fact]
+    [Trait("Category", "Long")]
+    public void A_job_for_a_cluster_that_is_not_there_says_so_while_it_waits()
+    {
+        (int code, _) = Run(
+            "compare", Scenario, "--strategies", "heft,fifo", "--seed-nodes", "127.0.0.1:1", "--join-timeout", "9s");
+
+        code.ShouldBe(ExitCode.Failed);
+        _error.ToString().ShouldContain("No node answers at 127.0.0.1:1. Still trying.");
+    }
+
     [Theory]
     [InlineData("--node-role x: local nodes have no roles", "--nodes", "2", "--node-role", "x")]
     [InlineData("--node-role x: ", "--node-role", "x")]
