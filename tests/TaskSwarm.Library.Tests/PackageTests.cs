@@ -30,7 +30,8 @@ public sealed class PackageTests : IDisposable
         await TryLibraryAsync();
         string told = await _stranger.TypeAsync(Stranger.CommandsUnder("The command"));
         told.ShouldContain("my-town completed");
-        told.ShouldContain("city-couriers completed");
+        (told.Split("three-tasks completed").Length - 1).ShouldBe(2, told);
+        (await _stranger.TypeAsync(Stranger.CommandsUnder("Update and remove"))).ShouldContain("0.3.0+");
         await TryTemplatesAsync();
         await TryProgramsOfOneFileAsync();
     }
