@@ -60,6 +60,14 @@ public sealed class DependencyTests
         References(project, "InternalsVisibleTo").Intersect(Source.Kinds.Select(kind => kind.GetName().Name))
             .ShouldBeEmpty();
 
+    /// <summary>Akka.Persistence.Sql has a repository and versions of its own.</summary>
+    [Fact]
+    public void The_packages_that_Akka_releases_together_have_one_version() =>
+        Directory.GetFiles(AppContext.BaseDirectory, "Akka*.dll").Select(AssemblyName.GetAssemblyName)
+            .Where(name => name.Name != "Akka.Persistence.Sql")
+            .GroupBy(name => name.Version, (version, names) => $"{version}: {names.First().Name}")
+            .ShouldHaveSingleItem();
+
     [Fact]
     public void The_kernel_uses_no_packages_but_analyzers() =>
         References("TaskSwarm.Kernel", "PackageReference").ShouldBe(["Microsoft.CodeAnalysis.BannedApiAnalyzers"]);
