@@ -58,10 +58,14 @@ internal static class RunLayouts
 
 internal static class EmbeddedFiles
 {
+    /// <summary>An embedded text with line feeds, whatever line ends its source had. Browsers, too, read a script so
+    /// before they compare its hash.</summary>
     public static string ReadText(this Assembly assembly, string name)
     {
         using var text = new StreamReader(assembly.GetManifestResourceStream(name)
             ?? throw new InvalidOperationException($"The program has no resource {name}."));
-        return text.ReadToEnd();
+
+        // ReplaceLineEndings would also change the form feeds and Unicode separators in a script's strings.
+        return text.ReadToEnd().Replace("\r\n", "\n", StringComparison.Ordinal);
     }
 }

@@ -51,7 +51,8 @@ public sealed class StoredLayout
     public static StoredLayout Parse(string text)
     {
         ArgumentNullException.ThrowIfNull(text);
-        return new StoredLayout(text.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(TypeShape.Parse));
+        string[] lines = text.Split(['\r', '\n'], StringSplitOptions.RemoveEmptyEntries);
+        return new StoredLayout(lines.Select(TypeShape.Parse));
     }
 
     /// <summary>The text of the layout.</summary>
