@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
@@ -9,10 +8,11 @@ namespace TaskSwarm.Cluster;
 /// pod some time after the pod has started, and until then may answer with the address of its predecessor.</summary>
 /// <param name="resolve">The addresses of a name; throws a <see cref="SocketException"/> if it has none.</param>
 /// <param name="pause">Time between two attempts.</param>
-internal sealed class NameWait(Func<string, IPAddress[]> resolve, TimeSpan pause)
+/// <param name="clock">Measures the timeout.</param>
+internal sealed class NameWait(Func<string, IPAddress[]> resolve, TimeSpan pause, TimeProvider clock)
 {
     /// <summary>Asks the machine's resolver once a second.</summary>
-    public static NameWait Usual { get; } = new(Dns.GetHostAddresses, TimeSpan.FromSeconds(1));
+    public static NameWait Usual { get; } = new(Dns.GetHostAddresses, TimeSpan.FromSeconds(1), TimeProvider.System);
 
     /// <summary>Returns when the host is an address of this machine and a seed node's name resolves, or after the
     /// timeout.</summary>
@@ -22,9 +22,9 @@ internal sealed class NameWait(Func<string, IPAddress[]> resolve, TimeSpan pause
     /// <param name="tell">Receives what is waited for, whenever that changes.</param>
     public void Wait(string host, IReadOnlyList<string> seeds, TimeSpan timeout, Action<string> tell)
     {
-        long begun = Stopwatch.GetTimestamp();
+        long begun = clock.GetTimestamp();
         string? told = null;
-        while (Stopwatch.GetElapsedTime(begun) < timeout && Obstacle(host, seeds) is string obstacle)
+        while (clock.GetElapsedTime(begun) < timeout && Obstacle(host, seeds) is string obstacle)
         {
             if (obstacle != told)
             {

@@ -65,7 +65,8 @@ public sealed class SeedTests
             ? [IPAddress.Parse(address)]
             : throw new SocketException((int)SocketError.HostNotFound);
 
-        new NameWait(Resolve, TimeSpan.Zero).Wait("me", ["first", "second"], TimeSpan.FromMinutes(10), told.Add);
+        new NameWait(Resolve, TimeSpan.Zero, new VirtualClock())
+            .Wait("me", ["first", "second"], TimeSpan.FromMinutes(10), told.Add);
 
         answers.Values.ShouldAllBe(left => left.Count == 0);
         told.ShouldBe([
@@ -77,8 +78,22 @@ public sealed class SeedTests
     }
 
     [Fact]
-    public void The_wait_for_a_name_ends_with_its_timeout() =>
-        new NameWait(static _ => [], TimeSpan.Zero).Wait("me", [], TimeSpan.FromMilliseconds(5), static _ => { });
+    public void The_wait_for_a_name_ends_with_its_timeout()
+    {
+        var clock = new VirtualClock();
+        int attempts = 0;
+        IPAddress[] FailAfterAMinute(string name)
+        {
+            attempts++;
+            attempts.ShouldBeLessThan(100);
+            clock.Advance(TimeSpan.FromMinutes(1));
+            return [];
+        }
+
+        new NameWait(FailAfterAMinute, TimeSpan.Zero, clock).Wait("me", [], TimeSpan.FromMinutes(10), static _ => { });
+
+        attempts.ShouldBe(10);
+    }
 
     [Fact]
     public void Divisions_are_counted_on_when_another_coordinator_takes_over_even_at_the_same_address()

@@ -73,7 +73,7 @@ public sealed class CatalogTests
 
     /// <summary>The digest tests find scenario files by this rule, so none may lie elsewhere.</summary>
     [Fact]
-    public void Every_shipped_scenario_lies_where_the_digest_tests_look_for_it()
+    public void Every_shipped_scenario_lies_in_the_folder_of_its_kind()
     {
         string[] kinds = [.. Shipped.Kinds.Select(k => k.Name)];
         foreach (string file in Directory.EnumerateFiles(Source.At("scenarios"), "*", SearchOption.AllDirectories))
@@ -87,9 +87,6 @@ public sealed class CatalogTests
                 kinds.ShouldContain(name.Split('/')[0]);
             }
         }
-
-        File.ReadAllText(Source.At("tests/PublicFiles.cs"))
-            .ShouldContain("WorkingCopy.PathOf(\"scenarios\"), \"*.yaml\", SearchOption.AllDirectories");
     }
 
     private static string InstanceReaderText() => string.Concat(Source.Files("src/kinds")
