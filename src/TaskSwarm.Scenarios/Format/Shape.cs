@@ -5,6 +5,7 @@ using System.Reflection;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
+using System.Text.RegularExpressions;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 
@@ -25,6 +26,9 @@ public abstract class Shape
     private const string NameStart = @"[^\s\x00-\x2F:-@\[-`{-\xA0]";
     private const string NameRest = @"[^\t-\r\x00-\x1F\x7F-\x9F\u2028\u2029""`*?<>|\\{}\[\]]";
     private const string NameEnd = @"[^\s\x00-\x1F\x7F-\x9F""`*?<>|\\{}\[\]]";
+    private const string WholeName = $"{NameStart}(?:{NameRest}{{0,62}}{NameEnd})?";
+
+    private static readonly Lazy<Regex> Names = ScalarShapes.Whole(WholeName);
 
     /// <summary>The valid value, as a noun phrase for "expected ...".</summary>
     internal abstract string Expected { get; }
@@ -69,7 +73,10 @@ public abstract class Shape
     /// </summary>
     public static Shape<string> Name() => ScalarShapes.Text(
         "a name of 1 to 64 characters that starts with a letter or digit, without quotes, brackets and *?<>|\\",
-        $"{NameStart}(?:{NameRest}{{0,62}}{NameEnd})?");
+        WholeName);
+
+    /// <summary>Whether <see cref="Name"/> takes a text.</summary>
+    internal static bool IsName(string text) => Names.Value.IsMatch(text);
 
     /// <summary>A name, or a pattern of names with the wildcards * (any characters) and ? (one character).</summary>
     public static Shape<string> NamePattern() => ScalarShapes.Text(

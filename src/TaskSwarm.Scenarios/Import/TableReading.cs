@@ -141,6 +141,7 @@ public sealed partial class TableReading
     {
         _skipped.AddRange(OtherRows.Take(this, _readers));
         _readers = _readers.ConvertAll(reader => reader.Anew());
+        DropUnfitNames();
         var keys = new Dictionary<string, int>(StringComparer.Ordinal);
         JsonObject?[] all = [.. Rows.Select(row => Read(row, keys))];
         JsonObject[] values = [.. all.OfType<JsonObject>()];
@@ -168,6 +169,34 @@ public sealed partial class TableReading
         {
             return new TableItem(Table.PlaceOf(row.Line), Layout.ToRecord(values[i]));
         })];
+    }
+
+    /// <summary>Leaves out a column that was only guessed to name the rows, if one of its cells cannot be a name.
+    /// </summary>
+    private void DropUnfitNames()
+    {
+        if (Layout.Numbered is null || this["name"] is not { IsGuessed: true, Column.IsKey: true } reader)
+        {
+            return;
+        }
+
+        var names = new HashSet<string>(StringComparer.Ordinal);
+        foreach (TableRow row in Rows)
+        {
+            if (reader.Peek(row)?.ToString() is not { } name)
+            {
+                continue;
+            }
+
+            bool isName = Shape.IsName(name);
+            if (!isName || !names.Add(name))
+            {
+                string expected = isName ? "a name of its own" : Shape.Name().Expected;
+                reader.Warn(row, $"cannot name a row, so all are numbered; expected {expected}", reader.LeaveOut);
+                _readers.Remove(reader);
+                return;
+            }
+        }
     }
 
     /// <summary>Null for a row that is skipped since its address is not found.</summary>
@@ -281,7 +310,8 @@ public sealed partial class TableReading
         ChooseAmong([.. best.OrderBy(reader => PrecedenceOf(reader.Place))]);
     }
 
-    /// <summary>Takes the first of several columns that differ, and asks unless its title has precedence.</summary>
+    /// <summary>Takes the first of several columns that differ, and asks unless its title has precedence or its
+    /// meaning never asks.</summary>
     private void ChooseAmong(ColumnReader[] rivals)
     {
         static string TitlesOf(IEnumerable<ColumnReader> some) => string.Join(" and ", some.Select(one => one.Title));
@@ -290,7 +320,7 @@ public sealed partial class TableReading
 
         ColumnReader first = rivals[0];
         _readers.Add(first);
-        if (PrecedenceOf(first.Place) < PrecedenceOf(rivals[1].Place))
+        if (first.Column.NeverAsks || PrecedenceOf(first.Place) < PrecedenceOf(rivals[1].Place))
         {
             Warn(
                 first.Column.Key, $"{first.Title} is read, not {TitlesOf(rivals[1..])}",
@@ -306,10 +336,10 @@ public sealed partial class TableReading
     private int PrecedenceOf(int place) => Layout.EstablishedTitles.TakeWhile(name => !Titles[place].Is(name)).Count();
 
     /// <summary>A title such as <c>size</c> or <c>appointment</c> must not stop a table that runs without it.</summary>
-    private bool IsGuess(int place, TableColumn column, Likeness likeness) =>
-        likeness == Likeness.Vague && Layout.EstablishedTitles.Count > 0
-        && PrecedenceOf(place) == Layout.EstablishedTitles.Count
-        && !column.HasPlaces && column.Form is not (CellForm.Degrees or CellForm.Metres);
+    private bool IsGuess(int place, TableColumn column, Likeness likeness) => column.NeverAsks
+        || (likeness == Likeness.Vague && Layout.EstablishedTitles.Count > 0
+            && PrecedenceOf(place) == Layout.EstablishedTitles.Count
+            && !column.HasPlaces && column.Form is not (CellForm.Degrees or CellForm.Metres));
 
     /// <summary>What names a column in an option: its title, or its number if another has the same.</summary>
     public string NameOf(int place) =>

@@ -165,16 +165,30 @@ public sealed class AddressTableTests : StreetTest
     }
 
     [Theory]
-    [InlineData("170000", ExitCode.Usage, "say --column vehicles.range=range:m or --column vehicles.range=range:km")]
-    [InlineData("99999", ExitCode.Done, "range: 99999 km")]
-    [InlineData("100000", ExitCode.Done, "'100000' is read as kilometres, which is no limit")]
-    [InlineData("170000 m", ExitCode.Done, "range: 170 km")]
-    public void A_range_that_may_be_metres_is_a_question(string range, int code, string said)
+    [InlineData("170000", "'170000' is read as kilometres, which is no limit; --column vehicles.range=range:m")]
+    [InlineData("10000", "'10000' is read as kilometres, which is no limit")]
+    [InlineData("99999", "range: 99999 km")]
+    [InlineData("170000 m", "range: 170 km")]
+    public void A_range_that_may_be_metres_is_read_as_kilometres_with_a_warning(string range, string said)
     {
-        Plan("Consignment No,lat,lon|0041,0,10.001", $"vehicle,lat,lon,range|van,0,10,{range}").ShouldBe(code, Said);
+        Plan("Consignment No,lat,lon|0041,0,10.001", $"vehicle,lat,lon,range|van,0,10,{range}")
+            .ShouldBe(ExitCode.Done, Said);
 
         Said.ShouldContain(said);
         Said.ShouldContain("name: \"0041\"");
+    }
+
+    [Theory]
+    [InlineData("Consignment No", "A*1")]
+    [InlineData("Tracking No", "(none)")]
+    [InlineData("Waybill", "#B2")]
+    [InlineData("Sendung", "https://parcels.example/track/00340434161094042557/00340434161094042558")]
+    public void A_column_that_cannot_name_the_orders_stays_on_the_sheet_as_text(string title, string cell)
+    {
+        Plan($"{title},lat,lon|B2,0,10.001|{cell},0,10.002", Van).ShouldBe(ExitCode.Done, Said);
+
+        Said.ShouldMatch($"warning: {title}, row 3: .* cannot name a row, so all are numbered");
+        Sheet().Single(row => row["order"] == "order-2").Values.ShouldContain(cell);
     }
 
     [Fact]
@@ -183,6 +197,16 @@ public sealed class AddressTableTests : StreetTest
         Plan("order,lat,lon,release|a,0,10.001,03/04/2026", Van).ShouldBe(ExitCode.Done, Said);
 
         Said.ShouldMatch("warning: release, row 2: .* is ignored; .*release:day-first");
+    }
+
+    [Theory]
+    [InlineData("order,lat,lon,release|a,0,10.001,12", "12:00")]
+    [InlineData("order,lat,lon,delivery date,release time|a,0,10.001,2026-03-16,11:45", "11:45")]
+    public void A_release_that_may_be_a_number_or_of_another_day_gets_a_warning(string orders, string time)
+    {
+        Plan(orders, Van).ShouldBe(ExitCode.Done, Said);
+
+        Said.ShouldContain($"is read as {time} on the order's own day, and holds it back; --column");
     }
 
     private string Csv(string name, string rows) => Save(name, rows.Replace('|', '\n'));

@@ -59,6 +59,10 @@ internal static class OrderTables
     private static readonly (string Key, double Least, double Most)[] Sizes =
         [("tonnes", 0.05, MaxTonnes), ("height", 0.5, MaxMetres), ("width", 0.5, MaxMetres)];
 
+    /// <summary>The two ways to say where a vehicle is now, with the largest degrees or metres.</summary>
+    private static readonly (string Key, double Most)[][] PositionAxes =
+        [[("position.lat", 90), ("position.lon", 180)], [("position.x", 2e7), ("position.y", 2e7)]];
+
     /// <summary>The keys of loads and capacities.</summary>
     public static string[] Loads { get; } = ["kg", "parcels", "m3", "pallets", "units"];
 
@@ -147,7 +151,8 @@ internal static class OrderTables
             .. Place("", "start_", "depot_", "home_", "base_", "hub_", "start_location_", "", "current_"),
             .. Place("end.", "end_")[..2],
             .. AddressColumns.Of("", "start_", "depot_", "home_", "base_", ""), .. AddressColumns.Of("end.", "end_"),
-            .. Place("position.", "now_", "last_known_", "actual_").Where(column => column.Key != "position.at"),
+            .. Place("position.", "now_", "last_known_", "actual_").Where(column => column.Key != "position.at")
+                .Select(column => column with { NeverAsks = true }),
             Hours("maxDuty", "max_duty max_duty_time max_arbeitszeit max_shift max_hours max_working_hours "
                 + "max_work_time max_working_time max_duration max_route_time shift_length shift_hours duty_hours",
                 "working_hours? hours? arbeitszeit?"),
@@ -168,10 +173,7 @@ internal static class OrderTables
                 Notation = (OrderCells.BreakAfter, "the limit and the break, such as 6h 30min or 4.5h driving 45min"),
             },
             Number("maxStops", "pcs", "max_stops max_stopps max_jobs max_drops"),
-            Number("range", "km", "range reichweite max_range", "max_km max_mi max_miles max_distance") with
-            {
-                BareUnit = median => median < DoubtfulRange || IsNoLimit(median) ? "km" : null,
-            },
+            Number("range", "km", "range reichweite max_range", "max_km max_mi max_miles max_distance"),
             new("chargeTime", CellForm.Time, "charge_time charging_time") { BareUnit = x => x > 12 ? "min" : null },
             Time("turnaround", "turnaround reload reload_time"),
             Number("count", "pcs", "count", "quantity qty", "anzahl", "num_vehicles number_of_vehicles"),
@@ -217,10 +219,6 @@ internal static class OrderTables
 
     private static TableColumn Number(string key, string unit, params string[] names) =>
         new(key, CellForm.Number, names) { Units = [unit] };
-
-    /// <summary>People write 99999 or 100000 for no limit.</summary>
-    private static bool IsNoLimit(double number) => Invariant($"{number}") is var digits
-        && (digits.Trim('9') == "" || digits.TrimEnd('0') == "1");
 
     /// <summary>The size of a vehicle, whose unit the numbers show.</summary>
     private static TableColumn Length(string key, string names) => Number(key, "m", names) with
@@ -313,7 +311,9 @@ internal static class OrderTables
 
         WarnOfPickupWithoutPlace(table, row, values);
         WarnOfMidnightToMidnight(table, row, values);
+        WarnOfDoubtfulRelease(table, row, values);
         DropOddSizes(table, row, values);
+        DropOddPosition(table, row, values);
         if ((double?)values["range"] >= DoubtfulRange && table["range"] is { StatedUnit: null } range
             && ColumnReader.Split(range.TextIn(row)).Unit == "")
         {
@@ -344,6 +344,43 @@ internal static class OrderTables
             table[key]!.Warn(
                 row, "is ignored: the order has no pickup place",
                 "add the columns pickup_lat and pickup_lon, or pickup_address and a map");
+        }
+    }
+
+    /// <summary>Offices also number the releases of a contract, and keep the day of a release in a second column.
+    /// </summary>
+    private static void WarnOfDoubtfulRelease(TableReading table, TableRow row, JsonObject values)
+    {
+        if (table[Release] is not { } column || table.IsChosen(Release)
+            || (string?)values[Release] is not ([_, _, ':', ..] and var time))
+        {
+            return;
+        }
+
+        bool isBareNumber = column.StatedUnit is null && ColumnReader.NumberOf(column.TextIn(row)) is not null;
+        if (isBareNumber || values["date"] is not null)
+        {
+            column.Warn(row, $"is read as {time} on the order's own day, and holds it back", column.LeaveOut);
+        }
+    }
+
+    /// <summary>A tracker without a fix leaves a cell empty, or writes a number such as 999.</summary>
+    private static void DropOddPosition(TableReading table, TableRow row, JsonObject values)
+    {
+        foreach ((string Key, double Most)[] axes in PositionAxes)
+        {
+            if (axes.All(axis => (double?)values[axis.Key] is { } value && Math.Abs(value) <= axis.Most))
+            {
+                continue;
+            }
+
+            foreach ((string key, _) in axes)
+            {
+                if (values.Remove(key))
+                {
+                    table[key]!.Warn(row, "is ignored: a position needs two valid coordinates", table[key]!.LeaveOut);
+                }
+            }
         }
     }
 
