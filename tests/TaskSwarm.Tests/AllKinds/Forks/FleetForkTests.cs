@@ -93,6 +93,19 @@ public sealed class FleetForkTests
         }
     }
 
+    /// <summary>Both loads that are aboard go to one door, which is one stop, but two tasks.</summary>
+    [Fact]
+    public void A_limit_on_stops_becomes_one_on_tasks_unless_the_loads_aboard_exceed_it()
+    {
+        const string OneDoor = "requests[1].delivery.at=[1km, 0m]";
+        const string NoStops = "vehicles[0].maxStops=null";
+
+        Forked.Of(Road, OneDoor, "vehicles[0].maxStops=2").At(150, NoStops, "vehicles[0].maxTasks=2").End()
+            .DoerOf("far").ShouldBe("van");
+        Forked.Of(Road, OneDoor, "vehicles[0].maxStops=1").RefusalAt(150, NoStops, "vehicles[0].maxTasks=1")
+            .ShouldContain("fewer stops than it has served or has loads aboard for");
+    }
+
     /// <summary>2 km at 1 and 4 km at 10; 1,000 s of wages; the tour had begun without a fixed cost.</summary>
     [Theory]
     [InlineData("vehicles[0].costPerKm=10", 42)]
