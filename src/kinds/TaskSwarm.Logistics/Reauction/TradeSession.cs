@@ -26,6 +26,11 @@ internal sealed class TradeSession(FleetPlan plan, FleetState fleet, IReadOnlyCo
     /// <summary>A longer route would need too large a table of trips; the vehicles then hold auctions.</summary>
     private const int MaxRequestsOfRoute = 3000;
 
+    /// <summary>From so many requests on, each gets the whole effort of a stage: if all have a vehicle, and if not.
+    /// </summary>
+    private const int FullEffortFrom = 150;
+    private const int FullEffortToFitFrom = 40;
+
     /// <summary>The requests in a group, the search for each, and its cooling. The first is quick, for whoever
     /// interrupts the planning. Large and hot deals then choose the vehicles; small and cool ones keep what has been
     /// gained.</summary>
@@ -157,8 +162,10 @@ internal sealed class TradeSession(FleetPlan plan, FleetState fleet, IReadOnlyCo
         int stage = Math.Min(_outcome.Rounds / RoundsOfStage, Stages.Length - 1);
         (int size, double effort, Cooling cooling) = Stages[stage];
 
-        // Small problems need less for each request.
-        effort *= Plan.Reauction.TradeEffort * Math.Min(1, _owners.Count / 150.0) / RoundsOfStage;
+        // Small problems need less for each request, but room for one that is left out is hard to find in them too.
+        bool isAnyLeftOut = _owners.Values.Any(owner => owner.Traded == AuctionState.Nobody);
+        double fullEffortFrom = isAnyLeftOut ? FullEffortToFitFrom : FullEffortFrom;
+        effort *= Plan.Reauction.TradeEffort * Math.Min(1, _owners.Count / fullEffortFrom) / RoundsOfStage;
         _deals.CallForDeals(TradeGroups.Form(_deals.Reports, held, size, random), effort, cooling);
         return true;
     }
