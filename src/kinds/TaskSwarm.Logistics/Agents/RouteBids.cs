@@ -15,6 +15,10 @@ internal sealed class RouteBids(FleetPlan plan, VehicleSpec spec, VehicleBidder 
     /// <summary>Prices that differ by the cost of so many millimetres are equal but for rounding.</summary>
     private const long RoundedMillimetres = 10;
 
+    /// <summary>A vehicle turns back for a load that can wait only at this share of the price of fetching it later.
+    /// That later tour is likely to be shared, so its price overstates what the load adds.</summary>
+    private const double MaxShareForTurningBack = 2.0 / 3;
+
     private Route Route => bidder.Route;
 
     /// <summary>The answer to a call, whose terms may ask for additional tours or the places of others.</summary>
@@ -22,7 +26,8 @@ internal sealed class RouteBids(FleetPlan plan, VehicleSpec spec, VehicleBidder 
     /// <param name="terms">The terms of the call.</param>
     /// <param name="now">The time, microseconds.</param>
     /// <param name="turn">Where the vehicle can leave its leg; null if it cannot.</param>
-    public BidDecision For(TransportRequest request, IMessage? terms, long now, Diversion? turn)
+    /// <param name="isOnTour">Whether it has left its depot, and is not back yet.</param>
+    public BidDecision For(TransportRequest request, IMessage? terms, long now, Diversion? turn, bool isOnTour)
     {
         if (bidder.Kept?.Bars(spec.Name, request.Id) == true)
         {
@@ -42,7 +47,9 @@ internal sealed class RouteBids(FleetPlan plan, VehicleSpec spec, VehicleBidder 
             _ => null,
         };
         best ??= changed is null ? null : OptionOf(Route, changed);
-        return best is null ? RouteShortfall.Refuse(Route, request, plan.Skills) : Propose(best, request, now);
+        return best is null
+            ? RouteShortfall.Refuse(Route, request, plan.Skills)
+            : Propose(best, request, now, winsTies: isOnTour && PaysToWait(request));
     }
 
     /// <summary>Adds an awarded request to the route as it would bid now, or in place of others if need be.</summary>
@@ -77,6 +84,16 @@ internal sealed class RouteBids(FleetPlan plan, VehicleSpec spec, VehicleBidder 
         return displaced;
     }
 
+    /// <summary>Whether a load had better wait in the depot for a vehicle that is on tour: later ones can then share
+    /// its tour, whereas an idle vehicle would leave at once. That needs room for a second load, and no hurry.
+    /// </summary>
+    private bool PaysToWait(TransportRequest request)
+    {
+        bool liesInDepot = !request.IsCollected && (request.Pickup is null || request.Pickup.Place == spec.Depot);
+        bool isHurried = spec.CostPerResponseSecond > 0 || plan.Terms.Makespan > 0;
+        return liesInDepot && !isHurried && (request.Load + request.Load).FitsIn(spec.Capacity);
+    }
+
     private Route? WithRoomFor(TransportRequest request) =>
         Route.WithTourFor(request) ?? Route.InPlaceOfOthers(request, id => bidder.IsOpen(id) && !bidder.IsPinned(id));
 
@@ -85,6 +102,11 @@ internal sealed class RouteBids(FleetPlan plan, VehicleSpec spec, VehicleBidder 
         Option? ahead = CheapestOn(Route, request, addsTours: now >= plan.PlanningEndMicros);
         if (turn is null || CheapestOn(turn.Route, request, addsTours: true) is not { } turning
             || turn.IsNeedlessFor(turning.After.Stops))
+        {
+            return ahead;
+        }
+
+        if (!turn.IsHomeward && PaysToWait(request) && turning.Price > MaxShareForTurningBack * ahead?.Price)
         {
             return ahead;
         }
@@ -115,7 +137,7 @@ internal sealed class RouteBids(FleetPlan plan, VehicleSpec spec, VehicleBidder 
         before, after, after.Cost - before.Cost + bidder.SurchargeOn(after) - bidder.SurchargeOn(before));
 
     /// <summary>A bid with its effect on distance, load and times, for explanations of the award.</summary>
-    private BidDecision Propose(Option option, TransportRequest request, long now)
+    private BidDecision Propose(Option option, TransportRequest request, long now, bool winsTies)
     {
         Route with = option.After;
         int first = with.IndexOf(request.Id);
@@ -129,7 +151,7 @@ internal sealed class RouteBids(FleetPlan plan, VehicleSpec spec, VehicleBidder 
 
         // The makespan is no sum, so each bids its own end (the MiniMax rule; Lagoudakis et al. 2005).
         double makespan = plan.Terms.Makespan * (with.ReturnTime - now) / 1e6;
-        double tieBreak = now >= plan.PlanningEndMicros ? PlanTerms.TieBreakPerMicro * (end - now) : 0;
+        double tieBreak = now >= plan.PlanningEndMicros && !winsTies ? PlanTerms.TieBreakPerMicro * (end - now) : 0;
         return BidDecision.Propose((option.Price + makespan + tieBreak) / PlanTerms.Unit, new BidTerms
         {
             Metres = (with.Length - option.Before.Length) / 1e3,

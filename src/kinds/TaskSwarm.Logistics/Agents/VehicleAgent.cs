@@ -254,7 +254,8 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IIn
             _bidder.NextVersion();
         }
 
-        return _bids.For(wanted, call.Terms, context.Now.Micros, _driver.TurnFrom(context.Now.Micros));
+        Diversion? turn = _driver.TurnFrom(context.Now.Micros);
+        return _bids.For(wanted, call.Terms, context.Now.Micros, turn, isOnTour: !_driver.IsInDepot);
     }
 
     public double? Quote(AgentContext context, CallForProposals call) =>

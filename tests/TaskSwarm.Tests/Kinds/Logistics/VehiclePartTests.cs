@@ -62,8 +62,10 @@ public sealed class VehiclePartTests
         Take(Request(0, null, new Vec3(-2000, 0, 0), window: soon)).ShouldBe([]);
         TransportRequest urgent = Request(1, null, East, window: soon) with { Priority = 1 };
 
-        bids.For(urgent, AdditionalTours.Instance, now: 0, turn: null).Refusal.ShouldBe("no time or range left");
-        bids.For(urgent, PlacesOfOthers.Instance, now: 0, turn: null).Terms!.Metres.ShouldBe(12_000 - 4000);
+        bids.For(urgent, AdditionalTours.Instance, now: 0, turn: null, isOnTour: false)
+            .Refusal.ShouldBe("no time or range left");
+        bids.For(urgent, PlacesOfOthers.Instance, now: 0, turn: null, isOnTour: false)
+            .Terms!.Metres.ShouldBe(12_000 - 4000);
         Take(urgent).ShouldBe([0]);
     }
 
