@@ -17,6 +17,17 @@ internal static class PublicFiles
         .EnumerateFiles(WorkingCopy.PathOf("scenarios"), "*.yaml", SearchOption.AllDirectories)
         .Where(HasItsData).Order(StringComparer.Ordinal);
 
+    /// <summary>A short scenario of each kind, most with faults, from the root of the working copy. These run in every
+    /// layout.</summary>
+    public static IEnumerable<string> OneOfEachKind =>
+    [
+        "scenarios/assignment/bundles.yaml", "scenarios/content-delivery/edge-caches.yaml",
+        "scenarios/foraging/two-players.yaml", "scenarios/formation-flight/v-formation.yaml",
+        "scenarios/logistics/city-couriers.yaml", "scenarios/manufacturing/factory-day.yaml",
+        "scenarios/model-collaboration/shared-data.yaml", "scenarios/serving/burst-and-failure.yaml",
+        "scenarios/traffic/crossing.yaml", "scenarios/workflow/map-reduce-stragglers.yaml",
+    ];
+
     /// <summary>Whether a scenario's file needs no data that would have to be downloaded.</summary>
     public static bool HasItsData(string scenario) => MissingFor(scenario) is null
         && !File.ReadAllText(WorkingCopy.PathOf(scenario)).Contains("source: mnist\n", StringComparison.Ordinal);

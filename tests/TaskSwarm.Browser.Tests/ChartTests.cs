@@ -5,12 +5,11 @@ using Xunit;
 namespace TaskSwarm.Browser.Tests;
 
 /// <summary>The bar of time, the Gantt chart and the curves.</summary>
-[Trait("Category", "Long")]
 public sealed class ChartTests(WatchedStore store) : PageTest(store)
 {
     [SkippableTheory]
     [InlineData(1280)]
-    [InlineData(WatchedStore.Phone)]
+    [MoreData(WatchedStore.Phone)]
     public async Task An_instant_has_one_place_in_the_bar_of_time_the_Gantt_chart_and_the_curves(int width)
     {
         IPage page = await ShowAsync(Store.Run, width: width);

@@ -9,7 +9,6 @@ namespace TaskSwarm.Browser.Tests;
 
 /// <summary>What the page tells at a glance, and what can be taken away from it. The three tasks of the workflow take
 /// 5 s each, one after another, from 10 s on.</summary>
-[Trait("Category", "Long")]
 public sealed class FirstSightTests(WatchedStore store) : PageTest(store)
 {
     private const string Chain = "workflow/three-tasks";
@@ -79,7 +78,7 @@ public sealed class FirstSightTests(WatchedStore store) : PageTest(store)
     }
 
     [SkippableTheory]
-    [InlineData(1280)]
+    [MoreData(1280)]
     [InlineData(WatchedStore.Phone)]
     public async Task Tasks_can_be_sorted_filtered_and_saved_and_a_name_leads_to_its_story(int width)
     {

@@ -3,6 +3,8 @@ using Shouldly;
 using TaskSwarm.Web;
 using Xunit;
 
+[assembly: AssemblyTrait("Category", "Long")]
+
 namespace TaskSwarm.Browser.Tests;
 
 /// <summary>The tests of pages share one browser and one store, and run one after another.</summary>

@@ -43,7 +43,6 @@ public sealed class RunPageTests(WatchedStore store) : PageTest(store)
     }
 
     [SkippableFact]
-    [Trait("Category", "Long")]
     public async Task A_fork_with_a_fault_appears_beside_its_run_with_the_first_difference()
     {
         IPage page = await Store.OpenAsync();
@@ -61,7 +60,6 @@ public sealed class RunPageTests(WatchedStore store) : PageTest(store)
     }
 
     [SkippableFact]
-    [Trait("Category", "Long")]
     public async Task A_run_that_goes_on_is_followed_to_its_end()
     {
         IPage page = await Store.OpenAsync();
@@ -85,7 +83,6 @@ public sealed class RunPageTests(WatchedStore store) : PageTest(store)
     }
 
     [SkippableFact]
-    [Trait("Category", "Long")]
     public async Task A_report_opens_from_disk_and_asks_the_network_for_nothing()
     {
         IPage page = await Store.OpenAsync(offline: true);
@@ -106,7 +103,6 @@ public sealed class RunPageTests(WatchedStore store) : PageTest(store)
     }
 
     [SkippableFact]
-    [Trait("Category", "Long")]
     public async Task Other_pages_in_the_same_browser_learn_nothing()
     {
         IPage page = await Store.OpenAsync();
@@ -132,7 +128,6 @@ public sealed class RunPageTests(WatchedStore store) : PageTest(store)
     }
 
     [SkippableFact]
-    [Trait("Category", "Long")]
     public async Task A_run_is_watched_while_it_is_made_and_the_page_says_when_the_program_was_killed()
     {
         IPage page = await Store.OpenAsync();
@@ -147,10 +142,9 @@ public sealed class RunPageTests(WatchedStore store) : PageTest(store)
     }
 
     [SkippableTheory]
-    [Trait("Category", "Long")]
-    [InlineData(0)]
+    [MoreData(0)]
     [InlineData(1)]
-    [InlineData(5)]
+    [MoreData(5)]
     public async Task Watching_a_run_does_not_change_it(int pages)
     {
         string id = RunStore.NewId();

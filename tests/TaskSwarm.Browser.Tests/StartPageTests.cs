@@ -11,7 +11,6 @@ using static Microsoft.Playwright.Assertions;
 namespace TaskSwarm.Browser.Tests;
 
 /// <summary>The start page, served by the program as a new user starts it: without a store.</summary>
-[Trait("Category", "Long")]
 public sealed partial class StartPageTests(WatchedStore store) : PageTest(store), IDisposable
 {
     /// <summary>The picture of a card's thumbnail, now and some frames later.</summary>

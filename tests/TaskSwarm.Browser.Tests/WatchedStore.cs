@@ -31,8 +31,8 @@ public sealed class WatchedStore : IAsyncLifetime
     private IPlaywright? _playwright;
     private IBrowser? _browser;
 
-    /// <summary>The widths of a laptop, a desktop and a phone, in pixels.</summary>
-    public static TheoryData<int> Sizes => [1280, 1920, Phone];
+    /// <summary>The widths of a laptop and a phone, and at the full extent of a desktop, in pixels.</summary>
+    public static TheoryData<int> Sizes => TestExtent.IsAll ? [1280, 1920, Phone] : [1280, Phone];
 
     internal RunArchive Archive { get; private set; } = null!;
 
@@ -51,8 +51,8 @@ public sealed class WatchedStore : IAsyncLifetime
         _browser = await _playwright.Chromium.LaunchAsync(new BrowserTypeLaunchOptions
         {
             ExecutablePath = Chromium,
-            // Containers run tests as root, without a graphics card.
-            Args = ["--no-sandbox", "--use-angle=swiftshader", "--enable-unsafe-swiftshader"],
+            // Containers run tests as root, without a graphics card. Emulating one for more than WebGL is slow.
+            Args = ["--no-sandbox", "--use-angle=swiftshader-webgl", "--enable-unsafe-swiftshader"],
         });
         RunStore store = await RunStore.OpenAsync(
             StoreAddress.Parse(Path.Combine(_folder, "runs.db")), new StoreOptions());

@@ -9,7 +9,6 @@ namespace TaskSwarm.Browser.Tests;
 
 /// <summary>What the page says. In city-couriers van-1 crashes for good after 265 minutes, which are 15,900 s.
 /// </summary>
-[Trait("Category", "Long")]
 public sealed class WordsTests(WatchedStore store) : PageTest(store)
 {
     private const string Jargon = @"holder|unheard|awarded|\blost:|\b1 others|in the scenario|\d:\d\d|\d(\.\d+)?s\b";

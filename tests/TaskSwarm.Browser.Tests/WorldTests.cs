@@ -7,7 +7,6 @@ using Xunit;
 namespace TaskSwarm.Browser.Tests;
 
 /// <summary>What the world shows, judged by the pixels on the screen.</summary>
-[Trait("Category", "Long")]
 public sealed class WorldTests(WatchedStore store) : PageTest(store), IDisposable
 {
     /// <summary>The pale orange of a traffic jam on white.</summary>

@@ -21,9 +21,10 @@ namespace TaskSwarm.Cluster.Tests;
 /// <summary>Agents that move between nodes, bodies that are not sent, and snapshots in parts.</summary>
 public sealed class BorderLaws
 {
-    public static TheoryData<int> Seeds => [.. Enumerable.Range(1, 8)];
+    public static TheoryData<int> Seeds => [.. Enumerable.Range(1, TestExtent.Of(3, 8))];
 
     [Theory]
+    [Trait("Category", "Long")]
     [MemberData(nameof(Seeds))]
     public async Task Agents_that_jump_crash_and_look_far_see_what_they_see_in_one_process(int seed)
     {
@@ -40,8 +41,10 @@ public sealed class BorderLaws
     }
 
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData("formation-flight", "v-formation", "duration=6s", "faults[0].at=1s", "faults[1].at=2s")]
-    [InlineData("formation-flight", "flock-300", "duration=5s", "control.collision=20m")]
+    [InlineData("formation-flight", "flock-300", "duration=1s", "control.collision=20m")]
+    [MoreData("formation-flight", "flock-300", "duration=5s", "control.collision=20m")]
     [InlineData("logistics", "city-couriers", "duration=20min")]
     [InlineData("workflow", "three-tasks")]
     [InlineData("assignment", "three-resources")]
@@ -75,6 +78,7 @@ public sealed class BorderLaws
     }
 
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData(2)]
     [InlineData(4)]
     public async Task Sampled_positions_are_those_of_one_process(int count)

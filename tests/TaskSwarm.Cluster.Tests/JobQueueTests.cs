@@ -109,6 +109,7 @@ public sealed class JobQueueTests : TestKit
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void A_cancelled_job_loses_its_trials_and_stays_cancelled_when_it_is_submitted_again()
     {
         Submit(Job, seeds: 1);
@@ -136,6 +137,7 @@ public sealed class JobQueueTests : TestKit
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void A_core_has_its_next_trial_waiting_only_if_trials_are_short()
     {
         Submit(Job, seeds: 9);

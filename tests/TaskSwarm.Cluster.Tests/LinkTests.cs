@@ -22,6 +22,7 @@ public sealed class LinkTests(Certificates certificates) : IClassFixture<Certifi
         0, [new NodeRegions(Node, [0]), new NodeRegions(Node, [1])], 2, HasState: false);
 
     [SkippableTheory]
+    [Trait("Category", "Long")]
     [InlineData(0, false)]
     [InlineData(100, false)]
     [InlineData(3_000_000, false)]

@@ -50,6 +50,7 @@ public sealed class MessageFragmentTests
             ignoreOrder: true);
 
     [Property]
+    [Trait("Category", "Long")]
     public Property A_message_is_whole_exactly_when_all_of_its_pieces_have_come() => Prop.ForAll(
         Gen.Choose(1, 900_000).ToArbitrary(), Gen.Choose(0, int.MaxValue).ToArbitrary(),
         (size, seed) =>

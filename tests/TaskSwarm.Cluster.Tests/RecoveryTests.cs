@@ -45,6 +45,7 @@ public sealed class RecoveryTests : IDisposable
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public async Task A_resumed_fork_saves_snapshots_of_its_own_while_it_repeats_the_epochs_of_its_parent()
     {
         await using RunStore store = await OpenAsync();

@@ -99,6 +99,7 @@ public sealed class SetupTests(Certificates certificates) : IClassFixture<Certif
         Refusal(new() { Configuration = "a = " + new string('[', 100_000) }).ShouldContain("more than 100 levels");
 
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData("akka.remote.dot-netty.tcp.port = many")]
     [InlineData("akka.remote.dot-netty.tcp.port = 70000")]
     [InlineData("akka.remote.dot-netty.tcp.enable-ssl = perhaps")]

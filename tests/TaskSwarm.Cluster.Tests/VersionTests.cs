@@ -48,6 +48,7 @@ public sealed class VersionTests
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public async Task A_node_and_a_client_of_another_version_are_refused_with_both_versions()
     {
         var warnings = new Warnings();

@@ -42,6 +42,7 @@ public sealed class WaitingTests
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public async Task A_run_that_waits_for_nodes_is_stopped_at_once_and_what_no_node_can_load_is_invalid()
     {
         await using var node = ClusterNode.Start(new ClusterSettings(), Loader, Serilog.Core.Logger.None);
@@ -79,6 +80,7 @@ public sealed class WaitingTests
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public async Task A_run_that_was_stopped_may_be_asked_for_again()
     {
         await using var node = ClusterNode.Start(new ClusterSettings(), Loader, Serilog.Core.Logger.None);

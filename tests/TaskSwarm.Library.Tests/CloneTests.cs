@@ -63,7 +63,7 @@ public sealed class CloneTests : IDisposable
     }
 
     [SkippableTheory]
-    [InlineData(true)]
+    [MoreData(true)]
     [InlineData(false)]
     public async Task A_new_machine_builds_with_native_code_if_its_package_source_has_the_compiler(bool has)
     {

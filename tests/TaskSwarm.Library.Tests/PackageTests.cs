@@ -7,7 +7,6 @@ using Xunit;
 namespace TaskSwarm.Library.Tests;
 
 /// <summary>Follows the manual like a user who has only the SDK: in an empty home folder.</summary>
-[Collection(nameof(WorkingCopy))]
 public sealed class PackageTests : IDisposable
 {
     private readonly Stranger _stranger = new();
@@ -19,9 +18,13 @@ public sealed class PackageTests : IDisposable
     public async Task A_stranger_can_use_all_packages()
     {
         string[] commands = Stranger.CommandsUnder("Make the packages");
+
+        // The build of the solution has made all that the packages contain, unless only this project was built.
+        bool isBuilt = Directory.Exists(WorkingCopy.PathOf("samples/Templates/obj/Release"));
+        string reuse = isBuilt && !TestExtent.IsAll ? "--no-restore -p:BuildProjectReferences=false" : "";
         foreach (string pack in commands[..^1])
         {
-            await Stranger.OwnerTypesAsync($"{pack} -o '{_stranger.PathOf("artifacts/packages")}' "
+            await Stranger.OwnerTypesAsync($"{pack} {reuse} -o '{_stranger.PathOf("artifacts/packages")}' "
                 + $"-p:ToolPackageRuntimeIdentifiers={RuntimeInformation.RuntimeIdentifier}");
         }
 
@@ -33,7 +36,13 @@ public sealed class PackageTests : IDisposable
         (told.Split("three-tasks completed").Length - 1).ShouldBe(2, told);
         (await _stranger.TypeAsync(Stranger.CommandsUnder("Update and remove"))).ShouldContain("0.3.0+");
         await TryTemplatesAsync();
-        await TryProgramsOfOneFileAsync();
+        await TryTutorialAsync();
+
+        // Each command builds and starts a program without native code. The system tests have the same commands.
+        if (TestExtent.IsAll)
+        {
+            await TryAllCommandsAsync();
+        }
     }
 
     /// <summary>The example in the library's README.</summary>
@@ -63,14 +72,18 @@ public sealed class PackageTests : IDisposable
     private Task<string> RunProjectAsync(string name, string args) => _stranger.TypeAsync(
         $"dotnet build {name} -warnaserror", $"dotnet run --no-build --project {name} -- {args}");
 
-    /// <summary>The tutorial's program, and the sample Warehouse with the commands of <c>taskswarm</c>.</summary>
-    private async Task TryProgramsOfOneFileAsync()
+    /// <summary>The tutorial's program of one file.</summary>
+    private async Task TryTutorialAsync()
     {
         const string Tutorial = "docs/tutorials/own-agents.md";
         const string Step = "Add a strategy";
         await File.WriteAllTextAsync(_stranger.PathOf("cheapest.cs"), Stranger.ProgramUnder(Step, Tutorial));
         (await _stranger.TypeAsync(Stranger.CommandsUnder(Step, Tutorial))).ShouldContain("cheapest-first");
+    }
 
+    /// <summary>The sample Warehouse as one file, with the commands of <c>taskswarm</c>.</summary>
+    private async Task TryAllCommandsAsync()
+    {
         string program = await File.ReadAllTextAsync(WorkingCopy.PathOf("samples", "Warehouse", "Program.cs"));
         await File.WriteAllTextAsync(_stranger.PathOf("warehouse.cs"), "#:package TaskSwarm.App@0.3.0\n" + program);
         File.Copy(WorkingCopy.PathOf("samples", "Warehouse", "depot.yaml"), _stranger.PathOf("depot.yaml"));

@@ -7,8 +7,6 @@ using Xunit;
 namespace TaskSwarm.Library.Tests;
 
 /// <summary>Types the commands of the front page into a shell. <see cref="CloneTests"/> runs its program.</summary>
-/// <remarks>In one collection with the other tests that build in the working copy.</remarks>
-[Collection(nameof(WorkingCopy))]
 public sealed partial class ReadmeTests : IDisposable
 {
     private static readonly TimeSpan WaitLimit = TimeSpan.FromMinutes(10);
@@ -39,7 +37,7 @@ public sealed partial class ReadmeTests : IDisposable
     public async Task Every_other_command_works_as_it_is_written_and_in_its_order()
     {
         Directory.CreateSymbolicLink(Path.Combine(_folder, "scenarios"), WorkingCopy.PathOf("scenarios"));
-        foreach (string command in Commands.Where(command => !IsTest(command)))
+        foreach (string command in Commands.Skip(1).Where(command => !IsTest(command)))
         {
             ProcessStartInfo shell = ShellFor(command);
             if (command.Split(' ').Any(word => word is "view" or "--view"))
@@ -89,13 +87,10 @@ public sealed partial class ReadmeTests : IDisposable
     [GeneratedRegex(@"http://\S+")]
     private static partial Regex Address();
 
-    /// <summary>Commands of dotnet run in the working copy; those of the program in a folder of the test, so that
-    /// their files do not stay. The first command has built the program.</summary>
+    /// <summary>Commands run in a folder of the test, so that their files do not stay.</summary>
     private ProcessStartInfo ShellFor(string command)
     {
-        ProcessStartInfo shell = command.StartsWith("dotnet ", StringComparison.Ordinal)
-            ? Stranger.Shell(command, WorkingCopy.Root)
-            : Stranger.Shell($"taskswarm() {{ dotnet \"$PROGRAM\" \"$@\"; }}; {command}", _folder);
+        ProcessStartInfo shell = Stranger.Shell($"taskswarm() {{ dotnet \"$PROGRAM\" \"$@\"; }}; {command}", _folder);
         shell.Environment["PROGRAM"] = WorkingCopy.PathOf("src/TaskSwarm.Cli/bin/Release/net10.0/TaskSwarm.Cli.dll");
         shell.Environment["XDG_DATA_HOME"] = shell.Environment["TASKSWARM_DATA"] = _folder;
         shell.Environment["TASKSWARM_DATA_FROM"] = "";

@@ -148,8 +148,8 @@ public sealed class CorruptionTests : IDisposable
     [Theory]
     [Trait("Category", "Long")]
     [InlineData("'x'")]
-    [InlineData("x''")]
-    [InlineData("-9223372036854775808")]
+    [MoreData("x''")]
+    [MoreData("-9223372036854775808")]
     public async Task Whatever_a_column_holds_is_damage_and_never_a_crash(string value)
     {
         await using RunStore store = await RunStore.OpenAsync(

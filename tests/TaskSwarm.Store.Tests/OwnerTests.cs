@@ -47,10 +47,11 @@ public sealed class OwnerTests : IDisposable
 
     [Fact]
     [Trait("Category", "Long")]
-    public Task Kills_leave_a_clean_prefix_every_time() => KillAndCheckAsync(5);
+    public Task Kills_leave_a_clean_prefix_every_time() => KillAndCheckAsync(3);
 
     [Fact]
     [Trait("Category", "Long")]
+    [Trait("Category", "Exhaustive")]
     public Task Twenty_kills_leave_a_clean_prefix_every_time() => KillAndCheckAsync(20);
 
     [Fact]

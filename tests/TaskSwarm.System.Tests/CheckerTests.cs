@@ -6,7 +6,6 @@ using Xunit;
 namespace TaskSwarm.System.Tests;
 
 /// <summary>Plans that the program executed, validated by the public checker.</summary>
-[Trait("Category", "Long")]
 public sealed class CheckerTests : IDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("taskswarm-tests-").FullName;
@@ -14,7 +13,7 @@ public sealed class CheckerTests : IDisposable
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     [SkippableTheory]
-    [InlineData("lc101", "pdptw-lilim")]
+    [MoreData("lc101", "pdptw-lilim")]
     [InlineData("lr101", "pdptw-lilim")]
     [InlineData("c101", "vrptw")]
     public void The_plan_of_an_instance_passes_the_checker(string name, string set)
@@ -35,16 +34,16 @@ public sealed class CheckerTests : IDisposable
     /// <summary>The checker's objective value must equal the run's.</summary>
     [SkippableTheory]
     [InlineData("stg", "dag-stg", "50-rand0000", "heft", "check_dag.py", "makespan", "crew.makespan.seconds")]
-    [InlineData("stg", "dag-stg", "100-rand0004", "contract-net", "check_dag.py", "makespan", "crew.makespan.seconds")]
+    [MoreData("stg", "dag-stg", "100-rand0004", "contract-net", "check_dag.py", "makespan", "crew.makespan.seconds")]
     [InlineData(
         "wfformat", "dag-wfcommons", "epigenomics-chameleon-hep-1seq-100k-001", "heft", "check_dag.py", "makespan",
         "crew.makespan.seconds")]
-    [InlineData(
+    [MoreData(
         "wfformat", "dag-wfcommons", "bacass-dirt02-001", "load-balancing", "check_dag.py", "makespan",
         "crew.makespan.seconds")]
     [InlineData("gap", "gap", "c05100", "genetic", "check_gap.py", "objective", "crew.cost")]
     [InlineData("jobshop", "jobshop", "la01", "contract-net", "check_jsp.py", "makespan", "crew.makespan.seconds")]
-    [InlineData("jobshop", "jobshop", "ft06", "genetic", "check_jsp.py", "makespan", "crew.makespan.seconds")]
+    [MoreData("jobshop", "jobshop", "ft06", "genetic", "check_jsp.py", "makespan", "crew.makespan.seconds")]
     [InlineData(
         "fjsp", "flexible-jobshop", "brandimarte-mk01", "fifo", "check_jsp.py", "makespan", "crew.makespan.seconds")]
     public void The_plan_of_an_imported_instance_passes_the_checker(
@@ -72,8 +71,8 @@ public sealed class CheckerTests : IDisposable
     /// <summary>For every strategy, the schedules that coalitions executed are feasible.</summary>
     [SkippableTheory]
     [InlineData("mip")]
-    [InlineData("static")]
-    [InlineData("genetic")]
+    [MoreData("static")]
+    [MoreData("genetic")]
     [InlineData("contract-net")]
     public void The_schedule_of_coalitions_passes_the_checker(string strategy)
     {

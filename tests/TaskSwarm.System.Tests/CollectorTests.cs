@@ -8,7 +8,6 @@ namespace TaskSwarm.System.Tests;
 public sealed class CollectorTests
 {
     [Fact]
-    [Trait("Category", "Long")]
     public async Task A_variable_of_one_signal_takes_precedence_and_its_endpoint_is_used_as_it_is()
     {
         using var common = new OtlpReceiver();

@@ -17,7 +17,6 @@ public sealed class DeploymentTests : IDisposable
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     [SkippableFact]
-    [Trait("Category", "Long")]
     public void Nodes_that_are_started_for_a_run_take_its_settings_and_meet_over_TLS()
     {
         Skip.If(Run("openssl", "version") is null, "there is no openssl");
@@ -44,14 +43,13 @@ public sealed class DeploymentTests : IDisposable
     }
 
     [Fact]
-    [Trait("Category", "Long")]
     public void The_shipped_settings_are_read_by_a_node()
     {
         int port = Ports.Free();
         using var node = TaskSwarmProcess.Start(
             "node", "--port", $"{port}", "--config", "config/cluster.conf");
 
-        TaskSwarmProcess.Ended status = TaskSwarmProcess.Run("cluster", "status", "--seed-nodes", $"127.0.0.1:{port}");
+        TaskSwarmProcess.Ended status = InProcess.Run("cluster", "status", "--seed-nodes", $"127.0.0.1:{port}");
 
         node.KillAfter(TimeSpan.Zero);
         status.Output.ShouldContain($"127.0.0.1:{port}  up  node");
@@ -59,7 +57,6 @@ public sealed class DeploymentTests : IDisposable
     }
 
     [Fact]
-    [Trait("Category", "Long")]
     public async Task A_node_says_whether_it_is_alive_and_takes_part()
     {
         int health = Ports.Free();
@@ -93,7 +90,6 @@ public sealed class DeploymentTests : IDisposable
     }
 
     [SkippableTheory]
-    [Trait("Category", "Long")]
     [InlineData("node")]
     [InlineData("run", "scenarios/workflow/three-tasks.yaml")]
     public void SIGTERM_ends_a_process_that_waits_for_a_cluster(params string[] command)
@@ -164,7 +160,6 @@ public sealed class DeploymentTests : IDisposable
 
     /// <summary>A node that listens on 127.0.0.1 alone, as it does by default, does not answer on 127.0.0.2.</summary>
     [SkippableFact]
-    [Trait("Category", "Long")]
     public async Task The_command_of_the_container_listens_on_the_ports_that_it_exposes()
     {
         Skip.IfNot(OperatingSystem.IsLinux(), "only Linux has a second loopback address");

@@ -16,12 +16,11 @@ public sealed class FollowerTests : IDisposable
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     [Fact]
-    [Trait("Category", "Long")]
     public Task A_run_in_a_file_is_followed_across_its_writers_to_its_end() =>
         FollowAsync(Path.Combine(_folder, "my runs.db"));
 
     [SkippableFact]
-    [Trait("Category", "Long")]
+    [Trait("Category", "Exhaustive")]
     public async Task A_run_on_a_server_is_followed_across_its_writers_to_its_end()
     {
         using var server = PostgresServer.TryStart(out string reason);

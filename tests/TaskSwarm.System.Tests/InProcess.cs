@@ -22,22 +22,9 @@ internal static class InProcess
         return new TaskSwarmProcess.Ended(code, output.ToString(), error.ToString());
     }
 
-    /// <summary>Runs a command in a folder that also holds its default store. Both belong to the whole process, so no
-    /// other test may run meanwhile.</summary>
-    public static TaskSwarmProcess.Ended RunIn(string folder, string[] args)
-    {
-        MoveTo(folder, folder);
-        try
-        {
-            return Run(args);
-        }
-        finally
-        {
-            MoveTo(Repository.Root, TaskSwarmProcess.Data);
-        }
-    }
-
-    private static void MoveTo(string folder, string data)
+    /// <summary>Sets the working directory and the folder of the default store, for the whole process. Tests that need
+    /// their own use a <see cref="CommandHost"/>.</summary>
+    public static void MoveTo(string folder, string data)
     {
         Environment.SetEnvironmentVariable("XDG_DATA_HOME", data);
         Directory.SetCurrentDirectory(folder);

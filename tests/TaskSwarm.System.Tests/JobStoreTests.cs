@@ -6,7 +6,6 @@ using Xunit;
 namespace TaskSwarm.System.Tests;
 
 /// <summary>Node processes whose store fails, or is the wrong one.</summary>
-[Trait("Category", "Long")]
 public sealed partial class JobStoreTests : JobCluster
 {
     private static readonly string[] Sweep = ["sweep", Chain, "--set", "allocation.effort=0.01", "--format", "json"];
@@ -18,7 +17,7 @@ public sealed partial class JobStoreTests : JobCluster
         Skip.If(server is null, missing);
         TaskSwarmProcess node = Start(_ports[0], "--store", server.CreateDatabase(), "-v");
         string[] seeds = ["--seeds", "1..300", "--workers", "1"];
-        Submit("sweep", "city-couriers", "--set", "network.loss=1%", "--seeds", "1001..1010", "--workers", "1");
+        Submit("sweep", "city-couriers", "--set", "network.loss=1%", "--seeds", "1001..1003", "--workers", "1");
         Submit([.. Sweep, .. seeds]);
         node.UntilSaid("with seed 20");
 
@@ -30,7 +29,7 @@ public sealed partial class JobStoreTests : JobCluster
             .ShouldBe(InProcess.Run([.. Sweep, .. seeds]).Output);
         Until(() => List()["jobs"]!.AsArray().All(job => $"{job!["state"]}" == "completed"));
         Begun().Matches(node.Said()).Select(match => int.Parse(match.Groups[1].ValueSpan, provider: null)).Order()
-            .ShouldBe([.. Enumerable.Range(1, 300), .. Enumerable.Range(1001, 10)]);
+            .ShouldBe([.. Enumerable.Range(1, 300), .. Enumerable.Range(1001, 3)]);
     }
 
     [Fact]

@@ -25,7 +25,6 @@ public sealed class JobTests : JobCluster
     }
 
     [SkippableFact]
-    [Trait("Category", "Long")]
     public void No_trial_is_lost_or_counted_twice_when_the_coordinator_and_then_all_nodes_are_killed()
     {
         using var server = PostgresServer.TryStart(out string missing);
@@ -64,7 +63,6 @@ public sealed class JobTests : JobCluster
     }
 
     [Fact]
-    [Trait("Category", "Long")]
     public void Jobs_share_a_node_and_are_reported_and_replayed_after_its_restart()
     {
         string[] store = ["--store", Path.Combine(_folder, "runs.db")], json = ["--format", "json"];
@@ -87,7 +85,6 @@ public sealed class JobTests : JobCluster
     }
 
     [Fact]
-    [Trait("Category", "Long")]
     public void Trials_beyond_their_time_limit_fail_and_are_retried_with_another_after_a_restart()
     {
         string[] store = ["--store", Path.Combine(_folder, "runs.db")];
@@ -109,7 +106,6 @@ public sealed class JobTests : JobCluster
     }
 
     [Fact]
-    [Trait("Category", "Long")]
     public void An_interrupted_command_reports_all_trials_that_its_job_has_ended()
     {
         string results = Path.Combine(_folder, "results.jsonl");
@@ -127,7 +123,6 @@ public sealed class JobTests : JobCluster
     }
 
     [Fact]
-    [Trait("Category", "Long")]
     public void A_detached_robustness_is_reported_as_in_one_process_and_last_is_the_user_s_own_job()
     {
         string[] robustness =

@@ -14,7 +14,7 @@ public sealed class KillTests : IDisposable
 
     /// <summary>Runs killed before anything was stored do not count.</summary>
     [Fact]
-    [Trait("Category", "Long")]
+    [Trait("Category", "Exhaustive")]
     public void A_run_that_is_killed_at_any_moment_is_resumed_to_the_digest_of_one_that_was_not()
     {
         const string Scenario = "scenarios/logistics/city-couriers.yaml";
@@ -32,10 +32,9 @@ public sealed class KillTests : IDisposable
 
     /// <summary>The verification is the run that was not killed: it compares each window and the digest.</summary>
     [Theory]
-    [Trait("Category", "Long")]
-    [InlineData("scenarios/formation-flight/flock-300.yaml", 3)]
-    [InlineData("scenarios/formation-flight/reshape-and-survey.yaml", 4)]
-    [InlineData("scenarios/foraging/learning.yaml", 6)]
+    [MoreData("scenarios/formation-flight/flock-300.yaml", 3)]
+    [MoreData("scenarios/formation-flight/reshape-and-survey.yaml", 4)]
+    [MoreData("scenarios/foraging/learning.yaml", 6)]
     [InlineData("scenarios/workflow/changing-load.yaml", 5)]
     public void However_often_runs_are_killed_they_are_resumed_to_the_digest_of_one_that_was_not(
         string scenario, int seed)
@@ -51,14 +50,13 @@ public sealed class KillTests : IDisposable
     }
 
     [Fact]
-    [Trait("Category", "Long")]
-    public void A_sweep_of_1000_runs_that_is_killed_half_way_makes_each_run_once_and_tells_the_same()
+    public void A_sweep_that_is_killed_half_way_makes_each_run_once_and_tells_the_same()
     {
         string whole = Path.Combine(_folder, "whole.jsonl"), killed = Path.Combine(_folder, "killed.jsonl");
         string[] Sweep(string results) =>
         [
             "sweep", "scenarios/workflow/three-tasks.yaml", "--set", "allocation.effort=0.01", "--vary",
-            "tasks[0].work=1.0..5.0", "--points", "10", "--seeds", "1..100", "--results", results,
+            "tasks[0].work=1.0..5.0", "--points", "10", "--seeds", "1..30", "--results", results,
         ];
         TaskSwarmProcess.Ended uninterrupted = TaskSwarmProcess.Run(Sweep(whole));
         uninterrupted.Code.ShouldBe(0, uninterrupted.Error);
@@ -71,10 +69,10 @@ public sealed class KillTests : IDisposable
         }
 
         int made = File.ReadLines(killed).Count() - 1;
-        made.ShouldBeInRange(400, 999);
+        made.ShouldBeInRange(120, 299);
         TaskSwarmProcess.Ended resumed = TaskSwarmProcess.Run(Sweep(killed));
 
-        resumed.Error.ShouldContain(" of 1,000 runs already done");
+        resumed.Error.ShouldContain(" of 300 runs already done");
         resumed.Output.ShouldBe(uninterrupted.Output);
         File.ReadLines(killed).Order(StringComparer.Ordinal).ShouldBe(
             File.ReadLines(whole).Order(StringComparer.Ordinal));

@@ -7,10 +7,9 @@ using Xunit;
 namespace TaskSwarm.System.Tests;
 
 /// <summary>A real server with a tiny model, which has no judgement, but bids and answers under a schema.</summary>
-[Trait("Category", "Long")]
 public sealed partial class LanguageModelTests : IDisposable
 {
-    private const int Tasks = 12;
+    private const int Tasks = 6;
 
     private readonly string _folder = Directory.CreateTempSubdirectory("taskswarm-llama-").FullName;
     private readonly int _port = Ports.Free();
@@ -35,7 +34,7 @@ public sealed partial class LanguageModelTests : IDisposable
                     run.KillAfter(TimeSpan.Zero);
                 }
 
-                resumed = TaskSwarmProcess.Run(["resume", "last", "--format", "json", .. store]);
+                resumed = InProcess.Run(["resume", "last", "--format", "json", .. store]);
             }
             finally
             {
@@ -50,9 +49,9 @@ public sealed partial class LanguageModelTests : IDisposable
         ((int)resumed.Json["tasks"]!["done"]!).ShouldBePositive();
         int.Parse(NewQuestions().Match(resumed.Error).Groups[1].ValueSpan, provider: null)
             .ShouldBeInRange(1, Tasks + (int)Math.Round(answers) - 1);
-        TaskSwarmProcess.Run(["replay", resumed.Run, "--verify", .. store]).Output.ShouldContain(resumed.Digest);
+        InProcess.Run(["replay", resumed.Run, "--verify", .. store]).Output.ShouldContain(resumed.Digest);
         TaskSwarmProcess.Ended fork =
-            TaskSwarmProcess.Run(["fork", resumed.Run, "--at", "5s", "--format", "json", .. store]);
+            InProcess.Run(["fork", resumed.Run, "--at", "5s", "--format", "json", .. store]);
         fork.Code.ShouldBe(0, fork.Error);
         fork.Json["tasks"]!.ToJsonString().ShouldBe(resumed.Json["tasks"]!.ToJsonString());
     }

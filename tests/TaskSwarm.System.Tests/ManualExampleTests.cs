@@ -6,10 +6,7 @@ namespace TaskSwarm.System.Tests;
 
 /// <summary>Runs the <c>console</c> blocks of the manual, and compares what they print and draw with the page.
 /// </summary>
-/// <remarks>No other test runs meanwhile, because each page gets its own working directory and default store.</remarks>
-[CollectionDefinition(nameof(ManualExampleTests), DisableParallelization = true)]
-[Collection(nameof(ManualExampleTests))]
-public sealed partial class ManualExampleTests
+public sealed partial class ManualExampleTests(CommandHost host) : IClassFixture<CommandHost>
 {
     /// <summary>Whether stale output and pictures are rewritten, instead of failing the test.</summary>
     private static readonly bool Updates = Environment.GetEnvironmentVariable("TASKSWARM_UPDATE_MANUAL") == "1";
@@ -23,13 +20,12 @@ public sealed partial class ManualExampleTests
 
     [SkippableTheory]
     [MemberData(nameof(Pages))]
-    [Trait("Category", "Long")]
     public void Every_example_prints_and_draws_what_its_page_shows(string page)
     {
         string text = TextOf(page);
         Block().Matches(text).Sum(block => Step().Count(block.Value))
             .ShouldBe(Prompt().Count(text), "a command with a prompt belongs in a console block");
-        using var shell = new ManualShell();
+        using var shell = new ManualShell(host);
         foreach (Match file in NamedScenario().Matches(text).Concat(NamedFile().Matches(text)))
         {
             File.WriteAllText(shell.PathOf(file.Groups["name"].Value), file.Groups["text"].Value);

@@ -10,9 +10,11 @@ internal sealed partial class ManualShell : IDisposable
 {
     private readonly List<TaskSwarmProcess> _background = [];
     private readonly SortedSet<string> _ids = new(StringComparer.Ordinal);
+    private readonly CommandHost _host;
 
-    public ManualShell()
+    public ManualShell(CommandHost host)
     {
+        _host = host;
         foreach (string name in (string[])["scenarios", "samples"])
         {
             Directory.CreateSymbolicLink(PathOf(name), Path.Combine(Repository.Root, name));
@@ -52,9 +54,9 @@ internal sealed partial class ManualShell : IDisposable
         {
             ["taskswarm", .. string[] args, "&"] => StartInBackground(args),
 
-            // Nodes are copies of the process that starts them, so it cannot be the test host.
+            // Nodes are copies of the process that starts them, so it must be the program itself.
             ["taskswarm", .. string[] args] when args.Contains("--nodes") => RunProcess(Repository.Program, args),
-            ["taskswarm", .. string[] args] => InProcess.RunIn(Folder, args),
+            ["taskswarm", .. string[] args] => _host.Run(Folder, args),
             ["dotnet", "run", "-c", "Release", "--project", string project, .. string[] args] =>
                 RunProcess(BuildOf(project), [.. args.Skip(1)]),
             ["dotnet", "run", string file, .. string[] args] => RunProcess(Compile(file), [.. args.Skip(1)]),

@@ -5,13 +5,13 @@ using Xunit;
 namespace TaskSwarm.System.Tests;
 
 /// <summary>Federated averaging on the whole of MNIST.</summary>
-[Trait("Category", "Long")]
 public sealed class MnistTests
 {
     private const string Scenario = "scenarios/model-collaboration/fedavg-mnist.yaml";
 
     /// <summary>McMahan et al. 2017, Table 1: 87 rounds; the test allows 15 % more.</summary>
     [SkippableFact]
+    [Trait("Category", "Exhaustive")]
     public void Federated_averaging_reaches_the_papers_accuracy_in_its_rounds()
     {
         RequireMnist();
@@ -24,6 +24,7 @@ public sealed class MnistTests
 
     /// <summary>The digest covers every bit of every model.</summary>
     [SkippableFact]
+    [Trait("Category", "Exhaustive")]
     public void Learning_gives_the_same_models_on_threads_on_nodes_and_when_resumed()
     {
         RequireMnist();

@@ -11,32 +11,30 @@ namespace TaskSwarm.System.Tests;
 public sealed partial class ObservationTests
 {
     private const string Couriers = "scenarios/logistics/city-couriers.yaml";
-    private const string CouriersDigest = "89d43765d2a838f8483977373fc8cc51";
+    private const string ThreeTasksDigest = "ec2a7c0e45c0023dc1c46e0200efb787";
 
     private static readonly TimeSpan WaitLimit = TimeSpan.FromMinutes(2);
 
     [Fact]
-    [Trait("Category", "Long")]
     public void A_run_sends_its_windows_and_negotiations_and_stays_the_same_run()
     {
         using var receiver = new OtlpReceiver();
 
         TaskSwarmProcess.Ended traced = TaskSwarmProcess.Run(
-            "run", Couriers, "--store", "none", "--format", "json", "--otlp", receiver.Url);
+            "run", "three-tasks", "--store", "none", "--format", "json", "--otlp", receiver.Url);
 
         traced.Code.ShouldBe(0, traced.Error);
-        traced.Digest.ShouldBe(CouriersDigest);
+        traced.Digest.ShouldBe(ThreeTasksDigest);
         receiver.Types.ShouldBe(["application/x-protobuf"]);
         ShouldHold(
             receiver.Traces, "TaskSwarm", "window", "taskswarm.window.start", "negotiation",
-            "taskswarm.negotiation.bids", "taskswarm.negotiation.participant", "awarded", CouriersDigest);
+            "taskswarm.negotiation.bids", "taskswarm.negotiation.participant", "awarded", ThreeTasksDigest);
         ShouldHold(
             receiver.Metrics, "taskswarm.windows", "taskswarm.messages.delivered", "taskswarm.window.duration",
             "taskswarm.run.simulated_time", "taskswarm.run.tasks.done");
     }
 
     [Fact]
-    [Trait("Category", "Long")]
     public void Nodes_send_their_windows_as_parts_of_one_trace_and_the_run_stays_the_same()
     {
         string[] run = ["run", "scenarios/workflow/three-tasks.yaml", "--store", "none", "--format", "json"];
@@ -52,7 +50,6 @@ public sealed partial class ObservationTests
     }
 
     [Fact]
-    [Trait("Category", "Long")]
     public async Task A_cluster_at_work_gives_metrics_that_grow_and_says_how_its_nodes_stand()
     {
         (int first, int second, int health) = (Ports.Free(), Ports.Free(), Ports.Free());

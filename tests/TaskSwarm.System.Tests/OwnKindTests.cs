@@ -17,10 +17,9 @@ public sealed class OwnKindTests : IDisposable
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     [Theory]
-    [Trait("Category", "Long")]
-    [InlineData("--host", "sequential")]
+    [MoreData("--host", "sequential")]
     [InlineData("--workers", "4")]
-    [InlineData("--nodes", "2")]
+    [MoreData("--nodes", "2")]
     public void Runs_of_a_custom_kind_have_one_digest_in_every_layout_and_can_be_verified(params string[] layout)
     {
         TaskSwarmProcess.Ended run = Run(
@@ -37,10 +36,9 @@ public sealed class OwnKindTests : IDisposable
     }
 
     [Fact]
-    [Trait("Category", "Long")]
     public void A_killed_run_of_a_custom_kind_resumes_to_the_same_digest()
     {
-        string[] run = ["run", Depot, "--set", "orders=200", "--format", "json"];
+        string[] run = ["run", Depot, "--set", "orders=60", "--format", "json"];
         string digest = Run([.. run, "--store", "none"]).Digest;
         using (TaskSwarmProcess process = Start([.. run, "--nodes", "2", "--store", Store, "-v"]))
         {
@@ -59,7 +57,6 @@ public sealed class OwnKindTests : IDisposable
     /// <summary>One picker walks from the corner to a shelf and on to a second one, which is ordered after the fork.
     /// </summary>
     [Fact]
-    [Trait("Category", "Long")]
     public void A_fork_of_a_custom_kind_follows_a_changed_field_and_refuses_a_fixed_one()
     {
         string run = Run(
@@ -75,7 +72,6 @@ public sealed class OwnKindTests : IDisposable
     }
 
     [Theory]
-    [Trait("Category", "Long")]
     [InlineData("valid (warehouse, 9 agents", "validate", Depot)]
     [InlineData("valid (warehouse, 21 agents", "validate", Depot, "--set", "pickers=20")]
     [InlineData("how many people fetch orders", "schema")]

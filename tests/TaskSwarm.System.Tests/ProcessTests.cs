@@ -21,10 +21,10 @@ public sealed class ProcessTests : IDisposable
     [Fact]
     public void Redirected_output_has_no_escape_codes_and_no_progress()
     {
-        TaskSwarmProcess.Ended ended = TaskSwarmProcess.Run("run", Flight);
+        TaskSwarmProcess.Ended ended = TaskSwarmProcess.Run("run", "three-tasks");
 
         ended.Code.ShouldBe(0);
-        ended.Output.ShouldContain("v-formation completed");
+        ended.Output.ShouldContain("three-tasks completed");
         ended.Output.ShouldNotContain('\u001b');
         ended.Output.ShouldNotContain('\r');
         ended.Output.Split('\n').ShouldAllBe(l => (l.Length <= 80 || l.Contains(AsStarted)) && l.TrimEnd() == l);
@@ -32,11 +32,11 @@ public sealed class ProcessTests : IDisposable
     }
 
     [SkippableFact]
-    [Trait("Category", "Long")]
     public void On_a_terminal_progress_is_shown_and_taken_away_again()
     {
         Skip.IfNot(File.Exists("/usr/bin/script"), "there is no program that makes a terminal");
-        string run = $"dotnet '{Repository.Program}' run scenarios/formation-flight/flock-300.yaml";
+        string run = $"dotnet '{Repository.Program}' run scenarios/formation-flight/flock-300.yaml"
+            + " --duration 3s --pace 1";
         var command = new ProcessStartInfo("/usr/bin/script", ["-qec", run, "/dev/null"])
         {
             WorkingDirectory = Repository.Root,
@@ -84,7 +84,6 @@ public sealed class ProcessTests : IDisposable
     }
 
     [SkippableFact]
-    [Trait("Category", "Long")]
     public void An_interrupted_training_says_that_its_policy_is_not_the_final_one()
     {
         string policy = Path.Combine(_folder, "part.onnx");
@@ -100,7 +99,6 @@ public sealed class ProcessTests : IDisposable
 
     /// <summary>Uninterrupted, the solver needs minutes for this window.</summary>
     [SkippableFact]
-    [Trait("Category", "Long")]
     public void A_solver_does_not_hold_up_an_interruption()
     {
         using TaskSwarmProcess process =
@@ -112,9 +110,8 @@ public sealed class ProcessTests : IDisposable
     }
 
     [SkippableTheory]
-    [Trait("Category", "Long")]
-    [InlineData(0, "scenarios/formation-flight/flock-300.yaml")]
-    [InlineData(700, "scenarios/workflow/changing-load.yaml", "--strategy", "mip", "--duration", "12s")]
+    [InlineData(0, "scenarios/formation-flight/flock-300.yaml", "--duration", "20s")]
+    [MoreData(700, "scenarios/workflow/changing-load.yaml", "--strategy", "mip", "--duration", "12s")]
     public void A_run_that_was_interrupted_is_resumed_to_the_digest_of_one_that_was_not(
         int milliseconds, params string[] scenario)
     {
@@ -161,7 +158,6 @@ public sealed class ProcessTests : IDisposable
     }
 
     [Theory]
-    [Trait("Category", "Long")]
     [InlineData("png")]
     [InlineData("svg")]
     public void A_plot_is_drawn(string format)

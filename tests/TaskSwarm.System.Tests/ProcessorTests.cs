@@ -10,7 +10,6 @@ namespace TaskSwarm.System.Tests;
 
 /// <summary>Runs have the same digests and metrics on other processors. There, this assembly is started as a program
 /// that makes all runs, since an emulator spends most of its time on compiling what they share.</summary>
-[Trait("Category", "Long")]
 public sealed class ProcessorTests
 {
     /// <summary>The models are tiny, because fused multiply-add is slow in software.</summary>
@@ -36,6 +35,7 @@ public sealed class ProcessorTests
         Runs.Select(run => run.Split('/')[0]).ShouldBe(Shipped.Kinds.Select(kind => kind.Name), ignoreOrder: true);
 
     [SkippableFact]
+    [Trait("Category", "Exhaustive")]
     public Task Runs_are_the_same_on_Arm()
     {
         string? folder = Environment.GetEnvironmentVariable("TASKSWARM_ARM");
@@ -53,7 +53,8 @@ public sealed class ProcessorTests
         return ShouldAgreeAsync("X64", start);
     }
 
-    private static void Main()
+    /// <summary>What the other processor runs.</summary>
+    internal static void PrintOutcomes()
     {
         Console.WriteLine($"{RuntimeInformation.ProcessArchitecture}{(Fma.IsSupported ? " with FMA" : "")}");
         Array.ForEach(Here.Value, Console.WriteLine);

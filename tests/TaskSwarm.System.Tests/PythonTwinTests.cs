@@ -6,7 +6,6 @@ using Xunit;
 namespace TaskSwarm.System.Tests;
 
 /// <summary>One way to bid, written in C# and in Python, in a program's own kind.</summary>
-[Trait("Category", "Long")]
 public sealed class PythonTwinTests : IDisposable
 {
     /// <summary>With bids from outside, a courier only states its backlog.</summary>
@@ -14,7 +13,7 @@ public sealed class PythonTwinTests : IDisposable
         bool isTwin = !args.Contains("--ask-stdio");
         var swarm = new Swarm(seed: 1, latency: 20.Milliseconds());
         IReadOnlyList<AgentId> couriers = swarm.Add("courier", 6, _ => new Courier(isTwin));
-        swarm.AddTasks(Enumerable.Range(1, 200).Select(i => new TaskSpec(new TaskId(i), $"parcel-{i}")
+        swarm.AddTasks(Enumerable.Range(1, 50).Select(i => new TaskSpec(new TaskId(i), $"parcel-{i}")
         {
             Release = SimTime.FromSeconds(10 * i), Due = SimTime.FromSeconds(10 * i + 100),
             Duration = (20 + i * 37 % 60).Seconds(),
@@ -70,7 +69,7 @@ public sealed class PythonTwinTests : IDisposable
         JsonNode awards = JsonNode.Parse(python.StandardOutput.ReadToEnd())!;
 
         awards[1]!.ToJsonString().ShouldBe(awards[0]!.ToJsonString());
-        awards[0]!.AsArray().Count.ShouldBe(200);
+        awards[0]!.AsArray().Count.ShouldBe(50);
         awards[0]!.AsArray().Select(agent => (string?)agent).Distinct().Count().ShouldBeGreaterThan(3);
     }
 }

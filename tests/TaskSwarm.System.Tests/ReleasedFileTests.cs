@@ -12,7 +12,8 @@ public sealed partial class ReleasedFileTests : IDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("taskswarm-released-").FullName;
 
-    public static TheoryData<string> Scenarios => [.. ScenarioFiles.Where(file => !IsShippedAlike(file))];
+    public static TheoryData<string> Scenarios =>
+        [.. TestExtent.Of(Released.Files("new", "*.yaml"), ScenarioFiles.Where(file => !IsShippedAlike(file)))];
 
     public static TheoryData<string> Sweeps => [.. Released.Files("results", "sweep*.jsonl")];
 
@@ -41,14 +42,16 @@ public sealed partial class ReleasedFileTests : IDisposable
     [Fact]
     public void Every_released_scenario_is_valid()
     {
-        TaskSwarmProcess.Ended ended = InProcess.Run(["validate", .. ScenarioFiles.Select(Released.PathOf)]);
+        IEnumerable<string> files = ScenarioFiles.Where(file => !IsShippedAlike(file)).Select(Released.PathOf);
+
+        TaskSwarmProcess.Ended ended = InProcess.Run(["validate", .. files]);
 
         ended.Code.ShouldBe(0, ended.Error);
     }
 
-    /// <summary>Those that are still shipped as they were are run by <see cref="ScenarioTests"/>.</summary>
+    /// <summary>Usually one of each kind and release. Those that are still shipped as they were are run by
+    /// <see cref="ScenarioTests"/>.</summary>
     [Theory]
-    [Trait("Category", "Long")]
     [MemberData(nameof(Scenarios))]
     public void A_released_scenario_runs_to_its_end(string scenario)
     {
@@ -78,7 +81,6 @@ public sealed partial class ReleasedFileTests : IDisposable
     public void A_released_sweep_is_continued_and_keeps_its_runs(string file) => Continue(file);
 
     [SkippableTheory]
-    [Trait("Category", "Long")]
     [MemberData(nameof(Comparisons))]
     public void A_released_comparison_is_continued_and_keeps_its_runs(string file) => Continue(file);
 

@@ -10,12 +10,7 @@ public sealed class ReleasedProgramTests
 
     [Theory]
     [MemberData(nameof(Programs))]
-    public void A_released_program_compiles_unchanged(string source) => File.Exists(Compile(source)).ShouldBeTrue();
-
-    [Theory]
-    [Trait("Category", "Long")]
-    [MemberData(nameof(Programs))]
-    public void A_released_program_tells_what_it_told_then(string source)
+    public void A_released_program_compiles_unchanged_and_tells_what_it_told_then(string source)
     {
         string folder = Released.PathOf(Path.GetDirectoryName(source)!);
         string program = Compile(source);

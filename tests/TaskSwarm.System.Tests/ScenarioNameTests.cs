@@ -12,8 +12,8 @@ public sealed class ScenarioNameTests : IDisposable
 
     [Fact]
     public void A_name_gives_the_run_of_its_file_with_the_data_beside_it() =>
-        RunElsewhere("run", "electric-vans", "--duration", "1h", "--format", "json").Digest.ShouldBe(InProcess.Run(
-            "run", "scenarios/logistics/electric-vans.yaml", "--duration", "1h", "--format", "json").Digest);
+        RunElsewhere("run", "help-desk", "--duration", "5s", "--format", "json").Digest.ShouldBe(InProcess.Run(
+            "run", "scenarios/serving/help-desk.yaml", "--duration", "5s", "--format", "json").Digest);
 
     [SkippableFact]
     public void A_file_in_the_working_directory_is_not_passed_over_for_a_data_set_without_a_warning()

@@ -11,26 +11,17 @@ public sealed class ScenarioTests(ScenarioTests.Databases databases) : IClassFix
 {
     public static TheoryData<string> Scenarios => Repository.Scenarios;
 
-    /// <summary>One of each kind.</summary>
-    public static TheoryData<string> Few =>
-    [
-        "scenarios/assignment/bundles.yaml", "scenarios/foraging/two-players.yaml",
-        "scenarios/formation-flight/v-formation.yaml", "scenarios/logistics/city-couriers.yaml",
-        "scenarios/manufacturing/factory-day.yaml", "scenarios/model-collaboration/shared-data.yaml",
-        "scenarios/serving/burst-and-failure.yaml", "scenarios/traffic/crossing.yaml",
-        "scenarios/workflow/map-reduce-stragglers.yaml", "scenarios/content-delivery/edge-caches.yaml",
-    ];
+    public static TheoryData<string> Few => [.. PublicFiles.OneOfEachKind];
+
+    public static TheoryData<string> Stored => TestExtent.Of(Few, Scenarios);
+
+    [Fact]
+    public void Every_kind_runs_in_every_layout() => PublicFiles.OneOfEachKind.Select(file => file.Split('/')[1])
+        .ShouldBe(Shipped.Kinds.Select(kind => kind.Name), ignoreOrder: true);
 
     [Theory]
-    [MemberData(nameof(Few))]
-    public void A_scenario_of_each_kind_loses_no_task_and_is_the_same_run_as_actors(string scenario) =>
-        A_shipped_scenario_loses_no_task_and_is_the_same_run_as_actors_and_from_both_databases(scenario);
-
-    [Theory]
-    [Trait("Category", "Long")]
     [MemberData(nameof(Scenarios))]
-    public void A_shipped_scenario_loses_no_task_and_is_the_same_run_as_actors_and_from_both_databases(
-        string scenario)
+    public void A_shipped_scenario_loses_no_task_and_is_the_same_run_as_actors(string scenario)
     {
         TaskSwarmProcess.Ended oracle = databases.Oracle(scenario);
         ShouldHaveGoneWell(oracle);
@@ -40,14 +31,10 @@ public sealed class ScenarioTests(ScenarioTests.Databases databases) : IClassFix
         actors.Digest.ShouldBe(oracle.Digest);
         actors.Json["events"]!.ToJsonString().ShouldBe(oracle.Json["events"]!.ToJsonString());
         actors.Json["metrics"]!.ToJsonString().ShouldBe(oracle.Json["metrics"]!.ToJsonString());
-
-        ShouldBeReplayed(oracle, databases.Sqlite);
-        ShouldBeReplayed(actors, databases.Postgres);
     }
 
     /// <summary>Takes hardly any time of its own: the test above needs the same runs.</summary>
     [Fact]
-    [Trait("Category", "Long")]
     public void The_metrics_of_shipped_scenarios_are_listed_in_the_interface()
     {
         string[] listed = [.. InProcess.Run("interface").Output.Split(Environment.NewLine)
@@ -65,11 +52,12 @@ public sealed class ScenarioTests(ScenarioTests.Databases databases) : IClassFix
     }
 
     [Theory]
-    [Trait("Category", "Long")]
-    [MemberData(nameof(Scenarios))]
-    public void A_shipped_scenario_is_verified_from_its_store(string scenario)
+    [MemberData(nameof(Stored))]
+    public void A_shipped_scenario_is_replayed_from_both_databases_and_verified(string scenario)
     {
         TaskSwarmProcess.Ended run = databases.AsActors(scenario);
+        ShouldBeReplayed(databases.Oracle(scenario), databases.Sqlite);
+        ShouldBeReplayed(run, databases.Postgres);
 
         TaskSwarmProcess.Ended verified = InProcess.Run(
             "replay", run.Run, "--store", databases.Postgres, "--verify");
@@ -79,15 +67,18 @@ public sealed class ScenarioTests(ScenarioTests.Databases databases) : IClassFix
     }
 
     [Theory]
-    [Trait("Category", "Long")]
     [MemberData(nameof(Few))]
-    public void Another_seed_makes_another_run_and_another_process_the_same(string scenario)
-    {
-        TaskSwarmProcess.Ended one = databases.Oracle(scenario);
+    public void Another_seed_makes_another_run(string scenario) =>
+        Make(scenario, "none", "--seed", "987654", "--host", "sequential").Digest
+            .ShouldNotBe(databases.Oracle(scenario).Digest);
 
-        Make(scenario, "none", "--seed", "987654").Digest.ShouldNotBe(one.Digest);
-        TaskSwarmProcess.Run("run", scenario, "--store", "none", "--format", "json").Digest.ShouldBe(one.Digest);
-    }
+    /// <summary><see cref="ProcessorTests"/> make a run of each kind in one other process.</summary>
+    [Theory]
+    [Trait("Category", "Exhaustive")]
+    [MemberData(nameof(Few))]
+    public void A_process_of_its_own_makes_the_same_run(string scenario) =>
+        TaskSwarmProcess.Run("run", scenario, "--store", "none", "--format", "json").Digest
+            .ShouldBe(databases.Oracle(scenario).Digest);
 
     private static TaskSwarmProcess.Ended Make(string scenario, string store, params string[] options)
     {
@@ -127,10 +118,10 @@ public sealed class ScenarioTests(ScenarioTests.Databases databases) : IClassFix
 
         public string Postgres { get; }
 
-        /// <summary>A scenario's run in one loop, stored in the file.</summary>
+        /// <summary>A scenario's run in one loop, stored in the file if a test reads it.</summary>
         internal TaskSwarmProcess.Ended Oracle(string scenario) => Once(scenario, Sqlite, "--host", "sequential");
 
-        /// <summary>A scenario's run on several threads, stored in the other database.</summary>
+        /// <summary>A scenario's run on several threads, likewise in the other database.</summary>
         internal TaskSwarmProcess.Ended AsActors(string scenario) =>
             Once(scenario, Postgres, "--workers", "4", "--regions", "7");
 
@@ -144,7 +135,9 @@ public sealed class ScenarioTests(ScenarioTests.Databases databases) : IClassFix
         {
             if (!_runs.TryGetValue((scenario, store), out TaskSwarmProcess.Ended? run))
             {
-                _runs.Add((scenario, store), run = Make(scenario, store, options));
+                bool isRead = TestExtent.IsAll || PublicFiles.OneOfEachKind.Contains(scenario);
+                run = Make(scenario, isRead ? store : "none", options);
+                _runs.Add((scenario, store), run);
             }
 
             return run;

@@ -7,7 +7,6 @@ using Xunit;
 namespace TaskSwarm.System.Tests;
 
 /// <summary>Node processes whose workers fail.</summary>
-[Trait("Category", "Long")]
 public sealed class SickNodeTests : JobCluster
 {
     private const long SmallHeap = 100 << 20;

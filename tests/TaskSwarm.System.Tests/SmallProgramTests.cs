@@ -24,7 +24,6 @@ public sealed class SmallProgramTests
     }
 
     [Theory]
-    [Trait("Category", "Long")]
     [MemberData(nameof(Programs))]
     public void A_small_program_runs(string name)
     {

@@ -9,12 +9,11 @@ public sealed class StoreTests(StoreTests.Databases databases) : IClassFixture<S
     private const string Couriers = "scenarios/logistics/city-couriers.yaml";
 
     [Theory]
-    [Trait("Category", "Long")]
     [InlineData("snapshots")]
     [InlineData("summary")]
     public void A_run_kept_without_events_is_verified_too(string keep)
     {
-        TaskSwarmProcess.Ended run = Make(Couriers, databases.Sqlite, "--keep", keep);
+        TaskSwarmProcess.Ended run = Make(Couriers, databases.Sqlite, "--keep", keep, "--duration", "2h");
 
         With(databases.Sqlite, "replay", run.Run, "--format", "json").Output.ShouldBe(run.Output);
         With(databases.Sqlite, "replay", run.Run, "--verify").Code.ShouldBe(0);
@@ -40,7 +39,6 @@ public sealed class StoreTests(StoreTests.Databases databases) : IClassFixture<S
     }
 
     [Fact]
-    [Trait("Category", "Long")]
     public void A_fork_without_a_change_is_the_run_and_one_with_a_change_parts_from_it()
     {
         TaskSwarmProcess.Ended run = databases.Run;

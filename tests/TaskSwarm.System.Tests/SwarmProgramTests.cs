@@ -46,7 +46,6 @@ public sealed class SwarmProgramTests
     private static readonly Lazy<string> Program = new(() => UserProgram.Compile("Greeters", Source));
 
     [Fact]
-    [Trait("Category", "Long")]
     public void A_swarm_program_stores_a_verifiable_run_with_the_digest_of_the_library()
     {
         TaskSwarmProcess.Ended run = Run("--format", "json");
@@ -55,7 +54,6 @@ public sealed class SwarmProgramTests
     }
 
     [Fact]
-    [Trait("Category", "Long")]
     public void A_swarm_program_supports_explain_fork_compare_and_sweep()
     {
         TaskSwarmProcess.Ended run = Run("run", "--format", "json");

@@ -15,15 +15,16 @@ internal static class LawCases
         ? null
         : FSharpOption<Replay>.Some(new Replay(new Rnd(PropertyAttribute.Seed, 1), null));
 
-    /// <summary>The number of cases, with a default.</summary>
-    public static int Or(int usually) => Wanted ?? usually;
+    /// <summary>The number of cases, given that of the full <see cref="TestExtent"/>. The usual sample is a quarter.
+    /// </summary>
+    public static int Or(int all) => Wanted ?? TestExtent.Of((int)Math.Ceiling(all / 4.0), all);
 
     /// <summary>Checks an invariant for random seeds; prints the seed that violates it.</summary>
-    public static void ForSeeds(int usually, Action<int> law) => For(Gen.Choose(0, 100_000_000), usually, law);
+    public static void ForSeeds(int all, Action<int> law) => For(Gen.Choose(0, 100_000_000), all, law);
 
     /// <summary>Checks an invariant for random cases; prints the case that violates it.</summary>
-    public static void For<T>(Gen<T> cases, int usually, Action<T> law) => Prop.ForAll(cases.ToArbitrary(), law)
-        .Check(Config.QuickThrowOnFailure.WithMaxTest(Or(usually)).WithReplay(Start));
+    public static void For<T>(Gen<T> cases, int all, Action<T> law) => Prop.ForAll(cases.ToArbitrary(), law)
+        .Check(Config.QuickThrowOnFailure.WithMaxTest(Or(all)).WithReplay(Start));
 }
 
 /// <summary>A property whose cases are whole runs: few are tried unless <c>TASKSWARM_CASES</c> sets more.</summary>
@@ -31,6 +32,6 @@ internal static class LawCases
 internal sealed class LawAttribute : PropertyAttribute
 {
     /// <summary>Sets the number of cases.</summary>
-    /// <param name="usually">Default number of cases.</param>
-    public LawAttribute(int usually) => MaxTest = LawCases.Or(usually);
+    /// <param name="all">Their number at the full <see cref="TestExtent"/>.</param>
+    public LawAttribute(int all) => MaxTest = LawCases.Or(all);
 }

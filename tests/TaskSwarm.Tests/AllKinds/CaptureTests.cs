@@ -12,22 +12,23 @@ using Xunit;
 
 namespace TaskSwarm.Tests.AllKinds;
 
-/// <summary>Captures every agent of every shipped scenario during the run and restores it into a new instance. All
+/// <summary>Captures agents of every type during shipped scenarios, and restores them into new instances. All
 /// fields that are not marked as transient must be equal.</summary>
 public sealed class CaptureTests
 {
-    public static TheoryData<string> Kinds => [.. Shipped.Catalog.Kinds.Select(k => k.Name)];
-
     [Fact]
     [Trait("Category", "Long")]
     public void Every_agent_is_restored_whole()
     {
         var seen = new HashSet<Type>();
-        foreach (string file in PublicFiles.Scenarios)
+        foreach (string file in ShippedRuns.ShortOnesFirst)
         {
-            Simulation? simulation = Shipped.Loader.LoadFile(file, ScenarioOverrides.None).Simulation;
-            CaptureCheck.Run(simulation.ShouldNotBeNull(), IsEarlyOrLate, IsScratch, seen)
-                .Take(20).ShouldBeEmpty(Path.GetFileName(file));
+            Simulation simulation = ShippedRuns.Load(file);
+            if (TestExtent.IsAll || simulation.Agents.Any(agent => !seen.Contains(agent.Create().GetType())))
+            {
+                CaptureCheck.Run(simulation, IsEarlyOrLate, IsScratch, seen)
+                    .Take(20).ShouldBeEmpty(Path.GetFileName(file));
+            }
         }
 
         foreach ((string name, string strategy) in
@@ -52,20 +53,14 @@ public sealed class CaptureTests
 
     [Theory]
     [Trait("Category", "Long")]
-    [MemberData(nameof(Kinds))]
-    public void Every_agent_is_restored_whole_under_every_strategy(string kind)
+    [MemberData(nameof(StrategyPairs.Rows), MemberType = typeof(StrategyPairs))]
+    public void Every_agent_is_restored_whole_under_every_strategy(string kind, string strategy)
     {
-        foreach (string strategy in Shipped.StrategiesOf(Shipped.Kind(kind)))
+        if (Shipped.LoadTemplate(kind, strategy).Simulation is { } simulation)
         {
-            if (Shipped.LoadTemplate(kind, strategy).Simulation is { } simulation)
-            {
-                CaptureCheck.Run(simulation, n => n % 11 == 0, IsScratch).Take(20).ShouldBeEmpty(strategy);
-            }
+            CaptureCheck.Run(simulation, n => n % 11 == 0, IsScratch).Take(20).ShouldBeEmpty();
         }
     }
-
-    [Fact]
-    public void The_agents_of_districts_are_restored_whole() => CheckDistricts([]);
 
     private static void CheckDistricts(HashSet<Type> seen)
     {

@@ -18,7 +18,7 @@ namespace TaskSwarm.Tests.AllKinds;
 /// This finds fields that Capture or Restore omits.</summary>
 public sealed class ReaderCaptureTests
 {
-    private const int MaxWindows = 20_000;
+    private static readonly int MaxWindows = TestExtent.Of(2_500, 20_000);
 
     /// <summary>Readers without state before the end of the run.</summary>
     private static readonly Type[] GatherNothing = [typeof(CrewMonitor)];
@@ -26,18 +26,11 @@ public sealed class ReaderCaptureTests
     /// <summary>Readers that receive their events from another reader; they are compared as its fields.</summary>
     private static readonly Type[] Parts = [typeof(CrewLog)];
 
-    public static TheoryData<string> Kinds => [.. Shipped.Kinds.Select(k => k.Name)];
-
     [Fact]
     [Trait("Category", "Long")]
     public void Every_reader_goes_on_from_what_it_captured()
     {
         var bytes = new Dictionary<Type, int>();
-        foreach (string file in PublicFiles.Scenarios)
-        {
-            Check(Path.GetFileName(file), Shipped.Loader.LoadFile(file, ScenarioOverrides.None), bytes);
-        }
-
         Check("auction", Shipped.LoadTemplate("workflow", "sequential-auction"), bytes);
         Check("wages", Shipped.Loader.LoadText(
             "town.yaml", Shipped.Kind("logistics").Template,
@@ -74,6 +67,15 @@ public sealed class ReaderCaptureTests
             """, ScenarioOverrides.None), bytes);
         Directory.Delete(folder, recursive: true);
 
+        foreach (string file in ShippedRuns.ShortOnesFirst)
+        {
+            ScenarioResult loaded = Shipped.Loader.LoadFile(file, ScenarioOverrides.None);
+            if (TestExtent.IsAll || HasUntriedReader(loaded.Simulation.ShouldNotBeNull(), bytes))
+            {
+                Check(Path.GetFileName(file), loaded, bytes);
+            }
+        }
+
         bytes.Keys.ShouldBe(
             Readers().Except(Parts), ignoreOrder: true, "each reader needs a scenario here in which it reads");
         bytes.Where(b => b.Value == 0).Select(b => b.Key).ShouldBe(
@@ -82,18 +84,20 @@ public sealed class ReaderCaptureTests
 
     [Theory]
     [Trait("Category", "Long")]
-    [MemberData(nameof(Kinds))]
-    public void Every_reader_goes_on_from_what_it_captured_under_every_strategy(string kind)
+    [MemberData(nameof(StrategyPairs.Rows), MemberType = typeof(StrategyPairs))]
+    public void Every_reader_goes_on_from_what_it_captured_under_every_strategy(string kind, string strategy)
     {
-        foreach (string strategy in Shipped.StrategiesOf(Shipped.Kind(kind)))
+        ScenarioResult loaded = Shipped.LoadTemplate(kind, strategy);
+        if (loaded.Simulation is not null)
         {
-            ScenarioResult loaded = Shipped.LoadTemplate(kind, strategy);
-            if (loaded.Simulation is not null)
-            {
-                Check(strategy, loaded, []);
-            }
+            Check(strategy, loaded, []);
         }
     }
+
+    /// <summary>Whether one of its readers has not gathered anything in the scenarios before it.</summary>
+    private static bool HasUntriedReader(Simulation simulation, Dictionary<Type, int> bytes) =>
+        simulation.CreateReaders().Concat(simulation.CreateMonitors()).Concat(simulation.CreateAudits())
+            .Select(reader => reader.GetType()).Except(GatherNothing).Any(type => bytes.GetValueOrDefault(type) == 0);
 
     private static void Check(string name, ScenarioResult loaded, Dictionary<Type, int> bytes)
     {

@@ -10,6 +10,10 @@ internal static class ShippedRuns
 {
     private static readonly ConcurrentDictionary<string, Lazy<RunResult>> Made = new(StringComparer.Ordinal);
 
+    /// <summary>The full paths of all scenarios, for tests that skip those which show nothing new.</summary>
+    public static IEnumerable<string> ShortOnesFirst =>
+        PublicFiles.OneOfEachKind.Select(file => Path.GetFullPath(file, WorkingCopy.Root)).Union(PublicFiles.Scenarios);
+
     /// <summary>The result of a scenario.</summary>
     /// <param name="scenario">Its path from the root of the working copy.</param>
     /// <param name="set">Field overrides, such as <c>seed=2</c>.</param>

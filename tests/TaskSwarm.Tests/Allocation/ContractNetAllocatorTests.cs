@@ -17,7 +17,7 @@ public sealed class ContractNetAllocatorTests
 
     private static readonly string[] Separators = [" ", "\t", "\r\n", "\n"];
 
-    [Property(MaxTest = 60)]
+    [Law(60)]
     public Property Schedules_break_nothing_and_re_auction_never_makes_them_worse() => Prop.ForAll(
         Gen.Choose(0, int.MaxValue).ToArbitrary(),
         seed =>
@@ -30,7 +30,7 @@ public sealed class ContractNetAllocatorTests
             answer.Objective.ShouldBeLessThanOrEqualTo(called.Objective);
         });
 
-    [Property(MaxTest = 60)]
+    [Law(60)]
     public Property Budgets_hold_and_re_auction_never_raises_the_cost() => Prop.ForAll(
         Gen.Choose(0, int.MaxValue).ToArbitrary(),
         seed =>

@@ -37,6 +37,7 @@ public sealed class JobShopTests
 
     [Fact]
     [Trait("Category", "Long")]
+    [Trait("Category", "Exhaustive")]
     public void The_exact_model_proves_a_shop_of_ten_jobs_on_ten_machines()
     {
         Assignment answer = Answer(ShopOf(Ft10), "mip");
@@ -70,7 +71,7 @@ public sealed class JobShopTests
     [Theory]
     [Trait("Category", "Long")]
     [InlineData("mip", 55)]
-    [InlineData("genetic", 55)]
+    [MoreData("genetic", 55)]
     [InlineData("contract-net", 66)]
     [InlineData("longest-path", 70)]
     [InlineData("spt", 100)]

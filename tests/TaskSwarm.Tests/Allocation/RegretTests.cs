@@ -7,7 +7,12 @@ namespace TaskSwarm.Tests.Allocation;
 /// <summary>The short form of the benchmark <c>regret</c>.</summary>
 public sealed class RegretTests
 {
-    public static TheoryData<string> Kinds => [.. RegretKind.All.Where(kind => kind.HasGoal).Select(kind => kind.Name)];
+    /// <summary>Usually two kinds: the table of quality holds the default's results on all of them.</summary>
+    public static TheoryData<string> Kinds =>
+    [
+        .. TestExtent.Of(
+            ["assignment", "serving"], RegretKind.All.Where(kind => kind.HasGoal).Select(kind => kind.Name)),
+    ];
 
     /// <summary>Every fifth seed, so that twelve scenarios differ in each trait.</summary>
     [Theory]

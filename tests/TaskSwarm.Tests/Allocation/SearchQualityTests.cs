@@ -17,6 +17,7 @@ public sealed class SearchQualityTests(ITestOutputHelper output)
 
     [SkippableTheory]
     [Trait("Category", "Long")]
+    [Trait("Category", "Exhaustive")]
     [InlineData("genetic", 0.01, 0)]
     [InlineData("annealing", 0.02, 0)]
     [InlineData("quantum-annealing", 0.05, 2)]
@@ -46,8 +47,8 @@ public sealed class SearchQualityTests(ITestOutputHelper output)
     [SkippableTheory]
     [Trait("Category", "Long")]
     [InlineData("genetic", 0.01, 20)]
-    [InlineData("annealing", 0.01, 20)]
-    [InlineData("mip", 0.01, 80)]
+    [MoreData("annealing", 0.01, 20)]
+    [MoreData("mip", 0.01, 80)]
     public void Task_graphs_come_close_to_the_shortest_makespan_and_are_never_longer_than_by_heft(
         string name, double maxGap, int every) => BeatHeft(name, maxGap, every);
 

@@ -52,6 +52,7 @@ public sealed class ClockTimeTests : DispatcherTest
     }
 
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData("start: 2026-03-02T07:00", "local time, from 2026-03-02 08:00")]
     [InlineData("", "time of day")]
     public void A_plot_is_in_clock_times_and_begins_with_the_work(string start, string label)
@@ -63,6 +64,7 @@ public sealed class ClockTimeTests : DispatcherTest
     }
 
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData("", "08:10", "08:10")]
     [InlineData("", "8h20min", "30000s")]
     [InlineData("", "08:09:59.999999", "24:00")]
@@ -81,6 +83,7 @@ public sealed class ClockTimeTests : DispatcherTest
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void A_fork_and_its_fault_go_by_the_same_clock()
     {
         Run(Day);
@@ -141,6 +144,7 @@ public sealed class ClockTimeTests : DispatcherTest
 
     /// <summary>06:50 on 2 March 2026 is 1,772,434,200 seconds after 1970.</summary>
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData("start: 2026-03-02T07:00", """[{"from":0,"offset":1772434200}]""", 4200)]
     [InlineData("", """[{"from":0,"offset":85800,"isUndated":true}]""", 29_400)]
     public void The_page_gets_a_clock_and_begins_just_before_the_van_leaves(string start, string clock, int leaves)

@@ -21,6 +21,7 @@ public sealed class ExportCommandTests(StoredRun store) : CommandLineTest, IClas
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void Files_that_are_there_need_force()
     {
         string folder = store.NewFolder();
@@ -42,6 +43,7 @@ public sealed class ExportCommandTests(StoredRun store) : CommandLineTest, IClas
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void A_trace_is_one_file_compressed_if_its_name_says_so()
     {
         (string plain, string packed) = (store.NewFolder() + ".json", store.NewFolder() + ".json.gz");

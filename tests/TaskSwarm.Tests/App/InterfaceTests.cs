@@ -97,6 +97,7 @@ public sealed partial class InterfaceTests : CommandLineTest
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void Json_output_has_the_fields_that_are_listed()
     {
         string run = Json("run", Drill, Scenario("work"))["run"]!.GetValue<string>();
@@ -120,6 +121,7 @@ public sealed partial class InterfaceTests : CommandLineTest
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public async Task Jobs_have_the_fields_that_are_listed_and_say_why_they_failed()
     {
         await using RunStore store = await RunStore.OpenAsync(StoreAddress.Parse(Store));
@@ -153,6 +155,7 @@ public sealed partial class InterfaceTests : CommandLineTest
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public async Task Robustness_has_the_fields_that_are_listed_and_the_same_values_on_a_node()
     {
         (string file, string plan) = (Path.Combine(_folder, "town.yaml"), Path.Combine(_folder, "plan.csv"));

@@ -23,6 +23,7 @@ public sealed class RefusalTests : CommandLineTest
     private static readonly ScenarioCatalog Drill = Shipped.With([new DrillKind()]);
 
     [Fact]
+    [Trait("Category", "Long")]
     public void Every_option_and_argument_of_every_command_refuses_what_it_cannot_read()
     {
         RootCommand root = CommandLine.Root(Terminal, Drill);

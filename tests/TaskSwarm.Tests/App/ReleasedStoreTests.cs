@@ -51,7 +51,7 @@ public sealed partial class ReleasedStoreTests : CommandLineTest
 
     [Theory]
     [Trait("Category", "Long")]
-    [InlineData("edeebfbd", "f4p0fa")]
+    [MoreData("edeebfbd", "f4p0fa")]
     [InlineData("edeebfbd", "rjgw79")]
     public void A_run_that_an_older_version_began_is_ended_by_this_one(string release, string run)
     {

@@ -32,15 +32,16 @@ public sealed class RobustnessTests : CommandLineTest
     public RobustnessTests() => Write("day.yaml", Day);
 
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData(Spreads, 0.8413, 0.8309, "slow traffic")] // 6 / 6 and 10 / sqrt(36 + 9 + 64) deviations
-    [InlineData("variation.dayJam=10%", 0.9772, 0.9234, "slow traffic")] // 6 / 3 and 10 / 7
-    [InlineData("variation.areaJam=10%;variation.areaSize=100km", 0.9772, 0.9234, "slow traffic")]
-    [InlineData("variation.areaJam=20%", 0.8413, 0.8413, "slow traffic")]
+    [MoreData("variation.dayJam=10%", 0.9772, 0.9234, "slow traffic")] // 6 / 3 and 10 / 7
+    [MoreData("variation.areaJam=10%;variation.areaSize=100km", 0.9772, 0.9234, "slow traffic")]
+    [MoreData("variation.areaJam=20%", 0.8413, 0.8413, "slow traffic")]
     [InlineData("variation.service=100%;variation.distribution=lognormal", 1, 0.8941, "long stops")]
     [InlineData("variation.notAtHome=30%;variation.notAtHomeDelay=15min", 1, 0.7, "customers not at home")]
     [InlineData("variation.breakdowns=100%;requests[1].load=null", 0.75, 0.5, "breakdowns")] // 40 and 80 of 160
     [InlineData("variation.lateOrders=50%;variation.lateBy=10min", 0.5265, 0.666, "late orders")]
-    [InlineData("variation.travelFactor=1.15", 1, 0, "slow traffic")]
+    [MoreData("variation.travelFactor=1.15", 1, 0, "slow traffic")]
     public void The_chances_of_one_tour_agree_with_the_closed_form(string sets, double a, double b, string cause)
     {
         JsonNode plan = Drive(sets, "--days", "2000");
@@ -67,6 +68,7 @@ public sealed class RobustnessTests : CommandLineTest
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void Overtime_and_the_range_for_the_customer_are_quantiles_of_the_sums()
     {
         JsonNode plan = Drive(Spreads, "--days", "2000");
@@ -157,6 +159,7 @@ public sealed class RobustnessTests : CommandLineTest
             .ShouldNotContain("task late");
 
     [Fact]
+    [Trait("Category", "Long")]
     public void Slack_yields_to_the_longest_duty()
     {
         OnTime("variation.travel=20%;cancelled[]=b;vehicles[0].maxDuty=72min;requests[0].delivery.window=[1h, 1h]")
@@ -166,6 +169,7 @@ public sealed class RobustnessTests : CommandLineTest
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void A_plan_does_not_become_the_best_by_leaving_an_order_out()
     {
         string half = Write("half.csv", "vehicle,order\nvan-1,a");
@@ -204,6 +208,7 @@ public sealed class RobustnessTests : CommandLineTest
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void Slack_takes_a_second_van_where_only_that_is_in_time_and_says_its_price()
     {
         // In one tour b has 10 minutes for a deviation of 11, alone 20 for 7.
@@ -215,6 +220,7 @@ public sealed class RobustnessTests : CommandLineTest
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void A_paid_driver_leaves_just_as_much_earlier_as_the_window_needs()
     {
         OnTime("variation.travel=20%;cancelled[]=b;vehicles[0].costPerHour=60;requests[0].delivery.window=[1h, 1h]");
@@ -224,6 +230,7 @@ public sealed class RobustnessTests : CommandLineTest
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void A_stop_that_no_plan_can_reach_often_enough_is_still_served_and_named_first()
     {
         string text = OnTime("variation.travel=15%");
@@ -262,6 +269,7 @@ public sealed class RobustnessTests : CommandLineTest
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void Clocks_that_are_rounded_to_minutes_add_no_spread()
     {
         // Trips of two to four minutes vary by a tenth, and stays of three minutes by a fifth.

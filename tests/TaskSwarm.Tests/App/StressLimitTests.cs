@@ -19,6 +19,7 @@ public sealed class StressLimitTests : CommandLineTest
         """;
 
     [Fact]
+    [Trait("Category", "Long")]
     public void Each_limit_is_a_run_that_comes_too_near_after_one_that_does_not()
     {
         JsonArray limits = Json("stress", "--runs", "56")["safeguard"]!["limits"]!.AsArray();

@@ -17,6 +17,7 @@ public sealed class SummaryTests : CommandLineTest
     private string Store => Path.Combine(_folder, "runs.db");
 
     [Fact]
+    [Trait("Category", "Long")]
     public void A_summary_has_the_main_figures_of_its_kind_and_the_table_of_vehicles()
     {
         string summary = RunTown("--store", "none");
@@ -35,6 +36,7 @@ public sealed class SummaryTests : CommandLineTest
         .ShouldBe("setup share");
 
     [Fact]
+    [Trait("Category", "Long")]
     public void All_metrics_are_shown_on_request()
     {
         RunTown("--store", Store, "--all").ShouldContain("median");

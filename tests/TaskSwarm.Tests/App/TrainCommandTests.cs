@@ -33,6 +33,7 @@ public sealed class TrainCommandTests : CommandLineTest
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void Each_agent_with_a_policy_of_its_own_gets_a_file()
     {
         string files = Path.Combine(_folder, "{agent}.onnx");

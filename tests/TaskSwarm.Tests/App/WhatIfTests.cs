@@ -66,6 +66,7 @@ public sealed class WhatIfTests : CommandLineTest
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void Leaving_an_order_unserved_is_no_saving()
     {
         string before = Run();

@@ -57,7 +57,7 @@ public sealed class ConsensusRunTests
             CrewTests.LawsHold(plan, SomeCrews.LogOf(result));
         });
 
-    [Property(MaxTest = 40)]
+    [Law(40)]
     [Trait("Category", "Long")]
     public Property Under_loss_jitter_and_crashes_nothing_is_lost_or_done_twice() =>
         Prop.ForAll(Cases(5, 15), c => { UnderFaults(c); });

@@ -16,7 +16,7 @@ public sealed class CrewLaws
     public void No_law_is_broken_and_every_task_comes_to_an_end_under_any_fault() =>
         LawCases.ForSeeds(150, seed => Check((ulong)seed));
 
-    [Property(MaxTest = 40)]
+    [Law(40)]
     [Trait("Category", "Long")]
     public Property The_digest_does_not_depend_on_the_partition() => Prop.ForAll(
         Seeds(),
@@ -33,7 +33,7 @@ public sealed class CrewLaws
     [Fact]
     public void A_rounding_error_does_not_count_as_an_improvement_of_the_plan() => Check(20922497);
 
-    [Property(MaxTest = 40)]
+    [Law(40)]
     [Trait("Category", "Long")]
     public Property A_crew_captured_in_any_window_is_restored_whole() => Prop.ForAll(
         Seeds(),

@@ -43,7 +43,7 @@ public sealed class CrewTests
     [InlineData("contract-net")]
     public void Under_faults_nothing_is_lost_or_done_twice(string strategy)
     {
-        for (ulong seed = 1; seed <= 6; seed++)
+        for (ulong seed = 1; seed <= (ulong)LawCases.Or(6); seed++)
         {
             CrewPlan plan = SomeCrews.RandomGraph(strategy, seed, 4, 20);
             RunResult result = SequentialHost.Run(
@@ -56,8 +56,9 @@ public sealed class CrewTests
     }
 
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData("heft")]
-    [InlineData("contract-net")]
+    [MoreData("contract-net")]
     public void The_digest_does_not_depend_on_the_number_of_regions(string strategy)
     {
         Simulation simulation = SomeCrews.Run(

@@ -95,8 +95,9 @@ public sealed class ReauctionTests
     }
 
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData("contract-net")]
-    [InlineData("iterated-contract-net")]
+    [MoreData("iterated-contract-net")]
     public void The_digest_is_the_same_on_all_hosts(string strategy)
     {
         Simulation simulation = SomeCrews.Run(

@@ -2,8 +2,8 @@ using Serilog.Core;
 using Shouldly;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Scenarios;
 using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Tests.AllKinds;
 using Xunit;
 
 namespace TaskSwarm.Tests.Hosting;
@@ -18,44 +18,11 @@ public sealed class StrategyDigestTests
 
     private static readonly HostSettings MoreThanNeeded = new(HostKind.Actors, 4, 8);
 
-    /// <summary>Each strategy once, spread over the kinds.</summary>
-    public static TheoryData<string, string> Strategies()
-    {
-        var pairs = new TheoryData<string, string>();
-        IScenarioKind[] kinds = [.. Shipped.Kinds];
-        foreach ((string strategy, int i) in kinds.SelectMany(Shipped.StrategiesOf).Distinct().Select((s, i) => (s, i)))
-        {
-            IScenarioKind[] able = [.. kinds.Where(k => Shipped.StrategiesOf(k).Contains(strategy))];
-            pairs.Add(able[i % able.Length].Name, strategy);
-        }
-
-        return pairs;
-    }
-
-    public static TheoryData<string, string> Pairs()
-    {
-        var pairs = new TheoryData<string, string>();
-        foreach (IScenarioKind kind in Shipped.Kinds)
-        {
-            foreach (string strategy in Shipped.StrategiesOf(kind))
-            {
-                pairs.Add(kind.Name, strategy);
-            }
-        }
-
-        return pairs;
-    }
-
-    [Theory]
-    [MemberData(nameof(Strategies))]
-    public void A_strategy_makes_one_run_as_actors_and_in_one_loop(string kind, string strategy) =>
-        ShouldBeOneRun(Template(kind, strategy), Actors);
-
     [Theory]
     [Trait("Category", "Long")]
-    [MemberData(nameof(Pairs))]
-    public void A_strategy_makes_one_run_in_every_kind_and_layout(string kind, string strategy) =>
-        ShouldBeOneRun(Template(kind, strategy), Actors, MoreThanNeeded);
+    [MemberData(nameof(StrategyPairs.Rows), MemberType = typeof(StrategyPairs))]
+    public void A_strategy_makes_one_run_as_actors_and_in_one_loop(string kind, string strategy) =>
+        ShouldBeOneRun(Template(kind, strategy), TestExtent.IsAll ? [Actors, MoreThanNeeded] : [Actors]);
 
     private static void ShouldBeOneRun(Simulation? simulation, params HostSettings[] layouts)
     {

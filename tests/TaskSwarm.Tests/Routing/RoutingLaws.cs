@@ -118,7 +118,7 @@ public sealed class RoutingLaws
         }
     }
 
-    [Property(MaxTest = 1000)]
+    [Law(1000)]
     public void The_search_judges_and_prices_any_order_of_stops_as_the_vehicle_does(int seed)
     {
         (RoutingProblem problem, RandomStream random) = (Some(seed, requests: 3), Stream(seed));

@@ -108,6 +108,7 @@ public sealed class AddressTests : StreetTest
     }
 
     [SkippableTheory]
+    [Trait("Category", "Long")]
     [InlineData("helsinki")]
     [InlineData("liechtenstein")]
     public void Typed_addresses_of_real_towns_are_near_their_houses_or_are_named(string extract)

@@ -31,6 +31,7 @@ public sealed class StreetFileTests : StreetTest
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void A_file_that_is_cut_or_changed_anywhere_is_refused_or_means_the_same()
     {
         byte[] good = File.ReadAllBytes(Town().Save(Map)), map = OsmFile.Read(Map);
@@ -68,6 +69,7 @@ public sealed class StreetFileTests : StreetTest
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void The_shipped_town_is_the_invented_one_and_has_a_street_for_every_order()
     {
         static string Table(string name) => WorkingCopy.PathOf("scenarios", "logistics", "tables", name);
@@ -86,6 +88,7 @@ public sealed class StreetFileTests : StreetTest
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void The_shipped_addresses_are_all_in_the_shipped_town()
     {
         static string Table(string name) => WorkingCopy.PathOf("scenarios", "logistics", "tables", name);

@@ -45,6 +45,7 @@ public sealed class StreetRuleTests : StreetTest
         Kilometres(Town(tags), profile).ShouldBe((there, back));
 
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData("barrier=bollard", "car", 5)]
     [InlineData("barrier=bollard", "bicycle", 3)]
     [InlineData("barrier=bollard,motorcar=yes", "car", 3)]
@@ -140,6 +141,7 @@ public sealed class StreetRuleTests : StreetTest
         .ShouldBe(OsmFile.Read(Town(gate: "barrier=gate").Save(Map)));
 
     [SkippableFact]
+    [Trait("Category", "Long")]
     public void Ways_in_Monaco_agree_with_those_of_Routino()
     {
         string monaco = Path.Combine(PublicFiles.Benchmarks, "streets", "monaco");

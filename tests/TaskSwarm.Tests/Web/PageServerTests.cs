@@ -216,6 +216,7 @@ public sealed class PageServerTests(StoredRun run) : IClassFixture<StoredRun>, I
     }
 
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData("faults[1].att=10h", "did you mean \"at\"?")]
     [InlineData("seed=8", "seed")]
     public async Task Problems_of_a_fork_are_told_before_it_starts(string set, string words)
@@ -227,6 +228,7 @@ public sealed class PageServerTests(StoredRun run) : IClassFixture<StoredRun>, I
     }
 
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData("travel.matrix=FILE")]
     [InlineData("matrix=FILE")]
     [InlineData("background={ picture: FILE, southWest: [0, 0], northEast: [9, 9] }")]
@@ -247,6 +249,7 @@ public sealed class PageServerTests(StoredRun run) : IClassFixture<StoredRun>, I
     }
 
     [SkippableTheory]
+    [Trait("Category", "Long")]
     [InlineData("logistics/lc101.yaml", "instance")]
     [InlineData("logistics/electric-vans.yaml", "travel.matrix")]
     [InlineData("serving/azure-code.yaml", "requests[0].trace.file")]

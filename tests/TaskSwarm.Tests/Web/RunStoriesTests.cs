@@ -14,7 +14,7 @@ public sealed class RunStoriesTests
     [Trait("Category", "Long")]
     [InlineData("logistics", "contract-net")]
     [InlineData("workflow", "sequential-auction")]
-    [InlineData("manufacturing", "priority")]
+    [MoreData("manufacturing", "priority")]
     [InlineData("workflow", "cbba")]
     public void One_pass_over_a_run_tells_the_same_stories_as_one_pass_for_each(string kind, string strategy)
     {

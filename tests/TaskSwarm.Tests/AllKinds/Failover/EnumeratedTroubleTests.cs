@@ -23,6 +23,7 @@ public sealed class EnumeratedTroubleTests
         ["dispatcher", "a", "b", "c", "dispatcher, a", "dispatcher, b", "dispatcher, c"];
 
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData("centre")]
     [InlineData("peers")]
     public void No_crash_with_any_partition_loses_a_task(string initiator) =>
@@ -30,6 +31,7 @@ public sealed class EnumeratedTroubleTests
 
     [Theory]
     [Trait("Category", "Long")]
+    [Trait("Category", "Exhaustive")]
     [InlineData("centre")]
     [InlineData("peers")]
     public void No_crash_with_any_partition_and_one_lost_message_loses_a_task(string initiator) =>

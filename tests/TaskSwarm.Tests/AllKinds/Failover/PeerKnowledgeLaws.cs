@@ -24,6 +24,7 @@ public sealed class PeerKnowledgeLaws
     public static TheoryData<string> Kinds => ["assignment", "workflow", "logistics"];
 
     [Theory]
+    [Trait("Category", "Long")]
     [MemberData(nameof(Kinds))]
     public void A_peer_notices_a_crash_only_by_what_reaches_it(string kind)
     {
@@ -45,6 +46,7 @@ public sealed class PeerKnowledgeLaws
     }
 
     [Theory]
+    [Trait("Category", "Long")]
     [MemberData(nameof(Kinds))]
     public void No_peer_can_tell_a_cut_from_total_loss_on_the_same_links(string kind)
     {

@@ -14,10 +14,11 @@ namespace TaskSwarm.Tests.AllKinds.Failover;
 public sealed class SurvivalRefereeLaws
 {
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData("crew", 15)]
     [InlineData("fleet", 20)]
     [InlineData("flight", 4)]
-    public void No_run_does_more_than_the_bound(string sort, int scenarios) => Check(sort, scenarios);
+    public void No_run_does_more_than_the_bound(string sort, int scenarios) => Check(sort, LawCases.Or(scenarios));
 
     [Theory]
     [Trait("Category", "Long")]

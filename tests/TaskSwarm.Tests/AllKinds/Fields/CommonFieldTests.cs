@@ -21,6 +21,8 @@ public sealed class CommonFieldTests
     private const string LateCrash = "faults[]={ at: LATE, crash: WORKER, permanent: true }";
     private const string LostLeader = "faults[]={ at: EARLY, crash: LEADER, permanent: true }";
     private const string Loss = "network.loss=30%";
+    private const string CrewStrategies =
+        "contract-net iterated-contract-net spt genetic sequential-auction cbba peers";
 
     /// <summary>For each field the changes to try, each after a change that makes the field matter.</summary>
     private static readonly (string Field, string? Given, string Change)[] Trials =
@@ -82,35 +84,28 @@ public sealed class CommonFieldTests
         ["fleet"] = ["allocation.effort"],
     };
 
-    /// <summary>The situations that stand for a kind, with their strategies. The first is the default.</summary>
-    public static TheoryData<string, string, string> Situations => new()
-    {
-        { "common", "crew", CrewStrategies },
-        { "workflow", "graph", CrewStrategies },
-        { "manufacturing", "shop", CrewStrategies },
-        { "logistics", "town", "contract-net iterated-contract-net spt genetic large-neighbourhood-search peers" },
-        { "formation-flight", "mission", "contract-net iterated-contract-net genetic cbba" },
-        { "formation-flight", "search", "contract-net peers" },
-        { "formation-flight", "flock", "contract-net" },
-        { "formation-flight", "show", "contract-net" },
-        { "serving", "fleet", "contract-net least-loaded mip" },
-        { "traffic", "crossing", "auction fixed-time" },
-        { "foraging", "players", "contract-net greedy" },
-        { "content-delivery", "caches", "contract-net" },
-        { "model-collaboration", "krum", "contract-net" },
-        { "model-collaboration", "consensus", "contract-net" },
-        { "model-collaboration", "gossip", "contract-net" },
-        { "model-collaboration", "fusion", "contract-net" },
-        { "model-collaboration", "shards", "contract-net" },
-        { "model-collaboration", "serving", "contract-net" },
-        { "model-collaboration", "sharing", "contract-net" },
-    };
-
-    private static string CrewStrategies =>
-        "contract-net iterated-contract-net spt genetic sequential-auction cbba peers";
-
+    /// <summary>The situations that stand for a kind, with their strategies. The first is the default. The three kinds
+    /// with crews share the code that reads these fields.</summary>
     [Theory]
-    [MemberData(nameof(Situations))]
+    [InlineData("common", "crew", CrewStrategies)]
+    [MoreData("workflow", "graph", CrewStrategies)]
+    [MoreData("manufacturing", "shop", CrewStrategies)]
+    [InlineData("logistics", "town", "contract-net iterated-contract-net spt genetic large-neighbourhood-search peers")]
+    [InlineData("formation-flight", "mission", "contract-net iterated-contract-net genetic cbba")]
+    [MoreData("formation-flight", "search", "contract-net peers")]
+    [InlineData("formation-flight", "flock", "contract-net")]
+    [InlineData("formation-flight", "show", "contract-net")]
+    [InlineData("serving", "fleet", "contract-net least-loaded mip")]
+    [InlineData("traffic", "crossing", "auction fixed-time")]
+    [InlineData("foraging", "players", "contract-net greedy")]
+    [InlineData("content-delivery", "caches", "contract-net")]
+    [InlineData("model-collaboration", "krum", "contract-net")]
+    [MoreData("model-collaboration", "consensus", "contract-net")]
+    [MoreData("model-collaboration", "gossip", "contract-net")]
+    [MoreData("model-collaboration", "fusion", "contract-net")]
+    [MoreData("model-collaboration", "shards", "contract-net")]
+    [MoreData("model-collaboration", "serving", "contract-net")]
+    [MoreData("model-collaboration", "sharing", "contract-net")]
     public void A_common_field_takes_effect_or_loading_warns(string kind, string name, string strategies)
     {
         var runs = new Runs(kind, name);

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
 using Shouldly;
 using Xunit;
 
@@ -14,6 +15,13 @@ namespace TaskSwarm.Tests.AllKinds.Fields;
 public sealed class EveryFieldTests
 {
     private const string Common = "common";
+    private const int ReleasedOneIn = 6;
+
+    private static readonly HashSet<string> Released =
+    [
+        .. Directory.GetFiles(WorkingCopy.PathOf("tests", "Released"), "interface.txt", SearchOption.AllDirectories)
+            .SelectMany(File.ReadLines).Select(Bare),
+    ];
 
     // Older forms of a kind come last in the schema.
     private static readonly Dictionary<string, JsonNode> Schemas = SchemaField
@@ -40,7 +48,7 @@ public sealed class EveryFieldTests
         string[] flaws =
         [
             .. lists.Keys.Except(fields).Select(name => $"{name} is listed, but is no field"),
-            .. from name in fields
+            .. from name in SampleOf(kind, fields)
                let flaw = FlawOf(name, lists.GetValueOrDefault(name), situations)
                where flaw is not null
                select $"{name} {flaw}",
@@ -48,6 +56,17 @@ public sealed class EveryFieldTests
 
         flaws.Concat(situations.SelectMany(situation => situation.Faults)).ShouldBeEmpty($"See {file}");
     }
+
+    /// <summary>All fields that are new since the releases, and usually a part of the others.</summary>
+    private static IEnumerable<string> SampleOf(string kind, string[] fields)
+    {
+        string owner = kind == Common ? "assignment" : kind;
+        return fields.Where((name, index) =>
+            TestExtent.IsAll || index % ReleasedOneIn == 0 || !Released.Contains(Bare($"field {owner}.{name}")));
+    }
+
+    /// <summary>A path without its variants, which the interface and the situations write differently.</summary>
+    private static string Bare(string path) => Regex.Replace(path, @"\[.*?\]|\(.*?\)", "");
 
     private static IEnumerable<string> NamesOn(JsonNode list) =>
         list is JsonObject reasons ? reasons.Select(entry => entry.Key) : list.AsArray().Select(name => (string)name!);

@@ -12,7 +12,6 @@ namespace TaskSwarm.Tests.AllKinds.Knowledge;
 public sealed class KnowledgeLaws
 {
     private const int Quick = 1;
-    private const int Long = 4;
     private const int Exhaustive = 200;
     private const string ForGood = "permanent: true";
 
@@ -20,13 +19,12 @@ public sealed class KnowledgeLaws
 
     public static TheoryData<string, string, int> First => Cases(0, Quick);
 
-    public static TheoryData<string, string, int> Further => Cases(Quick, Long);
-
-    public static TheoryData<string, string, int> Rest => Cases(Long, LawCases.Or(Exhaustive));
+    public static TheoryData<string, string, int> Rest => Cases(Quick, LawCases.Or(Exhaustive));
 
     public static TheoryData<string, string, int> All => Cases(0, LawCases.Or(Exhaustive));
 
     [Theory]
+    [Trait("Category", "Long")]
     [MemberData(nameof(First))]
     public void Nobody_acts_on_what_it_cannot_notice(string kind, string succession, int seed)
     {
@@ -39,12 +37,6 @@ public sealed class KnowledgeLaws
 
         compared.ShouldBePositive();
     }
-
-    [Theory]
-    [Trait("Category", "Long")]
-    [MemberData(nameof(Further))]
-    public void Nobody_acts_on_what_it_cannot_notice_in_further_scenarios(string kind, string succession, int seed) =>
-        Nobody_acts_on_what_it_cannot_notice(kind, succession, seed);
 
     [Theory]
     [Trait("Category", "Long")]

@@ -39,6 +39,7 @@ public sealed class FormerLayoutTests
 
     /// <summary>The metrics in the ending of a run are pairs.</summary>
     [Fact]
+    [Trait("Category", "Long")]
     public void Pairs_are_read_beside_a_new_field() => Read(
         $"event {Here}StockCounted Goods:list(tuple(text,double))", "StockCounted",
         writer =>

@@ -18,7 +18,7 @@ public sealed class ContractNetMonitorTests
 {
     private static readonly ConversationId Talk = new(Stage.Id(0), new TaskId(3), 1);
 
-    [Property(MaxTest = 150)]
+    [Law(150)]
     [Trait("Category", "Long")]
     public Property Faults_cause_no_false_violations() => Prop.ForAll(
         RandomWorkshops.Any().ToArbitrary(),
@@ -36,7 +36,7 @@ public sealed class ContractNetMonitorTests
             string.Join("; ", result.Violations.Select(v => v.ToText(result.AgentNames)).Take(3)).ShouldBeEmpty();
         });
 
-    [Property(MaxTest = 30)]
+    [Law(30)]
     public Property Monitors_change_neither_the_digest_nor_depend_on_the_partition() => Prop.ForAll(
         RandomWorkshops.Any().ToArbitrary(),
         Gen.Choose(2, 5).ToArbitrary(),

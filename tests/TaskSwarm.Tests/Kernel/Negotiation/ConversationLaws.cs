@@ -16,7 +16,7 @@ namespace TaskSwarm.Tests.Kernel.Negotiation;
 
 public sealed class ConversationLaws
 {
-    [Property(MaxTest = 80)]
+    [Law(80)]
     public Property Every_conversation_follows_the_protocol_under_any_fault() => Prop.ForAll(
         RandomWorkshops.Any().ToArbitrary(),
         Gen.Elements(1, 3).ToArbitrary(),
@@ -69,7 +69,7 @@ public sealed class ConversationLaws
     /// <summary>Lease invariant: unless an agent crashes, no holder starts a task under an award that the initiator has
     /// withdrawn, whatever messages are lost. (With unlimited bandwidth: a queue may delay an award beyond its
     /// lease.)</summary>
-    [Property(MaxTest = 150)]
+    [Law(150)]
     public Property Nothing_is_begun_under_an_award_that_was_given_up() => Prop.ForAll(
         RandomWorkshops.Any().ToArbitrary(),
         shop =>

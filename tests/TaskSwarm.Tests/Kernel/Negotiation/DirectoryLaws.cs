@@ -16,7 +16,7 @@ namespace TaskSwarm.Tests.Kernel.Negotiation;
 /// <summary>Workshops whose foreman asks a directory.</summary>
 public sealed class DirectoryLaws
 {
-    [Property(MaxTest = 150)]
+    [Law(150)]
     public Property No_task_is_lost_or_done_twice_under_any_fault() => Prop.ForAll(
         Shops().ToArbitrary(),
         shop =>
@@ -27,7 +27,7 @@ public sealed class DirectoryLaws
             result.Ledger.CountOf(TaskState.Done).ShouldBe(shop.Jobs);
         });
 
-    [Property(MaxTest = 40)]
+    [Law(40)]
     public Property Actors_in_several_regions_make_the_run_of_the_sequential_host() => Prop.ForAll(
         Shops().ToArbitrary(),
         Gen.Choose(1, 9).ToArbitrary(),

@@ -17,7 +17,7 @@ public sealed class DispatcherLaws
 
     private static readonly ContractNetOptions Limits = new() { MaxReannouncements = 1000 };
 
-    [Property(MaxTest = 60)]
+    [Law(60)]
     public void Whatever_a_protocol_decides_no_task_is_lost_or_done_twice(int seed)
     {
         var random = new RandomNetwork(seed);

@@ -17,7 +17,7 @@ public sealed class InquiryLaws
 
     /// <param name="seed">The network and its faults.</param>
     /// <param name="hurries">Whether the first answer brings the deadline forward.</param>
-    [Property(MaxTest = 40)]
+    [Law(40)]
     [Trait("Category", "Long")]
     public void Each_inquiry_ends_once_and_not_after_its_deadline(int seed, bool hurries)
     {

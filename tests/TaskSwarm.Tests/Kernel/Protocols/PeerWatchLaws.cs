@@ -21,7 +21,7 @@ public sealed class PeerWatchLaws
         Run(link, Every + link.Latency + link.Jitter, []).Of<FailureDetected>().ShouldBeEmpty();
     }
 
-    [Property(MaxTest = 30)]
+    [Law(30)]
     public void A_failed_peer_is_suspected_for_good_even_if_messages_are_lost(int seed)
     {
         var random = new RandomNetwork(seed);

@@ -19,6 +19,7 @@ public sealed class BreakRuleLaws : DispatcherTest
     public static TheoryData<int> FewSeeds => [.. Enumerable.Range(0, 6)];
 
     [Theory]
+    [Trait("Category", "Long")]
     [MemberData(nameof(FewSeeds))]
     public void No_driver_works_or_drives_too_long_without_a_break(int seed)
     {

@@ -8,7 +8,7 @@ namespace TaskSwarm.Tests.Kernel.Routing;
 /// <summary>Holds segments against the evaluator, which is what a <see cref="Route"/> is judged by.</summary>
 public sealed class SegmentLaws
 {
-    private const int Seeds = 3000;
+    private static readonly int Seeds = LawCases.Or(3000);
 
     [Fact]
     public void Segments_never_refuse_a_route_that_the_evaluator_accepts()

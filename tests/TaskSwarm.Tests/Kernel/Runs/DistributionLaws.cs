@@ -12,7 +12,9 @@ public sealed class DistributionLaws
 {
     public static TheoryData<string> Shipped() =>
     [
-        .. PublicFiles.Scenarios.Select(path => Path.GetRelativePath(WorkingCopy.Root, path)),
+        .. TestExtent.Of(
+            PublicFiles.OneOfEachKind,
+            PublicFiles.Scenarios.Select(path => Path.GetRelativePath(WorkingCopy.Root, path))),
     ];
 
     [Law(20)]

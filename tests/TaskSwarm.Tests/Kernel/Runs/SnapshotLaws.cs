@@ -23,6 +23,7 @@ public sealed class SnapshotLaws
 
     [SkippableTheory]
     [Trait("Category", "Long")]
+    [Trait("Category", "Exhaustive")]
     [InlineData("scenarios/assignment/coalition.yaml")]
     [InlineData("scenarios/foraging/two-players.yaml")]
     [InlineData("scenarios/formation-flight/v-formation.yaml")]

@@ -17,6 +17,7 @@ public sealed class ChannelTests
     private static readonly LinkSpec Link = new(SimDuration.FromMillis(10));
 
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData(0.1, 200)]
     [InlineData(0.6, 500)]
     public void Bursts_have_the_stated_share_of_time_and_the_stated_mean_length(double loss, int burstMillis)

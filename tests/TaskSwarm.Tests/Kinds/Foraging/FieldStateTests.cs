@@ -76,6 +76,7 @@ public sealed class FieldStateTests
 
     /// <summary>The original's mean return with random actions, over 200,000 episodes.</summary>
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData("10x10-3p-3f", 0.096)]
     [InlineData("15x15-4p-3f", 0.074)]
     [InlineData("8x8-2p-2f-coop", 0.0040)]

@@ -38,6 +38,7 @@ public sealed class ForagingScenarioTests
 
     /// <summary>A field does not wait for players who are down, and negotiations survive lost messages.</summary>
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData("contract-net")]
     [InlineData("greedy")]
     [InlineData("optimal")]
@@ -67,7 +68,7 @@ public sealed class ForagingScenarioTests
 
     [Theory]
     [Trait("Category", "Long")]
-    [InlineData("fields: 8\nplayers: 2", "algorithm: ppo, episodes: 3000, ppo: { steps: 32 }, batch: 128, rate: 0.002")]
+    [MoreData("fields: 8\nplayers: 2", "algorithm: ppo, episodes: 3000, ppo: { steps: 32 }, batch: 128, rate: 0.002")]
     [InlineData("players: 1", "algorithm: dqn, episodes: 400")]
     [InlineData("players: 1", "algorithm: q-learning, episodes: 2000")]
     public void Players_learn(string players, string learning)
@@ -85,6 +86,7 @@ public sealed class ForagingScenarioTests
     /// <summary>The benchmark's task 8x8-2p-2f-coop, with the default settings. Other seeds reach 0.97 to 1.</summary>
     [Fact]
     [Trait("Category", "Long")]
+    [Trait("Category", "Exhaustive")]
     public void Two_players_learn_to_collect_almost_everything()
     {
         RunResult result = TextRuns.Run(Scenario(
@@ -98,7 +100,7 @@ public sealed class ForagingScenarioTests
     [Theory]
     [Trait("Category", "Long")]
     [InlineData("ppo")]
-    [InlineData("dqn")]
+    [MoreData("dqn")]
     public void A_training_that_is_resumed_ends_with_the_same_policy(string algorithm)
     {
         string text = Scenario(

@@ -32,6 +32,7 @@ public sealed class BatchFlightTests
     }
 
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData("sequential-auction", 1)]
     [InlineData("sequential-auction", 4)]
     [InlineData("mip", 2)]
@@ -50,7 +51,7 @@ public sealed class BatchFlightTests
     [Theory]
     [Trait("Category", "Long")]
     [InlineData("sequential-auction")]
-    [InlineData("mip")]
+    [MoreData("mip")]
     public void The_state_of_a_batch_is_captured_whole(string strategy)
     {
         Simulation flight = SomeFlight.Of(SomeFlight.Small, "allocation.strategy=" + strategy, Crash);
@@ -59,6 +60,7 @@ public sealed class BatchFlightTests
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void The_adaptive_state_of_the_station_is_captured_and_not_shared_between_runs()
     {
         Simulation flight = SomeFlight.Of(

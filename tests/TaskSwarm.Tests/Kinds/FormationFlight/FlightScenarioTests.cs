@@ -14,11 +14,11 @@ public sealed class FlightScenarioTests
     [Theory]
     [Trait("Category", "Long")]
     [InlineData(42)]
-    [InlineData(1)]
-    [InlineData(2)]
-    [InlineData(3)]
-    [InlineData(4)]
-    [InlineData(5)]
+    [MoreData(1)]
+    [MoreData(2)]
+    [MoreData(3)]
+    [MoreData(4)]
+    [MoreData(5)]
     public void V_formation_closes_both_gaps_without_a_collision(int seed)
     {
         RunResult run = SomeFlight.RunOf("v-formation", $"seed={seed}");
@@ -41,8 +41,8 @@ public sealed class FlightScenarioTests
     [Theory]
     [Trait("Category", "Long")]
     [InlineData(7)]
-    [InlineData(8)]
-    [InlineData(9)]
+    [MoreData(8)]
+    [MoreData(9)]
     public void Reshape_and_survey_passes_gate_and_tower(int seed)
     {
         RunResult run = SomeFlight.RunOf("reshape-and-survey", $"seed={seed}");
@@ -59,9 +59,9 @@ public sealed class FlightScenarioTests
     [Theory]
     [Trait("Category", "Long")]
     [InlineData("ring")]
-    [InlineData("path")]
-    [InlineData("star")]
-    [InlineData("complete")]
+    [MoreData("path")]
+    [MoreData("star")]
+    [MoreData("complete")]
     public void Consensus_decays_at_the_second_eigenvalue(string graph)
     {
         // The complete graph converges fast: a smaller gain leaves enough samples to fit.
@@ -93,6 +93,7 @@ public sealed class FlightScenarioTests
 
     [Fact]
     [Trait("Category", "Long")]
+    [Trait("Category", "Exhaustive")]
     public void Three_hundred_drones_flock_in_order_and_stay_inside()
     {
         RunResult run = SomeFlight.RunOf("flock-300");
@@ -121,6 +122,7 @@ public sealed class FlightScenarioTests
 
     [Theory]
     [Trait("Category", "Long")]
+    [Trait("Category", "Exhaustive")]
     [InlineData("v-formation", "seed=1")]
     [InlineData("reshape-and-survey", "seed=8")]
     [InlineData("consensus-ring", "seed=13")]
@@ -137,12 +139,12 @@ public sealed class FlightScenarioTests
 
     [Theory]
     [Trait("Category", "Long")]
-    [InlineData("v-formation", "duration=80s")]
-    [InlineData("reshape-and-survey", "duration=60s")]
+    [MoreData("v-formation", "duration=80s")]
+    [MoreData("reshape-and-survey", "duration=60s")]
     [InlineData("consensus-ring", "duration=10s")]
     [InlineData("search-and-rescue", "duration=60s")]
-    [InlineData("grid-to-circle", "duration=3s")]
-    [InlineData("flock-300", "duration=5s")]
+    [MoreData("grid-to-circle", "duration=3s")]
+    [MoreData("flock-300", "duration=5s")]
     public void Agents_rebuilt_from_their_captured_state_make_the_same_run(string name, string duration)
     {
         Simulation simulation = SomeFlight.Shipped(name, duration, "faults=[]");
@@ -160,7 +162,7 @@ public sealed class FlightScenarioTests
         Assert.Equal(SequentialHost.Run(simulation).Digest, Snapshots.Run(simulation, every: 25, 1, 3).Digest);
     }
 
-    [Property(MaxTest = 15)]
+    [Law(15)]
     [Trait("Category", "Long")]
     public bool No_task_is_lost_or_done_twice_whatever_fails(PositiveInt seed, PositiveInt mtbf)
     {

@@ -10,9 +10,9 @@ namespace TaskSwarm.Tests.Kinds.FormationFlight;
 [Trait("Category", "Long")]
 public sealed class LongMissionLaws
 {
-    public static TheoryData<int> Many => [.. Enumerable.Range(0, 40)];
+    public static TheoryData<int> Many => [.. Enumerable.Range(0, 6)];
 
-    public static TheoryData<int> More => [.. Enumerable.Range(40, 160)];
+    public static TheoryData<int> More => [.. Enumerable.Range(6, 194)];
 
     [Theory]
     [MemberData(nameof(Many))]

@@ -94,6 +94,7 @@ public sealed class MissionTests
     }
 
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData("all")]
     [InlineData("matched")]
     public void Sixty_drones_change_formation_outside_each_others_downwash(string call)

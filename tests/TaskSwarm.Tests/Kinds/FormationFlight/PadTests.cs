@@ -45,6 +45,7 @@ public sealed class PadTests
     }
 
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData("count: 4, slots: 3")]
     [InlineData("count: 7, slots: 5")]
     public void A_relieved_drone_gets_down_past_a_formation_that_holds_above_the_pads(string fleet) =>

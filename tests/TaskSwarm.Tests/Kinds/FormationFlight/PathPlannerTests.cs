@@ -53,6 +53,7 @@ public sealed class PathPlannerTests
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void A_way_is_found_wherever_a_fine_grid_has_one_and_keeps_the_clearance() => HoldAgainstGrid(0, 25);
 
     [Fact]

@@ -65,6 +65,7 @@ public sealed class RadioLaws
 
     [Theory]
     [Trait("Category", "Long")]
+    [Trait("Category", "Exhaustive")]
     [MemberData(nameof(Many))]
     public void Twins_agree_on_the_rest_of_two_hundred_flights(int seed)
     {
@@ -73,6 +74,7 @@ public sealed class RadioLaws
     }
 
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData(Flock)]
     [InlineData(Formation)]
     public void Late_and_lost_positions_are_the_same_on_any_regions_and_processes_and_after_snapshots(string mission)

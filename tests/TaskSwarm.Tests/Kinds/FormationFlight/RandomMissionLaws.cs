@@ -15,25 +15,19 @@ public sealed class RandomMissionLaws
     /// <summary>Mean wind and gusts of the default drone up to which the separation is promised, m/s.</summary>
     private const double StrongestWind = 13.8;
 
-    public static TheoryData<int> Many => [.. Enumerable.Range(0, 50)];
-
-    public static TheoryData<int> More => [.. Enumerable.Range(50, 150)];
+    public static TheoryData<int> More => [.. Enumerable.Range(0, 200)];
 
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData(117)]
     [InlineData(108)]
     public void Drones_stay_apart_and_arrive_or_are_reported(int seed) => Judge(seed);
 
     [Theory]
     [Trait("Category", "Long")]
-    [MemberData(nameof(Many))]
-    public void Drones_stay_apart_and_arrive_or_are_reported_on_fifty_missions(int seed) => Judge(seed);
-
-    [Theory]
-    [Trait("Category", "Long")]
     [Trait("Category", "Exhaustive")]
     [MemberData(nameof(More))]
-    public void Drones_stay_apart_and_arrive_or_are_reported_on_the_rest_of_two_hundred_missions(int seed) =>
+    public void Drones_stay_apart_and_arrive_or_are_reported_on_two_hundred_missions(int seed) =>
         Judge(seed);
 
     private static void Judge(int seed)

@@ -69,6 +69,7 @@ public sealed class SensingTests
     }
 
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData(16)]
     [InlineData(36)]
     public void A_grid_without_room_to_pass_is_filled_from_the_inside(int drones)

@@ -19,7 +19,7 @@ public sealed class BatchLogisticsTests
     [MemberData(nameof(Offered))]
     public void No_load_is_lost_or_doubled_under_random_faults(string strategy)
     {
-        for (int seed = 1; seed <= 4; seed++)
+        for (int seed = 1; seed <= LawCases.Or(4); seed++)
         {
             FaultyTown.AssertNothingIsLostOrDoubled(FaultyTown.Of(seed, strategy));
         }
@@ -45,7 +45,7 @@ public sealed class BatchLogisticsTests
     [Trait("Category", "Long")]
     public void The_adaptive_state_of_the_dispatcher_is_captured_and_not_shared_between_runs()
     {
-        for (int seed = 1; seed <= 4; seed++)
+        for (int seed = 1; seed <= LawCases.Or(4); seed++)
         {
             Simulation simulation = SomeTown.Load(FaultyTown.Of(seed, "adaptive"));
             string digest = SequentialHost.Run(simulation).Digest;

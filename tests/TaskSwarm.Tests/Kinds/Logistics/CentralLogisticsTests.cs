@@ -113,10 +113,10 @@ public sealed class CentralLogisticsTests
     [Theory]
     [Trait("Category", "Long")]
     [InlineData(4)]
-    [InlineData(5)]
-    [InlineData(6)]
-    [InlineData(7)]
-    [InlineData(8)]
+    [MoreData(5)]
+    [MoreData(6)]
+    [MoreData(7)]
+    [MoreData(8)]
     public void No_load_is_lost_or_doubled_under_more_random_faults(int seed) =>
         No_load_is_lost_or_doubled_under_random_faults(seed);
 

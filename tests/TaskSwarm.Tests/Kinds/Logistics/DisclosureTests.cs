@@ -13,6 +13,7 @@ public sealed class DisclosureTests
     private const string Quick = "allocation: { effort: 0.01 }";
 
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData(12, 2, Quick, "central")]
     [InlineData(12, 2, "allocation: { strategy: large-neighbourhood-search, effort: 0.01 }", "central")]
     [InlineData(12, 2, "reauction: { rounds: 20 }", "bids only")]
@@ -20,7 +21,7 @@ public sealed class DisclosureTests
     [InlineData(12, 2, "allocation: { initiator: peers }", "bids only")]
     [InlineData(12, 2, "planning: 0s", "bids only")]
     [InlineData(24, 4, Quick + "\ndistricts: 2", "disclosed in groups")]
-    [InlineData(599, 8, Quick, "central")]
+    [MoreData(599, 8, Quick, "central")]
     [InlineData(600, 8, Quick, "disclosed in groups")]
     public void The_summary_names_who_planned(int orders, int vans, string settings, string planning) =>
         PlanningOf(Day(orders, vans, "") + settings).ShouldBe(planning);

@@ -112,6 +112,7 @@ public sealed class HistoryTests : DispatcherTest
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void Arrivals_give_one_digest_on_any_threads_and_cost_less_if_they_are_expected()
     {
         string day = Save("day.yaml", """

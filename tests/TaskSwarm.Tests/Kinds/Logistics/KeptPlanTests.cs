@@ -249,6 +249,7 @@ public sealed class KeptPlanTests : DispatcherTest
     }
 
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData(0, "csv")]
     [InlineData(1, "json")]
     [InlineData(2, "xlsx")]

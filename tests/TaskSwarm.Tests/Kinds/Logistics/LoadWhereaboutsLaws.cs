@@ -22,6 +22,7 @@ public sealed class LoadWhereaboutsLaws
     ];
 
     [Fact]
+    [Trait("Category", "Long")]
     public void No_load_is_ever_in_two_places_or_delivered_twice() => LawCases.ForSeeds(60, seed =>
     {
         string text = FleetOf(seed, passes: false);

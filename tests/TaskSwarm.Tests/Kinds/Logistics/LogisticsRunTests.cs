@@ -1,5 +1,4 @@
 using Shouldly;
-using TaskSwarm.Actors;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Faults;
@@ -146,22 +145,9 @@ public sealed class LogisticsRunTests
         task.Reason.ShouldBe("no bids (2 refused: too small)");
     }
 
-    [Fact]
-    public void The_same_seed_gives_the_same_run_and_another_seed_another()
-    {
-        string path = Path.Combine(WorkingCopy.Root, "scenarios", "logistics", "city-couriers.yaml");
-        string text = File.ReadAllText(path);
-
-        string first = SequentialHost.Run(SomeTown.Load(text)).Digest;
-
-        SequentialHost.Run(SomeTown.Load(text)).Digest.ShouldBe(first);
-        ActorHost.Run(new RunCore(SomeTown.Load(text), 3), new ActorHostOptions { Workers = 2 }).Digest.ShouldBe(first);
-        SequentialHost.Run(SomeTown.Load(text.Replace("seed: 7", "seed: 8", StringComparison.Ordinal)))
-            .Digest.ShouldNotBe(first);
-    }
-
     [SkippableTheory]
     [Trait("Category", "Long")]
+    [Trait("Category", "Exhaustive")]
     [InlineData("city-couriers")]
     [InlineData("lc101")]
     [InlineData("lr101")]

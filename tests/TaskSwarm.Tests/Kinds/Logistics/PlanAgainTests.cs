@@ -167,6 +167,7 @@ public sealed class PlanAgainTests : DispatcherTest
     }
 
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData("08:27")]
     [InlineData("08:50")]
     [InlineData("09:30")]

@@ -12,8 +12,8 @@ public sealed class PublicInstanceTests
     [SkippableTheory]
     [Trait("Category", "Long")]
     [InlineData("lr104")]
-    [InlineData("lrc202")]
-    [InlineData("lc1_2_4")]
+    [MoreData("lrc202")]
+    [MoreData("lc1_2_4")]
     public void A_public_instance_is_served_whole_and_within_ten_percent_of_the_best_known(string name)
     {
         string folder = Path.Combine(WorkingCopy.Root, "..", "shared", "benchmarks", "pdptw-lilim");

@@ -12,7 +12,7 @@ public sealed class ManufacturingLaws
 
     /// <summary>The monitors check precedence, one operation at a time, set-ups, transport and shifts; see
     /// <see cref="RunResult.Violations"/>.</summary>
-    [Property(MaxTest = 40)]
+    [Law(40)]
     [Trait("Category", "Long")]
     public void Every_operation_of_a_random_shop_is_done_once_whatever_breaks_down(uint seed)
     {
@@ -29,7 +29,7 @@ public sealed class ManufacturingLaws
     }
 
     /// <summary>Each host parses the text again, so that runs share no state.</summary>
-    [Property(MaxTest = 10)]
+    [Law(10)]
     [Trait("Category", "Long")]
     public void A_random_shop_is_one_run_in_every_host(uint seed, byte workers, byte regions)
     {

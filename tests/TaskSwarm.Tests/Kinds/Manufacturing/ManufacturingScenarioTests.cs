@@ -235,7 +235,7 @@ public sealed class ManufacturingScenarioTests
     [Theory]
     [Trait("Category", "Long")]
     [InlineData("contract-net")]
-    [InlineData("atc")]
+    [MoreData("atc")]
     public void A_low_threshold_trades_breakdowns_for_maintenance(string strategy)
     {
         string[] thresholds = ["30%", "70%", "1000%"];

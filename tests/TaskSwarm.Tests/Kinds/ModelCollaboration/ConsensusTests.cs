@@ -22,6 +22,7 @@ public sealed class ConsensusTests
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void The_mean_of_all_models_stays_where_it_was()
     {
         var run = CollaborationRun.RunShipped("ring-of-models");

@@ -11,6 +11,7 @@ public sealed class FusionTests
     private const string Halves = "[{ name: low, classes: [0, 1, 2, 3, 4] }, { name: high, classes: [5, 6, 7, 8, 9] }]";
 
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData("least-squares")]
     [InlineData("soft-vote")]
     [InlineData("product-of-experts")]
@@ -27,6 +28,7 @@ public sealed class FusionTests
 
     [Theory]
     [Trait("Category", "Long")]
+    [Trait("Category", "Exhaustive")]
     [InlineData(6)]
     [InlineData(7)]
     [InlineData(8)]

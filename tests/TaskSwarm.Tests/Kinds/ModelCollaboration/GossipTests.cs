@@ -21,9 +21,9 @@ public sealed class GossipTests
     /// updated only one end would be far above.</summary>
     [Theory]
     [Trait("Category", "Long")]
-    [InlineData("network.loss=10%")]
+    [MoreData("network.loss=10%")]
     [InlineData("network.loss=30%")]
-    [InlineData("collaboration.timeout=165ms")]
+    [MoreData("collaboration.timeout=165ms")]
     public void The_sum_of_all_models_stays_whatever_is_lost_or_asked_twice(string troubles)
     {
         var run = CollaborationRun.RunShipped(Ring, NoFaults, troubles);
@@ -69,8 +69,8 @@ public sealed class GossipTests
     [Theory]
     [Trait("Category", "Long")]
     [InlineData("1")]
-    [InlineData("2")]
-    [InlineData("3")]
+    [MoreData("2")]
+    [MoreData("3")]
     public void Mean_square_disagreement_shrinks_as_the_expected_matrix_promises(string seed)
     {
         var run = CollaborationRun.RunShipped(Ring, NoFaults, $"seed={seed}");
@@ -164,6 +164,7 @@ public sealed class GossipTests
     });
 
     [Fact]
+    [Trait("Category", "Long")]
     public void Members_that_gossip_know_more_than_alone_although_messages_are_lost_and_one_crashes()
     {
         var run = CollaborationRun.RunShipped(Ring);
@@ -177,8 +178,8 @@ public sealed class GossipTests
     [Theory]
     [Trait("Category", "Long")]
     [InlineData("faults=[{ at: 20s, crash: model-05, permanent: true }]", 11)]
-    [InlineData("faults=[{ at: 20s, crash: model-05, repair: 20s }]", 12)]
-    [InlineData("faults=[{ mtbf: 20s, mttr: 2s, agents: model-05 }]", 12)]
+    [MoreData("faults=[{ at: 20s, crash: model-05, repair: 20s }]", 12)]
+    [MoreData("faults=[{ mtbf: 20s, mttr: 2s, agents: model-05 }]", 12)]
     public void Nobody_waits_for_ever_for_one_that_has_crashed(string faults, int left)
     {
         var run = CollaborationRun.RunShipped(

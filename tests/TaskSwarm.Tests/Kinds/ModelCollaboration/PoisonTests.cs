@@ -19,14 +19,14 @@ public sealed class PoisonTests
     [Theory]
     [Trait("Category", "Long")]
     [InlineData(Noisy, "{ trimmed-mean: 20% }")]
-    [InlineData(Noisy, "{ krum: 2, keep: 6 }")]
-    [InlineData(Contrary, "{ krum: 2, keep: 6 }")]
+    [MoreData(Noisy, "{ krum: 2, keep: 6 }")]
+    [MoreData(Contrary, "{ krum: 2, keep: 6 }")]
     public void A_robust_rule_stands_a_fifth_of_liars(string members, string rule) =>
         Accuracy(members, rule).ShouldBeGreaterThan(Clean.Value - 0.02);
 
     [Theory]
     [Trait("Category", "Long")]
-    [InlineData(Noisy)]
+    [MoreData(Noisy)]
     [InlineData(Contrary)]
     public void A_fifth_of_liars_ruins_an_average(string members) =>
         Accuracy(members, "average").ShouldBeLessThan(Clean.Value - 0.2);

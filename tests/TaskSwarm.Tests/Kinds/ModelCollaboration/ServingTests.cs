@@ -118,8 +118,8 @@ public sealed class ServingTests
     [Theory]
     [Trait("Category", "Long")]
     [InlineData(8)]
-    [InlineData(9)]
-    [InlineData(10)]
+    [MoreData(9)]
+    [MoreData(10)]
     public void The_team_of_the_clinic_beats_its_best_member(int seed)
     {
         var run = CollaborationRun.RunShipped("clinic", $"seed={seed}");
@@ -168,7 +168,7 @@ public sealed class ServingTests
     [Theory]
     [Trait("Category", "Long")]
     [InlineData("seed=5")]
-    [InlineData("allocation.directory.first=3")]
+    [MoreData("allocation.directory.first=3")]
     public void A_lost_message_does_not_cost_an_opinion_that_somebody_can_give(string change)
     {
         var run = CollaborationRun.RunShipped("clinic", change);
@@ -179,6 +179,7 @@ public sealed class ServingTests
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void A_member_that_disagrees_too_often_is_no_longer_asked()
     {
         var run = CollaborationRun.RunShipped("clinic");
@@ -189,6 +190,7 @@ public sealed class ServingTests
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void Opinions_are_negotiated_by_contract_net()
     {
         var run = CollaborationRun.RunShipped("edge-cloud");

@@ -16,6 +16,7 @@ public sealed class LearnedBidsTests
     /// <summary>The policy was trained with seed 1 only.</summary>
     [Fact]
     [Trait("Category", "Long")]
+    [Trait("Category", "Exhaustive")]
     public void The_shipped_policy_keeps_the_service_level_better_than_plain_bids_with_other_seeds()
     {
         double Share(string strategy) => Enumerable.Range(101, 6).Average(seed => ShippedRuns

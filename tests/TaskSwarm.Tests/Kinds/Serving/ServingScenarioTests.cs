@@ -26,6 +26,7 @@ public sealed class ServingScenarioTests
 
     [Fact]
     [Trait("Category", "Long")]
+    [Trait("Category", "Exhaustive")]
     public void Contract_net_keeps_the_service_level_best_in_bursts_and_failures()
     {
         double share = Metric("burst-and-failure", "contract-net", "requests.within.level.share");
@@ -38,6 +39,7 @@ public sealed class ServingScenarioTests
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void Contract_net_costs_a_tenth_less_than_the_best_simple_rule_of_equal_quality()
     {
         double quality = Metric("cheap-or-good", "contract-net", "requests.right.share");

@@ -24,13 +24,14 @@ public sealed class CityFlowTests
 
     [SkippableTheory]
     [Trait("Category", "Long")]
-    [InlineData("fixed-time", 203.11)]
+    [MoreData("fixed-time", 203.11)]
     [InlineData("max-pressure", 111.20)]
     public void Vehicles_of_a_district_travel_as_long_as_in_CityFlow(string strategy, double seconds) =>
         Vehicles_travel_as_long_as_in_CityFlow("grid4x4", "grid4x4-light", strategy, seconds);
 
     [SkippableFact]
     [Trait("Category", "Long")]
+    [Trait("Category", "Exhaustive")]
     public void The_auction_beats_the_best_simple_control_in_a_district() =>
         The_auction_beats_the_best_simple_control("grid4x4", "grid4x4-light", 111.20);
 

@@ -94,8 +94,8 @@ public sealed class TrafficScenarioTests
     /// <summary>Signals that give green to those who have no room to go block the city for ever.</summary>
     [Theory]
     [Trait("Category", "Long")]
-    [InlineData("actuated")]
-    [InlineData("max-pressure")]
+    [MoreData("actuated")]
+    [MoreData("max-pressure")]
     [InlineData("auction")]
     public void Everybody_arrives_when_incidents_are_over_and_bids_were_lost(string strategy) => ShippedRuns.Of(
         "scenarios/traffic/rush-hour-with-incident.yaml", $"allocation.strategy={strategy}")
@@ -119,6 +119,7 @@ public sealed class TrafficScenarioTests
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void Drivers_who_hear_of_a_closed_lane_take_another_way()
     {
         double Travel(string routes) => Run($$"""

@@ -18,6 +18,7 @@ public sealed class ChangingLoadTests
 
     [Fact]
     [Trait("Category", "Long")]
+    [Trait("Category", "Exhaustive")]
     public void On_a_changing_load_adaptive_answers_sooner_than_every_strategy_that_it_may_choose()
     {
         double adaptive = Mean("adaptive");

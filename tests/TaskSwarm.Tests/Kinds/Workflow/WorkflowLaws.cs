@@ -10,7 +10,7 @@ public sealed class WorkflowLaws
 {
     /// <summary>Each host parses the text again, so that runs share no state.</summary>
     [Trait("Category", "Long")]
-    [Property(MaxTest = 25)]
+    [Law(25)]
     public void A_random_workflow_is_one_run_in_every_host(uint seed, byte workers, byte regions)
     {
         string text = SomeWorkflow.Random(seed);
@@ -25,7 +25,7 @@ public sealed class WorkflowLaws
 
     /// <summary>The monitors check precedence, slots and the ledger's states; see
     /// <see cref="RunResult.Violations"/>.</summary>
-    [Property(MaxTest = 60)]
+    [Law(60)]
     [Trait("Category", "Long")]
     public void Every_task_of_a_random_workflow_ends_once_and_no_law_is_broken(uint seed)
     {

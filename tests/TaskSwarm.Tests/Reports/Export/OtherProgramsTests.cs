@@ -58,6 +58,7 @@ public sealed class OtherProgramsTests(StoredRun store) : IClassFixture<StoredRu
     }
 
     [SkippableFact]
+    [Trait("Category", "Long")]
     public async Task DuckDB_reads_every_format()
     {
         Skip.IfNot(
@@ -68,6 +69,7 @@ public sealed class OtherProgramsTests(StoredRun store) : IClassFixture<StoredRu
     }
 
     [SkippableFact]
+    [Trait("Category", "Long")]
     public void Openpyxl_reads_the_workbook_of_routes()
     {
         string? python = Pythons.FirstOrDefault(p => Output(p, ["-c", "import openpyxl"]) is (0, _));

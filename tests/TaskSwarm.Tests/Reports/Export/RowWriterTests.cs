@@ -31,7 +31,7 @@ public sealed class RowWriterTests : IDisposable
             + "\"\",1E+300,1,\"\"\r\n");
     }
 
-    [Property(MaxTest = 200)]
+    [Law(200)]
     [Trait("Category", "Long")]
     public void Any_text_and_any_number_read_back_as_they_were_in_every_format(
         (string? Text, double Number, int? Count)[] rows)
@@ -62,6 +62,7 @@ public sealed class RowWriterTests : IDisposable
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public async Task Many_rows_are_written_in_row_groups_of_a_bounded_size()
     {
         (string?, double, int?)[] rows =

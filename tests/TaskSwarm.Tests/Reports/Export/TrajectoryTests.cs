@@ -154,6 +154,7 @@ public sealed class TrajectoryTests : CommandLineTest
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void A_flight_that_an_older_version_stored_is_exported_into_a_folder_and_onto_a_map()
     {
         string store = Path.Combine(_folder, "runs.db");

@@ -21,6 +21,7 @@ public sealed class LightAndPolygonTests
         """)));
 
     [Fact]
+    [Trait("Category", "Long")]
     public void A_playback_has_the_colours_of_each_light_in_order() =>
         PlaybackReader.Of(Flight.Value).Column<int>("light.rgb").Where(rgb => rgb != 0).ShouldBe([0xFF0000, 0x0000FF]);
 

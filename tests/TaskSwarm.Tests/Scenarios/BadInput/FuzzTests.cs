@@ -85,7 +85,7 @@ public class FuzzTests
 
     private static readonly string[] Scenarios = [Patrol, .. Shipped.Kinds.Select(kind => kind.Template)];
 
-    [Property(MaxTest = 1500)]
+    [Law(1500)]
     [Trait("Category", "Long")]
     public void Changed_scenarios_are_read_or_refused(DoNotSize<int> seed)
     {
@@ -95,14 +95,14 @@ public class FuzzTests
         }
     }
 
-    [Property(MaxTest = 1000)]
+    [Law(1000)]
     public void Random_bytes_are_read_or_refused(byte[] bytes) =>
         ShouldBeReadOrRefused(TextBytes.Decode(bytes, "f", []));
 
-    [Property(MaxTest = 1000)]
+    [Law(1000)]
     public void Random_texts_are_read_or_refused(string? text) => ShouldBeReadOrRefused(text ?? "");
 
-    [Property(MaxTest = 1000)]
+    [Law(1000)]
     [Trait("Category", "Long")]
     public void Random_overrides_are_applied_or_refused(string? path, DoNotSize<int> seed)
     {

@@ -63,7 +63,7 @@ public class ScenarioSchemaTests
         Schema.Validate(Everything).ShouldBeEmpty();
     }
 
-    [Property(MaxTest = 500)]
+    [Law(500)]
     [Trait("Category", "Long")]
     public void Schema_and_parser_agree_on_every_changed_document(DoNotSize<int> seed)
     {

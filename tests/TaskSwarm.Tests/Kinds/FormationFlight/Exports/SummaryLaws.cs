@@ -27,7 +27,7 @@ public sealed class SummaryLaws
     private static readonly string[] Aftermaths = ["descend", "fall", "hover"];
 
     /// <summary>Seeds that are kept apart: look for faults with those below 10,000.</summary>
-    public static TheoryData<int> TwoHundred => [.. Enumerable.Range(20_000, 200)];
+    public static TheoryData<int> Many => [.. Enumerable.Range(20_000, TestExtent.Of(8, 200))];
 
     [Theory]
     [InlineData(0)]
@@ -36,8 +36,8 @@ public sealed class SummaryLaws
 
     [Theory]
     [Trait("Category", "Long")]
-    [MemberData(nameof(TwoHundred))]
-    public void The_summary_says_what_the_export_shows_on_two_hundred_missions(int seed) => Judge(seed);
+    [MemberData(nameof(Many))]
+    public void The_summary_says_what_the_export_shows_on_many_missions(int seed) => Judge(seed);
 
     private static void Judge(int seed)
     {

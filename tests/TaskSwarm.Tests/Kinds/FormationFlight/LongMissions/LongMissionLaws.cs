@@ -12,6 +12,7 @@ public sealed class LongMissionLaws(ITestOutputHelper output)
     public static TheoryData<int> Seeds => [.. Enumerable.Range(0, 200)];
 
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData(0)]
     [InlineData(25)]
     [InlineData(10)]

@@ -131,6 +131,7 @@ public sealed class EditedSheetTests : DispatcherTest
     }
 
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData("csv")]
     [InlineData("xlsx")]
     [InlineData("json")]

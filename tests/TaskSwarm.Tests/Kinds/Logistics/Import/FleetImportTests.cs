@@ -110,6 +110,7 @@ public sealed class FleetImportTests : IDisposable
         ProblemsOf("vroom", "problem.json", "[1, 2").ShouldHaveSingleItem().ShouldStartWith("problem.json:1:6: ");
 
     [Fact]
+    [Trait("Category", "Long")]
     public void Orders_and_vehicles_of_a_company_run_as_they_are()
     {
         File.WriteAllText(Path.Combine(_folder, "orders.csv"), """

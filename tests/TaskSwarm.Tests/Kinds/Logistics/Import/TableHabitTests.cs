@@ -12,12 +12,13 @@ namespace TaskSwarm.Tests.Kinds.Logistics.Import;
 /// <summary>Random days, written in random habits.</summary>
 public sealed partial class TableHabitTests : DispatcherTest
 {
-    private const int Days = 300;
+    private static readonly int Days = LawCases.Or(300);
 
     private Random _random = new(0);
     private bool _hasDecimalComma;
 
     [Fact]
+    [Trait("Category", "Long")]
     public void Randomly_formatted_tables_import_the_same_day_or_offer_the_option_that_does()
     {
         int asked = 0;

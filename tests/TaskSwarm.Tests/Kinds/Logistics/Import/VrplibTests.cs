@@ -41,6 +41,7 @@ public sealed class VrplibTests : DispatcherTest
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void A_stated_number_of_vehicles_limits_the_tours()
     {
         Import(Line + "VEHICLES: 1\nCAPACITY: 10");

@@ -61,7 +61,7 @@ public sealed class ReauctioneerTests
         others.Select(p => p.Route.Cost).ShouldBe(planners.Select(p => p.Route.Cost));
     }
 
-    [Property(MaxTest = 15)]
+    [Law(15)]
     public void Small_instances_are_solved_to_within_five_percent_of_the_optimum(int seed)
     {
         const int requests = 4;

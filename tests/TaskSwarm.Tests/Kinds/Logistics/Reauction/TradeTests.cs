@@ -39,6 +39,7 @@ public sealed class TradeTests : DispatcherTest
             .ShouldBe(cost, 1e-3);
 
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData(Trades, "normal", 3)]
     [InlineData(Trades, "high", 1)]
     [InlineData(Central, "normal", 3)]

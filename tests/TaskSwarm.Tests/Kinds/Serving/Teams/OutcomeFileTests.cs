@@ -119,6 +119,7 @@ public sealed class OutcomeFileTests : TeamTest
     }
 
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData("id,small,large", "#,0,1", "outcomes.budget=0.1", "no price for large, small")]
     [InlineData("id,model,score", "#,small,3\n#,large,9", "seed=1", "outcomes.rightFrom=SCORE")]
     [InlineData("id,model,correct", "#,small,maybe\n#,large,1", "seed=1", "results.csv:2")]

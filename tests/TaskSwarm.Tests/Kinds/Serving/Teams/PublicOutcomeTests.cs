@@ -9,6 +9,7 @@ namespace TaskSwarm.Tests.Kinds.Serving.Teams;
 public sealed class PublicOutcomeTests : TeamTest
 {
     [SkippableFact]
+    [Trait("Category", "Exhaustive")]
     public void On_SWE_bench_a_checked_team_solves_more_than_the_best_model_for_a_fifth_of_its_price()
     {
         string file = Needs.Benchmark("model-outcomes/swe-bench.csv");

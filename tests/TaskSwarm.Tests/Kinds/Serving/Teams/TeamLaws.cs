@@ -18,6 +18,7 @@ public sealed class TeamLaws : TeamTest
     private const int Tasks = 60;
 
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData("checked: true")]
     [InlineData("checked: true, budget: 0.6")]
     [InlineData("checked: false, budget: 0.5")]

@@ -148,6 +148,7 @@ public sealed class TeamRunTests : TeamTest
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void A_sweep_gives_the_price_of_budgets_that_leave_more_undone_and_draws_quality_over_it()
     {
         string plot = Path.Combine(_folder, "plot.svg");
@@ -162,6 +163,7 @@ public sealed class TeamRunTests : TeamTest
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void A_stored_run_is_verified_and_forked_after_its_table_is_gone()
     {
         string file = Write("ladder.csv", Ladder(isDescribed: false));
