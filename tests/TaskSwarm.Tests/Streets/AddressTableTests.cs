@@ -209,6 +209,17 @@ public sealed class AddressTableTests : StreetTest
         Said.ShouldContain($"is read as {time} on the order's own day, and holds it back; --column");
     }
 
+    [Fact]
+    public void An_order_that_was_released_on_the_day_before_leaves_in_the_morning()
+    {
+        const string Orders =
+            "order,lat,lon,Release Date,Release Time,Delivery Date|a,0,10.001,2026-03-15,17:45,2026-03-16";
+
+        Plan(Orders, "vehicle,lat,lon,shift|van,0,10,08:00-17:00").ShouldBe(ExitCode.Done, Said);
+
+        Sheet().Single(row => row["order"] == "a")["arrival"].ShouldContain("08:0");
+    }
+
     private string Csv(string name, string rows) => Save(name, rows.Replace('|', '\n'));
 
     private int Plan(string orders, string vehicles, params string[] options) => Try(

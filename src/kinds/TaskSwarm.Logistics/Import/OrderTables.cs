@@ -17,6 +17,7 @@ internal static class OrderTables
 
     public const string Release = "release";
 
+    private const string ReleaseDate = "release.date";
     private const string From = "from";
     private const string To = "to";
     private const string Window = "window";
@@ -122,6 +123,7 @@ internal static class OrderTables
             new("depot", CellForm.Text, "depot", "warehouse", "lager"),
             new(Release, CellForm.Clock, "release? release_time? released? released_at? release_at? known_at? "
                 + "known_from? freigabe? freigabezeit?") { NeverAsks = true },
+            new(ReleaseDate, CellForm.Date, "release_date? released_on? freigabedatum?") { NeverAsks = true },
             new("customer", CellForm.Text, "customer", "customer_name", "recipient consignee", "kunde", "empfanger",
                 "name"),
             .. AddressColumns.OfDeliveries, .. AddressColumns.OfPickups,
@@ -347,11 +349,15 @@ internal static class OrderTables
         }
     }
 
-    /// <summary>Offices also number the releases of a contract, and keep the day of a release in a second column.
-    /// </summary>
+    /// <summary>Offices also number the releases of a contract, and release orders on the day before.</summary>
     private static void WarnOfDoubtfulRelease(TableReading table, TableRow row, JsonObject values)
     {
-        if (table[Release] is not { } column || table.IsChosen(Release)
+        if (values[ReleaseDate] is not null && values[Release] is null)
+        {
+            table[ReleaseDate]!.Warn(row, "is ignored without a time of release", table[ReleaseDate]!.LeaveOut);
+        }
+
+        if (table[Release] is not { } column || table.IsChosen(Release) || values[ReleaseDate] is not null
             || (string?)values[Release] is not ([_, _, ':', ..] and var time))
         {
             return;
@@ -430,7 +436,7 @@ internal static class OrderTables
         {
             // A time without a date is one of the order's own day.
             string? day = (string?)(row["pickup.date"] ?? row["date"] ?? row[From] ?? row[To]);
-            request[Release] = OrderCells.OnDayOf(day, release);
+            request[Release] = OrderCells.OnDayOf((string?)row[ReleaseDate] ?? day, release);
         }
 
         JsonObject pickup = SiteOf(row, "pickup.", row["pickup.window"] ?? Between(row, "pickup."));

@@ -9,7 +9,7 @@ namespace TaskSwarm.Tests.Kinds.Logistics.Import;
 public sealed class NewerColumnLaws : CommandLineTest
 {
     private static readonly string[] OfOrders =
-        ["Consignment No", "Tracking Number", "Waybill", "Sendung", "Release", "Released At", "Known From"];
+        ["Consignment No", "Tracking Number", "Waybill", "Sendung", "Release", "Released At", "Release Date"];
 
     private static readonly string[] OfVehicles =
         ["Height", "height_cm", "Width", "GVW", "now_lat", "now_lon", "actual_lat", "now_x", "now_y"];
