@@ -53,6 +53,16 @@ public sealed class FirstSightTests(WatchedStore store) : PageTest(store)
     }
 
     [SkippableFact]
+    public async Task Space_plays_on_a_tab_that_has_the_focus_without_a_click()
+    {
+        IPage page = await ShowAsync(await Store.RunOfAsync(Chain), "t=12&speed=0.1", moves: true);
+
+        await page.GetByRole(AriaRole.Tab, new() { Name = "Gantt chart" }).PressAsync("Space");
+
+        (await page.EvaluateAsync<bool>(IsPlaying)).ShouldBeTrue();
+    }
+
+    [SkippableFact]
     public async Task A_fork_gets_a_verdict_survives_a_reload_and_is_left_by_Back()
     {
         IPage page = await ShowAsync(await Store.RunOfAsync(Chain), "t=11&speed=0.01&agent=unit-12");
@@ -121,7 +131,8 @@ public sealed class FirstSightTests(WatchedStore store) : PageTest(store)
         await page.EvaluateAsync("""
             addEventListener('beforeprint', () => {
               const paper = document.getElementById('paper');
-              const isDrawn = (canvas) => new Set(
+              // The hatched keys of the legend are small canvases too.
+              const isDrawn = (canvas) => canvas.width > 300 && new Set(
                 new Uint32Array(canvas.getContext('2d').getImageData(0, 0, canvas.width, canvas.height).data.buffer)
               ).size > 10;
               window.printed = `${[...paper.querySelectorAll('canvas')].filter(isDrawn).length} ${paper.textContent}`;

@@ -58,6 +58,10 @@ public sealed class PostgresMigrationTests(PostgresFixture postgres) : IClassFix
         await using RunWriter writer = await store.CreateAsync(
             Some.Draft() with { LayoutId = "a", Layout = () => Some.Bytes(100, 1) });
         (await store.FindLayoutAsync("a")).ToArray().ShouldBe(Some.Bytes(100, 1));
+
+        // Only values above 32 MB need the other table that the migration has added.
+        await Should.NotThrowAsync(
+            () => PostgresFixture.ExecuteAsync(clerk, "INSERT INTO taskswarm_pieces SELECT * FROM taskswarm_pieces"));
     }
 
     [SkippableFact]

@@ -236,6 +236,25 @@ public sealed class ContractNetTests
     }
 
     [Fact]
+    public void A_holder_that_is_cut_off_gives_up_a_queued_task_before_its_award_is_revoked()
+    {
+        Stage stage = Market.Of(
+            (caller, c) =>
+            {
+                caller.Net.Announce(c, Market.Job(0));
+                caller.Net.Announce(c, Market.Job(1));
+            },
+            Market.Worker("a", 1, seconds: 30));
+
+        StageRun run = (stage with { Cuts = [Cut(10, 60)] }).Run();
+
+        // The last heartbeat that was answered left less than a second before 9.99 s, and a lease is 3 s.
+        double givenUp = run.When<Noted>().First(note => note.Event == new Noted("lease of job-1 expired")).Seconds;
+        givenUp.ShouldBeInRange(11.99, 12.99);
+        run.When<TaskReannounced>().Min(again => again.Seconds).ShouldBeGreaterThan(givenUp);
+    }
+
+    [Fact]
     public void A_lost_report_is_repeated_until_it_is_acknowledged()
     {
         // The work ends at 2.03. The link is cut until 4.5, except for a gap that lets one heartbeat through.

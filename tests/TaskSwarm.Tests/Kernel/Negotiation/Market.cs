@@ -181,7 +181,15 @@ internal static class Market
             return !Declines;
         }
 
-        public bool OnCancelled(AgentContext context, HeldTask held, Reason reason) => !Stubborn;
+        public bool OnCancelled(AgentContext context, HeldTask held, Reason reason)
+        {
+            if (reason == ContractNetParticipant.LeaseExpired)
+            {
+                context.Emit(new Noted($"lease of {held.Task.Name} expired"));
+            }
+
+            return !Stubborn;
+        }
 
         private void Next(AgentContext context)
         {
