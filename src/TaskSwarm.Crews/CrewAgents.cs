@@ -163,6 +163,7 @@ public static class CrewAgents
         {
             Facts = facts,
             CreateAudits = () => [new CrewAudit(facts.Tasks)],
+            CreateReferee = () => new CrewStormReferee(facts.Tasks),
             Forks = plan.Lists is null ? null : new CrewForks(plan),
             Scene = () => CrewScene.Of(plan),
             CreateReaders = () =>

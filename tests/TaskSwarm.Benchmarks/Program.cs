@@ -57,6 +57,7 @@ async Task<int> RunAsync() => (Option("--workload") ?? "") switch
     StrategyGrowthWorkload.Name => StrategyGrowthWorkload.Run(args),
     RegretWorkload.Name => RegretWorkload.Run(Option, Number),
     SurvivalWorkload.Name => SurvivalWorkload.Run(Option, Number),
+    StormsWorkload.Name => StormsWorkload.Run(Option, Number),
     OnTimeWorkload.Name => OnTimeWorkload.Run(Option("--benchmarks") ?? "../shared/benchmarks", Count("--count", 10)),
     BiddingWorkload.Name => BiddingWorkload.Run(Option("--benchmarks"), Count("--every", 1)),
     string name when QualityWorkload.Names.Contains(name) => QualityWorkload.Run(name, args, Count("--every", 1)),

@@ -234,6 +234,13 @@ internal sealed class JobsCommand(Terminal terminal, ScenarioCatalog catalog)
         string? store = parsed.GetValue(_store);
         PlannedTrial trial = plan.Trials(results).ElementAtOrDefault(number)
             ?? throw new UsageException($"{number}: no such trial; see '{client.CommandOf("list", job.Row.Job)}'");
+        if (trial.Storms is not null)
+        {
+            throw new UsageException(
+                $"Trial {number} is not one run, but storms; '{client.CommandOf("attach", job.Row.Job)}' prints the "
+                + "commands that repeat them");
+        }
+
         if (trial.Days is DayRange days)
         {
             string[] words = job.Job.Robustness?.Plans[trial.Scenario] ?? ["PLAN"];

@@ -6,6 +6,7 @@ using TaskSwarm.App.Runs;
 using TaskSwarm.App.Scenarios;
 using TaskSwarm.Cluster.Jobs;
 using TaskSwarm.Experiments.Comparison;
+using TaskSwarm.Experiments.Storms;
 using TaskSwarm.Experiments.Stress;
 using TaskSwarm.Experiments.Sweeps;
 using TaskSwarm.Hosting;
@@ -42,6 +43,8 @@ internal sealed class ComparisonSession(
 
     public int? StressRuns { get; init; }
 
+    public int? Storms { get; init; }
+
     /// <summary>Executes a comparison. A column is a <c>strategy</c> or a <c>setting</c>.</summary>
     /// <returns>The exit code.</returns>
     public int Make(string file, string columnWord, IReadOnlyList<ComparisonColumn> columns)
@@ -58,6 +61,11 @@ internal sealed class ComparisonSession(
         columns = [.. columns.Select(c => c with { Overrides = c.Overrides with { Duration = duration } })];
         ReplacedSettings.Check(terminal, StressRuns is null ? columns : []);
         ComparisonPlan plan = Plan(catalog.Loader, file, columnWord, columns);
+        if (_asksOutside && Storms is not null)
+        {
+            throw new UsageException($"{file} asks outside its runs, which storms cannot do; expected no --storms");
+        }
+
         int? workers = parsed.GetValue(options.Workers);
         OutsideAccess access = options.Outside.Read(parsed, terminal, hasNodes: nodes is not null);
         if (nodes is null)
@@ -115,6 +123,11 @@ internal sealed class ComparisonSession(
 
     private int Make(ComparisonPlan plan, Action<ComparisonProgress, CancellationToken> make)
     {
+        if (plan.Storms is not null && parsed.GetValue(options.Plot) is string picture)
+        {
+            throw new UsageException($"--plot {picture}: storms have no plot; add it to the command of a failed storm");
+        }
+
         SweepPlot? plot = options.Check(parsed, plan.Design, plan.StressRuns);
         string? resultsFile = parsed.GetValue(options.Results);
         using var signals = TerminationSignals.Announced(
@@ -136,7 +149,10 @@ internal sealed class ComparisonSession(
             else
             {
                 using var display = new ProgressDisplay(
-                    terminal, (elapsed, width) => StatusLine.Of(plan.Scenario, progress, elapsed, width));
+                    terminal,
+                    (elapsed, width) => plan.Storms is int storms
+                        ? StatusLine.Of(plan.Scenario, new StormTrials(storms, progress.Results), elapsed, width)
+                        : StatusLine.Of(plan.Scenario, progress, elapsed, width));
                 make(progress, signals.Token);
             }
         }
@@ -170,6 +186,11 @@ internal sealed class ComparisonSession(
             throw new ClusterException($"{plan.File}: the run without a fault has no result: {calm.Reason}");
         }
 
+        if (plan.Storms is int storms && calm.Facts is { Error: null } facts)
+        {
+            return Show(new StormReport(plan, facts, new StormTrials(storms, results)));
+        }
+
         StressResult result = StressSearch.Of(plan, results) ?? throw new UsageException(
             $"{plan.File}: " + (calm.Facts is { Error: null }
                 ? $"does no task, so there is no work to lose; '{CommandLine.Program} sweep' compares any metric"
@@ -180,6 +201,13 @@ internal sealed class ComparisonSession(
         int written = plot is null ? ExitCode.Done : OutputFile.SavePlot(terminal, plot, report.Plot());
         bool loses = result.Worst.Any(trial => trial.Harm is { Fails: true } or { Undone: > 0 });
         return plan.Next(results) is not [] || (loses && parsed.GetValue(options.Strict)) ? ExitCode.Failed : written;
+    }
+
+    private int Show(StormReport report)
+    {
+        terminal.Out.WriteLines(parsed.GetValue(options.Format) == "json" ? [report.Json()] : report.Lines());
+        bool hasFailed = !report.IsComplete || (report.Failed > 0 && parsed.GetValue(options.Strict));
+        return hasFailed ? ExitCode.Failed : ExitCode.Done;
     }
 
     /// <summary>Opens the file that keeps the runs; null if none is wanted.</summary>
@@ -306,6 +334,7 @@ internal sealed class ComparisonSession(
                 Goals = simulation.MetricGoals,
                 Design = Design,
                 StressRuns = StressRuns,
+                Storms = Storms,
                 // Between the many settings of a sample they say nothing.
                 HasDivergences = StressRuns is null && Design is null or { Method: DesignMethod.Grid },
             };

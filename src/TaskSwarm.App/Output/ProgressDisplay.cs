@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Runtime.InteropServices;
 using TaskSwarm.Experiments.Comparison;
+using TaskSwarm.Experiments.Storms;
 using TaskSwarm.Hosting;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
@@ -161,6 +162,17 @@ internal static class StatusLine
         }
 
         return line.Length < width ? line : line[..Math.Max(0, width - 1)];
+    }
+
+    public static string Of(string name, StormTrials trials, TimeSpan elapsed, int width)
+    {
+        int judged = trials.Judged;
+        int failed = trials.Groups.Where(static group => group.Example.Finding.IsBreach).Sum(group => group.Count);
+        double left = Math.Round(elapsed.TotalSeconds / Math.Max(1, judged) * (trials.Storms - judged));
+        string outlook = judged == trials.Storms ? "shrinking" : $"about {Readable.Time(left)} left";
+        return Fit(
+            width, ", ", $"{name}: {judged}/{trials.Storms} storms",
+            failed == 0 ? "" : $"{Readable.Count(failed)} failed", judged == 0 ? "" : outlook);
     }
 
     public static string Of(string name, ComparisonProgress progress, TimeSpan elapsed, int width) => Fit(

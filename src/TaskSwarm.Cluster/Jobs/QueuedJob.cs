@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using TaskSwarm.Experiments.Comparison;
+using TaskSwarm.Experiments.Storms;
 
 namespace TaskSwarm.Cluster.Jobs;
 
@@ -88,7 +89,8 @@ internal sealed class QueuedJob(JobRow row, long first)
     public JobChange End()
     {
         // For stress a failed trial is a finding; it fails itself if it gets no further than the calm run.
-        bool hasFailed = Order!.Plan!.StressRuns is null ? Row.Failed > 0 : Row.Ended == 1;
+        bool lacksStorms = Order!.Plan!.Storms is int storms && new StormTrials(storms, Results).Error is not null;
+        bool hasFailed = Order.Plan.StressRuns is null ? Row.Failed > 0 : Row.Ended == 1 || lacksStorms;
         string reason = Results.Where(static r => !r.Value.IsComplete).OrderBy(static r => r.Key)
             .Select(static r => $"trial {r.Key}: {r.Value.Reason}").FirstOrDefault("no trouble to try");
         JobRow ended = Row with { State = "completed", Trials = Row.Ended, Detail = "" };

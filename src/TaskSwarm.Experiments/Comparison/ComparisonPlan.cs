@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.Json.Serialization;
 using TaskSwarm.Experiments.Robustness;
+using TaskSwarm.Experiments.Storms;
 using TaskSwarm.Experiments.Stress;
 using TaskSwarm.Experiments.Sweeps;
 using TaskSwarm.Kernel.Metrics;
@@ -22,6 +23,9 @@ internal sealed record PlannedTrial(
 {
     /// <inheritdoc cref="ComparisonColumn.Days"/>
     public DayRange? Days { get; init; }
+
+    /// <summary>The storms that it runs; null for a single run.</summary>
+    public StormRange? Storms { get; init; }
 
     /// <inheritdoc cref="ComparisonColumn.Scenario"/>
     public int Scenario { get; init; }
@@ -68,6 +72,10 @@ internal sealed record ComparisonPlan(
     /// <summary>For a search for troubles of the only column and seed: most runs with one. Else null.</summary>
     public int? StressRuns { get; init; }
 
+    /// <summary>For a search by storms, their number; <see cref="StressRuns"/> then counts their trials.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? Storms { get; init; }
+
     public int Runs => StressRuns + 1 ?? (Columns.Count * Seeds.Count);
 
     /// <summary>Trials are numbered seed by seed, so that an interrupted comparison still has complete pairs.</summary>
@@ -78,6 +86,11 @@ internal sealed record ComparisonPlan(
     {
         IEnumerable<PlannedTrial> trials = Seeds.SelectMany((_, seed) => Columns.Select((_, c) => TrialOf(c, seed)));
         ScenarioOverrides calm = trials.First().Overrides;
+        if (Storms is int storms)
+        {
+            return trials.Concat(new StormTrials(storms, results).Trials(calm));
+        }
+
         return trials.Concat(StressSearch.Of(this, results)?.Wanted.Select((trouble, i) => new PlannedTrial(
             i + 1, trouble.Text, calm with { Set = [.. calm.Set, .. trouble.Settings] }, HasAwards: false,
             HasFacts: true, trouble.SameUntil)

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using Serilog.Core;
 using TaskSwarm.Experiments.Robustness;
+using TaskSwarm.Experiments.Storms;
 using TaskSwarm.Experiments.Stress;
 using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
@@ -25,6 +26,8 @@ internal sealed class ComparisonService(ScenarioLoader loader, IReadOnlyList<Tri
 
     /// <summary>The first trial of a search for troubles, of which the others are forks.</summary>
     private CalmPast? _calm;
+
+    private StormSearch? _storms;
 
     /// <summary>The door that all runs share; null if they may ask nobody.</summary>
     public Func<Simulation, AnswerDoor>? DoorFor { get; init; }
@@ -72,6 +75,11 @@ internal sealed class ComparisonService(ScenarioLoader loader, IReadOnlyList<Tri
         try
         {
             TrialScenario scenario = scenarios[trial.Scenario];
+            if (trial.Storms is StormRange storms)
+            {
+                return MakeStorms(trial, storms, cancellation);
+            }
+
             ScenarioResult loaded = scenario.Load(loader, trial.Overrides);
             if (loaded.Simulation is not Simulation own)
             {
@@ -123,6 +131,26 @@ internal sealed class ComparisonService(ScenarioLoader loader, IReadOnlyList<Tri
         return result.Outcome == "interrupted" && !cancellation.IsCancellationRequested && TrialLimit is TimeSpan limit
             ? trial.Failure(Overdue(limit))
             : result;
+    }
+
+    private ResultsLine MakeStorms(PlannedTrial trial, StormRange storms, CancellationToken cancellation)
+    {
+        var line = new ResultsLine(trial.Name, trial.Seed, "completed", "", null, [], null);
+        try
+        {
+            StormSearch search = _storms ??= new StormSearch(
+                overrides => scenarios[trial.Scenario].Load(loader, overrides), trial.Overrides, cancellation);
+            return line with
+            {
+                Storms = storms.IsShrunk
+                    ? [new StormGroup(1, search.Shrink(storms.First, cancellation))]
+                    : search.Run(storms.First, storms.Count, cancellation),
+            };
+        }
+        catch (OperationCanceledException)
+        {
+            return line with { Outcome = "interrupted" };
+        }
     }
 }
 

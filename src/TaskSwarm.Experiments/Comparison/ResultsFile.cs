@@ -6,6 +6,7 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using TaskSwarm.Experiments.Robustness;
+using TaskSwarm.Experiments.Storms;
 using TaskSwarm.Experiments.Stress;
 using TaskSwarm.Hosting;
 using TaskSwarm.Kernel.Random;
@@ -396,6 +397,9 @@ internal sealed record ResultsLine(
 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DayOutcome[]? Days { get; init; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public StormGroup[]? Storms { get; init; }
 
     /// <inheritdoc cref="ComparedRun.HasMissedPurpose"/>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]

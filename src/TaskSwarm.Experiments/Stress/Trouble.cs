@@ -32,7 +32,7 @@ internal abstract record Trouble
     private static string TimeOf(SimDuration time) => Readable.Time(time.Seconds);
 
     /// <summary>Names may contain any character, so all but plain ones are quoted.</summary>
-    private static string Quoted(string name) =>
+    public static string Quoted(string name) =>
         char.IsAsciiLetter(name[0]) && name.All(static c => char.IsAsciiLetterOrDigit(c) || c is '-' or '_' or '*')
             ? name
             : $"\"{JsonEncodedText.Encode(name, JavaScriptEncoder.UnsafeRelaxedJsonEscaping)}\"";

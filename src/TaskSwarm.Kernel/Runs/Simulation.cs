@@ -173,6 +173,9 @@ public sealed record Simulation
     /// <summary>Makes the audits of the kind; <see cref="AuditReport"/> has the part that all kinds share.</summary>
     public Func<IReadOnlyList<RunAudit>> CreateAudits { get; init; } = static () => [];
 
+    /// <summary>Makes the kind's referee for one run of <c>stress --storms</c>.</summary>
+    public Func<StormReferee> CreateReferee { get; init; } = static () => new StormReferee();
+
     internal Election? ElectionOf(AgentId leader) => Roles.GetValueOrDefault(leader)?.Election;
 
     internal Simulation After(Simulation parent, SimTime at)

@@ -73,8 +73,10 @@ internal sealed class Succession(Simulation simulation, WorldView world)
     {
         LinkCut[] cuts = [.. Lasting(from, now)];
         bool isSilent = IsSilent(holder, from, now);
+        bool IsCutOff(AgentId agent) =>
+            Array.Exists(cuts, cut => cut.Stops(holder, agent, now) || cut.Stops(agent, holder, now));
         return Machines(leader).Where(IsUp).Sum(agent =>
-            agent == holder || !(isSilent || Array.Exists(cuts, cut => cut.Stops(holder, agent, now))) ? 1 : -1);
+            agent == holder || !(isSilent || IsCutOff(agent)) ? 1 : -1);
     }
 
     private IEnumerable<Fault.Silence> SilencesOf(AgentId agent, SimTime from, SimTime until) =>

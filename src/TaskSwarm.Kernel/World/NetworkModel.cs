@@ -224,6 +224,9 @@ public sealed record LinkSpec(SimDuration Latency)
 public sealed record LinkCut(
     SimTime From, SimTime Until, IReadOnlySet<AgentId> SideA, IReadOnlySet<AgentId>? SideB = null)
 {
+    /// <summary>Whether messages to <see cref="SideA"/> still pass.</summary>
+    internal bool IsOneWay { get; init; }
+
     /// <summary>Whether the cut blocks a message sent at an instant.</summary>
     public bool Stops(AgentId sender, AgentId receiver, SimTime at)
     {
@@ -232,7 +235,8 @@ public sealed record LinkCut(
             return false;
         }
 
-        return (SideA.Contains(sender) && OnSideB(receiver)) || (OnSideB(sender) && SideA.Contains(receiver));
+        return (SideA.Contains(sender) && OnSideB(receiver))
+            || (!IsOneWay && OnSideB(sender) && SideA.Contains(receiver));
     }
 
     private bool OnSideB(AgentId agent) => SideB is null ? !SideA.Contains(agent) : SideB.Contains(agent);

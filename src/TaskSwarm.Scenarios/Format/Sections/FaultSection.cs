@@ -52,17 +52,18 @@ internal sealed record CrashFault(
 [Section("a cut")]
 internal sealed record CutFault(
     [Field("start time")] Located<SimDuration> At,
-    [Field("links that are cut, in both directions")] CutSides Cut,
+    [Field("links that are cut")] CutSides Cut,
     [Field("duration (default: until the end)", Above = "0s")] SimDuration? For) : FaultDeclaration
 {
-    public override void AddTo(FaultPlan plan) =>
-        plan.AddCut(plan.Find(Cut.Between), Cut.And is null ? null : plan.Find(Cut.And), Cut.And, plan.Span(At, For));
+    public override void AddTo(FaultPlan plan) => plan.AddCut(
+        plan.Find(Cut.Between), Cut.And is null ? null : plan.Find(Cut.And), Cut.And, plan.Span(At, For), Cut.OneWay);
 }
 
 [Section("the sides of a cut")]
 internal sealed record CutSides(
     [Agents("agents on one side")] Names Between,
-    [Agents("agents on the other side (default: all others)")] Names? And);
+    [Agents("agents on the other side (default: all others)")] Names? And,
+    [Field("true: only messages from the first side to the other are lost", Default = false)] bool OneWay);
 
 [Section("a partition")]
 internal sealed record PartitionFault(
@@ -160,9 +161,10 @@ internal sealed class FaultPlan(Roster roster, SimTime end, Problems problems)
 
     /// <summary>Cuts the links between two sets of agents, which must be disjoint; null for all others.</summary>
     public void AddCut(
-        IReadOnlyList<AgentId> a, IReadOnlyList<AgentId>? b, Names? namesOfB, (SimTime From, SimTime Until) span)
+        IReadOnlyList<AgentId> a, IReadOnlyList<AgentId>? b, Names? namesOfB, (SimTime From, SimTime Until) span,
+        bool isOneWay = false)
     {
-        Cuts.Add(new LinkCut(span.From, span.Until, a.ToHashSet(), b?.ToHashSet()));
+        Cuts.Add(new LinkCut(span.From, span.Until, a.ToHashSet(), b?.ToHashSet()) { IsOneWay = isOneWay });
         if (namesOfB is [var name, ..] && a.Intersect(b!).Any())
         {
             problems.Add(name.Problem($"\"{name.Value}\" on both sides", "agents that are on one side only"));

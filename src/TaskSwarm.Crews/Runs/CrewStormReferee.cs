@@ -1,0 +1,32 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Audits;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
+namespace TaskSwarm.Crews.Runs;
+
+/// <summary>Knows that a team needs all its skills, and that agents may run out of budget.</summary>
+internal sealed class CrewStormReferee(CrewTasks tasks) : StormReferee
+{
+    public override string? WhyImpossible(RunResult run, TaskId task, IReadOnlySet<AgentId> core)
+    {
+        if (run.Ledger.Find(task)?.Reason == new Reason(ReasonCode.Scrapped).Text)
+        {
+            return "the part has failed its check";
+        }
+
+        AllocationAgent[] able = [.. AbleFor(task).Where(agent => core.Contains(agent.Id))];
+        ulong missing = able.Aggregate(tasks[task.Number].Skills, static (rest, agent) => rest & ~agent.Skills);
+        return able.Length == 0 || missing != 0 ? "no agent or team of the core is able to do the task" : null;
+    }
+
+    public override string? LimitOn(TaskId task, SimTime until) =>
+        AbleFor(task).Any(static agent => double.IsFinite(agent.Budget) || agent.MaxTasks < int.MaxValue)
+            ? "a budget or a limit on tasks"
+            : null;
+
+    private IEnumerable<AllocationAgent> AbleFor(TaskId task) => tasks.Plan.Whole.Agents
+        .Where((_, agent) => tasks.CanDo(agent, task.Number) && !tasks.Plan.Retired.Contains(agent));
+}

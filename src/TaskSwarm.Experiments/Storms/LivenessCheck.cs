@@ -1,0 +1,91 @@
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
+namespace TaskSwarm.Experiments.Storms;
+
+/// <summary>Judges the tasks that a run has left undone only because of its storm.</summary>
+/// <param name="calm">The run without the storm.</param>
+/// <param name="run">The run with it.</param>
+/// <param name="due">The instant by which even a single agent would have done all that the storm has left.</param>
+internal sealed class LivenessCheck(StormRun calm, StormRun run, SimTime due)
+{
+    private readonly AgentId[] _initiators = [.. calm.Initiators];
+    private readonly Survivors _survivors = new(run, calm.Initiators);
+
+    private TaskLedger Ledger => run.Result.Ledger;
+
+    /// <summary>A task that waits for an undone input is judged by that input.</summary>
+    public IEnumerable<StormFinding> Findings() =>
+        from undone in Shortfall.Of(run.Result).Undone
+        from task in undone.Tasks
+        where IsDemanded(task) && InputsOf(task.Id).All(static input => input.State == TaskState.Done)
+        select Judge(task, undone.Reason);
+
+    /// <summary>A longer run may bring tasks that the scenario does not ask for.</summary>
+    private bool IsDemanded(TaskRecord task) => calm.Result.Ledger.Find(task.Id) is { } same
+        ? same.State == TaskState.Done
+        : task.Release <= calm.Simulation.End;
+
+    private StormFinding Judge(TaskRecord task, string reason)
+    {
+        string text = $"{task.Name} is not done: {reason}";
+        List<HashSet<AgentId>> cores = _survivors.CoresAround(JournalFor(task.Id));
+        string?[] proofs = [.. cores.Select(core => IsResultInReach(task.Id, core) ? null : Excuse(task.Id, core))];
+        if (!proofs.Contains(null))
+        {
+            return new StormFinding(StormVerdict.Excused, proofs.FirstOrDefault() ?? "no core is left", text);
+        }
+
+        return LimitOn(task) is string limit
+            ? new StormFinding(StormVerdict.Undecided, $"{limit} may have ruled the task out", text)
+            : new StormFinding(StormVerdict.Liveness, SafetyCheck.SortOf(reason, run.Result), text);
+    }
+
+    private AgentId JournalFor(TaskId task) => _initiators
+        .OrderByDescending(initiator => initiator == calm.Log.Announcers.GetValueOrDefault(task, AgentId.None))
+        .Select(run.JournalOf).FirstOrDefault(AgentId.None);
+
+    /// <summary>Whether an agent has done a task, and could tell that to a member of a core.</summary>
+    private bool IsResultInReach(TaskId task, HashSet<AgentId> core) =>
+        run.Log.Finishers.TryGetValue(task, out AgentId finisher)
+        && core.Any(member => _survivors.AreLinked(finisher, member));
+
+    private string? Excuse(TaskId task, HashSet<AgentId> core)
+    {
+        // The core has to repeat an input of which it cannot know that it is done.
+        IEnumerable<TaskId> Unheard(TaskId needing) => InputsOf(needing).Select(static input => input.Id)
+            .Where(input => !run.Log.Reported.Contains(input) && !IsResultInReach(input, core));
+        return Sequences.Reachable([task], Unheard).Select(needed => WhyImpossible(needed, core))
+            .FirstOrDefault(static proof => proof is not null);
+    }
+
+    private string? WhyImpossible(TaskId task, HashSet<AgentId> core)
+    {
+        if (run.Core.Loads.Places.Any(at => at.Load == task.Number && at.LiesAt is null && !core.Contains(at.Holder)))
+        {
+            return "the load or part is with an agent outside the core";
+        }
+
+        // Of a kind without facts, only the agents themselves say what they can do.
+        bool Refuses(AgentId agent) => calm.Log.HasBid.TryGetValue((task, agent), out bool hasBid) && !hasBid
+            && !run.Log.HasBid.GetValueOrDefault((task, agent), true);
+        return run.Simulation.Facts is null && core.All(Refuses)
+            ? "every agent of the core refuses the task, also without a storm"
+            : run.Log.Referee.WhyImpossible(run.Result, task, core);
+    }
+
+    private string? LimitOn(TaskRecord task) =>
+        (task.State == TaskState.Expired && task.EndedAt < due)
+        || (SpecOf(task.Id) is { } spec && SimTime.Min(spec.Deadline, spec.WindowEnd) < due)
+            ? "a deadline or window"
+            : run.Log.Referee.LimitOn(task.Id, due);
+
+    private TaskSpec? SpecOf(TaskId task) =>
+        calm.Log.Tasks.GetValueOrDefault(task) ?? run.Log.Tasks.GetValueOrDefault(task);
+
+    private IEnumerable<TaskRecord> InputsOf(TaskId task) =>
+        (SpecOf(task)?.After ?? []).Select(Ledger.Find).OfType<TaskRecord>();
+}

@@ -1,0 +1,47 @@
+using System.Text.RegularExpressions;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Audits;
+using TaskSwarm.Kernel.Monitors;
+using TaskSwarm.Kernel.Runs;
+
+namespace TaskSwarm.Experiments.Storms;
+
+/// <summary>Finds what must not happen under any fault: an error, an accident, a violation of the ledger or a protocol,
+/// or a finding of the audit.</summary>
+internal static partial class SafetyCheck
+{
+    public static IEnumerable<StormFinding> Of(StormRun run)
+    {
+        RunResult result = run.Result;
+        if (result.Failure is { } failure)
+        {
+            yield return Breach(SortOf(failure.Message, result), $"{failure.Agent} stops the run: {failure.Message}");
+        }
+
+        foreach ((string text, string? excuse) in run.Log.Referee.Accidents(result))
+        {
+            yield return excuse is null ? Breach(SortOf(text, result), text) : new(StormVerdict.Excused, excuse, text);
+        }
+
+        foreach (Violation violation in result.Violations)
+        {
+            yield return Breach(violation.Law, violation.ToText(result.AgentNames));
+        }
+
+        foreach (AuditFinding finding in result.Audit?.Findings ?? [])
+        {
+            yield return Breach(finding.Rule, Shortfall.Sentences([finding], RunClock.Of(run.Simulation))[0]);
+        }
+    }
+
+    /// <summary>A text without its numbers, the names of agents, and what is in parentheses.</summary>
+    public static string SortOf(string text, RunResult run) => string.Join(
+        ' ',
+        Word().Matches(text.Split('(')[0]).Select(static word => word.Value)
+            .Where(word => !word.Any(char.IsDigit) && !run.AgentNames.Contains(word)));
+
+    private static StormFinding Breach(string sort, string text) => new(StormVerdict.Safety, sort, text);
+
+    [GeneratedRegex(@"[\w-]+")]
+    private static partial Regex Word();
+}

@@ -1,0 +1,49 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+
+namespace TaskSwarm.Experiments.Storms;
+
+/// <summary>A run that has ended, with or without a storm.</summary>
+internal sealed record StormRun(RunCore Core, RunResult Result, StormLog Log)
+{
+    public Simulation Simulation => Core.Simulation;
+
+    /// <summary>The agents that a fault can name.</summary>
+    public IEnumerable<AgentId> Agents => Simulation.Agents.Index().Where(static agent => !agent.Item.IsEnvironment)
+        .Select(static agent => new AgentId(agent.Index));
+
+    /// <summary>The leaders, and the other agents that announce tasks but do none.</summary>
+    public IEnumerable<AgentId> Initiators
+    {
+        get
+        {
+            HashSet<AgentId> announcers = [.. Log.Announcers.Values.Except(Log.Awards.Select(award => award.One))];
+            return Agents.Where(agent => Simulation.Agents[agent.Index].IsLeader
+                || (Simulation.PeerWorld is null && announcers.Contains(agent)));
+        }
+    }
+
+    /// <summary>When the last task was done, or else the run ended, s.</summary>
+    public double Seconds { get; } = Result.Ledger.Tasks.Where(static task => task.State == TaskState.Done)
+        .Select(static task => task.EndedAt.Seconds).DefaultIfEmpty(Result.SimulatedTime.Seconds).Max();
+
+    /// <summary>About how long it takes to notice a failure, s.</summary>
+    public double LeaseSeconds =>
+        (Simulation.Elections.FirstOrDefault()?.Lease ?? Simulation.FailureNoticedWithin
+            ?? new ContractNetOptions().Lease).Seconds;
+
+    /// <exception cref="OperationCanceledException">The run was stopped.</exception>
+    public static StormRun Of(Simulation simulation, CancellationToken cancellation)
+    {
+        var log = new StormLog(simulation.CreateReferee());
+        var core = new RunCore(simulation with { CreateReaders = () => [.. simulation.CreateReaders(), log] }, 1);
+        RunResult result = SequentialHost.Run(core, cancellation);
+        cancellation.ThrowIfCancellationRequested();
+        return new StormRun(core, result, log);
+    }
+
+    /// <summary>The agent at whose place an initiator keeps its journal.</summary>
+    public AgentId JournalOf(AgentId initiator) => Simulation.ElectionOf(initiator)?.Journal ?? initiator;
+}
