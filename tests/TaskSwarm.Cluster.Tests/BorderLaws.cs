@@ -63,6 +63,32 @@ public sealed class BorderLaws
     }
 
     [Fact]
+    public async Task Agents_that_come_near_crash_and_leave_within_one_window_are_not_seen_there()
+    {
+        Simulation walk = Walk(1, surprise: 0);
+        AgentId[] visitors = [new(160), new(161)];
+        walk = walk with
+        {
+            End = SimTime.FromSeconds(25),
+            Agents =
+            [
+                .. walk.Agents,
+                .. visitors.Select(
+                    id => new AgentBlueprint($"visitor-{id.Index}", () => new Visitor()) { Body = Visitor.Far }),
+            ],
+            Faults =
+            [
+                .. visitors.Select(id => new Fault.Crash(id, SimTime.FromSeconds(20.2), "test")
+                {
+                    RepairAfter = SimDuration.FromMillis(200),
+                }),
+            ],
+        };
+
+        (await new Nodes(walk, 2).RunAsync(null)).Digest.ShouldBe(SequentialHost.Run(walk).Digest);
+    }
+
+    [Fact]
     public async Task A_node_reports_to_its_neighbour_and_the_coordinator_and_sends_them_few_bodies()
     {
         var nodes = new Nodes(Walk(1, surprise: 0) with { Faults = [] }, 4);
@@ -256,7 +282,7 @@ public sealed class BorderLaws
 
     public sealed record Saw(int Count, double Sum) : DomainEvent;
 
-    private sealed class Walker(double surprise) : Agent
+    private class Walker(double surprise) : Agent
     {
         public override void OnStart(AgentContext context) =>
             context.Schedule(SimDuration.FromMillis(1000), new Step());
@@ -280,6 +306,18 @@ public sealed class BorderLaws
             context.Publish(Body.At(at + new Vec3(step, 0, 0)));
             OnStart(context);
         }
+    }
+
+    /// <summary>Jumps from one end of the line to the other at 20 s, and back when it restarts.</summary>
+    private sealed class Visitor() : Walker(0)
+    {
+        public static readonly Body Far = Body.At(new Vec3(1595, 0, 0));
+
+        public override void OnStart(AgentContext context) => context.Schedule(SimDuration.FromSeconds(20), new Step());
+
+        public override void OnTimer(AgentContext context, IMessage tag) => context.Publish(Body.At(Vec3.Zero));
+
+        public override void OnRestart(AgentContext context, bool restored) => context.Publish(Far);
     }
 
     /// <summary>Looks at all bodies every 10 s.</summary>
