@@ -1,5 +1,6 @@
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.FormationFlight.LostLinks;
 using TaskSwarm.FormationFlight.Metrics;
 using TaskSwarm.FormationFlight.Missions;
 using TaskSwarm.FormationFlight.Physics;
@@ -99,7 +100,9 @@ internal static class FlightPlanner
         PreflightCheck.Run(scenario, plan);
         ConditionCheck.Run(scenario, plan);
         PadPlanner.Check(scenario, plan);
-        return plan;
+        return plan is { Guard: { } guard, Legs.Count: > 0, Drones.Count: > 1, Sensing: not Sensing.Exact }
+            ? plan with { LostLink = new LostLinkPlan(plan, guard, hasStation: !scenario.HasPeers) }
+            : plan;
     }
 
     private static InteractionGraph? GraphOf(ScenarioReading scenario, int slots, ControlSection control)

@@ -132,6 +132,7 @@ public sealed class FormationFlightKind : IScenarioKind<FormationFlightSections>
             Briefing = () => new PreflightReport(plan, hasOwnClimb).Lines(),
             CreateReaders = () => [new FlightReader(plan)],
             CreateAudits = () => [new WaypointAudit(plan), new TrackAudit(plan), new SeparationAudit(plan)],
+            CreateReferee = () => new FlightStormReferee(plan, simulation),
             Forks = new FlightForks(scenario.Sections),
             Safeguard = FlightStrains.Of(scenario, plan),
             Scene = () => hasStation ? FlightScene.Of(plan) : FlightScene.Of(plan) with { Agents = [] },

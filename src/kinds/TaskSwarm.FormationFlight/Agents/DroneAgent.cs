@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using TaskSwarm.FormationFlight.Ground;
+using TaskSwarm.FormationFlight.LostLinks;
 using TaskSwarm.FormationFlight.Missions;
 using TaskSwarm.FormationFlight.Physics;
 using TaskSwarm.FormationFlight.Piloting;
@@ -32,13 +33,12 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
     private readonly DronePilot _pilot;
     private readonly ContractNetParticipant _contracts;
     private readonly BatteryKeeper _battery;
+    private readonly StationLink _link;
 
     /// <summary>The first tick that the body has not flown.</summary>
     private SimTime _nextTick;
     private Withdrawal _withdrawal;
     private bool _isEmergency;
-    private bool _isLinkLost;
-    private SimTime _heardGround;
     private SimTime _nextBatteryCheck;
 
     public DroneAgent(FlightPlan plan, ContractNetOptions options, int number)
@@ -49,6 +49,7 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
         _controller = new FlightController(_plan);
         _pilot = new DronePilot(_plan, number);
         _battery = new BatteryKeeper(_plan, number);
+        _link = new StationLink(_plan);
         _contracts = new ContractNetParticipant(options, this);
     }
 
@@ -84,17 +85,18 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
                 return LandingPlace.Here;
             }
 
-            if (_isLinkLost && _plan.Control.WithoutStation == WithoutStation.Land)
+            if (_link.IsLost && _plan.Control.WithoutStation == WithoutStation.Land)
             {
                 return LandingPlace.Here;
             }
 
-            return _withdrawal != Withdrawal.None || _isLinkLost ? LandingPlace.Home : null;
+            return _withdrawal != Withdrawal.None || _link.IsLost ? LandingPlace.Home : null;
         }
     }
 
     public override void OnStart(AgentContext context)
     {
+        _link.Confirm(context.Now);
         _body.Place(context, _plan.Show is null ? new Body(Pad, Launch(context)) : ShowStart(context));
         StartFlying(context);
     }
@@ -102,6 +104,7 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
     public override void OnRestart(AgentContext context, bool restored)
     {
         _pilot.Restart(context);
+        _link.Restart(context.Now);
         _contracts.OnRestart(context);
         StartFlying(context);
     }
@@ -136,15 +139,20 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
     {
         var before = (DroneAgent)failed;
         _body.TakeOver(before._body);
+        _link.TakeOver(before._link);
         _nextTick = before._nextTick;
     }
 
     public override void OnMessage(AgentContext context, AgentId sender, IMessage message)
     {
-        if (sender == _plan.Ground)
+        if (message is UnheardState unheard)
         {
-            _heardGround = context.Now;
-            _isLinkLost = false;
+            _link.Confirm(unheard.HeardAt);
+            message = unheard.State;
+        }
+        else if (message is MissionState or PadState or HeartbeatHeard)
+        {
+            _link.Confirm(context.Now);
         }
 
         switch (message)
@@ -158,8 +166,12 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
                 break;
             case LeaderState leader:
                 // A leader that has missed a halt must not send the others on.
+                bool mayHalt = _plan.HasPads || _pilot.Formation.Halt != default;
                 _pilot.Formation.Hear(
-                    sender, _plan.HasPads ? leader with { Departure = SimTime.Never } : leader, context.Now);
+                    sender, mayHalt ? leader with { Departure = SimTime.Never } : leader, context.Now);
+                break;
+            case RelayedPosition relayed when _link.IsFresh(context.Now):
+                _body.Missing.Hear(relayed, _body.Reported);
                 break;
             case ConsensusState state:
                 _pilot.Formation.Hear(state, context.Now);
@@ -215,6 +227,11 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
             return BidDecision.Refuse("has a slot", new UnmetConstraint(Obstacle.Room, "flies with another slot"));
         }
 
+        if (_pilot.IsDropped(task.Id))
+        {
+            return BidDecision.Refuse("has not heard of the slot");
+        }
+
         if (HasWithdrawn || (!isLanding && !_plan.Ideal && !UsesPads
             && _body.State.EnergyJoules < EnergyBudget.ForTask(_plan, task, Position, Pad, _pilot.Flown(context.Now))))
         {
@@ -247,7 +264,7 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
 
     public bool OnCancelled(AgentContext context, HeldTask held, Reason reason)
     {
-        _pilot.Drop();
+        _pilot.GiveBack();
         if (reason.Detail == ReliefRota.Relieved)
         {
             _battery.Leave(context.Now, _body);
@@ -259,7 +276,6 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
     /// <summary>Ticks fall on whole multiples of the period, so that all drones move synchronously.</summary>
     private void StartFlying(AgentContext context)
     {
-        _heardGround = context.Now;
         context.Schedule(Ticks.After(context.Now, _plan.Tick) - context.Now, new FlightTick());
         if (HasGround)
         {
@@ -289,8 +305,11 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
     {
         _body.Sense(context);
         CheckFitness(context);
-        Setpoint? setpoint =
-            _withdrawal == Withdrawal.Fall ? null : _pilot.Steer(context, _body, ForcedLanding, _battery.Spot);
+        _link.IsDelayed |= _body.Missing.Review(context, _body.Around.Drones, _link.IsLost);
+        _link.Rejoin(context.Now, _body.Missing.IsBlind);
+        Setpoint? setpoint = _withdrawal == Withdrawal.Fall
+            ? null
+            : _pilot.Steer(context, _body, ForcedLanding, _battery.Spot, _link.IsLost);
         bool isRecorded = _plan.IsSampledAt(context.Now);
         if (isRecorded)
         {
@@ -352,8 +371,7 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
             CheckBattery(context);
         }
 
-        if (HasGround && _body.IsAirborne && !_isLinkLost
-            && context.Now - _heardGround > _plan.Control.LinkTimeout + _plan.TalkTime)
+        if (HasGround && _body.IsAirborne && _link.TimesOut(context.Now))
         {
             LoseLink(context);
         }
@@ -411,7 +429,6 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
     private void LoseLink(AgentContext context)
     {
         double metres = _body.Estimate.Position.DistanceTo(_plan.Station);
-        _isLinkLost = true;
         context.Emit(new LinkLost(Math.Round(metres)));
         if (_pilot.IsLanding)
         {
@@ -474,6 +491,7 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
         var status = new StatusReport(
             body, _body.IsAirborne, _withdrawal, error is null ? -1 : _contracts.Held[0].Task.Id.Number,
             Math.Round(error ?? 0, 3), Found, _pilot.Search.Rest);
-        context.Send(_plan.Ground, _plan.HasPads ? _battery.Report(status) : status);
+        IMessage report = _plan.HasPads ? _battery.Report(status) : status;
+        context.Send(_plan.Ground, _link.Complete(context.Now, report, error, _body.Missing));
     }
 }

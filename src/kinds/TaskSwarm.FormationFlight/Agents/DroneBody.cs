@@ -1,4 +1,5 @@
 using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.FormationFlight.LostLinks;
 using TaskSwarm.FormationFlight.Physics;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Codec;
@@ -59,6 +60,8 @@ internal sealed class DroneBody(FlightPlan plan)
 
     public Surroundings Around { get; } = new(plan);
 
+    public MissingDrones Missing { get; } = new(plan);
+
     public bool IsAirborne => Terrain.HeightOf(State.Position) > 0;
 
     /// <summary>Whether the guard changed the last command.</summary>
@@ -107,6 +110,7 @@ internal sealed class DroneBody(FlightPlan plan)
         _gps.Reset();
         _said.Reset();
         Around.Reset(flown.Around);
+        Missing.TakeOver(flown.Missing);
     }
 
     /// <summary>Lets it fall, as the scenario asks.</summary>
@@ -131,6 +135,7 @@ internal sealed class DroneBody(FlightPlan plan)
         _gpsError = _gps.Estimate(context, State.Body) - State.Position;
         Around.Sense(context, State.Body, _gpsError);
         _said.Add(Reported);
+        Missing.Listen(context, State.Position, Reported);
         WatchDrones(context);
         WatchObstacles(context);
     }
@@ -140,6 +145,7 @@ internal sealed class DroneBody(FlightPlan plan)
     {
         double seconds = plan.Tick.Seconds;
         bool rests = !IsAirborne && (setpoint is not { } wanted || (!plan.Ideal && wanted.Velocity.Z <= 0)
+            || !Missing.IsInside(Reported.Position)
             || (plan.Guard is { } guard && !Around.AllowsTakeOff(context, guard, Reported)));
         if (rests)
         {
@@ -265,6 +271,7 @@ internal sealed class DroneBody(FlightPlan plan)
             }
         }
 
+        Missing.Confine(_guard, Reported);
         Vec3 safe = _guard.Filter(wanted);
         IsHeldBack = safe != wanted;
         return safe;

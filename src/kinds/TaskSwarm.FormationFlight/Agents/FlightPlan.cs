@@ -1,4 +1,5 @@
 using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.FormationFlight.LostLinks;
 using TaskSwarm.FormationFlight.Missions;
 using TaskSwarm.FormationFlight.Physics;
 using TaskSwarm.FormationFlight.Piloting;
@@ -64,6 +65,9 @@ internal sealed record FlightPlan
 
     /// <summary>The distances between drones; null if they avoid neither each other nor obstacles.</summary>
     public GuardParameters? Guard { get; init; }
+
+    /// <summary>Null if no drone depends on its radio to avoid another, or if they fly no mission.</summary>
+    public LostLinkPlan? LostLink { get; init; }
 
     public required FlockingParameters Flock { get; init; }
 
@@ -180,7 +184,8 @@ internal sealed record FlightPlan
     public IEnumerable<TaskSpec> OwnTasks(MissionLeg leg) => Pads.Select(
         (pad, drone) => leg.MakeTask(drone, NameOf(drone, Pads.Count), SimTime.Zero, VectorMath.Horizontal(pad)));
 
-    public MissionLeg LegOf(TaskId task) => Legs[Sorted.LastUpTo(Legs, task.Number, static leg => leg.FirstTask)];
+    public MissionLeg LegOf(TaskId task) =>
+        Legs[Sorted.LastUpTo(Legs, MissionLeg.PlannedNumberOf(task), static leg => leg.FirstTask)];
 }
 
 /// <summary>Drones that are alike, numbered from <paramref name="First"/>.</summary>

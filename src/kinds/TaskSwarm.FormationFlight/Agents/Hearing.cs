@@ -45,6 +45,16 @@ internal sealed class Hearing(FlightPlan plan)
     [Transient]
     private int _next;
 
+    /// <summary>What a drone broadcasts now, for a listener that has made sure that it arrives.</summary>
+    public static Contact BroadcastOf(FlightPlan plan, AgentId drone, AgentContext listener)
+    {
+        Body body = listener.World.BodyOf(drone);
+        Vec3 error = plan.Gps.Noise > 0 ? plan.GpsErrors.Of(plan, drone.Index, listener.Now) : Vec3.Zero;
+        return new Contact(
+            drone, body with { Position = body.Position + error }, listener.World.DownSince(drone) < SimTime.Never,
+            plan.Airspace.Terrain.HeightOf(body.Position) > 0);
+    }
+
     /// <summary>Forgets everything, after a restart.</summary>
     public void Reset()
     {

@@ -31,7 +31,7 @@ internal readonly record struct PadOffer(int Pad, double Way, double Service, do
 /// <summary>The pad for a bid, and the end of the service; never until that has begun.</summary>
 internal sealed record PadAward(SimTime Bid, int Pad, SimTime Until);
 
-/// <summary>The station's periodic message where there are pads.</summary>
+/// <summary>The station's periodic message where there are pads, or the frame has waited.</summary>
 internal sealed record PadState(MissionState Mission, FrameHalt Halt, PadAward? Award) : IMessage
 {
     public int SizeBytes => Mission.SizeBytes + 24;

@@ -1,8 +1,10 @@
 using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Ground;
 using TaskSwarm.FormationFlight.Missions;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Audits;
 using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 using static System.FormattableString;
@@ -31,6 +33,9 @@ internal sealed class WaypointAudit(FlightPlan plan) : RunAudit
     private SimTime _instant = SimTime.Never;
     private double _rank;
 
+    /// <summary>Whether a waypoint was missed, or drones have collided.</summary>
+    private bool _isSpoilt;
+
     public override IReadOnlyList<string> Rules =>
         plan.Legs.Any(leg => RouteOf(leg.Number) is not null) ? [Waypoints] : [];
 
@@ -45,13 +50,20 @@ internal sealed class WaypointAudit(FlightPlan plan) : RunAudit
                 _leg = began.Leg;
                 _isEndAdmitted = false;
                 _instant = SimTime.Never;
-                _firstHolders = [.. Enumerable.Repeat(AgentId.None, began.Slots)];
+                _firstHolders = [.. Enumerable.Repeat(AgentId.None, plan.Drones.Count)];
                 _places.Clear();
                 _reaches.Clear();
                 _offsets = OffsetsOf(began.Slots);
                 break;
             case FormationShrank shrank:
                 _offsets = [.. OffsetsOf(shrank.Slots).Zip(_offsets, Math.Max)];
+                break;
+            case TaskAnnounced slot when RouteOf(_leg) is not null
+                && plan.Legs[_leg].IndexOf(slot.Task) == _offsets.Length:
+                _offsets = OffsetsOf(_offsets.Length + 1);
+                break;
+            case DronesCollided:
+                _isSpoilt = true;
                 break;
             case SlotMissed:
                 _isEndAdmitted = true;
@@ -61,6 +73,9 @@ internal sealed class WaypointAudit(FlightPlan plan) : RunAudit
                 break;
         }
     }
+
+    public override string TrueEndReason(string stated) =>
+        _isSpoilt && stated == GroundAgent.Flown ? GroundAgent.Over : stated;
 
     /// <summary>A leg as written; null if it binds the drones to no waypoints.</summary>
     private LegSection? RouteOf(int leg) =>
@@ -123,6 +138,7 @@ internal sealed class WaypointAudit(FlightPlan plan) : RunAudit
 
             if (left == 0)
             {
+                _isSpoilt = true;
                 string? why = PreflightCheck.Obstruction(plan, route.Waypoints[i]);
                 Find(
                     Waypoints, route.NameOf(i, _leg),

@@ -138,6 +138,10 @@ internal sealed class SeparationGuard(double brakingSeconds, double tickSeconds,
         Add(-VectorMath.Up, ceiling - stop);
     }
 
+    /// <summary>Keeps the product of a unit vector and the stopping point above an offset, m.</summary>
+    public void StayBehind(Vec3 inward, double offset) =>
+        Add(inward, inward.Dot(StoppingPoint(_self, brakingSeconds)) - offset);
+
     /// <summary>The acceleration within all limits that is nearest to the wanted one, m/s^2.</summary>
     public Vec3 Filter(Vec3 wanted)
     {

@@ -1,4 +1,5 @@
 using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.LostLinks;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Random;
@@ -25,6 +26,8 @@ internal sealed class Fleet(FlightPlan plan, Predicate<AgentId> isUnheard)
     private readonly double[] _silence = new double[plan.Drones.Count];
     private readonly Dictionary<TaskId, AgentId> _holders = [];
     private readonly Dictionary<AgentId, PadReport> _padReports = [];
+
+    public DroneLinks Links { get; } = new(plan);
 
     /// <summary>The drones that could take a task now.</summary>
     public IEnumerable<AgentId> Free => plan.Drones.Where(IsFree);
@@ -77,11 +80,11 @@ internal sealed class Fleet(FlightPlan plan, Predicate<AgentId> isUnheard)
     /// </summary>
     public void Listen(AgentContext context, SimDuration sinceLast)
     {
+        Links.Listen(context);
         bool hearsAny = plan.Drones.Any(drone => !isUnheard(drone));
         foreach (AgentId drone in plan.Drones)
         {
-            if (!isUnheard(drone)
-                || context.Broadcasts.DelayOf(drone, context.Self, context.Now, context.World) is not null)
+            if (!isUnheard(drone) || IsStillExpected(context, drone))
             {
                 _silence[drone.Index] = 0;
             }
@@ -111,6 +114,7 @@ internal sealed class Fleet(FlightPlan plan, Predicate<AgentId> isUnheard)
         Release(task);
         _holders[task] = drone;
         _isBusy[drone.Index] = true;
+        Links.OnAwarded(drone);
     }
 
     public void Release(TaskId task)
@@ -120,6 +124,11 @@ internal sealed class Fleet(FlightPlan plan, Predicate<AgentId> isUnheard)
             _isBusy[drone.Index] = false;
         }
     }
+
+    /// <summary>A drone that stands on the ground, is up and takes no orders will not hear any.</summary>
+    private bool IsStillExpected(AgentContext context, AgentId drone) =>
+        context.Broadcasts.DelayOf(drone, context.Self, context.Now, context.World) is not null
+        && Hearing.BroadcastOf(plan, drone, context) is { IsAirborne: true } or { IsDown: true };
 
     /// <summary>The time in which a drone that has lost the station would turn home and be in range again, s.</summary>
     private double PatienceWith(AgentId drone)

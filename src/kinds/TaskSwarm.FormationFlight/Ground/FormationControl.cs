@@ -14,11 +14,20 @@ namespace TaskSwarm.FormationFlight.Ground;
 /// <summary>
 /// Runs a leg in formation: gets its slots manned, closes the gaps that lost drones leave, sends the frame off, and
 /// ends the leg when the drones have arrived and held the formation, or have no prospect of arriving.
-/// With pads, the frame waits where a member has left until its slot is taken again.
+/// The frame goes back to where a member has lost its link or left for a pad, and waits there until the
+/// formation is complete again.
 /// </summary>
 internal sealed class FormationControl(FlightPlan plan, Fleet fleet, ContractNetInitiator contracts) : ILegControl
 {
     public const string Unwanted = "no longer wanted, and nobody holds it";
+
+    public static readonly SimDuration UsualFormWithin = SimDuration.FromMillis(40_000);
+
+    /// <summary>After that time, a formation sets off when its drones have come no nearer for so long, s.</summary>
+    private const double FormingStallSeconds = 10;
+
+    /// <summary>Stands for the way of a drone of which nothing is known, m.</summary>
+    private const double UnknownWay = 1e6;
 
     /// <summary>Drones that come no nearer to their slots for so long are given up, s.</summary>
     private const double MaxStallSeconds = 30;
@@ -36,8 +45,21 @@ internal sealed class FormationControl(FlightPlan plan, Fleet fleet, ContractNet
     private readonly SlotAssignment _assignment = new(plan, fleet);
     private readonly ReliefRota _rota = new(plan, fleet);
 
-    /// <summary>For the task of each slot, the seconds of the course that it is known to have flown.</summary>
-    private readonly Dictionary<int, double> _flown = [];
+    private readonly CourseProgress _flown = new();
+
+    /// <summary>The latest task of each slot that the leg has had.</summary>
+    private readonly List<TaskId> _tasks = [];
+
+    /// <summary>Whether the frame has gone on without a drone that came no nearer. It waits for no other then.
+    /// </summary>
+    private bool _hasWaitedInVain;
+
+    /// <summary>The slots whose holders have lost their link since the frame last set off.</summary>
+    private readonly SortedSet<int> _vacated = [];
+
+    /// <summary>From when reports tell the way to the slots of a frame that has been halted.</summary>
+    private SimTime _settledFrom;
+
     private SimTime _haltedAt = SimTime.Never;
 
     /// <summary>When the drones that were last relieved have reported that, and no longer count as free.</summary>
@@ -70,7 +92,7 @@ internal sealed class FormationControl(FlightPlan plan, Fleet fleet, ContractNet
     private FormationLeg Leg => (FormationLeg)plan.Legs[_leg];
 
     /// <summary>The slots whose tasks are open; others have failed after too many announcements.</summary>
-    private IEnumerable<int> Slots => Enumerable.Range(0, _slots).Where(s => contracts.Find(Leg.TaskOf(s)) is not null);
+    private IEnumerable<int> Slots => Enumerable.Range(0, _slots).Where(s => contracts.Find(TaskOf(s)) is not null);
 
     private IEnumerable<int> Vacant => Slots.Where(slot => HolderOf(slot) == AgentId.None);
 
@@ -82,7 +104,7 @@ internal sealed class FormationControl(FlightPlan plan, Fleet fleet, ContractNet
     {
         _leg = leg.Number;
         _slots = Math.Min(fleet.Free.Count(), Leg.Slots);
-        _arrived = [.. Enumerable.Repeat(AgentId.None, _slots)];
+        _arrived = [.. Enumerable.Repeat(AgentId.None, Leg.Slots)];
         _isReady = false;
         _began = context.Now;
         _vacantSince = SimTime.Never;
@@ -92,6 +114,9 @@ internal sealed class FormationControl(FlightPlan plan, Fleet fleet, ContractNet
         Halt = default;
         _haltedAt = SimTime.Never;
         _flown.Clear();
+        _tasks.Clear();
+        _vacated.Clear();
+        _hasWaitedInVain = false;
         if (plan.HasPads && _leg > 0 && fleet.Free.Count(drone => fleet.ReportOf(drone)?.IsAirborne == true) < _slots)
         {
             Stop(context.Now, 0);
@@ -99,11 +124,32 @@ internal sealed class FormationControl(FlightPlan plan, Fleet fleet, ContractNet
 
         _assignment.Begin(Leg, _slots, context.Now + Notice);
         context.Emit(new LegBegan(_leg, leg.Name, _slots));
-        return
-        [
-            .. Enumerable.Range(0, _slots).Select(
-                slot => leg.MakeTask(slot, Invariant($"slot-{slot:00}"), context.Now, PlaceOf(slot, context.Now))),
-        ];
+        return [.. Enumerable.Range(0, _slots).Select(slot => Open(slot, context.Now))];
+    }
+
+    /// <summary>Gives a formation that has shrunk a slot back if a drone is free, unless the leg is about to end.
+    /// </summary>
+    /// <returns>The task to announce, if any.</returns>
+    public IReadOnlyList<TaskSpec> Grow(AgentContext context)
+    {
+        if (_slots == Leg.Slots || !IsManned || !fleet.Free.Any())
+        {
+            return [];
+        }
+
+        double held = Math.Max(0, context.Now.Seconds - _holdFrom.Seconds);
+        bool isEnding = _stood < SimTime.Never && !IsHalted && Leg.Route.Hold.Seconds - held < MaxStallSeconds;
+        bool canOpen = _slots == _tasks.Count
+            || (contracts.Find(TaskOf(_slots)) is null && TaskOf(_slots).Number < int.MaxValue - MissionLeg.Reopening);
+        if (isEnding || !canOpen)
+        {
+            return [];
+        }
+
+        _slots++;
+        _flown[_slots - 1] = FlownAt(context.Now);
+        Array.Fill(_arrived, AgentId.None);
+        return [Open(_slots - 1, context.Now)];
     }
 
     /// <summary>Adds what the drones need to know of the formation.</summary>
@@ -121,10 +167,15 @@ internal sealed class FormationControl(FlightPlan plan, Fleet fleet, ContractNet
     public TaskSpec Revise(AgentContext context, TaskSpec task, AgentId lastHolder, Reason reason)
     {
         int slot = Leg.IndexOf(task.Id);
+        if (IsKept(slot) || fleet.Links.IsDelayed(lastHolder))
+        {
+            _vacated.Add(slot);
+        }
+
         if (plan.HasPads && slot < _slots && !IsHalted && (lastHolder != AgentId.None || fleet.Away > 0))
         {
             // A detour that outlasts a battery would be begun again for ever.
-            double back = RoomBefore(_flown.GetValueOrDefault(task.Id.Number));
+            double back = RoomBefore(_flown[slot]);
             double here = FlownAt(context.Now);
             bool repeats = back < Halt.Seconds + FrameHalt.Loss && here > back + MaxStallSeconds && !HasRoomAt(here);
             Stop(context.Now, repeats ? here : back);
@@ -136,11 +187,13 @@ internal sealed class FormationControl(FlightPlan plan, Fleet fleet, ContractNet
     /// <summary>Whether a free drone should fly in reserve.</summary>
     public bool Wants(AgentId spare) => !plan.HasPads || _rota.IsCalled(spare);
 
-    public void Note(SimTime now, StatusReport report)
+    public void Note(SimTime now, AgentId drone, StatusReport report)
     {
-        if (report.Error <= OnCourse * plan.Control.Tolerance)
+        double tolerances = fleet.Links.IsDelayed(drone) ? Hysteresis : OnCourse;
+        var task = new TaskId(report.Task);
+        if (report.Task >= 0 && plan.LegOf(task).Number == _leg && report.Error <= tolerances * plan.Control.Tolerance)
         {
-            _flown[report.Task] = FlownAt(now);
+            _flown[Leg.IndexOf(task)] = FlownAt(now);
         }
     }
 
@@ -150,7 +203,8 @@ internal sealed class FormationControl(FlightPlan plan, Fleet fleet, ContractNet
     public bool Proceed(AgentContext context)
     {
         CloseGaps(context);
-        if (plan.HasPads && AwaitsRelief(context))
+        AwaitDelayed(context.Now);
+        if (plan.HasPads ? AwaitsRelief(context) : !Resumes(context))
         {
             return false;
         }
@@ -165,7 +219,7 @@ internal sealed class FormationControl(FlightPlan plan, Fleet fleet, ContractNet
         }
 
         int[] missing = [.. Slots.Where(slot => !HasArrived(slot))];
-        if (!_isReady && (missing.Length == 0 || context.Now - _began >= Leg.Route.FormWithin))
+        if (!_isReady && (missing.Length == 0 || IsFormingOverdue(context.Now, missing)))
         {
             _isReady = true;
             _departure = SimTime.Min(_departure, context.Now + Notice);
@@ -175,7 +229,90 @@ internal sealed class FormationControl(FlightPlan plan, Fleet fleet, ContractNet
         return isAtRest && IsOver(context, missing);
     }
 
-    private AgentId HolderOf(int slot) => fleet.HolderOf(Leg.TaskOf(slot));
+    private TaskId TaskOf(int slot) => _tasks[slot];
+
+    private TaskSpec Open(int slot, SimTime now)
+    {
+        TaskSpec task = Leg.MakeTask(slot, Invariant($"slot-{slot:00}"), now, PlaceOf(slot, now));
+        if (slot == _tasks.Count)
+        {
+            _tasks.Add(task.Id);
+            return task;
+        }
+
+        TaskId id = _tasks[slot] = new TaskId(_tasks[slot].Number + MissionLeg.Reopening);
+        return task with { Id = id, Name = Invariant($"{task.Name}-{1 + (id.Number / MissionLeg.Reopening)}") };
+    }
+
+    private bool IsKept(int slot) => fleet.Links.KeptFor(TaskOf(slot)) is not null;
+
+    /// <summary>Whether it says nothing that some slots are not reached: all drones are unheard, or the lost-link
+    /// procedure holds one up.</summary>
+    private bool IsHeldUp(int[] missing) => Slots.All(slot => HolderOf(slot) == AgentId.None)
+        || Array.Exists(missing, slot => IsKept(slot) || fleet.Links.IsWaiting(HolderOf(slot)));
+
+    /// <summary>For how many seconds the drones have come no nearer to some slots.</summary>
+    private double StalledFor(SimTime now, int[] missing) => _progress.StalledFor(
+        now, missing.Length == 0 || IsHeldUp(missing) ? null : missing.Sum(slot => ErrorOf(slot) ?? UnknownWay));
+
+    private bool IsFormingOverdue(SimTime now, int[] missing) =>
+        (Leg.Route.FormWithin is not null || plan.IsAdrift || StalledFor(now, missing) > FormingStallSeconds)
+        && now - _began >= (Leg.Route.FormWithin ?? UsualFormWithin);
+
+    /// <summary>Halts the frame for a drone that is unheard or delayed. The slot of one that has crashed or left is
+    /// filled on the way.</summary>
+    private void AwaitDelayed(SimTime now)
+    {
+        if (!_isReady || IsHalted || _hasWaitedInVain || plan.IsAdrift)
+        {
+            return;
+        }
+
+        bool needsAll = Leg.Route.Swath is not null || IsHeldUp([])
+            || _flown.IsDeserted(FlownAt(now), plan.Control.LinkTimeout);
+        IEnumerable<int> awaited = Slots.Where(
+            slot => IsKept(slot) || fleet.Links.IsDelayed(HolderOf(slot)) || (needsAll && _vacated.Contains(slot)));
+        if (_flown.HaltFor(awaited, Leg.Course, FlownAt(now), needsAll) is double flown)
+        {
+            // Drones tell by a halt above zero that an earlier departure is void.
+            Stop(now, Math.Max(plan.Tick.Seconds, RoomBefore(flown)));
+            _settledFrom = now + Notice;
+            Excuse();
+        }
+    }
+
+    /// <summary>Sends a halted frame on once it is complete.</summary>
+    /// <returns>False while it waits.</returns>
+    private bool Resumes(AgentContext context)
+    {
+        if (!IsHalted || !IsManned || context.Now <= _settledFrom)
+        {
+            return !IsHalted;
+        }
+
+        int[] missing = [.. Slots.Where(slot => !HasArrived(slot))];
+        if (missing.Length > 0 && StalledFor(context.Now, missing) <= MaxStallSeconds)
+        {
+            return false;
+        }
+
+        SimDuration waited = context.Now - _haltedAt;
+        context.Emit(new FormationResumed(waited.Seconds));
+        _departure = context.Now + Notice + SimDuration.FromSeconds(FrameHalt.Loss - Halt.Seconds);
+        if (_holdFrom < SimTime.Never)
+        {
+            _holdFrom += waited;
+        }
+
+        _haltedAt = SimTime.Never;
+        _stood = SimTime.Never;
+        _hasWaitedInVain = missing.Length > 0;
+        _flown.Resume(_slots, Halt.Seconds);
+        _vacated.Clear();
+        return true;
+    }
+
+    private AgentId HolderOf(int slot) => fleet.HolderOf(TaskOf(slot));
 
     private double FlownAt(SimTime now) => Math.Max(Halt.Seconds, now.Seconds - _departure.Seconds);
 
@@ -218,21 +355,7 @@ internal sealed class FormationControl(FlightPlan plan, Fleet fleet, ContractNet
         int vacant = Vacant.Count();
         int[] missing = [.. Slots.Where(slot => !HasArrived(slot))];
         AwaitStragglers(context.Now, missing);
-        if (IsHalted && vacant == 0 && (missing.Length == 0
-            || _progress.StalledFor(context.Now, missing.Sum(slot => ErrorOf(slot) ?? 1e6)) > MaxStallSeconds))
-        {
-            SimDuration waited = context.Now - _haltedAt;
-            context.Emit(new FormationResumed(waited.Seconds));
-            _departure = context.Now + Notice + SimDuration.FromSeconds(FrameHalt.Loss - Halt.Seconds);
-            if (_holdFrom < SimTime.Never)
-            {
-                _holdFrom = _holdFrom + waited;
-            }
-
-            _haltedAt = SimTime.Never;
-            _stood = SimTime.Never;
-        }
-
+        Resumes(context);
         Relieve(context, Slots.Except(missing).Select(HolderOf), vacant);
         bool canFill = context.Now >= _leaversHeard && fleet.Free.Count() >= vacant;
         if (canFill)
@@ -252,8 +375,8 @@ internal sealed class FormationControl(FlightPlan plan, Fleet fleet, ContractNet
         double flown = FlownAt(context.Now);
         foreach (AgentId drone in _rota.Proceed(Leg, flown, members, vacant, IsHalted))
         {
-            TaskId task = Leg.TaskOf(Array.IndexOf(_arrived, drone));
-            if (IsHalted || flown >= Leg.Course.Seconds || HasRoomAt(_flown.GetValueOrDefault(task.Number)))
+            TaskId task = TaskOf(Array.IndexOf(_arrived, drone));
+            if (IsHalted || flown >= Leg.Course.Seconds || HasRoomAt(_flown[Leg.IndexOf(task)]))
             {
                 _leaversHeard = context.Now + plan.Control.Beacon + plan.TalkTime;
                 contracts.Reannounce(context, task, ReliefRota.Relieved);
@@ -263,7 +386,7 @@ internal sealed class FormationControl(FlightPlan plan, Fleet fleet, ContractNet
 
     /// <summary>The way that the holder of a slot has left by its last report, m; null if that is unknown.</summary>
     private double? ErrorOf(int slot) => HolderOf(slot) is var drone && drone != AgentId.None
-        && fleet.ReportOf(drone) is { } report && report.Task == Leg.TaskOf(slot).Number ? report.Error : null;
+        && fleet.ReportOf(drone) is { } report && report.Task == TaskOf(slot).Number ? report.Error : null;
 
     private bool HasArrived(int slot)
     {
@@ -275,14 +398,12 @@ internal sealed class FormationControl(FlightPlan plan, Fleet fleet, ContractNet
 
     private bool IsOver(AgentContext context, int[] missing)
     {
-        // Without any holder all drones are unheard, and nothing is known of their progress.
-        bool waits = missing.Length == 0 || Slots.All(slot => HolderOf(slot) == AgentId.None);
-        if (waits)
+        if (missing.Length == 0 || IsHeldUp(missing))
         {
             _stood = context.Now;
         }
 
-        double stalled = _progress.StalledFor(context.Now, waits ? null : missing.Sum(slot => ErrorOf(slot) ?? 1e6));
+        double stalled = StalledFor(context.Now, missing);
         bool isOverdue = Leg.Route.ArriveWithin is SimDuration within
             ? context.Now - _stood > within
             : stalled > MaxStallSeconds;
@@ -306,7 +427,7 @@ internal sealed class FormationControl(FlightPlan plan, Fleet fleet, ContractNet
             }
 
             contracts.Abandon(
-                context, Leg.TaskOf(slot), metres is null ? "nobody took it" : "its drone did not arrive");
+                context, TaskOf(slot), metres is null ? "nobody took it" : "its drone did not arrive");
         }
 
         return true;
@@ -321,14 +442,14 @@ internal sealed class FormationControl(FlightPlan plan, Fleet fleet, ContractNet
     {
         int[] vacant = [.. Vacant];
         int lacking = vacant.Length - fleet.Away - fleet.Free.Count();
-        bool lacksDrones = lacking > 0 && (plan.HasPads || !fleet.Free.Any());
+        bool lacksDrones = lacking > 0 && !Array.Exists(vacant, IsKept) && (plan.HasPads || !fleet.Free.Any());
         _vacantSince = lacksDrones ? SimTime.Min(_vacantSince, context.Now) : SimTime.Never;
         int left = _slots - lacking;
         if (lacksDrones && left > 0 && (vacant[0] < left || context.Now - _vacantSince >= VacancyTime))
         {
             for (; _slots > left; _slots--)
             {
-                fleet.Release(Leg.TaskOf(_slots - 1));
+                fleet.Release(TaskOf(_slots - 1));
             }
 
             Array.Fill(_arrived, AgentId.None);
@@ -337,18 +458,19 @@ internal sealed class FormationControl(FlightPlan plan, Fleet fleet, ContractNet
         }
         else if (!lacksDrones && context.Now >= _nextCall)
         {
-            foreach (TaskId task in vacant.Select(Leg.TaskOf).Where(contracts.IsPutOff))
+            foreach (TaskId task in vacant.Select(TaskOf).Where(contracts.IsPutOff)
+                .Where(task => fleet.Links.KeptFor(task) is not AgentId former || fleet.IsFree(former)))
             {
                 _nextCall = context.Now + CallAgainAfter;
                 contracts.Reannounce(context, task, "a drone is free for it");
             }
         }
 
-        for (int slot = _slots; slot < _arrived.Length; slot++)
+        for (int slot = _slots; slot < _tasks.Count; slot++)
         {
-            if (contracts.HolderOf(Leg.TaskOf(slot)) == AgentId.None)
+            if (contracts.HolderOf(TaskOf(slot)) == AgentId.None)
             {
-                contracts.CancelTask(context, Leg.TaskOf(slot), Unwanted);
+                contracts.CancelTask(context, TaskOf(slot), Unwanted);
             }
         }
     }

@@ -30,6 +30,9 @@ internal interface ILegControl
 /// </summary>
 internal sealed class GroundAgent : Agent, IInitiatorHost
 {
+    /// <summary>Why a run ends after its last leg: with all done, or not.</summary>
+    public const string Flown = "the mission is flown", Over = "the mission is over";
+
     private static readonly SimDuration BroadcastEvery = SimDuration.FromMillis(500);
 
     private readonly FlightPlan _plan;
@@ -104,14 +107,20 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
 
     public override void OnMessage(AgentContext context, AgentId sender, IMessage message)
     {
+        if ((uint)sender.Index < (uint)_plan.Drones.Count)
+        {
+            message = _fleet.Links.Hear(context, sender, message);
+        }
+
         if (message is StatusReport report)
         {
             _fleet.Note(sender, report);
+            _formation.Note(context.Now, sender, report);
         }
         else if (message is PadReport padReport)
         {
             _fleet.Note(sender, padReport);
-            _formation.Note(context.Now, padReport.Status);
+            _formation.Note(context.Now, sender, padReport.Status);
         }
         else
         {
@@ -144,10 +153,15 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
     }
 
     public IReadOnlyList<AgentId> ParticipantsFor(AgentContext context, TaskSpec task) =>
-        _isClosing ? [] : Control.ParticipantsFor(task);
+        (_isClosing, _fleet.Links.KeptFor(task.Id)) switch
+        {
+            (false, null) => Control.ParticipantsFor(task),
+            (false, AgentId former) when IsFree(former) => [former],
+            _ => [],
+        };
 
     public bool CallsAtOnce(AgentContext context, TaskSpec task) =>
-        _plan.Legs[_leg] is FormationLeg && !_formation.IsHalted;
+        _plan.Legs[_leg] is FormationLeg && !(_plan.HasPads && _formation.IsHalted);
 
     public bool MayStillBeDone(AgentContext context, TaskSpec task) => true;
 
@@ -160,6 +174,11 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
     public TaskSpec Revise(AgentContext context, TaskSpec task, AgentId lastHolder, Reason reason)
     {
         _fleet.Release(task.Id);
+        if (reason.Code is ReasonCode.HolderUnheard or ReasonCode.AwardNotConfirmed && lastHolder != AgentId.None)
+        {
+            _fleet.Links.Keep(task.Id, lastHolder);
+        }
+
         return Control.Revise(context, task, lastHolder, reason);
     }
 
@@ -184,7 +203,7 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
     }
 
     /// <summary>Takes the mission's next step if it is due.</summary>
-    /// <returns>The tasks of a leg that begins.</returns>
+    /// <returns>The tasks to announce.</returns>
     private IReadOnlyList<TaskSpec> Proceed(AgentContext context)
     {
         if (!_isGivenUp && !IsFlown && _fleet.IsSpent)
@@ -201,7 +220,7 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
 
         if (!_isClosing)
         {
-            return [];
+            return Control == _formation ? _formation.Grow(context) : [];
         }
 
         foreach (TaskSpec task in _contracts.OpenTasks.Where(t => _contracts.HolderOf(t.Id) == AgentId.None).ToArray())
@@ -217,8 +236,8 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
         bool isOver = _isGivenUp || _leg == _plan.Legs.Count - 1;
         if (isOver && !_fleet.HasReturning)
         {
-            string end = _hasFailedTasks ? "over" : "flown";
-            context.FinishRun("the mission is " + (_isGivenUp ? "given up" : end));
+            string end = _hasFailedTasks ? Over : Flown;
+            context.FinishRun(_isGivenUp ? "the mission is given up" : end);
         }
 
         int wanted = _plan.LegAt(_leg + 1) switch
@@ -243,7 +262,8 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
         context.Emit(new MissionGivenUp(_isClosing ? _leg + 1 : _leg, reason));
         _isGivenUp = true;
         _isClosing = true;
-        foreach (TaskSpec task in _contracts.OpenTasks.Where(task => task.Id.Number >= _released).ToArray())
+        foreach (TaskSpec task in _contracts.OpenTasks
+            .Where(task => MissionLeg.PlannedNumberOf(task.Id) >= _released).ToArray())
         {
             _contracts.Abandon(context, task.Id, reason);
         }
@@ -264,7 +284,8 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
         {
             MissionState own =
                 hasReserve && IsFree(drone) && _formation.Wants(drone) ? state with { Reserve = rank++ } : state;
-            context.Send(drone, _plan.HasPads ? new PadState(own, _formation.Halt, _pads.AwardOf(drone)) : own);
+            bool mayHalt = _plan.HasPads || (isFormation && _formation.Halt != default);
+            _fleet.Links.Send(context, drone, mayHalt ? new PadState(own, _formation.Halt, _pads.AwardOf(drone)) : own);
         }
     }
 }

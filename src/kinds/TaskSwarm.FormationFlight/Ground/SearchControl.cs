@@ -117,7 +117,8 @@ internal sealed class SearchControl(FlightPlan plan, Fleet fleet, ContractNetIni
 
     private void Tender(AgentContext context)
     {
-        if (fleet.Free.Any() && contracts.WaitingTasks.ToArray() is { Length: > 0 } waiting)
+        bool IsClear(TaskSpec task) => fleet.Links.KeptFor(task.Id) is not AgentId former || fleet.IsFree(former);
+        if (fleet.Free.Any() && contracts.WaitingTasks.Where(IsClear).ToArray() is { Length: > 0 } waiting)
         {
             var lanes = new BusyLanes(Leg, plan.Guard?.Separation ?? 0);
             foreach (TaskSpec held in contracts.OpenTasks.Where(task => fleet.HolderOf(task.Id) != AgentId.None))

@@ -70,7 +70,7 @@ internal sealed class SlotAssignment(FlightPlan plan, Fleet fleet)
     {
         if (slot >= _matched.Length)
         {
-            return [.. fleet.Free];
+            return plan.Call == SlotCall.All ? [.. fleet.Free] : fleet.Nearest(fleet.Free, task);
         }
 
         return _calls[slot]++ < Tries && fleet.IsFree(_matched[slot])

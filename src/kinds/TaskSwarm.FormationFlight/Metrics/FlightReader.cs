@@ -11,6 +11,7 @@ using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Forks;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 using static System.FormattableString;
@@ -151,6 +152,9 @@ internal sealed class FlightReader(FlightPlan plan)
                 break;
             case FormationShrank shrank:
                 _slots = shrank.Slots;
+                break;
+            case TaskAnnounced slot when plan.LegOf(slot.Task) is FormationLeg leg:
+                _slots = Math.Max(_slots, leg.IndexOf(slot.Task) + 1);
                 break;
             case LeadershipTaken taken:
                 _leaders++;

@@ -153,7 +153,7 @@ internal sealed class MissionVerdict(FlightPlan plan)
         if (plan.Legs.Any(leg => leg is FormationLeg))
         {
             metrics.Set("formation.slots.missed", _missed.Count);
-            metrics.Set("formation.halted.seconds", plan.HasPads ? _halted : double.NaN);
+            metrics.Set("formation.halted.seconds", plan.HasPads || _halted > 0 ? _halted : double.NaN);
         }
 
         if (plan.Control.Law is ControlLaw.LeaderFollower or ControlLaw.Consensus)

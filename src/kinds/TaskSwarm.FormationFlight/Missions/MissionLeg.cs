@@ -11,6 +11,9 @@ namespace TaskSwarm.FormationFlight.Missions;
 /// <summary>A part of the mission, with a range of <paramref name="Tasks"/> task numbers of its own.</summary>
 internal abstract record MissionLeg(string Name, int Tasks)
 {
+    /// <summary>A slot that was dropped and is opened again is a new task, whose number is higher by this.</summary>
+    public const int Reopening = 1 << 25;
+
     /// <summary>Its position in the mission, from 0.</summary>
     public int Number { get; init; }
 
@@ -18,7 +21,10 @@ internal abstract record MissionLeg(string Name, int Tasks)
 
     public TaskId TaskOf(int index) => new(FirstTask + index);
 
-    public int IndexOf(TaskId task) => task.Number - FirstTask;
+    public int IndexOf(TaskId task) => PlannedNumberOf(task) - FirstTask;
+
+    /// <summary>The number of a task in the plan, however often it has been opened.</summary>
+    public static int PlannedNumberOf(TaskId task) => task.Number % Reopening;
 
     public TaskSpec MakeTask(int index, string what, SimTime now, params Vec3[] places) =>
         new(TaskOf(index), Invariant($"leg-{Number + 1}-{Name}-{what}")) { Release = now, Locations = places };

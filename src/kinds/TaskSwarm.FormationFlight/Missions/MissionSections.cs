@@ -53,8 +53,10 @@ internal sealed record LegSection(
     Vec3? Heading,
     [Field("time for which the formation is held at the end of the leg", Default = "2s")] SimDuration Hold,
     [Field(
-        "timeout for forming; then the leg continues even if slots are empty", Above = "0s", Default = "40s")]
-    SimDuration FormWithin,
+        "timeout for forming; then the leg continues even if slots are empty (default: 40s, and then for as long as "
+        + "the drones come nearer)",
+        Above = "0s")]
+    SimDuration? FormWithin,
     [Field(
         "time allowed for a drone to arrive after the formation (default: as long as it gets closer)", Above = "0s")]
     SimDuration? ArriveWithin,

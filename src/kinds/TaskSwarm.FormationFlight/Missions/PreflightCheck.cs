@@ -1,5 +1,6 @@
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.FormationFlight.Ground;
 using TaskSwarm.FormationFlight.Physics;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Scenarios.Format;
@@ -181,7 +182,7 @@ internal static class PreflightCheck
             .FirstOrDefault(why => why is not null) is { } first)
         {
             scenario.Note(Invariant($"leg {leg.Number + 1} begins with a slot {first}, so it sets off only after ")
-                + $"formWithin, {leg.Route.FormWithin}");
+                + $"formWithin, {leg.Route.FormWithin ?? FormationControl.UsualFormWithin}");
         }
     }
 }

@@ -30,6 +30,7 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb)
         AddHeights();
         AddRates();
         AddSpacing();
+        AddLostLink();
         AddStrips();
         AddSome("swath", Formations.Where(leg => leg.Route.Swath is not null).Select(DescribeSwath).Distinct());
         AddAir();
@@ -131,6 +132,15 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb)
         {
             double safe = plan.Show is null ? Margins.SafeSpacing(plan) : Margins.Separation(plan);
             Add("spacing", $"{least:0.##} m (limit {plan.Control.Separation:0.##}, safe from {safe:0.##})");
+        }
+    }
+
+    private void AddLostLink()
+    {
+        if (plan.LostLink is { } procedure)
+        {
+            Add("lost link", $"{procedure.Text}");
+            AddSome("warning", procedure.LackOfRoom is string lack ? [lack] : []);
         }
     }
 

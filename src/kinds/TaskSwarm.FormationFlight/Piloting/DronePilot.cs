@@ -22,6 +22,9 @@ internal sealed class DronePilot(FlightPlan plan, int number) : ITrack
     private TaskId? _task;
     private Vec3? _hover;
 
+    /// <summary>Whether it has lost its last task, and so may hover where the next holder has to be.</summary>
+    private bool _makesWay;
+
     public SlotKeeper Formation { get; } = new(plan);
 
     public Searcher Search { get; } = new(plan);
@@ -59,13 +62,16 @@ internal sealed class DronePilot(FlightPlan plan, int number) : ITrack
     public void Restart(AgentContext context)
     {
         _hover = null;
+        _makesWay = true;
         _navigator.Reset();
+        Lander.Restart();
         Formation.Restart(context);
     }
 
     public void Take(TaskSpec task, DroneBody body)
     {
         _task = task.Id;
+        _makesWay = false;
         _navigator.Reset();
         switch (plan.LegOf(task.Id))
         {
@@ -78,6 +84,13 @@ internal sealed class DronePilot(FlightPlan plan, int number) : ITrack
         }
     }
 
+    /// <summary>Lets go of a task that the station has taken back.</summary>
+    public void GiveBack()
+    {
+        Drop();
+        _makesWay = true;
+    }
+
     public void Drop()
     {
         _task = null;
@@ -87,7 +100,7 @@ internal sealed class DronePilot(FlightPlan plan, int number) : ITrack
 
     /// <summary>What to fly in this tick; null to stay on the ground. A <paramref name="forced"/> landing overrides the
     /// mission, and the way to a <paramref name="pad"/> both.</summary>
-    public Setpoint? Steer(AgentContext context, DroneBody body, LandingPlace? forced, Vec3? pad)
+    public Setpoint? Steer(AgentContext context, DroneBody body, LandingPlace? forced, Vec3? pad, bool isLinkLost)
     {
         if (body.IsAirborne)
         {
@@ -99,6 +112,13 @@ internal sealed class DronePilot(FlightPlan plan, int number) : ITrack
         LandingPlace? planned = (Leg as LandingLeg)?.Place;
         LandingPlace? landing = planned == LandingPlace.Here ? planned : forced ?? planned;
         Lander.Aim(pad is not null ? LandingPlace.Home : landing, pad ?? plan.Pads[number], body);
+        if (isLinkLost && plan.LostLink is { } procedure
+            && (procedure.HasRollCall ? body.Missing.IsBlind : body.Around.Drones.Count == 0))
+        {
+            Lander.FlyHomeAt(procedure.HeightOf(number), body);
+        }
+
+        _makesWay |= isLinkLost;
         Setpoint? setpoint;
         if (IsLanding)
         {
@@ -136,6 +156,12 @@ internal sealed class DronePilot(FlightPlan plan, int number) : ITrack
             return null;
         }
 
+        _makesWay |= body.Missing.KeepsClear;
+        if (_makesWay && plan.Guard is { } guard && body.Around.Repulsion(guard, body.Reported.Position) != Vec3.Zero)
+        {
+            hover = null;
+        }
+
         _hover = hover ?? SeparationGuard.StoppingPoint(body.Estimate, plan.Ideal ? 0 : plan.BrakingSeconds);
         return _navigator.Follow(context, body, this);
     }
@@ -155,11 +181,15 @@ internal sealed class DronePilot(FlightPlan plan, int number) : ITrack
             SearchLeg => Search.Outcome,
             ShowLeg => Show!.Outcome(context.Now),
             LandingLeg when isCurrent && Lander.StandsOn(plan.Pads[number], body) => new TaskOutcome(null),
-            FormationLeg when task.Number < _mission.Released || (isCurrent && leg.IndexOf(task) >= _mission.Slots) =>
+            FormationLeg when MissionLeg.PlannedNumberOf(task) < _mission.Released || IsDropped(task) =>
                 new TaskOutcome(null),
             _ => null,
         };
     }
+
+    /// <summary>Whether a task is a slot that the formation does not have, as far as the drone has heard.</summary>
+    public bool IsDropped(TaskId task) =>
+        plan.LegOf(task) is FormationLeg leg && leg.Number == _mission.Leg && leg.IndexOf(task) >= _mission.Slots;
 
     /// <summary>Length of the way to its slot, m; null without a slot on the current leg.</summary>
     public double? SlotError(SimTime now, Vec3 position) =>

@@ -37,6 +37,7 @@ internal sealed class Lander(FlightPlan plan, int number) : ITrack
     private readonly List<Body> _others = [];
     private Vec3 _spot;
     private double _height;
+    private bool _keepsHeight;
 
     /// <summary>Whether it has yet to get to its spot, and takes off if it stands or touches down elsewhere.</summary>
     private bool _hops;
@@ -61,6 +62,10 @@ internal sealed class Lander(FlightPlan plan, int number) : ITrack
 
     private double Near { get; } = NearIn(plan);
 
+    /// <summary>The level distance from its spot within which the others expect an unheard drone to descend, m.
+    /// </summary>
+    private double Shaft => 1 + plan.Gps.Noise;
+
     /// <summary>The height at which a drone flies from a position to a spot on the ground, m.</summary>
     public static double HeightHome(FlightPlan plan, Vec3 position, Vec3 spot)
     {
@@ -82,6 +87,7 @@ internal sealed class Lander(FlightPlan plan, int number) : ITrack
         {
             Vec3 here = SeparationGuard.StoppingPoint(body.Estimate, plan.Ideal ? 0 : plan.BrakingSeconds);
             IsStranded = false;
+            _keepsHeight = false;
             IsDescending = IsDescending && home == Home;
             Home = home;
             _hops = plan.HasPads && place == LandingPlace.Home && !IsNear(home, body);
@@ -90,6 +96,24 @@ internal sealed class Lander(FlightPlan plan, int number) : ITrack
 
         Place = place;
         IsDescending = IsDescending && place is not null;
+    }
+
+    /// <summary>A checkpoint may be from before or after a climb, so that is begun anew.</summary>
+    public void Restart() => _keepsHeight = false;
+
+    /// <summary>Climbs straight to a height, m, and keeps it until it is right above its spot.</summary>
+    public void FlyHomeAt(double height, DroneBody body)
+    {
+        Vec3 here = SeparationGuard.StoppingPoint(body.Estimate, plan.BrakingSeconds);
+        bool isInShaft = VectorMath.Horizontal(_spot - here).Length < Shaft;
+        if (!_keepsHeight && !isInShaft && Place == LandingPlace.Home && body.IsAirborne && !IsRoofedBelow(height))
+        {
+            _keepsHeight = true;
+            _height = height;
+            _bypass = [here with { Z = height }];
+            IsDescending = false;
+            _progress.Reset();
+        }
     }
 
     /// <summary>What to fly in this tick; null on the ground.</summary>
@@ -122,7 +146,7 @@ internal sealed class Lander(FlightPlan plan, int number) : ITrack
         Vec3 level = VectorMath.Horizontal(_spot - position);
         bool yields = IsDescending && DroneBelow(context.Self, body) is not null;
         double left = Math.Max(level.Length, navigator.WayLeft(position)) + height;
-        bool waits = yields || (!IsDescending && navigator.IsInTraffic(body));
+        bool waits = yields || body.Missing.KeepsClear || (!IsDescending && navigator.IsInTraffic(body));
         if (_progress.StalledFor(context.Now, waits ? null : left) > MaxStallSeconds)
         {
             RandomStream random = context.Random;
@@ -133,7 +157,8 @@ internal sealed class Lander(FlightPlan plan, int number) : ITrack
 
         // A drone that is carried off lands where it gets to.
         bool isAdrift = Place == LandingPlace.Here && EnergyBudget.IsTooWindy(plan);
-        IsDescending = isAdrift || (level.Length < (IsDescending ? 2 * Near : Near)
+        double begins = _keepsHeight ? Shaft : Near;
+        IsDescending = isAdrift || (level.Length < (IsDescending ? 2 * Near : begins)
             && (position.Z < _height + 1 || !IsRoofedBelow(position.Z)));
         if (!IsDescending)
         {

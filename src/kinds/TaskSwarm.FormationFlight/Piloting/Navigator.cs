@@ -65,8 +65,8 @@ internal sealed class Navigator(FlightPlan plan)
     }
 
     /// <summary>Whether it has a way, and drones fly nearby, so that a delay says nothing against its goal.</summary>
-    public bool IsInTraffic(DroneBody body) =>
-        !_isCutOff && body.Around.Drones.Exists(static other => other.Body.Velocity.Length > 1);
+    public bool IsInTraffic(DroneBody body) => body.Missing.KeepsClear
+        || (!_isCutOff && body.Around.Drones.Exists(static other => other.Body.Velocity.Length > 1));
 
     /// <summary>Length of the planned way, m; 0 while the drone flies directly.</summary>
     public double WayLeft(Vec3 position) => PathPlanner.Length(position, _way);
@@ -245,7 +245,10 @@ internal sealed class Navigator(FlightPlan plan)
 
         // Noise makes the guard hold back a drone all along a wall, although its way is free.
         bool isFree = !_isCutOff && plan.Gps.Noise > 0 && body.Around.Drones.Count == 0;
-        bool isStalled = body.IsHeldBack && !isFree && distance > 0.5 * plan.Control.Tolerance
+
+        // There is no way round a boundary, and a drone that climbed would enter the heights of lost ones.
+        bool isStalled = body.IsHeldBack && !isFree && !body.Missing.HasBoundary
+            && distance > 0.5 * plan.Control.Tolerance
             && (body.State.Velocity - aimVelocity).Dot(ahead) < 0.5 * Math.Min(SideSpeed, approach.Length);
         _urge = Math.Clamp(_urge + (isStalled ? tick / RiseSeconds : -tick / DecaySeconds), 0, 1);
         if (_urge <= 0)
@@ -265,6 +268,7 @@ internal sealed class Navigator(FlightPlan plan)
 
         Vec3 right = VectorMath.DirectionOr(VectorMath.RightOf(ahead), new Vec3(1, 0, 0));
         Vec3 side = _escape ?? (right * 0.7) + VectorMath.Up;
+        side = body.Missing.KeepsClear ? VectorMath.Horizontal(side) : side;
         side = VectorMath.DirectionOr(side - (ahead * side.Dot(ahead)), right);
         return (approach * (1 - _urge))
             + ((approach.ClampLength(Pressing) + (side * Math.Min(SideSpeed, distance))) * _urge);

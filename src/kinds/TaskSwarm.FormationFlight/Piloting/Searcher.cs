@@ -84,13 +84,16 @@ internal sealed class Searcher(FlightPlan plan) : ITrack
         bool hasBegun = _began < SimTime.Never;
         double left = position.DistanceTo(hasBegun ? _to : _from);
         bool isDue = !hasBegun || (context.Now - _began).Seconds >= _profile.Seconds + _stay.Seconds;
+
+        // A drone that is down may restart and leave.
+        bool waits = !isDue || navigator.IsInTraffic(body) || body.Around.Drones.Exists(static other => other.IsDown);
         if (isDue && left <= Within(hasBegun))
         {
             Arrive(context.Now, hasBegun);
         }
         else if (_progress.StalledFor(
             context.Now,
-            isDue && !navigator.IsInTraffic(body) ? Math.Max(left, navigator.WayLeft(position)) : null)
+            waits ? null : Math.Max(left, navigator.WayLeft(position)))
             > MaxStallSeconds)
         {
             Outcome = new TaskOutcome(Unreachable);

@@ -53,17 +53,10 @@ public sealed class LostDroneTests
         flown.HasFailed.ShouldBeFalse();
     }
 
-    [Theory]
-    [InlineData("", true)]
-    [InlineData("drones.sensor=15m", false)]
-    public void A_silent_one_that_descends_is_avoided_only_with_a_sensor(string setting, bool collides)
-    {
-        string faults = "faults=[{ at: 10s, crash: drone-02, permanent: true }, { at: 10s, silence: drone-02 }]";
-
-        var flown = FlownMission.Of(Stack, setting is "" ? [faults] : [faults, setting]);
-
-        flown.Of<DronesCollided>().Any().ShouldBe(collides);
-    }
+    [Fact]
+    public void The_drone_below_a_silent_one_steps_aside_before_that_descends() => FlownMission.Of(
+        Stack, "faults=[{ at: 10s, crash: drone-02, permanent: true }, { at: 10s, silence: drone-02 }]")
+        .Of<DronesCollided>().ShouldBeEmpty();
 
     [Fact]
     public void One_that_hovers_stays_until_its_battery_is_nearly_empty()

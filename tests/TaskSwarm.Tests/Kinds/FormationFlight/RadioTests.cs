@@ -93,13 +93,13 @@ public sealed class RadioTests
             .SmallestDistance().ShouldBeGreaterThan(0.95 * 3);
 
     [Theory]
-    [InlineData(0)]
-    [InlineData(0, "network.loss=30%")]
-    [InlineData(1, DeafDrones)]
-    [InlineData(0, DeafDrones, "drones.sensor=15m")]
-    public void A_drone_whose_computer_is_down_is_avoided_by_those_who_hear_or_sense_it(
-        int collisions, params string[] settings) =>
-        FlownMission.Of(Column, ["duration=20s", .. settings]).Of<DronesCollided>().Count().ShouldBe(collisions);
+    [InlineData]
+    [InlineData("network.loss=30%")]
+    [InlineData(DeafDrones)]
+    [InlineData(DeafDrones, "drones.sensor=15m")]
+    public void A_drone_whose_computer_is_down_is_avoided_by_those_who_hear_it_sense_it_or_are_told_of_it(
+        params string[] settings) =>
+        FlownMission.Of(Column, ["duration=20s", .. settings]).Of<DronesCollided>().ShouldBeEmpty();
 
     [Theory]
     [InlineData(DeafDrones)]

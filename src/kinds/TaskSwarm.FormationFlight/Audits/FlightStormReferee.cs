@@ -1,0 +1,84 @@
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Missions;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Audits;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using static System.FormattableString;
+
+namespace TaskSwarm.FormationFlight.Audits;
+
+/// <summary>Takes collisions, falls and crossings of the fence for accidents. It excuses a collision only if the
+/// pre-flight report names a lack of room, or if a drone without control could not be heard or avoided.</summary>
+internal sealed class FlightStormReferee(FlightPlan plan, Simulation simulation) : StormReferee
+{
+    private readonly List<Accident> _accidents = [];
+    private readonly HashSet<AgentId> _down = [];
+    private bool _hasLowBattery;
+
+    public override void OnEvent(in EventRecord record)
+    {
+        switch (record.Event)
+        {
+            case AgentCrashed:
+                _down.Add(record.Agent);
+                break;
+            case AgentRestarted:
+                _down.Remove(record.Agent);
+                break;
+            case DroneRetired:
+                _hasLowBattery = true;
+                break;
+            case DronesCollided(AgentId other) when !plan.IsFlock && !plan.Ideal:
+                Add(record, $"collides with {NameOf(other)}", ExcuseFor(record.Agent, other, record.Time));
+                break;
+            case DroneFell { Cause: not DroneFell.ByFault } fell when fell.Cause != "collision" || plan.IsFlock:
+                Add(record, $"falls, {fell.Cause},");
+                break;
+            case FenceBreached:
+                Add(record, "crosses the fence");
+                break;
+        }
+    }
+
+    /// <summary>A drone that falls may hit others, so only the first accident is judged.</summary>
+    public override IEnumerable<Accident> Accidents(RunResult run) => _accidents.Take(1);
+
+    public override string? WhyImpossible(RunResult run, TaskId task, IReadOnlySet<AgentId> core) =>
+        plan.LegOf(task) switch
+        {
+            SearchLeg leg when leg.IsStrip(task) && core.All(drone => leg.Detection[drone.Index] <= 0) =>
+                "no drone of the core has a sensor",
+            (ShowLeg or LandingLeg) and var leg when !core.Contains(new AgentId(leg.IndexOf(task))) =>
+                "the task is that of a drone outside the core",
+            _ => null,
+        };
+
+    public override string? LimitOn(TaskId task, SimTime until)
+    {
+        if (plan.Show is not null)
+        {
+            return "the timing of the show";
+        }
+
+        return _hasLowBattery ? "a low battery" : null;
+    }
+
+    private string NameOf(AgentId drone) => simulation.Agents[drone.Index].Name;
+
+    private void Add(in EventRecord record, string what, string? excuse = null) => _accidents.Add(
+        new Accident(Invariant($"{NameOf(record.Agent)} {what} at {record.Time.Seconds:0.#} s"), excuse));
+
+    private string? ExcuseFor(AgentId one, AgentId other, SimTime at) =>
+        IsUnavoidable(one, other, at) || IsUnavoidable(other, one, at)
+            ? "a drone is hit while its computer is down, by one that cannot hear it or is down too"
+            : plan.LostLink?.LackOfRoom;
+
+    private bool IsUnavoidable(AgentId drone, AgentId by, SimTime at) => _down.Contains(drone)
+        && (_down.Contains(by) || simulation.Network.Cuts.Any(cut => cut.Stops(drone, by, at))
+            || simulation.Faults.OfType<Fault.Silence>()
+                .Any(silence => silence.Agent == drone && silence.At <= at && at < silence.Until));
+}
