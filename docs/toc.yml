@@ -16,6 +16,7 @@
     - href: how-to/compare.md
     - href: how-to/export.md
     - href: how-to/failures.md
+    - href: how-to/storms.md
     - href: how-to/network.md
     - href: how-to/leaders.md
     - href: how-to/peers.md

@@ -1,6 +1,7 @@
 using System.Numerics;
 using TaskSwarm.Crews.Agents;
 using TaskSwarm.Crews.Forks;
+using TaskSwarm.Crews.Machines;
 using TaskSwarm.Crews.Peers;
 using TaskSwarm.Crews.Runs;
 using TaskSwarm.Kernel.Agents;
@@ -116,6 +117,22 @@ public static class CrewAgents
         }
     }
 
+    /// <inheritdoc cref="Simulation.AddedEvents"/>
+    private static IEnumerable<Type> AddedEventsOf(CrewPlan plan, Simulation simulation)
+    {
+        if (plan.Whole.Agents.Any(static agent => agent.Home is not null))
+        {
+            yield return typeof(HomeReached);
+        }
+
+        bool mayHaveTwoHolders = simulation.Faults.Count > 0 || simulation.Network.FixedDelay is null
+            || plan.Stragglers is not null || plan.HasPeers;
+        if (!plan.AreInputsData && mayHaveTwoHolders)
+        {
+            yield return typeof(PartSought);
+        }
+    }
+
     private static Simulation? AssemblePeers(ScenarioReading scenario, CrewPlan plan)
     {
         if (CrewPeers.Objection(plan) is string reason)
@@ -162,6 +179,7 @@ public static class CrewAgents
         return simulation is null ? null : simulation with
         {
             Facts = facts,
+            AddedEvents = [.. AddedEventsOf(plan, simulation)],
             CreateAudits = () => [new CrewAudit(facts.Tasks)],
             CreateReferee = () => new CrewStormReferee(facts.Tasks),
             Forks = plan.Lists is null ? null : new CrewForks(plan),

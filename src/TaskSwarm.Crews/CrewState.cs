@@ -51,6 +51,9 @@ internal sealed class TaskProgress
     /// <summary>How often it has been taken back as a straggler.</summary>
     public int Repeat { get; set; }
 
+    /// <summary>The members of each team that has returned it, ascending.</summary>
+    public List<IReadOnlyList<int>> FailedTeams { get; } = [];
+
     /// <summary>Number of the award under which it was done; 0 before.</summary>
     public int DoneAttempt { get; set; }
 
@@ -173,6 +176,9 @@ internal sealed class CrewState
 
     /// <summary>Where an agent is or goes, as far as is known.</summary>
     public Leg LegOf(int agent) => _legs[agent].Leg;
+
+    /// <summary>The instant for which the leg of an agent is known.</summary>
+    public SimTime LegKnownAt(int agent) => _legs[agent].AsOf;
 
     /// <summary>Records where an agent was at an instant, unless a later report has overtaken this one.</summary>
     public void RecordLeg(int agent, Leg leg, SimTime asOf)

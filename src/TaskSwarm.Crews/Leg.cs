@@ -75,6 +75,15 @@ internal readonly record struct Leg(int Origin, int Goal, Vec3 From, Vec3 To, Si
         return goesOn ? this : At(Origin, To);
     }
 
+    /// <summary>The leg that begins when an agent that has a home heads for it.</summary>
+    public Leg Homeward(AllocationAgent agent, SimTime leaves, double speedFactor)
+    {
+        Vec3 here = PositionAt(leaves);
+        Vec3 home = agent.Home!.Value;
+        long micros = AllocationProblem.PlannedMicros(here.DistanceTo(home) / agent.Speed * 1e6);
+        return new Leg(-1, -1, here, home, leaves, leaves + new SimDuration(CrewTasks.AtSpeed(micros, speedFactor)));
+    }
+
     private static SimTime After(CrewTasks tasks, int agent, int task, SimTime from, long micros, double speedFactor) =>
         micros == 0 ? from : tasks.EndOf(task, tasks.OpenFrom(agent, from), CrewTasks.AtSpeed(micros, speedFactor));
 

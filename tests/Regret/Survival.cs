@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
@@ -18,6 +19,9 @@ internal sealed record Ordeal(string Trouble, int Count, int Calm, int Possible,
     /// <summary>Its tasks done, as a share of what is possible.</summary>
     public double Done => Possible == 0 ? 1 : (double)Count / Possible;
 
+    /// <summary>For a lost vehicle, the tasks that the others do if the day is planned without it; else null.</summary>
+    public int? FromScratch { get; init; }
+
     /// <summary>Its tasks done, as a share of those in the calm run.</summary>
     public double DoneWithoutExcuse => (double)Count / Calm;
 }
@@ -33,6 +37,7 @@ internal sealed class Survival
 
     private readonly Func<ScenarioOverrides, ScenarioResult> _load;
     private readonly string[] _settings;
+    private readonly Dictionary<AgentId, int> _fromScratch = [];
 
     private Survival(Func<ScenarioOverrides, ScenarioResult> load, string[] settings)
     {
@@ -85,7 +90,12 @@ internal sealed class Survival
         long at = (long)(LastDone(Calm) * 1000 * (instant + 0.5) / instants);
         return Under(
             Invariant($"faults[]={{at: {at}ms, crash: {Calm.AgentNames[lost.Index]}, permanent: true}}"),
-            () => SurvivalReferee.MostDone(Calm, lost, SimTime.Zero + SimDuration.FromMillis(at)));
+            () => SurvivalReferee.MostDone(Calm, lost, SimTime.Zero + SimDuration.FromMillis(at))) with
+        {
+            FromScratch = Calm.Simulation.Kind == "logistics" && !Calm.Simulation.Agents[lost.Index].IsLeader
+                ? _fromScratch.GetOrAdd(lost, _ => Run([$"retired=[{Calm.AgentNames[lost.Index]}]"]).Ledger.Done)
+                : null,
+        };
     }
 
     /// <summary>A proof takes time, so the referee is asked only about a run that falls short of the calm one.

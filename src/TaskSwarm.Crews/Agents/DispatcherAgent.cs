@@ -23,6 +23,7 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
     private readonly OutputStore _store;
     private readonly LostOutputs _lostOutputs;
     private readonly DeadEnd _deadEnd;
+    private readonly WayHome _wayHome;
     private readonly SimTime[] _heardAt;
     private string _strategy;
 
@@ -39,6 +40,7 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
         _store = new OutputStore(Crew);
         _lostOutputs = new LostOutputs(Crew, _store);
         _deadEnd = new DeadEnd(Crew, _arrivals);
+        _wayHome = new WayHome(Crew);
         _heardAt = new SimTime[Crew.Agents];
         _strategy = Plan.Strategy.Name;
     }
@@ -122,10 +124,10 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
             return null;
         }
 
-        AwardDecision decision = TeamBids.Decide(Plan.Whole, Tasks.WholeOf(task), bids);
-        if (decision.Winner is Bid leader)
+        AwardDecision decision = FailedTeams.Avoid(Plan.Whole, Tasks.WholeOf(task), bids, Crew[task].FailedTeams);
+        if (decision.Winner is not null)
         {
-            _queues.Append(context.Now, task, [PlaceOf(leader.Bidder), .. decision.Team!.Select(PlaceOf)]);
+            _queues.Append(context.Now, task, FailedTeams.MembersOf(decision));
             Note(AllocationChange.Awarded);
         }
 
@@ -187,6 +189,11 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
     {
         int task = spec.Id.Number;
         TaskProgress progress = Crew[task];
+        if (reason.Detail is Teamwork.NotTogether or Teamwork.PartMissing)
+        {
+            progress.FailedTeams.Add([.. progress.Team.Order()]);
+        }
+
         _updates.DisbandTeam(context, task);
         Crew.Move(task, TaskPhase.Open, team: []);
         progress.Start = SimTime.Never;
@@ -311,7 +318,7 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
         switch (decision)
         {
             case PlannedAward award:
-                Award(context, award);
+                Award(context, WithoutFailedTeam(award));
                 break;
             case Backfill when new Backfilling(Crew, _queues).Find(context.Now, task) is PlannedAward inGap:
                 Award(context, inGap);
@@ -374,7 +381,11 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
 
         // A forecast is only valid within one reaction; later its times are outdated.
         _queues.DiscardForecast();
-        if (_arrivals.Unknown.Count == 0 && ContractNet.OpenCount == 0)
+        if (_arrivals.Unknown.Count > 0 || ContractNet.OpenCount > 0)
+        {
+            _wayHome.Reset();
+        }
+        else if (_wayHome.IsOver(context))
         {
             context.FinishRun("every task is closed");
         }
@@ -462,6 +473,25 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
         {
             _queues.Reorder(task, award.Order);
         }
+    }
+
+    /// <summary>A strategy does not know which teams have failed, and would choose them again.</summary>
+    private PlannedAward WithoutFailedTeam(PlannedAward award)
+    {
+        int task = award.Task.Number;
+        TaskProgress progress = Crew[task];
+        if (!progress.FailedTeams.Exists(award.Team.Order().SequenceEqual))
+        {
+            return award;
+        }
+
+        IEnumerable<Bid> bids = Tasks.Abilities.AbleFor(Tasks.WholeOf(task))
+            .Where(agent => Crew.IsUp(agent) && Crew.HasRoomFor(agent, task))
+            .Select(agent => new Bid(AgentOf(agent), Crew.CurrentOf(agent).Count));
+        IReadOnlyList<int> team = progress.IsAwarded
+            ? progress.Team
+            : FailedTeams.MembersOf(FailedTeams.Avoid(Plan.Whole, Tasks.WholeOf(task), bids, progress.FailedTeams));
+        return team.Count > 0 ? award with { Team = team } : award;
     }
 
     private void RecordStart(AgentContext context, int place, WorkStarted started)

@@ -1,3 +1,4 @@
+using TaskSwarm.Crews.Machines;
 using TaskSwarm.Crews.Runs;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Negotiation;
@@ -10,7 +11,8 @@ namespace TaskSwarm.Crews.Agents;
 /// <summary>Starts a worker's jobs in queue order, as many at once as its slots allow, and commits them.</summary>
 internal sealed class JobRunner(
     CrewMember member, WorkQueue queue, Supplies supplies, Journey journey, Teamwork teamwork, Upkeep upkeep,
-    Alarms alarms, ContractNetParticipant participant)
+    Alarms alarms,
+    ContractNetParticipant participant, Workpieces workpieces)
 {
     private int _versions;
 
@@ -25,7 +27,9 @@ internal sealed class JobRunner(
         {
         }
 
+        workpieces.PutBack(context);
         journey.StopIfUnneeded(context);
+        journey.GoHomeIfIdle(context);
     }
 
     /// <summary>Starts nothing ahead of its planned time for a while: a task that changes hands arrives a round trip
@@ -132,7 +136,7 @@ internal sealed class JobRunner(
             {
                 PutOff(context, job);
             }
-            else if (LetsOthersPass(context, job))
+            else if (LetsOthersPass(context, job) || workpieces.IsElsewhere(context, job))
             {
                 // The worker does not travel to it either; otherwise it could travel back and forth without working.
                 alarms.Await(context, job);
@@ -216,6 +220,7 @@ internal sealed class JobRunner(
 
         job.Start = context.Now;
         upkeep.TakeInputs(context, job);
+        workpieces.Take(context, job);
         Begin(job);
         Announce(context, job);
         Run(context, job, context.Now, context.SpeedFactor, member.MicrosOf(job) * member.StragglerFactor(job));

@@ -17,6 +17,9 @@ internal sealed class Journey(CrewMember member, WorkQueue queue, Alarms alarms)
     /// <summary>When it can work or leave: after its maintenance or restart.</summary>
     public SimTime FreeFrom { get; set; }
 
+    /// <summary>Whether it has no work, and is on its way home.</summary>
+    public bool IsHomeward { get; private set; }
+
     private CrewTasks Tasks => member.Tasks;
 
     private bool IsSetUp => member.Plan.Whole.Travel is not null;
@@ -97,9 +100,36 @@ internal sealed class Journey(CrewMember member, WorkQueue queue, Alarms alarms)
     /// <summary>Stops on a way that no job needs any longer. A set-up goes on, since it may serve the next.</summary>
     public void StopIfUnneeded(AgentContext context)
     {
-        if (!IsSetUp && Leg.Until > context.Now && !queue.Jobs.Any(job => job.There == Leg.Until))
+        IsHomeward &= queue.Jobs.Count == 0;
+        if (!IsSetUp && !IsHomeward && Leg.Until > context.Now && !queue.Jobs.Any(job => job.There == Leg.Until))
         {
             Stop(context, context.Now);
+        }
+    }
+
+    /// <summary>A worker with a home cannot know whether its last task was the last of all, so it drives there.
+    /// </summary>
+    public void GoHomeIfIdle(AgentContext context)
+    {
+        if (member.Self.Home is not Vec3 home || queue.Jobs.Count > 0 || _worked.Task < 0 || IsSetUp)
+        {
+            return;
+        }
+
+        if (Leg.To != home)
+        {
+            IsHomeward = true;
+            Take(context, Leg.Homeward(member.Self, context.Now, context.SpeedFactor));
+        }
+
+        if (Leg.Until > context.Now)
+        {
+            alarms.WakeAt(context, Leg.Until);
+        }
+        else if (IsHomeward)
+        {
+            IsHomeward = false;
+            context.Emit(new HomeReached());
         }
     }
 

@@ -17,6 +17,9 @@ namespace TaskSwarm.Crews.Agents;
 internal sealed class Teamwork(
     CrewMember member, WorkQueue queue, Supplies supplies, Alarms alarms, ContractNetParticipant participant)
 {
+    /// <summary>The reasons with which a leader returns a task because a member is silent.</summary>
+    public const string NotTogether = "its team did not come together", PartMissing = "a part was not done";
+
     /// <summary>How long a leader waits for a silent member.</summary>
     private SimDuration Timeout => member.InputTimeout + (member.Plan.ContractNet.RetryAfter * 2);
 
@@ -217,7 +220,7 @@ internal sealed class Teamwork(
         {
             if (SimTime.Max(asked, job.Heard.GetValueOrDefault(other)) < context.Now - Timeout)
             {
-                Abort(context, job, "its team did not come together");
+                Abort(context, job, NotTogether);
                 return;
             }
 
@@ -230,7 +233,7 @@ internal sealed class Teamwork(
     {
         if (context.Now - job.End > Timeout)
         {
-            Abort(context, job, "a part was not done");
+            Abort(context, job, PartMissing);
             return;
         }
 

@@ -1,3 +1,4 @@
+using TaskSwarm.Crews.Machines;
 using TaskSwarm.Crews.Protocols;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Allocation;
@@ -8,6 +9,7 @@ using TaskSwarm.Kernel.Forks;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
 using static TaskSwarm.Crews.CrewAgents;
 
 namespace TaskSwarm.Crews.Agents;
@@ -16,7 +18,7 @@ namespace TaskSwarm.Crews.Agents;
 /// Bids for tasks and queues those that it wins; its parts do the rest. Keeps a journal of finished work; a crash loses
 /// all unfinished tasks.
 /// </summary>
-internal sealed class WorkerAgent : Agent, IParticipantHost, IInterimWorker
+internal sealed class WorkerAgent : Agent, IParticipantHost, IInterimWorker, IStopsAtCrash
 {
     private readonly IReadOnlyList<string> _skills;
     private readonly ContractNetParticipant _participant;
@@ -27,6 +29,7 @@ internal sealed class WorkerAgent : Agent, IParticipantHost, IInterimWorker
     private readonly Journey _journey;
     private readonly Teamwork _teamwork;
     private readonly Upkeep _upkeep;
+    private readonly Workpieces _workpieces;
     private readonly JobRunner _runner;
 
     /// <summary>The tasks to give back; null unless a fork has changed what the crew knows.</summary>
@@ -44,7 +47,9 @@ internal sealed class WorkerAgent : Agent, IParticipantHost, IInterimWorker
         _journey = new Journey(member, _queue, _alarms);
         _teamwork = new Teamwork(member, _queue, _supplies, _alarms, _participant);
         _upkeep = new Upkeep(member, _queue, _supplies, _journey, _alarms);
-        _runner = new JobRunner(member, _queue, _supplies, _journey, _teamwork, _upkeep, _alarms, _participant);
+        _workpieces = new Workpieces(member.Plan, _queue, _supplies);
+        _runner = new JobRunner(
+            member, _queue, _supplies, _journey, _teamwork, _upkeep, _alarms, _participant, _workpieces);
     }
 
     public override bool KeepsJournal => true;
@@ -61,11 +66,16 @@ internal sealed class WorkerAgent : Agent, IParticipantHost, IInterimWorker
 
     public bool IsIdle => _queue.Jobs.Count + _queue.Parts.Count == 0;
 
+    /// <inheritdoc cref="Journey.IsHomeward"/>
+    public bool IsHomeward => _journey.IsHomeward;
+
     public override void OnStart(AgentContext context)
     {
         _participant.Register(context, DispatcherId);
         _protocol?.OnStart(context);
     }
+
+    public void OnCrash(AgentContext context, bool isLost) => _workpieces.PutBack(context, hasStopped: true);
 
     /// <summary>The journal restores finished work; running and queued jobs are lost.</summary>
     public override void OnRestart(AgentContext context, bool restored)
@@ -128,6 +138,7 @@ internal sealed class WorkerAgent : Agent, IParticipantHost, IInterimWorker
                 return;
             case BreakdownTag breakdown:
                 _upkeep.BreakDown(context, breakdown);
+                _workpieces.PutBack(context, hasStopped: _upkeep.IsBroken);
                 return;
             case PlaceTag place:
                 _journey.ShowPlace(context, place.Leg);
@@ -199,7 +210,7 @@ internal sealed class WorkerAgent : Agent, IParticipantHost, IInterimWorker
 
     public SimTime ExpectedAt(CrewTerms terms, SimTime now) => _supplies.ExpectedAt(terms, now);
 
-    public Kernel.World.Vec3 PositionAt(SimTime at) => _journey.Leg.PositionAt(at);
+    public Vec3 PositionAt(SimTime at) => _journey.Leg.PositionAt(at);
 
     public void Reorder(IEnumerable<(int Task, QueuePosition Order)> orders) => _queue.Reorder(orders);
 
@@ -363,6 +374,9 @@ internal sealed class WorkerAgent : Agent, IParticipantHost, IInterimWorker
                 break;
             case Remake order:
                 Queue(context, order);
+                break;
+            case AnotherWasQuicker quicker when _queue.Find(quicker.Load) is { Running: true } job:
+                _teamwork.GiveUp(context, job, "its part is in another machine");
                 break;
             case OutputTaken taken:
                 _upkeep.OnOutputTaken(taken.Task);

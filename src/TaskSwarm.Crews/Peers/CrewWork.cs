@@ -1,4 +1,5 @@
 using TaskSwarm.Crews.Agents;
+using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Events;
@@ -14,7 +15,16 @@ namespace TaskSwarm.Crews.Peers;
 /// <summary>A worker of a crew as a peer: it orders its own queue, and finds its inputs by what it has heard.</summary>
 internal sealed class CrewWork(CrewPeers plan, int index) : PeerWork(plan, AgentOf(index))
 {
+    /// <summary>What a failure adds to its next bids for that task, so that any other bidder wins.</summary>
+    private const double FailurePenalty = 1e9;
+
     private readonly WorkerAgent _worker = new(new CrewMember(plan.Crew, index));
+
+    /// <summary>For each task, the teams with which it has failed for lack of contact, or itself alone.</summary>
+    private readonly SortedDictionary<int, List<IReadOnlyList<int>>> _failed = [];
+
+    /// <summary>The team that it has last led at each task, ascending.</summary>
+    private readonly SortedDictionary<int, IReadOnlyList<int>> _led = [];
 
     /// <summary>The <see cref="PeerBoard.Changes"/> when the peer last looked for lost outputs.</summary>
     private int _changesSeen;
@@ -24,6 +34,8 @@ internal sealed class CrewWork(CrewPeers plan, int index) : PeerWork(plan, Agent
     public override bool IsBroken => _worker.IsBroken;
 
     public override bool IsIdle => _worker.IsIdle;
+
+    public override bool IsUnderWay => _worker.IsHomeward;
 
     protected override ContractNetParticipant Participant => _worker.Participant;
 
@@ -55,8 +67,7 @@ internal sealed class CrewWork(CrewPeers plan, int index) : PeerWork(plan, Agent
         QueueForecast queue = taken.Any() ? new(forecast, []) : _worker.ForecastQueue(context);
         return task => queue.Bid(task.Id.Number, parts: 1, InputsAt(context, task)) is { Refusal: null } bid
             && !IsRetired
-            ? bid.Cost
-            : null;
+            ? bid.Cost + PenaltyFor(task.Id) : null;
     }
 
     /// <summary>Leaves a team of which a member has failed. Members that may only be out of range are awaited for as
@@ -78,9 +89,13 @@ internal sealed class CrewWork(CrewPeers plan, int index) : PeerWork(plan, Agent
 
     protected override Vec3 PlaceAt(SimTime now) => _worker.PositionAt(now);
 
-    protected override BidDecision Quote(AgentContext context, TaskSpec task) => IsRetired
-        ? BidDecision.Refuse("retired")
-        : _worker.ForecastQueue(context).Bid(task.Id.Number, parts: 1, InputsAt(context, task));
+    protected override BidDecision Quote(AgentContext context, TaskSpec task)
+    {
+        BidDecision bid = IsRetired
+            ? BidDecision.Refuse("retired")
+            : _worker.ForecastQueue(context).Bid(task.Id.Number, parts: 1, InputsAt(context, task));
+        return bid.Refusal is null ? BidDecision.Propose(bid.Cost + PenaltyFor(task.Id), bid.Terms) : bid;
+    }
 
     protected override BidDecision? Requote(AgentContext context, TaskId task) => Board.HasInputs(task)
         ? _worker.ForecastQueue(context).Without(task.Number)
@@ -97,9 +112,10 @@ internal sealed class CrewWork(CrewPeers plan, int index) : PeerWork(plan, Agent
             terms = terms with
             {
                 Order = PositionOf(task, award.Start, award.Start),
-                Team = [index, .. award.Team.Select(PlaceOf)],
+                Team = [index, .. PartnersFor(task, [.. award.Team.Select(PlaceOf)])],
             };
-            context.Broadcast(award.Team, new Join(task, accept.Attempt, terms));
+            _led[task] = [.. terms.Team.Order()];
+            context.Broadcast([.. terms.Team.Skip(1).Select(AgentOf)], new Join(task, accept.Attempt, terms));
             Tell(context, accept with { Terms = terms });
             return;
         }
@@ -111,6 +127,15 @@ internal sealed class CrewWork(CrewPeers plan, int index) : PeerWork(plan, Agent
     /// <summary>Answers as <see cref="WorkerUpdates"/> does for a dispatcher.</summary>
     protected override void OnSaid(AgentContext context, IMessage message)
     {
+        if (message is InformFailure { Reason.Detail: Teamwork.NotTogether or Teamwork.PartMissing } failure)
+        {
+            NoteFailure(failure.Conversation.Task.Number, _led[failure.Conversation.Task.Number]);
+        }
+        else if (message is Fetch overdue && plan.WithData.Contains(overdue.Task))
+        {
+            DoWithoutMaker(context, overdue.Task);
+        }
+
         IMessage? answer = message switch
         {
             Fetch fetch when !plan.WithData.Contains(fetch.Task)
@@ -147,6 +172,47 @@ internal sealed class CrewWork(CrewPeers plan, int index) : PeerWork(plan, Agent
         }
 
         _changesSeen = Board.Changes;
+    }
+
+    /// <summary>A maker that is heard of through others may be unable to send to this peer. The peer then makes the
+    /// data itself, or else leaves the tasks that need it to others.</summary>
+    private void DoWithoutMaker(AgentContext context, int output)
+    {
+        if (Tasks.CanDo(index, output)
+            && Tasks[output].Inputs.All(input => Board.ClosingOf(new TaskId(input.Task)) is not null))
+        {
+            Tell(context, new Remake(output, TermsOf(context, output)));
+            return;
+        }
+
+        foreach (Job job in _worker.Jobs.Where(job => job.Awaits(output) && !job.IsRemake).ToArray())
+        {
+            NoteFailure(job.Task, [index]);
+            TakeBack(context, job.Id, "its input does not arrive");
+        }
+    }
+
+    private void NoteFailure(int task, IReadOnlyList<int> team) => _failed.GetOrAdd(task, static _ => []).Add(team);
+
+    private double PenaltyFor(TaskId task) => FailurePenalty * (_failed.GetValueOrDefault(task.Number)?.Count ?? 0);
+
+    /// <summary>The other members of a team that it leads. Only the leader knows with whom it has failed.</summary>
+    private int[] PartnersFor(int task, int[] awarded)
+    {
+        if (_failed.GetValueOrDefault(task) is not { } failed
+            || !failed.Exists(awarded.Append(index).Order().SequenceEqual))
+        {
+            return awarded;
+        }
+
+        ulong lacking = Tasks[task].Skills & ~Tasks.Plan.Whole.Agents[index].Skills;
+        IEnumerable<Bid> bids =
+            from agent in Tasks.Abilities.AbleFor(task).Except(Tasks.Plan.Retired)
+            where Contacts.IsLive(AgentOf(agent))
+            where agent == index || (Tasks.Plan.Whole.Agents[agent].Skills & lacking) != 0
+            select new Bid(AgentOf(agent), 0);
+        int[] team = FailedTeams.MembersOf(FailedTeams.Avoid(Tasks.Plan.Whole, task, bids, failed));
+        return team.Contains(index) ? [.. team.Except([index])] : awarded;
     }
 
     private bool IsAwaitedInVain(InputSource input) => plan.WithData.Contains(input.Task)

@@ -51,7 +51,9 @@ internal sealed record ConsensusCall(
 internal sealed record ConsensusUpdate(int Epoch, int Round, int LastChange, ConsensusNews News)
     : INegotiationMessage, IStrategyPart
 {
-    public int SizeBytes => 48 + (16 * News.Beliefs.Count) + (12 * News.Stamps.Count);
+    public int SizeBytes => SizeFor(News.Beliefs.Count, News.Stamps.Count);
+
+    public static int SizeFor(int tasks, int agents) => 48 + (16 * tasks) + (12 * agents);
 }
 
 /// <summary>A task that an agent believes it has won, with its planned times. A higher bid is better.</summary>
@@ -144,18 +146,22 @@ internal sealed class ConsensusInitiator(CrewState crew, ContractNetInitiator co
         }
 
         var basis = PathScoreBasis.Of(snapshot.Problem);
-        SimDuration round = Plan.Arrival + new SimDuration(1);
+
+        // Rounds that follow each other faster than their updates leave would jam a narrow link.
+        AgentId[] members = [.. snapshot.Agents.Select(AgentOf)];
+        SimDuration arrival = Plan.Arrival + new SimDuration(1);
+        SimDuration round = arrival + context.TimeToSend(members, ConsensusUpdate.SizeFor(wave.Length, members.Length));
         int diameter = CommunicationGraph.DiameterOf(Plan, snapshot.Agents);
         long bound = (long)wave.Length * diameter;
         var call = new ConsensusCall(
-            _claims.Number + 1, snapshot.Problem.Now, context.Now + round, round, diameter,
+            _claims.Number + 1, snapshot.Problem.Now, context.Now + arrival, round, diameter,
             (int)Math.Min(int.MaxValue / 2, (2 * bound) + (4 * diameter) + 100), snapshot.Agents,
             [.. wave.Select(t => Offered(snapshot.Tasks[t]))],
             new ScoreScale([.. wave.Select(t => basis.Urgency[t])], basis.LeastCost, basis.CostCeiling, basis.Scale));
-        _call = call;
+        _call = call = call with { Begins = call.Begins + context.TimeToSend(members, call.SizeBytes) };
         _lost.Clear();
         SimTime last = call.StartOf(call.MostRounds + 2) + Plan.ContractNet.ReplyWithin;
-        _claims.Ask(context, snapshot.Agents.Select(AgentOf), _ => call, last - context.Now);
+        _claims.Ask(context, members, _ => call, last - context.Now);
         return [];
     }
 

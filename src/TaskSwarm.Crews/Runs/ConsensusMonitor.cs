@@ -58,6 +58,9 @@ public sealed class ConsensusMonitor(CrewPlan plan) : IRunMonitor, IMessageReade
             case ConsensusCall call when record.IsSent:
                 Find(call.Epoch).Call = call;
                 break;
+            case ConsensusCall call when record.Time >= call.Begins:
+                Find(call.Epoch).IsDisturbed = true;
+                break;
             case MemberLost lost:
                 Find(lost.Epoch).IsDisturbed = true;
                 break;

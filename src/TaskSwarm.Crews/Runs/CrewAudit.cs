@@ -45,7 +45,8 @@ internal sealed class CrewAudit(CrewTasks tasks) : RunAudit
         .. (result.Reader<CrewMonitor>()?.Violations ?? []).Select(broken => new AuditFinding(
             broken.Law switch { "window" => "windows", "capacity" => "capacities", var law => law },
             broken.Conversation!, $"on {result.AgentNames[broken.Agent.Index]}: {broken.Message}", broken.Time)),
-        .. Accounts(result.Ledger), .. Calendar(result.Simulation.Faults),
+        .. Accounts(result.Ledger),
+        .. RepeatedOperations(), .. Calendar(result.Simulation.Faults),
 
         // A fork may have changed prices and slots.
         .. _changed is null ? Totals(result) : [],
@@ -142,6 +143,14 @@ internal sealed class CrewAudit(CrewTasks tasks) : RunAudit
         }
     }
 
+    /// <summary>Data can be made twice, but a part is there only once.</summary>
+    private IEnumerable<AuditFinding> RepeatedOperations() =>
+        from work in Plan.AreInputsData ? [] : _work
+        group work by work.Task into same
+        where same.DistinctBy(static work => work.Team[0]).Count() > 1
+        select new AuditFinding(
+            AuditFinding.Tasks, tasks.NameOf(same.Key.Number), "is done to one part by two machines", same.Last().End);
+
     private IEnumerable<AuditFinding> Calendar(IReadOnlyList<Fault> faults)
     {
         ILookup<int, PlannedAbsence> absences = Plan.Absences.ToLookup(away => away.Agent);
@@ -207,7 +216,7 @@ internal sealed class CrewAudit(CrewTasks tasks) : RunAudit
             }
         }
 
-        // The way home counts in the makespan, and no event records it.
+        // The way home counts in the makespan.
         return
         [
             .. Total(result, "crew.makespan.seconds", Plan.Whole.HasTravel ? Math.Max(span, last) : last, 1e-3),

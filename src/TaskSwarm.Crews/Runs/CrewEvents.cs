@@ -1,5 +1,8 @@
 using TaskSwarm.Crews.Protocols;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using static System.FormattableString;
@@ -10,7 +13,14 @@ namespace TaskSwarm.Crews.Runs;
 /// <param name="Task">The task or part.</param>
 /// <param name="Attempt">The number of the award.</param>
 /// <param name="Team">Indices of its agents.</param>
-public sealed record WorkBegan(TaskId Task, int Attempt, IReadOnlyList<int> Team) : DomainEvent;
+public sealed record WorkBegan(TaskId Task, int Attempt, IReadOnlyList<int> Team) : DomainEvent, ITeamEvent
+{
+    IEnumerable<AgentId> ITeamEvent.Members => Team.Select(CrewAgents.AgentOf);
+}
+
+/// <summary>The agent that emits this has arrived at its home.</summary>
+[OfNewScenarios]
+internal sealed record HomeReached : DomainEvent;
 
 /// <summary>Work that began (<see cref="WorkBegan"/>) is committed: it will succeed, and its end is fixed. The team
 /// has the indices of its agents.</summary>

@@ -31,6 +31,7 @@ public sealed class CrewLog(CrewPlan plan, string name) : IRunReader, IPlotSourc
     private readonly SortedDictionary<int, int> _parts = [];
     private readonly SortedSet<int> _givenUp = [];
     private readonly LostAgents _lost = new();
+    private readonly SortedDictionary<int, SimTime> _homeAt = [];
     private readonly List<Moment> _moments = [];
     private int _takenBack;
     private int _reallocated;
@@ -108,6 +109,9 @@ public sealed class CrewLog(CrewPlan plan, string name) : IRunReader, IPlotSourc
                 break;
             case TaskFailed or TaskExpired:
                 _givenUp.Add(PlaceOf(((TaskEvent)record.Event).Task).Task);
+                break;
+            case HomeReached:
+                _homeAt[CrewAgents.PlaceOf(record.Agent)] = record.Time;
                 break;
             case TaskSplit split:
                 _parts[PlaceOf(split.Task).Task] = split.Parts;
@@ -282,11 +286,24 @@ public sealed class CrewLog(CrewPlan plan, string name) : IRunReader, IPlotSourc
             if (Plan.Whole.Agents[own.Key].Home is not null || Plan.Whole.Travel is not null)
             {
                 CrewExecution end = own.MaxBy(d => d.End)!;
-                last = SimTime.Max(last, end.End + new SimDuration(Plan.Whole.TravelMicros(own.Key, end.Task, -1)));
+                last = SimTime.Max(last, ReturnOf(own.Key, end));
             }
         }
 
         return last;
+    }
+
+    /// <summary>When an agent was home after its last work. One that is lost on the way never is, and for one that the
+    /// run's end finds on the way, this is the earliest that it could be.</summary>
+    private SimTime ReturnOf(int agent, CrewExecution last)
+    {
+        if (_homeAt.TryGetValue(agent, out SimTime home) && home >= last.End)
+        {
+            return home;
+        }
+
+        bool isLost = Plan.Whole.Travel is null && _lost.Contains(CrewAgents.AgentOf(agent));
+        return isLost ? last.End : last.End + new SimDuration(Plan.Whole.TravelMicros(agent, last.Task, -1));
     }
 
     /// <summary>Jain's index with all members of teams. The ledger's, which this replaces, knows their leaders.

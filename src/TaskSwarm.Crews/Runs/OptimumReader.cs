@@ -6,6 +6,7 @@ using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Monitors;
 using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
 using static System.FormattableString;
 
@@ -16,7 +17,7 @@ namespace TaskSwarm.Crews.Runs;
 /// violation if an execution is better than the optimum. Solves after the run, by <c>mip</c> in deterministic time, and
 /// reports nothing unless the optimum is proven.
 /// </summary>
-public sealed class OptimumReader : IRunMonitor
+public sealed class OptimumReader : IRunMonitor, IBaselineReader
 {
     /// <summary>Maximum number of tasks of a problem that is solved.</summary>
     public const int MaxTasks = 12;

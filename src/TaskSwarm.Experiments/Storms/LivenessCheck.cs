@@ -1,8 +1,10 @@
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Peers;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Experiments.Storms;
 
@@ -14,6 +16,7 @@ internal sealed class LivenessCheck(StormRun calm, StormRun run, SimTime due)
 {
     private readonly AgentId[] _initiators = [.. calm.Initiators];
     private readonly Survivors _survivors = new(run, calm.Initiators);
+    private readonly IReadOnlyList<LoadPlace> _loads = run.Core.Loads.Places;
 
     private TaskLedger Ledger => run.Result.Ledger;
 
@@ -57,16 +60,31 @@ internal sealed class LivenessCheck(StormRun calm, StormRun run, SimTime due)
     {
         // The core has to repeat an input of which it cannot know that it is done.
         IEnumerable<TaskId> Unheard(TaskId needing) => InputsOf(needing).Select(static input => input.Id)
-            .Where(input => !run.Log.Reported.Contains(input) && !IsResultInReach(input, core));
+            .Where(input => !run.Log.Reported.Contains(input) && !IsResultInReach(input, core)
+                && !BoardsInReach(core).Any(board => board.ClosingOf(input) is not null));
         return Sequences.Reachable([task], Unheard).Select(needed => WhyImpossible(needed, core))
             .FirstOrDefault(static proof => proof is not null);
     }
 
     private string? WhyImpossible(TaskId task, HashSet<AgentId> core)
     {
-        if (run.Core.Loads.Places.Any(at => at.Load == task.Number && at.LiesAt is null && !core.Contains(at.Holder)))
+        if (run.Simulation.PeerWorld is not null && Ledger.Find(task)?.AnnouncedAt < SimTime.Never
+            && BoardsInReach(core).All(board => board.Find(task) is null && board.ClosingOf(task) is null))
         {
-            return "the load or part is with an agent outside the core";
+            return "no peer that reaches the core knows of the task";
+        }
+
+        foreach (LoadPlace load in _loads.Where(at => at.Load == task.Number && !core.Contains(at.Holder)))
+        {
+            if (load.LiesAt is null)
+            {
+                return "the load or part is with an agent outside the core";
+            }
+
+            if (SpecOf(task)?.Locations.Count > 0 && HasStoppedUnheard(load.Holder, task, core))
+            {
+                return "the load lies where its vehicle broke down unheard";
+            }
         }
 
         // Of a kind without facts, only the agents themselves say what they can do.
@@ -76,6 +94,18 @@ internal sealed class LivenessCheck(StormRun calm, StormRun run, SimTime due)
             ? "every agent of the core refuses the task, also without a storm"
             : run.Log.Referee.WhyImpossible(run.Result, task, core);
     }
+
+    /// <summary>What the peers know that can talk with a member of a core; nothing under a leader.</summary>
+    private IEnumerable<PeerBoard> BoardsInReach(HashSet<AgentId> core) =>
+        from agent in run.Simulation.PeerWorld is null ? [] : run.Agents
+        where core.Any(member => _survivors.AreLinked(agent, member))
+        select ((PeerAgent)run.Core.CellAt(agent).Agent).Board;
+
+    /// <summary>Whether the message that a vehicle sends at its crash could reach neither journal nor peer.</summary>
+    private bool HasStoppedUnheard(AgentId vehicle, TaskId task, HashSet<AgentId> core) =>
+        run.Log.CrashedAt.TryGetValue(vehicle, out SimTime at)
+        && (JournalFor(task) == AgentId.None ? core : [JournalFor(task)])
+            .All(listener => run.Core.Broadcasts.DelayOf(vehicle, listener, at, metres: 0) is null);
 
     private string? LimitOn(TaskRecord task) =>
         (task.State == TaskState.Expired && task.EndedAt < due)

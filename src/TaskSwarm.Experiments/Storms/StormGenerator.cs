@@ -10,8 +10,9 @@ namespace TaskSwarm.Experiments.Storms;
 
 /// <summary>
 /// Draws one storm for a scenario. It first draws which kinds of faults the storm uses, since a bug that needs one kind
-/// several times hides in a mixture of all (Groce et al., "Swarm testing", ISSTA 2012). It also draws some workers as
-/// outsiders. Only their faults, and crashes of leaders that have a successor, may stay for good, so a core remains.
+/// several times hides in a mixture of all (Groce et al., "Swarm testing", ISSTA 2012). In half of the storms some
+/// workers are outsiders. Only their faults, and the loss of a leader that has a successor, may stay for good, so a
+/// core remains.
 /// </summary>
 internal sealed class StormGenerator
 {
@@ -43,7 +44,7 @@ internal sealed class StormGenerator
         _agents = [.. calm.Agents];
         _initiators = [.. calm.Initiators];
         AgentId[] workers = _random.Shuffled(_agents.Except(_initiators).Except(_initiators.Select(calm.JournalOf)));
-        _outsiders = workers[.._random.NextInt((workers.Length / 2) + 1)];
+        _outsiders = workers.Length > 1 && OneIn(2) ? workers[..(1 + _random.NextInt(workers.Length / 2))] : [];
         Kind[] kinds = _random.Shuffled(Enum.GetValues<Kind>().Where(kind => _agents.Length > 1 || kind < Kind.Cut));
         _kinds = [.. kinds.Where((_, index) => index == 0 || OneIn(3))];
     }
@@ -75,6 +76,12 @@ internal sealed class StormGenerator
     {
         int count = 1 + _random.NextInt(MaxFaults);
         int first = OneIn(2) ? count : (count + 1) / 2;
+        AgentId[] succeeded = Array.FindAll(_initiators, _calm.Simulation.Roles.ContainsKey);
+        if (succeeded.Length > 0 && OneIn(3))
+        {
+            _faults.Add(new StormFault.Crash(NamesOf(Pick(succeeded))[0], Around(AnyTarget().At), For: null));
+        }
+
         AddUpTo(first, () => _calm.Log.Awards.Count > 0 && OneIn(3) ? Pick(_calm.Log.Awards) : AnyTarget());
 
         StormTarget[] handOvers = [];
@@ -107,15 +114,14 @@ internal sealed class StormGenerator
     {
         // A target may name the world, a spawned agent, or one agent twice.
         AgentId[] named = _random.Shuffled(_agents.Intersect([target.One, target.Other]));
-        AgentId[] order = [.. named.Union(_random.Shuffled(_agents))];
+        AgentId[] lasting = _outsiders.Length > 0 && !OneIn(3) ? [Pick(_outsiders)] : [];
+        AgentId[] order = [.. lasting.Union(named).Union(_random.Shuffled(_agents))];
         AgentId[] rest = [.. order.Skip(1).Take(MaxNamed)];
         AgentId victim = order[0];
         string name = NamesOf(victim)[0];
 
-        double seconds = target.At.Seconds + (_random.NextUniform(-1, 2) * Link.Latency.Seconds);
-        var at = SimDuration.FromMillis((long)(1000 * Math.Clamp(seconds, 0, _calm.Simulation.End.Seconds)));
-        bool isSucceeded = kind == Kind.Crash && _calm.Simulation.Roles.ContainsKey(victim);
-        SimDuration? length = (isSucceeded || _outsiders.Contains(victim)) && OneIn(2) ? null : Length();
+        SimDuration at = Around(target.At);
+        SimDuration? length = lasting.Length > 0 ? null : Length();
         return kind switch
         {
             Kind.Crash => new StormFault.Crash(name, at, length),
@@ -127,6 +133,13 @@ internal sealed class StormGenerator
                 new StormFault.Cut(NamesOf(OneIn(2) ? rest : rest[..1]), [name], IsOneWay: true, at, length),
             _ => Partition(victim, rest, at, length),
         };
+    }
+
+    /// <summary>An instant just before, during or after the way of a message that is sent at another.</summary>
+    private SimDuration Around(SimTime at)
+    {
+        double seconds = at.Seconds + (_random.NextUniform(-1, 2) * Link.Latency.Seconds);
+        return SimDuration.FromMillis((long)(1000 * Math.Clamp(seconds, 0, _calm.Simulation.End.Seconds)));
     }
 
     private StormFault.Cut Partition(AgentId victim, AgentId[] rest, SimDuration at, SimDuration? length)

@@ -39,12 +39,20 @@ internal sealed class StormLog(StormReferee referee) : IMessageReader
     /// <summary>The tasks of which such a report has arrived.</summary>
     public HashSet<TaskId> Reported { get; } = [];
 
+    /// <summary>When each agent has last gone down.</summary>
+    public Dictionary<AgentId, SimTime> CrashedAt { get; } = [];
+
     /// <summary>The agents that are down for good.</summary>
     public HashSet<AgentId> Lost { get; } = [];
 
     public void OnEvent(in EventRecord record)
     {
         referee.OnEvent(record);
+        if (record.Event is AgentCrashed)
+        {
+            CrashedAt[record.Agent] = record.Time;
+        }
+
         switch (record.Event)
         {
             case TaskAnnounced announced:

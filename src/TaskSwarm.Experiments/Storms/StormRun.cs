@@ -38,7 +38,8 @@ internal sealed record StormRun(RunCore Core, RunResult Result, StormLog Log)
     public static StormRun Of(Simulation simulation, CancellationToken cancellation)
     {
         var log = new StormLog(simulation.CreateReferee());
-        var core = new RunCore(simulation with { CreateReaders = () => [.. simulation.CreateReaders(), log] }, 1);
+        IRunReader[] readers = [.. simulation.CreateReaders().Where(static r => r is not IBaselineReader), log];
+        var core = new RunCore(simulation with { CreateReaders = () => readers }, regions: 1);
         RunResult result = SequentialHost.Run(core, cancellation);
         cancellation.ThrowIfCancellationRequested();
         return new StormRun(core, result, log);

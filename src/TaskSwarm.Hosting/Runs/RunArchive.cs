@@ -202,11 +202,13 @@ internal sealed partial class RunArchive(
 
         // Types that this version has added matter only if the run could record them. It records no timer.
         Simulation last = run.Timeline.Last;
+        bool mayElect = (last.Faults.Count > 0 || last.Network.FixedDelay is null) && last.Elections.Any();
         bool IsAbsent(Type type) => type == typeof(ContractNetInitiator.InsistTag)
             || type.IsAssignableTo(typeof(IUnrecordedMessage))
-            || (type.IsDefined(typeof(OfNewScenariosAttribute), inherit: false) && !run.Former.Describes(type))
+            || (type.IsDefined(typeof(OfNewScenariosAttribute), inherit: false) && !run.Former.Describes(type)
+                && !last.AddedEvents.Contains(type))
             || (type == typeof(RoleTakenOver) && !last.Agents.Any(static agent => agent.IsLeader))
-            || (type.Namespace == typeof(LeaderElected).Namespace && !last.MayMissLeaders)
+            || (type.Namespace == typeof(LeaderElected).Namespace && !mayElect)
             || (type.Namespace == typeof(PeerAgent).Namespace && last.PeerWorld is null);
         return run.Former.Suits(StoredLayout.OfRecordsWithout(loader.AssemblyOf(run.Record.Kind), IsAbsent));
     }

@@ -32,6 +32,19 @@ internal sealed record VoteCast(AgentId Leader, bool IsFor, int Term) : Election
 /// <summary>An elected voter asks the journal for the role.</summary>
 internal sealed record JournalClaim(AgentId Leader, int Term) : ElectionMessage(Leader);
 
+/// <summary>A voter that waits for another to take the role asks the journal whether anybody has.</summary>
+internal sealed record VacancyQuery(AgentId Leader) : ElectionMessage(Leader);
+
+/// <summary>The journal's answer if the role has been vacant for longer than an election takes.</summary>
+internal sealed record RoleVacant(AgentId Leader, int Term) : ElectionMessage(Leader);
+
+/// <summary>A result on its way from a worker through another voter to the role, or back as its receipt.</summary>
+internal sealed record RelayedResult(AgentId Leader, AgentId Worker, InformDone Result, bool IsReceipt = false)
+    : ElectionMessage(Leader)
+{
+    public override int SizeBytes => HeaderBytes + Result.SizeBytes;
+}
+
 /// <summary>The heartbeat of an interim leader, which asks all voters what they hold.</summary>
 internal sealed record InterimBeat(AgentId Leader, int Term) : ElectionMessage(Leader);
 

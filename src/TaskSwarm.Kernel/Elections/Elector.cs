@@ -10,7 +10,8 @@ namespace TaskSwarm.Kernel.Elections;
 /// The agent on a voter's machine that watches one leader, votes, and stands for its role. It is the bully algorithm
 /// (Garcia-Molina 1982) with Raft's leases and terms: a candidate wins unless a voter objects, because it still hears a
 /// leader or is preferred itself. So each side of a partition elects its own. The winner claims the role at the
-/// journal, and is an <see cref="InterimLeader"/> for as long as it gets no answer.
+/// journal, and is an <see cref="InterimLeader"/> for as long as it gets no answer. If the role stays vacant, since
+/// that winner is deaf or out of the journal's reach, the journal tells any voter that asks, which then claims it.
 /// </summary>
 /// <remarks>It listens to what the leader says to its machine anyway, and sends nothing while it hears enough.
 /// </remarks>
@@ -19,6 +20,7 @@ internal sealed class Elector : Agent
     /// <summary>Limits the growing wait of a candidate to whom others keep objecting, in heartbeats.</summary>
     private const int MaxBackOff = 16;
 
+    private readonly ResultRelay _relay = new();
     private Phase _phase;
 
     /// <summary>The latest term that it knows.</summary>
@@ -33,6 +35,7 @@ internal sealed class Elector : Agent
     private int _backOff = 1;
     private int _timer;
     private bool _isTimerSet;
+    private bool _knowsOfVacancy;
     private SortedSet<AgentId> _votes = [];
     private InterimLeader? _own;
 
@@ -52,6 +55,9 @@ internal sealed class Elector : Agent
     /// <summary>The leader whose role it watches.</summary>
     public AgentId Leader { get; init; }
 
+    /// <summary>The machine from which it has last heard the role; null if it has not heard it.</summary>
+    public AgentId? KnownHolder { get; private set; }
+
     private bool IsElected => _phase is Phase.Claiming or Phase.Leading;
 
     /// <summary>Begins to watch, also after a crash of its machine, which leaves it only the term.</summary>
@@ -64,6 +70,8 @@ internal sealed class Elector : Agent
     /// <summary>Notes that the machine's own agent has got a message from the role.</summary>
     public void OnLeaderHeard(AgentContext context)
     {
+        NoteHolder(context);
+
         // An elected voter waits for the later term, so that its own has an end.
         if (!IsElected)
         {
@@ -75,6 +83,11 @@ internal sealed class Elector : Agent
     /// timer is needed only if the machine has none soon.</summary>
     public void Watch(AgentContext context)
     {
+        if (_phase == Phase.Waiting || _interim != AgentId.None)
+        {
+            _relay.Offer(context, context.ElectionOf(Leader)!);
+        }
+
         if (_phase is not (Phase.Following or Phase.Waiting))
         {
             return;
@@ -90,8 +103,8 @@ internal sealed class Elector : Agent
         }
     }
 
-    /// <summary>Trusts the role until the next whole multiple of its patience. A fork of a run in which nobody had to
-    /// ask thus asks at the same instants as a run that has asked all along.</summary>
+    /// <summary>Trusts the role until the next whole multiple of its patience, so that the instants at which it asks
+    /// do not depend on how long the answers took.</summary>
     public void RenewTrust(Election election, SimTime now)
     {
         if (_phase == Phase.Following && _doubtFrom <= now)
@@ -112,6 +125,12 @@ internal sealed class Elector : Agent
                 break;
             case VoteCast vote when _phase == Phase.Standing:
                 Count(context, sender, vote);
+                break;
+            case RoleVacant vacant when !IsElected && !HearsRole(context.Now):
+                Hear(context, vacant);
+                break;
+            case RelayedResult relayed:
+                ResultRelay.Hear(context, relayed, HearsRole(context.Now));
                 break;
             case InterimBeat beat:
                 Hear(context, sender, beat);
@@ -216,6 +235,7 @@ internal sealed class Elector : Agent
 
         if (!isPreferred)
         {
+            context.SendAside([Leader], new VacancyQuery(Leader));
             Wait(context, election.Duration);
         }
         else if (_phase == Phase.Following)
@@ -230,6 +250,7 @@ internal sealed class Elector : Agent
         _term = Math.Max(_term, vote.Term);
         if (!vote.IsFor)
         {
+            context.SendAside([Leader], new VacancyQuery(Leader));
             Wait(context, election.Heartbeat * _backOff);
             _backOff = Math.Min(2 * _backOff, MaxBackOff);
         }
@@ -246,8 +267,22 @@ internal sealed class Elector : Agent
         Begin(context, Phase.Claiming);
     }
 
+    /// <summary>The journal may only just have come into reach, so its interim leader gets one more try.</summary>
+    private void Hear(AgentContext context, RoleVacant vacant)
+    {
+        if (_knowsOfVacancy || _interim == AgentId.None)
+        {
+            _term = Math.Max(_term, vacant.Term);
+            _votes = [context.Self];
+            Win(context);
+        }
+
+        _knowsOfVacancy = true;
+    }
+
     private void Hear(AgentContext context, LeaderPresent present)
     {
+        NoteHolder(context);
         if (IsElected && present.Term < _term)
         {
             // It answers an earlier probe; the claim will bring a later term.
@@ -275,13 +310,13 @@ internal sealed class Elector : Agent
     private void Hear(AgentContext context, AgentId interim, InterimBeat beat)
     {
         bool hasLeader = IsElected || Trusts(context.Now);
-        bool hasRole = hasLeader && !IsElected && _interim == AgentId.None;
         bool isLater = beat.Term > _term || interim == _interim;
-        if (interim != context.Self && !hasRole && (isLater || !hasLeader))
+        if (interim != context.Self && !HearsRole(context.Now) && (isLater || !hasLeader))
         {
             _term = Math.Max(_term, beat.Term);
             Follow(context, interim);
             Watch(context);
+            context.SendAside([Leader], new VacancyQuery(Leader));
         }
 
         if (context.Machine is IInterimWorker { Participant: var participant })
@@ -307,11 +342,17 @@ internal sealed class Elector : Agent
 
     private bool Trusts(SimTime now) => _phase == Phase.Following && now < _doubtFrom;
 
+    private bool HearsRole(SimTime now) => Trusts(now) && _interim == AgentId.None;
+
+    /// <summary>Each message of the role names the machine that has sent it.</summary>
+    private void NoteHolder(AgentContext context) => KnownHolder = context.World.Table.HolderOf(Leader);
+
     /// <summary>Follows an interim leader, or with none the role.</summary>
     private void Follow(AgentContext context, AgentId interim)
     {
         _phase = Phase.Following;
         _interim = interim;
+        _knowsOfVacancy &= interim != AgentId.None;
         _own = null;
         _backOff = 1;
         _doubtFrom = context.Now + context.ElectionOf(Leader)!.Patience;

@@ -22,9 +22,6 @@ internal sealed class InterimLeader
     private readonly SortedDictionary<AgentId, SimTime> _followersHeard = [];
     private readonly SortedSet<AgentId> _awaited = [];
 
-    /// <summary>The silent followers of which some task has no new holder yet.</summary>
-    private readonly SortedSet<AgentId> _missed = [];
-
     /// <summary>The task of the pending call.</summary>
     private int? _called;
     private int _calls;
@@ -126,19 +123,7 @@ internal sealed class InterimLeader
         foreach ((AgentId follower, _) in _followersHeard.Where(heard => heard.Value <= silentSince).ToArray())
         {
             _followersHeard.Remove(follower);
-            _missed.Add(follower);
             context.Emit(new FailureDetected(follower));
-        }
-
-        ReportRecoveries(context);
-    }
-
-    private void ReportRecoveries(AgentContext context)
-    {
-        foreach (AgentId follower in _missed.Except(_open.Values.Select(static known => known.Holder)).ToArray())
-        {
-            _missed.Remove(follower);
-            context.Emit(new FailureRecovered(follower));
         }
     }
 
@@ -175,7 +160,6 @@ internal sealed class InterimLeader
         {
             KnownTask decided = _best is Bid winner ? Award(context, known, winner) : known;
             _open[number] = decided with { HeardAt = context.Now };
-            ReportRecoveries(context);
         }
 
         CallNext(context);

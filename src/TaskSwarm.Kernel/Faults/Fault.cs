@@ -78,5 +78,6 @@ public sealed record AgentStopped(string Reason) : DomainEvent;
 /// <param name="Failed">The agent considered failed.</param>
 public sealed record FailureDetected(Agents.AgentId Failed) : DomainEvent;
 
-/// <summary>Recovery from a failure: all tasks of the failed agent have been reassigned.</summary>
+/// <summary>An agent believes that it has dealt with the failure of another. The metrics of recovery ignore this: they
+/// follow from what becomes of the tasks.</summary>
 public sealed record FailureRecovered(Agents.AgentId Failed) : DomainEvent;

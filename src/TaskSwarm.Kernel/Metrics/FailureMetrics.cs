@@ -13,17 +13,15 @@ internal sealed class FailureMetrics : IRunReader
 {
     private readonly Dictionary<int, SimTime> _openCrash = [];
     private readonly Dictionary<int, SimTime> _lastCrash = [];
-    private readonly Dictionary<int, int> _notRecovered = [];
+    private readonly Recoveries _recoveries = new();
 
     /// <summary>The leaders whose role waits for a holder although they have not crashed themselves.</summary>
     private readonly HashSet<int> _vacant = [];
     private readonly Distribution _detection = new();
-    private readonly Distribution _recovery = new();
     private readonly Distribution _down = new();
     private long _crashes;
     private long _stopped;
     private long _detected;
-    private long _recovered;
     private long _falseAlarms;
     private long _successions;
     private long _elections;
@@ -32,6 +30,7 @@ internal sealed class FailureMetrics : IRunReader
 
     public void OnEvent(in EventRecord record)
     {
+        _recoveries.OnEvent(record);
         switch (record.Event)
         {
             case RoleVacated:
@@ -48,7 +47,7 @@ internal sealed class FailureMetrics : IRunReader
                 _crashes++;
                 _openCrash[record.Agent.Index] = record.Time;
                 _lastCrash[record.Agent.Index] = record.Time;
-                _notRecovered[record.Agent.Index] = _notRecovered.GetValueOrDefault(record.Agent.Index) + 1;
+                _recoveries.Begin(record.Agent, record.Time);
                 break;
             case AgentRestarted restarted:
                 _lostWork += restarted.LostWork;
@@ -64,9 +63,6 @@ internal sealed class FailureMetrics : IRunReader
             case FailureDetected detected:
                 Detect(record.Time, detected.Failed);
                 break;
-            case FailureRecovered recovered:
-                Recover(record.Time, recovered.Failed);
-                break;
             case LeaderElected:
                 _elections++;
                 break;
@@ -77,7 +73,6 @@ internal sealed class FailureMetrics : IRunReader
                 _successions++;
                 _openCrash[record.Agent.Index] = _lastCrash[record.Agent.Index] = taken.MissedSince;
                 Detect(record.Time, record.Agent);
-                Recover(record.Time, record.Agent);
                 break;
         }
     }
@@ -87,26 +82,14 @@ internal sealed class FailureMetrics : IRunReader
         metrics.Set("failures.total", _crashes);
         metrics.Set("failures.agents.stopped", _stopped);
         metrics.Set("failures.detected", _detected);
-        metrics.Set("failures.recovered", _recovered);
         metrics.Set("failures.false.alarms", _falseAlarms);
         metrics.Set("failures.lost.work.seconds", _lostWork.Seconds);
         metrics.Set("failures.successions", _successions);
         metrics.Set("failures.elections", _elections);
         metrics.Set("failures.interim.leaders", _interims);
         _detection.Report(metrics, "failures.detection.seconds");
-        _recovery.Report(metrics, "failures.recovery.seconds");
+        _recoveries.Report(metrics);
         _down.Report(metrics, "failures.downtime.seconds");
-    }
-
-    /// <summary>If several initiators had tasks at the failed agent, the first to recover counts.</summary>
-    private void Recover(SimTime at, AgentId failed)
-    {
-        if (_notRecovered.GetValueOrDefault(failed.Index) > 0)
-        {
-            _notRecovered[failed.Index]--;
-            _recovered++;
-            _recovery.Add((at - _lastCrash[failed.Index]).Seconds);
-        }
     }
 
     /// <summary>The first detection counts; a detection without a crash is a false alarm.</summary>

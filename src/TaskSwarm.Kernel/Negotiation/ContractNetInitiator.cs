@@ -327,6 +327,7 @@ public sealed class ContractNetInitiator
         InformDone done => _holders.Hear(context, sender, done),
         InformFailure failure => _holders.Hear(context, sender, failure),
         ParticipantHeartbeat heartbeat => _holders.Hear(context, sender, heartbeat),
+        UnansweredHeartbeat unanswered => _holders.Hear(context, sender, unanswered),
         CancelAnswer answer => _holders.Hear(context, sender, answer),
         _ => null,
     });

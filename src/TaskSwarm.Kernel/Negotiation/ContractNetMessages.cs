@@ -135,6 +135,12 @@ public sealed record ParticipantHeartbeat(
     public int SizeBytes => 48 + (16 * Held.Count) + (Description?.SizeBytes ?? 0);
 }
 
+/// <summary>The heartbeat of a participant that has heard nothing from the receiver for its last ones.</summary>
+internal sealed record UnansweredHeartbeat(ParticipantHeartbeat Heartbeat) : IUnrecordedMessage
+{
+    public int SizeBytes => Heartbeat.SizeBytes;
+}
+
 /// <summary>Acknowledges a heartbeat and renews the leases of the confirmed awards.</summary>
 /// <param name="SentAt">Start of the renewed leases: the send time of that heartbeat, later by a grace where the
 /// network loses messages. The initiator counts from the arrival, so a holder never overestimates its lease.</param>

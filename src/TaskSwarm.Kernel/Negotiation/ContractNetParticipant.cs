@@ -22,6 +22,10 @@ public sealed class ContractNetParticipant(ContractNetOptions options, IParticip
     private readonly List<ContractNetMessage> _reports = [];
     private readonly SortedSet<int> _initiators = [];
     private readonly List<InformDone> _results = [];
+
+    /// <summary>For each initiator, how many heartbeats have waited for an answer since its last message.</summary>
+    private readonly SortedDictionary<int, int> _unanswered = [];
+
     private bool _beating;
 
     /// <summary>Heartbeats in succession that were sent without awards or reports, if there is a directory.</summary>
@@ -39,6 +43,9 @@ public sealed class ContractNetParticipant(ContractNetOptions options, IParticip
     /// <summary>What an interim leader needs to know of its work: the timely results that are not acknowledged, or all
     /// if there are tasks that everybody knows.</summary>
     internal IReadOnlyList<InformDone> Results => _results;
+
+    /// <summary>The results that their initiators have not acknowledged.</summary>
+    internal IEnumerable<InformDone> Unacknowledged => _reports.OfType<InformDone>();
 
     /// <summary>The award of a task, or null.</summary>
     public HeldTask? Find(TaskId task) => _held.Find(h => h.Task.Id == task);
@@ -71,6 +78,7 @@ public sealed class ContractNetParticipant(ContractNetOptions options, IParticip
     /// <returns>Whether it did.</returns>
     public bool OnMessage(AgentContext context, AgentId sender, IMessage message)
     {
+        _unanswered.Remove(sender.Index);
         switch (message)
         {
             case CallForProposals call:
@@ -210,7 +218,8 @@ public sealed class ContractNetParticipant(ContractNetOptions options, IParticip
         Beat(context);
     }
 
-    private void Settle(AgentContext context, ConversationId acknowledged)
+    /// <summary>Stops repeating a report.</summary>
+    internal void Settle(AgentContext context, ConversationId acknowledged)
     {
         _reports.RemoveAll(report => report.Conversation == acknowledged);
         if (_results.Count > 0 && context.ElectionOf(acknowledged.Initiator) is not { CommonTasks.Count: > 0 })
@@ -277,7 +286,7 @@ public sealed class ContractNetParticipant(ContractNetOptions options, IParticip
         foreach (int initiator in _initiators)
         {
             var to = new AgentId(initiator);
-            context.Send(to, new ParticipantHeartbeat(
+            Send(context, to, new ParticipantHeartbeat(
                 _upSince,
                 context.Now,
                 [.. _held.Where(h => h.Conversation.Initiator == to).Select(h => (h.Conversation, h.Attempt))])
@@ -289,6 +298,18 @@ public sealed class ContractNetParticipant(ContractNetOptions options, IParticip
         foreach (ContractNetMessage report in _reports)
         {
             context.Send(report.Conversation.Initiator, report);
+        }
+    }
+
+    private void Send(AgentContext context, AgentId initiator, ParticipantHeartbeat heartbeat)
+    {
+        int unanswered = _unanswered.GetValueOrDefault(initiator.Index);
+        context.Send(initiator, unanswered > 1 ? new UnansweredHeartbeat(heartbeat) : heartbeat);
+
+        // With a directory, only holders get an answer.
+        if (options.OutlastsInitiator && (options.Directory is null || heartbeat.Held.Count > 0))
+        {
+            _unanswered[initiator.Index] = unanswered + 1;
         }
     }
 

@@ -42,6 +42,8 @@ public sealed class PeerAgent(PeerWork work) : Agent, IStopsAtCrash
 
     internal Agent Worker => work.Worker;
 
+    internal PeerBoard Board => work.Board;
+
     private SwarmPlan Plan => work.Board.Plan;
 
     /// <inheritdoc cref="PeerWork.Revise"/>

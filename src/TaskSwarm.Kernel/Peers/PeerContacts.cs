@@ -128,12 +128,6 @@ public sealed class PeerContacts(PeerBoard board)
             {
                 Suspect(context, contact);
             }
-
-            if (contact.Unrecovered?.Any(task => board.VacancyOf(task) is not null) == false)
-            {
-                contact.Unrecovered = null;
-                context.Emit(new FailureRecovered(contact.Status.Agent));
-            }
         }
     }
 
@@ -232,7 +226,6 @@ public sealed class PeerContacts(PeerBoard board)
 
         if (IsFirst && (lost.Count > 0 || !mayBeAway))
         {
-            contact.Unrecovered = lost;
             context.Emit(new FailureDetected(last.Agent));
         }
     }
@@ -250,8 +243,5 @@ public sealed class PeerContacts(PeerBoard board)
 
         /// <summary>Whether its claims no longer count.</summary>
         public bool HasLapsed { get; set; }
-
-        /// <summary>The tasks that it held, from the detection of its failure until none of them is vacant.</summary>
-        public List<TaskId>? Unrecovered { get; set; }
     }
 }

@@ -39,7 +39,7 @@ public sealed partial class AgentCell
         ];
     }
 
-    /// <summary>Lets the electors watch in a fork of a run in which they had no need to.</summary>
+    /// <summary>Lets the electors watch in a fork of a run without elections.</summary>
     internal void RenewTrust(RunCore run, SimTime now)
     {
         foreach (Elector elector in _rare!.Electors!)
@@ -47,6 +47,10 @@ public sealed partial class AgentCell
             elector.RenewTrust(run.Simulation.ElectionOf(elector.Leader)!, now);
         }
     }
+
+    /// <summary>The machine on which the agent takes a leader's role to be.</summary>
+    internal AgentId AddressOf(AgentId leader) =>
+        Array.Find(_rare?.Electors ?? [], elector => elector.Leader == leader)?.KnownHolder ?? leader;
 
     /// <summary>Notes a timer that the agent has set.</summary>
     internal void NoteTimer(SimTime now, SimTime due, SimDuration heartbeat)
@@ -80,11 +84,8 @@ public sealed partial class AgentCell
                 elector.OnLeaderHeard(context);
             }
 
-            if (region.Run.MayMissLeaders)
-            {
-                elector.Watch(context);
-                region.Commit(this);
-            }
+            elector.Watch(context);
+            region.Commit(this);
         }
     }
 

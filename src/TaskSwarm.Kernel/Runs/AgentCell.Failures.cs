@@ -44,7 +44,7 @@ public sealed partial class AgentCell
                     ? Revive(region, now)
                     : null;
             case KernelCommand.SquadRestart restart:
-                return GoDown(
+                return Halt(
                     region, now, $"squad {restart.Squad} restarts", SupervisionDirective.Restart, restart.UpAt);
             case KernelCommand.SquadStop stop:
                 return StrikesFormerHolder(upAt: SimTime.Never) ? null : Strike(
@@ -127,7 +127,7 @@ public sealed partial class AgentCell
         bool isInBody = Status == AgentStatus.Down && MovingBody is not null;
         if (policy == ErrorPolicy.Restart && !isInBody)
         {
-            return CrashUnderPolicy(region, now, "error: " + message, GoDown);
+            return CrashUnderPolicy(region, now, "error: " + message, isBug: true);
         }
 
         if (policy == ErrorPolicy.Escalate)
@@ -149,7 +149,7 @@ public sealed partial class AgentCell
     {
         { Permanent: true } => Strike(region, now, crash.Cause, SupervisionDirective.Stop, SimTime.Never),
         { RepairAfter: { } repair } => Strike(region, now, crash.Cause, SupervisionDirective.Restart, now + repair),
-        _ => CrashUnderPolicy(region, now, crash.Cause, Strike),
+        _ => CrashUnderPolicy(region, now, crash.Cause, isBug: false),
     };
 
     private AgentCrash? CrashByRate(RegionCore region, SimTime now)
@@ -160,10 +160,9 @@ public sealed partial class AgentCell
 
     /// <summary>Applies the squad's policy by <see cref="Strike"/>, or after a bug by <see cref="GoDown"/>: a successor
     /// would have the same bug.</summary>
-    private AgentCrash? CrashUnderPolicy(
-        RegionCore region, SimTime now, string cause,
-        Func<RegionCore, SimTime, string, SupervisionDirective, SimTime, AgentCrash?> goDown)
+    private AgentCrash? CrashUnderPolicy(RegionCore region, SimTime now, string cause, bool isBug)
     {
+        Func<RegionCore, SimTime, string, SupervisionDirective, SimTime, AgentCrash?> goDown = isBug ? GoDown : Strike;
         SupervisionPolicy policy = region.PolicyOf(this);
         if (policy.Directive == SupervisionDirective.Stop)
         {
@@ -173,7 +172,9 @@ public sealed partial class AgentCell
         if (policy.Directive == SupervisionDirective.Escalate)
         {
             region.Escalate(now, this, cause);
-            return GoDown(region, now, cause, SupervisionDirective.Escalate, SimTime.Never);
+            return isBug
+                ? GoDown(region, now, cause, SupervisionDirective.Escalate, SimTime.Never)
+                : Halt(region, now, cause, SupervisionDirective.Escalate, SimTime.Never);
         }
 
         List<SimTime> restarts = Rare.Restarts;

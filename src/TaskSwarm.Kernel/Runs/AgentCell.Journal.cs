@@ -43,23 +43,57 @@ public sealed partial class AgentCell
 
         if (envelope.Payload is JournalClaim claim)
         {
-            return Judge(region, envelope.Time, envelope.Sender, claim);
+            return Judge(region, envelope, claim);
         }
 
         if (Status != AgentStatus.Up)
         {
             region.CountDropped(envelope);
-        }
-        else if (IsAwayFromJournal)
-        {
-            WriteAhead(region, envelope);
-        }
-        else
-        {
-            ShowPresence(region, envelope.Time, [envelope.Sender]);
+            TellOfVacancy(region, envelope);
+            return null;
         }
 
-        return null;
+        if (IsAwayFromJournal)
+        {
+            WriteAhead(region, envelope);
+            return null;
+        }
+
+        return AnswerVoter(region, envelope);
+    }
+
+    /// <summary>The elected winner has had its time to claim the role by then.</summary>
+    private void TellOfVacancy(RegionCore region, in Envelope query)
+    {
+        SimTime lastHeld = IsAwayFromJournal ? Tenure.WrittenUntil : Rare.CrashedAt;
+        if (query.Payload is VacancyQuery && IsJournalUp(region)
+            && query.Time > lastHeld + Election!.Lease + Election.Duration)
+        {
+            region.Begin(this, query.Time).SendAside([query.Sender], new RoleVacant(Id, Tenure.Term));
+            region.Commit(this);
+        }
+    }
+
+    private bool IsJournalUp(RegionCore region) =>
+        Election!.Journal == Id || region.Run.Succession.IsUp(Election.Journal);
+
+    /// <summary>Answers a message of an election that has reached the holder of the role.</summary>
+    private AgentCrash? AnswerVoter(RegionCore region, Envelope envelope)
+    {
+        switch (envelope.Payload)
+        {
+            case JournalClaim claim:
+                Outbid(region, envelope.Time, envelope.Sender, claim.Term);
+                return null;
+            case RelayedResult relayed:
+                region.Begin(this, envelope.Time).SendAside([envelope.Sender], relayed with { IsReceipt = true });
+                region.Commit(this);
+                return React(
+                    region, envelope with { Sender = relayed.Worker, Payload = relayed.Result }, isRecorded: false);
+            default:
+                ShowPresence(region, envelope.Time, [envelope.Sender]);
+                return null;
+        }
     }
 
     /// <summary>The role stops with the machine that it runs on.</summary>
@@ -122,10 +156,9 @@ public sealed partial class AgentCell
             return lost;
         }
 
-        if (written.Payload is LeaderProbe)
+        if (written.Payload is ElectionMessage)
         {
-            ShowPresence(region, now, [written.Sender]);
-            return null;
+            return AnswerVoter(region, written with { Time = now });
         }
 
         // The agent may have cancelled a timer that was waiting here.
@@ -134,27 +167,36 @@ public sealed partial class AgentCell
             : React(region, written with { Time = now }, isRecorded: true);
     }
 
-    /// <summary>The journal stays with a holder that it reaches, which then begins a later term than the claimant's.
-    /// Otherwise it sends itself to the claimant.</summary>
-    private AgentCrash? Judge(RegionCore region, SimTime now, AgentId claimant, JournalClaim claim)
+    /// <summary>The journal passes a claim on to the holder, which then begins a later term than the claimant's. If
+    /// the holder's lease ends without an answer, the journal sends itself to the claimant.</summary>
+    private AgentCrash? Judge(RegionCore region, Envelope envelope, JournalClaim claim)
     {
+        SimTime now = envelope.Time;
+        AgentId claimant = envelope.Sender;
         Election election = Election!;
         Tenure tenure = Tenure;
-        bool isJournalUp = election.Journal == Id || region.Run.Succession.IsUp(election.Journal);
-        if (!isJournalUp || now < tenure.CopiedUntil)
+        if (!IsJournalUp(region) || now < tenure.CopiedUntil)
         {
             return null;
         }
 
         bool isUp = Status == AgentStatus.Up;
-        if (isUp && (!IsAwayFromJournal || region.AskJournal(this, Holder, EntryBytes, now) is not null))
+        if (isUp && !IsAwayFromJournal)
         {
-            Outbid(region, now, claimant, claim.Term);
+            return AnswerVoter(region, envelope);
+        }
+
+        // The journal cannot tell a holder that is down from one that is cut off, and waits as long for either.
+        SimTime sentAt =
+            IsAwayFromJournal ? SimTime.Max(now + election.RoundTrip, tenure.WrittenUntil + election.Lease) : now;
+        if (isUp && !tenure.IsStalled && now + region.AskJournal(this, Holder, EntryBytes, now) is SimTime answered
+            && answered <= sentAt)
+        {
+            tenure.WrittenUntil = SimTime.Max(tenure.WrittenUntil, answered);
+            region.Route(ToItself(tenure.WrittenUntil, new KernelCommand.Written(Incarnation, envelope)));
             return null;
         }
 
-        // Of a holder elsewhere the journal knows only that its lease has ended.
-        SimTime sentAt = IsAwayFromJournal ? SimTime.Max(now, tenure.WrittenUntil + election.Lease) : now;
         AgentCrash? deposed = isUp ? StepDown(region, now, CutOff, SimTime.Min(now, tenure.WrittenUntil)) : null;
         var state = new StateWriter();
         AgentState.Write(state, Agent);

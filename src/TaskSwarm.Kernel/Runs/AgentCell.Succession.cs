@@ -36,18 +36,21 @@ public sealed partial class AgentCell
         if (!MayBeSucceeded || region.Run.Succession.RoleOf(Id) is not Role role || upAt <= now + role.Timeout
             || !region.Run.Succession.HasCandidates(Id))
         {
-            bool isLost = directive == SupervisionDirective.Stop;
-            if (Status == AgentStatus.Up && Agent is IStopsAtCrash moving
-                && Guarded(region, now, "Crash", (_, context) => moving.OnCrash(context, isLost)) is AgentCrash bug)
-            {
-                return bug;
-            }
-
-            return GoDown(region, now, cause, directive, upAt);
+            return Halt(region, now, cause, directive, upAt);
         }
 
         Tenure.OwnUpAt = upAt;
         return Vacate(region, now, cause, now, now + role.Timeout);
+    }
+
+    /// <summary>Takes an agent down that has no bug, and so can still put down what it holds.</summary>
+    private AgentCrash? Halt(RegionCore region, SimTime now, string cause, SupervisionDirective directive, SimTime upAt)
+    {
+        bool isLost = directive == SupervisionDirective.Stop;
+        AgentCrash? bug = Status == AgentStatus.Up && Agent is IStopsAtCrash moving
+            ? Guarded(region, now, "Crash", (_, context) => moving.OnCrash(context, isLost))
+            : null;
+        return bug ?? GoDown(region, now, cause, directive, upAt);
     }
 
     /// <summary>Notes a crash of the leader's own machine while its role is elsewhere or vacant.</summary>

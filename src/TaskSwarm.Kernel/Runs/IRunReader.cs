@@ -53,6 +53,10 @@ internal interface IAgentInspector : IRunReader
     RunFailure? Inspect(RunCore run, SimTime next, bool isEnd);
 }
 
+/// <summary>A reader that solves the scenario in another way for comparison. That can take far longer than the run, so
+/// searches by many runs leave it out.</summary>
+internal interface IBaselineReader : IRunReader;
+
 /// <summary>A run reader that knows when a run failed its purpose although it completed.</summary>
 public interface ITroubleSource
 {

@@ -78,12 +78,19 @@ public sealed partial class RegionCore
     private void CommitAside(AgentCell cell, in Outgoing message, int size)
     {
         var payload = (ElectionMessage)message.Payload;
-        AgentId to = payload switch
+        AgentId journal = _run.Simulation.ElectionOf(payload.Leader)!.Journal;
+        if (payload is RoleVacant)
         {
-            JournalClaim => _run.Simulation.ElectionOf(payload.Leader)!.Journal,
-            LeaderProbe => World.Table.HolderOf(payload.Leader),
-            _ => message.To,
-        };
+            Arrive(cell, message, _now + Cross(cell, journal, message.To, size, _now));
+            return;
+        }
+
+        AgentId to = message.To;
+        if (to == payload.Leader)
+        {
+            to = payload is JournalClaim or VacancyQuery ? journal : World.Table.HolderOf(to);
+        }
+
         if (to == cell.Holder)
         {
             Arrive(cell, message, _now + Network.Lookahead);
@@ -92,5 +99,29 @@ public sealed partial class RegionCore
         {
             CommitOverLink(cell, message, CrossingTo(cell, to, size), ElectionStream);
         }
+    }
+
+    /// <summary>
+    /// The delay of a message from or to a role that is away from its journal; null if it is lost. It goes directly if
+    /// its sender knows the receiver's machine. The journal hears it too and passes it on, so whoever reaches the
+    /// journal is served, wherever the role is.
+    /// </summary>
+    private SimDuration? WithJournal(AgentCell cell, AgentId to, in NetworkModel.Crossing direct, SimDuration? delay)
+    {
+        if ((_run.Simulation.ElectionOf(to) ?? cell.Election) is not { Journal: var journal } election
+            || journal == direct.Sender || journal == direct.Receiver)
+        {
+            return delay;
+        }
+
+        if (delay is not null && (direct.Receiver == to || cell.AddressOf(to) == direct.Receiver))
+        {
+            return delay;
+        }
+
+        return journal == election.Leader || _run.Succession.IsUp(journal)
+            ? Cross(cell, direct.Sender, journal, direct.SizeBytes, _now)
+                + Cross(cell, journal, direct.Receiver, direct.SizeBytes, _now)
+            : null;
     }
 }

@@ -93,6 +93,10 @@ public sealed partial class RegionCore
         {
             delay = null;
         }
+        else if (_run.Simulation.Roles.Count > 0)
+        {
+            delay = WithJournal(cell, message.To, crossing, delay);
+        }
 
         SimDuration airtime = link.AirtimeOf(crossing.SizeBytes);
         if (link.BitsPerSecond <= 0)

@@ -126,9 +126,8 @@ public sealed partial class RunCore
     {
         int squad = RequireSquad(blueprint, name);
         var cell = new AgentCell(id, name, blueprint, squad) { Election = Simulation.ElectionOf(id) };
-        cell.MayBeSucceeded = cell.Election is null
-            ? Succession.RoleOf(id) is not null && Simulation.Faults.Count + Simulation.Network.Cuts.Count > 0
-            : MayMissLeaders;
+        cell.MayBeSucceeded = cell.Election is not null
+            || (Succession.RoleOf(id) is not null && Simulation.Faults.Count + Simulation.Network.Cuts.Count > 0);
         cell.Checkpoints = Simulation.Squads[squad].Policy.FromCheckpoint && (cell.MayBeSucceeded || MayCrash(id));
         return cell;
     }

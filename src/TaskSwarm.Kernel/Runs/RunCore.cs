@@ -52,7 +52,6 @@ public sealed partial class RunCore
         Succession = new Succession(simulation, World);
         Broadcasts = new Broadcasts(this);
         Transfers = new Transfers(simulation);
-        MayMissLeaders = simulation.MayMissLeaders;
         ElectionHeartbeat = simulation.Elections.FirstOrDefault()?.Heartbeat ?? SimDuration.Zero;
         _readers = ReadersOf(simulation);
         _ledger = (TaskLedger)_readers[0];
@@ -93,9 +92,6 @@ public sealed partial class RunCore
     internal Broadcasts Broadcasts { get; }
 
     internal Transfers Transfers { get; }
-
-    /// <inheritdoc cref="Simulation.MayMissLeaders"/>
-    internal bool MayMissLeaders { get; }
 
     /// <summary>The heartbeat of all elections; zero without any.</summary>
     internal SimDuration ElectionHeartbeat { get; }

@@ -97,10 +97,6 @@ public sealed record Simulation
     internal IEnumerable<Election> Elections =>
         Roles.OrderBy(static role => role.Key).Select(static role => role.Value.Election).OfType<Election>();
 
-    /// <summary>Whether voters could ever miss a leader. Otherwise they need not ask for it, which would change nothing
-    /// but the count of messages.</summary>
-    internal bool MayMissLeaders => (Faults.Count > 0 || Network.FixedDelay is null) && Elections.Any();
-
     /// <summary>The agent in the leader's place if the others are peers; null if they are not.</summary>
     internal AgentId? PeerWorld { get; init; }
 
@@ -175,6 +171,10 @@ public sealed record Simulation
 
     /// <summary>Makes the kind's referee for one run of <c>stress --storms</c>.</summary>
     public Func<StormReferee> CreateReferee { get; init; } = static () => new StormReferee();
+
+    /// <summary>Events marked <see cref="Codec.OfNewScenariosAttribute"/> that this scenario can cause although older
+    /// versions could load it. Their runs of it cannot go on under their own id.</summary>
+    internal IReadOnlyList<Type> AddedEvents { get; init; } = [];
 
     internal Election? ElectionOf(AgentId leader) => Roles.GetValueOrDefault(leader)?.Election;
 

@@ -82,12 +82,12 @@ internal sealed class StateTransfer(RunCore parent, RunCore branch)
         return branch;
     }
 
-    /// <summary>Electors begin to watch if the fork brings the first trouble, or the first elections.</summary>
+    /// <summary>Electors begin to watch if the fork brings the first elections.</summary>
     private void ReviseElectors(SimTime now)
     {
         branch.SeatElectors();
         branch.RemovePending(e => e.Payload is ElectionMessage message && After.ElectionOf(message.Leader) is null);
-        if (!branch.MayMissLeaders || parent.MayMissLeaders)
+        if (parent.Simulation.Elections.Any())
         {
             return;
         }

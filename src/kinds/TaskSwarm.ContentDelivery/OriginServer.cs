@@ -155,10 +155,6 @@ internal sealed class OriginServer(DeliveryPlan plan) : Agent
             _failed.Add(cache.Index);
             BeginAuction(context);
         }
-        else
-        {
-            context.Emit(new FailureRecovered(cache));
-        }
     }
 
     /// <summary>The highest bid; ties go to the lower content, then to the lower cache.</summary>
@@ -285,11 +281,6 @@ internal sealed class OriginServer(DeliveryPlan plan) : Agent
     private void EndAuction(AgentContext context)
     {
         context.Emit(new AuctionEnded(_auction, _awards));
-        foreach (int cache in _replaced)
-        {
-            context.Emit(new FailureRecovered(new AgentId(cache)));
-        }
-
         _replaced.Clear();
         if (_failed.Count > 0)
         {

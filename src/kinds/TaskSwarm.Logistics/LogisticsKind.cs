@@ -250,6 +250,7 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
                 new VainTrips(plan),
                 .. FerryTrips.ArePossible(plan) ? new[] { new FerryTrips(plan) } : [],
             ],
+            CreateReferee = () => new FleetStormReferee(plan),
             CreateAudits = () =>
             [
                 new OrderAudit(plan, units), new FleetAudit(plan, simulation.Faults), new CustodyAudit(plan),

@@ -67,7 +67,6 @@ internal sealed class PeerFailureDetector(PeerPlan plan, int number, SimDuration
         if (plan.Graph.Neighbours(neighbour.Index)[0] == number)
         {
             context.Emit(new FailureDetected(neighbour));
-            context.Emit(new FailureRecovered(neighbour));
         }
     }
 }

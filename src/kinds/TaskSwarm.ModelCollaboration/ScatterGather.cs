@@ -21,7 +21,6 @@ internal sealed class ScatterGather(IEnumerable<AgentId> members, SimDuration he
     private readonly PeerWatch _watch = new((heartbeat * 3) + talkTime);
     private readonly Inquiry _request = new();
     private readonly AnswerTimes _times = new();
-    private readonly SortedSet<AgentId> _lostRequests = [];
 
     /// <summary>The current members, in ascending order.</summary>
     public ImmutableArray<AgentId> Members { get; private set; } = [.. members];
@@ -59,7 +58,6 @@ internal sealed class ScatterGather(IEnumerable<AgentId> members, SimDuration he
     public void Begin(AgentContext context)
     {
         _request.Abort();
-        _lostRequests.Clear();
         _watch.Clear();
         foreach (AgentId member in Members)
         {
@@ -146,29 +144,11 @@ internal sealed class ScatterGather(IEnumerable<AgentId> members, SimDuration he
         return TryEnd(context);
     }
 
-    /// <summary>Reports recovery of the failed members whose requests were lost.</summary>
-    public void Recover(AgentContext context)
-    {
-        foreach (AgentId member in _lostRequests)
-        {
-            context.Emit(new FailureRecovered(member));
-        }
-
-        _lostRequests.Clear();
-    }
-
     /// <summary>A failed member has lost its request, even if it has restarted already.</summary>
     private void HandleFailure(AgentContext context, AgentId member)
     {
         context.Emit(new FailureDetected(member));
-        if (_request.Release(member))
-        {
-            _lostRequests.Add(member);
-        }
-        else if (!_lostRequests.Contains(member))
-        {
-            context.Emit(new FailureRecovered(member));
-        }
+        _request.Release(member);
     }
 
     private sealed record FailureCheckTimer : IMessage;

@@ -21,8 +21,9 @@ internal static class SurvivalWorkload
     {
         int instants = number("--instants", 10);
         int agents = number("--agents", 1);
-        Console.WriteLine("| kind | lost | runs | with excuse | lowest | without excuse | lowest without | longest |");
-        Console.WriteLine("|---|---|---:|---:|---:|---:|---:|---:|");
+        Console.WriteLine(
+            "| kind | lost | runs | with excuse | lowest | without excuse | lowest without | longest | from scratch |");
+        Console.WriteLine("|---|---|---:|---:|---:|---:|---:|---:|---:|");
         int shortRuns = 0;
         foreach ((string name, Func<Survival?>[] scenarios) in Groups(option, number("--count", 40)))
         {
@@ -35,7 +36,7 @@ internal static class SurvivalWorkload
             {
                 Console.WriteLine(Invariant($"| {name} | {row.Key} | {row.Count()} | ")
                     + $"{Cells(row, ordeal => ordeal.Done)} | {Cells(row, ordeal => ordeal.DoneWithoutExcuse)} | "
-                    + Invariant($"{row.Max(trial => trial.Ordeal.Time):0.00} x |"));
+                    + Invariant($"{row.Max(trial => trial.Ordeal.Time):0.00} x | {AgainstScratch(row)} |"));
             }
 
             foreach ((int seed, _, Ordeal ordeal) in trials.Where(trial => !trial.Passes(trial.Ordeal.Done)))
@@ -63,6 +64,13 @@ internal static class SurvivalWorkload
         double passed = trials.Average(trial => trial.Passes(done(trial.Ordeal)) ? 1.0 : 0);
         return Invariant($"{passed:0.0 %} | {trials.Min(trial => done(trial.Ordeal)):0.0 %}");
     }
+
+    /// <summary>The mean share that fleets do of what the survivors do from scratch. Doing more counts as all.</summary>
+    private static string AgainstScratch(IEnumerable<Trial> trials) => trials.Select(trial => trial.Ordeal)
+        .Where(ordeal => ordeal.FromScratch > 0)
+        .Average(ordeal => (double?)Math.Min(1, (double)ordeal.Count / ordeal.FromScratch!.Value)) is double share
+            ? Invariant($"{share:0.0 %}")
+            : "";
 
     private static IEnumerable<(string Name, Func<Survival?>[] Scenarios)> Groups(
         Func<string, string?> option, int count)

@@ -2,6 +2,7 @@ using Shouldly;
 using TaskSwarm.Crews;
 using TaskSwarm.Crews.Runs;
 using TaskSwarm.Experiments.Comparison;
+using TaskSwarm.Experiments.Storms;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.World;
@@ -76,8 +77,10 @@ public sealed class ReaderCaptureTests
             }
         }
 
+        // The run of a storm is never stored.
         bytes.Keys.ShouldBe(
-            Readers().Except(Parts), ignoreOrder: true, "each reader needs a scenario here in which it reads");
+            Readers().Except([.. Parts, typeof(StormLog)]), ignoreOrder: true,
+            "each reader needs a scenario here in which it reads");
         bytes.Where(b => b.Value == 0).Select(b => b.Key).ShouldBe(
             GatherNothing, ignoreOrder: true, "all others need a scenario here in which they have gathered something");
     }

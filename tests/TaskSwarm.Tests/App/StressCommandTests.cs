@@ -33,6 +33,30 @@ public sealed class StressCommandTests : CommandLineTest
     }
 
     [Fact]
+    public void Storms_excuse_the_loss_of_the_only_crane_and_do_not_depend_on_the_workers()
+    {
+        JsonNode alone = Json("stress", "--storms", "30", "--workers", "1");
+
+        (alone["storms"]!.GetValue<int>(), alone["failed"]!.GetValue<int>()).ShouldBe((30, 0));
+        $"{alone["groups"]![0]!["reason"]}".ShouldBe("no agent or team of the core is able to do the task");
+        Json("stress", "--storms", "30", "--workers", "3").ToJsonString().ShouldBe(alone.ToJsonString());
+    }
+
+    /// <summary>Without a second announcement, one fault is enough to lose a task.</summary>
+    [Fact]
+    public void A_storm_that_fails_is_shrunk_to_one_fault_whose_settings_repeat_it()
+    {
+        string[] brittle = ["--set", "allocation.maxReannouncements=0"];
+
+        JsonNode group = Json("stress", ["--storms", "8", .. brittle])["groups"]![0]!;
+
+        $"{group["verdict"]}".ShouldBe("liveness");
+        group["faults"]!.AsArray().Count.ShouldBe(1);
+        IEnumerable<string> storm = group["settings"]!.AsArray().SelectMany(setting => new[] { "--set", $"{setting}" });
+        Json("run", ["--store", "none", .. brittle, .. storm])["tasks"]!["done"]!.GetValue<int>().ShouldBeLessThan(4);
+    }
+
+    [Fact]
     public void The_dispatcher_costs_tasks_only_without_succession()
     {
         int DoneWith(string succession) =>

@@ -15,6 +15,7 @@ public sealed class BenchmarkPageTests
     private static readonly (string Name, Func<JsonObject[], string> Show)[] Parts =
     [
         ("regret", Regret),
+        ("storms", Without()),
         ("survival", Without()),
         ("routing", Without("goal")),
         ("waves", Without()),

@@ -35,7 +35,6 @@ internal sealed class Awards(
         Send(context, open, open.HeardAt);
         open.RejectBids(context, winner.Bidder, team);
         KeepWatching(context);
-        Recover(context, open);
         return new Outcome.Awarded(open.Task, winner);
     }
 
@@ -47,7 +46,6 @@ internal sealed class Awards(
         task.Round = Direct;
         HandTo(context, task, winner);
         KeepWatching(context);
-        Recover(context, task);
         Send(context, task, task.HeardAt);
         if (reason is Reason why && earlier != AgentId.None)
         {
@@ -114,7 +112,6 @@ internal sealed class Awards(
 
         End(context, open);
         tasks.Close(open);
-        Recover(context, open);
         return new Outcome.Closed(open.Task, final);
     }
 
@@ -162,15 +159,4 @@ internal sealed class Awards(
         && SimTime.Max(since, accrual.LastSentBy(open.Holder)) + accrual.GraceOf(open.Holder) < now - options.Lease
             ? heard
             : accrual.Trust(open.Holder, now);
-
-    /// <summary>A failure is recovered when the last task that it affected has a new holder or is closed.</summary>
-    private void Recover(AgentContext context, OpenTask placed)
-    {
-        AgentId failed = placed.LostBy;
-        placed.LostBy = AgentId.None;
-        if (failed != AgentId.None && !tasks.Open.Any(o => o.LostBy == failed))
-        {
-            context.Emit(new FailureRecovered(failed));
-        }
-    }
 }

@@ -15,6 +15,9 @@ internal sealed class Holders(
 {
     private readonly SortedDictionary<int, int> _doneBy = [];
 
+    /// <summary>How many answers in a row each agent has said that it did not get.</summary>
+    private readonly SortedDictionary<AgentId, int> _missedAnswers = [];
+
     public IEnumerable<Outcome> Hear(AgentContext context, AgentId by, InformDone done, bool isRelayed = false)
     {
         TaskId task = done.Conversation.Task;
@@ -81,6 +84,26 @@ internal sealed class Holders(
     }
 
     public IEnumerable<Outcome> Hear(AgentContext context, AgentId sender, ParticipantHeartbeat heartbeat)
+    {
+        _missedAnswers.Remove(sender);
+        return TakeSignOfLife(context, sender, heartbeat);
+    }
+
+    /// <summary>An agent that sends but cannot hear gets no award and no input. So its heartbeats stop counting when
+    /// it has missed the answers of a lease, and it is then taken for failed until one arrives.</summary>
+    public IEnumerable<Outcome> Hear(AgentContext context, AgentId sender, UnansweredHeartbeat unanswered)
+    {
+        int missed = _missedAnswers[sender] = _missedAnswers.GetValueOrDefault(sender) + 1;
+        if (options.Heartbeat * missed <= options.Lease + accrual.GraceOf(sender))
+        {
+            return TakeSignOfLife(context, sender, unanswered.Heartbeat);
+        }
+
+        context.Send(sender, new HeartbeatHeard(unanswered.Heartbeat.SentAt, []));
+        return [];
+    }
+
+    private IEnumerable<Outcome> TakeSignOfLife(AgentContext context, AgentId sender, ParticipantHeartbeat heartbeat)
     {
         bool wasFailed = peers.IsSuspected(sender);
         accrual.Hear(sender, heartbeat);
@@ -208,10 +231,6 @@ internal sealed class Holders(
         groups?.NoteFailure(failed);
         context.Emit(new FailureDetected(failed));
         yield return new Outcome.Suspected(failed);
-        foreach (OpenTask open in lost)
-        {
-            open.LostBy = failed;
-        }
 
         foreach (OpenTask open in lost)
         {
@@ -220,11 +239,6 @@ internal sealed class Holders(
             {
                 yield return outcome;
             }
-        }
-
-        if (lost.Length == 0)
-        {
-            context.Emit(new FailureRecovered(failed));
         }
     }
 }

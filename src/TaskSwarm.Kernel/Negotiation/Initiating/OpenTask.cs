@@ -71,9 +71,6 @@ internal sealed class OpenTask(TaskSpec task)
     /// <summary>The unanswered request to the holder to return the task.</summary>
     public ReturnRequest? AskedBack { get; set; }
 
-    /// <summary>The failed agent that held the task, until the task is recovered.</summary>
-    public AgentId LostBy { get; set; } = AgentId.None;
-
     /// <summary>Starts a new count of refusals and missing answers.</summary>
     public void ForgetAnswers()
     {

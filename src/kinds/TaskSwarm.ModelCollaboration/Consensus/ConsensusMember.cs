@@ -116,7 +116,6 @@ internal sealed class ConsensusMember(PeerPlan plan, ConsensusSection options, S
         foreach (int member in lost)
         {
             context.Emit(new FailureDetected(plan.Members[member]));
-            context.Emit(new FailureRecovered(plan.Members[member]));
         }
 
         if (lost.Count + back.Count > 0)

@@ -50,7 +50,6 @@ internal sealed class EdgeServer : Agent
     public override void OnRestart(AgentContext context, bool restored)
     {
         // Timers and the request are lost; models still in training will arrive late.
-        _members.Recover(context);
         _heartbeats.ReportRestart(context, _plan.Server);
         OnStart(context);
         _isBack = true;
@@ -102,7 +101,6 @@ internal sealed class EdgeServer : Agent
     private void OnGathered(AgentContext context)
     {
         int updates = _aggregator.OnGathered(context)!.Value;
-        _members.Recover(context);
         _done++;
         _examples += _aggregator.Examples;
         context.Emit(new EdgeAveraged(_aggregator.Round, updates, ModelFingerprint.Of(_aggregator.Model.AsSpan())));
@@ -120,7 +118,6 @@ internal sealed class EdgeServer : Agent
             _rate = request.Rate;
             _done = 0;
             _examples = 0;
-            _members.Recover(context);
             BeginRound(context);
         }
     }

@@ -93,7 +93,6 @@ internal sealed class FederatedServer : Agent
     {
         if (_aggregator.OnGathered(context) is int updates)
         {
-            _members.Recover(context);
             _accuracy = _plan.EvaluateRound(
                 context, _aggregator.Round, updates, _aggregator.Model, _plan.Options.ServerSpeed);
         }

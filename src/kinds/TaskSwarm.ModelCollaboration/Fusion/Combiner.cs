@@ -33,7 +33,6 @@ internal sealed class Combiner(ModelPlan plan, FusionSection options, SimDuratio
     public override void OnRestart(AgentContext context, bool restored)
     {
         // Timers are lost; models still in training for the open round will arrive late.
-        _members.Recover(context);
         if (_members.IsOpen || _round == 0 || !_stopping.Finishes(context, _round, _accuracy))
         {
             OnStart(context);
@@ -69,7 +68,6 @@ internal sealed class Combiner(ModelPlan plan, FusionSection options, SimDuratio
 
     private void OnGathered(AgentContext context)
     {
-        _members.Recover(context);
         double operations = _predictions.Count == 0 ? 0 : Fuse(context);
         _predictions.Clear();
         ModelPlan.ScheduleEvaluation(context, _round, operations, options.CombinerSpeed);

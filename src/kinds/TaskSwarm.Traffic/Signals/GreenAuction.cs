@@ -98,11 +98,6 @@ internal sealed class GreenAuction(TrafficPlan plan, SectionPlan section) : Sign
 
                 break;
             case Heartbeat heartbeat:
-                if (_neighbours.IsSuspected(sender))
-                {
-                    context.Emit(new FailureRecovered(sender));
-                }
-
                 _neighbours.Hear(sender, context.Now, heartbeat.UpSince);
                 break;
         }

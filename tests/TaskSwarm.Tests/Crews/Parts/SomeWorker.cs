@@ -1,5 +1,6 @@
 using TaskSwarm.Crews;
 using TaskSwarm.Crews.Agents;
+using TaskSwarm.Crews.Machines;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Events;
@@ -44,7 +45,9 @@ internal sealed class SomeWorker
         Journey = new Journey(member, Queue, Alarms);
         Teamwork = new Teamwork(member, Queue, Supplies, Alarms, participant);
         Upkeep = new Upkeep(member, Queue, Supplies, Journey, Alarms);
-        Runner = new JobRunner(member, Queue, Supplies, Journey, Teamwork, Upkeep, Alarms, participant);
+        Runner = new JobRunner(
+            member, Queue, Supplies, Journey, Teamwork, Upkeep, Alarms, participant,
+            new Workpieces(member.Plan, Queue, Supplies));
     }
 
     public Alarms Alarms { get; }

@@ -117,11 +117,13 @@ public sealed class MetricTests
     {
         var failures = new FailureMetrics();
         void Tell(double at, int agent, DomainEvent e) => Record(failures, at, agent, e);
+        Tell(1, 0, new TaskAwarded(new TaskId(0), 1, new AgentId(1), 0));
         Tell(10, 1, new AgentCrashed("x", SupervisionDirective.Restart, SimTime.FromSeconds(14)));
         Tell(13, 0, new FailureDetected(new AgentId(1)));
         Tell(13.5, 9, new FailureDetected(new AgentId(1)));
         Tell(14, 1, new AgentRestarted(true, SimDuration.FromSeconds(2)));
-        Tell(15, 0, new FailureRecovered(new AgentId(1)));
+        Tell(14, 0, new FailureRecovered(new AgentId(1)));
+        Tell(15, 0, new TaskAwarded(new TaskId(0), 2, new AgentId(2), 0));
         Tell(20, 0, new FailureDetected(new AgentId(2)));
         MetricSet metrics = Figures(failures);
         (string Name, double Value)[] expected =

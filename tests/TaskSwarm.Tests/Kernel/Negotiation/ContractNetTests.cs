@@ -288,7 +288,7 @@ public sealed class ContractNetTests
 
         // The lease is 3 s from the last heartbeat (up to 1 s before the crash) and is checked every second.
         detectedAt.ShouldBeInRange(12, 14.1);
-        run.When<FailureRecovered>().Single().Seconds.ShouldBe(detectedAt + 0.5, 0.1);
+        run.Result.Metrics.Values["failures.recovery.seconds.max"].ShouldBe(detectedAt + 0.5 - 10, 0.1);
         run.Of<TaskReannounced>().Single().Reason.Code.ShouldBe(ReasonCode.HolderUnheard);
         run.Result.Ledger.Find(new TaskId(0))!.Holder.ShouldBe(Stage.Id(2));
         run.Result.Metrics.Find("failures.detected").ShouldBe(1);
@@ -305,7 +305,7 @@ public sealed class ContractNetTests
         }).Run();
         run.When<FailureDetected>().ShouldBe([(10.11, 0, new FailureDetected(Stage.Id(1)))]);
         run.Of<TaskReannounced>().Single().Reason.Code.ShouldBe(ReasonCode.HolderRestarted);
-        run.Of<FailureRecovered>().Count.ShouldBe(1);
+        run.Result.Metrics.Find("failures.recovered").ShouldBe(1);
         run.Result.Ledger.Done.ShouldBe(1);
     }
 

@@ -108,8 +108,7 @@ public sealed class ContentDeliveryTests
         noticed.Time.Seconds.ShouldBeInRange(28, 30);
         EventRecord begun = run.Events.First(e => e.Event is AuctionBegan && e.Time >= noticed.Time);
         begun.Time.ShouldBe(noticed.Time);
-        EventRecord made = run.Events.Single(e => e.Event is FailureRecovered);
-        made.Time.ShouldBe(run.Events.First(e => e.Event is AuctionEnded && e.Time >= noticed.Time).Time);
+        EventRecord made = run.Events.First(e => e.Event is AuctionEnded && e.Time >= noticed.Time);
 
         var lost = new AgentId(1);
         int[] gone = [.. run.Events.Where(e => e.Agent == lost).Select(e => e.Event).OfType<ContentStored>()

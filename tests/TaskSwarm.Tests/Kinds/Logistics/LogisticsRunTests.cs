@@ -214,7 +214,7 @@ public sealed class LogisticsRunTests
         result.Ledger.Done.ShouldBe(1);
         result.Ledger.Violations.ShouldBeEmpty();
         events.Of<FailureDetected>().ShouldHaveSingleItem();
-        events.Of<FailureRecovered>().ShouldHaveSingleItem();
+        result.Metrics.Find("failures.recovered").ShouldBe(1);
     }
 
     private static IEnumerable<AgentId> ServedBy(SomeTown.EventKeeper events) =>

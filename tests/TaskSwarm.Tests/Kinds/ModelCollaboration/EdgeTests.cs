@@ -64,7 +64,7 @@ public sealed class EdgeTests
             "faults: [{ at: 500ms, crash: edge-2, permanent: true }]");
 
         run.Of<FailureDetected>().Count().ShouldBe(1);
-        run.Of<FailureRecovered>().Count().ShouldBe(1);
+        run.Metric("failures.recovered").ShouldBe(1);
         run.Of<RoundJudged>().Select(r => r.Updates).ShouldBe([3, 3, 3, 3, 3, 3]);
     }
 
@@ -119,7 +119,7 @@ public sealed class EdgeTests
             "faults: [{ at: 500ms, crash: client-3, permanent: true }]");
 
         run.Of<FailureDetected>().Count().ShouldBe(1);
-        run.Of<FailureRecovered>().Count().ShouldBe(1);
+        run.Metric("failures.recovered").ShouldBe(1);
         run.Of<RoundJudged>().ShouldAllBe(r => r.Updates == 4);
         run.Of<EdgeAveraged>().Count(e => e.Updates == 1).ShouldBe(8);
     }

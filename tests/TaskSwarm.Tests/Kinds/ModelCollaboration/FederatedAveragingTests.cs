@@ -109,7 +109,7 @@ public sealed class FederatedAveragingTests
             "faults: [{ at: 500ms, crash: client-2, permanent: true }]");
 
         run.Of<FailureDetected>().Count().ShouldBe(1);
-        run.Of<FailureRecovered>().Count().ShouldBe(1);
+        run.Metric("failures.recovered").ShouldBe(1);
         run.Of<RoundBegan>().Select(r => r.Members).ShouldBe([4, 3, 3, 3, 3, 3, 3, 3, 3, 3]);
         run.Metric("failures.false.alarms").ShouldBe(0);
     }

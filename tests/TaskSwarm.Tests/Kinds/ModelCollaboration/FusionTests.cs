@@ -83,7 +83,7 @@ public sealed class FusionTests
             "faults: [{ at: 3s, crash: model-2, permanent: true }]");
 
         run.Of<FailureDetected>().Count().ShouldBe(1);
-        run.Of<FailureRecovered>().Count().ShouldBe(1);
+        run.Metric("failures.recovered").ShouldBe(1);
         run.Of<RoundBegan>().Last().Members.ShouldBe(2);
         run.Of<OpinionsFused>().Last().Members.ShouldBe(2);
     }

@@ -157,7 +157,7 @@ public sealed class SecureAveragingTests
 
         run.Of<SumUnmasked>().Select(s => s.Members.Count).ShouldBe([7, 8, 8]);
         run.Of<FailureDetected>().Count().ShouldBe(1);
-        run.Of<FailureRecovered>().Count().ShouldBe(1);
+        run.Metric("failures.recovered").ShouldBe(1);
     }
 
     /// <summary>Repeats the members' computations with the random streams of the run.</summary>

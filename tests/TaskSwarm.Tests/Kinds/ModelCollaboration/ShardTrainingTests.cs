@@ -84,7 +84,7 @@ public sealed class ShardTrainingTests
         var run = CollaborationRun.RunShipped("shards");
 
         run.Of<FailureDetected>().Count().ShouldBe(1);
-        run.Of<FailureRecovered>().Count().ShouldBe(1);
+        run.Metric("failures.recovered").ShouldBe(1);
         run.Metric("model.accuracy.best").ShouldBeGreaterThan(0.8);
     }
 

@@ -1,0 +1,145 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
+namespace TaskSwarm.Kernel.Metrics;
+
+/// <summary>
+/// Reads from the steps of the ledger which crashes a swarm has recovered from. A crash strikes the tasks that its
+/// agent holds, alone or in a team, and those that it is awarded while it is down. It is recovered when each of them
+/// has a holder that is up, or is done or no longer wanted. One that strikes no task is recovered once it is detected.
+/// </summary>
+internal sealed class Recoveries
+{
+    /// <summary>The agents that hold each awarded task.</summary>
+    private readonly Dictionary<TaskId, AgentId[]> _holders = [];
+
+    private readonly List<Crash> _crashes = [];
+
+    /// <summary>For each agent, and for each task that waits for a holder, indices into the crashes.</summary>
+    private readonly Dictionary<AgentId, int> _latest = [];
+    private readonly Dictionary<TaskId, SortedSet<int>> _struck = [];
+
+    private readonly HashSet<AgentId> _down = [];
+
+    /// <summary>The latest detection of a crash.</summary>
+    private (SimTime At, AgentId Failed)? _detection;
+
+    public void Begin(AgentId failed, SimTime at)
+    {
+        _down.Add(failed);
+        _latest[failed] = _crashes.Count;
+        _crashes.Add(new Crash { At = at });
+        foreach ((TaskId task, _) in _holders.Where(held => held.Value.Contains(failed)))
+        {
+            Strike(task, failed);
+        }
+    }
+
+    public void OnEvent(in EventRecord record)
+    {
+        switch (record.Event)
+        {
+            case TaskEvent step:
+                Follow(record, step);
+                break;
+            case AgentRestarted:
+                _down.Remove(record.Agent);
+                break;
+            case FailureDetected detected when _latest.TryGetValue(detected.Failed, out int crash):
+                _detection = (record.Time, detected.Failed);
+                _crashes[crash].DealtWithAt ??= record.Time;
+                break;
+            case RoleTakenOver taken when _latest.TryGetValue(record.Agent, out int crash)
+                && _crashes[crash].DealtWithAt is null && _down.Contains(record.Agent):
+                _crashes[crash].At = taken.MissedSince;
+                _crashes[crash].DealtWithAt = record.Time;
+                break;
+            case ITeamEvent work when _holders.ContainsKey(work.Task):
+                _holders[work.Task] = [.. work.Members];
+                break;
+        }
+    }
+
+    public void Report(MetricSet metrics)
+    {
+        List<Crash> recovered = _crashes.FindAll(static crash => crash is { Waiting: 0, DealtWithAt: not null });
+        metrics.Set("failures.recovered", recovered.Count);
+        recovered.Select(static crash => (crash.DealtWithAt!.Value - crash.At).Seconds).ToDistribution()
+            .Report(metrics, "failures.recovery.seconds");
+    }
+
+    private void Follow(in EventRecord record, TaskEvent step)
+    {
+        switch (step)
+        {
+            case TaskAwarded award when _down.Contains(award.Winner):
+                _holders[step.Task] = [award.Winner];
+                Strike(step.Task, award.Winner);
+                break;
+            case TaskAwarded award:
+                _holders[step.Task] = [award.Winner];
+                Settle(step.Task, record.Time);
+                break;
+            case TaskStarted when _struck.ContainsKey(step.Task) && _holders.ContainsKey(step.Task):
+                Settle(step.Task, record.Time);
+                break;
+
+            // No event names the members of a team that has not begun.
+            case TaskReannounced { Reason.Code: ReasonCode.TeamMemberLost } when _detection?.At == record.Time:
+                _holders.Remove(step.Task);
+                Strike(step.Task, _detection.Value.Failed);
+                break;
+            case TaskCompleted or TaskCancelled:
+                _holders.Remove(step.Task);
+                Settle(step.Task, record.Time);
+                break;
+            case TaskReannounced or TaskFailed or TaskExpired:
+                _holders.Remove(step.Task);
+                break;
+        }
+    }
+
+    private void Strike(TaskId task, AgentId failed)
+    {
+        if (_struck.GetOrAdd(task, static _ => []).Add(_latest[failed]))
+        {
+            _crashes[_latest[failed]].Waiting++;
+        }
+    }
+
+    private void Settle(TaskId task, SimTime at)
+    {
+        if (!_struck.Remove(task, out SortedSet<int>? crashes))
+        {
+            return;
+        }
+
+        foreach (int crash in crashes)
+        {
+            _crashes[crash].Waiting--;
+            _crashes[crash].DealtWithAt = at;
+        }
+    }
+
+    private sealed class Crash
+    {
+        public SimTime At { get; set; }
+
+        /// <summary>How many of the tasks that it has struck have no new holder.</summary>
+        public int Waiting { get; set; }
+
+        /// <summary>When the last of the others got one, or else when it was detected; null before.</summary>
+        public SimTime? DealtWithAt { get; set; }
+    }
+}
+
+/// <summary>An event that names all agents that work on a task. Its award names only the first.</summary>
+internal interface ITeamEvent
+{
+    TaskId Task { get; }
+
+    IEnumerable<AgentId> Members { get; }
+}

@@ -1,0 +1,46 @@
+using Shouldly;
+using TaskSwarm.Experiments.Storms;
+using TaskSwarm.Regret;
+using Xunit;
+
+namespace TaskSwarm.Tests.AllKinds.Failover;
+
+public sealed class StormLaws
+{
+    private const int StormsPerScenario = 5;
+
+    public static TheoryData<string> Families => [.. StormScenarios.Families];
+
+    [Theory]
+    [Trait("Category", "Long")]
+    [MemberData(nameof(Families))]
+    public void No_storm_breaches_safety_or_liveness(string family)
+    {
+        for (int seed = 1; seed <= TestExtent.Of(6, 40); seed++)
+        {
+            ShouldWeather(new StormScenarios(family, seed).Draw(), StormsPerScenario);
+        }
+    }
+
+    [Fact]
+    [Trait("Category", "Long")]
+    public void Squads_within_squads_come_through_storms() => ShouldWeather(
+        File.ReadAllText(WorkingCopy.PathOf("scenarios", "assignment", "two-halls.yaml")), TestExtent.Of(12, 100));
+
+    [Fact]
+    public void Storms_have_one_to_six_faults_and_use_every_kind()
+    {
+        StormSearch search = StormScenarios.SearchOf(new StormScenarios("serving", 1).Draw());
+
+        IReadOnlyList<StormFault>[] storms = [.. Enumerable.Range(1, 50).Select(n => search.Draw(n, default))];
+
+        storms.Select(storm => storm.Count).Distinct().Order().ShouldBe([1, 2, 3, 4, 5, 6]);
+        storms.SelectMany(storm => storm).Select(fault => fault.GetType().Name).Distinct().ShouldBe(
+            ["Crash", "Restart", "Silence", "Cut", "Bursts", "Delay", "Bandwidth"], ignoreOrder: true);
+    }
+
+    private static void ShouldWeather(string text, int storms) =>
+        StormScenarios.SearchOf(text).Run(1, storms, default).Select(group => group.Example)
+            .Where(storm => storm.Finding.Verdict != StormVerdict.Excused)
+            .Select(storm => $"{storm.Finding.Text}: {string.Join(' ', storm.Settings)}").ShouldBeEmpty(text);
+}
