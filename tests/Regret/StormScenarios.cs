@@ -77,6 +77,7 @@ internal sealed class StormScenarios(string family, int seed)
         return Invariant($$"""
             kind: formation-flight
             duration: 10min
+            allocation: { {{(seed % 3 == 0 ? "initiator: peers" : "")}} }
             drones: { count: {{Between(2, 5)}}, start: { spacing: {{Between(4, 8)}}m } }
             search:
               area: [[0, 0], [{{east}}, 0], [{{east}}, {{north}}], [0, {{north}}]]

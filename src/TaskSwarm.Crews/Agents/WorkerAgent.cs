@@ -66,8 +66,8 @@ internal sealed class WorkerAgent : Agent, IParticipantHost, IInterimWorker, ISt
 
     public bool IsIdle => _queue.Jobs.Count + _queue.Parts.Count == 0;
 
-    /// <inheritdoc cref="Journey.IsHomeward"/>
-    public bool IsHomeward => _journey.IsHomeward;
+    /// <summary>Whether it has yet to get home.</summary>
+    public bool IsAwayFromHome => _journey.IsHomeward || (Member.Self.Home is not null && Jobs.Any(j => j.Committed));
 
     public override void OnStart(AgentContext context)
     {
@@ -153,7 +153,7 @@ internal sealed class WorkerAgent : Agent, IParticipantHost, IInterimWorker, ISt
             case WakeTag wake:
                 _alarms.OnWake(wake.At);
                 break;
-            case CommitTag commit when _queue.FindRunning(commit.Task, commit.Version) is Job job:
+            case CommitTag commit when _queue.FindRunning(commit.Task, commit.Version) is { Committed: false } job:
                 _runner.Commit(context, job);
                 break;
             case EndTag end when _queue.FindRunning(end.Task, end.Version) is { Committed: true } job:

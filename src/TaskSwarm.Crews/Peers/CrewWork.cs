@@ -35,7 +35,7 @@ internal sealed class CrewWork(CrewPeers plan, int index) : PeerWork(plan, Agent
 
     public override bool IsIdle => _worker.IsIdle;
 
-    public override bool IsUnderWay => _worker.IsHomeward;
+    public override bool IsUnderWay => _worker.IsAwayFromHome;
 
     protected override ContractNetParticipant Participant => _worker.Participant;
 

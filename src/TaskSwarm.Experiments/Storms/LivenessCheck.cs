@@ -18,17 +18,17 @@ internal sealed class LivenessCheck(StormRun calm, StormRun run, SimTime due)
     private readonly Survivors _survivors = new(run, calm.Initiators);
     private readonly IReadOnlyList<LoadPlace> _loads = run.Core.Loads.Places;
 
-    private TaskLedger Ledger => run.Result.Ledger;
+    private TaskLedger Ledger => run.Ended.Ledger;
 
     /// <summary>A task that waits for an undone input is judged by that input.</summary>
     public IEnumerable<StormFinding> Findings() =>
-        from undone in Shortfall.Of(run.Result).Undone
+        from undone in Shortfall.Of(run.Ended).Undone
         from task in undone.Tasks
         where IsDemanded(task) && InputsOf(task.Id).All(static input => input.State == TaskState.Done)
         select Judge(task, undone.Reason);
 
     /// <summary>A longer run may bring tasks that the scenario does not ask for.</summary>
-    private bool IsDemanded(TaskRecord task) => calm.Result.Ledger.Find(task.Id) is { } same
+    private bool IsDemanded(TaskRecord task) => calm.Ended.Ledger.Find(task.Id) is { } same
         ? same.State == TaskState.Done
         : task.Release <= calm.Simulation.End;
 
@@ -44,7 +44,7 @@ internal sealed class LivenessCheck(StormRun calm, StormRun run, SimTime due)
 
         return LimitOn(task) is string limit
             ? new StormFinding(StormVerdict.Undecided, $"{limit} may have ruled the task out", text)
-            : new StormFinding(StormVerdict.Liveness, SafetyCheck.SortOf(reason, run.Result), text);
+            : new StormFinding(StormVerdict.Liveness, SafetyCheck.SortOf(reason, run.Ended), text);
     }
 
     private AgentId JournalFor(TaskId task) => _initiators
@@ -92,7 +92,7 @@ internal sealed class LivenessCheck(StormRun calm, StormRun run, SimTime due)
             && !run.Log.HasBid.GetValueOrDefault((task, agent), true);
         return run.Simulation.Facts is null && core.All(Refuses)
             ? "every agent of the core refuses the task, also without a storm"
-            : run.Log.Referee.WhyImpossible(run.Result, task, core);
+            : run.Log.Referee.WhyImpossible(run.Ended, task, core);
     }
 
     /// <summary>What the peers know that can talk with a member of a core; nothing under a leader.</summary>

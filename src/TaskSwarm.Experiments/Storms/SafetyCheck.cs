@@ -12,7 +12,7 @@ internal static partial class SafetyCheck
 {
     public static IEnumerable<StormFinding> Of(StormRun run)
     {
-        RunResult result = run.Result;
+        RunResult result = run.Ended;
         if (result.Failure is { } failure)
         {
             yield return Breach(SortOf(failure.Message, result), $"{failure.Agent} stops the run: {failure.Message}");

@@ -1,7 +1,6 @@
 using TaskSwarm.Experiments.Stress;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Negotiation;
-using TaskSwarm.Kernel.Numerics;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
@@ -163,7 +162,7 @@ internal sealed class StormGenerator
         }
 
         // A link that cannot even carry the calm run leaves no core.
-        double calmBits = 8 * _calm.Result.Metrics.Values["network.bytes"] / Math.Max(1, _calm.Seconds);
+        double calmBits = 8 * _calm.Ended.Metrics.Values["network.bytes"] / Math.Max(1, _calm.Seconds);
         double bits = Between(2, 8) * Math.Max(calmBits, CallBits * _agents.Length / AnswerSeconds);
         return new StormFault.Bandwidth(
             (long)Math.Ceiling((Link.BitsPerSecond > 0 ? Math.Min(bits, Link.BitsPerSecond) : bits) / 1000));
@@ -180,5 +179,5 @@ internal sealed class StormGenerator
     private T Pick<T>(IReadOnlyList<T> items) => items[_random.NextInt(items.Count)];
 
     private string[] NamesOf(params AgentId[] agents) =>
-        [.. agents.Order().Select(agent => _calm.Result.AgentNames[agent.Index])];
+        [.. agents.Order().Select(agent => _calm.Ended.AgentNames[agent.Index])];
 }

@@ -6,7 +6,7 @@ using TaskSwarm.Kernel.Tasks;
 namespace TaskSwarm.Experiments.Storms;
 
 /// <summary>A run that has ended, with or without a storm.</summary>
-internal sealed record StormRun(RunCore Core, RunResult Result, StormLog Log)
+internal sealed record StormRun(RunCore Core, RunResult Ended, StormLog Log)
 {
     public Simulation Simulation => Core.Simulation;
 
@@ -26,8 +26,8 @@ internal sealed record StormRun(RunCore Core, RunResult Result, StormLog Log)
     }
 
     /// <summary>When the last task was done, or else the run ended, s.</summary>
-    public double Seconds { get; } = Result.Ledger.Tasks.Where(static task => task.State == TaskState.Done)
-        .Select(static task => task.EndedAt.Seconds).DefaultIfEmpty(Result.SimulatedTime.Seconds).Max();
+    public double Seconds { get; } = Ended.Ledger.Tasks.Where(static task => task.State == TaskState.Done)
+        .Select(static task => task.EndedAt.Seconds).DefaultIfEmpty(Ended.SimulatedTime.Seconds).Max();
 
     /// <summary>About how long it takes to notice a failure, s.</summary>
     public double LeaseSeconds =>

@@ -81,7 +81,7 @@ internal sealed class StormSearch
         string? duration = null;
         var run = StormRun.Of(Load(faults, duration), cancellation);
         StormFinding? finding = GravestOf(run, due);
-        bool hasLackedTime = run.Result.SimulatedTime == run.Simulation.End && run.Simulation.End < due;
+        bool hasLackedTime = run.Ended.SimulatedTime == run.Simulation.End && run.Simulation.End < due;
         if (finding?.Verdict == StormVerdict.Liveness && hasLackedTime)
         {
             duration = enough.ToString();

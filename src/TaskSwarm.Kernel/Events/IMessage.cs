@@ -26,6 +26,10 @@ public interface INegotiationMessage : IMessage;
 /// can be added or get new fields, and older runs still continue under their id.</summary>
 public interface IUnrecordedMessage : IMessage;
 
+/// <summary>A report that replaces all earlier ones of its sender, and may be its last. While the role of an elected
+/// leader is vacant, its journal keeps the latest of each sender for the successor.</summary>
+public interface IStatusMessage : IMessage;
+
 /// <summary>
 /// A message that carries data, such as a model or a file, and is shown when a run is watched. Readers and stored runs
 /// get a <see cref="DataTransfer"/> instead, since the data would be too much.

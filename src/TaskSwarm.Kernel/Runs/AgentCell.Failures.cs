@@ -275,6 +275,7 @@ public sealed partial class AgentCell
         DrawNextCrash(region, now);
         AgentCrash? crash = Guarded(region, now, "Restart", (agent, context) => agent.OnRestart(context, restored))
             ?? Update(region, now);
+        ReadKeptStatuses(region, now);
         StartElectors(region, now);
         return crash;
     }

@@ -149,6 +149,25 @@ public sealed partial class AgentCell
         }
     }
 
+    private void KeepStatus(RegionCore region, in Envelope status)
+    {
+        if ((Status != AgentStatus.Up || IsAwayFromJournal) && IsJournalUp(region)
+            && region.Reaches(this, status.Sender, Election!.Journal, status.Time))
+        {
+            var payload = (IMessage)RuntimeHelpers.GetObjectValue(status.Payload);
+            Tenure.Unread[status.Sender] = status with { Payload = payload };
+        }
+    }
+
+    /// <summary>Gives a new holder the reports that the journal has kept, before any later ones.</summary>
+    private void ReadKeptStatuses(RegionCore region, SimTime now)
+    {
+        foreach ((_, Envelope status) in _rare?.Tenure?.Unread ?? [])
+        {
+            region.Route(ToItself(now + new SimDuration(1), new KernelCommand.Written(Incarnation, status)));
+        }
+    }
+
     private AgentCrash? HandleWritten(RegionCore region, SimTime now, Envelope written)
     {
         if (LeaveLostHolder(region, now) is AgentCrash lost)
@@ -159,6 +178,12 @@ public sealed partial class AgentCell
         if (written.Payload is ElectionMessage)
         {
             return AnswerVoter(region, written with { Time = now });
+        }
+
+        if (written.Payload is IStatusMessage
+            && Tenure.Unread.GetValueOrDefault(written.Sender).Sequence <= written.Sequence)
+        {
+            Tenure.Unread.Remove(written.Sender);
         }
 
         // The agent may have cancelled a timer that was waiting here.

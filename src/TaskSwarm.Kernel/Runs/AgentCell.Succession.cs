@@ -1,5 +1,6 @@
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Time;
 
@@ -174,6 +175,9 @@ internal sealed class Tenure
 
     /// <summary>Whether the holder waits for an answer of the journal that will not come.</summary>
     public bool IsStalled { get; set; }
+
+    /// <summary>For each sender, the status that has reached the journal, but not yet a holder.</summary>
+    public SortedDictionary<AgentId, Envelope> Unread { get; } = [];
 
     /// <summary>When the copy that the journal has last sent arrives.</summary>
     public SimTime CopiedUntil { get; set; }

@@ -249,6 +249,11 @@ public sealed partial class AgentCell
             RecordInput(region, envelope);
         }
 
+        if (Election is not null && envelope.Payload is IStatusMessage)
+        {
+            KeepStatus(region, envelope);
+        }
+
         if (Status != AgentStatus.Up)
         {
             region.CountDropped(envelope);

@@ -58,6 +58,11 @@ public sealed partial class RegionCore
         return null;
     }
 
+    /// <summary>Whether a message that arrives for a role at an instant has reached its journal too.</summary>
+    internal bool Reaches(AgentCell leader, AgentId sender, AgentId journal, SimTime at) =>
+        leader.Holder == journal || sender == journal
+        || Cross(leader, sender, journal, ElectionMessage.HeaderBytes, at - Network.Lookahead) is not null;
+
     /// <summary>The time that one packet takes between two machines; null if it is lost.</summary>
     private SimDuration? Cross(AgentCell leader, AgentId from, AgentId to, int bytes, SimTime at)
     {

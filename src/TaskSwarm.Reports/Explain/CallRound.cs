@@ -144,6 +144,9 @@ internal sealed record AwardRecord(int Attempt, SimTime At, AgentId Winner, doub
     /// <summary>Why the winner gave the task up; null if it did not.</summary>
     public Reason? GivenUp { get; set; }
 
+    /// <summary>When the holder first said so, which may be long after its initiator has taken the task back.</summary>
+    public SimTime GivenUpAt { get; set; } = SimTime.Never;
+
     /// <summary>When the task was announced again, passed on or ended; <see cref="SimTime.Never"/> if the award was
     /// valid until the end of the run.</summary>
     public SimTime OverAt { get; set; } = SimTime.Never;

@@ -3,6 +3,7 @@ using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Reports.Explain;
 
@@ -64,6 +65,7 @@ internal sealed partial class TaskLife
                 break;
             case InformFailure failure when Find(failure.Attempt, participant) is AwardRecord award:
                 award.GivenUp = failure.Reason;
+                award.GivenUpAt = SimTime.Min(award.GivenUpAt, record.Time);
                 break;
         }
     }

@@ -173,7 +173,7 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
 
         if (award.GivenUp is Reason reason)
         {
-            _timeline.Add(until, EntryKind.Failure, award.Winner,
+            _timeline.Add(SimTime.Max(until, award.GivenUpAt), EntryKind.Failure, award.Winner,
                 $"{name} cannot do it after all: {Plainly(reason, "it")}");
         }
 

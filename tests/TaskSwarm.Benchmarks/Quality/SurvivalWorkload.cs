@@ -65,7 +65,7 @@ internal static class SurvivalWorkload
         return Invariant($"{passed:0.0 %} | {trials.Min(trial => done(trial.Ordeal)):0.0 %}");
     }
 
-    /// <summary>The mean share that fleets do of what the survivors do from scratch. Doing more counts as all.</summary>
+    /// <summary>The mean share that fleets do of what the survivors do from scratch. More counts as all.</summary>
     private static string AgainstScratch(IEnumerable<Trial> trials) => trials.Select(trial => trial.Ordeal)
         .Where(ordeal => ordeal.FromScratch > 0)
         .Average(ordeal => (double?)Math.Min(1, (double)ordeal.Count / ordeal.FromScratch!.Value)) is double share

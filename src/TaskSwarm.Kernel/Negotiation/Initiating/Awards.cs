@@ -1,5 +1,4 @@
 using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Protocols;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;

@@ -24,6 +24,7 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
 {
     private const double LaunchShare = 0.5;
     private const double GroundedLaunchShare = 0.02;
+    private const string ContactLost = "radio contact lost";
     private static readonly SimDuration BatteryCheck = SimDuration.FromMillis(1000);
 
     private readonly FlightPlan _plan;
@@ -107,6 +108,11 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
         _link.Restart(context.Now);
         _contracts.OnRestart(context);
         StartFlying(context);
+        if (_link.IsLost)
+        {
+            // Its checkpoint may be from before it gave its task up.
+            Finish(context, ContactLost);
+        }
     }
 
     public void OnDown(AgentContext context, Aftermath? loss)
@@ -440,7 +446,7 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
             Withdraw(context, Withdrawal.Radio);
         }
 
-        Finish(context, "radio contact lost");
+        Finish(context, ContactLost);
     }
 
     private void Withdraw(AgentContext context, Withdrawal why)

@@ -126,6 +126,7 @@ internal sealed class Hearing(FlightPlan plan)
                 known.Add(new Contact(sender.Drone, Expected(sender, now), sender.IsDown, sender.IsAirborne)
                 {
                     Delay = sender.Delay,
+                    IsStale = now - sender.ReportedAt > LatenessOf(sender.Delay),
                 });
             }
         }

@@ -15,6 +15,9 @@ internal readonly record struct Contact(AgentId Id, Body Body, bool IsDown, bool
 {
     /// <summary>How long its broadcast took, if that was more than a tick; else zero.</summary>
     public SimDuration Delay { get; init; }
+
+    /// <summary>Whether its latest broadcast was lost.</summary>
+    public bool IsStale { get; init; }
 }
 
 /// <summary>
@@ -198,13 +201,14 @@ internal sealed class Surroundings(FlightPlan plan)
     }
 
     /// <summary>Whether a parked drone may lift off: nobody in the air is within the separation, and of the parked
-    /// drones within it, a lot that all of them compute alike has chosen this one for the tick.</summary>
+    /// drones within it, a lot that all of them compute alike has chosen this one for the tick. One whose last
+    /// broadcast was lost may just have lifted off.</summary>
     public bool AllowsTakeOff(AgentContext context, GuardParameters guard, Body self)
     {
         ulong Lot(AgentId drone) => StableHash.Mix(StableHash.Combine((ulong)context.Now.Micros, (ulong)drone.Index));
         return Drones.TrueForAll(other =>
             SeparationGuard.ClosestApproach(guard, self, other.Body, plan.BrakingSeconds).Length >= guard.Separation
-            || (!other.IsAirborne && Lot(other.Id) < Lot(context.Self)));
+            || (!other.IsAirborne && !other.IsStale && Lot(other.Id) < Lot(context.Self)));
     }
 
     /// <summary>The other agents around a place, valid until the next call on this thread.</summary>

@@ -54,7 +54,7 @@ internal sealed class FormationControl(FlightPlan plan, Fleet fleet, ContractNet
     /// </summary>
     private bool _hasWaitedInVain;
 
-    /// <summary>The slots whose holders have lost their link since the frame last set off.</summary>
+    /// <summary>The slots whose holders have lost their link, until a drone is on course there again.</summary>
     private readonly SortedSet<int> _vacated = [];
 
     /// <summary>From when reports tell the way to the slots of a frame that has been halted.</summary>
@@ -172,7 +172,8 @@ internal sealed class FormationControl(FlightPlan plan, Fleet fleet, ContractNet
             _vacated.Add(slot);
         }
 
-        if (plan.HasPads && slot < _slots && !IsHalted && (lastHolder != AgentId.None || fleet.Away > 0))
+        if (plan.HasPads && slot < _slots && !IsHalted && !IsKept(slot)
+            && (lastHolder != AgentId.None || fleet.Away > 0))
         {
             // A detour that outlasts a battery would be begun again for ever.
             double back = RoomBefore(_flown[slot]);
@@ -194,6 +195,7 @@ internal sealed class FormationControl(FlightPlan plan, Fleet fleet, ContractNet
         if (report.Task >= 0 && plan.LegOf(task).Number == _leg && report.Error <= tolerances * plan.Control.Tolerance)
         {
             _flown[Leg.IndexOf(task)] = FlownAt(now);
+            _vacated.Remove(Leg.IndexOf(task));
         }
     }
 
@@ -218,7 +220,7 @@ internal sealed class FormationControl(FlightPlan plan, Fleet fleet, ContractNet
             _progress.Reset();
         }
 
-        int[] missing = [.. Slots.Where(slot => !HasArrived(slot))];
+        int[] missing = [.. Slots.Where(slot => !HasArrived(slot, context.Now))];
         if (!_isReady && (missing.Length == 0 || IsFormingOverdue(context.Now, missing)))
         {
             _isReady = true;
@@ -290,7 +292,7 @@ internal sealed class FormationControl(FlightPlan plan, Fleet fleet, ContractNet
             return !IsHalted;
         }
 
-        int[] missing = [.. Slots.Where(slot => !HasArrived(slot))];
+        int[] missing = [.. Slots.Where(slot => !HasArrived(slot, context.Now))];
         if (missing.Length > 0 && StalledFor(context.Now, missing) <= MaxStallSeconds)
         {
             return false;
@@ -353,10 +355,11 @@ internal sealed class FormationControl(FlightPlan plan, Fleet fleet, ContractNet
     private bool AwaitsRelief(AgentContext context)
     {
         int vacant = Vacant.Count();
-        int[] missing = [.. Slots.Where(slot => !HasArrived(slot))];
+        int[] missing = [.. Slots.Where(slot => !HasArrived(slot, context.Now))];
         AwaitStragglers(context.Now, missing);
         Resumes(context);
-        Relieve(context, Slots.Except(missing).Select(HolderOf), vacant);
+        Relieve(context, Slots.Except(missing).Select(HolderOf), vacant - Vacant.Count(IsKept));
+
         bool canFill = context.Now >= _leaversHeard && fleet.Free.Count() >= vacant;
         if (canFill)
         {
@@ -388,10 +391,12 @@ internal sealed class FormationControl(FlightPlan plan, Fleet fleet, ContractNet
     private double? ErrorOf(int slot) => HolderOf(slot) is var drone && drone != AgentId.None
         && fleet.ReportOf(drone) is { } report && report.Task == TaskOf(slot).Number ? report.Error : null;
 
-    private bool HasArrived(int slot)
+    /// <summary>An old report is of a slot that may have moved on since.</summary>
+    private bool HasArrived(int slot, SimTime now)
     {
         bool had = _arrived[slot] != AgentId.None && _arrived[slot] == HolderOf(slot);
-        bool has = ErrorOf(slot) <= plan.Control.Tolerance * (had ? Hysteresis : 1);
+        bool has = ErrorOf(slot) <= plan.Control.Tolerance * (had ? Hysteresis : 1)
+            && (had || !fleet.Links.IsSilent(HolderOf(slot), now));
         _arrived[slot] = has ? HolderOf(slot) : AgentId.None;
         return has;
     }

@@ -25,6 +25,9 @@ internal sealed class DroneLinks(FlightPlan plan)
 
     public bool IsWaiting(AgentId drone) => _delayed.GetValueOrDefault(drone);
 
+    public bool IsSilent(AgentId drone, SimTime now) =>
+        now - _heardAt[drone.Index] > StationLink.Doubt + plan.Control.Beacon + plan.TalkTime;
+
     /// <summary>The only drone that may get a task for now; null if any may.</summary>
     public AgentId? KeptFor(TaskId task) =>
         _kept.TryGetValue(task, out (AgentId Drone, SimTime Until) kept) ? kept.Drone : null;
@@ -82,9 +85,7 @@ internal sealed class DroneLinks(FlightPlan plan)
     /// <summary>Sends the station's periodic message.</summary>
     public void Send(AgentContext context, AgentId drone, IMessage state)
     {
-        SimTime heardAt = _heardAt[drone.Index];
-        bool isUnheard = context.Now - heardAt > StationLink.Doubt + plan.Control.Beacon + plan.TalkTime;
-        context.Send(drone, isUnheard ? new UnheardState(state, heardAt) : state);
+        context.Send(drone, IsSilent(drone, context.Now) ? new UnheardState(state, _heardAt[drone.Index]) : state);
     }
 
     private static bool IsHeardDown(AgentContext context, AgentId drone) =>

@@ -36,7 +36,7 @@ internal sealed class LostLinkPlan(FlightPlan plan, GuardParameters guard, bool 
     /// <summary>It takes path planning, which most runs never need.</summary>
     private readonly Lazy<double> _top = new(() => new FlightLayers(plan).Highest);
 
-    /// <summary>False for peers, which search on without any contact.</summary>
+    /// <summary>False for peers, which search on at their own heights.</summary>
     public bool HasStation => hasStation;
 
     /// <summary>Whether each drone notices which others it has lost.</summary>
@@ -50,7 +50,7 @@ internal sealed class LostLinkPlan(FlightPlan plan, GuardParameters guard, bool 
     {
         get
         {
-            if (hasStation && Heights < Wanted)
+            if (Heights < Wanted)
             {
                 double ceiling = plan.Airspace.Fence!.Ceiling!.Value + (Wanted * guard.Separation) - Room;
                 return Invariant($"the ceiling leaves a lost-link height for {Heights} of {plan.Drones.Count} drones; ")
@@ -65,30 +65,19 @@ internal sealed class LostLinkPlan(FlightPlan plan, GuardParameters guard, bool 
         }
     }
 
-    /// <summary>What the procedure cannot do for this sort of fleet; null for nothing.</summary>
-    public string? Limit
-    {
-        get
-        {
-            if (!hasStation)
-            {
-                return "peers have no heights of their own, and search on without contact";
-            }
-
-            return plan.Drones.Count > MaxHeights ? Invariant($"more than {MaxHeights} drones share heights") : null;
-        }
-    }
-
     /// <summary>The procedure in a line of the pre-flight report.</summary>
     public string Text
     {
         get
         {
+            string heights =
+                Invariant($"{HeightOf(0):0}") + (Heights > 1 ? Invariant($" to {HeightOf(Heights - 1):0}") : "");
             string what = plan.Control.WithoutStation == WithoutStation.Land
                 ? "land on the spot"
-                : Invariant($"fly home, at {HeightOf(0):0} to {HeightOf(Math.Max(0, Heights - 1)):0} m if unheard");
-            string steps = Invariant($"after {plan.Control.LinkTimeout.Seconds:0.#} s, {what}");
-            return hasStation ? steps + (Limit is null ? "" : "; " + Limit) : Limit!;
+                : $"fly home, at {heights} m if unheard";
+            string shared = plan.Drones.Count > MaxHeights ? "; drones share these heights" : "";
+            return Invariant($"after {plan.Control.LinkTimeout.Seconds:0.#} s, ")
+                + (hasStation ? what : $"search on at {heights} m") + shared;
         }
     }
 

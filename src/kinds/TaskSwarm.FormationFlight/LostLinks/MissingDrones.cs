@@ -44,6 +44,9 @@ internal sealed class MissingDrones(FlightPlan plan)
     /// <summary>Whether a drone that may be in the air is neither heard nor relayed.</summary>
     public bool IsBlind { get; private set; }
 
+    /// <summary>Whether it is a peer, and has been blind for so long that it works at its own height.</summary>
+    public bool IsLostPeer { get; private set; }
+
     /// <summary>Whether it leaves space to such a drone.</summary>
     public bool KeepsClear { get; private set; }
 
@@ -102,6 +105,7 @@ internal sealed class MissingDrones(FlightPlan plan)
         _boundaries.Clear();
         _shafts.Clear();
         IsBlind = false;
+        IsLostPeer = false;
         foreach (ref readonly Entry entry in _entries.AsSpan())
         {
             if (!IsUnheard(entry, now))
@@ -118,7 +122,9 @@ internal sealed class MissingDrones(FlightPlan plan)
             else
             {
                 IsBlind = true;
-                LeaveSpace(context.Self, entry, age, isLinkLost);
+                bool isPeer = !plan.LostLink!.HasStation;
+                IsLostPeer |= isPeer && age > plan.Control.LinkTimeout;
+                LeaveSpace(context.Self, entry, age, isLinkLost || isPeer);
             }
         }
 
@@ -213,9 +219,13 @@ internal sealed class MissingDrones(FlightPlan plan)
         else if (procedure.HasStation && age <= procedure.TimeToLand(drone.Index, last.Position))
         {
             _shafts.Add(plan.Pads[drone.Index]);
-            if (isDown)
+
+            // It may still hover where it was, or climb from there through the height at which this one flies home.
+            Vec3 stop = SeparationGuard.StoppingPoint(last, plan.BrakingSeconds);
+            bool isOverOwnPad = VectorMath.Horizontal(stop - plan.Pads[self.Index]).Length < plan.Guard!.Comfort;
+            if (isDown || (isLinkLost && !isOverOwnPad))
             {
-                _shafts.Add(SeparationGuard.StoppingPoint(last, plan.BrakingSeconds));
+                _shafts.Add(stop);
             }
         }
     }

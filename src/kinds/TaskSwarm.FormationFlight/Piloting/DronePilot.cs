@@ -112,7 +112,8 @@ internal sealed class DronePilot(FlightPlan plan, int number) : ITrack
         LandingPlace? planned = (Leg as LandingLeg)?.Place;
         LandingPlace? landing = planned == LandingPlace.Here ? planned : forced ?? planned;
         Lander.Aim(pad is not null ? LandingPlace.Home : landing, pad ?? plan.Pads[number], body);
-        if (isLinkLost && plan.LostLink is { } procedure
+        Search.OwnHeight = body.Missing.IsLostPeer ? plan.LostLink!.HeightOf(number) : null;
+        if ((isLinkLost || body.Missing.IsLostPeer) && plan.LostLink is { } procedure
             && (procedure.HasRollCall ? body.Missing.IsBlind : body.Around.Drones.Count == 0))
         {
             Lander.FlyHomeAt(procedure.HeightOf(number), body);
@@ -162,7 +163,8 @@ internal sealed class DronePilot(FlightPlan plan, int number) : ITrack
             hover = null;
         }
 
-        _hover = hover ?? SeparationGuard.StoppingPoint(body.Estimate, plan.Ideal ? 0 : plan.BrakingSeconds);
+        Vec3 place = hover ?? SeparationGuard.StoppingPoint(body.Estimate, plan.Ideal ? 0 : plan.BrakingSeconds);
+        _hover = place with { Z = Search.OwnHeight ?? place.Z };
         return _navigator.Follow(context, body, this);
     }
 

@@ -1,6 +1,7 @@
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Control;
 using TaskSwarm.FormationFlight.Missions;
+using TaskSwarm.FormationFlight.Physics;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
@@ -45,6 +46,11 @@ internal sealed class Searcher(FlightPlan plan) : ITrack
     /// <inheritdoc cref="StripLog.Rest"/>
     public StripRest? Rest => _log.Rest;
 
+    /// <summary>The height at which it flies all tasks instead of theirs, m; null for none.</summary>
+    public double? OwnHeight { get; set; }
+
+    private Vec3 Lift => VectorMath.Up * (OwnHeight - _from.Z ?? 0);
+
     private SearchLeg Leg => (SearchLeg)plan.LegOf(_task!.Value);
 
     private bool IsOnStrip => Leg.IsStrip(_task!.Value);
@@ -61,7 +67,7 @@ internal sealed class Searcher(FlightPlan plan) : ITrack
     {
         (double distance, double speed) = _profile.At(seconds - _began.Seconds);
         Vec3 direction = (_to - _from).Normalized();
-        return new Body(_from + (direction * distance), direction * speed);
+        return new Body(_from + Lift + (direction * distance), direction * speed);
     }
 
     public void Take(TaskSpec task, Vec3 position)
@@ -80,7 +86,7 @@ internal sealed class Searcher(FlightPlan plan) : ITrack
 
     public Setpoint Steer(AgentContext context, DroneBody body, Navigator navigator)
     {
-        Vec3 position = body.Estimate.Position;
+        Vec3 position = body.Estimate.Position - Lift;
         bool hasBegun = _began < SimTime.Never;
         double left = position.DistanceTo(hasBegun ? _to : _from);
         bool isDue = !hasBegun || (context.Now - _began).Seconds >= _profile.Seconds + _stay.Seconds;
@@ -103,7 +109,10 @@ internal sealed class Searcher(FlightPlan plan) : ITrack
             _log.Note(Leg, position, plan.Control.Tolerance);
         }
 
-        return navigator.Follow(context, body, this, plan.CruiseSpeed);
+        // It has to be at its height in time, however far its goal is.
+        return OwnHeight - body.Estimate.Position.Z > plan.Control.Separation && body.Missing.HasBoundary
+            ? new Setpoint(VectorMath.Up * Lander.ClimbSpeed)
+            : navigator.Follow(context, body, this, plan.CruiseSpeed);
     }
 
     /// <summary>The distance from an end at which it has arrived, m. A strip must not begin with a gap.</summary>

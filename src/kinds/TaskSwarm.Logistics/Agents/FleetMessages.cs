@@ -10,7 +10,7 @@ namespace TaskSwarm.Logistics.Agents;
 internal readonly record struct LoadAboard(int Request, int Attempt);
 
 /// <summary>A vehicle's position and loads, sent at pickups and deliveries and periodically.</summary>
-internal sealed record VehicleStatus(Vec3 Position, bool OnTour, IReadOnlyList<LoadAboard> Aboard) : IMessage
+internal sealed record VehicleStatus(Vec3 Position, bool OnTour, IReadOnlyList<LoadAboard> Aboard) : IStatusMessage
 {
     public int SizeBytes => 64 + (8 * Aboard.Count);
 }

@@ -124,6 +124,21 @@ public sealed class RecoveryTests
         run.Metrics.Values["crew.makespan.seconds"].ShouldBeInRange(least, most);
     }
 
+    /// <summary>The van has the role by then, so its last report finds no leader.</summary>
+    [Fact]
+    public void The_journal_keeps_the_place_of_a_breakdown_for_the_successor() => TextRuns.Run("""
+        taskswarm: 1
+        kind: logistics
+        name: day
+        duration: 3h
+        planning: 1min
+        allocation: { heartbeat: 30s }
+        depots: { hub: [0m, 0m] }
+        vehicles: [{ name: van, count: 2, depot: hub, speed: 36km/h, capacity: { kg: 100 } }]
+        requests: [{ name: box, load: { kg: 10 }, delivery: { at: [9km, 0m] } }]
+        faults: [{ at: 2min, crash: dispatcher, permanent: true }, { at: 615s, crash: van-1, permanent: true }]
+        """).Ledger.Done.ShouldBe(1);
+
     [Fact]
     public void A_consensus_on_a_narrow_link_shares_the_tasks_evenly() => Run(
         """

@@ -33,6 +33,30 @@ public sealed class LostLinkTests
         TextRuns.Run(Flight("line", "faults: [{ at: 15s, cut: { between: drone-02 } }]"))
             .Metrics.Values["height.highest.m"].ShouldBe(15 + (2 * 4.9), 1);
 
+    /// <summary>Each of the two searches all strips once it takes the other for lost.</summary>
+    [Fact]
+    public void Peers_that_have_lost_each_other_search_on_at_different_heights()
+    {
+        RunResult run = TextRuns.Run("""
+            taskswarm: 1
+            kind: formation-flight
+            name: field
+            duration: 5min
+            allocation: { initiator: peers }
+            drones: { count: 2 }
+            search: { area: [[0, 0], [100, 0], [100, 80], [0, 80]], swath: 20m, height: 20m }
+            faults: [{ at: 15s, cut: { between: drone-01 } }]
+            """);
+
+        run.Metrics.Values["height.highest.m"].ShouldBe(20 + (2 * 4.9), 1);
+        run.Metrics.Values["collisions"].ShouldBe(0);
+    }
+
+    [Fact]
+    public void A_short_dropout_sends_nobody_for_a_fresh_battery() => TextRuns.Run(Flight(
+        "line", "pads: [{ swap: 60s }]\nfaults: [{ at: 15s, cut: { between: drone-02 }, for: 5s }]",
+        drones: "count: 3, battery: 8Wh")).Metrics.Values["battery.swaps"].ShouldBe(0);
+
     [Fact]
     public void A_drone_that_is_back_gets_a_slot_again() =>
         TextRuns.Run(Flight("line", "faults: [{ at: 12s, crash: drone-02, repair: 12s }]")).Ledger.Tasks
@@ -40,15 +64,16 @@ public sealed class LostLinkTests
 
     [Fact]
     public void A_course_waits_for_drones_that_need_a_minute_to_its_start() =>
-        TextRuns.Run(Flight("line", "").Replace("count: 3", "count: 3, start: { at: [0, 800, 0] }")
-            .Replace(", { land: home }", "")).EndReason.ShouldBe("the mission is flown");
+        TextRuns.Run(Flight("line", "", drones: "count: 3, start: { at: [0, 800, 0] }"))
+            .EndReason.ShouldBe("the mission is flown");
 
     [Theory]
     [InlineData(20, true)]
     [InlineData(30, false)]
     public void The_report_warns_of_a_ceiling_that_leaves_too_few_heights(int ceiling, bool warns) =>
         TextRuns.Load(Flight("line", $"fence: {{ ceiling: {ceiling}m }}")).Briefing!()
-            .Any(line => line.Contains("lost-link height for 1 of 3 drones")).ShouldBe(warns);
+            .Any(line => line.Contains("lost-link height for 1 of 3 drones", StringComparison.Ordinal))
+            .ShouldBe(warns);
 
     [Fact]
     public void Two_drones_work_out_one_plane_and_stay_a_separation_apart_behind_it()
@@ -68,12 +93,12 @@ public sealed class LostLinkTests
         }
     }
 
-    private static string Flight(string shape, string more) => $$"""
+    private static string Flight(string shape, string more, string drones = "count: 3") => $$"""
         taskswarm: 1
         kind: formation-flight
         name: corner
         duration: 5min
-        drones: { count: 3 }
+        drones: { {{drones}} }
         formations: { f: { shape: {{shape}} } }
         mission:
           at: [10, 0, 15]
