@@ -16,6 +16,17 @@ public sealed class OwnKindTests : IDisposable
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
+    [Fact]
+    public void Storms_on_a_custom_kind_give_the_same_report_on_a_node()
+    {
+        string[] stress = ["stress", Depot, "--storms", "6", "--set", "orders=5"];
+
+        string report = Run(stress).Output;
+
+        report.ShouldContain("of 6 storms failed");
+        Run([.. stress, "--nodes", "1"]).Output.ShouldBe(report);
+    }
+
     [Theory]
     [MoreData("--host", "sequential")]
     [InlineData("--workers", "4")]

@@ -102,10 +102,14 @@ internal sealed class LivenessCheck(StormRun calm, StormRun run, SimTime due)
         select ((PeerAgent)run.Core.CellAt(agent).Agent).Board;
 
     /// <summary>Whether the message that a vehicle sends at its crash could reach neither journal nor peer.</summary>
-    private bool HasStoppedUnheard(AgentId vehicle, TaskId task, HashSet<AgentId> core) =>
-        run.Log.CrashedAt.TryGetValue(vehicle, out SimTime at)
-        && (JournalFor(task) == AgentId.None ? core : [JournalFor(task)])
+    private bool HasStoppedUnheard(AgentId vehicle, TaskId task, HashSet<AgentId> core)
+    {
+        SimTime at = run.Log.Outages.FindLast(outage => outage.Agent == vehicle).From;
+        bool IsUp(AgentId peer) =>
+            !run.Log.Outages.Exists(down => down.Agent == peer && down.From <= at && at < down.Until);
+        return (JournalFor(task) == AgentId.None ? core.Where(IsUp) : [JournalFor(task)])
             .All(listener => run.Core.Broadcasts.DelayOf(vehicle, listener, at, metres: 0) is null);
+    }
 
     private string? LimitOn(TaskRecord task) =>
         (task.State == TaskState.Expired && task.EndedAt < due)

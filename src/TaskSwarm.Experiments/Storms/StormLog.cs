@@ -16,6 +16,9 @@ internal readonly record struct StormTarget(SimTime At, AgentId One, AgentId Oth
 /// <summary>Reads from a run what is needed to aim faults at it, and to judge it.</summary>
 internal sealed class StormLog(StormReferee referee) : IMessageReader
 {
+    /// <summary>The awards that were reported as done. Failures are acknowledged too.</summary>
+    private readonly HashSet<(ConversationId Conversation, int Attempt)> _results = [];
+
     public StormReferee Referee => referee;
 
     /// <summary>The first award of each task.</summary>
@@ -36,11 +39,11 @@ internal sealed class StormLog(StormReferee referee) : IMessageReader
     /// <summary>Who has first reported each task as done.</summary>
     public Dictionary<TaskId, AgentId> Finishers { get; } = [];
 
-    /// <summary>The tasks of which such a report has arrived.</summary>
+    /// <summary>The tasks of which an initiator has acknowledged such a report.</summary>
     public HashSet<TaskId> Reported { get; } = [];
 
-    /// <summary>When each agent has last gone down.</summary>
-    public Dictionary<AgentId, SimTime> CrashedAt { get; } = [];
+    /// <summary>When agents were down, in order.</summary>
+    public List<(AgentId Agent, SimTime From, SimTime Until)> Outages { get; } = [];
 
     /// <summary>The agents that are down for good.</summary>
     public HashSet<AgentId> Lost { get; } = [];
@@ -48,9 +51,9 @@ internal sealed class StormLog(StormReferee referee) : IMessageReader
     public void OnEvent(in EventRecord record)
     {
         referee.OnEvent(record);
-        if (record.Event is AgentCrashed)
+        if (record.Event is AgentCrashed crash)
         {
-            CrashedAt[record.Agent] = record.Time;
+            Outages.Add((record.Agent, record.Time, crash.UpAt));
         }
 
         switch (record.Event)
@@ -91,9 +94,10 @@ internal sealed class StormLog(StormReferee referee) : IMessageReader
                 break;
             case InformDone done when record.IsSent:
                 Finishers.TryAdd(done.Conversation.Task, record.Agent);
+                _results.Add((done.Conversation, done.Attempt));
                 break;
-            case InformDone done:
-                Reported.Add(done.Conversation.Task);
+            case Acknowledge receipt when _results.Contains((receipt.Conversation, receipt.Attempt)):
+                Reported.Add(receipt.Conversation.Task);
                 break;
         }
     }

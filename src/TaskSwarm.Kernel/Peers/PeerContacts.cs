@@ -209,7 +209,7 @@ public sealed class PeerContacts(PeerBoard board)
         }
 
         contact.HasLapsed = true;
-        List<TaskId> lost = [];
+        bool hadTasks = false;
         foreach (Claim claim in last.Claims)
         {
             if (claim.IsStarted && last.Fix is { } fix)
@@ -219,12 +219,12 @@ public sealed class PeerContacts(PeerBoard board)
 
             if (board.Remove(context.Now, last.Agent, claim.Task) is Vacancy vacancy)
             {
-                lost.Add(claim.Task);
+                hadTasks = true;
                 vacancy.Reason = ReasonCode.HolderUnheard;
             }
         }
 
-        if (IsFirst && (lost.Count > 0 || !mayBeAway))
+        if (IsFirst && (hadTasks || !mayBeAway))
         {
             context.Emit(new FailureDetected(last.Agent));
         }

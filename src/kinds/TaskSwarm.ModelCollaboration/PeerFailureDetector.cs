@@ -9,7 +9,7 @@ namespace TaskSwarm.ModelCollaboration;
 /// Reports failures of neighbours, without a server. Every message carries the time of its sender's last start.
 /// </summary>
 /// <remarks>Several neighbours detect a failure; only the one with the lowest number reports it, so that it counts
-/// once. Recovery is immediate.</remarks>
+/// once.</remarks>
 /// <param name="plan">The members and their graph.</param>
 /// <param name="number">The member.</param>
 /// <param name="timeout">Silence after which <see cref="CheckSilence"/> counts a neighbour as failed; zero if

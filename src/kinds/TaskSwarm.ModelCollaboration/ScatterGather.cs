@@ -10,7 +10,7 @@ namespace TaskSwarm.ModelCollaboration;
 
 /// <summary>
 /// Sends requests to the members of a server and gathers their answers until all have answered or the deadline passes;
-/// detects failures by missed heartbeats. A failure counts as recovered when the round continues without the member.
+/// detects failures by missed heartbeats.
 /// Members are identified by their index in the list.
 /// </summary>
 /// <param name="members">The members, in ascending order.</param>

@@ -233,6 +233,11 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
             return BidDecision.Refuse("has a slot", new UnmetConstraint(Obstacle.Room, "flies with another slot"));
         }
 
+        if (_link.IsLost)
+        {
+            return BidDecision.Refuse("has not rejoined yet");
+        }
+
         if (_pilot.IsDropped(task.Id))
         {
             return BidDecision.Refuse("has not heard of the slot");
@@ -311,7 +316,7 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
     {
         _body.Sense(context);
         CheckFitness(context);
-        _link.IsDelayed |= _body.Missing.Review(context, _body.Around.Drones, _link.IsLost);
+        _link.IsDelayed |= _body.Missing.Review(context, _body.Around.Drones, _link.IsLost, _pilot.IsLanding);
         _link.Rejoin(context.Now, _body.Missing.IsBlind);
         Setpoint? setpoint = _withdrawal == Withdrawal.Fall
             ? null

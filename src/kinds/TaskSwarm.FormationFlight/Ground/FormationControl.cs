@@ -44,7 +44,6 @@ internal sealed class FormationControl(FlightPlan plan, Fleet fleet, ContractNet
     private readonly Progress _progress = new();
     private readonly SlotAssignment _assignment = new(plan, fleet);
     private readonly ReliefRota _rota = new(plan, fleet);
-
     private readonly CourseProgress _flown = new();
 
     /// <summary>The latest task of each slot that the leg has had.</summary>

@@ -33,6 +33,11 @@ internal sealed class LostLinkPlan(FlightPlan plan, GuardParameters guard, bool 
     /// <summary>The way home may take this many times as long as in calm and open air.</summary>
     private const double Detours = 1.5;
 
+    private const double LostShaftShare = 0.4;
+
+    private readonly Lazy<double> _padSpacing =
+        new(() => ProximityPairs.SmallestDistance([.. plan.Pads.Select(VectorMath.Horizontal)]));
+
     /// <summary>It takes path planning, which most runs never need.</summary>
     private readonly Lazy<double> _top = new(() => new FlightLayers(plan).Highest);
 
@@ -57,7 +62,7 @@ internal sealed class LostLinkPlan(FlightPlan plan, GuardParameters guard, bool 
                     + Invariant($"{Wanted} need a ceiling of {Math.Ceiling(ceiling)} m");
             }
 
-            double apart = ProximityPairs.SmallestDistance([.. plan.Pads.Select(VectorMath.Horizontal)]);
+            double apart = _padSpacing.Value;
             double needed = (2 * plan.Control.Collision) + Margins.ForNoise(plan);
             return apart < needed && HasRollCall
                 ? Invariant($"pads are {apart:0.##} m apart; drones that land without a link need {needed:0.##} m")
@@ -87,6 +92,11 @@ internal sealed class LostLinkPlan(FlightPlan plan, GuardParameters guard, bool 
 
     private int Heights => (int)Math.Clamp(Room / guard.Separation, 0, Wanted);
 
+    /// <summary>The level distance to keep from where a missing drone climbs or descends, m. A lost drone has to pass
+    /// between the pads of all others to get to its own.</summary>
+    public double ShaftRadius(bool isLinkLost) =>
+        isLinkLost ? Math.Min(guard.FromParked, LostShaftShare * _padSpacing.Value) : guard.FromParked;
+
     /// <summary>The height at which a drone flies home without a link, m.</summary>
     public double HeightOf(int drone) => Heights == 0
         ? plan.Airspace.Ceiling
@@ -96,11 +106,12 @@ internal sealed class LostLinkPlan(FlightPlan plan, GuardParameters guard, bool 
     public SimDuration TimeToClimb(double metres) => plan.Control.LinkTimeout + plan.TalkTime
         + SimDuration.FromSeconds(Slack + (Math.Max(0, metres) / Math.Min(Lander.ClimbSpeed, plan.Model.MaxClimb)));
 
-    /// <summary>The time from the last contact at a position until a drone must have landed.</summary>
-    public SimDuration TimeToLand(int drone, Vec3 position)
+    /// <summary>The time from the last contact at a position until a drone must have landed. Lost drones may hold each
+    /// other up for that long, so one that has its link allows for a further descent.</summary>
+    public SimDuration TimeToLand(int drone, Vec3 position, bool isLinkLost)
     {
         double way = VectorMath.Horizontal(position - plan.Pads[drone]).Length / plan.CruiseSpeed;
-        double descent = HeightOf(drone) / Math.Min(Lander.DescentSpeed, plan.Model.MaxDescent);
+        double descent = (isLinkLost ? 1 : 2) * HeightOf(drone) / Math.Min(Lander.DescentSpeed, plan.Model.MaxDescent);
         return TimeToClimb(HeightOf(Wanted - 1) - position.Z)
             + SimDuration.FromSeconds((Detours * (way + plan.Control.LinkTimeout.Seconds)) + descent + Slack);
     }

@@ -36,7 +36,7 @@ internal sealed class MissingDrones(FlightPlan plan)
 
     /// <summary>The places above and below which it does not fly.</summary>
     [Transient]
-    private readonly List<Vec3> _shafts = [];
+    private readonly List<(Vec3 Place, double Radius)> _shafts = [];
 
     /// <summary>By the number of the drone; empty before the first roll.</summary>
     private Entry[] _entries = [];
@@ -98,7 +98,7 @@ internal sealed class MissingDrones(FlightPlan plan)
     /// <summary>Works out the space to leave in this tick, and adds the relayed drones to those that it knows.
     /// </summary>
     /// <returns>Whether it lacks direct contact with any drone.</returns>
-    public bool Review(AgentContext context, List<Contact> known, bool isLinkLost)
+    public bool Review(AgentContext context, List<Contact> known, bool isLinkLost, bool isLanding)
     {
         SimTime now = context.Now;
         bool lacksAny = false;
@@ -125,6 +125,11 @@ internal sealed class MissingDrones(FlightPlan plan)
                 bool isPeer = !plan.LostLink!.HasStation;
                 IsLostPeer |= isPeer && age > plan.Control.LinkTimeout;
                 LeaveSpace(context.Self, entry, age, isLinkLost || isPeer);
+                if (isPeer && isLanding)
+                {
+                    // No clock tells when a peer lands.
+                    _shafts.Add((plan.Pads[entry.Other.Id.Index], plan.LostLink.ShaftRadius(isLinkLost: true)));
+                }
             }
         }
 
@@ -142,13 +147,13 @@ internal sealed class MissingDrones(FlightPlan plan)
             guard.StayBehind(boundary.Inward, boundary.Offset);
         }
 
-        foreach (Vec3 shaft in _shafts)
+        foreach ((Vec3 shaft, double radius) in _shafts)
         {
             Vec3 stop = SeparationGuard.StoppingPoint(own, plan.BrakingSeconds);
             Vec3 closest = VectorMath.NearestOnSegment(
                 VectorMath.Horizontal(own.Position - shaft), VectorMath.Horizontal(stop - shaft));
             Vec3 outward = VectorMath.DirectionOr(closest, new Vec3(1, 0, 0));
-            guard.StayBehind(outward, outward.Dot(shaft) + plan.Guard!.FromParked);
+            guard.StayBehind(outward, outward.Dot(shaft) + radius);
         }
     }
 
@@ -216,16 +221,16 @@ internal sealed class MissingDrones(FlightPlan plan)
             _boundaries.Add(
                 Boundary.Between(entry.Own, last, self < drone, plan.Guard!.Separation, plan.BrakingSeconds));
         }
-        else if (procedure.HasStation && age <= procedure.TimeToLand(drone.Index, last.Position))
+        else if (procedure.HasStation && age <= procedure.TimeToLand(drone.Index, last.Position, isLinkLost))
         {
-            _shafts.Add(plan.Pads[drone.Index]);
+            _shafts.Add((plan.Pads[drone.Index], procedure.ShaftRadius(isLinkLost)));
 
             // It may still hover where it was, or climb from there through the height at which this one flies home.
             Vec3 stop = SeparationGuard.StoppingPoint(last, plan.BrakingSeconds);
             bool isOverOwnPad = VectorMath.Horizontal(stop - plan.Pads[self.Index]).Length < plan.Guard!.Comfort;
             if (isDown || (isLinkLost && !isOverOwnPad))
             {
-                _shafts.Add(stop);
+                _shafts.Add((stop, procedure.ShaftRadius(isLinkLost)));
             }
         }
     }
