@@ -36,6 +36,10 @@ public sealed class StateWriter
     /// it again after reading; null outside an agent's state.</summary>
     internal Dictionary<object, int>? Objects { get; set; }
 
+    /// <summary>Whether records, arrays and collections are written wherever they occur. Such bytes serve only to be
+    /// counted, and cannot be read.</summary>
+    internal bool RepeatsValues { get; init; }
+
     /// <summary>Whether parts of the allocation strategy are left out, because another one takes over.</summary>
     internal bool LeavesOutStrategy { get; init; }
 

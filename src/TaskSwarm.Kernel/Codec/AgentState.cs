@@ -59,6 +59,15 @@ public static class AgentState
         writer.Objects = outer;
     }
 
+    /// <summary>The size of the state in bytes, for use within a simulation. The length of <see cref="Write"/> will not
+    /// do: it depends on which equal values are one object, and that differs after a restore or across nodes.</summary>
+    internal static int SizeOf(object owner)
+    {
+        var writer = new StateWriter { RepeatsValues = true };
+        Write(writer, owner);
+        return writer.Length;
+    }
+
     /// <summary>Reads what <see cref="Write"/> wrote.</summary>
     /// <exception cref="InvalidOperationException">The state belongs to another type, or to another version of
     /// it.</exception>

@@ -92,6 +92,7 @@ internal static class Composite
             if (References.Write(writer, value))
             {
                 write(writer, value!);
+                References.EndWrite(writer, value!);
             }
         },
         reader =>

@@ -73,6 +73,18 @@ internal static class References
         return mark == New;
     }
 
+    /// <summary>Follows the fields of a new object; see <see cref="StateWriter.RepeatsValues"/>.</summary>
+    public static void EndWrite(StateWriter writer, object value)
+    {
+        if (writer.RepeatsValues && !HasIdentity(value.GetType()))
+        {
+            writer.Objects?.Remove(value);
+        }
+    }
+
+    private static bool HasIdentity(Type type) =>
+        FieldTypes.KindOf(type) is FieldKind.Object or FieldKind.Open && !ObjectLayout.IsImmutable(type);
+
     /// <summary>Reads a reference.</summary>
     /// <param name="reader">The state.</param>
     /// <param name="value">Null, or the object that occurred before.</param>

@@ -223,9 +223,7 @@ public sealed partial class AgentCell
         }
 
         AgentCrash? deposed = isUp ? StepDown(region, now, CutOff, SimTime.Min(now, tenure.WrittenUntil)) : null;
-        var state = new StateWriter();
-        AgentState.Write(state, Agent);
-        if (region.AskJournal(this, claimant, (int)state.Content.Length, sentAt) is SimDuration copying)
+        if (region.AskJournal(this, claimant, AgentState.SizeOf(Agent), sentAt) is SimDuration copying)
         {
             int term = claim.Term > tenure.Term ? claim.Term : election.TermAfter(tenure.Term, claimant);
             tenure.CopiedUntil = sentAt + copying;

@@ -1,6 +1,9 @@
 using Shouldly;
 using TaskSwarm.Experiments.Storms;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Regret;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Tests.Kernel.Runs;
 using Xunit;
 
 namespace TaskSwarm.Tests.AllKinds.Failover;
@@ -8,6 +11,7 @@ namespace TaskSwarm.Tests.AllKinds.Failover;
 public sealed class StormLaws
 {
     private const int StormsPerScenario = 5;
+    private const int Restores = 25;
 
     public static TheoryData<string> Families => [.. StormScenarios.Families];
 
@@ -37,6 +41,33 @@ public sealed class StormLaws
         storms.Select(storm => storm.Count).Distinct().Order().ShouldBe([1, 2, 3, 4, 5, 6]);
         storms.SelectMany(storm => storm).Select(fault => fault.GetType().Name).Distinct().ShouldBe(
             ["Crash", "Restart", "Silence", "Cut", "Bursts", "Delay", "Bandwidth"], ignoreOrder: true);
+    }
+
+    [Theory]
+    [Trait("Category", "Long")]
+    [MemberData(nameof(Families))]
+    public void A_storm_gives_the_same_run_when_it_is_divided_and_restored(string family)
+    {
+        for (int seed = 1; seed <= TestExtent.Of(2, 20); seed++)
+        {
+            ShouldRestoreAlike(family, seed, storm: seed);
+        }
+    }
+
+    [Fact]
+    public void The_copy_of_a_journal_takes_as_long_on_a_slow_link_after_a_restore() =>
+        ShouldRestoreAlike("fleets", seed: 3, storm: 3);
+
+    private static void ShouldRestoreAlike(string family, int seed, int storm)
+    {
+        string text = new StormScenarios(family, seed).Draw();
+        IReadOnlyList<StormFault> faults = StormScenarios.SearchOf(text).Draw(storm, default);
+        var overrides = new ScenarioOverrides { Set = [.. faults.SelectMany(fault => fault.Settings)] };
+        Simulation simulation = Shipped.Loader.LoadText("storm.yaml", text, overrides).Simulation!;
+
+        RunResult whole = SequentialHost.Run(simulation);
+
+        SnapshotLaws.ShouldBeSame(Snapshots.Run(simulation, (int)(whole.Windows / Restores) + 1, 3, 2), whole);
     }
 
     private static void ShouldWeather(string text, int storms) =>
