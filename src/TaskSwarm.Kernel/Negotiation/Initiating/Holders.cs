@@ -153,25 +153,34 @@ internal sealed class Holders(
         SimTime oldest = context.Now - options.Lease;
         foreach (OpenTask open in tasks.Open.ToArray())
         {
-            if (open.State != TaskState.Awarded || open.HeardAt >= oldest || peers.IsSuspected(open.Holder))
+            if (open.State != TaskState.Awarded || open.HeardAt >= oldest)
             {
                 continue;
             }
 
-            // A watched holder may be up and only the award message lost; an unwatched holder is considered failed.
-            bool isWatched = peers.IsWatched(open.Holder);
-            if (!isWatched)
-            {
-                peers.Suspect(open.Holder);
-            }
-
-            foreach (Outcome outcome in isWatched
-                ? Outcome.Of(rounds.AnnounceAgain(context, open, ReasonCode.AwardNotConfirmed))
-                : LoseSilent(context, open.Holder))
+            foreach (Outcome outcome in ExpireLease(context, open))
             {
                 yield return outcome;
             }
         }
+    }
+
+    /// <summary>A watched holder may be up and only the award message lost; an unwatched holder is considered failed.
+    /// One that is suspected already can have got the task without a bid.</summary>
+    private IEnumerable<Outcome> ExpireLease(AgentContext context, OpenTask open)
+    {
+        if (peers.IsSuspected(open.Holder))
+        {
+            return Outcome.Of(rounds.AnnounceAgain(context, open, ReasonCode.HolderUnheard));
+        }
+
+        if (peers.IsWatched(open.Holder))
+        {
+            return Outcome.Of(rounds.AnnounceAgain(context, open, ReasonCode.AwardNotConfirmed));
+        }
+
+        peers.Suspect(open.Holder);
+        return LoseSilent(context, open.Holder);
     }
 
     private OpenTask? FindAward(ConversationId conversation, AgentId holder, int attempt) =>
