@@ -3,6 +3,7 @@ using TaskSwarm.FormationFlight.LostLinks;
 using TaskSwarm.FormationFlight.Physics;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Agents;
@@ -258,8 +259,10 @@ internal sealed class DroneBody(FlightPlan plan)
         for (int i = 0; distances is not null && i < Around.Drones.Count; i++)
         {
             Contact other = Around.Drones[i];
-            bool isLate = other.Delay.Micros > 0 && !other.IsDown;
-            _guard.Avoid(distances, other, isLate ? _said.HeardAfter(other.Delay) : null);
+
+            // Until they count as missing, two that hear nothing of each other would both use up the whole gap.
+            SimDuration age = plan.LostLink is null ? other.Delay : other.Delay + other.Missed;
+            _guard.Avoid(distances, other, age.Micros > 0 && !other.IsDown ? _said.HeardAfter(age) : null);
         }
 
         foreach (int index in Around.Hazards)

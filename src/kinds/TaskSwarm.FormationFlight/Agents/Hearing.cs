@@ -32,8 +32,7 @@ internal sealed class Hearing(FlightPlan plan)
 
     private readonly SimDuration _tick = plan.Tick;
     private readonly double _tickSeconds = plan.Tick.Seconds;
-    private readonly SimDuration _oldest =
-        plan.Lateness + new SimDuration(Math.Max(MemoryMicros, MemoryTicks * plan.Tick.Micros));
+    private readonly SimDuration _oldest = plan.Lateness + MemoryOf(plan);
     private readonly bool _isNoisy = Margins.ForNoise(plan) > 0;
     private readonly double _sensorRange = plan.SensorRange;
 
@@ -44,6 +43,9 @@ internal sealed class Hearing(FlightPlan plan)
     private readonly SortedDictionary<long, List<Sighting>> _underWay = [];
     [Transient]
     private int _next;
+
+    /// <summary>How long a report is carried forward while later ones are lost.</summary>
+    public static SimDuration MemoryOf(FlightPlan plan) => new(Math.Max(MemoryMicros, MemoryTicks * plan.Tick.Micros));
 
     /// <summary>What a drone broadcasts now, for a listener that has made sure that it arrives.</summary>
     public static Contact BroadcastOf(FlightPlan plan, AgentId drone, AgentContext listener)
@@ -126,7 +128,7 @@ internal sealed class Hearing(FlightPlan plan)
                 known.Add(new Contact(sender.Drone, Expected(sender, now), sender.IsDown, sender.IsAirborne)
                 {
                     Delay = sender.Delay,
-                    IsStale = now - sender.ReportedAt > LatenessOf(sender.Delay),
+                    Missed = now - sender.ReportedAt - LatenessOf(sender.Delay),
                 });
             }
         }

@@ -3,11 +3,13 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Agents;
 
-/// <summary>What a drone has broadcast in its last ticks, so that it can tell where those who hear it late take it to
-/// be. It keeps nothing on a network that delivers within a tick.</summary>
+/// <summary>What a drone has broadcast in its last ticks, so that it can tell where those take it to be who hear it
+/// late, or have just stopped hearing it.</summary>
 internal sealed class OwnBroadcasts(FlightPlan plan)
 {
-    private readonly long _kept = plan.Lateness.Micros > 0 ? (plan.TalkTime.Micros / plan.Tick.Micros) + 2 : 0;
+    private readonly long _kept = plan.Lateness.Micros > 0 || plan.LostLink is not null
+        ? ((plan.TalkTime + Hearing.MemoryOf(plan)).Micros / plan.Tick.Micros) + 2
+        : 0;
 
     /// <summary>One for each tick, the oldest first.</summary>
     private readonly List<Body> _past = [];

@@ -16,8 +16,11 @@ internal readonly record struct Contact(AgentId Id, Body Body, bool IsDown, bool
     /// <summary>How long its broadcast took, if that was more than a tick; else zero.</summary>
     public SimDuration Delay { get; init; }
 
+    /// <summary>For how long its broadcasts have been lost.</summary>
+    public SimDuration Missed { get; init; }
+
     /// <summary>Whether its latest broadcast was lost.</summary>
-    public bool IsStale { get; init; }
+    public bool IsStale => Missed.Micros > 0;
 }
 
 /// <summary>

@@ -36,7 +36,8 @@ internal readonly record struct Boundary(Vec3 Inward, double Offset)
         if (along.Length < Still || Math.Min(inward.Dot(apart), inward.Dot(stops)) < separation)
         {
             Vec3 away = closest.Length >= separation / 2 ? closest : stops;
-            inward = away.Length >= separation / 10 ? away.Normalized() : new Vec3(isFirst ? 1 : -1, 0, 0);
+            var byNumber = new Vec3(isFirst ? 1 : -1, 0, 0);
+            inward = away.Length >= separation / 10 ? away.Normalized() : byNumber;
         }
 
         return new Boundary(inward, (inward.Dot(ownStop + otherStop) + separation) / 2);

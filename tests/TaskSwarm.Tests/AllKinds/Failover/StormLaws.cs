@@ -58,12 +58,28 @@ public sealed class StormLaws
     public void The_copy_of_a_journal_takes_as_long_on_a_slow_link_after_a_restore() =>
         ShouldRestoreAlike("fleets", seed: 3, storm: 3);
 
+    /// <summary>Two that climb side by side turn towards each other just as their broadcasts are lost.</summary>
+    [Fact]
+    public void Drones_keep_apart_before_they_count_each_other_as_missing() => SequentialHost.Run(Load(
+            "formations", 3059, "network.loss=25%", "network.burst=0.68s", "duration=10s",
+            "faults[]={at: 0.516s, cut: {between: [drone-03], and: [ground]}, for: 0.1s}"))
+        .Metrics.Values["separation.smallest.m"].ShouldBeGreaterThan(2.85);
+
+    /// <summary>The deaf van reports its repair, gets the load that it carries back, and is then lost.</summary>
+    [Fact]
+    public void An_award_to_an_agent_that_is_already_suspected_expires() => SequentialHost.Run(Load(
+            "fleets", 3066, "faults[]={at: 420s, cut: {between: [dispatcher], and: [van-2], oneWay: true}, for: 600s}",
+            "faults[]={at: 923s, crash: van-2}", "faults[]={at: 1016s, crash: van-2, permanent: true}"))
+        .Ledger.Done.ShouldBe(7);
+
+    private static Simulation Load(string family, int seed, params string[] settings) => Shipped.Loader.LoadText(
+        "storm.yaml", new StormScenarios(family, seed).Draw(), new ScenarioOverrides { Set = settings }).Simulation!;
+
     private static void ShouldRestoreAlike(string family, int seed, int storm)
     {
         string text = new StormScenarios(family, seed).Draw();
         IReadOnlyList<StormFault> faults = StormScenarios.SearchOf(text).Draw(storm, default);
-        var overrides = new ScenarioOverrides { Set = [.. faults.SelectMany(fault => fault.Settings)] };
-        Simulation simulation = Shipped.Loader.LoadText("storm.yaml", text, overrides).Simulation!;
+        Simulation simulation = Load(family, seed, [.. faults.SelectMany(fault => fault.Settings)]);
 
         RunResult whole = SequentialHost.Run(simulation);
 
