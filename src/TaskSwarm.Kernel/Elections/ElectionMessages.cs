@@ -21,7 +21,8 @@ internal sealed record LeaderProbe(AgentId Leader) : ElectionMessage(Leader);
 /// <param name="Leader">The role.</param>
 /// <param name="Term">The holder's term.</param>
 /// <param name="IsAtRest">Whether it will do nothing until it gets a message.</param>
-internal sealed record LeaderPresent(AgentId Leader, int Term, bool IsAtRest) : ElectionMessage(Leader);
+/// <param name="Holder">The machine that says so.</param>
+internal sealed record LeaderPresent(AgentId Leader, int Term, bool IsAtRest, AgentId Holder) : ElectionMessage(Leader);
 
 /// <summary>The sender stands for the role.</summary>
 internal sealed record VoteRequest(AgentId Leader) : ElectionMessage(Leader);

@@ -67,10 +67,10 @@ internal sealed class Elector : Agent
         Follow(context, AgentId.None);
     }
 
-    /// <summary>Notes that the machine's own agent has got a message from the role.</summary>
-    public void OnLeaderHeard(AgentContext context)
+    /// <summary>Notes that the machine's own agent has got a message from the role, and from which machine.</summary>
+    public void OnLeaderHeard(AgentContext context, AgentId? source)
     {
-        NoteHolder(context);
+        KnownHolder = source ?? KnownHolder;
 
         // An elected voter waits for the later term, so that its own has an end.
         if (!IsElected)
@@ -282,7 +282,7 @@ internal sealed class Elector : Agent
 
     private void Hear(AgentContext context, LeaderPresent present)
     {
-        NoteHolder(context);
+        KnownHolder = present.Holder;
         if (IsElected && present.Term < _term)
         {
             // It answers an earlier probe; the claim will bring a later term.
@@ -343,9 +343,6 @@ internal sealed class Elector : Agent
     private bool Trusts(SimTime now) => _phase == Phase.Following && now < _doubtFrom;
 
     private bool HearsRole(SimTime now) => Trusts(now) && _interim == AgentId.None;
-
-    /// <summary>Each message of the role names the machine that has sent it.</summary>
-    private void NoteHolder(AgentContext context) => KnownHolder = context.World.Table.HolderOf(Leader);
 
     /// <summary>Follows an interim leader, or with none the role.</summary>
     private void Follow(AgentContext context, AgentId interim)

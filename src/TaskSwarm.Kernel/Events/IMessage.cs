@@ -97,6 +97,9 @@ internal record struct Envelope(
     public void Set(in Envelope other) =>
         Set(other.Time, other.Receiver, other.Sender, other.Sequence, other.Payload, other.TimerOf);
 
+    /// <inheritdoc cref="Runs.MessageBoxes.Keep"/>
+    public readonly Envelope Keep() => this with { Payload = Runs.MessageBoxes.Keep(Payload) };
+
     public readonly int CompareTo(Envelope other)
     {
         int byTime = Time.Micros.CompareTo(other.Time.Micros);

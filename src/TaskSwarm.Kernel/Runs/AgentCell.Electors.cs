@@ -73,15 +73,15 @@ public sealed partial class AgentCell
         WakeElectors(region, now, heard: AgentId.None);
     }
 
-    /// <summary>Tells the electors that the machine has been active, and from whom it has heard.</summary>
-    private void WakeElectors(RegionCore region, SimTime now, AgentId heard)
+    /// <summary>Tells the electors that the machine has been active, and whose message it has got.</summary>
+    private void WakeElectors(RegionCore region, SimTime now, AgentId heard, long sequence = 0)
     {
         foreach (Elector elector in ActiveElectors())
         {
             AgentContext context = region.Begin(this, now);
             if (elector.Leader == heard)
             {
-                elector.OnLeaderHeard(context);
+                elector.OnLeaderHeard(context, region.World.Table.SourceOf(heard, sequence));
             }
 
             elector.Watch(context);

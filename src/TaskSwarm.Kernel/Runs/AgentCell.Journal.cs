@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Elections;
@@ -66,16 +65,13 @@ public sealed partial class AgentCell
     private void TellOfVacancy(RegionCore region, in Envelope query)
     {
         SimTime lastHeld = IsAwayFromJournal ? Tenure.WrittenUntil : Rare.CrashedAt;
-        if (query.Payload is VacancyQuery && IsJournalUp(region)
+        if (query.Payload is VacancyQuery && region.IsJournalUp(Election!)
             && query.Time > lastHeld + Election!.Lease + Election.Duration)
         {
             region.Begin(this, query.Time).SendAside([query.Sender], new RoleVacant(Id, Tenure.Term));
             region.Commit(this);
         }
     }
-
-    private bool IsJournalUp(RegionCore region) =>
-        Election!.Journal == Id || region.Run.Succession.IsUp(Election.Journal);
 
     /// <summary>Answers a message of an election that has reached the holder of the role.</summary>
     private AgentCrash? AnswerVoter(RegionCore region, Envelope envelope)
@@ -135,10 +131,8 @@ public sealed partial class AgentCell
         }
         else if (region.AskJournal(this, Holder, EntryBytes, now) is SimDuration wait)
         {
-            // The box of a structure is reused after this window.
-            var payload = (IMessage)RuntimeHelpers.GetObjectValue(envelope.Payload);
             tenure.WrittenUntil = SimTime.Max(tenure.WrittenUntil, now + wait);
-            var written = new KernelCommand.Written(Incarnation, envelope with { Payload = payload });
+            var written = new KernelCommand.Written(Incarnation, envelope.Keep());
             region.Route(ToItself(tenure.WrittenUntil, written));
         }
         else
@@ -151,11 +145,10 @@ public sealed partial class AgentCell
 
     private void KeepStatus(RegionCore region, in Envelope status)
     {
-        if ((Status != AgentStatus.Up || IsAwayFromJournal) && IsJournalUp(region)
+        if ((Status != AgentStatus.Up || IsAwayFromJournal) && region.IsJournalUp(Election!)
             && region.Reaches(this, status.Sender, Election!.Journal, status.Time))
         {
-            var payload = (IMessage)RuntimeHelpers.GetObjectValue(status.Payload);
-            Tenure.Unread[status.Sender] = status with { Payload = payload };
+            Tenure.Unread[status.Sender] = status.Keep();
         }
     }
 
@@ -200,7 +193,7 @@ public sealed partial class AgentCell
         AgentId claimant = envelope.Sender;
         Election election = Election!;
         Tenure tenure = Tenure;
-        if (!IsJournalUp(region) || now < tenure.CopiedUntil)
+        if (!region.IsJournalUp(election) || now < tenure.CopiedUntil)
         {
             return null;
         }
@@ -269,7 +262,7 @@ public sealed partial class AgentCell
 
     private void ShowPresence(RegionCore region, SimTime now, IReadOnlyList<AgentId> voters)
     {
-        var present = new LeaderPresent(Id, _rare?.Tenure?.Term ?? 1, IsAtRest: Rare.LastTimerAt < now);
+        var present = new LeaderPresent(Id, _rare?.Tenure?.Term ?? 1, IsAtRest: Rare.LastTimerAt < now, Holder);
         region.Begin(this, now).SendAside(voters, present);
         region.Commit(this);
     }

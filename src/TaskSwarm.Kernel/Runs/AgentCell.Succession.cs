@@ -3,6 +3,7 @@ using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Kernel.Runs;
 
@@ -16,6 +17,10 @@ public sealed partial class AgentCell
 
     /// <summary>The agent on whose machine this one runs: itself, unless its role has been taken over.</summary>
     internal AgentId Holder => _rare?.Tenure?.Holder ?? Id;
+
+    /// <summary>Null unless the agent's role has ever been taken over.</summary>
+    internal RoleHolder? MovedRole =>
+        _rare?.Tenure?.FirstSequence is long first ? new RoleHolder(Id, Holder, first) : null;
 
     private Tenure Tenure => Rare.Tenure ??= new Tenure { Holder = Id };
 
@@ -141,6 +146,7 @@ public sealed partial class AgentCell
     {
         Tenure tenure = Tenure;
         tenure.Holder = holder;
+        tenure.FirstSequence = Sequence;
         tenure.IsVacant = false;
         tenure.IsHolderSilent = false;
         region.PublishHolder(this);
@@ -154,6 +160,9 @@ internal sealed class Tenure
 {
     /// <summary>The present holder; the last one while the role is vacant.</summary>
     public AgentId Holder { get; set; }
+
+    /// <summary>The number of the role's first message since it has last moved.</summary>
+    public long? FirstSequence { get; set; }
 
     public int Term { get; set; } = 1;
 

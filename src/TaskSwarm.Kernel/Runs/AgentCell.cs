@@ -270,8 +270,9 @@ public sealed partial class AgentCell
         // A reaction may move the envelope in memory.
         SimTime now = envelope.Time;
         AgentId sender = envelope.Sender;
+        long sequence = envelope.Sequence;
         AgentCrash? crash = HandleForAgent(region, envelope);
-        WakeElectors(region, now, heard: sender);
+        WakeElectors(region, now, heard: sender, sequence);
         return crash;
     }
 
@@ -311,7 +312,7 @@ public sealed partial class AgentCell
         if (envelope.Sender == AgentId.Outside)
         {
             // The memory of a message is reused once it has been handled.
-            var message = (IMessage)RuntimeHelpers.GetObjectValue(envelope.Payload);
+            IMessage message = MessageBoxes.Keep(envelope.Payload);
             region.Begin(this, envelope.Time).Emit(new InputReceived(envelope.Sequence, message));
             region.Commit(this);
         }

@@ -11,6 +11,9 @@ internal sealed class MessageBoxes
 {
     private Shelf[] _shelves = [];
 
+    /// <summary>A message that outlives the window, after which the box of a structure is reused.</summary>
+    public static IMessage Keep(IMessage message) => (IMessage)RuntimeHelpers.GetObjectValue(message);
+
     public IMessage Box<TMessage>(in TMessage message)
         where TMessage : struct, IMessage => ((Shelf<TMessage>)ShelfOf(typeof(TMessage))).Box(message);
 

@@ -49,7 +49,7 @@ internal sealed class Outbox
     public List<(int Agent, SimTime Since)> Outages { get; } = [];
 
     /// <summary>Roles that were taken over.</summary>
-    public List<(AgentId Leader, AgentId Holder)> Holders { get; } = [];
+    public List<RoleHolder> Holders { get; } = [];
 
     public List<LoadMove> LoadMoves { get; } = [];
 

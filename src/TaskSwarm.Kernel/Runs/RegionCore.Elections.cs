@@ -29,6 +29,10 @@ public sealed partial class RegionCore
     internal void ScheduleAside(SimDuration delay, ElectionMessage tag) =>
         NextOutgoing().Set(_reacting.Id, tag, _now + delay, _reacting.NextAside());
 
+    /// <summary>A journal at its leader's place outlives the leader.</summary>
+    internal bool IsJournalUp(Election election) =>
+        election.Journal == election.Leader || _run.Succession.IsUp(election.Journal);
+
     /// <summary>
     /// How long it takes a machine to exchange an entry or a copy with a leader's journal. It repeats its request until
     /// the answer arrives, as TCP would; null if none does within a lease.
@@ -41,7 +45,7 @@ public sealed partial class RegionCore
             return Network.Lookahead;
         }
 
-        bool isUp = election.Journal == leader.Id || _run.Succession.IsUp(election.Journal);
+        bool isUp = IsJournalUp(election);
         SimDuration waited = SimDuration.Zero;
         for (int tries = 0; waited < election.Lease; tries++)
         {
@@ -124,7 +128,7 @@ public sealed partial class RegionCore
             return delay;
         }
 
-        return journal == election.Leader || _run.Succession.IsUp(journal)
+        return IsJournalUp(election)
             ? Cross(cell, direct.Sender, journal, direct.SizeBytes, _now)
                 + Cross(cell, journal, direct.Receiver, direct.SizeBytes, _now)
             : null;

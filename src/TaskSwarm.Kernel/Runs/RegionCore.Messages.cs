@@ -138,8 +138,7 @@ public sealed partial class RegionCore
     private void CommitToChannel(
         AgentCell cell, in Outgoing message, AgentId channel, SimDuration airtime, SimDuration? delay)
     {
-        // The box of a structure is reused after this window.
-        IMessage? payload = delay is null ? null : (IMessage)RuntimeHelpers.GetObjectValue(message.Payload);
+        IMessage? payload = delay is null ? null : MessageBoxes.Keep(message.Payload);
         var frame = new AirFrame(message.To, payload, message.Sequence, _now, airtime, delay ?? SimDuration.Zero);
         _outbox.Traffic.Lost += payload is null ? 1 : 0;
         cell.LinkBusyUntil = SimTime.Max(cell.LinkBusyUntil, _now) + airtime;

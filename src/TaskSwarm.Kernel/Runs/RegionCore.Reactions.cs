@@ -92,7 +92,7 @@ public sealed partial class RegionCore
     internal void Send(AgentId to, IMessage message)
     {
         // The receiver's region reuses the box, so each receiver needs its own.
-        Enqueue(to, message is ValueType ? (IMessage)RuntimeHelpers.GetObjectValue(message) : message);
+        Enqueue(to, message is ValueType ? MessageBoxes.Keep(message) : message);
     }
 
     /// <summary>Marks the last message as a further copy of a broadcast.</summary>
@@ -290,7 +290,7 @@ public sealed partial class RegionCore
 
     internal void PublishOutage(AgentCell cell) => _outbox.Outages.Add((cell.Id.Index, cell.DownSince));
 
-    internal void PublishHolder(AgentCell cell) => _outbox.Holders.Add((cell.Id, cell.Holder));
+    internal void PublishHolder(AgentCell cell) => _outbox.Holders.Add(cell.MovedRole!.Value);
 
     internal void CountDropped(in Envelope envelope)
     {

@@ -176,9 +176,9 @@ public sealed partial class RunCore
                 World.Table.SetDownSince(agent, since);
             }
 
-            foreach ((AgentId leader, AgentId holder) in region.Outbox.Holders)
+            foreach (RoleHolder holder in region.Outbox.Holders)
             {
-                World.Table.SetHolder(leader, holder);
+                World.Table.SetHolder(holder);
             }
 
             foreach (int agent in region.Outbox.Removed)

@@ -101,8 +101,8 @@ public sealed partial class RunCore
             writer.Write(cell.DownSince);
         }
 
-        FieldCodec<IReadOnlyList<(AgentId, AgentId)>>.Write(
-            writer, [.. _cells.Where(static cell => cell.Holder != cell.Id).Select(static c => (c.Id, c.Holder))]);
+        FieldCodec<IReadOnlyList<RoleHolder>>.Write(
+            writer, [.. _cells.Select(static cell => cell.MovedRole).OfType<RoleHolder>()]);
         CaptureBodies(writer);
         SimTime[] earliest = [.. _regions.Select(static _ => SimTime.Never)];
         foreach (Envelope envelope in Pending)
@@ -139,9 +139,9 @@ public sealed partial class RunCore
             World.Table.SetDownSince(agent.Index, state.ReadTime());
         }
 
-        foreach ((AgentId leader, AgentId holder) in state.Read<IReadOnlyList<(AgentId, AgentId)>>())
+        foreach (RoleHolder holder in state.Read<IReadOnlyList<RoleHolder>>())
         {
-            World.Table.SetHolder(leader, holder);
+            World.Table.SetHolder(holder);
         }
 
         RestoreBodies(state, _cells.Count);

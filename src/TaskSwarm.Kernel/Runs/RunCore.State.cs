@@ -146,7 +146,10 @@ public sealed partial class RunCore
         {
             cell.Restore(state, Simulation.Seed);
             World.Table.SetDownSince(cell.Id.Index, cell.DownSince);
-            World.Table.SetHolder(cell.Id, cell.Holder);
+            if (cell.MovedRole is { } holder)
+            {
+                World.Table.SetHolder(holder);
+            }
         }
 
         RestoreBodies(state, agents);

@@ -11,7 +11,7 @@ internal sealed class BodyTable
 {
     private readonly HashSet<int> _left = [];
     private readonly Dictionary<int, SimTime> _down = [];
-    private readonly Dictionary<AgentId, AgentId> _holders = [];
+    private readonly Dictionary<AgentId, RoleHolder> _holders = [];
     private Body[] _bodies = [];
     private bool[] _present = [];
 
@@ -92,19 +92,15 @@ internal sealed class BodyTable
     }
 
     /// <summary>The agent on whose machine another runs: itself, unless its role has been taken over.</summary>
-    public AgentId HolderOf(AgentId agent) => _holders.Count == 0 ? agent : _holders.GetValueOrDefault(agent, agent);
+    public AgentId HolderOf(AgentId agent) =>
+        _holders.Count > 0 && _holders.TryGetValue(agent, out RoleHolder holder) ? holder.Machine : agent;
 
-    public void SetHolder(AgentId leader, AgentId holder)
-    {
-        if (holder == leader)
-        {
-            _holders.Remove(leader);
-        }
-        else
-        {
-            _holders[leader] = holder;
-        }
-    }
+    /// <summary>The machine that a message of a role names as its source; null if the role has left that since.
+    /// </summary>
+    public AgentId? SourceOf(AgentId leader, long sequence) =>
+        sequence >= _holders.GetValueOrDefault(leader).FirstSequence ? HolderOf(leader) : null;
+
+    public void SetHolder(RoleHolder holder) => _holders[holder.Leader] = holder;
 
     public void Publish(int index, in Body body)
     {
@@ -138,3 +134,6 @@ internal sealed class BodyTable
         Remove(index);
     }
 }
+
+/// <summary>The machine to which a leader's role has moved, and the number of its first message from there.</summary>
+internal readonly record struct RoleHolder(AgentId Leader, AgentId Machine, long FirstSequence);
