@@ -34,7 +34,7 @@ internal static class DivisionAdvice
 
     private static string? WhyNot(Simulation simulation, int nodes)
     {
-        int dispatchers = simulation is { Forks.Lists: not null, PeerWorld: null }
+        int dispatchers = simulation is { Forks.Lists: not null, HasPeers: false }
             ? simulation.Agents.Count(static agent => agent.IsLeader)
             : 0;
         if (dispatchers > 0 && dispatchers < nodes)

@@ -96,7 +96,7 @@ internal sealed class RunProgressLine(string name, SimTime end)
     /// <summary>The line after some real time; shorter than <paramref name="width"/>.</summary>
     public string Of(RunProgress progress, TimeSpan elapsed, int width)
     {
-        if (progress.Planning is { } plan)
+        if (progress.Computation is PlanningProgress plan)
         {
             return StatusLine.Fit(
                 width, "  ", $"{name} {Bar(plan.Share)} planning {(int)(100 * plan.Share)}%",

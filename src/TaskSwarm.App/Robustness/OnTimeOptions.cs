@@ -52,7 +52,7 @@ internal sealed class OnTimeOptions(Terminal terminal)
     public static (ScenarioResult Loaded, string[] Verdict, bool Holds) Plan(
         Terminal terminal, PortableScenario scenario, double share)
     {
-        if (scenario.Simulation.PeerWorld is not null)
+        if (scenario.Simulation.HasPeers)
         {
             throw new UsageException("--on-time: peers cannot keep a plan");
         }

@@ -35,7 +35,7 @@ internal static class NextSteps
     {
         string[] compare =
             ["compare", ShippedScenarios.AsTyped(options.File), .. ShellCommand.Changes(options.Overrides)];
-        if (simulation.PeerWorld is not null)
+        if (simulation.HasPeers)
         {
             return [new("compare", [.. compare, "--initiators", "centre,election,peers"])];
         }

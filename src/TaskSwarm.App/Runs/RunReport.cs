@@ -139,7 +139,7 @@ internal sealed class RunOutput(Terminal terminal, bool json, bool all, string? 
                 Notice = terminal.Error.WriteLine,
                 Cancellation = interrupts,
             }).GetAwaiter().GetResult(), line);
-        return RunReport.Of(made, request.Spec.Keep) with { Planning = progress?.Planning };
+        return RunReport.Of(made, request.Spec.Keep) with { Planning = progress?.Computation as PlanningProgress };
     }
 
     /// <summary>Makes a stored run of a trial, which has no scenario file of its own.</summary>

@@ -219,7 +219,7 @@ internal static class RunSummary
             .. simulation.FailureNoticedWithin is { } within
                 ? [$"{failure} is noticed within {Readable.Time(within.Seconds)}{unless}"]
                 : (string[])[],
-            .. simulation.Roles.Values.Any(static role => role.Election is null) ? ["ideal succession"] : (string[])[],
+            .. simulation.Roles.Values.Any(static role => role.Protocol is null) ? ["ideal succession"] : (string[])[],
         ];
         return settings.Length == 0 ? [] : [("settings", string.Join("; ", settings))];
     }

@@ -227,7 +227,7 @@ internal sealed class CrewRevision(CrewTasks before, CrewTasks after, ForkPoint 
             throw ForkPoint.ChangeOfPast($"gives {old.Name} a deadline or latest start that has passed");
         }
 
-        if (hasOtherInputs && fork.Parent.Simulation.PeerWorld is not null)
+        if (hasOtherInputs && fork.Parent.Simulation.HasPeers)
         {
             throw ForkPoint.ChangeOfPast($"changes what {old.Name} comes after, which the peers have been told");
         }

@@ -2,6 +2,7 @@ using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Peers;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
@@ -68,7 +69,7 @@ internal sealed class LivenessCheck(StormRun calm, StormRun run, SimTime due)
 
     private string? WhyImpossible(TaskId task, HashSet<AgentId> core)
     {
-        if (run.Simulation.PeerWorld is not null && Ledger.Find(task)?.AnnouncedAt < SimTime.Never
+        if (run.Simulation.HasPeers && Ledger.Find(task)?.AnnouncedAt < SimTime.Never
             && BoardsInReach(core).All(board => board.Find(task) is null && board.ClosingOf(task) is null))
         {
             return "no peer that reaches the core knows of the task";
@@ -97,7 +98,7 @@ internal sealed class LivenessCheck(StormRun calm, StormRun run, SimTime due)
 
     /// <summary>What the peers know that can talk with a member of a core; nothing under a leader.</summary>
     private IEnumerable<PeerBoard> BoardsInReach(HashSet<AgentId> core) =>
-        from agent in run.Simulation.PeerWorld is null ? [] : run.Agents
+        from agent in !run.Simulation.HasPeers ? [] : run.Agents
         where core.Any(member => _survivors.AreLinked(agent, member))
         select ((PeerAgent)run.Core.CellAt(agent).Agent).Board;
 

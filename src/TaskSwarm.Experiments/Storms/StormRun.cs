@@ -21,7 +21,7 @@ internal sealed record StormRun(RunCore Core, RunResult Ended, StormLog Log)
         {
             HashSet<AgentId> announcers = [.. Log.Announcers.Values.Except(Log.Awards.Select(award => award.One))];
             return Agents.Where(agent => Simulation.Agents[agent.Index].IsLeader
-                || (Simulation.PeerWorld is null && announcers.Contains(agent)));
+                || (!Simulation.HasPeers && announcers.Contains(agent)));
         }
     }
 

@@ -209,7 +209,7 @@ internal sealed partial class RunArchive(
                 && !last.AddedEvents.Contains(type))
             || (type == typeof(RoleTakenOver) && !last.Agents.Any(static agent => agent.IsLeader))
             || (type.Namespace == typeof(LeaderElected).Namespace && !mayElect)
-            || (type.Namespace == typeof(PeerAgent).Namespace && last.PeerWorld is null);
+            || (type.Namespace == typeof(PeerAgent).Namespace && !last.HasPeers);
         return run.Former.Suits(StoredLayout.OfRecordsWithout(loader.AssemblyOf(run.Record.Kind), IsAbsent));
     }
 

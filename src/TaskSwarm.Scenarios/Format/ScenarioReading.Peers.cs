@@ -92,7 +92,7 @@ public abstract partial class ScenarioReading
             Agents = members,
             Squads = [.. simulation.Squads, new SquadSpec(WorldName, SupervisionPolicy.Default)],
             Faults = faults,
-            PeerWorld = world,
+            SensedWorld = world,
         };
     }
 

@@ -337,7 +337,7 @@ public abstract partial class ScenarioReading
         }
 
         CommonTask[] tasks = [.. SelfContainedTasks];
-        Role Shared(Role role) => role with { Election = role.Election! with { CommonTasks = tasks } };
+        Role Shared(Role role) => role with { Protocol = (Election)role.Protocol! with { CommonTasks = tasks } };
         return simulation with { Roles = simulation.Roles.ToDictionary(role => role.Key, role => Shared(role.Value)) };
     }
 

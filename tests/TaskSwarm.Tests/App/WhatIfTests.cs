@@ -136,7 +136,7 @@ public sealed class WhatIfTests : CommandLineTest
     [Fact]
     public void The_progress_of_planning_names_what_is_left_out_before_the_cost() =>
         new RunProgressLine("day", SimTime.Zero)
-            .Of(new RunProgress { Planning = new(0.25, 1234, 2, () => []) }, TimeSpan.Zero, 100)
+            .Of(new RunProgress { Computation = new PlanningProgress(0.25, 1234, 2, () => []) }, TimeSpan.Zero, 100)
             .ShouldBe("day ██░░░░░░░░ planning 25%  2 orders left out  cost 1,234  Ctrl-C keeps this plan");
 
     private string PathOf(string file) => Path.Combine(_folder, file);

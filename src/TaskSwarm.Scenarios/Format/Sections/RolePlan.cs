@@ -65,7 +65,7 @@ internal sealed class RolePlan(
             {
                 roles[leader] = rule == SuccessionRule.Ideal
                     ? role
-                    : role with { Election = ElectionOf(leader, first, ownJournal ?? journal ?? leader) };
+                    : role with { Protocol = ElectionOf(leader, first, ownJournal ?? journal ?? leader) };
             }
         }
 

@@ -69,7 +69,7 @@ public sealed class EnumeratedTroubleTests
     /// <summary>Runs without some messages, and then without each later one too.</summary>
     private static int Run(Simulation simulation, string faults, int[] lost, int maxLost)
     {
-        var wire = new Wire(lost, simulation.PeerWorld);
+        var wire = new Wire(lost, simulation.SensedWorld);
         string trouble = $"[{faults}] without the messages [{string.Join(", ", lost)}]";
         Simulation tapped = simulation with
         {

@@ -1,0 +1,472 @@
+using System.Buffers;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Answers;
+using TaskSwarm.Kernel.Elections;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
+namespace TaskSwarm.Kernel.Negotiation;
+
+/// <summary>
+/// The participant's side of FIPA's contract net (SC00029H, SC00030H), owned by an agent: answers calls, holds awards,
+/// renews their leases by heartbeats, repeats reports until they are acknowledged. The agent forwards every message and
+/// timer and decides through <see cref="IParticipantHost"/>.
+/// </summary>
+public sealed class ContractNetParticipant(ContractNetOptions options, IParticipantHost host)
+{
+    private const int MaxDoublings = 10;
+
+    private readonly IParticipantHost _host = host;
+    private readonly List<HeldTask> _held = [];
+    private readonly List<ContractNetMessage> _reports = [];
+    private readonly SortedSet<int> _initiators = [];
+    private readonly List<InformDone> _results = [];
+
+    /// <summary>For each initiator, how many heartbeats have waited for an answer since its last message.</summary>
+    private readonly SortedDictionary<int, int> _unanswered = [];
+
+    private bool _beating;
+
+    /// <summary>Heartbeats in succession that were sent without awards or reports, if there is a directory.</summary>
+    private int _rests;
+    private TimerId _beat;
+    private SimTime _upSince;
+
+    /// <summary>The reason with which a holder is asked to give up a task that its initiator no longer confirms.
+    /// </summary>
+    public static Reason LeaseExpired => "lease expired";
+
+    /// <summary>The held awards in order of arrival.</summary>
+    public IReadOnlyList<HeldTask> Held => _held;
+
+    /// <summary>What an interim leader needs to know of its work: the timely results that are not acknowledged, or all
+    /// if there are tasks that everybody knows.</summary>
+    internal IReadOnlyList<InformDone> Results => _results;
+
+    /// <summary>The results that their initiators have not acknowledged.</summary>
+    internal IEnumerable<InformDone> Unacknowledged => _reports.OfType<InformDone>();
+
+    /// <summary>The award of a task, or null.</summary>
+    public HeldTask? Find(TaskId task) => _held.Find(h => h.Task.Id == task);
+
+    /// <summary>Sends heartbeats to an initiator that watches this agent, whether or not an award is held.</summary>
+    public void Register(AgentContext context, AgentId initiator)
+    {
+        if (options.Heartbeat.Micros > 0)
+        {
+            _initiators.Add(initiator.Index);
+            Beat(context);
+        }
+    }
+
+    /// <summary>Resumes after a restart: timers are lost, so heartbeats, reports and leases start anew.</summary>
+    public void OnRestart(AgentContext context)
+    {
+        for (int i = 0; i < _held.Count; i++)
+        {
+            _held[i] = _held[i] with { LeasedFrom = context.Now };
+        }
+
+        _beating = false;
+        _rests = 0;
+        _upSince = context.Now;
+        Beat(context);
+    }
+
+    /// <summary>Handles a message if it belongs to the protocol.</summary>
+    /// <returns>Whether it did.</returns>
+    public bool OnMessage(AgentContext context, AgentId sender, IMessage message)
+    {
+        _unanswered.Remove(sender.Index);
+        switch (message)
+        {
+            case CallForProposals call:
+                Answer(context, sender, call);
+                return true;
+            case AcceptProposal accept:
+                Accept(context, sender, accept);
+                return true;
+            case RejectProposal reject:
+                _host.OnRejected(context, reject);
+                return true;
+            case Cancel cancel:
+                TakeBack(context, sender, cancel);
+                return true;
+            case Acknowledge acknowledge:
+                Settle(context, acknowledge.Conversation);
+                return true;
+            case HeartbeatHeard heard:
+                Prolong(sender, heard);
+                return true;
+            default:
+                return false;
+        }
+    }
+
+    /// <summary>Handles a timer if it is the protocol's.</summary>
+    /// <returns>Whether it was.</returns>
+    public bool OnTimer(AgentContext context, IMessage tag)
+    {
+        if (tag is not BeatTag)
+        {
+            return false;
+        }
+
+        _beating = false;
+        SuspendLeasesIdeally(context);
+        DropExpiredLeases(context);
+        Beat(context);
+        return true;
+    }
+
+    /// <summary>Records the start of work on an award.</summary>
+    /// <exception cref="InvalidOperationException">The award is not held.</exception>
+    public void Start(AgentContext context, TaskId task)
+    {
+        int index = IndexOf(context, task);
+        _held[index] = _held[index] with { Started = true };
+        context.Emit(new TaskStarted(task, _held[index].Attempt));
+    }
+
+    /// <summary>Reports that an award is done, now or <paramref name="at"/> an end that is already known. Without a
+    /// result it is a plain <c>inform-done</c>.</summary>
+    /// <exception cref="InvalidOperationException">The award is not held.</exception>
+    public void Complete(AgentContext context, TaskId task, double? result = null, SimTime? at = null)
+    {
+        HeldTask held = Drop(context, task);
+        var done = new InformDone(held.Conversation, held.Round, held.Attempt, at ?? context.Now, result);
+        if (done.CompletedAt <= held.Task.Deadline && WorksForInterim(context, held))
+        {
+            _results.Add(done);
+        }
+
+        Report(context, done);
+    }
+
+    /// <summary>Reports that an award cannot be carried out after all.</summary>
+    /// <exception cref="InvalidOperationException">The award is not held.</exception>
+    public void Fail(AgentContext context, TaskId task, Reason reason)
+    {
+        HeldTask held = Drop(context, task);
+        Report(context, new InformFailure(held.Conversation, held.Round, held.Attempt, reason));
+    }
+
+    private void Answer(AgentContext context, AgentId initiator, CallForProposals call)
+    {
+        BidDecision decision = OutsideRules.Reconsider(context, call.Task, _host.Evaluate(context, call));
+        string? refusal = decision.Refusal;
+        double cost = decision.Cost * context.BidFactor;
+        if (refusal is null && cost >= call.Ceiling)
+        {
+            refusal = "not below the ceiling";
+        }
+
+        context.Send(initiator, refusal is null
+            ? new Propose(call.Conversation, call.Round, cost) { Terms = AsPromised(decision.Terms, context) }
+            : new Refuse(call.Conversation, call.Round, refusal) { UnmetConstraint = decision.UnmetConstraint });
+    }
+
+    /// <summary>Reports every held task as failed.</summary>
+    public void FailAll(AgentContext context, Reason reason)
+    {
+        foreach (HeldTask held in Held.ToArray())
+        {
+            Fail(context, held.Task.Id, reason);
+        }
+    }
+
+    /// <summary>An agent that bids too little promises to work that much faster.</summary>
+    private static BidTerms? AsPromised(BidTerms? terms, AgentContext context) =>
+        terms is { Start: SimTime start, End: SimTime end } && context.BidFactor < 1
+            ? terms with { End = start + new SimDuration((long)((end - start).Micros * context.BidFactor)) }
+            : terms;
+
+    private void Accept(AgentContext context, AgentId initiator, AcceptProposal accept)
+    {
+        if (IsReported(accept))
+        {
+            return;
+        }
+
+        var held = new HeldTask(accept.Conversation, accept.Round, accept.Attempt, accept.Task, Started: false)
+        {
+            LeasedFrom = accept.LeasedFrom ?? context.Now,
+            Terms = accept.Terms,
+        };
+        if (Find(accept.Task.Id) is HeldTask earlier)
+        {
+            // The initiator withdrew the earlier award of the same task; work started under it continues.
+            _held[_held.IndexOf(earlier)] = held = held with { Started = earlier.Started };
+            _host.OnAwardedAgain(context, held);
+            return;
+        }
+
+        if (options.Heartbeat.Micros > 0)
+        {
+            _initiators.Add(initiator.Index);
+        }
+
+        _held.Add(held);
+
+        // The host may have completed or failed the task within the callback.
+        if (!_host.OnAwarded(context, held) && Find(accept.Task.Id) is not null)
+        {
+            Fail(context, accept.Task.Id, ReasonCode.NoLongerPossible);
+        }
+
+        Beat(context);
+    }
+
+    /// <summary>Stops repeating a report.</summary>
+    internal void Settle(AgentContext context, ConversationId acknowledged)
+    {
+        _reports.RemoveAll(report => report.Conversation == acknowledged);
+        if (_results.Count > 0 && context.ElectionOf(acknowledged.Initiator) is not { CommonTasks.Count: > 0 })
+        {
+            _results.RemoveAll(result => result.Conversation == acknowledged);
+        }
+    }
+
+    private bool WorksForInterim(AgentContext context, HeldTask held) =>
+        _host is IInterimWorker && context.ElectionOf(held.Conversation.Initiator) is not null;
+
+    /// <summary>Whether an award is repeated only because the report of it has not arrived.</summary>
+    private bool IsReported(AcceptProposal accept) => _reports.Exists(report =>
+        report.Conversation == accept.Conversation
+        && ((report as InformDone)?.Attempt ?? (report as InformFailure)?.Attempt) == accept.Attempt);
+
+    private void TakeBack(AgentContext context, AgentId initiator, Cancel cancel)
+    {
+        HeldTask? held = Find(cancel.Conversation.Task);
+        bool matches = held is not null && held.Attempt <= cancel.Attempt && held.Conversation.Initiator == initiator;
+        bool givenUp = !matches || _host.OnCancelled(context, held!, cancel.Reason);
+        if (matches && givenUp)
+        {
+            _held.RemoveAll(h => h.Task.Id == cancel.Conversation.Task);
+        }
+
+        context.Send(initiator, new CancelAnswer(cancel.Conversation, cancel.Round, cancel.Attempt, givenUp)
+        {
+            WasHeld = matches,
+        });
+    }
+
+    private void Report(AgentContext context, ContractNetMessage report)
+    {
+        context.Send(report.Conversation.Initiator, report);
+        if (options.Heartbeat.Micros > 0)
+        {
+            _reports.Add(report);
+            Beat(context);
+        }
+    }
+
+    /// <summary>Repeats unacknowledged reports and renews leases, as long as there is a receiver.</summary>
+    private void Beat(AgentContext context)
+    {
+        bool rests = options.Directory is not null && _held.Count == 0 && _reports.Count == 0;
+        bool isDue = !_beating || (_rests > 0 && !rests);
+        if (!isDue || options.Heartbeat.Micros == 0 || (_initiators.Count == 0 && _reports.Count == 0))
+        {
+            return;
+        }
+
+        if (_beating)
+        {
+            context.Cancel(_beat);
+        }
+
+        // Nothing changes while an agent rests: it registers again only in case it was considered failed.
+        SimDuration pause = rests ? options.Directory!.Renew * (1L << _rests) : options.Heartbeat;
+        _beating = true;
+        _rests = rests ? Math.Min(_rests + 1, MaxDoublings) : 0;
+        _beat = context.Schedule(pause, new BeatTag());
+        AgentDescription? description = options.Directory is null ? null : _host.Describe(context);
+        foreach (int initiator in _initiators)
+        {
+            var to = new AgentId(initiator);
+            Send(context, to, new ParticipantHeartbeat(
+                _upSince,
+                context.Now,
+                [.. _held.Where(h => h.Conversation.Initiator == to).Select(h => (h.Conversation, h.Attempt))])
+            {
+                Description = description,
+            });
+        }
+
+        foreach (ContractNetMessage report in _reports)
+        {
+            context.Send(report.Conversation.Initiator, report);
+        }
+    }
+
+    private void Send(AgentContext context, AgentId initiator, ParticipantHeartbeat heartbeat)
+    {
+        int unanswered = _unanswered.GetValueOrDefault(initiator.Index);
+        context.Send(initiator, unanswered > 1 ? new UnansweredHeartbeat(heartbeat) : heartbeat);
+
+        // With a directory, only holders get an answer.
+        if (options.OutlastsInitiator && (options.Directory is null || heartbeat.Held.Count > 0))
+        {
+            _unanswered[initiator.Index] = unanswered + 1;
+        }
+    }
+
+    private void Prolong(AgentId initiator, HeartbeatHeard heard)
+    {
+        // The answer mostly repeats the queue. Otherwise, searching the list for each award would take quadratic time.
+        HashSet<(ConversationId, int)>? confirmed = null;
+        bool IsConfirmed(int i, (ConversationId, int) award) =>
+            (i < heard.Confirmed.Count && heard.Confirmed[i] == award)
+            || (confirmed ??= [.. heard.Confirmed]).Contains(award);
+        for (int i = 0; i < _held.Count; i++)
+        {
+            // Answers may arrive out of order.
+            HeldTask held = _held[i];
+            if (held.Conversation.Initiator == initiator && held.LeasedFrom < heard.SentAt
+                && IsConfirmed(i, (held.Conversation, held.Attempt)))
+            {
+                _held[i] = held with { LeasedFrom = heard.SentAt };
+            }
+        }
+    }
+
+    /// <summary>Under ideal succession the supervisor tells holders that their leader is down. Nobody can give its
+    /// tasks to others then, and after its restart it counts all leases anew. So the holder goes on.</summary>
+    private void SuspendLeasesIdeally(AgentContext context)
+    {
+        for (int i = 0; options.OutlastsInitiator && i < _held.Count; i++)
+        {
+            AgentId initiator = _held[i].Conversation.Initiator;
+            if (context.World.DownSince(initiator) < SimTime.Never && context.RoleOf(initiator) is { Protocol: null })
+            {
+                _held[i] = _held[i] with { LeasedFrom = SimTime.Max(_held[i].LeasedFrom, context.Now) };
+            }
+        }
+    }
+
+    /// <summary>
+    /// If the initiator has confirmed no heartbeat for the length of a lease, it may have awarded the task to another
+    /// agent: the holder gives up tasks that it has not started, to avoid redundant work. Leases are checked only at
+    /// heartbeats, so one that would expire before the next heartbeat is given up already.
+    /// </summary>
+    private void DropExpiredLeases(AgentContext context)
+    {
+        foreach (HeldTask held in _held.ToArray())
+        {
+            SimDuration overdue = context.Now + options.Heartbeat - held.LeasedFrom - options.HolderLease;
+            bool unheard = overdue.Micros > 0 && _initiators.Contains(held.Conversation.Initiator.Index)
+                && !AwaitsSuccessor(context, held, overdue);
+            if (unheard && !held.Started && _host.OnCancelled(context, held, LeaseExpired))
+            {
+                _held.Remove(held);
+            }
+        }
+    }
+
+    /// <summary>Where leaders are elected, a silent one may be lost, and its successor would confirm the award.
+    /// </summary>
+    private bool AwaitsSuccessor(AgentContext context, HeldTask held, SimDuration overdue) =>
+        WorksForInterim(context, held) || overdue <= context.ElectionOf(held.Conversation.Initiator)?.Duration;
+
+    private HeldTask Drop(AgentContext context, TaskId task)
+    {
+        int index = IndexOf(context, task);
+        HeldTask held = _held[index];
+        _held.RemoveAt(index);
+        return held;
+    }
+
+    private int IndexOf(AgentContext context, TaskId task)
+    {
+        int index = _held.FindIndex(h => h.Task.Id == task);
+        return index >= 0
+            ? index
+            : throw new InvalidOperationException($"{context.Name} does not hold {task}.");
+    }
+
+    private sealed record BeatTag : IMessage;
+}
+
+/// <summary>Callbacks of a contract net to a participating agent.</summary>
+public interface IParticipantHost
+{
+    /// <summary>Answers a call.</summary>
+    BidDecision Evaluate(AgentContext context, CallForProposals call);
+
+    /// <summary>What the agent registers with the directories of its initiators, if they have one.</summary>
+    AgentDescription Describe(AgentContext context) => new();
+
+    /// <summary>Called when an award arrives.</summary>
+    /// <returns>False if the task has become infeasible: the initiator receives a <c>failure</c>.</returns>
+    bool OnAwarded(AgentContext context, HeldTask held);
+
+    /// <summary>Called instead of <see cref="OnAwarded"/> when a task that is held is awarded again, perhaps on other
+    /// terms.</summary>
+    void OnAwardedAgain(AgentContext context, HeldTask held)
+    {
+    }
+
+    /// <summary>Called when an award is withdrawn or its lease has expired.</summary>
+    /// <returns>Whether the task is given up; false if it has been started irrevocably.</returns>
+    bool OnCancelled(AgentContext context, HeldTask held, Reason reason);
+
+    /// <summary>Called when a proposal was rejected.</summary>
+    void OnRejected(AgentContext context, RejectProposal rejection)
+    {
+    }
+}
+
+/// <summary>A participant's answer to a call: a cost, or a refusal with its reason.</summary>
+public readonly record struct BidDecision
+{
+    private BidDecision(double cost, BidTerms? terms, string? refusal, UnmetConstraint? constraint)
+    {
+        Cost = cost;
+        Terms = terms;
+        Refusal = refusal;
+        UnmetConstraint = constraint;
+    }
+
+    /// <summary>The proposed cost; NaN after a refusal.</summary>
+    public double Cost { get; }
+
+    /// <summary>Details of the cost, if provided.</summary>
+    public BidTerms? Terms { get; }
+
+    /// <summary>The reason of a refusal; null for a proposal.</summary>
+    public string? Refusal { get; }
+
+    /// <summary>The unmet constraint, if provided.</summary>
+    public UnmetConstraint? UnmetConstraint { get; }
+
+    /// <summary>Proposes at a cost.</summary>
+    /// <param name="cost">Lower is better.</param>
+    /// <param name="terms">Details of the cost, for explanations.</param>
+    /// <exception cref="ArgumentOutOfRangeException">The cost is not finite: refuse instead.</exception>
+    public static BidDecision Propose(double cost, BidTerms? terms = null) => double.IsFinite(cost)
+        ? new BidDecision(cost, terms, null, null)
+        : throw new ArgumentOutOfRangeException(nameof(cost), cost, "A bid must be finite; refuse instead.");
+
+    /// <summary>Refuses.</summary>
+    /// <param name="reason">One of a few fixed texts.</param>
+    /// <param name="constraint">The unmet constraint, for explanations.</param>
+    public static BidDecision Refuse(string reason, UnmetConstraint? constraint = null) =>
+        new(double.NaN, null, reason, constraint);
+}
+
+/// <summary>The holder's record of an award.</summary>
+/// <param name="Conversation">The conversation in which it was won.</param>
+/// <param name="Round">The round that was decided.</param>
+/// <param name="Attempt">The number of the award.</param>
+/// <param name="Task">The task.</param>
+/// <param name="Started">Whether work has started.</param>
+public sealed record HeldTask(ConversationId Conversation, int Round, int Attempt, TaskSpec Task, bool Started)
+{
+    /// <summary>Start of the award's lease, never later than the one from which the initiator counts.</summary>
+    public SimTime LeasedFrom { get; init; }
+
+    /// <summary>Kind-specific data of the award; see <see cref="IInitiatorHost.TermsOf"/>.</summary>
+    public IMessage? Terms { get; init; }
+}

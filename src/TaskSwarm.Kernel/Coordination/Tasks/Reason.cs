@@ -1,0 +1,161 @@
+using TaskSwarm.Kernel.Codec;
+
+namespace TaskSwarm.Kernel.Tasks;
+
+/// <summary>
+/// Why an award was withdrawn or returned, or a task was announced again or closed. Decisions depend on this code,
+/// never on <see cref="Reason.Text"/>.
+/// </summary>
+public enum ReasonCode
+{
+    /// <summary>Any other reason, given in the detail.</summary>
+    Other,
+
+    /// <summary>No agent is available for a call for proposals.</summary>
+    NobodyToCall,
+
+    /// <summary>All called agents refused or did not answer.</summary>
+    NoBids,
+
+    /// <summary>There were bids, but the award rule accepted none.</summary>
+    NoSufficientBid,
+
+    /// <summary>An auction ended without a bid for the task.</summary>
+    NoBidInAuction,
+
+    /// <summary>No agent has the task in its consensus bundle.</summary>
+    NotClaimed,
+
+    /// <summary>The central plan omits the task.</summary>
+    NotPlanned,
+
+    /// <summary>All agents are down.</summary>
+    NobodyUp,
+
+    /// <summary>The predecessor named in the detail was not done, and the task needs its output.</summary>
+    InputNotDone,
+
+    /// <summary>The latest start or the deadline has passed.</summary>
+    TooLate,
+
+    /// <summary>The holder could not start the task in its time window.</summary>
+    StartMissed,
+
+    /// <summary>The holder cannot meet the task's time window.</summary>
+    WindowMissed,
+
+    /// <summary>The holder has no budget left, or has reached its task limit.</summary>
+    NoRoom,
+
+    /// <summary>Tasks accepted since the holder's bid leave no room in its schedule.</summary>
+    NoLongerPossible,
+
+    /// <summary>The holder sent no heartbeat for the length of a lease.</summary>
+    HolderUnheard,
+
+    /// <summary>The holder has crashed and lost the task from its state.</summary>
+    HolderRestarted,
+
+    /// <summary>The holder reports that it had crashed.</summary>
+    HolderCrashed,
+
+    /// <summary>The holder, a vehicle or machine, reports a breakdown.</summary>
+    HolderBrokeDown,
+
+    /// <summary>The agent that was to take over the task was lost.</summary>
+    HolderLost,
+
+    /// <summary>A member of the team that holds the task was lost.</summary>
+    TeamMemberLost,
+
+    /// <summary>The holder is up but does not report the task as held.</summary>
+    AwardNotConfirmed,
+
+    /// <summary>The initiator has crashed.</summary>
+    InitiatorRestarted,
+
+    /// <summary>A new plan assigns the task to another agent; the holder returns it only if it has not been
+    /// started.</summary>
+    Replanned,
+
+    /// <summary>The task has been running for too long, and another agent is idle.</summary>
+    Overrun,
+
+    /// <summary>The result is unusable, and so is what it was made from: the task cannot be repeated.</summary>
+    Scrapped,
+
+    /// <summary>The holder doubts its result: a better agent should repeat the task.</summary>
+    Doubtful,
+}
+
+/// <summary>A <see cref="ReasonCode"/> with details. A kind's own reasons are plain strings.</summary>
+/// <param name="Code">The code on which decisions depend.</param>
+/// <param name="Detail">Details; the whole reason if the code is <see cref="ReasonCode.Other"/>.</param>
+public readonly record struct Reason(ReasonCode Code, string? Detail = null) : IHashedAsText
+{
+    internal const string DeadlinePassed = "deadline passed";
+    internal const string ScriptedCrash = "crash in the scenario";
+
+    /// <summary>The holder has not found the task's load where it was said to be. It has no code, since a new one
+    /// changes the stored layout, and interrupted runs of earlier versions could not go on under their own id.
+    /// </summary>
+    public const string LoadMissing = "its load was not found";
+
+    /// <summary>The text in the event log and the digest, different for each code.</summary>
+    public string Text => Code switch
+    {
+        ReasonCode.Other => Detail ?? "",
+        ReasonCode.InputNotDone => $"{Detail} was not done",
+        _ => Detail is null ? WordsFor(Code) : $"{WordsFor(Code)} ({Detail})",
+    };
+
+    /// <summary>A reason without details.</summary>
+    public static implicit operator Reason(ReasonCode code) => new(code);
+
+    /// <summary>A reason as display text only.</summary>
+    public static implicit operator Reason(string text) => new(ReasonCode.Other, text);
+
+    /// <inheritdoc/>
+    public override string ToString() => Text;
+
+    private static string WordsFor(ReasonCode code) => code switch
+    {
+        ReasonCode.NobodyToCall => "nobody to call",
+        ReasonCode.NoBids => "no bids",
+        ReasonCode.NoSufficientBid => "no bids that suffice",
+        ReasonCode.NoBidInAuction => "nobody bids for it",
+        ReasonCode.NotClaimed => "nobody claims it",
+        ReasonCode.NotPlanned => "the plan has no place for it",
+        ReasonCode.NobodyUp => "nobody is up",
+        ReasonCode.TooLate => "too late",
+        ReasonCode.StartMissed => "too late to start",
+        ReasonCode.WindowMissed => "cannot keep its time window",
+        ReasonCode.NoRoom => "no room left for it",
+        ReasonCode.NoLongerPossible => "no longer possible",
+        ReasonCode.HolderUnheard => "holder unheard",
+        ReasonCode.HolderRestarted => "holder restarted",
+        ReasonCode.HolderCrashed => "its holder crashed",
+        ReasonCode.HolderBrokeDown => "broke down",
+        ReasonCode.HolderLost => "its new holder was lost",
+        ReasonCode.TeamMemberLost => "an agent of its team was lost",
+        ReasonCode.AwardNotConfirmed => "the award was not confirmed",
+        ReasonCode.InitiatorRestarted => "initiator restarted",
+        ReasonCode.Replanned => "a new plan has it elsewhere",
+        ReasonCode.Overrun => "it takes too long",
+        ReasonCode.Scrapped => "scrapped",
+        ReasonCode.Doubtful => "doubtful answer",
+        _ => throw new ArgumentOutOfRangeException(nameof(code), code, "This reason has no words."),
+    };
+}
+
+/// <summary>Why a task is not done: how far it got, and the details. Without a state, they say it all.</summary>
+internal readonly record struct UndoneReason(TaskState? State, string? Detail)
+{
+    public string Text => State switch
+    {
+        null => Detail ?? "",
+        TaskState.Announced => Detail is null ? "nobody has it" : $"nobody has it: {Detail}",
+        TaskState.Started => $"begun, {Detail}",
+        TaskState state => $"{state.ToString().ToLowerInvariant()}, {Detail}",
+    };
+}

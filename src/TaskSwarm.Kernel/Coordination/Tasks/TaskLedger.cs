@@ -1,0 +1,491 @@
+using System.Buffers;
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Elections;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Forks;
+using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Monitors;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Peers;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+
+namespace TaskSwarm.Kernel.Tasks;
+
+/// <summary>
+/// The state machine of all tasks: announced, awarded, started, done, failed, expired, cancelled, re-announced. It
+/// reads the committed events and checks that no task is lost or done twice: an undefined transition is a violation.
+/// </summary>
+public sealed class TaskLedger : IRunMonitor, IRunLedger
+{
+    private readonly SortedDictionary<int, TaskRecord> _tasks = [];
+    private const string Law = "task ledger";
+
+    private readonly ViolationList _violations = new();
+    private long _overtaken;
+    private long _begunAgain;
+
+    /// <summary>The agents that have been interim leaders, and the tasks whose last award is by one of them.</summary>
+    private readonly HashSet<AgentId> _interims = [];
+    private readonly HashSet<TaskId> _awardedByInterim = [];
+
+    /// <summary>A ledger of tasks whose run has ended.</summary>
+    public static TaskLedger Of(IEnumerable<TaskRecord> tasks)
+    {
+        ArgumentNullException.ThrowIfNull(tasks);
+        var ledger = new TaskLedger();
+        foreach (TaskRecord task in tasks)
+        {
+            ledger._tasks.Add(task.Id.Number, task);
+            ledger.Done += task.State == TaskState.Done ? 1 : 0;
+        }
+
+        return ledger;
+    }
+
+    /// <summary>Every task, by number.</summary>
+    public IEnumerable<TaskRecord> Tasks => _tasks.Values;
+
+    /// <summary>How many tasks there are.</summary>
+    public int Count => _tasks.Count;
+
+    /// <summary>How many are done.</summary>
+    public int Done { get; private set; }
+
+    /// <summary>Forbidden state transitions. Empty in a correct run.</summary>
+    public IReadOnlyList<Violation> Violations => _violations;
+
+    /// <summary>Whether initiators that do not hear each other may award a task at the same time, or after its end.
+    /// It must still be announced once and end once.</summary>
+    [Transient]
+    internal bool HasRivalInitiators { get; init; }
+
+    private bool HasInterim => _interims.Count > 0;
+
+    /// <summary>Whether two initiators may award a task at the same time.</summary>
+    private bool HasRivals => HasRivalInitiators || HasInterim;
+
+    /// <summary>How many agents could do tasks; 0 if that is unknown.</summary>
+    [Transient]
+    internal int Workers { get; init; }
+
+    /// <summary>Whether an open task may be announced again with other times.</summary>
+    [Transient]
+    internal bool IsOfFork { get; init; }
+
+    /// <summary>Whether the run was ended because no open task could ever be done.</summary>
+    [Transient]
+    internal bool IsHopeless { get; set; }
+
+    /// <summary>A task's record, or null.</summary>
+    public TaskRecord? Find(TaskId task) => _tasks.GetValueOrDefault(task.Number);
+
+    /// <summary>How many tasks are in a state.</summary>
+    public int CountOf(TaskState state) => _tasks.Values.Count(t => t.State == state);
+
+    /// <summary>The tasks that are neither done nor cancelled, by the reason in words; the most frequent first.
+    /// </summary>
+    /// <param name="isOver">Whether the run has ended; otherwise tasks that are still open are left out.</param>
+    public IEnumerable<IGrouping<string, TaskRecord>> Undone(bool isOver) => UndoneByReason(isOver)
+        .SelectMany(static same => same.GroupBy(_ => same.Key.Text));
+
+    internal IEnumerable<IGrouping<UndoneReason, TaskRecord>> UndoneByReason(bool isOver)
+    {
+        HashSet<AgentId> busy = [.. Tasks.Where(static t => t.State == TaskState.Started).Select(static t => t.Holder)];
+        return Tasks
+            .Where(t => t.State is not (TaskState.Done or TaskState.Cancelled) && (isOver || t.IsFinal))
+            .GroupBy(t => WhyUndone(t, busy.Contains(t.Holder)))
+            .OrderByDescending(static g => g.Count()).ThenBy(static g => g.Key.Text, StringComparer.Ordinal);
+    }
+
+    /// <summary>Completes the ledger of a run that has ended, so that its totals are those of the scenario.</summary>
+    internal void AddUnannounced(IEnumerable<TaskSpec> tasks, SimTime end)
+    {
+        foreach (TaskSpec task in tasks.ToArray())
+        {
+            _tasks.Add(task.Id.Number, new TaskRecord(task.Id, task.Name, task.Release, task.Due, SimTime.Never)
+            {
+                Reason = task.Release > end ? "released after the end of the run" : "never announced",
+            });
+        }
+    }
+
+    private static UndoneReason WhyUndone(TaskRecord task, bool isHolderBusy) => task.State switch
+    {
+        TaskState.Announced when task.AnnouncedAt == SimTime.Never => new(null, task.Reason),
+        TaskState.Announced => new(task.State, task.Reason),
+
+        // The ledger cannot tell an agent that still works from one whose report was lost.
+        TaskState.Awarded when isHolderBusy => new(task.State, "but its agent had not reported an earlier task done"),
+        TaskState.Awarded => new(task.State, "but not begun when the run ended"),
+        TaskState.Started => new(task.State, "but not reported done when the run ended"),
+        _ => new(task.State, task.Reason ?? "no reason given"),
+    };
+
+    /// <summary>
+    /// Makes one history of what the leaders on two sides of a partition say: a task is announced once, a leader
+    /// cannot take back what the other has awarded, and the first result counts even if the other side has given up.
+    /// </summary>
+    /// <returns>The event as it counts; null if it says nothing new.</returns>
+    internal EventRecord? Reconcile(in EventRecord record)
+    {
+        if (!HasInterim)
+        {
+            return record;
+        }
+
+        if (record.Event is WorkWasRedundant repeated && Find(repeated.Task)?.Holder == repeated.By)
+        {
+            // That work has counted, since the other side was told of it first.
+            return null;
+        }
+
+        if (record.Event is not TaskEvent step || Find(step.Task) is not TaskRecord task)
+        {
+            return record;
+        }
+
+        return step switch
+        {
+            TaskAnnounced again when (again.Release, again.Due) == (task.Release, task.Due) => null,
+            TaskCompleted again when task.State == TaskState.Done && again.By != task.Holder =>
+                record with { Event = new WorkWasRedundant(task.Id, again.By) },
+            TaskCompleted when task.State is TaskState.Done or TaskState.Cancelled => null,
+            TaskFailed or TaskExpired or TaskCancelled when task.IsFinal => null,
+            TaskReannounced when _awardedByInterim.Contains(task.Id) => null,
+            _ => record,
+        };
+    }
+
+    EventRecord? IRunLedger.Reconcile(in EventRecord record) => Reconcile(record);
+
+    /// <inheritdoc/>
+    public void OnEvent(in EventRecord record)
+    {
+        if (record.Event is InterimBegan)
+        {
+            _interims.Add(record.Agent);
+        }
+
+        if (record.Event is TaskStalled stalled && Find(stalled.Task) is { IsFinal: false } open)
+        {
+            Stall(open, stalled.Obstacle);
+        }
+
+        if (record.Event is not TaskEvent taskEvent)
+        {
+            return;
+        }
+
+        TaskRecord? task = Find(taskEvent.Task);
+        if (taskEvent is TaskAnnounced announced)
+        {
+            Announce(record, announced, task);
+        }
+        else if (task is null)
+        {
+            Add(record, taskEvent.Task.ToString(), $"{taskEvent.Name} before it was announced");
+        }
+        else if (!task.IsFinal)
+        {
+            Step(record, task, taskEvent);
+        }
+        else if (HasInterim && taskEvent is TaskCompleted result && task.State != TaskState.Done)
+        {
+            Complete(task, result);
+        }
+        else if (taskEvent is TaskStarted)
+        {
+            // A start event that was overtaken by the end of the task is not a second execution.
+            _overtaken++;
+        }
+        else if (!HasRivals || taskEvent is not (TaskAwarded or TaskReannounced))
+        {
+            Forbid(record, task, taskEvent);
+        }
+    }
+
+    /// <inheritdoc/>
+    public void Report(MetricSet metrics)
+    {
+        TaskMetrics.Report(this, metrics);
+        metrics.Set("tasks.violations", _violations.Count);
+        metrics.Set("tasks.starts.overtaken", _overtaken);
+        metrics.Set("tasks.starts.repeated", _begunAgain);
+    }
+
+    private void Announce(in EventRecord record, TaskAnnounced announced, TaskRecord? known)
+    {
+        if (IsOfFork && known is { IsFinal: false } && (known.Release, known.Due) != (announced.Release, announced.Due))
+        {
+            known.Release = announced.Release;
+            known.Due = announced.Due;
+        }
+        else if (!_tasks.TryAdd(announced.Task.Number, new TaskRecord(
+            announced.Task, announced.TaskName, announced.Release, announced.Due, record.Time)))
+        {
+            Add(record, announced.Task.ToString(), "announced a second time");
+        }
+    }
+
+    private void Step(in EventRecord record, TaskRecord task, TaskEvent step)
+    {
+        SimTime at = record.Time;
+        switch (step)
+        {
+            case TaskAwarded awarded when HasRivals
+                ? awarded.Attempt <= task.Attempts + 1
+                : task.State != TaskState.Started && awarded.Attempt == task.Attempts + 1:
+                task.State = TaskState.Awarded;
+                task.Attempts++;
+                task.Holder = awarded.Winner;
+                task.FirstAwardAt = SimTime.Min(task.FirstAwardAt, at);
+                NoteAwarder(task.Id, record.Agent);
+                break;
+            case TaskStarted started when HasRivals && started.Attempt <= task.Attempts:
+                task.State = TaskState.Started;
+                task.Holder = record.Agent;
+                task.StartedAt = at;
+                break;
+            case TaskStarted started when started.Attempt < task.Attempts || task.State == TaskState.Announced:
+                _overtaken++;
+                break;
+            case TaskStarted started when started.Attempt == task.Attempts && task.State == TaskState.Awarded:
+                task.State = TaskState.Started;
+                task.StartedAt = at;
+                break;
+            case TaskStarted started when started.Attempt == task.Attempts && task.State == TaskState.Started:
+                // The holder crashed and started the same award again from an older checkpoint.
+                _begunAgain++;
+                break;
+            case TaskReannounced again:
+                task.State = TaskState.Announced;
+                task.Holder = AgentId.None;
+                task.Reannouncements++;
+                task.Reason = again.Reason.Text;
+                break;
+            case TaskCompleted completed when completed.Attempt <= task.Attempts && completed.Attempt > 0:
+                Complete(task, completed);
+                break;
+            case TaskFailed failed:
+                End(task, TaskState.Failed, at, failed.Reason.Text);
+                break;
+            case TaskExpired:
+                End(task, TaskState.Expired, at, Reason.DeadlinePassed);
+                break;
+            case TaskCancelled cancelled:
+                End(task, TaskState.Cancelled, at, cancelled.Reason.Text);
+                break;
+            default:
+                Forbid(record, task, step);
+                break;
+        }
+    }
+
+    private void NoteAwarder(TaskId task, AgentId awarder)
+    {
+        if (_interims.Contains(awarder))
+        {
+            _awardedByInterim.Add(task);
+        }
+        else
+        {
+            _awardedByInterim.Remove(task);
+        }
+    }
+
+    private void Complete(TaskRecord task, TaskCompleted result)
+    {
+        task.Holder = result.By;
+        End(task, TaskState.Done, result.CompletedAt, null);
+        Done++;
+    }
+
+    private static void Stall(TaskRecord task, string? obstacle)
+    {
+        task.Reason = obstacle;
+        if (obstacle is not null)
+        {
+            task.State = TaskState.Announced;
+            task.Holder = AgentId.None;
+        }
+    }
+
+    private static void End(TaskRecord task, TaskState state, SimTime at, string? reason)
+    {
+        task.State = state;
+        task.EndedAt = at;
+        task.Reason = reason ?? task.Reason;
+    }
+
+    private void Forbid(in EventRecord record, TaskRecord task, TaskEvent step) =>
+        Add(record, task.Name, $"{step} while it was {task.State} (award {task.Attempts})");
+
+    private void Add(in EventRecord record, string task, string message) =>
+        _violations.Add(new Violation(Law, record.Time, record.Agent, task, message));
+}
+
+/// <summary>The ledger's record of one task.</summary>
+public sealed class TaskRecord
+{
+    internal TaskRecord(TaskId id, string name, SimTime release, SimTime due, SimTime announced)
+    {
+        Id = id;
+        Name = name;
+        Release = release;
+        Due = due;
+        AnnouncedAt = announced;
+    }
+
+    /// <summary>Its number.</summary>
+    public TaskId Id { get; }
+
+    /// <summary>Its name.</summary>
+    public string Name { get; }
+
+    /// <summary>Release time.</summary>
+    public SimTime Release { get; internal set; }
+
+    /// <summary>Due date.</summary>
+    public SimTime Due { get; internal set; }
+
+    /// <summary>When it was first announced; <see cref="SimTime.Never"/> if the run ended before.</summary>
+    public SimTime AnnouncedAt { get; }
+
+    /// <summary>Current state.</summary>
+    public TaskState State { get; internal set; } = TaskState.Announced;
+
+    /// <summary>Number of awards.</summary>
+    public int Attempts { get; internal set; }
+
+    /// <summary>The agent that holds or has done it; <see cref="AgentId.None"/> without one.</summary>
+    public AgentId Holder { get; internal set; } = AgentId.None;
+
+    /// <summary>Time of the first award; <see cref="SimTime.Never"/> without one.</summary>
+    public SimTime FirstAwardAt { get; internal set; } = SimTime.Never;
+
+    /// <summary>Start of the last attempt; <see cref="SimTime.Never"/> without one.</summary>
+    public SimTime StartedAt { get; internal set; } = SimTime.Never;
+
+    /// <summary>When it reached a final state; for a done task, when the work ended.</summary>
+    public SimTime EndedAt { get; internal set; } = SimTime.Never;
+
+    /// <summary>Number of re-announcements.</summary>
+    public int Reannouncements { get; internal set; }
+
+    /// <summary>Why the last attempt, or the task, failed.</summary>
+    public string? Reason { get; internal set; }
+
+    /// <summary>Whether its state is final.</summary>
+    public bool IsFinal => State >= TaskState.Done;
+
+    /// <summary>When it was done; the present time if it is not.</summary>
+    internal SimTime DoneBy(SimTime now) => State == TaskState.Done ? EndedAt : now;
+}
+
+/// <summary>The states of a task in the ledger.</summary>
+public enum TaskState
+{
+    /// <summary>It awaits an award.</summary>
+    Announced,
+
+    /// <summary>An agent has accepted it.</summary>
+    Awarded,
+
+    /// <summary>Its holder is working on it.</summary>
+    Started,
+
+    /// <summary>It is done: final.</summary>
+    Done,
+
+    /// <summary>No agent can do it, or all attempts failed: final.</summary>
+    Failed,
+
+    /// <summary>Its deadline passed: final.</summary>
+    Expired,
+
+    /// <summary>It is no longer wanted: final.</summary>
+    Cancelled,
+}
+
+/// <summary>The task metrics of every run.</summary>
+internal static class TaskMetrics
+{
+    public static void Report(TaskLedger ledger, MetricSet metrics)
+    {
+        int total = ledger.Count;
+        if (total == 0)
+        {
+            return;
+        }
+
+        int wanted = total - ledger.Tasks.Count(IsRemovedFromScenario);
+        metrics.Set("tasks.success.rate", wanted == 0 ? 1 : (double)ledger.Done / wanted);
+        metrics.Set("tasks.reannouncements", ledger.Tasks.Sum(t => t.Reannouncements));
+        metrics.Set("tasks.reallocations", ledger.Tasks.Sum(t => Math.Max(0, t.Attempts - 1)));
+
+        // The readers that notice work done twice come later, and replace this.
+        metrics.Set("tasks.redundant", 0);
+        Times(ledger, metrics);
+        Lateness(ledger, metrics);
+        Fairness(ledger, metrics);
+    }
+
+    private static bool IsRemovedFromScenario(TaskRecord task) =>
+        task.State == TaskState.Cancelled && task.Reason == Revision.Cancelled.Text;
+
+    private static void Times(TaskLedger ledger, MetricSet metrics)
+    {
+        void ReportSpans(string name, IEnumerable<(SimTime From, SimTime Until)> spans) => spans
+            .Where(span => span.Until < SimTime.Never).Select(span => (span.Until - span.From).Seconds)
+            .ToDistribution().Report(metrics, name);
+
+        TaskRecord[] tasks = [.. ledger.Tasks];
+        TaskRecord[] done = Array.FindAll(tasks, t => t.State == TaskState.Done);
+        ReportSpans("tasks.negotiation.seconds", tasks.Select(t => (t.AnnouncedAt, t.FirstAwardAt)));
+        ReportSpans("tasks.waiting.seconds", tasks.Select(t => (t.Release, t.StartedAt)));
+        ReportSpans("tasks.response.seconds", done.Select(t => (t.Release, t.EndedAt)));
+        if (done.Length > 0)
+        {
+            double makespan = (done.Max(t => t.EndedAt) - tasks.Min(t => t.Release)).Seconds;
+            metrics.Set("tasks.makespan.seconds", makespan);
+            metrics.Set("tasks.throughput.per.second", makespan > 0 ? ledger.Done / makespan : double.NaN);
+        }
+        else
+        {
+            metrics.Set("tasks.throughput.per.second", 0);
+        }
+    }
+
+    /// <summary>A task that is not done is late from its due date until now: otherwise a run would gain by leaving it
+    /// undone.</summary>
+    private static void Lateness(TaskLedger ledger, MetricSet metrics)
+    {
+        long tardiness = 0;
+        int misses = 0;
+        foreach (TaskRecord task in ledger.Tasks.Where(t => t.State != TaskState.Cancelled))
+        {
+            long late = Math.Max(0, (task.DoneBy(metrics.At) - task.Due).Micros);
+            bool isGivenUp = task.IsFinal ? task.State != TaskState.Done : ledger.IsHopeless;
+            misses += late > 0 || isGivenUp ? 1 : 0;
+            tardiness += late;
+        }
+
+        metrics.Set("tasks.tardiness.total.seconds", tardiness / 1e6);
+        metrics.Set("tasks.deadline.misses", misses);
+        metrics.Set("tasks.satisfaction", 1 - ((double)misses / ledger.Count));
+    }
+
+    /// <summary>Fairness index of Jain, Chiu and Hawe 1984: (sum x)^2 / (n sum x^2), over all workers, or over those
+    /// that did a task if no others are known.</summary>
+    private static void Fairness(TaskLedger ledger, MetricSet metrics)
+    {
+        double[] loads = [.. ledger.Tasks.Where(t => t.State == TaskState.Done)
+            .CountBy(t => t.Holder.Index).Select(load => (double)load.Value)];
+        double sum = loads.Sum();
+        double squares = loads.Sum(x => x * x);
+        metrics.Set("tasks.fairness.jain", sum * sum / (Math.Max(ledger.Workers, loads.Length) * squares));
+    }
+}

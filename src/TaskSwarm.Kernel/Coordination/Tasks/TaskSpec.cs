@@ -1,0 +1,112 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+
+namespace TaskSwarm.Kernel.Tasks;
+
+/// <summary>A task as announced; the same model for all kinds.</summary>
+/// <param name="Id">Its number.</param>
+/// <param name="Name">Display name, unique in the run.</param>
+public sealed record TaskSpec(TaskId Id, string Name) : IShownWhole
+{
+    /// <summary>Required skills.</summary>
+    public IReadOnlyList<string> Skills { get; init; } = [];
+
+    /// <summary>Whether several agents may do it together, who have its skills between them.</summary>
+    public bool IsTeamwork { get; init; }
+
+    /// <summary>Resources that it occupies during execution.</summary>
+    public Demand Demand { get; init; }
+
+    /// <summary>Execution time, where it does not depend on the agent.</summary>
+    public SimDuration Duration { get; init; }
+
+    /// <summary>Amount of work in the scenario's unit, for agents with a speed of their own.</summary>
+    public double Work { get; init; }
+
+    /// <summary>Release time: no agent knows the task earlier.</summary>
+    public SimTime Release { get; init; }
+
+    /// <summary>Due date: later completion is tardy.</summary>
+    public SimTime Due { get; init; } = SimTime.Never;
+
+    /// <summary>Latest completion; after it the task expires.</summary>
+    public SimTime Deadline { get; init; } = SimTime.Never;
+
+    /// <summary>Earliest start.</summary>
+    public SimTime WindowStart { get; init; }
+
+    /// <summary>Latest start.</summary>
+    public SimTime WindowEnd { get; init; } = SimTime.Never;
+
+    /// <summary>Locations in visiting order, such as a pickup and a delivery.</summary>
+    public IReadOnlyList<Vec3> Locations { get; init; } = [];
+
+    /// <summary>Predecessors, which must be done before it starts.</summary>
+    public IReadOnlyList<TaskId> After { get; init; } = [];
+
+    /// <summary>Higher is more urgent.</summary>
+    public int Priority { get; init; }
+
+    /// <summary>Value of its completion.</summary>
+    public double Value { get; init; } = 1;
+
+    /// <summary>Minimum and maximum number of parts into which it may be split.</summary>
+    public (int Least, int Greatest) Parts { get; init; } = (1, 1);
+}
+
+/// <summary>Resources that a task requires, or that an agent has.</summary>
+/// <param name="Compute">Operations per second, in the scenario's unit.</param>
+/// <param name="Storage">Bytes.</param>
+/// <param name="Network">Bits per second.</param>
+/// <param name="Payload">Kilograms, or the scenario's unit of load.</param>
+public readonly record struct Demand(double Compute, double Storage, double Network, double Payload)
+{
+    /// <summary>Whether each resource is within a capacity.</summary>
+    public bool FitsIn(Demand capacity) =>
+        Compute <= capacity.Compute && Storage <= capacity.Storage
+        && Network <= capacity.Network && Payload <= capacity.Payload;
+}
+
+/// <summary>A state transition of a task. Attempts are numbered from 1, one for each award.</summary>
+public abstract record TaskEvent(TaskId Task) : DomainEvent;
+
+/// <summary>A task was announced for the first time, or a fork has changed its times.</summary>
+/// <param name="Task">The task.</param>
+/// <param name="TaskName">Its name.</param>
+/// <param name="Release">Release time.</param>
+/// <param name="Due">Due date.</param>
+public sealed record TaskAnnounced(TaskId Task, string TaskName, SimTime Release, SimTime Due) : TaskEvent(Task);
+
+/// <summary>A task was awarded, or transferred to another agent by re-auction before it was started.</summary>
+/// <param name="Task">The task.</param>
+/// <param name="Attempt">The number of the award.</param>
+/// <param name="Winner">The winning agent.</param>
+/// <param name="Cost">The winning bid.</param>
+public sealed record TaskAwarded(TaskId Task, int Attempt, AgentId Winner, double Cost) : TaskEvent(Task);
+
+/// <summary>The holder started a task.</summary>
+/// <param name="Task">The task.</param>
+/// <param name="Attempt">The number of the award.</param>
+public sealed record TaskStarted(TaskId Task, int Attempt) : TaskEvent(Task);
+
+/// <summary>A task is announced again, with the reason why its last attempt failed.</summary>
+public sealed record TaskReannounced(TaskId Task, Reason Reason) : TaskEvent(Task);
+
+/// <summary>A task is done, and its initiator has received the result.</summary>
+/// <param name="Task">The task.</param>
+/// <param name="Attempt">The number of the award.</param>
+/// <param name="By">The agent that did it.</param>
+/// <param name="CompletedAt">When the work ended.</param>
+public sealed record TaskCompleted(TaskId Task, int Attempt, AgentId By, SimTime CompletedAt) : TaskEvent(Task);
+
+/// <summary>No agent can do a task, or all attempts failed.</summary>
+public sealed record TaskFailed(TaskId Task, Reason Reason) : TaskEvent(Task);
+
+/// <summary>A task's deadline passed.</summary>
+public sealed record TaskExpired(TaskId Task) : TaskEvent(Task);
+
+/// <summary>A task is no longer wanted.</summary>
+public sealed record TaskCancelled(TaskId Task, Reason Reason) : TaskEvent(Task);

@@ -1,0 +1,233 @@
+using System.Diagnostics.CodeAnalysis;
+using TaskSwarm.Kernel.Answers;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+
+namespace TaskSwarm.Kernel.Agents;
+
+/// <summary>
+/// What an agent can read and do during one reaction. Agents must not keep it: used after that reaction, or to act from
+/// another thread, it throws <see cref="InvalidOperationException"/>.
+/// </summary>
+public sealed class AgentContext
+{
+    private readonly RegionCore _region;
+    private readonly int _number;
+
+    internal AgentContext(RegionCore region, int number)
+    {
+        _region = region;
+        _number = number;
+    }
+
+    /// <summary>The reacting agent.</summary>
+    public AgentId Self => Reading.Reacting.Id;
+
+    /// <summary>The reacting agent's name.</summary>
+    public string Name => Reading.Reacting.Name;
+
+    /// <summary>The instant of the event.</summary>
+    public SimTime Now => Reading.Now;
+
+    /// <summary>The agent's random stream for its behaviour.</summary>
+    public RandomStream Random => Acting.Reacting.Stream(StreamPurposes.Behaviour, _region.Seed);
+
+    /// <summary>The world snapshot published at the start of the window.</summary>
+    public WorldView World => Reading.World;
+
+    /// <summary>The product of the speed faults on the agent; 1 without any.</summary>
+    public double SpeedFactor => Reading.Reacting.SpeedFactor;
+
+    /// <summary>The product of the scenario's misreporting factors on the agent's bids; 1 without any.</summary>
+    public double BidFactor => Reading.Reacting.BidFactor;
+
+    /// <summary>Another of the agent's random streams, independent of <see cref="Random"/>.</summary>
+    /// <param name="purpose">A constant name.</param>
+    public RandomStream Stream(string purpose) => Acting.Reacting.Stream(purpose, _region.Seed);
+
+    /// <summary>The name of any agent.</summary>
+    public string NameOf(AgentId agent) => Reading.Run.NameOf(agent);
+
+    /// <summary>Sends a message through the network.</summary>
+    /// <exception cref="ArgumentOutOfRangeException">There is no such agent.</exception>
+    public void Send(AgentId to, IMessage message)
+    {
+        ArgumentNullException.ThrowIfNull(message);
+        Acting.Send(to, message);
+    }
+
+    /// <summary>Sends a message that is a structure, without allocating memory in steady state.</summary>
+    /// <remarks>The receiver must not keep the <see cref="IMessage"/> that it is given: its memory is reused after the
+    /// reaction. A pattern such as <c>case Bid bid</c> makes a copy.</remarks>
+    /// <exception cref="ArgumentOutOfRangeException">There is no such agent.</exception>
+    public void Send<TMessage>(AgentId to, TMessage message)
+        where TMessage : struct, IMessage => Acting.Send(to, message);
+
+    /// <summary>Sends one message to several agents, in the given order.</summary>
+    public void Broadcast(IReadOnlyList<AgentId> to, IMessage message)
+    {
+        ArgumentNullException.ThrowIfNull(to);
+        RegionCore region = Acting;
+        for (int i = 0; i < to.Count; i++)
+        {
+            ArgumentNullException.ThrowIfNull(message);
+            region.Send(to[i], message);
+            if (i > 0)
+            {
+                region.MarkAsCopy();
+            }
+        }
+    }
+
+    /// <summary>Sets a timer; it may be shorter than the lookahead.</summary>
+    /// <param name="delay">Above zero.</param>
+    /// <param name="tag">Passed to <see cref="Agent.OnTimer"/>.</param>
+    public TimerId Schedule(SimDuration delay, IMessage tag)
+    {
+        ArgumentNullException.ThrowIfNull(tag);
+        return Acting.Schedule(delay, tag);
+    }
+
+    /// <summary>
+    /// Puts a question to somebody outside the run. The agent gets an <see cref="Answer"/> from
+    /// <see cref="AgentId.Outside"/> after a simulated time, however long the responder really takes. The answer is
+    /// stored with the run, and the same question is never asked again.
+    /// </summary>
+    /// <param name="question">The question.</param>
+    /// <param name="delay">Above zero. All questions that are asked within it can be under way together.</param>
+    public void Ask(Question question, SimDuration delay)
+    {
+        ArgumentNullException.ThrowIfNull(question);
+        Acting.Schedule(delay, new AnswerDue(question));
+        Acting.Run.Door.Begin(question);
+    }
+
+    /// <summary>Cancels a pending timer of this agent. A timer that has fired must not be cancelled.</summary>
+    public void Cancel(TimerId timer) => Acting.Reacting.Cancel(timer);
+
+    /// <summary>Publishes the agent's position and velocity; other agents see them from the next window on.</summary>
+    /// <exception cref="ArgumentException">A component is infinite or NaN.</exception>
+    public void Publish(Body body) => Acting.Publish(body);
+
+    /// <summary>Emits a domain event.</summary>
+    public void Emit(DomainEvent domainEvent)
+    {
+        ArgumentNullException.ThrowIfNull(domainEvent);
+        Acting.Emit(domainEvent);
+    }
+
+    /// <summary>
+    /// Requests a new agent. It starts one lookahead from now; then <see cref="AgentSpawned"/> reports its number.
+    /// </summary>
+    public void Spawn(AgentBlueprint blueprint)
+    {
+        ArgumentNullException.ThrowIfNull(blueprint);
+        Acting.Spawn(blueprint);
+    }
+
+    /// <summary>Permanently removes this agent from the run after the reaction.</summary>
+    /// <param name="reason">Display text.</param>
+    public void Stop(string reason) => Acting.StopReacting(reason);
+
+    /// <summary>Ends the whole run at the end of this window.</summary>
+    /// <param name="reason">Display text.</param>
+    public void FinishRun(string reason) => Acting.Finish(reason);
+
+    /// <summary>Takes back the messages that this reaction has sent to an agent so far, in their order.</summary>
+    internal void Intercept(AgentId to, Queue<IMessage> taken) => Acting.Intercept(to, taken);
+
+    /// <inheritdoc cref="Simulation.HasOutsideBids"/>
+    public bool HasOutsideBids => Reading.Run.Simulation.HasOutsideBids;
+
+    /// <inheritdoc cref="Simulation.HasOutsideAwards"/>
+    public bool HasOutsideAwards => Reading.Run.Simulation.HasOutsideAwards;
+
+    /// <summary>The answer to a question, within the reaction.</summary>
+    internal string Consult(Question question) => Acting.Run.AwaitAnswer(question).Text;
+
+    /// <summary>The agent of the reacting machine, for the companions beside it.</summary>
+    internal Agent Machine => Reading.Reacting.Agent;
+
+    /// <summary>Whether that agent has a timer that is due within a heartbeat.</summary>
+    internal bool IsWokenSoon => Reading.Reacting.NearTimerAt > Now;
+
+    /// <summary>What the scenario says about a leader's successors; null if it has none.</summary>
+    internal Role? RoleOf(AgentId leader) => Reading.Run.Succession.RoleOf(leader);
+
+    /// <inheritdoc cref="RegionCore.SendControl"/>
+    internal void SendControl(IReadOnlyList<AgentId> to, IControlMessage message) => Acting.SendControl(to, message);
+
+    /// <summary>Sets a timer on the control channel.</summary>
+    internal void ScheduleControl(SimDuration delay, IControlMessage tag) => Acting.ScheduleControl(delay, tag);
+
+    /// <inheritdoc cref="RegionCore.PassOn"/>
+    internal void PassOn(AgentId sender, AirFrame frame, SimTime start) => Acting.PassOn(sender, frame, start);
+
+    /// <summary>How long the agent's radio needs to send what it has queued, and a message to some agents; zero if the
+    /// bandwidth is unlimited. Other agents' use of a shared channel is not known.</summary>
+    internal SimDuration TimeToSend(IReadOnlyList<AgentId> to, int bytes)
+    {
+        RegionCore region = Reading;
+        NetworkModel network = region.Run.Simulation.Network;
+        if (network.FixedDelay is not null)
+        {
+            return SimDuration.Zero;
+        }
+
+        var time = new SimDuration(Math.Max(0, (region.Reacting.LinkBusyUntil - Now).Micros));
+        foreach (AgentId receiver in to)
+        {
+            var crossing = new NetworkModel.Crossing(
+                Self, region.Reacting.NetworkGroup, receiver, region.Run.NetworkGroupOf(receiver), bytes, Now);
+            time += NetworkModel.IsOfEnvironment(crossing) ? default : network.LinkOf(crossing).AirtimeOf(bytes);
+        }
+
+        return time;
+    }
+
+    /// <summary>Records for readers a message that the agent has passed to itself without the network.</summary>
+    internal void RecordOwn(IMessage message, bool isSent) =>
+        Acting.RecordMessage(Acting.Reacting, isSent, Self, message);
+
+    /// <summary>Whether another agent is within the range of the link to it.</summary>
+    internal bool IsInRange(AgentId other) => Reading.Run.Simulation.Network.IsInRange(
+        new(Self, Reading.Reacting.NetworkGroup, other, Reading.Run.NetworkGroupOf(other), 0, Now), World);
+
+    /// <summary>Decides which of the broadcasts that are no messages an agent hears.</summary>
+    public Broadcasts Broadcasts => Reading.Run.Broadcasts;
+
+    /// <summary>Whether data that the agent has been receiving from another has stopped coming before its end.
+    /// </summary>
+    internal bool HasBrokenOff(AgentId sender, SimTime since, SimTime end) =>
+        Reading.Run.Transfers.HasBrokenOff(sender, Self, since, SimTime.Min(end, Now), World);
+
+    /// <summary>Whether a load is at hand where the agent is. Nothing else about it can be sensed.</summary>
+    public bool FindsLoad(int load, Vec3 here) => Reading.Run.Loads.IsAtHand(load, here);
+
+    /// <summary>Whether a load that the agent has taken is still with it.</summary>
+    public bool HoldsLoad(int load) => Reading.HoldsLoad(load);
+
+    /// <summary>Takes a load that the agent has found; it may then get <see cref="AnotherWasQuicker"/>.</summary>
+    public void TakeLoad(int load, Vec3 here) => Acting.MoveLoad(load, here, isTaken: true);
+
+    /// <summary>Lets a load that the agent holds lie where it is, for whoever takes it next.</summary>
+    public void LeaveLoad(int load, Vec3 here) => Acting.MoveLoad(load, here, isTaken: false);
+
+    /// <summary>Whether an agent is of a type; its state is not for other agents to read.</summary>
+    internal bool IsA<TAgent>(AgentId agent) => Reading.Run.TypeOf(agent).IsAssignableTo(typeof(TAgent));
+
+    /// <summary>The region, while this context's reaction lasts.</summary>
+    private RegionCore Reading => _region.OpenContext == _number ? _region : ThrowExpired();
+
+    /// <summary>The region, while this context's reaction lasts, and only on its thread.</summary>
+    private RegionCore Acting => _region.OpenContext == _number && _region.IsOnItsThread ? _region : ThrowExpired();
+
+    [DoesNotReturn]
+    private static RegionCore ThrowExpired() => throw new InvalidOperationException(
+        "An AgentContext was used after its reaction had returned, or on another thread. Use the context that the "
+        + "current reaction was given; to act later, call context.Schedule(delay, tag) and go on in OnTimer.");
+}

@@ -1,0 +1,422 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Time;
+
+namespace TaskSwarm.Kernel.Runs;
+
+/// <content>Crashes, restarts and the other faults of a cell.</content>
+public sealed partial class AgentCell
+{
+    /// <summary>When the agent crashed, while it awaits its restart; else <see cref="SimTime.Never"/>.</summary>
+    internal SimTime DownSince => Status == AgentStatus.Down ? Rare.CrashedAt : SimTime.Never;
+
+    /// <summary>The agent that has the body, if that moves while it is down.</summary>
+    private IMovesWhileDown? MovingBody => Agent.Embodied as IMovesWhileDown;
+
+    private AgentCrash? HandleCommand(RegionCore region, SimTime now, KernelCommand command)
+    {
+        if (Status == AgentStatus.Stopped || (Status == AgentStatus.Down && MovingBody is { IsLost: true }))
+        {
+            return null;
+        }
+
+        switch (command)
+        {
+            case KernelCommand.Start:
+                // A spawned agent whose squad went down before its start is started by its restart.
+                return Incarnation == 1 ? Start(region, now) : null;
+            case KernelCommand.Crash crash:
+                SimTime repaired = crash.Permanent ? SimTime.Never : now + (crash.RepairAfter ?? SimDuration.Zero);
+                return !StrikesFormerHolder(repaired) && Status == AgentStatus.Up
+                    ? CrashByScenario(region, now, crash)
+                    : null;
+            case KernelCommand.RandomCrash random:
+                return Status == AgentStatus.Up && random.Incarnation == Incarnation
+                    ? CrashByRate(region, now)
+                    : null;
+            case KernelCommand.Revive revive:
+                return Status == AgentStatus.Down && revive.Incarnation == Incarnation && TryFill(region, now)
+                    ? Revive(region, now)
+                    : null;
+            case KernelCommand.SquadRestart restart:
+                return Halt(
+                    region, now, $"squad {restart.Squad} restarts", SupervisionDirective.Restart, restart.UpAt);
+            case KernelCommand.SquadStop stop:
+                return StrikesFormerHolder(upAt: SimTime.Never) ? null : Strike(
+                    region, now, $"squad {stop.Squad} is stopped", SupervisionDirective.Stop, SimTime.Never);
+            case KernelCommand.Silence silence:
+                Rare.Silences += silence.Begins ? 1 : -1;
+                return null;
+            case KernelCommand.Bids bids:
+                Rare.SetBids(bids.FaultNumber, bids.Factor);
+                return null;
+            case KernelCommand.Update:
+                return Status == AgentStatus.Up ? Update(region, now) : null;
+            case KernelCommand.Speed speed:
+                Rare.SetSpeed(speed.FaultNumber, speed.Factor);
+                return Status == AgentStatus.Up
+                    ? Guarded(region, now, "SpeedChanged", static (agent, context) => agent.OnSpeedChanged(context))
+                    : null;
+            case RoleCommand step:
+                return step.Incarnation == Incarnation ? step.Execute(region, this, now) : null;
+            case KernelCommand.WatchLeaders:
+                WakeCompanions(region, now, heard: AgentId.None);
+                return null;
+            default:
+                throw new InvalidOperationException($"The kernel has no rule for {command.GetType().Name}.");
+        }
+    }
+
+    private AgentCrash? Start(RegionCore region, SimTime now)
+    {
+        DrawNextCrash(region, now);
+        AgentCrash? crash = Guarded(region, now, "Start", static (agent, context) => agent.OnStart(context));
+        if (Checkpoints && crash is null)
+        {
+            SaveCheckpoint(now);
+        }
+
+        StartCompanions(region, now);
+        return crash;
+    }
+
+    private AgentCrash? Guarded(RegionCore region, SimTime now, string what, Action<Agent, AgentContext> react)
+    {
+        ulong digest = Digest;
+        long emitted = Emitted;
+        long sequence = Sequence;
+        AgentContext context = region.Begin(this, now);
+        Digest = StableHash.Combine(Digest, (ulong)now.Micros);
+        try
+        {
+            react(Agent, context);
+            region.Commit(this);
+        }
+        catch (Exception error)
+        {
+            Digest = digest;
+            Emitted = emitted;
+            Sequence = sequence;
+            return Fail(region, now, what, error);
+        }
+
+        KeepJournal(region, now);
+        return null;
+    }
+
+    /// <summary>Handles an exception in agent code, which is a bug, by the scenario's error policy. Its message becomes
+    /// part of an event, so rewording any exception that a turn can throw changes digests.</summary>
+    private AgentCrash? Fail(RegionCore region, SimTime now, string reactedTo, Exception error)
+    {
+        region.Abandon();
+        string message = $"{error.GetType().Name}: {error.Message}".ReplaceLineEndings(" ");
+
+        // Lack of memory depends on the machine, so a run must not go on with it as a crash.
+        ErrorPolicy policy = error is OutOfMemoryException ? ErrorPolicy.Escalate : region.OnError;
+        bool isInBody = Status == AgentStatus.Down && MovingBody is not null;
+        if (policy == ErrorPolicy.Restart && !isInBody)
+        {
+            return CrashUnderPolicy(region, now, "error: " + message, isBug: true);
+        }
+
+        if (policy == ErrorPolicy.Escalate)
+        {
+            region.Report(new RunFailure(Name, now, reactedTo, message, region.Seed, error.ToString()));
+        }
+
+        if (isInBody)
+        {
+            // Going down once more would run the same code again.
+            Leave(region, now, "error: " + message);
+            return null;
+        }
+
+        return GoDown(region, now, "error: " + message, SupervisionDirective.Stop, SimTime.Never);
+    }
+
+    private AgentCrash? CrashByScenario(RegionCore region, SimTime now, KernelCommand.Crash crash) => crash switch
+    {
+        { Permanent: true } => Strike(region, now, crash.Cause, SupervisionDirective.Stop, SimTime.Never),
+        { RepairAfter: { } repair } => Strike(region, now, crash.Cause, SupervisionDirective.Restart, now + repair),
+        _ => CrashUnderPolicy(region, now, crash.Cause, isBug: false),
+    };
+
+    private AgentCrash? CrashByRate(RegionCore region, SimTime now)
+    {
+        SimTime upAt = now + DrawExponential(region.Run.CrashRateOf(Id)!.MeanTimeToRepair, region.Seed);
+        return Strike(region, now, "random failure", SupervisionDirective.Restart, upAt);
+    }
+
+    /// <summary>Applies the squad's policy by <see cref="Strike"/>, or after a bug by <see cref="GoDown"/>: a successor
+    /// would have the same bug.</summary>
+    private AgentCrash? CrashUnderPolicy(RegionCore region, SimTime now, string cause, bool isBug)
+    {
+        Func<RegionCore, SimTime, string, SupervisionDirective, SimTime, AgentCrash?> goDown = isBug ? GoDown : Strike;
+        SupervisionPolicy policy = region.PolicyOf(this);
+        if (policy.Directive == SupervisionDirective.Stop)
+        {
+            return goDown(region, now, cause, SupervisionDirective.Stop, SimTime.Never);
+        }
+
+        if (policy.Directive == SupervisionDirective.Escalate)
+        {
+            region.Escalate(now, this, cause);
+            return isBug
+                ? GoDown(region, now, cause, SupervisionDirective.Escalate, SimTime.Never)
+                : Halt(region, now, cause, SupervisionDirective.Escalate, SimTime.Never);
+        }
+
+        List<SimTime> restarts = Rare.Restarts;
+        restarts.RemoveAll(t => now - t > policy.Within);
+        if (restarts.Count >= policy.MaxRestarts)
+        {
+            string bound = $"{cause}; {policy.MaxRestarts} restarts within {policy.Within} are the bound";
+            return goDown(region, now, bound, SupervisionDirective.Stop, SimTime.Never);
+        }
+
+        SimTime upAt = now + policy.DelayAfter(restarts.Count);
+        restarts.Add(now);
+        return goDown(region, now, cause, SupervisionDirective.Restart, upAt);
+    }
+
+    internal AgentCrash? GoDown(
+        RegionCore region, SimTime now, string cause, SupervisionDirective directive, SimTime upAt)
+    {
+        bool wasUp = Status == AgentStatus.Up;
+        Incarnation++;
+        _rare?.CancelledTimers = null;
+        _rare?.NearTimerAt = now;
+        _rare?.Tenure?.State?.OnDown();
+        if (wasUp)
+        {
+            Rare.CrashedAt = now;
+            region.Begin(this, now).Emit(new AgentCrashed(cause, directive, upAt));
+            region.Commit(this);
+        }
+
+        bool isLost = directive == SupervisionDirective.Stop;
+        IMovesWhileDown? body = MovingBody;
+        if (isLost && body is null)
+        {
+            Leave(region, now, cause);
+            return wasUp ? new AgentCrash(directive, cause) : null;
+        }
+
+        Status = AgentStatus.Down;
+        region.PublishOutage(this);
+        if (upAt < SimTime.Never)
+        {
+            region.Route(ToItself(upAt, new KernelCommand.Revive(Incarnation)));
+        }
+
+        if (body is not null)
+        {
+            Aftermath? loss = isLost ? region.Run.Broadcasts.AftermathOf(Id, now) : null;
+            Guarded(region, now, "Down", (_, context) => body.OnDown(context, loss));
+        }
+
+        // The actor of a lost agent is needed until its body has come to rest.
+        bool needsActor = isLost && Status == AgentStatus.Down;
+        return wasUp ? new AgentCrash(needsActor ? SupervisionDirective.Restart : directive, cause) : null;
+    }
+
+    private AgentCrash? MoveWhileDown(RegionCore region, SimTime now, IMovesWhileDown body, IMessage tag) =>
+        Guarded(region, now, tag.GetType().Name, (_, context) => body.OnTimerWhileDown(context, tag));
+
+    internal void Leave(RegionCore region, SimTime now, string reason)
+    {
+        region.Begin(this, now).Emit(new AgentStopped(reason));
+        region.Commit(this);
+        Status = AgentStatus.Stopped;
+        region.Withdraw(this);
+    }
+
+    internal AgentCrash? Revive(RegionCore region, SimTime now)
+    {
+        RareState rare = Rare;
+        bool journaled = Agent.KeepsJournal;
+        if (journaled && region.OnError != ErrorPolicy.Restart)
+        {
+            // The agent does not react while down, so the failed instance still has the journalled state.
+            SaveCheckpoint(rare.CrashedAt);
+        }
+
+        IMovesWhileDown? failed = MovingBody;
+        Agent = _blueprint.Create();
+        Status = AgentStatus.Up;
+        region.PublishOutage(this);
+        bool restored = (journaled || region.PolicyOf(this).FromCheckpoint) && rare.Checkpoint is not null;
+        if (restored)
+        {
+            AgentState.Read(new StateReader(rare.Checkpoint), Agent);
+        }
+
+        if (failed is not null)
+        {
+            MovingBody!.TakeBodyOf(failed);
+        }
+
+        // The restart counts as a checkpoint, so that work lost before it is not counted again.
+        SimDuration lost = journaled ? SimDuration.Zero : rare.CrashedAt - rare.CheckpointAt;
+        rare.CheckpointAt = now;
+        region.Begin(this, now).Emit(new AgentRestarted(restored, lost));
+        region.Commit(this);
+        DrawNextCrash(region, now);
+        AgentCrash? crash = Guarded(region, now, "Restart", (agent, context) => agent.OnRestart(context, restored))
+            ?? Update(region, now);
+        rare.Tenure?.State?.OnRevived(region, this, now);
+        StartCompanions(region, now);
+        return crash;
+    }
+
+    /// <summary>Notifies an agent of a changed scenario, if its state is outdated.</summary>
+    private AgentCrash? Update(RegionCore region, SimTime now) => Agent.IsOutdated
+        ? Guarded(region, now, "ScenarioChanged", static (agent, context) => agent.OnScenarioChanged(context))
+        : null;
+
+    private void DrawNextCrash(RegionCore region, SimTime now)
+    {
+        if (Holder == Id && region.Run.CrashRateOf(Id) is Fault.RandomCrashes rate)
+        {
+            region.Route(NextRandomCrash(rate, now, region.Seed));
+        }
+    }
+
+    internal Envelope NextRandomCrash(Fault.RandomCrashes rate, SimTime now, ulong seed) => ToItself(
+        now + DrawExponential(rate.MeanTimeBetweenFailures, seed), new KernelCommand.RandomCrash(Incarnation));
+
+    private SimDuration DrawExponential(SimDuration mean, ulong seed) => SimDuration.CeilingSeconds(
+        Math.Max(Stream(StreamPurposes.Faults, seed).NextExponential(mean.Seconds), 1e-6));
+
+    internal Envelope ToItself(SimTime at, KernelCommand command) =>
+        new(at, Id, Id, Sequence++, command, Incarnation);
+
+    /// <summary>
+    /// An exception may leave an agent partially changed. If the error policy restarts it, the journal must be written
+    /// after each reaction; otherwise the failed instance still has the journalled state.
+    /// </summary>
+    private void KeepJournal(RegionCore region, SimTime now)
+    {
+        if (region.OnError == ErrorPolicy.Restart && Agent.KeepsJournal)
+        {
+            SaveCheckpoint(now);
+        }
+    }
+
+    /// <summary>Rewrites the old cell's checkpoint, if there is one, for an agent with another strategy.</summary>
+    internal void TranslateCheckpoint(AgentCell old)
+    {
+        if (_rare?.Checkpoint is not byte[] saved)
+        {
+            return;
+        }
+
+        Agent before = old._blueprint.Create();
+        AgentState.Read(new StateReader(saved), before);
+        var common = new StateWriter { LeavesOutStrategy = true };
+        AgentState.Write(common, before);
+        Agent after = _blueprint.Create();
+        AgentState.Read(new StateReader(common.ToArray()) { LeavesOutStrategy = true }, after);
+        var writer = new StateWriter();
+        AgentState.Write(writer, after);
+        _rare.Checkpoint = writer.ToArray();
+    }
+
+    /// <summary>An agent that could not crash before a fork has no checkpoint, and would get its first only with its
+    /// next reaction. The time of the last checkpoint stays, so that those which follow fall where they did.</summary>
+    internal void EnsureCheckpoint()
+    {
+        if (Checkpoints && Status == AgentStatus.Up && !Agent.KeepsJournal && Rare.Checkpoint is null)
+        {
+            SaveCheckpoint(Rare.CheckpointAt);
+        }
+    }
+
+    /// <summary>Writes the journal again, if there is one, after a fork has changed the agent's state.</summary>
+    internal void RenewJournal()
+    {
+        if (_rare?.Checkpoint is not null)
+        {
+            SaveCheckpoint(_rare.CheckpointAt);
+        }
+    }
+
+    private void SaveCheckpoint(SimTime now)
+    {
+        var writer = new StateWriter();
+        AgentState.Write(writer, Agent);
+        Rare.Checkpoint = writer.ToArray();
+        Rare.CheckpointAt = now;
+    }
+}
+
+/// <summary>State that most agents never have, such as the effects of faults; allocated when needed.</summary>
+internal sealed class RareState
+{
+    private readonly List<(int Fault, double Factor)> _speed = [];
+    private readonly List<(int Fault, double Factor)> _bids = [];
+
+    /// <summary>The agent's streams after its first, with their purposes.</summary>
+    [Transient]
+    public List<(string Purpose, RandomStream Stream)>? OtherStreams { get; set; }
+
+    /// <summary>The rest of a turn that waits for the supervisor.</summary>
+    [Transient]
+    public Envelope[]? InterruptedTurn { get; set; }
+
+    /// <summary>Sequence numbers of pending timers that the agent has cancelled.</summary>
+    public HashSet<long>? CancelledTimers { get; set; }
+
+    public int Children { get; set; }
+
+    public List<SimTime> Restarts { get; } = [];
+
+    public int Silences { get; set; }
+
+    public byte[]? Checkpoint { get; set; }
+
+    public SimTime CheckpointAt { get; set; }
+
+    public SimTime CrashedAt { get; set; }
+
+    /// <summary>Null unless the agent is a leader whose role has been in doubt.</summary>
+    public Tenure? Tenure { get; set; }
+
+    /// <summary>One for each role of whose protocol the agent is a member; null if it has a part in none.</summary>
+    public Companion[]? Companions { get; set; }
+
+    /// <summary>How many control messages and timers it has made.</summary>
+    public long SentControl { get; set; }
+
+    /// <summary>When the last of the agent's timers is due; kept only if it has a part in a role's protocol.</summary>
+    public SimTime LastTimerAt { get; set; }
+
+    /// <summary>When the last of those timers is due that were set for at most a heartbeat.</summary>
+    public SimTime NearTimerAt { get; set; }
+
+    /// <summary>
+    /// Recomputed from all active factors in start order, so that an ended fault leaves no rounding error.
+    /// </summary>
+    public double SpeedFactor => Product(_speed);
+
+    public double BidFactor => Product(_bids);
+
+    public void SetSpeed(int fault, double? factor) => Set(_speed, fault, factor);
+
+    public void SetBids(int fault, double? factor) => Set(_bids, fault, factor);
+
+    private static double Product(List<(int Fault, double Factor)> factors) =>
+        factors.Aggregate(1.0, static (product, f) => product * f.Factor);
+
+    private static void Set(List<(int Fault, double Factor)> factors, int fault, double? factor)
+    {
+        factors.RemoveAll(f => f.Fault == fault);
+        if (factor is double value)
+        {
+            factors.Add((fault, value));
+        }
+    }
+}

@@ -1,0 +1,186 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+
+namespace TaskSwarm.Kernel.Runs;
+
+/// <content>How the role of a leader moves to another machine, and how the supervisor chooses that machine where no
+/// protocol does; see <see cref="Role"/>.</content>
+public sealed partial class AgentCell
+{
+    /// <summary>Whether the agent has a role that a fault of this run could take from its holder.</summary>
+    [Transient]
+    internal bool MayBeSucceeded { get; set; }
+
+    /// <summary>Null unless the agent is a leader whose successors the agents find themselves.</summary>
+    [Transient]
+    internal IRoleProtocol? Protocol { get; init; }
+
+    /// <summary>The agent on whose machine this one runs: itself, unless its role has been taken over.</summary>
+    internal AgentId Holder => _rare?.Tenure?.Holder ?? Id;
+
+    /// <summary>Null unless the agent's role has ever been taken over.</summary>
+    internal RoleHolder? MovedRole =>
+        _rare?.Tenure?.FirstSequence is long first ? new RoleHolder(Id, Holder, first) : null;
+
+    internal Tenure Tenure => Rare.Tenure ??= new Tenure { Holder = Id };
+
+    /// <summary>Takes the agent's own machine down. A leader that would be missed for long is succeeded.</summary>
+    private AgentCrash? Strike(
+        RegionCore region, SimTime now, string cause, SupervisionDirective directive, SimTime upAt)
+    {
+        if (Protocol is not null)
+        {
+            // The cell stays in the run, since the protocol keeps its state there.
+            if (Status == AgentStatus.Up)
+            {
+                Tenure.MissedSince = now;
+            }
+
+            return GoDown(region, now, cause, SupervisionDirective.Restart, upAt);
+        }
+
+        if (!MayBeSucceeded || region.Run.Succession.RoleOf(Id) is not Role role || upAt <= now + role.Timeout
+            || !region.Run.Succession.HasCandidates(Id))
+        {
+            return Halt(region, now, cause, directive, upAt);
+        }
+
+        Tenure.OwnUpAt = upAt;
+        return Vacate(region, now, cause, now, now + role.Timeout);
+    }
+
+    /// <summary>Takes an agent down that has no bug, and so can still put down what it holds.</summary>
+    private AgentCrash? Halt(RegionCore region, SimTime now, string cause, SupervisionDirective directive, SimTime upAt)
+    {
+        bool isLost = directive == SupervisionDirective.Stop;
+        AgentCrash? bug = Status == AgentStatus.Up && Agent is IStopsAtCrash moving
+            ? Guarded(region, now, "Crash", (_, context) => moving.OnCrash(context, isLost))
+            : null;
+        return bug ?? GoDown(region, now, cause, directive, upAt);
+    }
+
+    /// <summary>Notes a crash of the leader's own machine while its role is elsewhere or vacant.</summary>
+    /// <returns>False if the role is on that machine.</returns>
+    private bool StrikesFormerHolder(SimTime upAt)
+    {
+        if (_rare?.Tenure is not Tenure tenure || (tenure.Holder == Id && !tenure.IsVacant))
+        {
+            return false;
+        }
+
+        tenure.OwnUpAt = SimTime.Max(tenure.OwnUpAt, upAt);
+        return true;
+    }
+
+    /// <summary>
+    /// Ends the term of a holder that is down, or cut off from most agents. Called before each reaction, which is soon
+    /// enough: between its reactions a leader does nothing.
+    /// </summary>
+    private AgentCrash? CheckHolder(RegionCore region, SimTime now)
+    {
+        if (Protocol is not null)
+        {
+            return Protocol.CheckHolder(region, this, now);
+        }
+
+        Succession succession = region.Run.Succession;
+        SimDuration timeout = succession.RoleOf(Id)!.Timeout;
+        SimTime soon = now + region.Run.Simulation.Network.Lookahead;
+        if (Holder != Id && !succession.IsUp(Holder))
+        {
+            var since = SimTime.Min(region.World.DownSince(Holder), now);
+            string cause = $"its holder {region.Run.NameOf(Holder)} is down";
+            return Vacate(region, now, cause, since, SimTime.Max(soon, since + timeout));
+        }
+
+        _rare?.Tenure?.IsHolderSilent = Holder != Id && succession.IsSilent(Holder, now, now);
+        if (succession.HinderedSince(Holder, now - timeout, now) is not SimTime hindered || now < Tenure.NextCount)
+        {
+            return null;
+        }
+
+        Tenure.NextCount = now + timeout;
+        return succession.IsInMinority(Id, Holder, now - timeout, now)
+            && succession.WithMajority(Id, now >= Tenure.OwnUpAt, now) is not null
+                ? Vacate(region, now, "cut off from most agents", hindered, soon)
+                : null;
+    }
+
+    private AgentCrash? Vacate(RegionCore region, SimTime now, string cause, SimTime missedSince, SimTime until)
+    {
+        Tenure.IsVacant = true;
+        Tenure.MissedSince = missedSince;
+        return GoDown(region, now, cause, SupervisionDirective.Restart, until);
+    }
+
+    /// <summary>Gives a vacant role to its next holder.</summary>
+    /// <returns>False if no machine is up: the role waits for one, or ends if none is left.</returns>
+    private bool TryFill(RegionCore region, SimTime now)
+    {
+        if (_rare?.Tenure is not { IsVacant: true } tenure)
+        {
+            return true;
+        }
+
+        Succession succession = region.Run.Succession;
+        if (succession.Choose(Id, now >= tenure.OwnUpAt, now) is AgentId next)
+        {
+            tenure.Term++;
+            HandRoleTo(region, now, next);
+            return true;
+        }
+
+        if (succession.RoleOf(Id) is Role role && (tenure.OwnUpAt < SimTime.Never || succession.HasCandidates(Id)))
+        {
+            region.Route(ToItself(now + role.Timeout, new KernelCommand.Revive(Incarnation)));
+        }
+        else
+        {
+            Leave(region, now, "nobody is left to take over");
+        }
+
+        return false;
+    }
+
+    internal void HandRoleTo(RegionCore region, SimTime now, AgentId holder)
+    {
+        Tenure tenure = Tenure;
+        tenure.Holder = holder;
+        tenure.FirstSequence = Sequence;
+        tenure.IsVacant = false;
+        tenure.IsHolderSilent = false;
+        region.PublishHolder(this);
+        region.Begin(this, now).Emit(new RoleTakenOver(holder, tenure.Term, tenure.MissedSince));
+        region.Commit(this);
+    }
+}
+
+/// <summary>Who holds the role of a leader.</summary>
+internal sealed class Tenure
+{
+    /// <summary>The present holder; the last one while the role is vacant.</summary>
+    public AgentId Holder { get; set; }
+
+    /// <summary>The number of the role's first message since it has last moved.</summary>
+    public long? FirstSequence { get; set; }
+
+    public int Term { get; set; } = 1;
+
+    public bool IsVacant { get; set; }
+
+    public SimTime MissedSince { get; set; }
+
+    public bool IsHolderSilent { get; set; }
+
+    /// <summary>When the leader's own machine is up again.</summary>
+    public SimTime OwnUpAt { get; set; }
+
+    /// <summary>When the agents in reach are next counted during a cut; that takes as long as there are agents.
+    /// </summary>
+    public SimTime NextCount { get; set; }
+
+    public RoleState? State { get; set; }
+}

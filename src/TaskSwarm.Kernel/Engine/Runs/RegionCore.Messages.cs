@@ -1,0 +1,184 @@
+using System.Runtime.CompilerServices;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+
+namespace TaskSwarm.Kernel.Runs;
+
+/// <content>The way of a committed message through the network, to the queue of its receiver.</content>
+public sealed partial class RegionCore
+{
+    private Relays? _relays;
+
+    private NetworkModel Network => _run.Simulation.Network;
+
+    /// <summary>Delivers a message that the shared channel carries from an instant on.</summary>
+    internal void PassOn(AgentId sender, AirFrame frame, SimTime start)
+    {
+        _outbox.Traffic.Waited += frame.Airtime.Micros > 0 ? (start - frame.SentAt).Micros : 0;
+        if (frame.Payload is not null)
+        {
+            // A latency of one microsecond cannot be halved.
+            var at = SimTime.Max(start + frame.Airtime + frame.Delay, _now + Network.Lookahead);
+            Deliver(at, frame.To, sender, frame.Sequence, frame.Payload);
+        }
+    }
+
+    private void CommitMessage(AgentCell cell, in Outgoing message)
+    {
+        if (message.To.Index < 0)
+        {
+            _run.Outlet?.Invoke(cell.Id, message.Payload);
+            return;
+        }
+
+        int size = message.Payload.SizeBytes;
+        _outbox.Traffic.Sent++;
+        _outbox.Traffic.Bytes += size;
+        if (_recordsMessages)
+        {
+            RecordMessage(cell, isSent: true, message.To, message.Payload);
+        }
+
+        if (ControlChannel.Has(message.Sequence))
+        {
+            CommitControl(cell, message, size);
+        }
+        else if (_fixedDelay.Micros > 0 && !cell.IsSilent)
+        {
+            var at = new SimTime(SimDuration.Add(_now.Micros, _fixedDelay.Micros));
+            Deliver(at, message.To, cell.Id, message.Sequence, message.Payload);
+        }
+        else
+        {
+            CommitBetweenMachines(cell, message, size);
+        }
+    }
+
+    private void CommitBetweenMachines(AgentCell cell, in Outgoing message, int size)
+    {
+        NetworkModel.Crossing crossing = CrossingTo(cell, World.Table.HolderOf(message.To), size);
+        bool isOnOneMachine = crossing.Sender == crossing.Receiver && cell.Id != message.To;
+        if (message.To == _run.Simulation.SensedWorld)
+        {
+            Arrive(cell, message, _now + Network.Lookahead);
+        }
+        else if (isOnOneMachine || NetworkModel.IsOfEnvironment(crossing))
+        {
+            Arrive(cell, message, cell.IsSilent ? null : _now + Network.Lookahead);
+        }
+        else
+        {
+            CommitOverLink(cell, message, crossing, StreamPurposes.Network);
+        }
+    }
+
+    /// <summary>A role that has been taken over uses the links of its holder.</summary>
+    private NetworkModel.Crossing CrossingTo(AgentCell cell, AgentId machine, int size)
+    {
+        AgentId from = cell.Holder;
+        int group = from == cell.Id ? cell.NetworkGroup : _run.NetworkGroupOf(from);
+        return new(from, group, machine, _run.NetworkGroupOf(machine), size, _now) { Seed = Seed };
+    }
+
+    private void CommitOverLink(AgentCell cell, in Outgoing message, in NetworkModel.Crossing crossing, string stream)
+    {
+        LinkSpec link = Network.LinkOf(crossing);
+        (SimDuration? delay, int relays) = FindWay(cell.Stream(stream, Seed), crossing, link);
+        bool isSilent = cell.IsSilent;
+        if (isSilent)
+        {
+            delay = null;
+        }
+        else if (_run.Simulation.Roles.Count > 0
+            && (_run.Simulation.ProtocolOf(message.To) ?? cell.Protocol) is { } protocol)
+        {
+            delay = protocol.DelayOf(this, cell, message.To, crossing, delay);
+        }
+
+        SimDuration airtime = link.AirtimeOf(crossing.SizeBytes);
+        if (link.BitsPerSecond <= 0)
+        {
+            Arrive(cell, message, _now + delay);
+        }
+        else if (_run.Simulation.Channel is AgentId channel)
+        {
+            // All who hear a broadcast hear one transmission, but each relay makes another.
+            int bySender = message.IsCopy ? 0 : 1;
+            int transmissions = isSilent ? 0 : bySender + relays;
+            _outbox.Traffic.Bytes -= message.IsCopy ? crossing.SizeBytes : 0;
+            CommitToChannel(cell, message, channel, airtime * transmissions, delay);
+        }
+        else
+        {
+            _outbox.Traffic.Waited += Math.Max(0, (cell.LinkBusyUntil - _now).Micros);
+            cell.LinkBusyUntil = SimTime.Max(cell.LinkBusyUntil, _now) + airtime;
+            Arrive(cell, message, cell.LinkBusyUntil + (airtime * relays) + delay);
+        }
+    }
+
+    /// <summary>The delay of a message without any airtime, and how many agents relay it; no delay if it is lost.
+    /// </summary>
+    private (SimDuration? Delay, int Relays) FindWay(
+        RandomStream random, in NetworkModel.Crossing crossing, LinkSpec link)
+    {
+        SimDuration? direct = Network.Propagate(crossing, random, World);
+        if (link.Hops == 1)
+        {
+            return (direct, 0);
+        }
+
+        ulong draw = random.NextUInt64();
+        _relays ??= new Relays(_run, World);
+        return direct is null && _relays.Find(crossing, draw) is { } way ? way : (direct, 0);
+    }
+
+    private void CommitToChannel(
+        AgentCell cell, in Outgoing message, AgentId channel, SimDuration airtime, SimDuration? delay)
+    {
+        IMessage? payload = delay is null ? null : MessageBoxes.Keep(message.Payload);
+        var frame = new AirFrame(message.To, payload, message.Sequence, _now, airtime, delay ?? SimDuration.Zero);
+        _outbox.Traffic.Lost += payload is null ? 1 : 0;
+        cell.LinkBusyUntil = SimTime.Max(cell.LinkBusyUntil, _now) + airtime;
+        Deliver(_now + Network.Lookahead, channel, cell.Id, message.Sequence, frame);
+    }
+
+    /// <summary>Delivers a message at an instant; for null, counts it as lost.</summary>
+    private void Arrive(AgentCell cell, in Outgoing message, SimTime? arrival)
+    {
+        if (arrival is not SimTime at)
+        {
+            _outbox.Traffic.Lost++;
+        }
+        else if (at < _windowEnd)
+        {
+            ReportBreach(cell, message, at);
+        }
+        else
+        {
+            Deliver(at, message.To, cell.Id, message.Sequence, message.Payload);
+        }
+    }
+
+    private void Deliver(SimTime at, AgentId to, AgentId sender, long sequence, IMessage payload)
+    {
+        int region = _run.RegionOf(to);
+        if (region == Number)
+        {
+            _queue.Push(at, to, sender, sequence, payload);
+            return;
+        }
+
+        _outbox.Add(region, at).Set(at, to, sender, sequence, payload, 0);
+    }
+
+    /// <summary>Fatal under every error policy: the receiver may already have handled later events.</summary>
+    private void ReportBreach(AgentCell cell, in Outgoing message, SimTime at)
+    {
+        string breach = $"A message of {cell.Name} sent at {_now} would arrive at {at}, inside the window that " +
+            $"ends at {_windowEnd}; the lookahead is {Network.Lookahead}.";
+        Report(new RunFailure(cell.Name, _now, message.Payload.GetType().Name, breach, Seed, breach));
+    }
+}

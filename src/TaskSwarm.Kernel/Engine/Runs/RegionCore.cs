@@ -1,0 +1,231 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+
+namespace TaskSwarm.Kernel.Runs;
+
+/// <summary>
+/// One region of a partitioned run: its cells, their pending events, and their output in the window. Cells of one
+/// region take their turns one after another; regions run in parallel. The partition affects speed only.
+/// </summary>
+/// <remarks>Its other files hold reactions, messages, loads, control and reports. Every event passes through the
+/// buffers that they share, so they stay fields of one object, which one thread owns.</remarks>
+public sealed partial class RegionCore
+{
+    /// <summary>Initial capacity of lists. Small arrays of several regions would share cache lines, and
+    /// slow their threads down (false sharing).</summary>
+    private const int Ample = 64;
+
+    /// <summary>Prefetch distance, in turns.</summary>
+    private const int Ahead = 2;
+
+    /// <summary>Number of agents whose cells stay in the processor's cache.</summary>
+    private const int CachedCells = 400;
+
+    private readonly RunCore _run;
+
+    /// <summary>The delay of every message; 0 if the network determines it.</summary>
+    private readonly SimDuration _fixedDelay;
+    private readonly bool _recordsMessages;
+    private readonly EventQueue _queue;
+    private readonly Outbox[] _outboxes = [new Outbox(), new Outbox()];
+    private readonly List<CrashedAgent> _crashed = [];
+    private volatile int _fetched;
+    private SimTime _windowEnd;
+    private Outbox _outbox;
+
+    internal RegionCore(RunCore run, int number)
+    {
+        _run = run;
+        _fixedDelay = run.Simulation.Network.FixedDelay ?? SimDuration.Zero;
+        _recordsMessages = run.ReadsMessages;
+        Number = number;
+        _queue = new EventQueue(run.Simulation.Network.Lookahead);
+        Due = new DueEvents(run);
+        World = run.World.ForRegion();
+        _outbox = _outboxes[0];
+        for (int i = 0; i < Contexts; i++)
+        {
+            _contexts[i] = new AgentContext(this, i);
+        }
+    }
+
+    /// <summary>The region's number, from 0.</summary>
+    public int Number { get; }
+
+    /// <summary>The events of the window, and the turn of the agent that handles its own.</summary>
+    internal DueEvents Due { get; }
+
+    /// <summary>The window that the run has opened.</summary>
+    public Window Window => _run.Window;
+
+    internal ulong Seed => _run.Simulation.Seed;
+
+    internal ErrorPolicy OnError => _run.Simulation.OnError;
+
+    internal WorldView World { get; }
+
+    internal SupervisionPolicy PolicyOf(AgentCell cell) => _run.Simulation.Squads[cell.Squad].Policy;
+
+    /// <summary>The run.</summary>
+    public RunCore Run => _run;
+
+    internal SimTime Earliest => IsRemote ? _remoteEarliest : SimTime.Min(_queue.Earliest, _outbox.Earliest);
+
+    internal Outbox Outbox => _outbox;
+
+    internal Outbox PreviousOutbox(long windowNumber) => _outboxes[(windowNumber - 1) & 1];
+
+    /// <summary>The agents that crashed in the window. Once their supervisors have acted,
+    /// <see cref="AgentCell.Resume"/> handles the rest of their events.</summary>
+    public IReadOnlyList<CrashedAgent> Crashed => _crashed;
+
+    /// <inheritdoc cref="TakeTurns(in Window, ITurnCaller)"/>
+    public void TakeTurns(in Window window) => TakeTurns(window, null);
+
+    /// <summary>Executes the turns of all agents that have events in the window: each handles its events, in order.
+    /// </summary>
+    /// <param name="window">The window that the run has opened.</param>
+    /// <param name="caller">Calls the agents; null: they are called directly.</param>
+    public void TakeTurns(in Window window, ITurnCaller? caller)
+    {
+        Open(window);
+        _crashed.Clear();
+        _committedBodies = 0;
+        ReadOnlySpan<int> agents = Due.Agents;
+        ReadOnlySpan<AgentCell> cells = _run.AllCells;
+        RegionCore? outer = EnterThread();
+        bool readsAhead = cells.Length > CachedCells;
+        for (int turn = 0; turn < agents.Length; turn++)
+        {
+            if (readsAhead && turn + (2 * Ahead) < agents.Length)
+            {
+                // First a cell, later what it refers to. A little in each turn: prefetches in bursts stall.
+                ProcessorCache.ReadObject(cells[agents[turn + (2 * Ahead)]], 120);
+                cells[agents[turn + Ahead]].ReadAhead();
+                caller?.ReadAhead(agents.Slice(turn + Ahead, 1));
+            }
+
+            AgentCell cell = cells[agents[turn]];
+            if ((caller is null ? cell.TakeTurn(this) : caller.Call(cell, this)) is AgentCrash crash)
+            {
+                _crashed.Add(new CrashedAgent(cell, crash));
+            }
+        }
+
+        LeaveThread(outer);
+    }
+
+    /// <summary>Number of events of the window; events of its last lookahead that come later may be counted too.
+    /// </summary>
+    internal int CountEvents(in Window window) => _queue.CountBefore(window.End) + _outbox.Count;
+
+    /// <summary>Receives the messages that another region of this process sent in the last window. The sender reuses
+    /// their memory after this one, so later messages are copied.</summary>
+    internal void Receive(ReadOnlySpan<Envelope> messages)
+    {
+        int read = 0;
+        foreach (ref readonly Envelope message in messages)
+        {
+            if (message.Time < _windowEnd)
+            {
+                // The turns read the messages in another order, which the hardware prefetcher cannot predict.
+                read += message.Payload.GetType() == typeof(object) ? 1 : 0;
+                Due.AddBorrowed(message);
+            }
+            else
+            {
+                Receive(message);
+            }
+        }
+
+        _fetched = read;
+    }
+
+    private void Receive(in Envelope message) => _queue.Push(
+        message.Time, message.Receiver, message.Sender, message.Sequence,
+        _recordsMessages ? message.Payload : _boxes.CopyOf(message.Payload));
+
+    /// <summary>Receives events from other regions and takes those of the window.</summary>
+    private void Open(in Window window)
+    {
+        _outbox = _outboxes[window.Number & 1];
+        _outbox.Clear();
+        _windowEnd = window.End;
+        Due.Clear();
+        _run.Import(this, window, _queue);
+        _queue.Take(window.Start, window.End, Due);
+        Due.ListAgents();
+    }
+
+    /// <summary>All events that this region has yet to deliver or has sent to others.</summary>
+    internal IEnumerable<Envelope> Pending => IsRemote
+        ? RemotePending.Concat(_pushedHere)
+        : _queue.Pending.Concat(_outbox.OnTheWay);
+
+    /// <summary>Delivers the messages that this region has sent to others, between two windows, and ends what is left
+    /// of its last window: it may execute none for some time.</summary>
+    /// <param name="now">No pending event is earlier.</param>
+    internal void EndWindow(SimTime now)
+    {
+        foreach (Envelope envelope in _outbox.OnTheWay)
+        {
+            RegionCore to = _run.Regions[_run.RegionOf(envelope.Receiver)];
+            if (to.IsRemote)
+            {
+                to.ExpectRemotely(envelope.Time);
+            }
+            else
+            {
+                to.Receive(envelope);
+            }
+        }
+
+        foreach (Outbox outbox in _outboxes)
+        {
+            outbox.Clear();
+        }
+
+        Due.Clear();
+        _crashed.Clear();
+        _queue.StartAt(now);
+        _boxes.Clear();
+    }
+
+    /// <summary>Moves events to the regions in which their receivers live now, and returns them.</summary>
+    internal Envelope[] MoveEvents()
+    {
+        Envelope[] moving = [.. _queue.Pending.Where(LivesElsewhere)];
+        _queue.RemoveAll(LivesElsewhere);
+        foreach (Envelope envelope in moving)
+        {
+            _run.Push(envelope);
+        }
+
+        return moving;
+
+        bool LivesElsewhere(Envelope envelope) => _run.RegionOf(envelope.Receiver) != Number;
+    }
+
+    /// <summary>Removes pending events; the region must have none in transit to others.</summary>
+    internal void RemovePending(Predicate<Envelope> match) => _queue.RemoveAll(match);
+
+    internal void StartAt(SimTime now) => _queue.StartAt(now);
+
+    internal void Push(in Envelope envelope)
+    {
+        if (IsRemote)
+        {
+            PushRemote(envelope);
+        }
+        else
+        {
+            _queue.Push(envelope);
+        }
+    }
+}
+
+/// <summary>An agent that crashed in its turn.</summary>
+public readonly record struct CrashedAgent(AgentCell Cell, AgentCrash Crash);

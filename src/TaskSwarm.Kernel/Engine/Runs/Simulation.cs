@@ -1,0 +1,182 @@
+using System.Collections.Immutable;
+using System.Collections.ObjectModel;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Answers;
+using TaskSwarm.Kernel.Audits;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Forks;
+using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Monitors;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+
+namespace TaskSwarm.Kernel.Runs;
+
+/// <summary>The complete input of a run. Immutable: the same object can be run any number of times.</summary>
+public sealed record Simulation
+{
+    /// <summary>The scenario's name.</summary>
+    public required string Name { get; init; }
+
+    /// <summary>What the scenario is about, in a sentence; empty if it does not say.</summary>
+    public string Description { get; init; } = "";
+
+    /// <summary>The scenario's kind, such as <c>logistics</c>.</summary>
+    public required string Kind { get; init; }
+
+    /// <summary>The allocation strategy's name.</summary>
+    public required string Strategy { get; init; }
+
+    /// <summary>The seed of every random stream.</summary>
+    public required ulong Seed { get; init; }
+
+    /// <summary>The last instant at which events take place.</summary>
+    public required SimTime End { get; init; }
+
+    /// <summary>The virtual network; its smallest latency is the lookahead.</summary>
+    public required NetworkModel Network { get; init; }
+
+    /// <summary>The initial agents; their numbers are their indices in this list.</summary>
+    public required IReadOnlyList<AgentBlueprint> Agents { get; init; }
+
+    /// <summary>The squads. An agent's squad must be among them.</summary>
+    public IReadOnlyList<SquadSpec> Squads { get; init; } =
+        [new SquadSpec(SquadSpec.DefaultName, SupervisionPolicy.Default)];
+
+    /// <summary>The shape of space.</summary>
+    public WorldSpec World { get; init; } = WorldSpec.Unbounded;
+
+    /// <summary>The period in which bodies move and must see each other move; null if there is none.</summary>
+    public SimDuration? BodyPeriod { get; init; }
+
+    /// <summary>The lookahead, or the period of the bodies if that is shorter: they are published between windows.
+    /// </summary>
+    internal SimDuration WindowLength =>
+        BodyPeriod is SimDuration period && period < Network.Lookahead ? period : Network.Lookahead;
+
+    /// <summary>Where on the Earth the run takes place; null for a scenario in metres. Agents never see it.</summary>
+    public MapProjection? Map { get; init; }
+
+    /// <summary>When the run takes place; null if the scenario has no date. Agents never see it.</summary>
+    public RunCalendar? Calendar { get; init; }
+
+    /// <summary>The instant of 00:00 if the scenario has clock times but no date; otherwise null.</summary>
+    public SimTime? Midnight { get; init; }
+
+    /// <summary>The failures injected by the scenario.</summary>
+    public IReadOnlyList<Fault> Faults { get; init; } = [];
+
+    /// <summary>How the run handles a bug in an agent.</summary>
+    public ErrorPolicy OnError { get; init; } = ErrorPolicy.Escalate;
+
+    /// <summary>Who answers the questions of agents, by name; see <see cref="AgentContext.Ask"/>. A responder gets the
+    /// text of a question, on any thread and several at a time. If it throws, the run stops and can be resumed.
+    /// </summary>
+    public IReadOnlyDictionary<string, Func<string, CancellationToken, Task<string>>> Responders { get; init; } =
+        ReadOnlyDictionary<string, Func<string, CancellationToken, Task<string>>>.Empty;
+
+    /// <summary>The language models that agents ask.</summary>
+    public IReadOnlyList<ChatEndpoint> ChatEndpoints { get; init; } = [];
+
+    /// <summary>Whether a program outside the run makes the bids; see <see cref="OutsideRules"/>.</summary>
+    internal bool HasOutsideBids { get; init; }
+
+    /// <summary>Whether it chooses the winners.</summary>
+    internal bool HasOutsideAwards { get; init; }
+
+    internal bool AsksOutside => HasOutsideBids || HasOutsideAwards || Responders.Count + ChatEndpoints.Count > 0;
+
+    /// <summary>The roles of the leaders that are succeeded.</summary>
+    internal IReadOnlyDictionary<AgentId, Role> Roles { get; init; } = ReadOnlyDictionary<AgentId, Role>.Empty;
+
+    /// <summary>The protocols of the roles that have one, by the leaders' numbers.</summary>
+    internal IEnumerable<IRoleProtocol> RoleProtocols =>
+        Roles.OrderBy(static role => role.Key).Select(static role => role.Value.Protocol).OfType<IRoleProtocol>();
+
+    /// <summary>The agent that stands for what the others sense and act on; null if there is none. No radio is needed
+    /// for that, so it also hears an agent that is silent.</summary>
+    internal AgentId? SensedWorld { get; init; }
+
+    /// <summary>The <see cref="SharedChannel"/>; null if each agent has a link of its own.</summary>
+    internal AgentId? Channel { get; init; }
+
+    /// <summary>What the strategy minimises, in words for the summary; null if the kind does not say.</summary>
+    internal string? Objective { get; init; }
+
+    /// <summary>The longest time until missing heartbeats reveal a failure; null if the kind does not say.</summary>
+    public SimDuration? FailureNoticedWithin { get; init; }
+
+    /// <summary>Whether that time grows where heartbeats get lost.</summary>
+    internal bool HasAccrualDetector { get; init; }
+
+    /// <summary>The heartbeat if it follows from the work; null if the scenario states it.</summary>
+    internal SimDuration? DerivedHeartbeat { get; init; }
+
+    /// <summary>The values to suggest for a sweep, as <c>path=a,b,c</c>, in a scenario that has no other strategy to
+    /// compare with; empty for no suggestion, and null if it has such a strategy.</summary>
+    public string? Sweep { get; init; }
+
+    /// <summary>Static facts about tasks and agents; null if there are none.</summary>
+    public IScenarioFacts? Facts { get; init; }
+
+    /// <summary>Makes the lines that a user should read before the run; null if the kind has none.</summary>
+    public Func<IEnumerable<string>>? Briefing { get; init; }
+
+    /// <summary>How many agents could do tasks, in a run that has neither facts nor a leader.</summary>
+    internal int Workers { get; init; }
+
+    /// <summary>Stands in for <see cref="IScenarioFacts.Unannounced"/> in a kind without facts.</summary>
+    public Func<Predicate<TaskId>, IEnumerable<TaskSpec>>? Unannounced { get; init; }
+
+    /// <summary>What <c>stress</c> finds the limits of; null if the kind has no such rule.</summary>
+    public Safeguard? Safeguard { get; init; }
+
+    /// <summary>What forks may change; null if the kind has no rules of its own for them.</summary>
+    public ForkPolicy? Forks { get; init; }
+
+    /// <summary>Null for a kind without routes.</summary>
+    public IVaryingDays? Days { get; init; }
+
+    /// <summary>For a fork, the scenarios before this one, oldest first. Only readers may depend on them: the nodes of
+    /// a cluster know the last scenario only.</summary>
+    internal IReadOnlyList<(SimTime Until, Simulation Scenario)> Past { get; init; } = [];
+
+    /// <summary>Describes the fixed parts of the run's animation. Called only when somebody watches.</summary>
+    public Func<Scene> Scene { get; init; } = static () => new Scene();
+
+    /// <summary>Desired directions of the kind's own metrics.</summary>
+    public IReadOnlyList<MetricGoal> MetricGoals { get; init; } = [];
+
+    /// <summary>The key figures that summarise the run.</summary>
+    public IReadOnlyList<KeyFigure> KeyFigures { get; init; } = KeyFigure.Usual;
+
+    /// <summary>Makes the readers of one run: metrics, monitors of the kind, plots, plans.</summary>
+    public Func<IReadOnlyList<IRunReader>> CreateReaders { get; init; } = static () => [];
+
+    /// <summary>Makes the monitors that runs of every kind have; scenarios get
+    /// <see cref="StandardMonitors.Create"/>.</summary>
+    public Func<IReadOnlyList<IRunReader>> CreateMonitors { get; init; } = static () => [];
+
+    /// <summary>Makes the audits of the kind; <see cref="AuditReport"/> has the part that all kinds share.</summary>
+    public Func<IReadOnlyList<RunAudit>> CreateAudits { get; init; } = static () => [];
+
+    /// <summary>Makes the kind's referee for one run of <c>stress --storms</c>.</summary>
+    public Func<StormReferee> CreateReferee { get; init; } = static () => new StormReferee();
+
+    /// <summary>Events marked <see cref="Codec.OfNewScenariosAttribute"/> that this scenario can cause although older
+    /// versions could load it. Their runs of it cannot go on under their own id.</summary>
+    internal IReadOnlyList<Type> AddedEvents { get; init; } = [];
+
+    internal IRoleProtocol? ProtocolOf(AgentId leader) => Roles.GetValueOrDefault(leader)?.Protocol;
+}
+
+/// <summary>
+/// A window of simulated time, from <see cref="Start"/> to before <see cref="End"/>, in which no agent can receive a
+/// message sent in the same window (YAWNS: Nicol, "The cost of conservative synchronization in parallel discrete event
+/// simulations", JACM 40(2), 1993).
+/// </summary>
+/// <param name="Number">From 1.</param>
+/// <param name="Start">Time of the earliest pending event in any region.</param>
+/// <param name="End">At most one lookahead later.</param>
+public readonly record struct Window(long Number, SimTime Start, SimTime End);

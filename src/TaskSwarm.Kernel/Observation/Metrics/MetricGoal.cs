@@ -1,0 +1,35 @@
+using System.Text.Json.Serialization;
+
+namespace TaskSwarm.Kernel.Metrics;
+
+/// <summary>The desired direction of a metric, for comparisons of runs.</summary>
+/// <param name="Pattern">The metric's name; a star matches any characters.</param>
+/// <param name="Direction">The desired direction.</param>
+/// <param name="IsShown">Whether comparisons show it by default.</param>
+public sealed record MetricGoal(string Pattern, MetricDirection Direction, bool IsShown = true)
+{
+    /// <summary>Whether the summary of a run always has it, after the first few metrics of the kind.</summary>
+    public bool IsSummarised { get; init; }
+
+    /// <summary>Whether the metric improves if tasks are left undone, as a distance or a cost does. It is compared only
+    /// between runs that did as much.</summary>
+    public bool GainsByUndoneTasks { get; init; }
+
+    /// <summary>The metric that this one is traded against, such as a price; null for none. A sweep then also draws
+    /// this one over that.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? TradedAgainst { get; init; }
+}
+
+/// <summary>The desired direction of a metric.</summary>
+public enum MetricDirection
+{
+    /// <summary>Unknown, or neither direction is better.</summary>
+    Unknown,
+
+    /// <summary>Less is better.</summary>
+    Lower,
+
+    /// <summary>More is better.</summary>
+    Higher,
+}

@@ -1,0 +1,89 @@
+using TaskSwarm.Kernel.Audits;
+using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Tasks;
+
+namespace TaskSwarm.Kernel.Runs;
+
+/// <summary>Gives a run its readers, and makes its result of what they have read.</summary>
+internal static class RunResults
+{
+    /// <summary>The readers of a run, always in the same order.</summary>
+    public static IRunReader[] ReadersOf(Simulation simulation) =>
+    [
+        new TaskLedger
+        {
+            HasRivalInitiators = simulation.HasPeers,
+            Workers = WorkersOf(simulation),
+            IsOfFork = simulation.Past.Count > 0,
+        },
+        new FailureMetrics(), new NegotiationMetrics { HasPeers = simulation.HasPeers },
+        .. simulation.CreateReaders(), .. simulation.CreateMonitors(),
+        .. simulation.CreateAudits(),
+    ];
+
+    public static RunResult Of(RunCore run, RunStop stop)
+    {
+        if (!stop.IsInterrupted)
+        {
+            Close((TaskLedger)run.Readers[0], run.Simulation, stop);
+        }
+
+        return new RunResult
+        {
+            Simulation = run.Simulation,
+            Outcome = stop.Outcome,
+            EndReason = stop.Reason,
+            Failure = stop.Failure,
+            Metrics = MetricsOf(run, stop),
+            Digest = run.Digest(),
+            SimulatedTime = stop.At,
+            Events = stop.Events,
+            Messages = stop.Traffic.Sent,
+            Windows = run.Window.Number,
+            Readers = run.Readers,
+            AgentNames = [.. run.AgentIds.Select(run.NameOf)],
+        }.Audited();
+    }
+
+    /// <summary>How many agents could do tasks: by the facts, else those of a leader, else as stated.</summary>
+    private static int WorkersOf(Simulation simulation) =>
+        simulation.Facts?.Workers.Count ?? (simulation.Agents.Any(static agent => agent.IsLeader)
+            ? simulation.Agents.Count(static agent => !agent.IsLeader && !agent.IsEnvironment)
+            : simulation.Workers);
+
+    private static void Close(TaskLedger ledger, Simulation simulation, RunStop stop)
+    {
+        bool IsAnnounced(TaskId task) => ledger.Find(task) is not null;
+
+        ledger.IsHopeless = stop.Reason == LostAgents.EndReason;
+        ledger.AddUnannounced(
+            simulation.Facts?.Unannounced(IsAnnounced) ?? simulation.Unannounced?.Invoke(IsAnnounced) ?? [], stop.At);
+    }
+
+    private static MetricSet MetricsOf(RunCore run, RunStop stop)
+    {
+        var metrics = new MetricSet { At = stop.At };
+        foreach (IRunReader reader in run.Readers)
+        {
+            reader.Report(metrics);
+        }
+
+        ReportTraffic(run, stop.Traffic, metrics);
+        metrics.Set("kernel.lookahead.seconds", run.Simulation.Network.Lookahead.Seconds);
+        metrics.Set("kernel.events.per.window", run.Window.Number == 0 ? 0 : (double)stop.Events / run.Window.Number);
+        return metrics;
+    }
+
+    private static void ReportTraffic(RunCore run, TrafficCounts traffic, MetricSet metrics)
+    {
+        metrics.Set("network.messages", traffic.Sent);
+        metrics.Set("network.bytes", traffic.Bytes);
+        metrics.Set("network.lost", traffic.Lost);
+        metrics.Set("network.undelivered", traffic.Dropped);
+        double agents = Math.Max(1, run.CellCount - run.Simulation.Agents.Count(static agent => agent.IsEnvironment));
+        metrics.Set("network.per.agent.messages", traffic.Sent / agents);
+        metrics.Set("network.per.agent.bytes", traffic.Bytes / agents);
+        metrics.Set("network.waiting.seconds.mean", traffic.Waited / 1e6 / Math.Max(1, traffic.Sent));
+    }
+}
