@@ -105,10 +105,14 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
     public override void OnRestart(AgentContext context, bool restored)
     {
         _pilot.Restart(context);
-        _link.Restart(context.Now);
+        _link.Restart(context.Now, missesDrone: !_body.Missing.Unheard(context.Now).IsEmpty);
         _contracts.OnRestart(context);
         StartFlying(context);
-        if (_link.IsLost)
+        if (_isEmergency)
+        {
+            Withdraw(context, Shortage);
+        }
+        else if (_link.IsLost)
         {
             // Its checkpoint may be from before it gave its task up.
             Finish(context, ContactLost);
@@ -147,6 +151,7 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
         _body.TakeOver(before._body);
         _link.TakeOver(before._link);
         _nextTick = before._nextTick;
+        _isEmergency |= before._isEmergency || before._controller.HasEndedFlight;
     }
 
     public override void OnMessage(AgentContext context, AgentId sender, IMessage message)
@@ -486,6 +491,7 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
         }
         else
         {
+            _pilot.GiveBack();
             _contracts.Fail(context, held.Task.Id, failure);
         }
     }

@@ -25,11 +25,11 @@ internal sealed class StationLink(FlightPlan plan)
     public void Confirm(SimTime at) => _confirmedAt = SimTime.Max(_confirmedAt, at);
 
     /// <summary>A restart does not begin the timeout anew, since the others count on it. The station only gets the time
-    /// to answer.</summary>
-    public void Restart(SimTime now)
+    /// to answer, and not even that while a drone is missing, which may be on its way to this one's slot.</summary>
+    public void Restart(SimTime now, bool missesDrone)
     {
         IsDelayed = true;
-        if (!IsLost)
+        if (!IsLost && !missesDrone)
         {
             Confirm(now + Doubt + Doubt + plan.Control.Beacon - plan.Control.LinkTimeout);
         }

@@ -84,7 +84,7 @@ internal sealed class DronePilot(FlightPlan plan, int number) : ITrack
         }
     }
 
-    /// <summary>Lets go of a task that the station has taken back.</summary>
+    /// <summary>Lets go of an unfinished task, and makes way for the drone that gets it next.</summary>
     public void GiveBack()
     {
         Drop();

@@ -13,6 +13,8 @@ internal sealed class FlightController(FlightPlan plan)
 
     public bool IsLost => _loss is not null;
 
+    public bool HasEndedFlight => _descends;
+
     /// <summary>Takes over; <paramref name="loss"/> is null if the computer may restart.</summary>
     public void TakeOver(AgentContext context, DroneBody body, Aftermath? loss)
     {
