@@ -66,8 +66,11 @@ internal sealed record Divergence(int Column, int Reference, string? Task, First
     public static Divergence Find(
         int column, IReadOnlyList<FirstAward> here, int reference, IReadOnlyList<FirstAward> there)
     {
-        var hereByTask = here.DistinctBy(a => a.Task).ToDictionary(a => a.Task);
-        var thereByTask = there.DistinctBy(a => a.Task).ToDictionary(a => a.Task);
+        // Several peers can take a task at once.
+        here = [.. here.DistinctBy(a => a.Task)];
+        there = [.. there.DistinctBy(a => a.Task)];
+        var hereByTask = here.ToDictionary(a => a.Task);
+        var thereByTask = there.ToDictionary(a => a.Task);
         string? task = here.Where(a => thereByTask.GetValueOrDefault(a.Task)?.Agent != a.Agent)
             .Concat(there.Where(a => hereByTask.GetValueOrDefault(a.Task)?.Agent != a.Agent))
             .MinBy(a => a.At)?.Task;

@@ -102,6 +102,15 @@ internal sealed partial class TaskLife(TaskId id, IScenarioFacts? scenario)
             case TaskAwarded or TaskReannounced when End is not null:
                 // By a peer that has not heard of the end.
                 break;
+            case TaskAwarded rival when LastAward is { } last && last.At == record.Time && last.Attempt == rival.Attempt
+                && last.Cost <= rival.Cost:
+                // Of peers that take it at once, the lower bidder keeps it.
+                Awards.Insert(Awards.Count - 1, new(rival.Attempt, record.Time, rival.Winner, rival.Cost)
+                {
+                    Initiator = record.Agent,
+                    OverAt = record.Time,
+                });
+                break;
             case TaskAwarded awarded:
                 CloseAward(record.Time, null);
                 Awards.Add(

@@ -217,6 +217,7 @@ public sealed class CompareTests : CommandLineTest
         (parting.Task, parting.At.Seconds).ShouldBe(("c", 3));
         (parting.Here!.Agent, parting.There!.Agent).ShouldBe(("z", "x"));
         Divergence.Find(1, here, 0, here).Task.ShouldBeNull();
+        Divergence.Find(1, [.. here, Award("c", 3, "rival")], 0, here).Task.ShouldBeNull();
         Divergence.Find(1, here, 0, []).Task.ShouldBe("a");
     }
 
