@@ -57,7 +57,7 @@ internal static class AllocationExtensions
     }
 
     public static bool IsMakespanAlone(this AllocationObjective objective) =>
-        objective is { Makespan: > 0, Cost: 0, Tardiness: 0, Response: 0, Imbalance: 0, Worth: 0 };
+        objective is { Makespan: > 0, Cost: 0, Tardiness: 0, Response: 0, Imbalance: 0, Worth: 0, Distance: 0 };
 
     /// <summary>Why a problem is too large for a strategy; null if it is not.</summary>
     public static string? SizeObjection(this AllocationProblem problem, string strategy, long maxPairs)

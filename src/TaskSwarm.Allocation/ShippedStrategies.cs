@@ -7,6 +7,7 @@ using TaskSwarm.Allocation.Routing;
 using TaskSwarm.Allocation.Scheduling;
 using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Peers;
 
 namespace TaskSwarm.Allocation;
 
@@ -74,6 +75,7 @@ public static class ShippedStrategies
         {
             Fields = [],
             AuctionRule = _ => new SequentialAuction(),
+            Protocol = () => new PeerAuction(),
             Allocator = _ => new AuctionAllocator(new SequentialAuction()),
         },
         new("combinatorial-auction", StrategyFamily.Auction, "rounds; the best set of bids on bundles wins")
@@ -88,6 +90,8 @@ public static class ShippedStrategies
             Consensus = (self, maxTasks) => new BundleConsensus(self, maxTasks),
             Allocator = _ => new ConsensusBundleAllocator(),
         },
+        PeerStrategies.Of<SingleTaskConsensus>("cbaa", "idle peers agree on one task each (Choi, Brunet, How 2009)"),
+        PeerStrategies.Of<PerformanceImpact>("pi", "peers trade by performance impact (Zhao, Meng, Chung 2016)"),
         Central(
             "large-neighbourhood-search", "vehicle routes by ruin and recreate, with annealing",
             _ => new RoutesOnly("large-neighbourhood-search")) with

@@ -9,6 +9,7 @@ using TaskSwarm.App.Swarms;
 using TaskSwarm.Hosting.Answers;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Peers;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Scenarios;
 
@@ -112,6 +113,15 @@ public sealed class TaskSwarmApp
         ArgumentNullException.ThrowIfNull(strategy);
         _strategies.Add(strategy);
         return this;
+    }
+
+    /// <summary>Adds a protocol for peers, as a strategy of every kind that has them.</summary>
+    /// <param name="name">Its name in scenario files and after <c>--strategy</c>.</param>
+    public TaskSwarmApp AddProtocol<TProtocol>(string name)
+        where TProtocol : PeerProtocol, new()
+    {
+        ArgumentException.ThrowIfNullOrEmpty(name);
+        return AddStrategy(PeerStrategies.Of<TProtocol>(name, $"peers follow {typeof(TProtocol).Name}"));
     }
 
     /// <summary>Adds the client of a language model, for a live model of that name without a <c>url</c> in

@@ -24,6 +24,9 @@ internal sealed class AgentForecast(
     /// <summary>Number of finished, running and held tasks.</summary>
     private int _count;
 
+    /// <summary>The ways to the queued tasks; counted only if the objective weighs them.</summary>
+    private double _metres;
+
     public CrewTasks Tasks => tasks;
 
     /// <summary>The agent's index in the plan.</summary>
@@ -51,6 +54,9 @@ internal sealed class AgentForecast(
         ? FreeFrom + new SimDuration(AllocationProblem.PlannedMicros(Position.DistanceTo(home) / _self.Speed * 1e6))
         : FreeFrom;
 
+    /// <summary>The length of its ways until then, if the objective weighs it.</summary>
+    public double Metres => _metres + _self.MetresBetween(Position, _self.Home);
+
     private Vec3 Position => Leg.PositionAt(FreeFrom);
 
     public AgentForecast Copy()
@@ -70,6 +76,7 @@ internal sealed class AgentForecast(
         Load = other.Load;
         _spent = other._spent;
         _count = other._count;
+        _metres = other._metres;
     }
 
     /// <summary>The agent for an allocation problem that starts where this forecast ends.</summary>
@@ -93,6 +100,9 @@ internal sealed class AgentForecast(
     /// <summary>Straight-line distance from the agent's future location, in metres; null without travel.</summary>
     public double? MetresTo(int task) =>
         tasks[task].Place is Vec3 goal && !double.IsInfinity(_self.Speed) ? (goal - Position).Length : null;
+
+    /// <summary>The metres that a task adds to the way to the next place; without one, to the way home.</summary>
+    public double DetourTo(int task, Vec3? next) => _self.DetourOf(Position, tasks[task].Place, next ?? _self.Home);
 
     /// <summary>Microseconds that a task, or one of its parts, takes at the agent's speed.</summary>
     public long WorkOf(int task, int parts) => CrewTasks.AtSpeed(tasks.DurationOf(agent, task, parts), speedFactor);
@@ -158,6 +168,11 @@ internal sealed class AgentForecast(
     public void Add(int task, double need, SimTime start, SimTime end)
     {
         SimDuration load = tasks[task].LoadOf(tasks.WorkedOn(task, start, end));
+        if (tasks.Plan.Whole.Objective.Distance > 0)
+        {
+            _metres += MetresTo(task) ?? 0;
+        }
+
         _spent += need;
         _count++;
         Last = task;

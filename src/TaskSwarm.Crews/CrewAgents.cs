@@ -57,7 +57,8 @@ public static class CrewAgents
         if (!HasPlaces(plan))
         {
             scenario.WarnIfGiven("the agents have no places", ScenarioReading.FieldsOfDistance);
-            scenario.WarnIfGiven("the agents have no places", "allocation.senseWithin");
+            scenario.WarnIfGiven(
+                "the agents have no places", "allocation.senseWithin", "allocation.objective.distance");
         }
 
         if (scenario.HasPeers)

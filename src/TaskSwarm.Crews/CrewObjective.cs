@@ -55,7 +55,7 @@ internal sealed class CrewObjective
             || Array.Exists(_stakes, static stakes => stakes.Urgency > 0);
 
         // Tardiness that may come is only a guess, for which no cost, and nothing that was stated, is given up.
-        bool guesses = hasDue && _weights is { Cost: 0, Worth: 0, Imbalance: 0 }
+        bool guesses = hasDue && _weights is { Cost: 0, Worth: 0, Imbalance: 0, Distance: 0 }
             && (plan.HasDefaultObjective || _weights is { Makespan: 0, Response: 0 });
         bool isUncertain = plan is { HasArrivals: true } or { HasBreakdowns: true } or { ReworkShare: > 0 }
             or { Stragglers: not null };
@@ -97,6 +97,7 @@ internal sealed class CrewObjective
         [
             (isWeighted ? "weighted tardiness" : "tardiness", o.Tardiness), ("cost", o.Cost), ("makespan", o.Makespan),
             ("response time", o.Response), ("imbalance", o.Imbalance), ("lost worth", o.Worth),
+            ("distance", o.Distance),
         ];
         terms = [.. terms.Skip(hasDue || terms.Count(term => term.Weight > 0) == 1 ? 0 : 1)];
         double greatest = terms.Max(term => term.Weight);

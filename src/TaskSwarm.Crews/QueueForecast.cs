@@ -1,6 +1,7 @@
 using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
 using static System.FormattableString;
 
 namespace TaskSwarm.Crews;
@@ -28,7 +29,8 @@ internal readonly record struct QueuePlace(int Index, SimTime Start, SimTime End
 /// </summary>
 internal sealed class QueueForecast
 {
-    // A bid takes time for each task behind each place that is tried, so long queues are tried at their ends only.
+    // A bid takes time for each task behind each place that is tried, so long queues are tried at their ends only,
+    // unless distance counts, by which most places are ruled out at once.
     private const int FirstPlaces = 4;
     private const int LastPlaces = 16;
 
@@ -60,6 +62,12 @@ internal sealed class QueueForecast
     public IReadOnlyList<QueuedTask> Waiting { get; }
 
     public AgentForecast Whole { get; }
+
+    /// <summary>The places in a worker's queue that keep this order, for the tasks that may move.</summary>
+    public IEnumerable<(int Task, QueuePosition Order)> Positions =>
+        from each in Waiting.Zip(_times)
+        where !each.First.IsFixed
+        select (each.First.Task, new QueuePosition(each.Second.Start, each.Second.End, Tasks.RankOf(each.First.Task)));
 
     private CrewTasks Tasks => _begun.Tasks;
 
@@ -97,7 +105,7 @@ internal sealed class QueueForecast
         bool isLate = double.IsInfinity(best.Cost);
         int last = isLate || Tasks.Objective.IsOrderOfInterest ? Waiting.Count - 1 : _lastGap;
         bool inserts = Tasks.Plan.ImprovesQueues
-            || (Tasks.Plan.HasPeers && (isLate || Tasks.Plan.Strategy.Family == StrategyFamily.Consensus));
+            || (Tasks.Plan.HasPeers && (isLate || Tasks.Plan.Strategy.Family != StrategyFamily.ContractNet));
         if (last < 0 || !inserts || Tasks[added.Task].IsCoalition
             || !(isLate || Tasks.Plan.Whole.Objective.IsTimed))
         {
@@ -109,8 +117,9 @@ internal sealed class QueueForecast
         AgentForecast trial = _begun.Copy();
         for (int place = 0; place <= last; place++)
         {
-            bool isAtAnEnd = place > last - LastPlaces || (place < first + FirstPlaces && !_begun.IsBeforeOpening);
-            if (place >= first && isAtAnEnd && Try(before, place, added, best.Cost, trial) is var other
+            bool isTried = place > last - LastPlaces || Tasks.Plan.Whole.Objective.Distance > 0
+                || (place < first + FirstPlaces && !_begun.IsBeforeOpening);
+            if (place >= first && isTried && Try(before, place, added, best.Cost, trial) is var other
                 && other.Cost < best.Cost - 1e-7)
             {
                 best = other;
@@ -122,12 +131,37 @@ internal sealed class QueueForecast
         return best;
     }
 
-    /// <summary>The waiting tasks and their times, with another in its best place.</summary>
-    public IEnumerable<(QueuedTask Task, SimTime Start, SimTime End)> With(QueuedTask added)
+    /// <summary>The queue with another task in its best place.</summary>
+    public QueueForecast With(QueuedTask added) => With(added, Cheapest(added).Index);
+
+    public QueueForecast With(QueuedTask added, int place) =>
+        Instead([.. Waiting.Take(place), added, .. Waiting.Skip(place)]);
+
+    /// <summary>The same agent with other waiting tasks.</summary>
+    public QueueForecast Instead(IReadOnlyList<QueuedTask> waiting) => new(_begun, waiting);
+
+    /// <summary>The agent's share of the objective from now on; null if a task misses its window or has no room.
+    /// </summary>
+    public double? Cost()
     {
-        int place = Cheapest(added).Index;
-        var queue = new QueueForecast(_begun, [.. Waiting.Take(place), added, .. Waiting.Skip(place)]);
-        return queue.Waiting.Zip(queue._times, static (task, times) => (task, times.Start, times.End));
+        AllocationObjective weights = Tasks.Plan.Whole.Objective;
+        AgentForecast before = _begun.Copy();
+        double cost = (weights.Makespan * (Whole.Finish - Tasks.Plan.Opening).Seconds)
+            + (weights.Imbalance * Whole.Load.Seconds) + (weights.Distance * Whole.Metres);
+        foreach ((QueuedTask task, (SimTime start, SimTime end)) in Waiting.Zip(_times))
+        {
+            double need = Tasks.NeedOf(_begun.Agent, task.Task, task.Parts);
+            if (Tasks.IsTooLate(task.Task, start, end) || !before.HasRoomFor(need))
+            {
+                return null;
+            }
+
+            before.Add(task.Task, need, start, end);
+            cost += (weights.Cost * Tasks.CostOf(_begun.Agent, task.Task, task.Parts))
+                + Tasks.Objective.Estimate(task.Task, end) - Tasks.Objective.WorthOf(task.Task, task.Parts, start);
+        }
+
+        return cost;
     }
 
     public QueueForecast Without(int task) => new(_begun, [.. Waiting.Where(waiting => waiting.Task != task)]);
@@ -168,6 +202,7 @@ internal sealed class QueueForecast
         double makespan = Tasks.Plan.Whole.Objective.Makespan;
         (SimTime start, SimTime end) = before.Peek(added.Task, added.Parts, added.Ready);
         double cost = Tasks.IsTooLate(added.Task, start, end) ? double.PositiveInfinity : CostOf(added, start, end);
+        cost += DetourCost(before, place, added.Task);
 
         // The makespan depends on the last task only: the bid has the latest end that the award causes.
         double latest = (end - Tasks.Plan.Opening).Seconds;
@@ -200,5 +235,17 @@ internal sealed class QueueForecast
         return (weights.Cost * Tasks.CostOf(_begun.Agent, added.Task, added.Parts))
             + (weights.Imbalance * (Whole.Load + Tasks[added.Task].LoadOf(end - start)).Seconds)
             + Tasks.Objective.Estimate(added.Task, end) - Tasks.Objective.WorthOf(added.Task, added.Parts, start);
+    }
+
+    private double DetourCost(AgentForecast before, int place, int task)
+    {
+        double weight = Tasks.Plan.Whole.Objective.Distance;
+        if (weight == 0)
+        {
+            return 0;
+        }
+
+        Vec3? next = Waiting.Skip(place).Select(later => Tasks[later.Task].Place).FirstOrDefault(at => at is not null);
+        return weight * before.DetourTo(task, next);
     }
 }

@@ -73,6 +73,8 @@ public static class BatchStrategies
         "heft" => "heft orders the tasks of a graph by when they end; bids for single tasks have neither order nor end",
         "large-neighbourhood-search" =>
             "large-neighbourhood-search plans routes of vehicles that fetch and bring loads; there are none here",
+        _ when strategy.Family == StrategyFamily.Peers =>
+            $"{strategy.Name} is a protocol of peers; there are none here",
         _ => null,
     };
 

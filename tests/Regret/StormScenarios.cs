@@ -131,12 +131,14 @@ internal sealed class StormScenarios(string family, int seed)
     private string Peers()
     {
         string peers = "initiator: peers, knownTo: " + Pick("all", "nearest");
+        string[] protocols = ["contract-net", "cbba", "sequential-auction", "cbaa", "pi"];
+        string any = $"{peers}, strategy: {protocols[seed / 5 % protocols.Length]}";
         return (seed % 5) switch
         {
-            0 => Fleet(peers),
-            1 => Workflow(peers),
-            2 => Factory(peers),
-            3 => Crew(peers + ", strategy: cbba", hasTeams: false),
+            0 => Fleet(any),
+            1 => Workflow(any),
+            2 => Factory(any),
+            3 => Crew(any, hasTeams: false),
             _ => Crew(peers, hasTeams: true),
         };
     }

@@ -24,6 +24,7 @@ public sealed class CatalogTests
 
     [Fact]
     public void Every_allocator_is_in_the_catalog() => Shipped.Strategies.All
+        .Where(s => s.Family != StrategyFamily.Peers)
         .Select(s => Shipped.Strategies.CreateAllocator(s.Name, new StrategyOptions()).GetType()).Distinct()
         .ShouldBe(Source.Implementations(typeof(IAllocator), Source.Allocation), ignoreOrder: true);
 

@@ -39,6 +39,31 @@ public sealed partial class LayerTests
         select $"{NameOf(type)}.{WrittenName().Match(use.Member).Groups["name"].Value}")
         .Distinct().ShouldBe(ThinForms, ignoreOrder: true);
 
+    [Fact]
+    public void The_shipped_protocols_use_only_what_is_public()
+    {
+        HashSet<string> protocols =
+        [
+            .. Source.Files("src/TaskSwarm.Kernel/Coordination/Peers/Protocols")
+                .SelectMany(file => Declaration().Matches(string.Join('\n', file.Lines)))
+                .Select(declaration => declaration.Groups["name"].Value),
+        ];
+        using var kernel = ModuleDefinition.ReadModule(Source.Kernel.Location);
+        MethodDefinition[] called =
+        [
+            .. from type in kernel.GetTypes()
+               where protocols.Contains(NameOf(type))
+               from step in type.Methods.SelectMany(method => method.Body?.Instructions ?? [])
+               let method = step.Operand as MethodDefinition
+               where method is not null && LayerOf.Contains(NameOf(method.DeclaringType))
+                   && !protocols.Contains(NameOf(method.DeclaringType))
+               select method,
+        ];
+
+        called.ShouldContain(method => method.Name == "Follow");
+        called.Where(method => method.IsAssembly || method.DeclaringType.IsNotPublic).Distinct().ShouldBeEmpty();
+    }
+
     private static string NameOf(TypeDefinition type) =>
         type.IsNested ? NameOf(type.DeclaringType) : type.Name.Split('`')[0];
 

@@ -21,6 +21,11 @@ internal sealed class AuctionAllocator(IAuctionRule rule) : IAllocator
 
     public Assignment Allocate(AllocationProblem problem, RandomStream random)
     {
+        if (PathInsertion.Serves(rule, problem))
+        {
+            return ByInsertion(problem);
+        }
+
         var timetable = new Timetable(problem);
         var graph = new PrecedenceGraph(problem);
         bool travels = problem.HasTravel;
@@ -81,5 +86,43 @@ internal sealed class AuctionAllocator(IAuctionRule rule) : IAllocator
                 Array.Clear(bids);
             }
         }
+    }
+
+    /// <summary>Tasks that wait for no others can go anywhere in a path, and get their times at the end.</summary>
+    private Assignment ByInsertion(AllocationProblem problem)
+    {
+        var timetable = new Timetable(problem);
+        PathInsertion[] paths =
+            [.. problem.Agents.Select((_, a) => new PathInsertion(problem, a, task => timetable.InputsAt(task, a)))];
+        SortedSet<int> open = [.. Enumerable.Range(0, problem.Tasks.Count)];
+        List<BundleBid> BidsOf(int agent) =>
+        [
+            .. paths[agent].BidsFor(open).Select(bid => new BundleBid(new(agent), [new(bid.Task)], bid.Place.Cost)),
+        ];
+        List<BundleBid>[] bids = [.. paths.Select((_, agent) => BidsOf(agent))];
+        IEnumerable<BundleBid> Best(List<BundleBid> own) =>
+            own.Where(bid => open.Contains(bid.Tasks[0].Number)).Take(rule.BidsEach);
+
+        while (rule.Decide([.. bids.SelectMany(Best)]) is { Count: > 0 } winners)
+        {
+            foreach ((int agent, int task) in winners.Select(bid => (bid.Bidder.Index, bid.Tasks[0].Number)))
+            {
+                paths[agent].Insert(task, paths[agent].Cheapest(task)!.Value.Position);
+                open.Remove(task);
+                bids[agent] = BidsOf(agent);
+            }
+
+            Interruption.ThrowIfRequested();
+        }
+
+        foreach ((int agent, PathInsertion path) in paths.Index())
+        {
+            foreach (TaskId task in path.Path)
+            {
+                timetable.PlaceIfFeasible(task.Number, agent);
+            }
+        }
+
+        return timetable.ToAssignment(paths.Sum(static path => path.Tried));
     }
 }

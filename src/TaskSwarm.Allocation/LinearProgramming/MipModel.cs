@@ -67,6 +67,11 @@ internal sealed partial class MipModel
     /// <summary>Why the model cannot represent a problem; null if it can.</summary>
     public static string? Objection(AllocationProblem problem)
     {
+        if (problem.Objective.Distance > 0 && problem.HasPlaces)
+        {
+            return "mip has no model of the distance; contract-net, genetic and the auctions minimise it";
+        }
+
         if (problem.SizeObjection("mip", MaxPairs) is { } tooLarge)
         {
             return tooLarge;

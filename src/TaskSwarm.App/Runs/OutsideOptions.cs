@@ -18,7 +18,7 @@ internal sealed class OutsideOptions
         "--max-usd", MostUsd, "Stop before live models have cost more US dollars (default: 1)");
 
     private readonly Option<bool> _stdio = Options.Flag(
-        "--ask-stdio", "Ask for the bids and awards of allocation.outside on standard output and input");
+        "--ask-stdio", "Ask for outside bids, awards or protocols on standard output and input");
 
     public Option[] All => [_maxTokens, _maxUsd, _stdio];
 

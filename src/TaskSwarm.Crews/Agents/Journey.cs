@@ -12,7 +12,18 @@ internal sealed class Journey(CrewMember member, WorkQueue queue, Alarms alarms)
     /// <summary>The task at which it worked last, or -1, and when it first set out from there.</summary>
     private (int Task, SimTime Left) _worked = (-1, SimTime.Never);
 
-    public Leg Leg { get; private set; } = Leg.AtStart(member.Plan, member.Index);
+    /// <summary>The length of its ways before the present leg.</summary>
+    private double _metres;
+
+    public Leg Leg
+    {
+        get;
+        private set
+        {
+            _metres += member.Self.MetresBetween(field.From, value.From);
+            field = value;
+        }
+    } = Leg.AtStart(member.Plan, member.Index);
 
     /// <summary>When it can work or leave: after its maintenance or restart.</summary>
     public SimTime FreeFrom { get; set; }
@@ -23,6 +34,10 @@ internal sealed class Journey(CrewMember member, WorkQueue queue, Alarms alarms)
     private CrewTasks Tasks => member.Tasks;
 
     private bool IsSetUp => member.Plan.Whole.Travel is not null;
+
+    /// <summary>How far it has travelled, also towards tasks that it has not done; null without places.</summary>
+    public double? MetresUntil(SimTime at) =>
+        Tasks.HasTravel && !IsSetUp ? _metres + member.Self.MetresBetween(Leg.From, Leg.PositionAt(at)) : null;
 
     /// <summary>Whether the worker is neither at a job's location nor on its way there.</summary>
     public bool HasToMove(Job job, SimTime now) =>

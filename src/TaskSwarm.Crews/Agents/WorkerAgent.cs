@@ -206,11 +206,15 @@ internal sealed class WorkerAgent : Agent, IParticipantHost, IInterimWorker, ISt
 
     public Supplies Supplies => _supplies;
 
+    public Workpieces Workpieces => _workpieces;
+
     public bool Holds(int task) => _queue.Jobs.Any(j => j.Task == task);
 
     public SimTime ExpectedAt(CrewTerms terms, SimTime now) => _supplies.ExpectedAt(terms, now);
 
     public Vec3 PositionAt(SimTime at) => _journey.Leg.PositionAt(at);
+
+    internal override double? MetresUntil(SimTime at) => _journey.MetresUntil(at);
 
     public void Reorder(IEnumerable<(int Task, QueuePosition Order)> orders) => _queue.Reorder(orders);
 
@@ -260,12 +264,7 @@ internal sealed class WorkerAgent : Agent, IParticipantHost, IInterimWorker, ISt
     public QueuePosition MakeRoom(AgentContext context, int task, int parts, SimTime inputsAt)
     {
         (int Task, QueuePosition Order)[] orders =
-        [
-            .. from planned in ForecastQueue(context).With(new QueuedTask(task, parts, inputsAt, IsFixed: false))
-               where !planned.Task.IsFixed
-               let queued = planned.Task.Task
-               select (queued, new QueuePosition(planned.Start, planned.End, Member.Tasks.RankOf(queued))),
-        ];
+            [.. ForecastQueue(context).With(new QueuedTask(task, parts, inputsAt, IsFixed: false)).Positions];
         Reorder(orders);
         return orders.First(each => each.Task == task).Order;
     }

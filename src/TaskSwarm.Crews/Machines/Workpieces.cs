@@ -22,6 +22,8 @@ internal sealed class Workpieces(CrewPlan plan, WorkQueue queue, Supplies suppli
     /// <summary>The operations whose parts it waits for.</summary>
     private readonly SortedSet<int> _missed = [];
 
+    public bool IsMissed(int task) => _missed.Contains(task);
+
     /// <summary>Looks for the part of a job.</summary>
     public bool IsElsewhere(AgentContext context, Job job)
     {

@@ -12,6 +12,8 @@ namespace TaskSwarm.Crews.Peers;
 /// each once its inputs are done.</summary>
 internal sealed class CrewPeers(PeerSettings settings, CrewTasks tasks) : SwarmPlan(settings, TasksOf(tasks))
 {
+    private readonly Lazy<(int[] Agents, int[] Tasks)> _positions = new(() => PositionsIn(tasks.Plan.Whole));
+
     public CrewTasks Crew => tasks;
 
     public bool HasTeams { get; } = tasks.Plan.Whole.Tasks.Any(static task => task.IsCoalition);
@@ -33,9 +35,9 @@ internal sealed class CrewPeers(PeerSettings settings, CrewTasks tasks) : SwarmP
             return $"{plan.Whole.Tasks[first.Task].Name} may be split into parts, which only a dispatcher does";
         }
 
-        if (plan.Strategy.Family == StrategyFamily.Consensus && plan.Whole.Tasks.Any(static task => task.IsCoalition))
+        if (plan.Strategy.Family != StrategyFamily.ContractNet && plan.Whole.Tasks.Any(static task => task.IsCoalition))
         {
-            return "peers form teams by contract-net only";
+            return "peers form teams only with the strategy contract-net; choose that";
         }
 
         return null;
@@ -50,6 +52,22 @@ internal sealed class CrewPeers(PeerSettings settings, CrewTasks tasks) : SwarmP
     public override AwardDecision Decide(TaskId task, IReadOnlyList<Bid> bids) => tasks[task.Number].IsCoalition
         ? TeamBids.Decide(tasks.Plan.Whole, task.Number, bids)
         : base.Decide(task, bids);
+
+    /// <summary>A cost with its last digits changed, so that equal ones go by the <see cref="NeutralOrder"/>, and not
+    /// by the order of the file.</summary>
+    public double Untied(double cost, int agent, int task)
+    {
+        const double PerPosition = 1e-14;
+        (int[] agents, int[] wholes) = _positions.Value;
+        return cost + (PerPosition * Math.Max(1, Math.Abs(cost)) * (agents[agent] + wholes[task]));
+    }
+
+    private static (int[] Agents, int[] Tasks) PositionsIn(AllocationProblem problem)
+    {
+        var order = new NeutralOrder(problem);
+        return (CrewSnapshot.Inverse(order.Agents, order.Agents.Count),
+            CrewSnapshot.Inverse(order.Tasks, order.Tasks.Count));
+    }
 
     private static PeerTask[] TasksOf(CrewTasks tasks) =>
     [

@@ -13,7 +13,7 @@ using static TaskSwarm.Crews.CrewAgents;
 namespace TaskSwarm.Crews.Peers;
 
 /// <summary>A worker of a crew as a peer: it orders its own queue, and finds its inputs by what it has heard.</summary>
-internal sealed class CrewWork(CrewPeers plan, int index) : PeerWork(plan, AgentOf(index))
+internal sealed partial class CrewWork(CrewPeers plan, int index) : PeerWork(plan, AgentOf(index))
 {
     /// <summary>What a failure adds to its next bids for that task, so that any other bidder wins.</summary>
     private const double FailurePenalty = 1e9;
@@ -53,21 +53,6 @@ internal sealed class CrewWork(CrewPeers plan, int index) : PeerWork(plan, Agent
         }
 
         base.Locate(context);
-    }
-
-    public override Func<TaskSpec, double?> CostsAfter(AgentContext context, IEnumerable<TaskSpec> taken)
-    {
-        AgentForecast forecast = _worker.Forecast(context);
-        foreach (TaskSpec task in taken)
-        {
-            forecast.Append(task.Id.Number, parts: 1, InputsAt(context, task));
-        }
-
-        // The first task of a bundle may go before those that wait; the others are priced behind all.
-        QueueForecast queue = taken.Any() ? new(forecast, []) : _worker.ForecastQueue(context);
-        return task => queue.Bid(task.Id.Number, parts: 1, InputsAt(context, task)) is { Refusal: null } bid
-            && !IsRetired
-            ? bid.Cost + PenaltyFor(task.Id) : null;
     }
 
     /// <summary>Leaves a team of which a member has failed. Members that may only be out of range are awaited for as
@@ -120,7 +105,9 @@ internal sealed class CrewWork(CrewPeers plan, int index) : PeerWork(plan, Agent
             return;
         }
 
-        QueuePosition order = _worker.MakeRoom(context, task, parts: 1, InputsAt(context, accept.Task));
+        QueuePosition order = _path.TryGetValue(task, out QueuePosition planned)
+            ? planned
+            : _worker.MakeRoom(context, task, parts: 1, InputsAt(context, accept.Task));
         Tell(context, accept with { Terms = terms with { Order = order } });
     }
 

@@ -31,7 +31,9 @@ internal sealed record AuctionCall(
 internal sealed record AuctionBid(
     IReadOnlyList<int> Tasks, double Cost, IReadOnlyList<(SimTime Start, SimTime End)> Times)
 {
-    public int SizeBytes => 16 + (20 * Tasks.Count);
+    public int SizeBytes => SizeFor(Tasks.Count);
+
+    public static int SizeFor(int tasks) => 16 + (20 * tasks);
 }
 
 /// <summary>An agent's bids in a round, best first; empty if it wants no task.</summary>
@@ -56,12 +58,16 @@ internal sealed record AuctionBids(int Round, IReadOnlyList<AuctionBid> Bids) : 
 internal sealed class AuctionInitiator(CrewState crew, ContractNetInitiator contractNet)
     : AllocationInitiator(crew, contractNet)
 {
+    /// <summary>How often a silent agent is called within one round, at most.</summary>
+    private const int MaxCalls = 6;
+
     private readonly IAuctionRule _rule = RuleOf(crew.Plan);
     private readonly SortedSet<int> _offered = [];
     private readonly Inquiry _round = new("auction");
     private readonly SortedDictionary<int, IReadOnlyList<AuctionBid>> _standing = [];
     private readonly SortedDictionary<int, IReadOnlyList<int>> _won = [];
     private int _asked;
+    private AuctionCall? _call;
 
     public static IAuctionRule RuleOf(CrewPlan plan) =>
         plan.Strategies.CreateAuctionRule(plan.Strategy.Name, plan.Options);
@@ -109,8 +115,17 @@ internal sealed class AuctionInitiator(CrewState crew, ContractNetInitiator cont
         return DecideIfComplete(context);
     }
 
-    public override IReadOnlyList<Decision> OnTimer(AgentContext context, IMessage tag) =>
-        _round.OnTimer(tag) ? Decide(context) : [];
+    public override IReadOnlyList<Decision> OnTimer(AgentContext context, IMessage tag)
+    {
+        if (tag is RepeatTag repeat && _round.IsOpen && repeat.Round == _round.Number
+            && context.Now + repeat.Every <= _call!.ReplyBy)
+        {
+            _round.Repeat(context, CallFor);
+            context.Schedule(repeat.Every, tag);
+        }
+
+        return _round.OnTimer(tag) ? Decide(context) : [];
+    }
 
     private void EndAuction()
     {
@@ -144,17 +159,24 @@ internal sealed class AuctionInitiator(CrewState crew, ContractNetInitiator cont
             _standing.Remove(place);
         }
 
-        SimTime replyBy = context.Now + Plan.ContractNet.ReplyWithin;
-        OfferedTask[] tasks = [.. offered.Select(Offered)];
-        _round.Ask(
-            context, Crew.Up.Where(a => !_standing.ContainsKey(a)).Select(AgentOf),
-            bidder => new AuctionCall(
-                _round.Number, from, replyBy, tasks,
-                [.. _won.GetValueOrDefault(PlaceOf(bidder), []).Select(Offered)]),
-            Plan.ContractNet.ReplyWithin);
+        AgentId[] bidders = [.. Crew.Up.Where(a => !_standing.ContainsKey(a)).Select(AgentOf)];
+        var call = new AuctionCall(_round.Number + 1, from, SimTime.Never, [.. offered.Select(Offered)], Won: []);
+
+        // On a narrow link, only those that are called first could answer in time.
+        int bytes = call.SizeBytes + (_rule.BidsEach * AuctionBid.SizeFor(_rule.MaxBundle));
+        SimDuration airtime = context.TimeToSend(bidders, bytes) * 2;
+        SimDuration wait = Plan.ContractNet.ReplyWithin + (airtime * MaxCalls);
+        _call = call with { ReplyBy = context.Now + wait };
+        _round.Ask(context, bidders, CallFor, wait);
+
+        var every = new SimDuration(Math.Max(wait.Micros / MaxCalls, ((Plan.Arrival * 2) + airtime).Micros + 1));
+        context.Schedule(every, new RepeatTag(_round.Number, every));
         _asked = _round.Awaited.Count;
         return DecideIfComplete(context);
     }
+
+    private AuctionCall CallFor(AgentId bidder) =>
+        _call! with { Won = [.. _won.GetValueOrDefault(PlaceOf(bidder), []).Select(Offered)] };
 
     private bool Stands(int place) => Crew.IsUp(place) && _standing[place].All(b => b.Tasks.All(_offered.Contains));
 
@@ -174,12 +196,12 @@ internal sealed class AuctionInitiator(CrewState crew, ContractNetInitiator cont
             _round.Number, _offered.Count, _asked, silent, bids.Length, winners.Sum(w => w.Tasks.Count)));
         if (winners.Length > 0)
         {
-            return [.. winners.SelectMany(AwardsOf)];
+            return [.. winners.SelectMany(winner => AwardsOf(context.Now, winner))];
         }
 
-        if (_offered.Count == 0)
+        if (_offered.All(task => Crew[task].Phase != TaskPhase.Open))
         {
-            // An agent failed or came back during the round: the bids are outdated, and all agents are called again.
+            // During the round, an agent failed or came back, or late reports closed all tasks: the bids are outdated.
             return Ask(context);
         }
 
@@ -188,15 +210,31 @@ internal sealed class AuctionInitiator(CrewState crew, ContractNetInitiator cont
         return [.. PutOff(left, new Reason(ReasonCode.NoBidInAuction, silent > 0 ? $"{silent} silent" : null))];
     }
 
-    private PlannedAward[] AwardsOf(BundleBid winner)
+    private PlannedAward[] AwardsOf(SimTime now, BundleBid winner)
     {
         int place = PlaceOf(winner.Bidder);
         AuctionBid bid = _standing[place].First(
             b => b.Cost == winner.Cost && b.Tasks.SequenceEqual(winner.Tasks.Select(t => t.Number)));
         _won[place] = bid.Tasks;
         _standing.Remove(place);
-        return [.. bid.Tasks.Zip(bid.Times, (task, time) => AwardOf(task, place, time.Start, time.End))];
+        return PathInsertion.Serves(_rule, Plan.Whole)
+            ? Inserted(now, bid.Tasks[0], place)
+            : [.. bid.Tasks.Zip(bid.Times, (task, time) => AwardOf(task, place, time.Start, time.End))];
     }
+
+    /// <summary>The award of a task, and the positions of the winner's other tasks around it.</summary>
+    private PlannedAward[] Inserted(SimTime now, int task, int place)
+    {
+        var insertion = new QueueInsertion(
+            CrewForecast.QueueOf(Crew, now, place), SimTime.Max(now, Plan.Opening), Crew.SpeedFactorOf(place));
+        var added = new QueuedTask(task, Crew.PartCountOf(task), Crew.InputsAt(task, place, now), IsFixed: false);
+        return
+        [
+            .. insertion.With(added).Positions.Select(each => new PlannedAward(new(each.Task), [place], each.Order)),
+        ];
+    }
+
+    private sealed record RepeatTag(int Round, SimDuration Every) : IMessage, IStrategyPart;
 }
 
 /// <summary>A stateless bidder: computes marginal costs from its own schedule (<see cref="PlacementBid"/>).</summary>
@@ -208,8 +246,31 @@ internal sealed class AuctionParticipant(WorkerAgent worker) : AllocationPartici
     {
         if (message is AuctionCall call)
         {
-            context.Send(sender, new AuctionBids(call.Round, BidsFor(context, call)));
+            bool inserts = PathInsertion.Serves(_rule, Tasks.Plan.Whole);
+            AuctionBid[] bids = inserts ? InsertionsFor(context, call) : BidsFor(context, call);
+            context.Send(sender, new AuctionBids(call.Round, bids));
         }
+    }
+
+    /// <summary>The last award, or the new order around it, may still be on its way.</summary>
+    private AuctionBid[] InsertionsFor(AgentContext context, AuctionCall call)
+    {
+        QueueInsertion Into(QueueForecast queue) => new(queue, call.From, context.SpeedFactor);
+        QueuedTask Queued(OfferedTask task) =>
+            new(task.Task, task.Terms.Parts, Worker.ExpectedAt(task.Terms, context.Now), IsFixed: false);
+        bool HasBegun(OfferedTask task) => Worker.Jobs.Any(job => job.Task == task.Task && job.Running);
+
+        QueueForecast queue = Worker.ForecastQueue(context);
+        foreach (OfferedTask won in call.Won.Where(task => !HasBegun(task)))
+        {
+            queue = Into(queue.Without(won.Task)).With(Queued(won));
+        }
+
+        return
+        [
+            .. Into(queue).BidsFor([.. call.Tasks.Select(Queued)]).Take(_rule.BidsEach)
+                .Select(bid => bid with { Cost = bid.Cost * context.BidFactor }),
+        ];
     }
 
     private AuctionBid[] BidsFor(AgentContext context, AuctionCall call)

@@ -25,8 +25,8 @@ internal sealed record ScoreScale(IReadOnlyList<int> Urgency, double LeastCost, 
 /// <param name="RoundLength">The length of a round: enough for a message to arrive.</param>
 /// <param name="Diameter">D: the diameter of the communication graph, at least 1.</param>
 /// <param name="MostRounds">The round limit; agents that have not converged by then claim their current bundle.</param>
-/// <param name="Members">Indices of the participating agents, ascending.</param>
-/// <param name="Tasks">The tasks on offer, ascending.</param>
+/// <param name="Members">Indices of the participating agents, in the order in which they win ties.</param>
+/// <param name="Tasks">The tasks on offer, likewise.</param>
 /// <param name="Common">The parameters of the scores.</param>
 internal sealed record ConsensusCall(
     int Epoch, SimTime From, SimTime Begins, SimDuration RoundLength, int Diameter, int MostRounds,
@@ -41,6 +41,9 @@ internal sealed record ConsensusCall(
     public int SizeBytes { get; } = 96 + (4 * Members.Count) + Tasks.Sum(t => t.SizeBytes + 4);
 
     public SimTime StartOf(int round) => Begins + (RoundLength * (round - 1));
+
+    /// <summary>The number by which beliefs name an agent.</summary>
+    public AgentId BidderOf(int member) => new(Members.TakeWhile(other => other != member).Count());
 }
 
 /// <summary>An agent's update to its neighbours in a round.</summary>
@@ -82,6 +85,9 @@ internal sealed record ConsensusClaim(
     public int SizeBytes => 48 + (28 * Tasks.Count);
 }
 
+/// <summary>Asks for the call to a consensus of which the sender has heard only from its neighbours.</summary>
+internal sealed record CallMissed(int Epoch) : IUnrecordedMessage, IStrategyPart;
+
 /// <summary>Notifies the participants of a consensus that the agent with an index has failed.</summary>
 internal sealed record MemberLost(int Epoch, int Member) : INegotiationMessage, IStrategyPart;
 
@@ -119,6 +125,11 @@ internal sealed class ConsensusInitiator(CrewState crew, ContractNetInitiator co
 
     public override IReadOnlyList<Decision> OnMessage(AgentContext context, AgentId sender, IMessage message)
     {
+        if (message is CallMissed missed && _claims.Awaits(sender, missed.Epoch))
+        {
+            context.Send(sender, _call!);
+        }
+
         if (message is not ConsensusClaim claim || !_claims.Take(sender, claim.Epoch, claim))
         {
             return [];
@@ -127,7 +138,8 @@ internal sealed class ConsensusInitiator(CrewState crew, ContractNetInitiator co
         if (_claims.Answers.Count == 1)
         {
             // Without message loss all claims arrive together; after the timeout, missing ones are presumed lost.
-            _claims.EndWithin(context, Plan.ContractNet.ReplyWithin);
+            SimDuration spread = _call!.RoundLength * ConsensusParticipant.Patience;
+            _claims.EndWithin(context, Plan.ContractNet.ReplyWithin + spread);
         }
 
         return CloseIfComplete(context);
@@ -139,24 +151,28 @@ internal sealed class ConsensusInitiator(CrewState crew, ContractNetInitiator co
     private Decision[] Open(AgentContext context)
     {
         var snapshot = CrewSnapshot.Of(Crew, context.Now, replan: false);
-        int[] wave = Wave(snapshot, context.Now);
-        if (wave.Length == 0 || snapshot.Agents.Count == 0)
+        var neutral = new NeutralOrder(snapshot.Problem);
+        AllocationProblem problem = neutral.Sorted();
+        int[] tasks = [.. neutral.Tasks.Select(task => snapshot.Tasks[task])];
+        int[] agents = [.. neutral.Agents.Select(agent => snapshot.Agents[agent])];
+        int[] wave = Wave(problem, tasks, context.Now);
+        if (wave.Length == 0 || agents.Length == 0)
         {
-            return [.. PutOff(wave.Select(t => snapshot.Tasks[t]), ReasonCode.NobodyUp)];
+            return [.. PutOff(wave.Select(t => tasks[t]), ReasonCode.NobodyUp)];
         }
 
-        var basis = PathScoreBasis.Of(snapshot.Problem);
+        var basis = PathScoreBasis.Of(problem);
 
         // Rounds that follow each other faster than their updates leave would jam a narrow link.
-        AgentId[] members = [.. snapshot.Agents.Select(AgentOf)];
+        AgentId[] members = [.. agents.Select(AgentOf)];
         SimDuration arrival = Plan.Arrival + new SimDuration(1);
         SimDuration round = arrival + context.TimeToSend(members, ConsensusUpdate.SizeFor(wave.Length, members.Length));
-        int diameter = CommunicationGraph.DiameterOf(Plan, snapshot.Agents);
+        int diameter = CommunicationGraph.DiameterOf(Plan, agents);
         long bound = (long)wave.Length * diameter;
         var call = new ConsensusCall(
-            _claims.Number + 1, snapshot.Problem.Now, context.Now + arrival, round, diameter,
-            (int)Math.Min(int.MaxValue / 2, (2 * bound) + (4 * diameter) + 100), snapshot.Agents,
-            [.. wave.Select(t => Offered(snapshot.Tasks[t]))],
+            _claims.Number + 1, problem.Now, context.Now + arrival, round, diameter,
+            (int)Math.Min(int.MaxValue / 2, (2 * bound) + (4 * diameter) + 100), agents,
+            [.. wave.Select(t => Offered(tasks[t]))],
             new ScoreScale([.. wave.Select(t => basis.Urgency[t])], basis.LeastCost, basis.CostCeiling, basis.Scale));
         _call = call = call with { Begins = call.Begins + context.TimeToSend(members, call.SizeBytes) };
         _lost.Clear();
@@ -166,30 +182,30 @@ internal sealed class ConsensusInitiator(CrewState crew, ContractNetInitiator co
     }
 
     /// <summary>The tasks of the next wave, as indices in the problem, ascending.</summary>
-    private int[] Wave(CrewSnapshot snapshot, SimTime now)
+    private int[] Wave(AllocationProblem problem, int[] tasks, SimTime now)
     {
         var wave = new SortedSet<int>();
-        foreach (int task in TaskOrder.Of(snapshot.Problem))
+        foreach (int task in TaskOrder.Of(problem))
         {
-            IReadOnlyList<TaskInput> inputs = snapshot.Problem.Tasks[task].Inputs;
+            IReadOnlyList<TaskInput> inputs = problem.Tasks[task].Inputs;
             if (inputs.Any(i => wave.Contains(i.Task)))
             {
                 break;
             }
 
             // Successors of a postponed task wait with it.
-            if (inputs.Count == 0 && !IsPutOff(snapshot.Tasks[task]))
+            if (inputs.Count == 0 && !IsPutOff(tasks[task]))
             {
                 wave.Add(task);
             }
         }
 
-        if (Overtaking.FirstRelease(Crew, now, wave.Select(t => snapshot.Tasks[t])) is null)
+        if (Overtaking.FirstRelease(Crew, now, wave.Select(t => tasks[t])) is null)
         {
             return [.. wave];
         }
 
-        int PriorityOf(int task) => Crew.Tasks.Objective.PriorityOf(snapshot.Tasks[task]);
+        int PriorityOf(int task) => Crew.Tasks.Objective.PriorityOf(tasks[task]);
         int highest = wave.Max(PriorityOf);
         return [.. wave.Where(task => PriorityOf(task) == highest)];
     }

@@ -11,10 +11,20 @@ namespace TaskSwarm.Crews.Protocols;
 /// <summary>
 /// An agent's side of CBBA (Choi, Brunet and How, IEEE T-RO 25(4), 2009): in every round it extends its bundle and
 /// sends its beliefs to its neighbours. It claims its bundle after 2 D rounds without a known change of beliefs: D
-/// rounds for the last change to reach it, and D to confirm convergence.
+/// rounds for the last change to reach it, and D to confirm convergence. If messages get lost, it goes on until its
+/// neighbours have said that they know of that change.
 /// </summary>
 internal sealed class ConsensusParticipant(WorkerAgent worker) : AllocationParticipant(worker)
 {
+    /// <summary>The further rounds for which a silent neighbour is awaited.</summary>
+    public const int Patience = 8;
+
+    /// <summary>For each neighbour that counts as up, the last change of which it is known to know.</summary>
+    private readonly SortedDictionary<int, int> _confirmed = [];
+
+    /// <summary>The update for which it has last asked for a call.</summary>
+    private (int Epoch, int Round) _asked;
+
     private ConsensusCall? _call;
     private BidderState? _state;
     private IBundleConsensus? _bundle;
@@ -40,14 +50,16 @@ internal sealed class ConsensusParticipant(WorkerAgent worker) : AllocationParti
                 Begin(context, call);
                 break;
             case ConsensusUpdate update when update.Epoch == _call?.Epoch:
-                Hear(context, update);
+                Hear(context, PlaceOf(sender), update);
+                break;
+            case ConsensusUpdate news when news.Epoch > (_call?.Epoch ?? 0) && (news.Epoch, news.Round) != _asked:
+                _asked = (news.Epoch, news.Round);
+                context.Send(DispatcherId, new CallMissed(news.Epoch));
                 break;
             case MemberLost lost when lost.Epoch == _call?.Epoch:
-                _bundle!.Forget(AgentOf(lost.Member), context.Now);
+                _bundle!.Forget(_call.BidderOf(lost.Member), context.Now);
+                _confirmed.Remove(lost.Member);
                 RecordChange(context, _next);
-                break;
-            default:
-                // From a consensus that is over, or to which this agent has not been called yet.
                 break;
         }
     }
@@ -64,15 +76,23 @@ internal sealed class ConsensusParticipant(WorkerAgent worker) : AllocationParti
     {
         _call = call;
         _state = BidderState.Of(Worker, context, call.From, call.Tasks, []).AheadOfLessUrgent(Worker, context);
-        _bundle = Plan.Strategies.CreateConsensus(Plan.Strategy.Name, AgentOf(Index), BundleLimit(call));
+        _bundle = Plan.Strategies.CreateConsensus(Plan.Strategy.Name, call.BidderOf(Index), BundleLimit(call));
         for (int at = 0; at < call.Tasks.Count; at++)
         {
             _bundle.Offer(new TaskId(at));
         }
 
-        _lastChange = 0;
+        _confirmed.Clear();
+        foreach (int neighbour in CommunicationGraph.NeighboursOf(Plan, call.Members, Index))
+        {
+            _confirmed[neighbour] = -1;
+        }
+
         _claimed = false;
         GoOn(context);
+
+        // One that joins late still has its say.
+        _lastChange = _next - 1;
     }
 
     /// <summary>L, the maximum bundle size: no more than the tasks on offer.</summary>
@@ -89,7 +109,8 @@ internal sealed class ConsensusParticipant(WorkerAgent worker) : AllocationParti
 
     private void Take(AgentContext context, ConsensusCall call, int round)
     {
-        if (round > _lastChange + (2 * call.Diameter) || round > call.MostRounds)
+        int grace = _confirmed.Values.All(known => known >= _lastChange) ? 0 : Patience;
+        if (round > _lastChange + (2 * call.Diameter) + grace || round > call.MostRounds)
         {
             Claim(context, call);
             return;
@@ -110,8 +131,9 @@ internal sealed class ConsensusParticipant(WorkerAgent worker) : AllocationParti
         GoOn(context);
     }
 
-    private void Hear(AgentContext context, ConsensusUpdate update)
+    private void Hear(AgentContext context, int neighbour, ConsensusUpdate update)
     {
+        _confirmed[neighbour] = update.LastChange;
         bool changed = _bundle!.Hear(update.News);
         int round = changed ? Math.Max(update.Round, _next - 1) : 0;
         RecordChange(context, Math.Max(round, update.LastChange));
@@ -154,7 +176,7 @@ internal sealed class ConsensusParticipant(WorkerAgent worker) : AllocationParti
 /// <summary>The communication graph of a consensus, from <see cref="CrewPlan.Links"/>.</summary>
 internal static class CommunicationGraph
 {
-    /// <summary>The neighbours of an agent, ascending.</summary>
+    /// <summary>The neighbours of an agent.</summary>
     public static IReadOnlyList<int> NeighboursOf(CrewPlan plan, IReadOnlyList<int> members, int agent)
     {
         IEnumerable<int>? linked = plan.Links?.Where(l => l.From == agent || l.To == agent)

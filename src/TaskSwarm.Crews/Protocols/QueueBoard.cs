@@ -134,7 +134,8 @@ internal sealed class QueueBoard
             ref Share share = ref _shares[a];
             if (!share.IsKnown)
             {
-                share = new Share(share.Cost, (_queues[a].Finish - Problem.Now).Seconds, _queues[a].Load.Seconds, true);
+                double own = share.Cost + (_weights.Distance > 0 ? _weights.Distance * _queues[a].Metres : 0);
+                share = new Share(own, (_queues[a].Finish - Problem.Now).Seconds, _queues[a].Load.Seconds, true);
             }
 
             cost += share.Cost;

@@ -28,7 +28,7 @@ internal sealed class CalendarOptimum(CrewPlan plan)
     public static Assignment? Of(CrewPlan plan)
     {
         AllocationProblem whole = plan.Whole;
-        bool fits = whole.Objective is { Cost: 0, Worth: 0, Imbalance: 0 }
+        bool fits = whole.Objective is { Cost: 0, Worth: 0, Imbalance: 0, Distance: 0 }
             && whole.Agents.All(a => a is { Slots: 1, MaxTasks: int.MaxValue, Home: null })
             && whole.Agents.All(a => double.IsPositiveInfinity(a.Budget))
             && !whole.Tasks.Any(t => t.IsCoalition);

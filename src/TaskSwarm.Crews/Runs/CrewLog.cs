@@ -352,6 +352,8 @@ public static class CrewMetrics
         new("optimum.excess", MetricDirection.Lower),
         new("optimum.tasks.missed", MetricDirection.Lower),
         new("optimum.objective", MetricDirection.Unknown),
+        new("distance.km", MetricDirection.Lower) { GainsByUndoneTasks = true, IsSummarised = true },
+        new("distance.max.km", MetricDirection.Lower, IsShown: false) { GainsByUndoneTasks = true },
     ];
 }
 

@@ -115,8 +115,9 @@ public sealed class OptimumReader : IRunMonitor, IBaselineReader
     }
 
     /// <summary>Whether the plan can be solved. Full buffers, shared links and maintenance by condition may delay
-    /// every schedule, and no solver knows of them.</summary>
+    /// every schedule, and no solver knows of them, nor of distances.</summary>
     private static bool IsSmall(CrewPlan plan) => plan.Divisible.Count == 0 && !plan.SharesLinks
+        && plan.Whole.Objective.Distance == 0
         && plan.Buffer is null && plan.Conditions.All(c => c is null)
         && plan.Whole.Tasks.Count <= MaxTasks
         && plan.Whole.Tasks.Count * plan.Whole.Agents.Count <= MaxPairs

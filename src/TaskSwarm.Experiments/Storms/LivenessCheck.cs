@@ -118,8 +118,10 @@ internal sealed class LivenessCheck(StormRun calm, StormRun run, SimTime due)
             ? "a deadline or window"
             : run.Log.Referee.LimitOn(task.Id, due);
 
+    /// <summary>Most protocols of peers send no calls from which a task could be read.</summary>
     private TaskSpec? SpecOf(TaskId task) =>
-        calm.Log.Tasks.GetValueOrDefault(task) ?? run.Log.Tasks.GetValueOrDefault(task);
+        calm.Log.Tasks.GetValueOrDefault(task) ?? run.Log.Tasks.GetValueOrDefault(task)
+        ?? (run.Core.CellAt(run.Agents.First()).Agent as PeerAgent)?.Board.Plan[task].Spec;
 
     private IEnumerable<TaskRecord> InputsOf(TaskId task) =>
         (SpecOf(task)?.After ?? []).Select(Ledger.Find).OfType<TaskRecord>();

@@ -90,6 +90,7 @@ internal sealed class OutsideSession(OutsideAccess? access, AnswerShelf shelf) :
         {
             responders[OutsideRules.BidFunction] = rules;
             responders[OutsideRules.AwardRule] = rules;
+            responders[OutsideFunctions.Protocol] = rules;
         }
 
         return responders;

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
+using System.Runtime.CompilerServices;
 using System.Text;
 using TaskSwarm.Kernel.Answers;
 
@@ -9,19 +10,22 @@ namespace TaskSwarm.Hosting.Answers;
 /// Puts the questions of <see cref="OutsideRules"/> to the program at the other end of two streams, one at a time. A
 /// question is a line: <c>?</c>, the responder's name, a space and JSON. Its answer is a line with a number, with
 /// <c>null</c>, or with <c>!</c> and the reason why the run has to stop.
+/// In a <see cref="Dialogue"/>, the program first sends requests, which begin with <c>[</c> and each get a line back.
 /// </summary>
 /// <remarks>The other program has started this one. So neither a scenario nor a stored run can make any code run.
 /// </remarks>
 /// <param name="questions">Takes the questions.</param>
 /// <param name="answers">Gives the answers.</param>
 /// <param name="hasAnswer">Whether an answer can be read without waiting; always true where that is not known.</param>
-internal sealed class PipeResponder(Stream questions, TextReader answers, Func<bool> hasAnswer) : IResponder
+internal sealed class PipeResponder(Stream questions, TextReader answers, Func<bool> hasAnswer) : IDialoguePartner
 {
     /// <summary>So long it waits without sleeping, since waking up takes longer than most answers.</summary>
     private static readonly TimeSpan Linger = TimeSpan.FromMicroseconds(200);
 
     private readonly Lock _gate = new();
+    private readonly ConditionalWeakTable<object, StrongBox<int>> _runs = [];
     private string? _failure;
+    private int _lastRun;
 
     public bool IsCheap => true;
 
@@ -33,6 +37,31 @@ internal sealed class PipeResponder(Stream questions, TextReader answers, Func<b
             string? answer = _failure is null ? Exchange(line) : null;
             _failure ??= FailureIn(answer, question.To);
             return _failure is null ? Task.FromResult(new Response(answer!)) : throw new UnansweredException(_failure);
+        }
+    }
+
+    public void Converse(object run, Dialogue dialogue)
+    {
+        string? Say(string line) => _failure is null ? Exchange(Encoding.UTF8.GetBytes(line + "\n")) : null;
+
+        lock (_gate)
+        {
+            string function = dialogue.Key.To;
+            string? answer = Say($"?{function} {dialogue.Open(_runs.GetValue(run, _ => new(++_lastRun)).Value)}");
+            while (answer is ['[', ..])
+            {
+                answer = Say(dialogue.Serve(answer));
+            }
+
+            _failure ??= answer is ['!', .. string reason]
+                ? $"the {function} of {dialogue.Occasion} has failed: {reason}"
+                : FailureIn(answer, function);
+            if (_failure is not null)
+            {
+                throw new UnansweredException(_failure);
+            }
+
+            dialogue.Close(answer!);
         }
     }
 

@@ -218,6 +218,11 @@ internal sealed partial class RunArchive(
     private async Task<StoredState?> LatestStateAsync(
         PersistedRun run, RunRecord holder, long atOrBeforeMicros, RunRequest request)
     {
+        if (run.Timeline.HasOutsideState)
+        {
+            return null;
+        }
+
         StoredState? state = await BeforeAsync(atOrBeforeMicros);
         bool hasAny = state is not null;
 

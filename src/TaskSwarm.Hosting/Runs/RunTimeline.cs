@@ -1,5 +1,6 @@
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Answers;
+using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Scenarios.Format;
@@ -14,6 +15,9 @@ internal sealed class RunTimeline(IReadOnlyList<(SimTime From, Simulation Simula
     /// <summary>The scenario that the run started with.</summary>
     public Simulation First => parts[0].Simulation;
 
+    /// <summary>Whether a program outside has to follow the whole run, so that no snapshot can serve.</summary>
+    public bool HasOutsideState => parts.Any(static part => part.Simulation.HasOutsideState);
+
     private Problem? Lack { get; init; }
 
     /// <summary>Creates the simulations of a stored run.</summary>
@@ -25,7 +29,7 @@ internal sealed class RunTimeline(IReadOnlyList<(SimTime From, Simulation Simula
         List<(SimTime From, Simulation Simulation)> all = [];
         foreach ((ScenarioSegment segment, Simulation next) in description.Scenarios.Zip(loaded.Select(SimulationOf)))
         {
-            all.Add((segment.From, all.Count == 0 ? next : next.After(all[^1].Simulation, segment.From)));
+            all.Add((segment.From, all.Count == 0 ? next : AsFork(next, all[^1].Simulation, segment)));
         }
 
         return new RunTimeline(all)
@@ -129,5 +133,12 @@ internal sealed class RunTimeline(IReadOnlyList<(SimTime From, Simulation Simula
 
     private static Simulation SimulationOf(ScenarioResult loaded) =>
         loaded.Simulation ?? loaded.ForReading ?? throw new RunArchiveException(
-            $"The run's scenario cannot be loaded by this version: {loaded.Problems[0]}");
+            $"The run's scenario cannot be loaded by this version: {loaded.Problems[0]}. "
+            + "If a program of your own has made the run, use that.");
+
+    private static Simulation AsFork(Simulation next, Simulation parent, ScenarioSegment segment)
+    {
+        ulong change = StableHash.Combine(StableHash.Of(segment.Document), (ulong)segment.From.Micros);
+        return next.After(parent, segment.From) with { ForkKey = StableHash.Combine(parent.ForkKey, change) };
+    }
 }

@@ -61,10 +61,13 @@ internal static class ScalarShapes
 
     /// <summary>One of several keywords. <paramref name="objection"/> says why a known keyword is not permitted here,
     /// and gives null for an unknown one.</summary>
-    public static Shape<string> Word(string[] words, Func<string, string?>? objection = null) => Of<string>(
+    public static Shape<string> Word(
+        string[] words, Func<string, string?>? objection = null, string? unlisted = null) => Of<string>(
         (words.Length == 1 ? "" : "one of ") + string.Join(", ", words),
         () => SchemaOf("string", ("enum", new JsonArray([.. words]))),
-        scalar => scalar.Kind == ScalarKind.Text && words.Contains(scalar.Text) ? scalar.Text : null,
+        scalar => scalar.Kind == ScalarKind.Text && (words.Contains(scalar.Text) || scalar.Text == unlisted)
+            ? scalar.Text
+            : null,
         scalar => objection?.Invoke(scalar.Text) ?? Suggestion.DidYouMean(scalar.Text, words));
 
     /// <summary>An integer without a unit. <c>12.0</c> and <c>1e3</c> are integers too.</summary>

@@ -4,6 +4,7 @@ using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Peers;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Scenarios.Format.Sections;
 using static System.FormattableString;
 
 namespace TaskSwarm.Scenarios.Format;
@@ -24,8 +25,16 @@ public abstract partial class ScenarioReading
     internal bool HasRange => _common.Network.Range is not null || _common.Network.Links.Any(l => l.Range is not null);
 
     /// <summary>Rejects the scenario because peers cannot do it.</summary>
-    public void RefusePeers(string reason) =>
+    public void RefusePeers(string reason)
+    {
+        if (Allocation.Strategy.Family == StrategyFamily.Peers)
+        {
+            RefuseStrategy(reason);
+            return;
+        }
+
         _problems.Add(_allocation.Initiator.Or(Place).Problem("\"peers\"", "centre", reason));
+    }
 
     /// <summary>The settings of peers; null if they cannot follow the scenario, which is reported.</summary>
     /// <param name="leader">The agent that would be the centre, before or after all peers.</param>
@@ -36,10 +45,11 @@ public abstract partial class ScenarioReading
         Strategy strategy = Allocation.Strategy;
         StrategyCatalog strategies = Strategies;
         bool isConsensus = strategy.Family == StrategyFamily.Consensus;
-        string? objection = null;
-        if (!isConsensus && strategy.Name != "contract-net")
+        string? objection = PeerStrategies.FlawOf(strategy);
+        if (!PeerStrategies.IsForPeers(strategy))
         {
-            objection = $"{strategy.Name} needs a centre; peers can use contract-net or cbba";
+            IEnumerable<string> able = strategies.All.Where(PeerStrategies.IsForPeers).Select(known => known.Name);
+            objection = $"{strategy.Name} needs a centre; peers can use {string.Join(", ", able)}";
         }
         else if (names.Count > MaxPeers)
         {
@@ -59,6 +69,11 @@ public abstract partial class ScenarioReading
             return null;
         }
 
+        if (strategy.Family == StrategyFamily.Peers && _statedInitiator == InitiatorChoice.Centre)
+        {
+            WarnIfGiven($"only peers can follow {strategy.Name}", "allocation.initiator");
+        }
+
         AgentId[] peers = [.. Enumerable.Range(leader.Index == 0 ? 1 : 0, names.Count).Select(n => new AgentId(n))];
         return new PeerSettings(leader, peers, options, TalkTime)
         {
@@ -66,7 +81,8 @@ public abstract partial class ScenarioReading
             KnownTo = _allocation.KnownTo?.Value,
             SenseWithin = _allocation.SenseWithin,
             Consensus = isConsensus ? peer => strategies.CreateConsensus(strategy.Name, peer, int.MaxValue) : null,
-            Links = (isConsensus ? Allocation.Topology.LinksOf(this, names) : null)
+            Protocol = PeerStrategies.ProtocolOf(strategy),
+            Links = (IsByAwardRule ? null : Allocation.Topology.LinksOf(this, names))
                 ?.SelectMany(link => new[] { (peers[link.From], peers[link.To]), (peers[link.To], peers[link.From]) })
                 .ToHashSet(),
         };
@@ -93,6 +109,7 @@ public abstract partial class ScenarioReading
             Squads = [.. simulation.Squads, new SquadSpec(WorldName, SupervisionPolicy.Default)],
             Faults = faults,
             SensedWorld = world,
+            HasOutsideState = Allocation.Strategy == PeerStrategies.Outside,
         };
     }
 

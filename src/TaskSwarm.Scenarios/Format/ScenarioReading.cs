@@ -43,6 +43,7 @@ public abstract partial class ScenarioReading
 {
     private readonly CommonSections _common;
     private readonly AllocationSection _allocation;
+    private readonly InitiatorChoice _statedInitiator;
     private readonly ScenarioContext _context;
     private readonly Problems _problems;
     private SimDuration? _failureNoticedWithin;
@@ -52,8 +53,9 @@ public abstract partial class ScenarioReading
         _context = context;
         _problems = context.Problems;
         _common = head.Common;
-        _allocation = head.Allocation;
-        Strategy strategy = Strategies.All.First(known => known.Name == _allocation.Strategy.Value);
+        Strategy strategy = AllocationSection.Find(Strategies, head.Allocation.Strategy.Value)!;
+        _allocation = head.Allocation.For(strategy);
+        _statedInitiator = head.Allocation.Initiator.Value;
         Allocation = InTimeForBids(_allocation.ToSettings(strategy), Link.Latency);
     }
 
@@ -241,9 +243,9 @@ public abstract partial class ScenarioReading
             WarnIfGiven("static follows it only with rule: table", "allocation.table");
         }
 
-        if (strategy.Family != StrategyFamily.Consensus)
+        if (strategy.Family != StrategyFamily.Consensus && (!HasPeers || IsByAwardRule))
         {
-            WarnIfGiven("only the strategy cbba talks along a graph", "allocation.topology");
+            WarnIfGiven("only cbba, and peers without a contract net, talk along a graph", "allocation.topology");
         }
 
         if (_allocation.Directory.Options is not null && (!IsByAwardRule || HasPeers))

@@ -40,7 +40,7 @@ public sealed class FormationFlightKind : IScenarioKind<FormationFlightSections>
     public string? Objection(Strategy strategy)
     {
         ArgumentNullException.ThrowIfNull(strategy);
-        return BatchStrategies.Objection(strategy);
+        return strategy.Family == StrategyFamily.Peers ? null : BatchStrategies.Objection(strategy);
     }
 
     /// <inheritdoc/>
@@ -78,6 +78,7 @@ public sealed class FormationFlightKind : IScenarioKind<FormationFlightSections>
         new("separation.smallest.m", MetricDirection.Higher, IsShown: false) { IsSummarised = true },
         new("height.highest.m", MetricDirection.Unknown, IsShown: false) { IsSummarised = true },
         new("speed.highest.metres.per.second", MetricDirection.Unknown, IsShown: false) { IsSummarised = true },
+        new("distance.max.km", MetricDirection.Lower, IsShown: false) { GainsByUndoneTasks = true },
     ];
 
     /// <inheritdoc/>

@@ -31,6 +31,7 @@ internal sealed record FleetObjective(double Response, double Makespan, bool Cou
         }
 
         scenario.WarnIfGiven("vehicles keep windows whatever that costs", "allocation.objective.tardiness");
+        scenario.WarnIfGiven("the distance is a part of the vehicles' cost", "allocation.objective.distance");
         scenario.WarnIfGiven("vehicles even out their hours by balance", "allocation.objective.imbalance");
         scenario.WarnIfGiven(
             "vehicles serve all requests that they can, by priority", "allocation.objective.worth",

@@ -63,7 +63,9 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
     public string? Objection(Strategy strategy)
     {
         ArgumentNullException.ThrowIfNull(strategy);
-        return strategy.Name == CentralStrategy ? null : BatchStrategies.Objection(strategy);
+        return strategy.Name == CentralStrategy || strategy.Family == StrategyFamily.Peers
+            ? null
+            : BatchStrategies.Objection(strategy);
     }
 
     /// <inheritdoc/>
@@ -86,6 +88,7 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
         new("vehicles.standing.hours", MetricDirection.Lower, IsShown: false),
         new("vehicles.tours", MetricDirection.Lower, IsShown: false),
         new(VainTrips.Metric, MetricDirection.Lower, IsShown: false),
+        new("distance.max.km", MetricDirection.Lower, IsShown: false) { GainsByUndoneTasks = true },
     ];
 
     /// <inheritdoc/>

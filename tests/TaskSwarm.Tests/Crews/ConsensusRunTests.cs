@@ -156,9 +156,16 @@ public sealed class ConsensusRunTests
     internal static int[] HoldersOf(Assignment answer) =>
         [.. answer.Placements.Select(p => p.IsPlaced ? p.Agents[0] : -1)];
 
-    internal static Assignment Central(CrewPlan plan) =>
-        Shipped.Strategies.CreateAllocator(plan.Strategy.Name, plan.Options)
-            .Allocate(plan.Whole, new RandomStream(1, "test", "central"));
+    /// <summary>The dispatcher of a consensus numbers agents and tasks in the neutral order, which decides ties.
+    /// </summary>
+    internal static Assignment Central(CrewPlan plan)
+    {
+        IAllocator allocator = Shipped.Strategies.CreateAllocator(plan.Strategy.Name, plan.Options);
+        var random = new RandomStream(1, "test", "central");
+        return plan.Strategy.Family == StrategyFamily.Consensus
+            ? new NeutralOrder(plan.Whole).Allocate(allocator, random)
+            : allocator.Allocate(plan.Whole, random);
+    }
 
     internal static Arbitrary<Case> Cases(int agents, int tasks) => (
         from seed in Gen.Choose(0, int.MaxValue)

@@ -16,7 +16,7 @@ namespace TaskSwarm.Kernel.Negotiation;
 public sealed record RoundDecided(TaskId Task, int Round, int Called, int Proposals, int Refusals) : DomainEvent;
 
 /// <summary>A proposal arrived after its round had been decided, and was rejected.</summary>
-internal sealed record BidCameLate(TaskId Task, AgentId Bidder) : DomainEvent;
+public sealed record BidCameLate(TaskId Task, AgentId Bidder) : DomainEvent;
 
 /// <summary>A result arrived for a task that was already done: the work was redundant.</summary>
 public sealed record WorkWasRedundant(TaskId Task, AgentId By) : DomainEvent;

@@ -91,6 +91,7 @@ public static class OutsideRules
             json.WriteStartObject();
             json.WriteString("agent", context.Name);
             Write(json, "now", context.Now);
+            json.WritePropertyName("task");
             Write(json, task);
             writeRest(json);
             json.WriteEndObject();
@@ -100,9 +101,9 @@ public static class OutsideRules
     }
 
     /// <summary>What a task does not have is left out, since reading the text takes most of an exchange.</summary>
-    private static void Write(Utf8JsonWriter json, TaskSpec task)
+    internal static void Write(Utf8JsonWriter json, TaskSpec task)
     {
-        json.WriteStartObject("task");
+        json.WriteStartObject();
         json.WriteString("name", task.Name);
         Write(json, "release", task.Release);
         Write(json, "duration", task.Duration.Micros == 0 ? null : task.Duration.Seconds);

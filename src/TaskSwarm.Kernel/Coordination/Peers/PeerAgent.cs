@@ -1,31 +1,16 @@
 using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Peers;
 
-/// <summary>How peers find holders for vacant tasks.</summary>
-internal interface IPeerProtocol : IStrategyPart
-{
-    /// <summary>Takes the steps that are due.</summary>
-    /// <returns>When the next one is, if nothing happens until then.</returns>
-    SimTime GoOn(AgentContext context);
-
-    /// <returns>False for a message of the worker's.</returns>
-    bool OnMessage(AgentContext context, AgentId sender, IMessage message);
-
-    /// <summary>Tries again what has led to nothing.</summary>
-    void OnHeartbeat(AgentContext context);
-}
-
 /// <summary>A worker that shares out tasks with its peers, without a centre. It keeps a journal of what it knows.
 /// </summary>
 public sealed class PeerAgent(PeerWork work) : Agent, IStopsAtCrash
 {
-    private readonly IPeerProtocol _protocol =
-        work.Board.Plan.Settings.Consensus is null ? new PeerCalls(work) : new PeerConsensus(work);
+    private readonly ProtocolHost _host = new(work);
 
     private Deed.Changed _reported = new(IsBusy: false, IsBroken: false);
     private bool _expectsWork;
@@ -113,7 +98,19 @@ public sealed class PeerAgent(PeerWork work) : Agent, IStopsAtCrash
         {
             work.Contacts.Hear(context, sender, gossip);
         }
-        else if (!_protocol.OnMessage(context, sender, message))
+        else if (message is PeerPacket packet)
+        {
+            _host.Receive(context, sender, packet);
+            if (context.Following is PeerPacket)
+            {
+                return;
+            }
+        }
+        else if (message is ContractNetMessage negotiation)
+        {
+            _host.Receive(context, sender, negotiation);
+        }
+        else
         {
             work.Worker.OnMessage(context, sender, message);
             work.Listen(context);
@@ -184,7 +181,7 @@ public sealed class PeerAgent(PeerWork work) : Agent, IStopsAtCrash
         work.RefuseWhatIsImpossible(context);
         work.ReportKnowledge();
         _changesSeen = -1;
-        _protocol.OnHeartbeat(context);
+        _host.NoteHeartbeat();
     }
 
     private void Settle(AgentContext context)
@@ -193,7 +190,7 @@ public sealed class PeerAgent(PeerWork work) : Agent, IStopsAtCrash
         {
             work.SettleDisputes(context);
             work.GoOn(context);
-            SimTime next = _protocol.GoOn(context);
+            SimTime next = _host.GoOn(context);
             work.AfterAllocating(context);
             next = SimTime.Min(next, work.NextStep);
             if (next < _wakeAt)

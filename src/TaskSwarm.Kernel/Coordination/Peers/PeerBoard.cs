@@ -45,11 +45,15 @@ public sealed class PeerBoard(SwarmPlan plan, AgentId self)
     /// <summary>The vacancy of a task; null unless the peer believes that it needs a holder.</summary>
     public Vacancy? VacancyOf(TaskId task) => _vacant.GetValueOrDefault(KeyOf(task));
 
+    /// <summary>Tasks of a lower rank are called for first.</summary>
+    public int RankOf(TaskId task) => plan[task].Rank;
+
     /// <summary>How a task was closed; by <see cref="AgentId.None"/> if it was not done. Null if it is not closed.
     /// </summary>
     internal Completion? ClosingOf(TaskId task) => _closed.TryGetValue(task, out Completion done) ? done : null;
 
-    internal bool IsHeld(TaskId task) => Find(task)?.Claims.ContainsKey(self) == true;
+    /// <summary>Whether this peer claims a task.</summary>
+    public bool IsHeld(TaskId task) => Find(task)?.Claims.ContainsKey(self) == true;
 
     internal bool HasInputs(TaskId task) =>
         plan[task].Spec.After.All(input => ClosingOf(input) is { } closed && closed.By != AgentId.None);
@@ -163,6 +167,17 @@ public sealed class PeerBoard(SwarmPlan plan, AgentId self)
 
     internal void CloseUndone(SimTime now, TaskId task) => Close(now, new Completion(task, 0, AgentId.None, now));
 
+    /// <inheritdoc cref="PeerClaims.Postpone"/>
+    internal void Postpone(SimTime now, TaskId task)
+    {
+        if (VacancyOf(task) is Vacancy vacancy)
+        {
+            vacancy.IsMine = false;
+            vacancy.From = now + plan.PauseAfter(Find(task)!.Setbacks++);
+            Changes++;
+        }
+    }
+
     /// <summary>Closes the tasks whose deadline has passed, which every peer can tell by its clock.</summary>
     internal void Expire(SimTime now)
     {
@@ -252,8 +267,11 @@ public sealed class KnownTask
 {
     internal SortedDictionary<AgentId, Claim> Claims { get; } = [];
 
+    /// <summary>The peers that claim it.</summary>
+    public IEnumerable<AgentId> Holders => Claims.Keys;
+
     /// <summary>The highest number of any claim.</summary>
-    internal int Attempt { get; set; }
+    public int Attempt { get; internal set; }
 
     /// <summary>The highest number of any call.</summary>
     internal int Announcement { get; set; }
@@ -271,24 +289,26 @@ public sealed class KnownTask
     internal bool? WasReady { get; set; }
 
     /// <summary>Whether it can no longer change hands.</summary>
-    internal bool IsUnderWay => Claims.Values.Any(static claim => claim.IsStarted);
+    public bool IsUnderWay => Claims.Values.Any(static claim => claim.IsStarted);
 }
 
 /// <summary>A task that needs a holder.</summary>
 public sealed class Vacancy
 {
-    internal TaskId Task { get; init; }
+    /// <summary>The task.</summary>
+    public TaskId Task { get; internal init; }
 
-    internal SimTime Since { get; init; }
+    /// <summary>When this peer learnt that it is vacant.</summary>
+    public SimTime Since { get; internal init; }
 
     /// <summary>This peer does nothing about it earlier.</summary>
     public SimTime From { get; set; }
 
     /// <summary>Whether this peer has made it vacant or learnt of it first, and so is to call for it.</summary>
-    internal bool IsMine { get; set; }
+    public bool IsMine { get; internal set; }
 
     /// <summary>When anybody was last heard to call for it; <see cref="SimTime.Never"/> before.</summary>
-    internal SimTime CalledAt { get; set; } = SimTime.Never;
+    public SimTime CalledAt { get; internal set; } = SimTime.Never;
 
     /// <summary>Why it has lost its holder, until that has been announced.</summary>
     internal Reason? Reason { get; set; }

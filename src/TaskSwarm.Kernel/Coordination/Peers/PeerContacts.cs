@@ -52,7 +52,7 @@ public sealed class PeerContacts(PeerBoard board)
     /// <summary>Whether a peer is not suspected of having failed.</summary>
     public bool IsLive(AgentId peer) => !this[peer].IsSuspected;
 
-    internal bool IsIdle(AgentId peer) => this[peer].Status.Claims.IsEmpty;
+    internal PeerStatus StatusOf(AgentId peer) => this[peer].Status;
 
     /// <summary>Whether a peer has said that it will not do a task.</summary>
     public bool HasRefused(AgentId peer, TaskId task) => this[peer].Status.Refused.Contains(task);

@@ -12,7 +12,7 @@ namespace TaskSwarm.Kernel.Peers;
 /// Lets the worker of a kind do a peer's tasks. The worker is the same as under a centre: the peer gives it awards in
 /// the centre's name, and takes what it sends there before that reaches the network.
 /// </summary>
-public abstract class PeerWork
+public abstract partial class PeerWork
 {
     /// <summary>Empty between two reactions.</summary>
     private readonly Queue<IMessage> _said = new();
@@ -36,8 +36,8 @@ public abstract class PeerWork
     /// <summary>What the world is told at the end of the reaction.</summary>
     public List<Deed> Deeds { get; } = [];
 
-    /// <summary>When the peer last took a task; its bids from before may be too low.</summary>
-    internal SimTime TookAt { get; private set; } = new(-1);
+    /// <summary>The tasks that the worker has begun, until the protocol is told.</summary>
+    internal Queue<TaskId> Arrivals { get; } = new();
 
     /// <summary>The agent that does the tasks.</summary>
     public abstract Agent Worker { get; }
@@ -194,15 +194,12 @@ public abstract class PeerWork
         attempt = Math.Max(attempt, known.Attempt + 1);
         var claim = new Claim(task.Id, attempt, bid.Cost, bid.Terms?.End ?? context.Now);
         context.Emit(new TaskAwarded(task.Id, attempt, Self, bid.Cost));
-        TookAt = context.Now;
         Contacts.Revise(Contacts.Own with { Claims = Contacts.Own.Claims.Add(claim) });
         Board.Add(context.Now, Self, claim);
         Hand(context, new AcceptProposal(new ConversationId(Centre, task.Id, attempt), 1, task, attempt), award);
     }
 
-    /// <summary>Raises the bid in a claim if the task has become clearly dearer, as for a worker that is slowed down.
-    /// </summary>
-    /// <returns>The claim as it is now.</returns>
+    /// <inheritdoc cref="PeerClaims.Reprice"/>
     internal Claim Reprice(AgentContext context, Claim claim)
     {
         const double Clearly = 0.05;
@@ -260,6 +257,7 @@ public abstract class PeerWork
             if (!claim.IsStarted && Participant.Find(claim.Task) is { Started: true })
             {
                 Replace(context, claim, claim with { IsStarted = true });
+                Arrivals.Enqueue(claim.Task);
             }
         }
 

@@ -42,6 +42,12 @@ public sealed record PeerSettings(
 
     /// <summary>The pairs that talk to each other, in both directions; null: all.</summary>
     public IReadOnlySet<(AgentId From, AgentId To)>? Links { get; init; }
+
+    /// <summary>The strategy's own protocol; null for CBBA and the contract net.</summary>
+    internal Func<PeerProtocol>? Protocol { get; init; }
+
+    internal PeerProtocol CreateProtocol(AgentId self) =>
+        Protocol?.Invoke() ?? (Consensus is null ? new PeerCalls() : new PeerConsensus(Consensus(self)));
 }
 
 /// <summary>A task that peers share out.</summary>
@@ -70,12 +76,19 @@ public abstract class SwarmPlan(PeerSettings settings, IReadOnlyList<PeerTask> t
         .ToLookup(static task => task.KnownFrom, static task => task.Spec.Id);
 
     /// <summary>After this time a message has arrived or is lost.</summary>
-    internal SimDuration Arrival => settings.TalkTime + new SimDuration(1);
+    public SimDuration Arrival => settings.TalkTime + new SimDuration(1);
 
     /// <summary>How long before it takes a load a vehicle has to look for it, so that it has seen it by then.</summary>
     public SimDuration LookAhead => Arrival * 2;
 
     internal bool HasDeadlines { get; } = tasks.Any(static task => task.Spec.Deadline < SimTime.Never);
+
+    /// <summary>Whether each peer reaches all others directly, unless a fault parts them.</summary>
+    internal bool IsOneHop => settings is { HasRange: false, Links: null };
+
+    /// <summary>Made at first use, by whichever peer asks.</summary>
+    internal ILookup<string, TaskId> TasksByName =>
+        field ??= tasks.ToLookup(static task => task.Spec.Name, static task => task.Spec.Id, StringComparer.Ordinal);
 
     /// <summary>Whether the tasks are a mission: all peers know them unless the scenario says otherwise, and each
     /// calls at once for the task that suits it best.</summary>

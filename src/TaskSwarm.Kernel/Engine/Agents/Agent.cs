@@ -1,6 +1,7 @@
 using System.Globalization;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Kernel.Agents;
@@ -57,6 +58,9 @@ public abstract class Agent
 
     /// <summary>The agent that has the body: another one if this one only decides for it.</summary>
     internal virtual Agent Embodied => this;
+
+    /// <summary>How far it has travelled by an instant, in metres; null if it does not, or its events say so.</summary>
+    internal virtual double? MetresUntil(SimTime at) => null;
 
     /// <summary>Called at the instant of a fork, or when the agent is up again, while it is
     /// <see cref="IsOutdated"/>.</summary>

@@ -149,6 +149,15 @@ public sealed class AgentContext
     /// <summary>The answer to a question, within the reaction.</summary>
     internal string Consult(Question question) => Acting.Run.AwaitAnswer(question).Text;
 
+    /// <inheritdoc cref="AnswerDoor.Converse"/>
+    internal void Converse(Dialogue dialogue) => Acting.Run.Converse(dialogue);
+
+    /// <inheritdoc cref="Simulation.ForkKey"/>
+    internal ulong ForkKey => Reading.Run.Simulation.ForkKey;
+
+    /// <summary>The message that the agent gets next in this same instant, if any.</summary>
+    internal IMessage? Following => Reading.Due.NextAt(Now);
+
     /// <summary>The agent of the reacting machine, for the companions beside it.</summary>
     internal Agent Machine => Reading.Reacting.Agent;
 

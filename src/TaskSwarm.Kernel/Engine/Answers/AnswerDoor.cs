@@ -44,8 +44,53 @@ internal sealed class AnswerDoor(IReadOnlyDictionary<string, IResponder> respond
         }
     }
 
+    /// <summary>Holds a dialogue, or repeats its stored actions if nobody is there for it.</summary>
+    /// <exception cref="UnansweredException">It has failed, or has not gone as it is stored.</exception>
+    public void Converse(object run, Dialogue dialogue)
+    {
+        try
+        {
+            Hold(run, dialogue);
+        }
+        catch (UnansweredException e)
+        {
+            Trouble = e.Message;
+            throw;
+        }
+    }
+
     /// <summary>Gives up the questions that are under way.</summary>
     public void Dispose() => _closing.Cancel();
+
+    private void Hold(object run, Dialogue dialogue)
+    {
+        Question key = dialogue.Key;
+        UInt128 hash = key.Hash();
+        Response? stored = shelf.Find(hash);
+        if (responders.GetValueOrDefault(key.To) is not IDialoguePartner partner)
+        {
+            string actions = stored?.Text ?? throw Missing(key);
+            foreach (string action in actions.Split('\n', StringSplitOptions.RemoveEmptyEntries))
+            {
+                dialogue.Serve(action);
+            }
+
+            return;
+        }
+
+        partner.Converse(run, dialogue);
+        var answer = new Response(string.Join('\n', dialogue.Actions));
+        if (stored is null)
+        {
+            shelf.KeepAsync(hash, answer, isCheap: true).GetAwaiter().GetResult();
+        }
+        else if (stored != answer)
+        {
+            throw new UnansweredException(
+                $"the {key.To} of {dialogue.Occasion} does not act as it did in the stored run; it must repeat its "
+                + "past, without unseeded chance or the order of a set, or else needs a new run");
+        }
+    }
 
     private Task<Response> AnswerOf(Question question)
     {
@@ -70,10 +115,15 @@ internal sealed class AnswerDoor(IReadOnlyDictionary<string, IResponder> respond
         return answer;
     }
 
-    private static UnansweredException Missing(Question question) => new(
-        question.To is OutsideFunctions.Bid or OutsideFunctions.Award
-            ? $"no answer of the {question.To} function is stored for a question, and no program answers: give the "
-                + $"function to taskswarm.run or taskswarm.resume in Python, as {question.To}="
-            : $"no answer of {question.To} is stored for a question, and it cannot be asked from here: only run, "
-                + "resume, fork, compare and sweep ask, and only responders that the scenario or the program names");
+    private static UnansweredException Missing(Question question) => new(question.To switch
+    {
+        OutsideFunctions.Bid or OutsideFunctions.Award =>
+            $"no answer of the {question.To} function is stored for a question, and no program answers: give the "
+            + $"function to taskswarm.run or taskswarm.resume in Python, as {question.To}=",
+        OutsideFunctions.Protocol =>
+            "the strategy outside needs a program that holds the protocol: give its class to taskswarm.run, "
+            + "taskswarm.resume or taskswarm.fork in Python, as protocol=",
+        _ => $"no answer of {question.To} is stored for a question, and it cannot be asked from here: only run, "
+            + "resume, fork, compare and sweep ask, and only responders that the scenario or the program names",
+    });
 }

@@ -45,4 +45,5 @@ internal static class OutsideFunctions
 {
     public const string Bid = "bid";
     public const string Award = "award";
+    public const string Protocol = "protocol";
 }

@@ -367,6 +367,10 @@ internal sealed class RareState
     [Transient]
     public Envelope[]? InterruptedTurn { get; set; }
 
+    /// <summary>What another process has reported of the agent's travel at the end of the run.</summary>
+    [Transient]
+    public double? RemoteMetres { get; set; }
+
     /// <summary>Sequence numbers of pending timers that the agent has cancelled.</summary>
     public HashSet<long>? CancelledTimers { get; set; }
 

@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Answers;
 using TaskSwarm.Kernel.Codec;
@@ -62,11 +61,16 @@ public sealed partial class AgentCell
 
     internal int NetworkGroup => NetworkModel.GroupOf(_blueprint);
 
+    internal bool IsEnvironment => _blueprint.IsEnvironment;
+
     internal int Incarnation { get; private set; } = 1;
 
     internal long Sequence { get; set; }
 
     internal long Emitted { get; set; }
+
+    /// <summary>How many messages it has sent through the network.</summary>
+    internal long Sent { get; set; }
 
     internal SimTime LinkBusyUntil;
 
@@ -151,8 +155,14 @@ public sealed partial class AgentCell
     private Agent Elsewhere() => throw new InvalidOperationException($"Agent {Name} lives in another process.");
 
     /// <summary>Applies the agent's final state, received from the process that runs it.</summary>
-    internal void EndRemotely(ulong digest, long emitted, AgentStatus status)
+    internal void EndRemotely(ulong digest, long emitted, AgentStatus status, AgentTally tally)
     {
+        Sent = tally.Sent;
+        if (tally.Metres is not null)
+        {
+            Rare.RemoteMetres = tally.Metres;
+        }
+
         Digest = digest;
         Emitted = emitted;
         Status = status;
@@ -160,6 +170,13 @@ public sealed partial class AgentCell
 
     /// <summary>Marks the agent as stopped by the process that runs it.</summary>
     internal void StopRemotely() => Status = AgentStatus.Stopped;
+
+    /// <summary>What the agent has sent and travelled. One that is down has stopped at its crash.</summary>
+    internal AgentTally TallyAt(SimTime end)
+    {
+        SimTime until = Status == AgentStatus.Up ? end : _rare?.CrashedAt ?? end;
+        return new AgentTally(Sent, _agent is null ? _rare?.RemoteMetres : _agent.Embodied.MetresUntil(until));
+    }
 
     internal void Cancel(TimerId timer) => (Rare.CancelledTimers ??= []).Add(timer.Sequence);
 

@@ -1,6 +1,7 @@
 using System.Numerics;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Runs;
 
@@ -174,6 +175,10 @@ internal sealed class DueEvents(RunCore run)
 
     /// <summary>Whether the turn has events that were not taken.</summary>
     public bool HasNext => _next < _turnCount;
+
+    /// <summary>The message of the turn's next event, if that is due at an instant.</summary>
+    public IMessage? NextAt(SimTime instant) =>
+        HasNext && _events[_turn[_next]].Time == instant ? _events[_turn[_next]].Payload : null;
 
     /// <summary>Takes the next event of the turn. It stays as it is until the window ends.</summary>
     public ref readonly Envelope Next()

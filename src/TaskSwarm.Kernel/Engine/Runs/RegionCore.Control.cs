@@ -37,6 +37,7 @@ public sealed partial class RegionCore
         (SimDuration? delay, int relays) = FindWay(cell.Stream(ControlChannel.Stream, Seed), crossing, link);
         bool isLost = delay is null || _run.Succession.IsSilent(from, at, at);
         _outbox.Traffic.Sent++;
+        cell.Sent++;
         _outbox.Traffic.Bytes += bytes;
         _outbox.Traffic.Lost += isLost ? 1 : 0;
         return isLost ? null : delay + (link.AirtimeOf(bytes) * (relays + 1));

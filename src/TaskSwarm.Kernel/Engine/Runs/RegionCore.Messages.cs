@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Random;
@@ -34,14 +33,21 @@ public sealed partial class RegionCore
             return;
         }
 
-        int size = message.Payload.SizeBytes;
-        _outbox.Traffic.Sent++;
-        _outbox.Traffic.Bytes += size;
         if (_recordsMessages)
         {
             RecordMessage(cell, isSent: true, message.To, message.Payload);
         }
 
+        if (message.To == _sensedWorld || cell.Id == _sensedWorld)
+        {
+            Arrive(cell, message, _now + Network.Lookahead);
+            return;
+        }
+
+        int size = message.Payload.SizeBytes;
+        _outbox.Traffic.Sent++;
+        _outbox.Traffic.Bytes += size;
+        cell.Sent++;
         if (ControlChannel.Has(message.Sequence))
         {
             CommitControl(cell, message, size);
@@ -61,11 +67,7 @@ public sealed partial class RegionCore
     {
         NetworkModel.Crossing crossing = CrossingTo(cell, World.Table.HolderOf(message.To), size);
         bool isOnOneMachine = crossing.Sender == crossing.Receiver && cell.Id != message.To;
-        if (message.To == _run.Simulation.SensedWorld)
-        {
-            Arrive(cell, message, _now + Network.Lookahead);
-        }
-        else if (isOnOneMachine || NetworkModel.IsOfEnvironment(crossing))
+        if (isOnOneMachine || NetworkModel.IsOfEnvironment(crossing))
         {
             Arrive(cell, message, cell.IsSilent ? null : _now + Network.Lookahead);
         }

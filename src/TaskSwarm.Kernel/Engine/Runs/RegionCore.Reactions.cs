@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Codec;
@@ -294,7 +293,7 @@ public sealed partial class RegionCore
 
     internal void CountDropped(in Envelope envelope)
     {
-        if (envelope.TimerOf == 0)
+        if (envelope.TimerOf == 0 && envelope.Sender != _sensedWorld)
         {
             _outbox.Traffic.Dropped++;
         }

@@ -28,6 +28,7 @@ public sealed partial class RegionCore
 
     /// <summary>The delay of every message; 0 if the network determines it.</summary>
     private readonly SimDuration _fixedDelay;
+    private readonly AgentId _sensedWorld;
     private readonly bool _recordsMessages;
     private readonly EventQueue _queue;
     private readonly Outbox[] _outboxes = [new Outbox(), new Outbox()];
@@ -40,6 +41,7 @@ public sealed partial class RegionCore
     {
         _run = run;
         _fixedDelay = run.Simulation.Network.FixedDelay ?? SimDuration.Zero;
+        _sensedWorld = run.Simulation.SensedWorld ?? AgentId.None;
         _recordsMessages = run.ReadsMessages;
         Number = number;
         _queue = new EventQueue(run.Simulation.Network.Lookahead);

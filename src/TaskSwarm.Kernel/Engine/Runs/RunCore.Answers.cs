@@ -11,8 +11,20 @@ public sealed partial class RunCore
     /// <summary>Why the run has stopped for want of an answer; null if it has not.</summary>
     internal string? Unanswered { get; private set; }
 
-    /// <summary>Waits for an answer. Without one the window is dropped, so that a resumed run repeats it.</summary>
+    /// <summary>One object for a run and the forks that go on from it in this process.</summary>
+    internal object Lineage { get; private init; } = new();
+
     internal Response AwaitAnswer(Question question)
+    {
+        Response? answer = null;
+        Await(() => answer = Door.Await(question, Stopping));
+        return answer!;
+    }
+
+    internal void Converse(Dialogue dialogue) => Await(() => Door.Converse(Lineage, dialogue));
+
+    /// <summary>Waits for an answer. Without one the window is dropped, so that a resumed run repeats it.</summary>
+    private void Await(Action asking)
     {
         if (!IsWhole)
         {
@@ -26,7 +38,7 @@ public sealed partial class RunCore
 
         try
         {
-            return Door.Await(question, Stopping);
+            asking();
         }
         catch (Exception e) when (e is UnansweredException or OperationCanceledException)
         {

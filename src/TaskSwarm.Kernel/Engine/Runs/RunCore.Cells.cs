@@ -17,6 +17,9 @@ public sealed partial class RunCore
     /// <summary>Whether no agent exists yet, since most will live in other processes.</summary>
     private bool _awaitsDivision;
 
+    /// <summary>Whether the cells come from a snapshot of another version, which may have counted nothing.</summary>
+    private bool _lacksTallies;
+
     /// <summary>All cells, by agent number; grows when agents spawn. That of an agent of another process is made when
     /// it is asked for, and has only its name, its squad and whether it has stopped.</summary>
     public IReadOnlyList<AgentCell> Cells => _cells;
@@ -26,6 +29,11 @@ public sealed partial class RunCore
     internal ReadOnlySpan<AgentCell> AllCells => _cells.Span;
 
     internal IEnumerable<AgentId> AgentIds => Enumerable.Range(0, _cells.Count).Select(static i => new AgentId(i));
+
+    /// <summary>Those of all agents that are no parts of the world; none if some are not known here.</summary>
+    internal IReadOnlyList<AgentTally> Tallies => _lacksTallies || AgentIds.Any(agent => _cells.Find(agent) is null)
+        ? []
+        : [.. _cells.Where(static cell => !cell.IsEnvironment).Select(cell => cell.TallyAt(Now))];
 
     internal AgentCell CellAt(AgentId agent) => _cells[agent.Index];
 

@@ -280,6 +280,7 @@ public sealed partial class RunCore
         }
 
         _ended = true;
+        _endReason = "an error has stopped the run";
     }
 
     /// <summary>An agent lives in one region, so that region's list already has its messages in order.</summary>

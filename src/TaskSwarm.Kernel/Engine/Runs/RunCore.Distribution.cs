@@ -237,15 +237,15 @@ public sealed partial class RunCore
 
     /// <summary>Writes the final states of the local agents, for the digest of the whole run.</summary>
     public void WriteEnd(StateWriter writer) => FieldCodec<IReadOnlyList<AgentEnd>>.Write(
-        writer, [.. _cells.Own.Select(static c => new AgentEnd(c.Id, c.Digest, c.Emitted, c.Status))]);
+        writer, [.. _cells.Own.Select(c => new AgentEnd(c.Id, c.Digest, c.Emitted, c.Status, c.TallyAt(Now)))]);
 
     /// <summary>Applies what <see cref="WriteEnd"/> of another process wrote.</summary>
     public void AcceptEnd(StateReader reader)
     {
-        foreach ((AgentId agent, ulong digest, long emitted, AgentStatus status) in
+        foreach ((AgentId agent, ulong digest, long emitted, AgentStatus status, AgentTally tally) in
             FieldCodec<IReadOnlyList<AgentEnd>>.Read(reader))
         {
-            _cells.Keep(NewCell(agent)).EndRemotely(digest, emitted, status);
+            _cells.Keep(NewCell(agent)).EndRemotely(digest, emitted, status, tally);
         }
     }
 
@@ -279,5 +279,6 @@ public sealed partial class RunCore
         }
     }
 
-    private readonly record struct AgentEnd(AgentId Agent, ulong Digest, long Emitted, AgentStatus Status);
+    private readonly record struct AgentEnd(
+        AgentId Agent, ulong Digest, long Emitted, AgentStatus Status, AgentTally Tally);
 }

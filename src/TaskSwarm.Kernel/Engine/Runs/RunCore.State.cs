@@ -91,7 +91,8 @@ public sealed partial class RunCore
     /// <exception cref="InvalidOperationException">The state cannot continue under the changed scenario; the message
     /// gives the reason.</exception>
     public RunCore Branch(Simulation changed, int regions, SimTime at) => changed.Seed == Simulation.Seed
-        ? new StateTransfer(this, new RunCore(regions, changed.After(Simulation, at))).TakeOver(at)
+        ? new StateTransfer(this, new RunCore(regions, changed.After(Simulation, at)) { Lineage = Lineage })
+            .TakeOver(at)
         : throw new InvalidOperationException("it changes the seed, which would change the past too");
 
     /// <summary>The result of a run up to a snapshot. Of a snapshot by another version, the agents' digests are missing
@@ -103,7 +104,7 @@ public sealed partial class RunCore
     public static RunResult ResultAt(Simulation simulation, StateReader state)
     {
         ArgumentNullException.ThrowIfNull(state);
-        var run = new RunCore(1, simulation);
+        var run = new RunCore(1, simulation) { _lacksTallies = state.Former is not null };
         try
         {
             run.RestoreFrom(state, run._readers);

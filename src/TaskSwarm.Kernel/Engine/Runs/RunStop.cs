@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Runs;
@@ -43,3 +41,6 @@ internal sealed record RunStop(
         _ => RunOutcome.Completed,
     };
 }
+
+/// <summary>The messages that one agent has sent, and its <see cref="Agents.Agent.MetresUntil"/>.</summary>
+internal readonly record struct AgentTally(long Sent, double? Metres);

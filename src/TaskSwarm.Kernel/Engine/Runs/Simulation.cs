@@ -85,7 +85,15 @@ public sealed record Simulation
     /// <summary>Whether it chooses the winners.</summary>
     internal bool HasOutsideAwards { get; init; }
 
-    internal bool AsksOutside => HasOutsideBids || HasOutsideAwards || Responders.Count + ChatEndpoints.Count > 0;
+    /// <summary>Whether it holds a part of the agents' state, which no snapshot has; see <see cref="Dialogue"/>.
+    /// </summary>
+    internal bool HasOutsideState { get; init; }
+
+    /// <summary>Tells the dialogues of a fork from those of its parent; 0 if this is no fork's scenario.</summary>
+    internal ulong ForkKey { get; init; }
+
+    internal bool AsksOutside =>
+        HasOutsideBids || HasOutsideAwards || HasOutsideState || Responders.Count + ChatEndpoints.Count > 0;
 
     /// <summary>The roles of the leaders that are succeeded.</summary>
     internal IReadOnlyDictionary<AgentId, Role> Roles { get; init; } = ReadOnlyDictionary<AgentId, Role>.Empty;
@@ -95,7 +103,7 @@ public sealed record Simulation
         Roles.OrderBy(static role => role.Key).Select(static role => role.Value.Protocol).OfType<IRoleProtocol>();
 
     /// <summary>The agent that stands for what the others sense and act on; null if there is none. No radio is needed
-    /// for that, so it also hears an agent that is silent.</summary>
+    /// for that, so it is no traffic, and goes on when an agent is silent.</summary>
     internal AgentId? SensedWorld { get; init; }
 
     /// <summary>The <see cref="SharedChannel"/>; null if each agent has a link of its own.</summary>

@@ -70,6 +70,7 @@ internal static class RunResults
         }
 
         ReportTraffic(run, stop.Traffic, metrics);
+        ReportTallies(run.Tallies, metrics);
         metrics.Set("kernel.lookahead.seconds", run.Simulation.Network.Lookahead.Seconds);
         metrics.Set("kernel.events.per.window", run.Window.Number == 0 ? 0 : (double)stop.Events / run.Window.Number);
         return metrics;
@@ -85,5 +86,19 @@ internal static class RunResults
         metrics.Set("network.per.agent.messages", traffic.Sent / agents);
         metrics.Set("network.per.agent.bytes", traffic.Bytes / agents);
         metrics.Set("network.waiting.seconds.mean", traffic.Waited / 1e6 / Math.Max(1, traffic.Sent));
+    }
+
+    private static void ReportTallies(IReadOnlyList<AgentTally> tallies, MetricSet metrics)
+    {
+        if (tallies.Count > 0)
+        {
+            metrics.Set("network.per.agent.messages.max", tallies.Max(static tally => tally.Sent));
+        }
+
+        if (tallies.Max(static tally => tally.Metres) is double longest)
+        {
+            metrics.Set("distance.km", tallies.Sum(static tally => tally.Metres ?? 0) / 1000);
+            metrics.Set("distance.max.km", longest / 1000);
+        }
     }
 }

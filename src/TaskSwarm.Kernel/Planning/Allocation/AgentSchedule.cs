@@ -1,4 +1,5 @@
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Kernel.Allocation;
 
@@ -52,6 +53,12 @@ public sealed class AgentSchedule
     /// <summary>The sum of <see cref="AllocationProblem.Need"/> over its tasks.</summary>
     internal double Used { get; private set; }
 
+    /// <summary>Where the agent is after its tasks; followed only if the objective weighs the distance.</summary>
+    internal Vec3 Place { get; private set; }
+
+    /// <summary>The metres that its tasks add to its way home, if the objective weighs them.</summary>
+    internal double Metres { get; private set; }
+
     /// <summary>Copies another schedule of the same agent.</summary>
     public void CopyFrom(AgentSchedule other)
     {
@@ -60,6 +67,8 @@ public sealed class AgentSchedule
         Last = other.Last;
         Count = other.Count;
         Load = other.Load;
+        Place = other.Place;
+        Metres = other.Metres;
     }
 
     /// <summary>Whether skills, budget and bundle limit allow a task, ignoring its time window.</summary>
@@ -71,6 +80,9 @@ public sealed class AgentSchedule
 
     /// <summary>Travel time between two tasks; see <see cref="AllocationProblem.TravelMicros"/>.</summary>
     public long Travel(int from, int to) => _travels ? _problem.TravelMicros(Agent, from, to) : 0;
+
+    /// <summary>The metres that a further task adds.</summary>
+    internal double DetourTo(int task) => _self.DetourOf(Place, _problem.Tasks[task].Place, _self.Home);
 
     /// <summary>The earliest start of a task after all scheduled tasks, and after its inputs are ready.</summary>
     /// <returns>The start, or <see cref="Timetable.Impossible"/>.</returns>
@@ -86,6 +98,12 @@ public sealed class AgentSchedule
         Count++;
         Used += _problem.Need[Agent, task];
         Load = (new SimDuration(Load) + _problem.Tasks[task].LoadOf(new SimDuration(end - start))).Micros;
+        if (_problem.Objective.Distance > 0)
+        {
+            Metres += DetourTo(task);
+            Place = _problem.Tasks[task].Place ?? Place;
+        }
+
         if (end >= _slots[^1])
         {
             Last = task;
@@ -107,6 +125,8 @@ public sealed class AgentSchedule
         Last = -1;
         Count = 0;
         Used = 0;
+        Place = _self.Place;
+        Metres = 0;
         Load = _self.Load.Micros;
         _busy?.Clear();
         for (int s = 0; s < _slots.Length; s++)

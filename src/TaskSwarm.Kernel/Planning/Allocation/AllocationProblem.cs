@@ -44,6 +44,9 @@ public sealed class AllocationProblem
     public bool HasTravel => Travel is not null || (Tasks.Any(t => t.Place is not null)
         && Agents.Any(a => double.IsFinite(a.Speed)));
 
+    /// <summary>Whether agents travel in straight lines.</summary>
+    internal bool HasPlaces => Travel is null && HasTravel;
+
     /// <summary>Whether any task has precedence constraints.</summary>
     public bool HasPrecedence => Tasks.Any(t => t.Inputs.Count > 0);
 
@@ -145,6 +148,14 @@ public sealed record AllocationAgent(AgentId Id, string Name)
 
     /// <summary>Speed in metres per second; infinite for agents that need no travel time.</summary>
     public double Speed { get; init; } = double.PositiveInfinity;
+
+    /// <summary>The length of its way to a place; 0 without one, or if it needs no travel.</summary>
+    internal double MetresBetween(Vec3 from, Vec3? to) =>
+        to is Vec3 goal && double.IsFinite(Speed) ? from.DistanceTo(goal) : 0;
+
+    /// <summary>The metres that a place adds to its way.</summary>
+    internal double DetourOf(Vec3 from, Vec3? via, Vec3? to) =>
+        MetresBetween(from, via) + MetresBetween(via ?? from, to) - MetresBetween(from, to);
 }
 
 /// <summary>A task in an allocation problem. All times are absolute simulated time.</summary>
@@ -240,6 +251,9 @@ public sealed record AllocationObjective
     /// <summary>Weight of the tasks' value, a negative cost; see <see cref="AllocationTask.Decay"/>.</summary>
     public double Worth { get; init; }
 
+    /// <summary>Weight of the metres that all agents travel, with their ways home.</summary>
+    public double Distance { get; init; }
+
     /// <summary>Penalty for each unassigned task. Zero where tasks are optional.</summary>
     public double Unplaced { get; init; } = 1e9;
 
@@ -249,8 +263,9 @@ public sealed record AllocationObjective
     /// <summary>Minimises the total cost.</summary>
     public static AllocationObjective ForCost { get; } = new() { Cost = 1 };
 
-    /// <summary>Whether the objective depends on start and end times, not only on the assignment.</summary>
-    public bool IsTimed => Makespan > 0 || Tardiness > 0 || Response > 0 || Worth > 0;
+    /// <summary>Whether the objective depends on the times or the order of tasks, not only on the assignment.
+    /// </summary>
+    public bool IsTimed => Makespan > 0 || Tardiness > 0 || Response > 0 || Worth > 0 || Distance > 0;
 
     /// <summary>Adds the weighted tardiness and response time of a task to a sum.</summary>
     /// <param name="sum">The sum so far. It is passed in because the order of additions decides the last bit.</param>

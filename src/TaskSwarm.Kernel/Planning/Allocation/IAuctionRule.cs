@@ -146,6 +146,7 @@ public sealed class BundleBidder(
         start = schedule.EarliestStart(task, _ready(task));
         return start == Timetable.Impossible
             ? double.PositiveInfinity
-            : PlacementBid.Of(_problem, task, schedule.Agent, start, schedule.Load);
+            : PlacementBid.Of(_problem, task, schedule.Agent, start, schedule.Load)
+                + (_problem.Objective.Distance * schedule.DetourTo(task));
     }
 }

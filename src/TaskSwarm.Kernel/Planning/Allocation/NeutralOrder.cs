@@ -34,6 +34,9 @@ internal sealed class NeutralOrder
     /// <summary>Every task once, as indices into <see cref="AllocationProblem.Tasks"/>.</summary>
     public IReadOnlyList<int> Tasks => _tasks;
 
+    /// <summary>Every agent once, as indices into <see cref="AllocationProblem.Agents"/>.</summary>
+    public IReadOnlyList<int> Agents => _agents;
+
     /// <summary>Lets a strategy plan the sorted problem. The answer has the indices of the original one.</summary>
     public Assignment Allocate(IAllocator allocator, RandomStream random)
     {
@@ -138,7 +141,8 @@ internal sealed class NeutralOrder
         }
     }
 
-    private AllocationProblem Sorted()
+    /// <summary>The problem with its agents and tasks in this order.</summary>
+    public AllocationProblem Sorted()
     {
         int[] agentAt = PositionsIn(_agents);
         int[] taskAt = PositionsIn(_tasks);

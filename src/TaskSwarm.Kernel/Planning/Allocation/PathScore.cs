@@ -3,9 +3,9 @@ using TaskSwarm.Kernel.Tasks;
 namespace TaskSwarm.Kernel.Allocation;
 
 /// <summary>
-/// An agent's scores in CBBA. All have diminishing marginal gain, so the consensus reaches at least half of the optimal
-/// total score. A task is scored at its best position in the path, where it must fit its time window and must not delay
-/// tasks already in the path. If value counts, the score is the value at the start minus the cost; if only cost counts,
+/// An agent's scores in CBBA. A task is scored at its best position in the path, less what that costs the tasks behind
+/// it, and all must keep their time windows. Where gains diminish, the consensus reaches at least half of the optimal
+/// total score. If value counts, the score is the value at the start minus the cost; if only cost counts,
 /// a constant minus the cost; otherwise the urgency (an integer, see <see cref="TaskOrder"/>) plus 1 / (1 + bid), with
 /// the bid of <see cref="PlacementBid"/> in mean durations: the most urgent task goes to the agent that finishes it
 /// first, and of equally urgent tasks an agent takes the one that it finishes first.
@@ -22,23 +22,17 @@ public sealed class PathScore(PathScoreBasis basis, int agent, Func<int, long> r
 
     private readonly PathScoreBasis _basis = basis;
     private readonly AllocationProblem _problem = basis.Problem;
-    private readonly Func<int, long> _ready = ready;
     private readonly int _agent = agent;
-    private readonly AgentSchedule _base = new(basis.Problem, agent, basis.HasTravel);
-    private readonly AgentSchedule _schedule = new(basis.Problem, agent, basis.HasTravel);
-    private readonly List<TaskId> _path = [];
-    private readonly List<(long Start, long End)> _times = [];
+    private readonly PathInsertion _insertion = new(basis.Problem, agent, ready);
 
     /// <summary>Number of path positions tried.</summary>
-    public long Tried { get; private set; }
+    public long Tried => _insertion.Tried;
 
     /// <summary>Fixes a path; later tasks are scheduled after it.</summary>
     public void Settle(IReadOnlyList<TaskId> path)
     {
-        Turn(path);
-        _base.CopyFrom(_schedule);
-        _path.Clear();
-        Follow();
+        _insertion.Follow(path);
+        _insertion.Settle();
     }
 
     /// <summary>The marginal gain of a task at its best position in a path, and that position; negative infinity if it
@@ -47,40 +41,18 @@ public sealed class PathScore(PathScoreBasis basis, int agent, Func<int, long> r
     /// <param name="task">A task outside the path.</param>
     public (double Gain, int Position) Of(IReadOnlyList<TaskId> path, TaskId task)
     {
-        Turn(path);
-        int t = task.Number;
-        long ready = _schedule.HasRoomFor(t) ? _ready(t) : Timetable.Impossible;
-        if (ready == Timetable.Impossible)
-        {
-            return (double.NegativeInfinity, 0);
-        }
-
-        ready = Math.Max(ready, Math.Max(_problem.Now.Micros, _problem.Tasks[t].Release.Micros));
-        double best = double.NegativeInfinity;
-        int at = _path.Count;
-        for (int position = CanInsert ? 0 : _path.Count; position <= _path.Count; position++)
-        {
-            Tried++;
-            long start = StartAt(position, t, ready);
-            double gain = start == Timetable.Impossible ? double.NegativeInfinity : Gain(t, start);
-            if (gain > best)
-            {
-                (best, at) = (gain, position);
-            }
-        }
-
-        return (best, at);
+        _insertion.Follow(path);
+        return _insertion.Cheapest(task.Number) is { } place
+            ? (Gain(task.Number, place.Cost), place.Position)
+            : (double.NegativeInfinity, 0);
     }
 
-    // If agents do several tasks at once, or only cost counts, a task is appended to the path.
-    private bool CanInsert => _problem.Agents[_agent].Slots == 1 && _problem.Objective.IsTimed;
-
-    private double Gain(int task, long start)
+    private double Gain(int task, double cost)
     {
         AllocationObjective weights = _problem.Objective;
         if (weights.Worth > 0)
         {
-            return -PlacementBid.Of(_problem, task, _agent, start, _schedule.Load);
+            return -cost;
         }
 
         if (!weights.IsTimed && weights.Imbalance == 0)
@@ -88,45 +60,9 @@ public sealed class PathScore(PathScoreBasis basis, int agent, Func<int, long> r
             return _basis.CostCeiling - (weights.Cost * _problem.Cost[_agent, task]);
         }
 
-        double bid = PlacementBid.Of(_problem, task, _agent, start, _schedule.Load) - Math.Min(0, _basis.LeastCost);
+        double bid = cost - Math.Min(0, _basis.LeastCost);
         double versatility = SkillPremium * ulong.PopCount(_problem.Agents[_agent].Skills);
         return _basis.Urgency[task] + (1 / (1 + Math.Max(0, bid / _basis.Scale) + versatility));
-    }
-
-    private long StartAt(int position, int task, long ready)
-    {
-        AllocationTask t = _problem.Tasks[task];
-        bool isEnd = position == _path.Count;
-        int before = position == 0 ? _base.Last : _path[position - 1].Number;
-        long free = position == 0 ? _base.FreeAt(1) : _times[position - 1].End;
-        long start = isEnd ? _schedule.StartBehind(task, ready) : Math.Max(ready, free + _base.Travel(before, task));
-        long end = start + (long)_problem.Duration[_agent, task];
-        bool fits = start <= t.LatestStart.Micros && end <= t.Deadline.Micros
-            && (isEnd || end + _base.Travel(task, _path[position].Number) <= _times[position].Start);
-        return fits ? start : Timetable.Impossible;
-    }
-
-    private void Turn(IReadOnlyList<TaskId> path)
-    {
-        if (!path.SequenceEqual(_path))
-        {
-            _path.Clear();
-            _path.AddRange(path);
-            Follow();
-        }
-    }
-
-    // Schedules the path task by task, as a timetable would.
-    private void Follow()
-    {
-        _times.Clear();
-        _schedule.CopyFrom(_base);
-        foreach (TaskId task in _path)
-        {
-            long start = _schedule.StartBehind(task.Number, _ready(task.Number));
-            _schedule.Add(task.Number, start);
-            _times.Add((start, start + (long)_problem.Duration[_agent, task.Number]));
-        }
     }
 }
 
@@ -138,7 +74,6 @@ public sealed class PathScoreBasis
         AllocationProblem problem, IReadOnlyList<int> urgency, double leastCost, double costCeiling, double scale)
     {
         Problem = problem;
-        HasTravel = problem.HasTravel;
         Urgency = urgency;
         LeastCost = leastCost;
         CostCeiling = costCeiling;
@@ -162,14 +97,13 @@ public sealed class PathScoreBasis
     /// <summary>Mean duration of a task in seconds.</summary>
     public double Scale { get; }
 
-    internal bool HasTravel { get; }
-
     /// <summary>Computes the parameters.</summary>
     public static PathScoreBasis Of(AllocationProblem problem)
     {
         // Taking the longer of two tasks first gains less than their difference, which must be worth a trip.
         bool keepsDueTimes = problem.Objective.Tardiness > 0;
-        int[] urgency = TaskOrder.UrgenciesOf(problem, keepsDueTimes ? 0 : MeanTravelMicros(problem));
+        double trip = problem.Objective.Distance > 0 ? double.PositiveInfinity : MeanTravelMicros(problem);
+        int[] urgency = TaskOrder.UrgenciesOf(problem, keepsDueTimes ? 0 : trip);
         double least = 0;
         double most = 0;
         double sum = 0;

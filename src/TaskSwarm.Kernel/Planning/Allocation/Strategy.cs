@@ -49,6 +49,9 @@ public sealed record Strategy(string Name, StrategyFamily Family, string Descrip
 
     /// <summary>Makes the router, where a central strategy plans the routes of vehicles.</summary>
     public Func<StrategyOptions, IRouter>? Router { get; init; }
+
+    /// <summary>Makes one peer's protocol; see <c>PeerStrategies</c>, which is a layer above.</summary>
+    internal Func<IStrategyPart>? Protocol { get; init; }
 }
 
 /// <summary>The decision mechanism of a strategy during a run.</summary>
@@ -66,6 +69,9 @@ public enum StrategyFamily
 
     /// <summary>The agents reach consensus without a dispatcher (<see cref="IBundleConsensus"/>).</summary>
     Consensus,
+
+    /// <summary>Only peers can follow it, each by its own instance of a protocol.</summary>
+    Peers,
 }
 
 /// <summary>Strategy options of a scenario. Each strategy reads those that apply to it.</summary>
@@ -114,9 +120,15 @@ public sealed class StrategyCatalog
 {
     /// <summary>A catalogue of some strategies.</summary>
     /// <param name="strategies">The strategies in the order in which they are listed to users.</param>
-    /// <exception cref="ArgumentException">Two have the same name.</exception>
+    /// <exception cref="ArgumentException">Two have the same name, unless the first is a protocol of peers. That gives
+    /// way, so programs can keep a <c>cbaa</c> or <c>pi</c> of their own.</exception>
     public StrategyCatalog(IReadOnlyList<Strategy> strategies)
     {
+        strategies =
+        [
+            .. strategies.Where((s, at) =>
+                s.Family != StrategyFamily.Peers || strategies.Skip(at + 1).All(later => later.Name != s.Name)),
+        ];
         if (strategies.GroupBy(s => s.Name).FirstOrDefault(g => g.Count() > 1) is { } twice)
         {
             throw new ArgumentException($"There are two strategies named '{twice.Key}'.", nameof(strategies));

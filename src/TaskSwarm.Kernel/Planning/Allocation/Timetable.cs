@@ -166,6 +166,7 @@ public sealed class Timetable
 
         sum += weights.Makespan > 0 ? weights.Makespan * (Makespan() / 1e6) : 0;
         sum += weights.Imbalance > 0 ? weights.Imbalance * (Imbalance() / 1e6) : 0;
+        sum += weights.Distance > 0 ? weights.Distance * _schedules.Sum(static schedule => schedule.Metres) : 0;
         return sum;
     }
 

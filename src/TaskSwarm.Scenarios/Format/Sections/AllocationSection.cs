@@ -40,7 +40,7 @@ internal sealed record AllocationSection(
     SimDuration Thinking,
     [Field("objective that strategies minimise (default: that of the kind)")] ObjectiveSection? Objective,
     [Field(
-        "communication graph for consensus (cbba): complete, ring, line, star, or a "
+        "communication graph for cbba, and for peers without a contract net: complete, ring, line, star, or a "
         + "list of pairs of agents", Default = "complete")]
     Topology Topology,
     [Field("variant of the strategy, such as round-robin")] Located<string>? Rule,
@@ -75,7 +75,8 @@ internal sealed record AllocationSection(
         // An existing strategy that the kind does not support is rejected with the reason.
         Shape<string> Among(IEnumerable<Strategy> suitable, Func<Strategy, string?> objection) => ScalarShapes.Word(
             [.. suitable.Select(strategy => strategy.Name)],
-            word => strategies.All.FirstOrDefault(known => known.Name == word) is { } known ? objection(known) : null);
+            word => Find(strategies, word) is { } known ? objection(known) : null,
+            unlisted: objection(PeerStrategies.Outside) is null ? PeerStrategies.Outside.Name : null);
 
         IEnumerable<string> rules = strategies.All.SelectMany(strategy => strategy.Rules).Distinct();
         return SectionFields.Of(typeof(AllocationSection))
@@ -85,6 +86,14 @@ internal sealed record AllocationSection(
             .With("arms", Shape.List(Among(kind.ArmsFrom(strategies), kind.ArmObjection), 0, 100), or: "[]")
             .ToShape<AllocationSection>();
     }
+
+    public static Strategy? Find(StrategyCatalog strategies, string name) =>
+        strategies.All.Append(PeerStrategies.Outside).FirstOrDefault(known => known.Name == name);
+
+    /// <summary>A protocol of peers brings them with it, whatever the initiator is for other strategies.</summary>
+    public AllocationSection For(Strategy strategy) => strategy.Family == StrategyFamily.Peers
+        ? this with { Initiator = Initiator with { Value = InitiatorChoice.Peers } }
+        : this;
 
     public AllocationSettings ToSettings(Strategy strategy) => new(
         strategy,
@@ -195,12 +204,14 @@ internal sealed record ObjectiveSection(
         "weight of the seconds of work by which the busiest agent exceeds the mean", Min = 0, Max = 1e9, Default = 0)]
     double Imbalance,
     [Field("weight of the value of completed tasks, as negative cost", Min = 0, Max = 1e9, Default = 0)] double Worth,
+    [Field("weight of the metres that all robots travel, with their ways home", Min = 0, Max = 1e9, Default = 0)]
+    double Distance,
     [Field("penalty per unassigned task; 0 if tasks are optional", Min = 0, Max = 1e12)] double? Unplaced)
     : ICheckedSection
 {
     public void Check(SectionProblems problems)
     {
-        if (Cost + Makespan + Tardiness + Response + Imbalance + Worth == 0)
+        if (Cost + Makespan + Tardiness + Response + Imbalance + Worth + Distance == 0)
         {
             problems.Add(nameof(Makespan), "no weight above 0", "at least one");
         }
@@ -214,6 +225,7 @@ internal sealed record ObjectiveSection(
         Response = Response,
         Imbalance = Imbalance,
         Worth = Worth,
+        Distance = Distance,
         Unplaced = Unplaced ?? new AllocationObjective().Unplaced,
     };
 }

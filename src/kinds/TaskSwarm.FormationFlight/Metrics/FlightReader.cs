@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Control;
 using TaskSwarm.FormationFlight.Coverage;
@@ -32,6 +33,7 @@ internal sealed class FlightReader(FlightPlan plan)
     private readonly Dictionary<int, ThinnedPath> _tracks = [];
     private readonly Dictionary<int, ThinnedPath> _heights = [];
     private readonly Dictionary<int, DroneSampled> _last = [];
+    private readonly Dictionary<int, double> _metresOf = [];
     private readonly List<Moment> _moments = [];
     private readonly List<Mark> _failures = [];
     private readonly List<SimTime> _losses = [];
@@ -193,6 +195,7 @@ internal sealed class FlightReader(FlightPlan plan)
         metrics.Set("drones.retired", _retired);
         metrics.Set("formation.leaders", _leaders);
         metrics.Set("distance.km", _metres / 1000);
+        metrics.Set("distance.max.km", _metresOf.Values.DefaultIfEmpty().Max() / 1000);
         metrics.Set("energy.kj", ByDrone(_last).Sum(last => last.Value.Energy) / 1000);
     }
 
@@ -262,7 +265,9 @@ internal sealed class FlightReader(FlightPlan plan)
     {
         if (_last.TryGetValue(drone, out DroneSampled? before))
         {
-            _metres += (sample.Position - before.Position).Length;
+            double metres = (sample.Position - before.Position).Length;
+            _metres += metres;
+            CollectionsMarshal.GetValueRefOrAddDefault(_metresOf, drone, out _) += metres;
         }
         else
         {

@@ -140,6 +140,7 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
         double kilometres = _logs.Sum(l => l.Millimetres) / 1e6;
         int used = _logs.Count(l => l.Tours.Count > 0);
         metrics.Set("distance.km", kilometres);
+        metrics.Set("distance.max.km", _logs.Select(l => l.Millimetres).DefaultIfEmpty().Max() / 1e6);
         metrics.Set("vehicles.used", used);
         metrics.Set("vehicles.tours", _logs.Sum(l => l.Tours.Count));
         metrics.Set("requests.total", plan.Requests.Count - plan.Cancelled.Count);

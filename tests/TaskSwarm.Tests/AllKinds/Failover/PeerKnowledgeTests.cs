@@ -85,7 +85,7 @@ public sealed class PeerKnowledgeTests
         double TwiceAt(int loss) =>
             Enumerable.Range(1, 3).Sum(seed => Visit(strategy, loss, seed).Metrics.Values["tasks.redundant"]);
 
-        double[] twice = [TwiceAt(0), TwiceAt(80), TwiceAt(95), TwiceAt(100)];
+        double[] twice = [TwiceAt(0), TwiceAt(90), TwiceAt(97), TwiceAt(100)];
 
         twice[0].ShouldBe(0);
         twice.ShouldBeInOrder();

@@ -21,7 +21,10 @@ public sealed class PeerTests
 
     private const string Parcel = "{ name: parcel, load: { kg: 10 }, delivery: { at: [6km, 0km] } }";
 
-    public static TheoryData<string> Strategies => ["contract-net", "cbba"];
+    public static TheoryData<string> Strategies => ["contract-net", "cbba", "sequential-auction", "pi", "cbaa"];
+
+    /// <summary>In CBAA, a robot that holds a task bids for no other.</summary>
+    public static TheoryData<string> WithPaths => ["contract-net", "cbba", "sequential-auction", "pi"];
 
     public static TheoryData<string> Kinds =>
         ["assignment", "formation-flight", "logistics", "manufacturing", "workflow"];
@@ -40,7 +43,7 @@ public sealed class PeerTests
         .Metrics.Values["crew.makespan.seconds"].ShouldBe(100, tolerance: 0.1);
 
     [Theory]
-    [MemberData(nameof(Strategies))]
+    [MemberData(nameof(WithPaths))]
     public void An_urgent_task_goes_before_one_that_waits_for_its_release(string strategy) => TextRuns.Run(Robots(
             strategy, "{ name: later, only: [a], duration: 50s, release: 300s }, "
             + "{ name: urgent, only: [a], duration: 20s, known: 100s, release: 100s, deadline: 150s }"))
@@ -205,7 +208,7 @@ public sealed class PeerTests
 
     /// <summary>The two customers are 80 min apart, and the van is still in its depot when the second orders.</summary>
     [Theory]
-    [MemberData(nameof(Strategies))]
+    [MemberData(nameof(WithPaths))]
     public void A_request_gives_way_to_a_more_important_one_that_comes_later(string strategy) => Done(TextRuns.Run(Vans(
             strategy, 1,
             "{ name: plain, load: { kg: 1 }, delivery: { at: [24km, 0km], window: [60min, 70min] } }, { name: express, "
@@ -247,7 +250,7 @@ public sealed class PeerTests
 
     [Theory]
     [InlineData("allocation.strategy=mip", "mip needs a centre")]
-    [InlineData("tasks=[{ name: t, duration: 1s, team: true, skills: [weld, lift] }]", "teams by contract-net only")]
+    [InlineData("tasks=[{ name: t, duration: 1s, team: true, skills: [weld, lift] }]", "form teams only with")]
     public void What_peers_cannot_do_is_refused_with_the_reason(string setting, string reason) => Shipped.Loader
         .LoadText("some.yaml", Robots("cbba", Long), new ScenarioOverrides { Set = [setting] })
         .Problems.ShouldHaveSingleItem().ToString().ShouldContain(reason);

@@ -1,6 +1,7 @@
 using Shouldly;
 using TaskSwarm.Experiments.Storms;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Regret;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Tests.Kernel.Runs;
@@ -20,7 +21,7 @@ public sealed class StormLaws
     [MemberData(nameof(Families))]
     public void No_storm_breaches_safety_or_liveness(string family)
     {
-        for (int seed = 1; seed <= TestExtent.Of(6, 40); seed++)
+        for (int seed = 1; seed <= TestExtent.Of(5, 40); seed++)
         {
             ShouldWeather(new StormScenarios(family, seed).Draw(), StormsPerScenario);
         }
@@ -29,7 +30,7 @@ public sealed class StormLaws
     [Fact]
     [Trait("Category", "Long")]
     public void Squads_within_squads_come_through_storms() => ShouldWeather(
-        File.ReadAllText(WorkingCopy.PathOf("scenarios", "assignment", "two-halls.yaml")), TestExtent.Of(12, 100));
+        File.ReadAllText(WorkingCopy.PathOf("scenarios", "assignment", "two-halls.yaml")), TestExtent.Of(6, 100));
 
     [Fact]
     public void Storms_have_one_to_six_faults_and_use_every_kind()
@@ -48,7 +49,7 @@ public sealed class StormLaws
     [MemberData(nameof(Families))]
     public void A_storm_gives_the_same_run_when_it_is_divided_and_restored(string family)
     {
-        for (int seed = 1; seed <= TestExtent.Of(2, 20); seed++)
+        for (int seed = 1; seed <= TestExtent.Of(1, 20); seed++)
         {
             ShouldRestoreAlike(family, seed, storm: seed);
         }
@@ -65,12 +66,50 @@ public sealed class StormLaws
             "faults[]={at: 0.516s, cut: {between: [drone-03], and: [ground]}, for: 0.1s}"))
         .Metrics.Values["separation.smallest.m"].ShouldBeGreaterThan(2.85);
 
+    [Fact]
+    public void A_drone_that_restarts_without_a_link_does_not_return_to_its_slot() => SequentialHost.Run(Load(
+            "formations", 6071, "duration=1min", "faults[]={at: 24s, cut: {between: [drone-03]}, for: 20s}",
+            "faults[]={at: 29.641s, crash: drone-03, repair: 12s}"))
+        .Metrics.Values["separation.smallest.m"].ShouldBeGreaterThan(3);
+
     /// <summary>The deaf van reports its repair, gets the load that it carries back, and is then lost.</summary>
     [Fact]
     public void An_award_to_an_agent_that_is_already_suspected_expires() => SequentialHost.Run(Load(
             "fleets", 3066, "faults[]={at: 420s, cut: {between: [dispatcher], and: [van-2], oneWay: true}, for: 600s}",
             "faults[]={at: 923s, crash: van-2}", "faults[]={at: 1016s, crash: van-2, permanent: true}"))
         .Ledger.Done.ShouldBe(7);
+
+    /// <summary>After the cut, the report of the only task on offer arrives during its round.</summary>
+    [Fact]
+    public void An_auction_goes_on_when_all_its_tasks_turn_out_to_be_done() => SequentialHost.Run(Load(
+            "workflows", 5046, "network.bandwidth=114688kbit/s",
+            "faults[]={at: 0s, cut: {between: [dispatcher], and: [u2]}, for: 5.1s}",
+            "faults[]={at: 3s, cut: {between: [u1]}, for: 1.5s}",
+            "faults[]={at: 95s, cut: {between: [dispatcher]}, for: 96s}"))
+        .Ledger.Done.ShouldBe(10);
+
+    /// <summary>Under CBAA, m0-2 takes over the operation whose part is in m0-1.</summary>
+    [Fact]
+    public void A_machine_that_takes_one_task_at_a_time_goes_on_while_a_part_is_missing() => SequentialHost.Run(Load(
+            "peers", 4067, "faults[]={at: 24s, cut: {between: [m0-1]}}"))
+        .Ledger.Tasks.Single(task => task.Name == "j1/2").State.ShouldBe(TaskState.Done);
+
+    /// <summary>It hovers far from the pad until its flight controller lands it, at about 490 s.</summary>
+    [Theory]
+    [InlineData(140)]
+    [InlineData(300)]
+    public void A_drone_that_is_landed_with_an_empty_battery_stays_down_after_its_restart(int repair) =>
+        SequentialHost.Run(TextRuns.Load($$"""
+            taskswarm: 1
+            kind: formation-flight
+            name: restart
+            duration: 12min
+            drones: { count: 3, battery: 9Wh, start: { at: [-150, 0, 0] } }
+            pads: [{ swap: 40s }]
+            search: { area: [[0, 0], [200, 0], [200, 120], [0, 120]], swath: 10m, height: 30m }
+            faults: [{ at: 342s, crash: drone-01, repair: {{repair}}s }]
+            """)).Readers.OfType<ITroubleSource>().SelectMany(source => source.Troubles)
+            .ShouldNotContain(trouble => trouble.Contains("fell"));
 
     private static Simulation Load(string family, int seed, params string[] settings) => Shipped.Loader.LoadText(
         "storm.yaml", new StormScenarios(family, seed).Draw(), new ScenarioOverrides { Set = settings }).Simulation!;

@@ -1,0 +1,34 @@
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
+namespace TaskSwarm.Crews.Protocols;
+
+/// <summary>Prices tasks anywhere in an agent's queue, alike for its bids in an auction and for the dispatcher that
+/// places the award.</summary>
+internal sealed class QueueInsertion(QueueForecast queue, SimTime earliest, double speedFactor)
+{
+    /// <summary>The queue with a task at its best place, or at the end if it has none any more.</summary>
+    public QueueForecast With(QueuedTask added) =>
+        queue.With(added, PathFor([added]).Cheapest(0)?.Position ?? queue.Waiting.Count);
+
+    /// <summary>The bids for single tasks, the cheapest first.</summary>
+    public IEnumerable<AuctionBid> BidsFor(IReadOnlyList<QueuedTask> offered) =>
+        from bid in PathFor(offered).BidsFor(Enumerable.Range(0, offered.Count))
+        let task = offered[bid.Task]
+        let start = new SimTime(bid.Place.Start)
+        let end = start + new SimDuration(queue.Whole.WorkOf(task.Task, task.Parts))
+        select new AuctionBid([task.Task], bid.Place.Cost, [(start, end)]);
+
+    /// <summary>The queue as the path in a problem that has some other tasks first.</summary>
+    private PathInsertion PathFor(IReadOnlyList<QueuedTask> offered)
+    {
+        AgentForecast begun = queue.First(0).Whole;
+        var state = new BidderState(
+            begun.Agent, begun.ToAgent(), begun.Leg.Goal, earliest, speedFactor,
+            [.. offered.Concat(queue.Waiting).Select(static task => (task.Task, task.Parts, task.Ready))]);
+        var path = new PathInsertion(state.ToProblem(begun.Tasks), agent: 0, state.ReadyAt);
+        path.Follow([.. queue.Waiting.Select((_, at) => new TaskId(offered.Count + at))]);
+        return path;
+    }
+}

@@ -1,0 +1,70 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Tasks;
+
+namespace TaskSwarm.Kernel.Peers;
+
+/// <summary>The claims beneath a <see cref="PeerProtocol"/>, for one that calls for bids and awards tasks by the
+/// messages of the contract net. Stored runs keep those messages, and a monitor checks them.</summary>
+public sealed class PeerClaims
+{
+    private readonly PeerWork _work;
+
+    internal PeerClaims(AgentContext context, PeerWork work)
+    {
+        Context = context;
+        _work = work;
+    }
+
+    /// <summary>The reaction, for its events and the names of agents.</summary>
+    public AgentContext Context { get; }
+
+    /// <summary>The rules of the swarm.</summary>
+    public SwarmPlan Plan => Board.Plan;
+
+    /// <summary>What the peer knows of the tasks.</summary>
+    public PeerBoard Board => _work.Board;
+
+    /// <summary>The last that a peer is known to have said of itself.</summary>
+    public PeerStatus StatusOf(AgentId peer) => _work.Contacts.StatusOf(peer);
+
+    /// <summary>Tells a peer that is behind of all those statuses.</summary>
+    public void SendStatuses(AgentId to) => Context.Send(to, _work.Contacts.All);
+
+    /// <summary>Records that the peer offers a task that it knows, and numbers that call.</summary>
+    public ConversationId Announce(TaskId task)
+    {
+        Board.VacancyOf(task)?.Announce(Context);
+        return new ConversationId(Board.Self, task, ++Board.Find(task)!.Announcement);
+    }
+
+    /// <summary>Learns of a task from a call for it.</summary>
+    public void Hear(ConversationId call)
+    {
+        if (Board.Learn(Context.Now, call.Task) is KnownTask known)
+        {
+            known.Announcement = Math.Max(known.Announcement, call.Announcement);
+        }
+
+        if (Board.VacancyOf(call.Task) is Vacancy vacancy)
+        {
+            vacancy.CalledAt = Context.Now;
+            vacancy.Reason = null;
+        }
+    }
+
+    /// <summary>Leaves a vacant task to others for a while, each time for longer.</summary>
+    public void Postpone(TaskId task) => Board.Postpone(Context.Now, task);
+
+    /// <summary>The robot's bid for a task, with its terms or the reason of its refusal.</summary>
+    public BidDecision Quote(TaskId task) => _work.Bid(Context, Board.SpecOf(task));
+
+    /// <summary>Takes an awarded task at a bid, also from another holder. The terms may be a <see cref="PeerAward"/>.
+    /// </summary>
+    public void Take(AcceptProposal award, BidDecision bid) =>
+        _work.Take(Context, Board.SpecOf(award.Task.Id), award.Attempt, bid, award.Terms as PeerAward);
+
+    /// <summary>Raises the bid in an own claim if the task has become clearly more expensive.</summary>
+    /// <returns>The claim as it is now.</returns>
+    public Claim Reprice(Claim claim) => _work.Reprice(Context, claim);
+}

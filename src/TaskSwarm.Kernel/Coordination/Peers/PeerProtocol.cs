@@ -1,0 +1,61 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Tasks;
+
+namespace TaskSwarm.Kernel.Peers;
+
+/// <summary>
+/// How peers agree on who does which task. Each robot has its own instance, whose fields are saved with the run and
+/// outlive a restart. It learns and acts only through the <see cref="Peer"/> that each call is given.
+/// </summary>
+/// <remarks>Beneath every protocol, peers tell each other which tasks they know, hold and have done. If two hold one
+/// task, the one that has begun keeps it, or else the lower bidder.</remarks>
+public abstract class PeerProtocol : IStrategyPart
+{
+    /// <summary>Whether it calls <see cref="PeerClaims.Announce"/> itself. If not, a task that has lost its holder
+    /// counts as announced as soon as it is open.</summary>
+    public virtual bool AnnouncesTasks => false;
+
+    /// <summary>Called first, and then whenever a task has appeared, changed hands, begun or ended.</summary>
+    public virtual void OnTasks(Peer peer)
+    {
+    }
+
+    /// <summary>Handles a message of another peer's protocol.</summary>
+    public virtual void OnMessage(Peer peer, AgentId sender, IMessage message)
+    {
+    }
+
+    /// <summary>Called at the instant of the last <see cref="Peer.WakeAt"/>, or as soon as the robot is up again.
+    /// </summary>
+    public virtual void OnTimer(Peer peer)
+    {
+    }
+
+    /// <summary>Called when the robot has arrived at a task and begun it. A van has then loaded the order, and a drone
+    /// has set out.</summary>
+    public virtual void OnArrival(Peer peer, TaskId task)
+    {
+    }
+
+    /// <summary>Called with each heartbeat, when silent peers have left <see cref="Peer.Others"/>.</summary>
+    public virtual void OnHeartbeat(Peer peer)
+    {
+    }
+
+    /// <summary>Handles the messages that have arrived together.</summary>
+    internal virtual void OnMessages(Peer peer, IReadOnlyList<(AgentId Sender, IMessage Message)> messages)
+    {
+        foreach ((AgentId sender, IMessage message) in messages)
+        {
+            OnMessage(peer, sender, message);
+        }
+    }
+}
+
+/// <summary>The best place for a task in a path.</summary>
+/// <param name="Cost">What the task adds to the scenario's objective there; the lower the better. Of a makespan, it has
+/// the robot's whole time.</param>
+/// <param name="Index">How many tasks of the path come before it.</param>
+public readonly record struct PathBid(double Cost, int Index);

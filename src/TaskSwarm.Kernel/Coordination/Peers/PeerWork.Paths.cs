@@ -1,0 +1,77 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+
+namespace TaskSwarm.Kernel.Peers;
+
+/// <content>The paths of a <see cref="Peer"/>. By default the worker orders its tasks itself, and keeps those that it
+/// holds in every price.</content>
+public abstract partial class PeerWork
+{
+    /// <summary>The tasks that the worker has not begun, in their order.</summary>
+    internal virtual IEnumerable<TaskId> Waiting =>
+        Contacts.Own.Claims.Where(static claim => !claim.IsStarted).Select(static claim => claim.Task);
+
+    /// <summary>Whether a task that it holds waits for something that may never come, so that others go first.
+    /// </summary>
+    internal virtual bool IsSetAside(TaskId task) => false;
+
+    internal Vec3 PositionAt(SimTime now) => PlaceAt(now);
+
+    /// <summary>The best places of further tasks in a path.</summary>
+    internal virtual Func<TaskSpec, PathBid?> BidsOn(AgentContext context, IReadOnlyList<TaskId> path)
+    {
+        int end = path.Count;
+        Func<TaskSpec, double?> costs = CostsAfter(context, NewIn(path));
+        return task => !Board.IsHeld(task.Id) && costs(task) is double cost ? new PathBid(cost, end) : null;
+    }
+
+    /// <inheritdoc cref="Peer.CostOf"/>
+    internal virtual double? CostOf(AgentContext context, IReadOnlyList<TaskId> path)
+    {
+        TaskSpec[] added = NewIn(path);
+        double? sum = 0;
+        for (int count = 0; count < added.Length && sum is not null; count++)
+        {
+            sum += CostsAfter(context, added[..count])(added[count]);
+        }
+
+        return sum;
+    }
+
+    /// <summary>Takes the vacant tasks of a path. One that the worker refuses is not open for a while, or the protocol
+    /// might choose it again without end.</summary>
+    internal virtual void Follow(AgentContext context, IReadOnlyList<TaskId> path)
+    {
+        foreach (TaskSpec task in NewIn(path).Where(task => Board.VacancyOf(task.Id) is not null))
+        {
+            if (Bid(context, task) is { Refusal: null } bid)
+            {
+                Take(context, task, attempt: 0, bid, award: null);
+            }
+            else
+            {
+                Board.Postpone(context.Now, task.Id);
+            }
+        }
+    }
+
+    /// <summary>Gives a task up, and leaves it to the others for as long as they need to hear of that. If it does so
+    /// again and again, it waits longer, so that time passes.</summary>
+    internal void Release(AgentContext context, TaskId task)
+    {
+        const int FreeReleases = 10;
+        TakeBack(context, task, "its protocol has given it up");
+        if (Board.VacancyOf(task) is Vacancy vacancy)
+        {
+            vacancy.Reason = ReasonCode.Replanned;
+            int setbacks = Board.Find(task)!.Setbacks++;
+            vacancy.From = context.Now
+                + (setbacks < FreeReleases ? Board.Plan.Arrival : Board.Plan.PauseAfter(setbacks));
+        }
+    }
+
+    private TaskSpec[] NewIn(IEnumerable<TaskId> path) =>
+        [.. path.Where(task => !Board.IsHeld(task)).Select(Board.SpecOf)];
+}

@@ -1,0 +1,145 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
+namespace TaskSwarm.Kernel.Peers;
+
+/// <summary>Tells a peer's protocol of what has happened in a reaction. A fork to another strategy starts it anew.
+/// </summary>
+internal sealed class ProtocolHost : IStrategyPart
+{
+    /// <summary>Far more than a contract net needs that awards thousands of tasks to itself.</summary>
+    private const int MaxCallsAtOnce = 200_000;
+
+    private readonly PeerWork _work;
+    private readonly PeerProtocol _protocol;
+    private readonly List<(AgentId Sender, IMessage Message)> _received = [];
+
+    /// <summary>The protocol's messages to itself; empty between two reactions.</summary>
+    private readonly Queue<IMessage> _own = new();
+
+    private int _changesSeen = -1;
+
+    /// <summary>When the next task that was left alone is open again.</summary>
+    private SimTime _nextOpening = SimTime.Never;
+
+    private bool _isHeartbeatDue;
+
+    public ProtocolHost(PeerWork work)
+    {
+        _work = work;
+        _protocol = work.Board.Plan.Settings.CreateProtocol(work.Board.Self);
+        Radio = new PeerRadio(work);
+    }
+
+    public PeerRadio Radio { get; }
+
+    public SimTime WakeAt { get; set; } = SimTime.Never;
+
+    public void NoteHeartbeat() => _isHeartbeatDue = true;
+
+    /// <summary>Keeps a message until the last of its instant has arrived.</summary>
+    public void Receive(AgentContext context, AgentId sender, PeerPacket packet)
+    {
+        _work.Contacts.Hear(context, sender, packet.Gossip);
+        _received.Add((sender, packet.Message));
+    }
+
+    public void Receive(AgentContext context, AgentId sender, ContractNetMessage message) =>
+        _protocol.OnMessage(new Peer(context, _work, this), sender, message);
+
+    public void Send(AgentContext context, AgentId to, IMessage message)
+    {
+        if (to != context.Self)
+        {
+            Radio.Send(context, to, message);
+            return;
+        }
+
+        context.RecordOwn(message, isSent: true);
+        _own.Enqueue(message);
+    }
+
+    /// <summary>Makes the calls that are due.</summary>
+    /// <returns>When the next one is, if nothing happens until then.</returns>
+    public SimTime GoOn(AgentContext context)
+    {
+        var peer = new Peer(context, _work, this);
+        for (int calls = 0; TryCall(context, peer); calls++)
+        {
+            if (calls == MaxCallsAtOnce)
+            {
+                throw new InvalidOperationException(
+                    $"{_protocol.GetType().Name} lets no time pass; set its timer to a later instant than now.");
+            }
+        }
+
+        return SimTime.Min(WakeAt, _nextOpening);
+    }
+
+    private bool TryCall(AgentContext context, Peer peer)
+    {
+        if (_own.TryDequeue(out IMessage? own))
+        {
+            context.RecordOwn(own, isSent: false);
+            _protocol.OnMessage(peer, context.Self, own);
+        }
+        else if (_changesSeen != _work.Board.Changes || _nextOpening <= context.Now)
+        {
+            FollowBoard(context);
+            _protocol.OnTasks(peer);
+        }
+        else if (_received.Count > 0)
+        {
+            _protocol.OnMessages(peer, _received);
+            _received.Clear();
+        }
+        else if (_work.Arrivals.TryDequeue(out TaskId task))
+        {
+            _protocol.OnArrival(peer, task);
+        }
+        else if (_isHeartbeatDue)
+        {
+            _isHeartbeatDue = false;
+            _protocol.OnHeartbeat(peer);
+        }
+        else if (WakeAt <= context.Now)
+        {
+            WakeAt = SimTime.Never;
+            _protocol.OnTimer(peer);
+        }
+        else
+        {
+            return false;
+        }
+
+        return true;
+    }
+
+    private void FollowBoard(AgentContext context)
+    {
+        SwarmPlan plan = _work.Board.Plan;
+        _changesSeen = _work.Board.Changes;
+        _nextOpening = SimTime.Never;
+        foreach (Vacancy vacancy in _protocol.AnnouncesTasks ? [] : _work.Board.Vacancies)
+        {
+            if (plan.IsMission || (vacancy.IsMine && !plan.IsCommon(vacancy.Task)))
+            {
+                // Its neighbours hear of the task first, so that it has no head start, and the world records a find.
+                vacancy.From = SimTime.Max(vacancy.From, vacancy.Since + plan.Arrival);
+            }
+
+            if (vacancy.From > context.Now)
+            {
+                _nextOpening = SimTime.Min(_nextOpening, vacancy.From);
+            }
+            else if (vacancy.Reason is not null && (vacancy.IsMine || _work.Contacts.IsFirst))
+            {
+                vacancy.Announce(context);
+            }
+        }
+    }
+}
