@@ -1,14 +1,16 @@
-"""Runs TaskSwarm from Python, and lets Python functions bid and award in its runs.
+"""Runs TaskSwarm from Python, and lets Python code bid, award and negotiate in its runs.
 
 >>> import taskswarm
 >>> result = taskswarm.run("three-tasks", bid=lambda call: call.end)
 >>> result.tasks
 """
 
-from ._commands import compare, resume, run, sweep
+from ._commands import compare, fork, resume, run, sweep
 from ._errors import ProgramNotFoundError, RunStoppedError, TaskSwarmError, TaskSwarmWarning
+from ._protocols import PathBid, Peer, Protocol
 from ._results import Comparison, Run
-from ._rules import AwardRule, Bid, BidFunction, Call, Round, Task
+from ._rules import AwardRule, Bid, BidFunction, Call, Round
+from ._tasks import Task
 
 __all__ = [
     "AwardRule",
@@ -16,7 +18,10 @@ __all__ = [
     "BidFunction",
     "Call",
     "Comparison",
+    "PathBid",
+    "Peer",
     "ProgramNotFoundError",
+    "Protocol",
     "Round",
     "Run",
     "RunStoppedError",
@@ -24,6 +29,7 @@ __all__ = [
     "TaskSwarmError",
     "TaskSwarmWarning",
     "compare",
+    "fork",
     "resume",
     "run",
     "sweep",

@@ -1,4 +1,4 @@
-"""The commands `run`, `resume`, `compare` and `sweep` as functions.
+"""The commands `run`, `resume`, `fork`, `compare` and `sweep` as functions.
 
 Further keywords are the options of the command: `budget=0.15` is `--budget 0.15`, and `strict=True` is `--strict`.
 """
@@ -14,11 +14,15 @@ from typing import Any
 from . import _arguments, _program
 from ._arguments import Location, Scenario
 from ._errors import RunStoppedError, TaskSwarmError, TaskSwarmWarning
+from ._protocols import ProtocolClass
 from ._results import Comparison, Run
 from ._rules import AwardRule, BidFunction, Rules
 
 # From `_warn` up to the user's code.
 _CALLER = 4
+
+# The strategy whose protocol is given in Python.
+_OUTSIDE = "outside"
 
 
 def run(
@@ -28,6 +32,7 @@ def run(
     set: Mapping[str, object] | None = None,
     bid: BidFunction | None = None,
     award: AwardRule | None = None,
+    protocol: ProtocolClass | None = None,
     store: Location | None = None,
     **options: object,
 ) -> Run:
@@ -37,8 +42,8 @@ def run(
     `set` overrides values of the scenario by their paths, as in `{"network.loss": "1%"}`.
     Raises `RunStoppedError` if the run stops early, and `TaskSwarmError` if it is refused or fails.
     """
-    rules = Rules(bid, award)
-    chosen = {"seed": seed, "set": _settings(set, rules), **options}
+    rules = Rules(bid, award, protocol)
+    chosen = {"seed": seed, "set": _settings(set, rules) + _strategy(protocol), **options}
     with _arguments.operands(scenario) as operands:
         return _run(["run", *operands, *_arguments.options(chosen)], rules, store)
 
@@ -48,11 +53,28 @@ def resume(
     *,
     bid: BidFunction | None = None,
     award: AwardRule | None = None,
+    protocol: ProtocolClass | None = None,
     store: Location | None = None,
     **options: object,
 ) -> Run:
     """Continues a run that has stopped. The answers that functions have given so far stand."""
-    return _run(["resume", run, *_arguments.options(options)], Rules(bid, award), store)
+    return _run(["resume", run, *_arguments.options(options)], Rules(bid, award, protocol), store)
+
+
+def fork(
+    run: str,
+    at: str,
+    *,
+    set: Mapping[str, object] | None = None,
+    bid: BidFunction | None = None,
+    award: AwardRule | None = None,
+    protocol: ProtocolClass | None = None,
+    store: Location | None = None,
+    **options: object,
+) -> Run:
+    """Makes a run that shares the past of another up to an instant, such as `"5min"`, and goes on with changes."""
+    chosen = {"at": at, "set": _arguments.settings(set or {}), **options}
+    return _run(["fork", run, *_arguments.options(chosen)], Rules(bid, award, protocol), store)
 
 
 def compare(
@@ -63,11 +85,17 @@ def compare(
     set: Mapping[str, object] | None = None,
     bid: BidFunction | None = None,
     award: AwardRule | None = None,
+    protocol: ProtocolClass | None = None,
     **options: object,
 ) -> Comparison:
-    """Runs a scenario with each strategy and each seed; by default with the seeds 1 to 10."""
-    rules = Rules(bid, award)
+    """Runs a scenario with each strategy and each seed; by default with the seeds 1 to 10.
+
+    A `protocol` is compared with them as the strategy `outside`.
+    """
+    rules = Rules(bid, award, protocol)
     names = strategies if strategies is None or isinstance(strategies, str) else ",".join(strategies)
+    if protocol is not None and _OUTSIDE not in (names or "").split(","):
+        names = f"{_OUTSIDE},{names or 'contract-net'}"
     fixed = _settings(set, rules) + _take_outcomes(options)
     chosen = {"strategies": names, "seeds": _arguments.seeds(seeds), "set": fixed, **options}
     return _compare("compare", scenario, chosen, rules)
@@ -81,22 +109,27 @@ def sweep(
     set: Mapping[str, object] | None = None,
     bid: BidFunction | None = None,
     award: AwardRule | None = None,
+    protocol: ProtocolClass | None = None,
     **options: object,
 ) -> Comparison:
     """Runs a scenario with each combination of values, as in `{"network.loss": ["0%", "5%"]}`, and each seed."""
-    rules = Rules(bid, award)
+    rules = Rules(bid, award, protocol)
     varied = [
         f"{path}={each if isinstance(each, str) else ','.join(map(_arguments.yaml, each))}"
         for path, each in (values or {}).items()
     ]
     fixed = _settings(set, rules) + _take_outcomes(options)
-    chosen = {"seeds": _arguments.seeds(seeds), "set": varied + fixed, **options}
+    chosen = {"seeds": _arguments.seeds(seeds), "set": varied + fixed + _strategy(protocol), **options}
     return _compare("sweep", scenario, chosen, rules)
 
 
 def _settings(values: Mapping[str, object] | None, rules: Rules) -> list[str]:
     outside = [f"allocation.outside=[{','.join(rules.names)}]"] if rules.names else []
     return _arguments.settings(values or {}) + outside
+
+
+def _strategy(protocol: ProtocolClass | None) -> list[str]:
+    return [] if protocol is None else [f"allocation.strategy={_OUTSIDE}"]
 
 
 def _take_outcomes(options: dict[str, object]) -> list[str]:
@@ -127,8 +160,8 @@ def _run(arguments: list[str], rules: Rules, store: Location | None) -> Run:
 
 def _compare(command: str, scenario: Scenario, options: dict[str, object], rules: Rules) -> Comparison:
     """The second call only prints the runs that the first has saved."""
-    if rules.names and options.get("results"):
-        raise TypeError("results= cannot tell whether its runs were made with the same bid function and award rule")
+    if rules.are_given and options.get("results"):
+        raise TypeError("results= cannot tell whether its runs were made with the same functions and protocol")
     with tempfile.TemporaryDirectory() as folder, _arguments.operands(scenario) as operands:
         options["results"] = options.get("results") or Path(folder, "results.jsonl")
         arguments = [command, *operands, *_arguments.options(options), *_asking(rules)]
@@ -145,7 +178,7 @@ def _compare(command: str, scenario: Scenario, options: dict[str, object], rules
 
 
 def _asking(rules: Rules) -> list[str]:
-    return ["--ask-stdio"] if rules.names else []
+    return ["--ask-stdio"] if rules.are_given else []
 
 
 def _absolute(store: Location | None) -> str | None:

@@ -65,7 +65,7 @@ def call(arguments: Sequence[str], rules: Rules | None = None) -> Ended:
         assert child.stdout is not None
         assert child.stdin is not None
         try:
-            output = _converse(child.stdout, child.stdin.fileno(), rules)
+            output = _converse(child.stdout, child.stdin, rules)
         except BaseException:
             child.terminate()
             child.communicate()
@@ -75,19 +75,26 @@ def call(arguments: Sequence[str], rules: Rules | None = None) -> Ended:
         return Ended(code, output.decode(), notes.read().decode(errors="replace").strip())
 
 
-def _converse(lines: IO[bytes], answers: int, rules: Rules | None) -> bytes:
+def _converse(lines: IO[bytes], answers: IO[bytes], rules: Rules | None) -> bytes:
     output = []
     linger = _lingering(lines)
+
+    def say(line: bytes) -> None:
+        # The exit code will say why the program has ended.
+        with contextlib.suppress(BrokenPipeError):
+            while line:
+                line = line[os.write(answers.fileno(), line) :]
+            linger()
+
+    def exchange(request: bytes) -> bytes:
+        say(request)
+        return lines.readline()
+
     for line in lines:
-        if rules is None or not line.startswith((b"?bid {", b"?award {")):
+        if rules is not None and line.startswith((b"?bid {", b"?award {", b"?protocol {")):
+            say(rules.answer(line, exchange))
+        else:
             output.append(line)
-            continue
-        answer = rules.answer(line)
-        try:
-            os.write(answers, answer)
-        except BrokenPipeError:
-            continue  # The exit code will say why the program has ended.
-        linger()
     return b"".join(output)
 
 

@@ -6,29 +6,10 @@ Times are simulated seconds since the start of the run, and places are metres.
 import json
 import math
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass
 from typing import Any, NamedTuple, SupportsFloat
 
-
-class Task(NamedTuple):
-    """A task as it is announced."""
-
-    name: str
-    release: float = 0
-    """The time from which it may begin."""
-    duration: float | None = None
-    """The time that it takes whoever does it. Most kinds do not announce one: see `Call.start` and `Call.end`."""
-    work: float | None = None
-    """Its size in the kind's own unit, if that is announced."""
-    due: float | None = None
-    """The time after which it is late."""
-    deadline: float | None = None
-    """The time after which it is given up."""
-    priority: int = 0
-    value: float = 1
-    skills: Sequence[str] = ()
-    locations: Sequence[Sequence[float]] = ()
-    """Its places in order, as x, y and z."""
+from ._protocols import Exchange, Instances, ProtocolClass
+from ._tasks import Task
 
 
 class Call(NamedTuple):
@@ -80,30 +61,43 @@ _NOTHING = b"null\n"
 _decode = json.JSONDecoder().raw_decode
 
 
-@dataclass
 class Rules:
     """The functions of one command. After an exception, they are not called again."""
 
-    bid: BidFunction | None = None
-    award: AwardRule | None = None
-    failure: BaseException | None = None
+    def __init__(self, bid: BidFunction | None, award: AwardRule | None, protocol: ProtocolClass | None) -> None:
+        self.bid = bid
+        self.award = award
+        self.protocols = None if protocol is None else Instances(protocol)
+        self.failure: BaseException | None = None
+
+    @property
+    def are_given(self) -> bool:
+        """Whether the program has anything to ask."""
+        return bool(self.names) or self.protocols is not None
 
     @property
     def names(self) -> list[str]:
         """The value of `allocation.outside`."""
         return [name for name, function in (("bid", self.bid), ("award", self.award)) if function is not None]
 
-    def answer(self, question: bytes) -> bytes:
+    def answer(self, question: bytes, exchange: Exchange) -> bytes:
         """The line that answers a line such as `?bid {...}`. One that begins with `!` stops the run."""
         name, _, text = question.partition(b" ")
         try:
             fields, _ = _decode(text.decode())
+            if name == b"?protocol":
+                return self._call_protocol(fields, exchange)
             fields["task"] = Task(**fields["task"])
             return self._bid(Call(**fields)) if name == b"?bid" else self._award(fields)
         except Exception as error:
             self.failure = error
             reason = " ".join(f"{type(error).__name__}: {error}".split())
             return f"!{reason}\n".encode(errors="replace")
+
+    def _call_protocol(self, fields: dict[str, Any], exchange: Exchange) -> bytes:
+        if self.protocols is None:
+            raise TypeError("the strategy outside needs a protocol: pass protocol=")
+        return self.protocols.call(fields, exchange)
 
     def _bid(self, call: Call) -> bytes:
         if self.bid is None:
