@@ -7,6 +7,7 @@
     - href: tutorials/first-team.md
     - href: tutorials/own-agents.md
     - href: tutorials/python-agent.md
+    - href: tutorials/own-protocol.md
 - name: How-to guides
   items:
     - href: how-to/install.md
@@ -56,6 +57,7 @@
     - href: reference/imports.md
     - href: reference/exports.md
     - href: reference/strategies.md
+    - href: reference/protocols.md
     - href: reference/store.md
     - href: reference/compatibility.md
     - href: reference/benchmarks.md

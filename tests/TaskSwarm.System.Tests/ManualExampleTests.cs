@@ -31,7 +31,9 @@ public sealed partial class ManualExampleTests(CommandHost host) : IClassFixture
             File.WriteAllText(shell.PathOf(file.Groups["name"].Value), file.Groups["text"].Value);
         }
 
-        string current = Block().Replace(text, block => Step().Replace(block.Value, step => Repeat(step, shell)));
+        string current = Block().Replace(text, block => block.Groups["name"] is { Success: true } changed
+            ? Apply(block.Value, shell.PathOf(changed.Value))
+            : Step().Replace(block.Value, step => Repeat(step, shell)));
 
         if (current != text)
         {
@@ -65,6 +67,13 @@ public sealed partial class ManualExampleTests(CommandHost host) : IClassFixture
     private static string TextOf(string page) =>
         File.ReadAllText(Path.Combine(Repository.Root, page)).ReplaceLineEndings("\n");
 
+    /// <summary>Changes a saved file as a <c>diff</c> block says, and returns the block.</summary>
+    private static string Apply(string diff, string file)
+    {
+        File.WriteAllText(file, Patch.Apply(diff, File.ReadAllText(file)));
+        return diff;
+    }
+
     /// <summary>Runs a command of a page, and returns it with the output that the page is to show.</summary>
     private static string Repeat(Match step, ManualShell shell)
     {
@@ -97,7 +106,8 @@ public sealed partial class ManualExampleTests(CommandHost host) : IClassFixture
     [GeneratedRegex(@"(?m)^ *\$ ")]
     private static partial Regex Prompt();
 
-    [GeneratedRegex("(?ms)(?<=^```console\n).*?(?=^```$)")]
+    /// <summary>Commands, or a change to the file whose name ends the sentence above it.</summary>
+    [GeneratedRegex(@"(?ms)(?<=^```console\n|`(?<name>[\w.-]+)`:\n\n```diff\n).*?(?=^```$)")]
     private static partial Regex Block();
 
     [GeneratedRegex(@"(?m)^\$ (?<command>.+)\n(?<output>(?:(?!\$ ).*\n)*)")]
@@ -108,7 +118,7 @@ public sealed partial class ManualExampleTests(CommandHost host) : IClassFixture
     private static partial Regex NamedScenario();
 
     /// <summary>A table or a program for the reader to save, under the name that ends the sentence above it.</summary>
-    [GeneratedRegex(@"(?ms)`(?<name>[\w-]+\.(?:csv|cs|py))`:\n\n```\w+\n(?<text>.*?)^```$")]
+    [GeneratedRegex(@"(?ms)`(?<name>[\w-]+\.(?:csv|cs|py))`:\n\n```(?!diff)\w+\n(?<text>.*?)^```$")]
     private static partial Regex NamedFile();
 
     [GeneratedRegex(@"<img src=""[^""]*images/(?<name>[\w-]+\.png)""")]
