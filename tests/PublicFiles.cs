@@ -23,7 +23,7 @@ internal static class PublicFiles
     [
         "scenarios/assignment/bundles.yaml", "scenarios/content-delivery/edge-caches.yaml",
         "scenarios/foraging/two-players.yaml", "scenarios/formation-flight/v-formation.yaml",
-        "scenarios/logistics/city-couriers.yaml", "scenarios/manufacturing/factory-day.yaml",
+        "scenarios/logistics/city-couriers.yaml", "scenarios/manufacturing/ft06.yaml",
         "scenarios/model-collaboration/shared-data.yaml", "scenarios/serving/burst-and-failure.yaml",
         "scenarios/traffic/crossing.yaml", "scenarios/workflow/map-reduce-stragglers.yaml",
     ];

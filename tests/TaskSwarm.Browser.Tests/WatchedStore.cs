@@ -19,10 +19,12 @@ public sealed class WatchedStore : IAsyncLifetime
     /// <summary>The width of a phone, in pixels.</summary>
     public const int Phone = 390;
 
-    private const string Chromium = "/usr/bin/chromium";
-
     // Far above any expected duration; it only ends a hang.
     private const int PatienceMs = 60_000;
+
+    /// <summary>The shell builds no browser window around each page, which takes longer than most tests.</summary>
+    private static readonly string Chromium =
+        File.Exists("/usr/bin/chromium-headless-shell") ? "/usr/bin/chromium-headless-shell" : "/usr/bin/chromium";
 
     private static readonly Dictionary<int, int> Heights = new() { [1280] = 800, [1920] = 1080, [Phone] = 844 };
 

@@ -45,7 +45,8 @@ public sealed class BorderLaws
     [InlineData("formation-flight", "v-formation", "duration=6s", "faults[0].at=1s", "faults[1].at=2s")]
     [InlineData("formation-flight", "flock-300", "duration=1s", "control.collision=20m")]
     [MoreData("formation-flight", "flock-300", "duration=5s", "control.collision=20m")]
-    [InlineData("logistics", "city-couriers", "duration=20min")]
+    [InlineData("logistics", "city-couriers", "duration=20min", "reauction.rounds=5")]
+    [MoreData("logistics", "city-couriers", "duration=20min")]
     [InlineData("workflow", "three-tasks")]
     [InlineData("assignment", "three-resources")]
     public async Task Any_agent_can_move_to_any_node_after_any_window(string kind, string name, params string[] set)

@@ -34,7 +34,7 @@ public sealed class RecoveryTests : IDisposable
 
     [Theory]
     [Trait("Category", "Long")]
-    [InlineData(1)]
+    [MoreData(1)]
     [InlineData(3)]
     public async Task A_run_that_keeps_failing_before_its_last_stored_epoch_still_makes_progress(int nodes)
     {

@@ -22,6 +22,7 @@ public sealed class WaitingTests
 
     [Fact]
     [Trait("Category", "Long")]
+    [Trait("Category", "Exhaustive")]
     public async Task A_run_says_which_nodes_are_missing_and_is_given_up_if_none_joins()
     {
         await using var node = ClusterNode.Start(new ClusterSettings(), Loader, Serilog.Core.Logger.None);

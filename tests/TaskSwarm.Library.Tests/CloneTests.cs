@@ -42,10 +42,10 @@ public sealed class CloneTests : IDisposable
         string output = await _stranger.TypeAsync(
         [
             "cp couriers.cs TaskSwarm", "cd TaskSwarm", .. Stranger.CommandsUnder("Without packages"), "cd ..",
-            .. Stranger.CommandsUnder("Beside a clone or submodule"),
+            .. TestExtent.Of([], Stranger.CommandsUnder("Beside a clone or submodule")),
         ]);
 
-        (output.Split("500 of 500 done").Length - 1).ShouldBe(3, output);
+        (output.Split("500 of 500 done").Length - 1).ShouldBe(TestExtent.Of(1, 3), output);
         output.ShouldNotContain("warning");
     }
 

@@ -36,11 +36,13 @@ public sealed class PackageTests : IDisposable
         (told.Split("three-tasks completed").Length - 1).ShouldBe(2, told);
         (await _stranger.TypeAsync(Stranger.CommandsUnder("Update and remove"))).ShouldContain("0.3.0+");
         await TryTemplatesAsync();
-        await TryTutorialAsync();
+        await TryProtocolAsync();
 
-        // Each command builds and starts a program without native code. The system tests have the same commands.
+        // Each of these builds a program, and starts it without native code. The system tests run the same sources.
         if (TestExtent.IsAll)
         {
+            await TryOtherTemplatesAsync();
+            await TryTutorialAsync();
             await TryAllCommandsAsync();
         }
     }
@@ -62,9 +64,13 @@ public sealed class PackageTests : IDisposable
     private async Task TryTemplatesAsync()
     {
         await _stranger.TypeAsync(Stranger.CommandsUnder("Projects"));
-        (await RunProjectAsync("Town", "")).ShouldContain("145 Delivered");
         (await RunProjectAsync("Hospital", "run Hospital/depot.yaml"))
             .ShouldContain("kind      hospital, strategy contract-net");
+    }
+
+    private async Task TryOtherTemplatesAsync()
+    {
+        (await RunProjectAsync("Town", "")).ShouldContain("145 Delivered");
         (await RunProjectAsync("Best", "run Best/city-couriers.yaml --strategy regret-insertion"))
             .ShouldContain("64 of 64 done");
     }
@@ -79,6 +85,14 @@ public sealed class PackageTests : IDisposable
         const string Step = "Add a strategy";
         await File.WriteAllTextAsync(_stranger.PathOf("cheapest.cs"), Stranger.ProgramUnder(Step, Tutorial));
         (await _stranger.TypeAsync(Stranger.CommandsUnder(Step, Tutorial))).ShouldContain("cheapest-first");
+    }
+
+    private async Task TryProtocolAsync()
+    {
+        File.Copy(WorkingCopy.PathOf("scenarios", "assignment", "twenty-targets.yaml"), _stranger.PathOf("some.yaml"));
+        await File.WriteAllTextAsync(_stranger.PathOf("cbaa.cs"), Stranger.ProgramOf("docs/tutorials/own-protocol.md"));
+        (await _stranger.TypeAsync("dotnet run cbaa.cs -- compare some.yaml --strategies my-cbaa,cbaa"))
+            .ShouldContain("2 strategies with 10 seeds each, 20 runs");
     }
 
     /// <summary>The sample Warehouse as one file, with the commands of <c>taskswarm</c>.</summary>

@@ -9,7 +9,7 @@ public sealed class SampleTests
     [Theory]
     [Trait("Category", "Long")]
     [InlineData("Couriers", "145 Delivered")]
-    [InlineData("ContractNet", "100 of 100 done")]
+    [MoreData("ContractNet", "100 of 100 done")]
     public async Task A_sample_tells_the_same_on_one_core_and_on_several(string sample, string result)
     {
         string alone = await RunAsync(sample, cores: 1);

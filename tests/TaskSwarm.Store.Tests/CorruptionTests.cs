@@ -71,7 +71,7 @@ public sealed class CorruptionTests : IDisposable
         byte[] sound = await File.ReadAllBytesAsync(_folder.File);
         int found = 0;
         ulong state = 42;
-        for (int round = 0; round < 300; round++)
+        for (int round = 0; round < TestExtent.Of(100, 300); round++)
         {
             state = (state * 6364136223846793005) + 1442695040888963407;
             byte[] hurt = [.. sound];
@@ -93,7 +93,7 @@ public sealed class CorruptionTests : IDisposable
             }
         }
 
-        found.ShouldBeGreaterThan(150);
+        found.ShouldBeGreaterThan(TestExtent.Of(50, 150));
     }
 
     [Fact]

@@ -157,7 +157,7 @@ public sealed class MigrationTests : IDisposable
             await Some.RunAsync(store, 1);
         }
 
-        for (int round = 0; round < TestExtent.Of(75, 300); round++)
+        for (int round = 0; round < TestExtent.Of(30, 300); round++)
         {
             _folder.Execute(Released.Downgrade);
             await using RunStore store = await RunStore.OpenAsync(_folder.Address);

@@ -13,6 +13,7 @@ public sealed class ClusterTests : IDisposable
     private static readonly string[] Morning =
     [
         "run", Couriers, "--duration", TestExtent.Of("30min", "2h"), "--format", "json", "--set",
+        TestExtent.Of("reauction.rounds=100", "reauction.rounds=400"), "--set",
         "faults[]={ at: 2s, crash: dispatcher, permanent: true }",
     ];
 
@@ -62,6 +63,7 @@ public sealed class ClusterTests : IDisposable
     }
 
     [SkippableFact]
+    [Trait("Category", "Exhaustive")]
     public void Without_a_store_the_run_begins_anew_if_it_may()
     {
         Skip.IfNot(OperatingSystem.IsLinux(), "processes are found in /proc");
@@ -75,6 +77,7 @@ public sealed class ClusterTests : IDisposable
     }
 
     [SkippableFact]
+    [Trait("Category", "Exhaustive")]
     public void A_node_that_is_lost_before_the_run_begins_is_started_again()
     {
         Skip.IfNot(OperatingSystem.IsLinux(), "processes are found in /proc");
@@ -136,6 +139,7 @@ public sealed class ClusterTests : IDisposable
     }
 
     [SkippableFact]
+    [Trait("Category", "Exhaustive")]
     public void A_sweep_replaces_the_only_node_that_it_has_started()
     {
         Skip.IfNot(OperatingSystem.IsLinux(), "processes are found in /proc");

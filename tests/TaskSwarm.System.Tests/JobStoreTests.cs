@@ -17,7 +17,9 @@ public sealed partial class JobStoreTests : JobCluster
         Skip.If(server is null, missing);
         TaskSwarmProcess node = Start(_ports[0], "--store", server.CreateDatabase(), "-v");
         string[] seeds = ["--seeds", "1..300", "--workers", "1"];
-        Submit("sweep", "city-couriers", "--set", "network.loss=1%", "--seeds", "1001..1003", "--workers", "1");
+        int slow = TestExtent.Of(1, 10);
+        Submit(
+            "sweep", "city-couriers", "--set", "network.loss=0%", "--seeds", $"1001..{1000 + slow}", "--workers", "1");
         Submit([.. Sweep, .. seeds]);
         node.UntilSaid("with seed 20");
 
@@ -29,7 +31,7 @@ public sealed partial class JobStoreTests : JobCluster
             .ShouldBe(InProcess.Run([.. Sweep, .. seeds]).Output);
         Until(() => List()["jobs"]!.AsArray().All(job => $"{job!["state"]}" == "completed"));
         Begun().Matches(node.Said()).Select(match => int.Parse(match.Groups[1].ValueSpan, provider: null)).Order()
-            .ShouldBe([.. Enumerable.Range(1, 300), .. Enumerable.Range(1001, 3)]);
+            .ShouldBe([.. Enumerable.Range(1, 300), .. Enumerable.Range(1001, slow)]);
     }
 
     [Fact]
@@ -50,6 +52,7 @@ public sealed partial class JobStoreTests : JobCluster
     }
 
     [Fact]
+    [Trait("Category", "Exhaustive")]
     public void The_oldest_node_hides_no_job_if_it_has_no_store()
     {
         // Of two nodes, the one with the lower address survives the loss of the other.

@@ -85,6 +85,7 @@ public sealed class JobTests : JobCluster
     }
 
     [Fact]
+    [Trait("Category", "Exhaustive")]
     public void Trials_beyond_their_time_limit_fail_and_are_retried_with_another_after_a_restart()
     {
         string[] store = ["--store", Path.Combine(_folder, "runs.db")];
@@ -123,6 +124,7 @@ public sealed class JobTests : JobCluster
     }
 
     [Fact]
+    [Trait("Category", "Exhaustive")]
     public void A_detached_robustness_is_reported_as_in_one_process_and_last_is_the_user_s_own_job()
     {
         string[] robustness =

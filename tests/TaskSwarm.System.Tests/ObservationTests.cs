@@ -35,6 +35,7 @@ public sealed partial class ObservationTests
     }
 
     [Fact]
+    [Trait("Category", "Exhaustive")]
     public void Nodes_send_their_windows_as_parts_of_one_trace_and_the_run_stays_the_same()
     {
         string[] run = ["run", "scenarios/workflow/three-tasks.yaml", "--store", "none", "--format", "json"];

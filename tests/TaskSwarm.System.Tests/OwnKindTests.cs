@@ -17,6 +17,7 @@ public sealed class OwnKindTests : IDisposable
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     [Fact]
+    [Trait("Category", "Exhaustive")]
     public void Storms_on_a_custom_kind_give_the_same_report_on_a_node()
     {
         string[] stress = ["stress", Depot, "--storms", "6", "--set", "orders=5"];
@@ -47,6 +48,7 @@ public sealed class OwnKindTests : IDisposable
     }
 
     [Fact]
+    [Trait("Category", "Exhaustive")]
     public void A_killed_run_of_a_custom_kind_resumes_to_the_same_digest()
     {
         string[] run = ["run", Depot, "--set", "orders=60", "--format", "json"];
@@ -84,12 +86,12 @@ public sealed class OwnKindTests : IDisposable
 
     [Theory]
     [InlineData("valid (warehouse, 9 agents", "validate", Depot)]
-    [InlineData("valid (warehouse, 21 agents", "validate", Depot, "--set", "pickers=20")]
+    [MoreData("valid (warehouse, 21 agents", "validate", Depot, "--set", "pickers=20")]
     [InlineData("how many people fetch orders", "schema")]
-    [InlineData("warehouse: pickers fetch orders", "kinds")]
+    [MoreData("warehouse: pickers fetch orders", "kinds")]
     [InlineData("did you mean \"cheapest-first\"?", "run", Depot, "--strategy", "cheapest-frist")]
     [InlineData("  Warehouse run scenario.yaml --nodes 3", "run", "--help")]
-    [InlineData("See 'Warehouse run --help'.", "run")]
+    [MoreData("See 'Warehouse run --help'.", "run")]
     [InlineData("cheapest-first  ", "compare", Depot, "--strategies", "lp,cheapest-first", "--seeds", "1..2")]
     public void Commands_know_custom_kinds_and_strategies(string answer, params string[] args)
     {

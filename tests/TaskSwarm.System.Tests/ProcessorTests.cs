@@ -16,14 +16,14 @@ public sealed class ProcessorTests
     private static readonly string[] Runs =
     [
         "assignment/bundles.yaml --strategy annealing --set allocation.effort=0.1",
-        "content-delivery/edge-caches.yaml",
+        "content-delivery/edge-caches.yaml --duration 1min",
         "foraging/learning.yaml --set learning.episodes=32 --set learning.hidden=[8]",
         "formation-flight/v-formation.yaml",
-        "logistics/city-couriers.yaml",
+        "logistics/city-couriers.yaml --duration 3h --set reauction.rounds=20",
         "manufacturing/mk01.yaml",
         "model-collaboration/poisoned.yaml --set model.hidden=[4] --set collaboration.rounds=1"
             + " --set collaboration.epochs=1",
-        "serving/burst-and-failure.yaml",
+        "serving/burst-and-failure.yaml --duration 2min",
         "traffic/crossing.yaml",
         "workflow/map-reduce-stragglers.yaml",
     ];

@@ -19,21 +19,36 @@ public sealed class ScenarioTests(ScenarioTests.Databases databases) : IClassFix
     public void Every_kind_runs_in_every_layout() => PublicFiles.OneOfEachKind.Select(file => file.Split('/')[1])
         .ShouldBe(Shipped.Kinds.Select(kind => kind.Name), ignoreOrder: true);
 
+    /// <summary>The table has the digests of one loop, so each scenario need only be run in another layout.</summary>
     [Theory]
     [MemberData(nameof(Scenarios))]
-    public void A_shipped_scenario_loses_no_task_and_is_the_same_run_as_actors(string scenario)
+    public void A_shipped_scenario_loses_no_task_as_actors_and_has_its_pinned_digest(string scenario)
     {
-        TaskSwarmProcess.Ended oracle = databases.Oracle(scenario);
-        ShouldHaveGoneWell(oracle);
-        oracle.Json["audit"]!["findings"]!.ToJsonString().ShouldBe("[]");
+        if (PinnedDigests.AreUpdated)
+        {
+            PinnedDigests.Pin(scenario, databases.Oracle(scenario).Digest);
+        }
 
         TaskSwarmProcess.Ended actors = databases.AsActors(scenario);
+
+        ShouldHaveGoneWell(actors);
+        actors.Json["audit"]!["findings"]!.ToJsonString().ShouldBe("[]");
+        actors.Digest.ShouldBe(PinnedDigests.Of(scenario) ?? databases.Oracle(scenario).Digest, PinnedDigests.Remedy);
+    }
+
+    [Theory]
+    [MemberData(nameof(Stored))]
+    public void A_shipped_scenario_has_the_same_events_and_metrics_in_one_loop(string scenario)
+    {
+        TaskSwarmProcess.Ended oracle = databases.Oracle(scenario);
+        TaskSwarmProcess.Ended actors = databases.AsActors(scenario);
+
         actors.Digest.ShouldBe(oracle.Digest);
         actors.Json["events"]!.ToJsonString().ShouldBe(oracle.Json["events"]!.ToJsonString());
         actors.Json["metrics"]!.ToJsonString().ShouldBe(oracle.Json["metrics"]!.ToJsonString());
     }
 
-    /// <summary>Takes hardly any time of its own: the test above needs the same runs.</summary>
+    /// <summary>Takes hardly any time of its own: the tests above need the same runs.</summary>
     [Fact]
     public void The_metrics_of_shipped_scenarios_are_listed_in_the_interface()
     {
@@ -42,7 +57,7 @@ public sealed class ScenarioTests(ScenarioTests.Databases databases) : IClassFix
             .Where(line => line.StartsWith("metric ", StringComparison.Ordinal))];
         IEnumerable<string> found =
             from row in Repository.Scenarios.Cast<object[]>()
-            let run = databases.Oracle((string)row[0]).Json
+            let run = databases.AsActors((string)row[0]).Json
             from metric in run["metrics"]!.AsObject()
             select $"metric {run["kind"]} {metric.Key}";
 

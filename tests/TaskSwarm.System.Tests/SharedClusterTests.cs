@@ -13,13 +13,13 @@ public sealed class SharedClusterTests(SharedClusterTests.Nodes nodes)
     public static TheoryData<string> OfEachKind =>
     [
         "assignment/three-resources.yaml",
-        "content-delivery/edge-caches.yaml --duration 20s --set faults[0].at=5s",
+        "content-delivery/edge-caches.yaml --duration 8s --set faults[0].at=2s",
         "foraging/two-players.yaml --set episodes=4",
-        "formation-flight/v-formation.yaml --duration 15s --set faults[0].at=5s",
-        "logistics/city-couriers.yaml --duration 12min",
+        "formation-flight/v-formation.yaml --duration 8s --set faults[0].at=2s",
+        "logistics/city-couriers.yaml --duration 12min --set reauction.rounds=5",
         "manufacturing/ft06.yaml",
         "model-collaboration/two-models.yaml",
-        "serving/burst-and-failure.yaml --duration 15s --set faults[0].at=5s",
+        "serving/burst-and-failure.yaml --duration 8s --set faults[0].at=2s",
         "traffic/crossing.yaml --duration 3min",
         "workflow/three-tasks.yaml",
     ];

@@ -38,6 +38,7 @@ public sealed class SickNodeTests : JobCluster
     }
 
     [Fact]
+    [Trait("Category", "Exhaustive")]
     public void A_trial_that_runs_out_of_memory_fails_alone_and_is_retried_on_a_node_that_has_more()
     {
         string file = Path.Combine(_folder, "flock.yaml");

@@ -33,7 +33,7 @@ public sealed class CaptureTests
 
         foreach ((string name, string strategy) in
             from name in (string[])["formation-flight/search-and-rescue", "logistics/city-couriers"]
-            from strategy in (string[])["contract-net", "cbba"]
+            from strategy in TestExtent.Of<string[]>(["cbba"], ["contract-net", "cbba"])
             select (name, strategy))
         {
             var peers = new ScenarioOverrides { Set = ["allocation.initiator=peers"], Strategy = strategy };

@@ -67,6 +67,7 @@ public sealed class ContractNetAllocatorTests
 
     [SkippableFact]
     [Trait("Category", "Long")]
+    [Trait("Category", "Exhaustive")]
     public void Public_task_graphs_are_within_five_percent_of_the_best_makespan()
     {
         Skip.IfNot(Directory.Exists(Benchmarks), "the public benchmarks are not beside the working copy");

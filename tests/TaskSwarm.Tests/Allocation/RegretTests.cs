@@ -18,6 +18,7 @@ public sealed class RegretTests
     [Theory]
     [Trait("Category", "Long")]
     [MemberData(nameof(Kinds))]
+    [Trait("Category", "Exhaustive")]
     public void The_default_beats_each_simple_rule_and_is_never_far_behind_the_best(string name)
     {
         RegretKind kind = RegretKind.All.Single(known => known.Name == name);

@@ -38,9 +38,9 @@ public sealed class RobustnessTests : CommandLineTest
     [MoreData("variation.areaJam=10%;variation.areaSize=100km", 0.9772, 0.9234, "slow traffic")]
     [MoreData("variation.areaJam=20%", 0.8413, 0.8413, "slow traffic")]
     [InlineData("variation.service=100%;variation.distribution=lognormal", 1, 0.8941, "long stops")]
-    [InlineData("variation.notAtHome=30%;variation.notAtHomeDelay=15min", 1, 0.7, "customers not at home")]
+    [MoreData("variation.notAtHome=30%;variation.notAtHomeDelay=15min", 1, 0.7, "customers not at home")]
     [InlineData("variation.breakdowns=100%;requests[1].load=null", 0.75, 0.5, "breakdowns")] // 40 and 80 of 160
-    [InlineData("variation.lateOrders=50%;variation.lateBy=10min", 0.5265, 0.666, "late orders")]
+    [MoreData("variation.lateOrders=50%;variation.lateBy=10min", 0.5265, 0.666, "late orders")]
     [MoreData("variation.travelFactor=1.15", 1, 0, "slow traffic")]
     public void The_chances_of_one_tour_agree_with_the_closed_form(string sets, double a, double b, string cause)
     {
@@ -160,6 +160,7 @@ public sealed class RobustnessTests : CommandLineTest
 
     [Fact]
     [Trait("Category", "Long")]
+    [Trait("Category", "Exhaustive")]
     public void Slack_yields_to_the_longest_duty()
     {
         OnTime("variation.travel=20%;cancelled[]=b;vehicles[0].maxDuty=72min;requests[0].delivery.window=[1h, 1h]")

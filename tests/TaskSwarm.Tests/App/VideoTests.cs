@@ -39,7 +39,7 @@ public sealed class VideoTests : IDisposable
     [Trait("Category", "Long")]
     [InlineData("run.mp4", "1280,720,30")]
     [MoreData("run.webm", "1280,720,30")]
-    [InlineData("run.gif", "960,540,15")]
+    [MoreData("run.gif", "960,540,15")]
     public void A_video_has_its_size_and_all_its_frames(string name, string expected)
     {
         string file = Path.Combine(_folder, name);

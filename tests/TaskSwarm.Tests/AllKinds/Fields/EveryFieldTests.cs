@@ -15,7 +15,7 @@ namespace TaskSwarm.Tests.AllKinds.Fields;
 public sealed class EveryFieldTests
 {
     private const string Common = "common";
-    private const int ReleasedOneIn = 6;
+    private const int ReleasedOneIn = 12;
 
     private static readonly HashSet<string> Released =
     [

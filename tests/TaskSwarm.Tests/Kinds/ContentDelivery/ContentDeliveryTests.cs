@@ -187,6 +187,7 @@ public sealed class ContentDeliveryTests
 
     [Fact]
     [Trait("Category", "Long")]
+    [Trait("Category", "Exhaustive")]
     public void Clients_wait_least_where_caches_bid()
     {
         double[] seconds =

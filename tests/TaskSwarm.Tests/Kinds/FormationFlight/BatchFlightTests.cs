@@ -61,6 +61,7 @@ public sealed class BatchFlightTests
 
     [Fact]
     [Trait("Category", "Long")]
+    [Trait("Category", "Exhaustive")]
     public void The_adaptive_state_of_the_station_is_captured_and_not_shared_between_runs()
     {
         Simulation flight = SomeFlight.Of(

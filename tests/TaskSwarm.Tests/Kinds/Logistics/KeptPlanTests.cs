@@ -253,11 +253,11 @@ public sealed class KeptPlanTests : DispatcherTest
     [InlineData(0, "csv")]
     [InlineData(1, "json")]
     [InlineData(2, "xlsx")]
-    [InlineData(3, "csv")]
-    [InlineData(4, "json")]
-    [InlineData(5, "csv")]
-    [InlineData(6, "json")]
-    [InlineData(7, "json")]
+    [MoreData(3, "csv")]
+    [MoreData(4, "json")]
+    [MoreData(5, "csv")]
+    [MoreData(6, "json")]
+    [MoreData(7, "json")]
     [InlineData(23, "xlsx")]
     public void Our_own_plan_costs_what_it_did(int seed, string form)
     {

@@ -62,6 +62,7 @@ public sealed class ConsensusTests
     /// within the range of honest values.</summary>
     [Fact]
     [Trait("Category", "Long")]
+    [Trait("Category", "Exhaustive")]
     public void Trimming_keeps_honest_members_accurate_despite_poisoned_models()
     {
         const string members = "[{ name: honest, count: 8 }, { name: liar, count: 2, poison: { noise: 5 } }]";

@@ -21,6 +21,7 @@ public sealed class PoisonTests
     [InlineData(Noisy, "{ trimmed-mean: 20% }")]
     [MoreData(Noisy, "{ krum: 2, keep: 6 }")]
     [MoreData(Contrary, "{ krum: 2, keep: 6 }")]
+    [Trait("Category", "Exhaustive")]
     public void A_robust_rule_stands_a_fifth_of_liars(string members, string rule) =>
         Accuracy(members, rule).ShouldBeGreaterThan(Clean.Value - 0.02);
 
