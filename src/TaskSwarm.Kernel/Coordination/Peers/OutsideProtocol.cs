@@ -59,7 +59,8 @@ internal sealed class OutsideProtocol : PeerProtocol
             TellsOpen = !open.SequenceEqual(_open),
             TellsOthers = !peer.Others.SequenceEqual(_others),
         };
-        (_open, _others) = (open, peer.Others);
+        _open = open;
+        _others = peer.Others;
         peer.Claims.Context.Converse(dialogue);
     }
 }
