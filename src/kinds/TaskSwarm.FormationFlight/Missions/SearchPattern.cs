@@ -13,6 +13,12 @@ internal static class SearchPattern
     private const double StepShare = 0.1;
     private const double MaxSteps = 10_000;
 
+    /// <summary>A strip beside a zone lies off the middle of its band by this share of the band's width.</summary>
+    private const double AsideShare = 0.3;
+
+    /// <summary>It is worth its flight from this length on, in swaths.</summary>
+    private const double LeastAside = 3;
+
     /// <summary>The ends of strips at most some metres apart, without their parts in obstacles or beyond the fence;
     /// null if there would be more than <see cref="MaxStrips"/>.</summary>
     public static List<(Vec3 From, Vec3 To)>? Strips(SearchSection search, FlightPlan plan, double spacing)
@@ -30,9 +36,12 @@ internal static class SearchPattern
             double width = (high - low) / rows;
             double y = low + ((row + 0.5) * width);
             Vec3 At(double x) => VectorMath.Turn(new Vec3(x, y, search.Height), along);
+            Vec3 aside = VectorMath.Turn(new Vec3(0, AsideShare * width, 0), along);
             foreach ((double from, double to) in Spans(corners, y, width / 2))
             {
-                strips.AddRange(FreeParts(At(from), At(to), search.Swath * StepShare, plan.Airspace));
+                strips.AddRange(FreeParts(At(from), At(to), search.Swath * StepShare, plan.Airspace.IsFree));
+                strips.AddRange(Beside(At(from), At(to), aside, search, plan.Airspace));
+                strips.AddRange(Beside(At(from), At(to), aside * -1, search, plan.Airspace));
             }
         }
 
@@ -95,14 +104,23 @@ internal static class SearchPattern
         return merged;
     }
 
-    private static IEnumerable<(Vec3 From, Vec3 To)> FreeParts(Vec3 from, Vec3 to, double step, Airspace airspace)
+    /// <summary>Where a strip runs just inside a zone, the part of its band outside needs a strip of its own.</summary>
+    private static IEnumerable<(Vec3 From, Vec3 To)> Beside(
+        Vec3 from, Vec3 to, Vec3 aside, SearchSection search, Airspace airspace)
+    {
+        bool IsMissed(Vec3 at) => airspace.IsFree(at) && !airspace.IsFree(at - aside);
+        return FreeParts(from + aside, to + aside, search.Swath * StepShare, IsMissed)
+            .Where(part => part.From.DistanceTo(part.To) >= LeastAside * search.Swath);
+    }
+
+    private static IEnumerable<(Vec3 From, Vec3 To)> FreeParts(Vec3 from, Vec3 to, double step, Predicate<Vec3> isFree)
     {
         int steps = (int)Math.Clamp(Math.Ceiling(from.DistanceTo(to) / step), 1, MaxSteps);
         Vec3 At(int k) => from + ((to - from) * ((double)k / steps));
         int begin = 0;
         for (int k = 0; k <= steps + 1; k++)
         {
-            if (k > steps || !airspace.IsFree(At(k)))
+            if (k > steps || !isFree(At(k)))
             {
                 if (k - 1 > begin)
                 {

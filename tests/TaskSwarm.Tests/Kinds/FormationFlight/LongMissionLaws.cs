@@ -27,6 +27,9 @@ public sealed class LongMissionLaws
     public void A_drone_that_is_sent_home_as_it_touches_down_on_a_pad_takes_off_again() =>
         FlownMission.Of(Mission(70)).LastPlaceOf(3).Length.ShouldBeLessThan(20);
 
+    [Fact]
+    public void The_ground_beside_a_zone_is_seen_although_its_strips_lie_just_inside() => Judge(142);
+
     private static void Judge(int seed)
     {
         string mission = Mission(seed);
