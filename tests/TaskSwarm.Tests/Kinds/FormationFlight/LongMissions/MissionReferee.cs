@@ -45,18 +45,27 @@ internal sealed class MissionReferee(RandomMission mission, FlownMission flown)
     {
         // No swap takes less than 30 s. A pad is as large as the grid on which the fleet starts.
         const int SamplesOfSwap = 59;
+        const int SamplesOfCharge = 360;
         double padRadius = _tracks.Max(track => Below(track[0]).Length);
-        (double usedAtSwap, int parked) = (0, 0);
+        (double renewed, int parked) = (0, 0);
         foreach ((int k, DroneSampled sample) in _tracks[drone].Index())
         {
             Vec3 at = sample.Position;
             bool isAtHome = at.DistanceTo(Below(_tracks[drone][0])) < Slack + 1;
             bool isOnPad = mission.Pad is Vec3 pad ? at.DistanceTo(pad) < padRadius + Slack + 1 : isAtHome;
             parked = at.Z <= 0 && isOnPad ? parked + 1 : 0;
-            usedAtSwap = parked >= SamplesOfSwap ? sample.Energy : usedAtSwap;
+            if (mission.IsCharged && parked > 0)
+            {
+                renewed = Math.Min(sample.Energy, renewed + (mission.Batteries[drone] / SamplesOfCharge));
+            }
+            else if (parked >= SamplesOfSwap)
+            {
+                renewed = sample.Energy;
+            }
+
             string? fault = !mission.IsFree(at) || at.Z > 80 ? "is beyond the fence"
                 : at.Z <= 0 && !isAtHome && !isOnPad ? "is on the ground away from the pads"
-                : sample.Energy - usedAtSwap >= mission.Batteries[drone] ? "has used more than its battery"
+                : sample.Energy - renewed >= mission.Batteries[drone] ? "has used more than its battery"
                 : at.Z > 0.5 && k == _tracks[drone].Length - 1 ? "has not landed"
                 : null;
             if (fault is not null)

@@ -40,7 +40,8 @@ internal sealed class RandomMission
         double spacing = Math.Ceiling(4 + (7.5 * Noise) + Between(0, 3));
         Vec3 forbidden = Anywhere(place => Outline.Contains(Zones[0], place) && Outline.Distance(Zones[0], place) > 3);
         Pad = Flaw == Flaw.PadInZone ? forbidden : _random.NextInt(2) == 0 ? At(0, Between(70, 150)) : null;
-        string service = _random.NextInt(3) == 0 ? "charge: 3min" : Invariant($"swap: {Between(30, 90)}s");
+        IsCharged = _random.NextInt(3) == 0;
+        string service = IsCharged ? "charge: 3min" : Invariant($"swap: {Between(30, 90)}s");
         string at = Pad is Vec3 pad ? $"at: {Point(pad, 0)}, " : "";
         Text = Invariant($$"""
             taskswarm: 1
@@ -78,6 +79,9 @@ internal sealed class RandomMission
 
     /// <summary>Null if drones are served where they started.</summary>
     public Vec3? Pad { get; }
+
+    /// <summary>Whether the pad charges an empty battery in three minutes; otherwise it swaps it.</summary>
+    public bool IsCharged { get; }
 
     public Vec3[] Area { get; private set; } = [];
 
