@@ -341,9 +341,10 @@ internal sealed class ComparisonSession(
     }
 
     private string TextOf(ScenarioLoader loader, string file, ComparisonColumn column, List<string> notes) =>
-        OutcomeOptions.Import(catalog, file, column.Overrides.Set)?.Scenario
-        ?? loader.TextOf(file, notes, out IReadOnlyList<Problem> unreadable)
-        ?? throw new UsageException(unreadable);
+        new InputFile(catalog, file) { Overrides = column.Overrides }.Formats()
+            is [{ Name: OutcomeOptions.Section } outcomes, ..]
+            ? outcomes.ImportFile(file).ScenarioAt(file)!
+            : loader.TextOf(file, notes, out IReadOnlyList<Problem> unreadable) ?? throw new UsageException(unreadable);
 
     /// <summary>A problem of one column, and what it has in common with those of others: a wrong path is wrong with
     /// every value.</summary>

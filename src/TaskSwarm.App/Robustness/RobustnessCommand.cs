@@ -189,7 +189,7 @@ internal sealed class RobustnessCommand(Terminal terminal, ScenarioCatalog catal
         if (File.Exists(file) || !word.All(char.IsAsciiLetterOrDigit))
         {
             ScenarioResult Load() => catalog.Loader.LoadText(
-                file, ScenarioCommands.ReadText(terminal, catalog, file, null, null).Scenario!, new());
+                file, ScenarioCommands.ReadText(terminal, catalog, file), new());
             isScenario |= Path.GetExtension(file).ToLowerInvariant() is ".yaml" or ".yml";
             return new(word, isScenario ? PortableScenario.Of(catalog.Loader, file, Load()) : null);
         }

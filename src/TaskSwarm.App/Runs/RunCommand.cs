@@ -97,13 +97,14 @@ internal sealed class RunCommand(Terminal terminal, ScenarioCatalog catalog)
         "run scenario.yaml --format json --host sequential > result.json", "run scenario.yaml --nodes 3",
         "run scenario.yaml --store postgresql://me@db/runs --keep snapshots")
     {
-        _file, _tables.Vehicles, _tables.Choices, _tables.Streets, _matrix, _outcomes.All,
+        _file, _tables.Vehicles, _tables.Choices, _tables.Mapping.All, _tables.Streets, _matrix, _outcomes.All,
         Fleet.All, _seed, _strategy, _effort, _duration, _set,
         _training.Policy, _view, _host.All, _format, _all, _strict, _plot, _plan, _store, _keep, _nodes.All, _restart,
         _onTime.Share, _onTime.Fit, _outside.All, _detach, _otlp, _log.All,
     }.Does(parsed => Make(parsed, Read(parsed) with
     {
         Tables = (parsed.GetValue(_tables.Vehicles), _tables.Read(parsed), _tables.Words(parsed)),
+        Mapping = _tables.Mapping.Read(parsed),
         Fleet = Fleet.Read(parsed),
         OnTime = parsed.GetValue(_onTime.Share),
     }));
@@ -178,6 +179,8 @@ internal sealed record RunOptions(string File, ScenarioOverrides Overrides, Host
     public (string? Vehicles, TableChoices? Choices, string[] Words) Tables { get; init; } = (null, null, []);
 
     public OutsideAccess Outside { get; init; } = new();
+
+    public MappingRequest Mapping { get; init; } = new();
 
     public FleetChanges Fleet { get; init; } = new([]);
 
@@ -274,13 +277,19 @@ internal sealed class ScenarioRun(
 
     private int Make(Task<Logger> logging, Task<RunStore>? opening, HostSettings host)
     {
-        ImportResult read = ReadFile();
-        string text = read.Scenario!;
-        ScenarioResult loaded = MissingData.Load(
-            terminal,
-            () => options.Fleet.Load(catalog.Loader, options.File, text, options.Overrides, options.Tables.Choices));
+        var input = new InputFile(catalog, options.File)
+        {
+            Other = options.Tables.Vehicles,
+            Choices = options.Tables.Choices,
+            Mapping = options.Mapping,
+            Overrides = options.Overrides,
+            HasSummary = !output.IsJson && !detaches && terminal.Error.IsWatched && terminal.OutInColour,
+        };
+        ImportResult read = input.Read();
+        ScenarioResult loaded = input.Load(terminal, read, options.Fleet);
         Simulation simulation = loaded.Simulation ?? throw new UsageException(
-            TrainedPolicies.Objection(catalog, options, text) ?? ScenarioCommands.Problems(loaded, read));
+            (read.ScenarioAt(options.File) is { } text ? TrainedPolicies.Objection(catalog, options, text) : null)
+            ?? ScenarioCommands.Problems(loaded));
 
         // Check before the run, which may take long, whether the requested outputs are possible.
         if (options.Plan is not null && !simulation.CreateReaders().OfType<IPlanSource>().Any())
@@ -288,7 +297,6 @@ internal sealed class ScenarioRun(
             throw new UsageException($"--plan: scenarios of kind {simulation.Kind} have no plan to write");
         }
 
-        terminal.Error.WriteLines(loaded.Notes.Select(read.AtItsRow));
         simulation = (loaded = WithSlack(loaded)).Simulation!;
         LearningDisplay? learning = null;
         if (options.TrainedPolicy is { } policy)
@@ -338,10 +346,6 @@ internal sealed class ScenarioRun(
             ? RunPage.During(terminal, catalog, archive!, options.Store, spec.Id, Execute)
             : Execute();
     }
-
-    private ImportResult ReadFile() =>
-        (options.Tables is (null, null, _) ? OutcomeOptions.Import(catalog, options.File, options.Overrides.Set) : null)
-        ?? ScenarioCommands.ReadText(terminal, catalog, options.File, options.Tables.Vehicles, options.Tables.Choices);
 
     private ScenarioResult WithSlack(ScenarioResult loaded)
     {

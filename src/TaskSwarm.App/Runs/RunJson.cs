@@ -37,6 +37,7 @@ internal static class RunJson
         {
             ["outcome"] = report.Outcome,
             ["shortfall"] = shortfall.Text,
+            ["assumptions"] = simulation.Assumptions.Select(Assumed),
             ["undone"] = shortfall.Undone.Select(
                 u => new { reason = u.Reason, count = u.Tasks.Count, tasks = u.Tasks.Select(t => t.Name) }),
             ["audit"] = Audit(result.Audit),
@@ -116,6 +117,15 @@ internal static class RunJson
         subject = finding.Subject,
         simulatedSeconds = finding.At?.Seconds,
         message = $"{finding.Subject} {finding.Text}",
+    };
+
+    private static object Assumed(Assumption assumption) => new
+    {
+        file = assumption.File,
+        column = assumption.Column,
+        rows = assumption.Rows,
+        reading = assumption.Reading,
+        alternatives = assumption.Alternatives,
     };
 
     private static Dictionary<string, int> Tasks(TaskLedger ledger)

@@ -13,7 +13,8 @@ namespace TaskSwarm.App.Runs;
 
 internal static class RunSummary
 {
-    private const int MaxListed = 10;
+    public const int MaxListed = 10;
+
     private const int MaxNamed = 5;
     private const int MaxFigures = 4;
     private const int NameWidth = 8;
@@ -41,6 +42,7 @@ internal static class RunSummary
     public static void Write(IAnsiConsole console, RunReport report)
     {
         RunResult result = report.Result;
+        WriteAssumptions(console, result.Simulation.Assumptions);
         WriteHead(console, report);
         console.WriteLine();
         WriteFacts(
@@ -68,6 +70,7 @@ internal static class RunSummary
     public static void WriteAll(IAnsiConsole console, RunReport report)
     {
         RunResult result = report.Result;
+        WriteAssumptions(console, result.Simulation.Assumptions);
         WriteHead(console, report);
         console.WriteLine();
         WriteFacts(console, AllFacts(report));
@@ -83,6 +86,30 @@ internal static class RunSummary
         {
             console.MarkupLine(hint);
         }
+    }
+
+    /// <summary>They come before the verdict, which holds only if they do.</summary>
+    private static void WriteAssumptions(IAnsiConsole console, IReadOnlyList<Assumption> assumptions)
+    {
+        if (assumptions is [])
+        {
+            return;
+        }
+
+        console.MarkupLine($"[bold yellow]{Readable.Of(assumptions.Count, "assumption")} could change this result[/] "
+            + "[grey](--mapping FILE confirms how tables are read)[/]");
+        foreach (Assumption assumption in assumptions.Take(MaxListed))
+        {
+            var statement = new Text($"{assumption.File}: {assumption.Statement()}", new Style(Color.Yellow));
+            console.Write(new Padder(statement, new Padding(2, 0, 0, 0)));
+            foreach (string alternative in assumption.Alternatives)
+            {
+                console.Write(new Padder(new Text(alternative), new Padding(4, 0, 0, 0)));
+            }
+        }
+
+        MetricTables.WriteRest(console, assumptions.Count - MaxListed, "other assumptions");
+        console.WriteLine();
     }
 
     /// <summary>How the run ended. If something is undone, that comes first: few readers look further.</summary>

@@ -7,6 +7,7 @@ using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Scenarios;
 using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import;
 using TaskSwarm.Store;
 
 namespace TaskSwarm.App.Runs;
@@ -186,6 +187,7 @@ internal static class RunListText
         json["file"] = run.Description.File;
         json["changes"] = run.Description.Scenarios.Skip(1).Select(
             s => new { fromSeconds = s.From.Seconds, set = s.Changes });
+        json["mapping"] = TableMappings.In(run.Description.Scenarios[^1].Companions).Text.TrimStart();
         json["resolvedScenario"] = JsonNode.Parse(run.Description.Scenarios[^1].Document);
         return RunJson.Text(json);
     }

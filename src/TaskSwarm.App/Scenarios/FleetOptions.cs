@@ -101,12 +101,15 @@ internal sealed record FleetChanges(IReadOnlyList<string[]> Given, string? Sheet
         Given.Where(words => !options.Contains(words[0])).SelectMany(words => words);
 
     public ScenarioResult Load(
-        ScenarioLoader loader, string file, string text, ScenarioOverrides overrides, TableChoices? choices)
+        ScenarioLoader loader, string file, string text, ScenarioOverrides overrides, TableChoices? choices,
+        TableMappings mappings)
     {
+        Dictionary<string, string> files = Sheet is null ? [] : new() { [SheetName] = Sheet };
+        mappings.AddTo(files);
         List<JsonObject> groups = [];
         if (Given.Any(words => words[0] == FleetOptions.Add))
         {
-            ScenarioResult plain = loader.LoadText(file, text, overrides);
+            ScenarioResult plain = loader.LoadText(file, text, overrides, files);
             if (plain.Simulation is null)
             {
                 return plain;
@@ -133,7 +136,7 @@ internal sealed record FleetChanges(IReadOnlyList<string[]> Given, string? Sheet
         ];
         ScenarioResult loaded = loader.LoadText(
             file, text, overrides with { Set = [.. overrides.Set, .. sets.Select(s => s.Set)], Tables = tables },
-            Sheet is null ? [] : new Dictionary<string, string> { [SheetName] = Sheet });
+            files);
         static string? HintFor(Problem problem) =>
             problem.Path == "fromPlan.file" ? $"name the plan with {FleetOptions.FromPlan} FILE|RUN" : null;
         Problem AsTyped(Problem problem) =>

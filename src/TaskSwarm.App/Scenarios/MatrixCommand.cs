@@ -137,7 +137,7 @@ internal sealed class MatrixCommand(Terminal terminal)
             new TableLayout("places", columns, row => row) { Places = UsualColumns.Places }.WithAddresses("");
         var choices = new TableChoices { Streets = streets, Columns = TableOptions.PairsOf(parsed, _column) };
         List<TableItem> read = choices.Open(file, layout, problems, notes) is { } table
-            ? new TableReading(table, layout, choices).Read(Path.GetFileName(file), notes)
+            ? new TableReading(table, layout, choices) { ListsColumns = false }.Read(Path.GetFileName(file), notes)
             : [];
         problems.AddRange(choices.Tables is [] ? [] : choices.Unused());
         if (problems is not [])
@@ -151,9 +151,7 @@ internal sealed class MatrixCommand(Terminal terminal)
         }
 
         // The table has no names, so a skipped row shifts the numbers of the places below it.
-        string[] worthSaying = [": skipped row", ": warning: ", " found exactly"];
-        terminal.Error.WriteLines(
-            notes.Where(note => worthSaying.Any(words => note.Contains(words, StringComparison.Ordinal))));
+        terminal.Error.WriteLines(notes);
         return [.. read.Select(row => (row.Place, PlaceOf(row)))];
     }
 

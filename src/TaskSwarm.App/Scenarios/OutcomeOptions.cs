@@ -31,31 +31,4 @@ internal sealed class OutcomeOptions
             yield return $"{Section}.prices={TableImport.ToYaml(Path.GetFullPath(prices))}";
         }
     }
-
-    /// <summary>The scenario for a file or folder of outcomes; null for any other file. A table has outcomes, whatever
-    /// its columns are called, if an override is about them.</summary>
-    public static ImportResult? Import(ScenarioCatalog catalog, string file, IEnumerable<string> overrides)
-    {
-        if (catalog.Importers.FirstOrDefault(importer => importer.Name == Section) is not { } outcomes)
-        {
-            return null;
-        }
-
-        bool isTable = Directory.Exists(file) || (TableImport.IsTable(file) && !file.EndsWithIgnoringCase(".json"));
-        bool isSaid = isTable && overrides.Any(set => set.StartsWith(Section + ".", StringComparison.Ordinal));
-        if (!isSaid && (!outcomes.Recognises(file) || HasOtherReading(catalog, file)))
-        {
-            return null;
-        }
-
-        ImportResult imported = outcomes.ImportFile(file);
-        return imported with { Scenario = imported.ScenarioAt(file) };
-    }
-
-    /// <summary>Any two columns of zeros and ones could be models, so every other reading comes first. Only a
-    /// workbook can hold both orders and vehicles.</summary>
-    private static bool HasOtherReading(ScenarioCatalog catalog, string file) =>
-        catalog.Importers.Any(importer => importer.Name != Section && importer.Recognises(file))
-        || (TableFile.IsWorkbook(file)
-            && catalog.Importers.FirstOrDefault(i => i.ReadsTables)?.ImportFile(file).Scenario is not null);
 }

@@ -12,8 +12,6 @@ namespace TaskSwarm.App.Scenarios;
 /// <summary>The commands that read and write scenario files, without running a simulation.</summary>
 internal static class ScenarioCommands
 {
-    private const string NoTable = "--column, --sheet and --depot require a table of orders";
-
     /// <summary><c>validate</c>: reports the errors in scenario files.</summary>
     public static Command Validate(Terminal terminal, ScenarioCatalog catalog)
     {
@@ -26,7 +24,7 @@ internal static class ScenarioCommands
             "validate", "Check scenario files without running them",
             "validate my.yaml")
         {
-            files, set, tables.Vehicles, tables.Choices, tables.Streets, fleet.All, store,
+            files, set, tables.Vehicles, tables.Choices, tables.Mapping.All, tables.Streets, fleet.All, store,
         }.Does(parsed =>
         {
             int code = ExitCode.Done;
@@ -34,18 +32,16 @@ internal static class ScenarioCommands
             FleetChanges changes = fleet.Read(parsed);
             foreach (string file in parsed.GetRequiredValue(files))
             {
-                TableChoices? choices = tables.Read(parsed);
-                string? vehicles = parsed.GetValue(tables.Vehicles);
-                bool isOrders = vehicles is not null || choices is not null;
-                ImportResult read = (isOrders ? null : OutcomeOptions.Import(catalog, file, overrides.Set))
-                    ?? Read(catalog, file, vehicles, choices);
-                terminal.Error.WriteLines(read.Notes);
-                ScenarioResult loaded = read.ScenarioAt(file) is { } text
-                    ? MissingData.Load(terminal, () => changes.Load(catalog.Loader, file, text, overrides, choices))
-                    : new(null, read.Problems, read.Problems.Count, "", "");
+                var input = new InputFile(catalog, file)
+                {
+                    Other = parsed.GetValue(tables.Vehicles),
+                    Choices = tables.Read(parsed),
+                    Mapping = tables.Mapping.Read(parsed, listsColumns: true),
+                    Overrides = overrides,
+                };
+                ScenarioResult loaded = input.Load(terminal, input.Read(), changes);
                 if (loaded.Simulation is Simulation simulation)
                 {
-                    terminal.Error.WriteLines(loaded.Notes.Select(read.AtItsRow));
                     terminal.Out.WriteLine(
                         $"{ShippedScenarios.AsTyped(file)}: valid ({simulation.Kind}, "
                         + $"{Readable.Of(simulation.Agents.Count, "agent")}, "
@@ -54,7 +50,7 @@ internal static class ScenarioCommands
                 }
                 else
                 {
-                    terminal.Error.WriteLines(Problems(loaded, read));
+                    terminal.Error.WriteLines(Problems(loaded));
                     code = ExitCode.Usage;
                 }
             }
@@ -106,7 +102,7 @@ internal static class ScenarioCommands
             "import jobshop jobshop1.txt --instance ft10 --out ft10.yaml",
             "import cityflow roadnet.json --flow flow.json --out city.yaml")
         {
-            format, file, output, instance, force, others.Values, tables.Choices, tables.Streets,
+            format, file, output, instance, force, others.Values, tables.Choices, tables.Mapping.All, tables.Streets,
         }.Does(parsed =>
         {
             string scenario = parsed.GetRequiredValue(output);
@@ -122,91 +118,49 @@ internal static class ScenarioCommands
                 throw new UsageException("--streets requires a table of orders here; give it to run instead");
             }
 
-            string? other = importer.Other is { } second ? parsed.GetValue(others[second.Option]) : null;
-            ImportResult made = Require(
-                terminal, Read(importer, parsed.GetRequiredValue(file), other, tables.Read(parsed)), scenario);
+            var input = new InputFile(catalog, parsed.GetRequiredValue(file))
+            {
+                Other = importer.Other is { } second ? parsed.GetValue(others[second.Option]) : null,
+                Choices = tables.Read(parsed),
+                Mapping = tables.Mapping.Read(parsed),
+            };
+            ImportResult made = input.Read(importer);
 
             // Load the generated scenario before writing it, to verify that it can run.
-            ScenarioResult loaded = catalog.Loader.LoadText(scenario, made.Scenario!, ScenarioOverrides.None);
-            terminal.Error.WriteLines(loaded.Notes.Where(_ => importer.ReadsTables).Select(made.AtItsRow));
+            ScenarioResult loaded = input.Load(terminal, made, new FleetChanges([]), scenario);
             return loaded.Simulation is null
-                ? throw new UsageException(Problems(loaded, made))
-                : OutputFile.Create(terminal, scenario, made.Scenario!, parsed.GetValue(force));
+                ? throw new UsageException(Problems(loaded))
+                : OutputFile.Create(terminal, scenario, made.ScenarioAt(scenario)!, parsed.GetValue(force));
         });
     }
 
     /// <summary>The same command line, with the format of a file that is to be imported without one:
     /// <c>import orders.csv</c>.</summary>
-    public static IReadOnlyList<string> WithFormat(IReadOnlyList<string> args, ScenarioCatalog catalog) =>
-        args is ["import", var file, ..] && (args.Count == 2 || args[2].StartsWith('-'))
-        && args.Any(IsVehicles) is var hasOther && FileFormat.OfFile(file) is var format
-        && (ImporterOf(catalog, file, isTable: hasOther, hasOther)
-            ?? catalog.Importers.FirstOrDefault(i => i.Name == format?.Importer)
-            ?? ImporterOf(catalog, file, TableImport.IsTable(file) || format is not null, hasOther)) is { } importer
-            ? [args[0], importer.Name, .. args.Skip(1)]
-            : args;
-
-    private static bool IsVehicles(string argument) => argument.StartsWith("--vehicles", StringComparison.Ordinal);
-
-    /// <summary>The importer that recognises a file, or else that of tables if it is one. Outcomes come last; see
-    /// <see cref="OutcomeOptions.Import"/>.</summary>
-    private static IScenarioImporter? ImporterOf(ScenarioCatalog catalog, string file, bool isTable, bool hasOther) =>
-        catalog.Importers.FirstOrDefault(i => !hasOther && i.Name != OutcomeOptions.Section && i.Recognises(file))
-        ?? catalog.Importers.FirstOrDefault(i => isTable && i.ReadsTables);
-
-    /// <summary>The text of a scenario, or the scenario made of a table or of a file that an importer knows. Reports
-    /// what was assumed. The other table is, for example, one of vehicles.</summary>
-    public static ImportResult ReadText(
-        Terminal terminal, ScenarioCatalog catalog, string file, string? other, TableChoices? choices) =>
-        Require(terminal, Read(catalog, file, other, choices), file);
-
-    private static ImportResult Read(ScenarioCatalog catalog, string file, string? other, TableChoices? choices)
+    public static IReadOnlyList<string> WithFormat(IReadOnlyList<string> args, ScenarioCatalog catalog)
     {
-        // A scenario can be JSON too, and a table can have any ending.
-        bool isTable = Path.GetExtension(PackedFile.InnerName(file)).ToLowerInvariant() switch
+        if (args is not (["import", _] or ["import", _, ['-', ..], ..]))
         {
-            ".yaml" or ".yml" => false,
-            ".json" => other is not null,
-            _ => other is not null || TableImport.IsTable(file),
-        };
-        if (ImporterOf(catalog, file, isTable, other is not null) is { } importer)
-        {
-            return Read(importer, file, other, choices);
+            return args;
         }
 
-        if (other is not null)
-        {
-            throw new UsageException($"--vehicles requires a table of orders; {file} defines its own vehicles");
-        }
+        string file = args[1];
+        string? vehicles = args.FirstOrDefault(word => word.StartsWith("--vehicles", StringComparison.Ordinal));
 
-        var notes = new List<string>();
-        return choices is not { NeedsTable: true }
-            ? new(catalog.Loader.TextOf(file, notes, out IReadOnlyList<Problem> errors), errors) { Notes = notes }
-            : throw new UsageException($"{NoTable}; in a scenario, write columns and sheet beside table, and depots");
+        // What is no scenario and of no other format gets the messages of a table.
+        IScenarioImporter? importer = new InputFile(catalog, file) { Other = vehicles }.Formats().FirstOrDefault()
+            ?? catalog.Importers.FirstOrDefault(
+                i => i.ReadsTables
+                    && (vehicles is not null || TableImport.IsTable(file) || FileFormat.OfFile(file) is not null));
+        return importer is null ? args : [args[0], importer.Name, .. args.Skip(1)];
     }
 
-    private static ImportResult Read(IScenarioImporter importer, string file, string? other, TableChoices? choices)
+    /// <summary>The text of a scenario, or the scenario made of a file that an importer knows.</summary>
+    public static string ReadText(Terminal terminal, ScenarioCatalog catalog, string file)
     {
-        ImportResult read = choices is null || (importer is not ITableImporter && !choices.NeedsTable)
-            ? importer.ImportFile(file, other)
-            : (importer as ITableImporter ?? throw new UsageException(NoTable)).ImportFile(file, other, choices);
-        return read.Scenario is null && other is null && !importer.Recognises(file)
-            && FileFormat.OfFile(file) is { Importer: { } right } format && right != importer.Name
-                ? read with { Problems = [format.InsteadOf(importer.Description, file), .. read.Problems] }
-                : read;
+        ImportResult read = new InputFile(catalog, file).Read();
+        terminal.Error.WriteLines(read.Notes);
+        return read.ScenarioAt(file) ?? throw new UsageException(read.Problems);
     }
-
-    private static ImportResult Require(Terminal terminal, ImportResult imported, string scenario)
-    {
-        terminal.Error.WriteLines(imported.Notes);
-        return imported.ScenarioAt(scenario) is { } text
-            ? imported with { Scenario = text }
-            : throw new UsageException(imported.Problems);
-    }
-
-    /// <summary>The problems of a scenario that was imported, at the rows of its tables.</summary>
-    public static string[] Problems(ScenarioResult loaded, ImportResult made) =>
-        [.. Problems(loaded with { Problems = [.. loaded.Problems.Select(made.AtItsRow)] })];
 
     /// <summary><c>kinds</c>: lists the kinds of scenarios, their strategies and shipped scenarios.</summary>
     public static Command Kinds(Terminal terminal, ScenarioCatalog catalog) => new DocumentedCommand(

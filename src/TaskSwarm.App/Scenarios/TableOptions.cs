@@ -11,6 +11,8 @@ internal sealed class TableOptions
     public Option<string?> Streets { get; } = Options.Text(
         "--streets", "FILE.osm.pbf", "OpenStreetMap extract, for streets and addresses");
 
+    public MappingOptions Mapping { get; } = new();
+
     /// <summary>All but <see cref="Vehicles"/>, which <c>import</c> has from its importer.</summary>
     public Option<string[]>[] Choices { get; } =
     [
@@ -49,7 +51,7 @@ internal sealed class TableOptions
 
     /// <summary>The options as they were given, for a command that repeats a run.</summary>
     public string[] Words(ParseResult parsed) =>
-        [.. Options.Given(parsed, [Vehicles, .. Choices]).SelectMany(words => words)];
+        [.. Options.Given(parsed, [Vehicles, .. Choices, Mapping.File]).SelectMany(words => words)];
 
     private static bool IsGiven(ParseResult parsed, string option) =>
         parsed.CommandResult.Children.OfType<System.CommandLine.Parsing.OptionResult>()

@@ -24,10 +24,12 @@ internal interface IRowWriter
 internal sealed class CsvWriter : IRowWriter
 {
     private readonly Stream _stream;
+    private readonly bool _isForSpreadsheet;
 
-    /// <summary>Writes the header.</summary>
-    public CsvWriter(TableSchema table, Stream stream)
+    /// <summary>Writes the header. Tables for scripts keep their texts as they are.</summary>
+    public CsvWriter(TableSchema table, Stream stream, bool isForSpreadsheet = false)
     {
+        _isForSpreadsheet = isForSpreadsheet;
         _stream = stream;
         Write(table.Columns.Select(c => c.Name));
     }
@@ -45,10 +47,11 @@ internal sealed class CsvWriter : IRowWriter
     public void Write(IEnumerable<object?> values) =>
         _stream.Write(Encoding.UTF8.GetBytes(string.Join(',', values.Select(Field)) + "\r\n"));
 
-    private static string Field(object? value) => value switch
+    private string Field(object? value) => value switch
     {
         double number => double.IsFinite(number) ? RealText.Of(number) : "",
-        string text => text.Length == 0 ? "\"\"" : CsvField.Quote(text),
+        "" => "\"\"",
+        string text => _isForSpreadsheet ? CsvField.ForSpreadsheet(text) : CsvField.Quote(text),
         _ => Convert.ToString(value, CultureInfo.InvariantCulture) ?? "",
     };
 }

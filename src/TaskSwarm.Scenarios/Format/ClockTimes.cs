@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Scenarios.Format;
@@ -45,8 +46,10 @@ internal sealed partial class ClockTimes(
     /// <param name="problems">Receives errors in the fields for the date.</param>
     /// <param name="calendar">When the run takes place; null without a start.</param>
     /// <param name="midnight">When the day begins, if the scenario has clock times but no start.</param>
+    /// <param name="assumptions">Receives the reading of times in UTC, if the scenario names no zone.</param>
     internal static MapNode Read(
-        MapNode root, Func<SimDuration> planning, Problems problems, out RunCalendar? calendar, out SimTime? midnight)
+        MapNode root, Func<SimDuration> planning, Problems problems, out RunCalendar? calendar, out SimTime? midnight,
+        List<Assumption> assumptions)
     {
         TimeZoneInfo? zone =
             Parse(root, ZoneKey, ZoneOf, "a time zone of the IANA list, such as Europe/Berlin", problems);
@@ -74,8 +77,10 @@ internal sealed partial class ClockTimes(
         midnight = start is null && day.IsValueCreated ? SimTime.Zero + run.Value.Until(day.Value.Start) : null;
         if (offset == TimeSpan.Zero)
         {
-            warnings.Insert(0, new("times with Z are taken for local times; to convert them, run with "
-                + "--set timeZone=Europe/Berlin or the like", root.Place with { Line = 0 }, ZoneKey));
+            const string Reading = "times with Z are taken for local times";
+            const string Remedy = "to convert them, run with --set timeZone=Europe/Berlin or the like";
+            warnings.Insert(0, new($"{Reading}; {Remedy}", root.Place with { Line = 0 }, ZoneKey));
+            assumptions.Add(new Assumption(Path.GetFileName(root.Place.File), "", Reading, [Remedy], []));
         }
 
         problems.Warn(warnings);

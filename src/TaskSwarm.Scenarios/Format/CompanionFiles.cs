@@ -18,6 +18,9 @@ internal sealed class CompanionFiles(string scenario, IDictionary<string, string
     /// <summary>The paths that were looked up on this machine.</summary>
     public IReadOnlySet<string> Resolved => _resolved;
 
+    /// <summary>How its tables are read.</summary>
+    public TableMappings Mappings => field ??= TableMappings.In(known.AsReadOnly());
+
     /// <summary>The problem of a path that is not admitted. It is the same whether or not the file exists.</summary>
     public static Problem Refusal(string path) => new(
         new SourcePlace(ScalarNode.Shorten(path), 0, 0), "file", "a file that the run does not hold",

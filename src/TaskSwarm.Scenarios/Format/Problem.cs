@@ -55,11 +55,20 @@ public sealed class Problems
     /// <summary>The doubts and warnings, as notes with their places.</summary>
     internal IEnumerable<string> Doubts => _doubts.Select(d => $"{d.Place}: {d.Sentence}").Concat(_warnings);
 
-    /// <summary>Warns of the items whose sentence is not null. By an item's path, an import finds its row.</summary>
-    internal void Warn(IEnumerable<Located<string?>> items) => _warnings.AddRange(
-        items.Where(item => item.Value is not null).Take(MaxWarnings + 1).Select((item, i) =>
-            $"{item.Place}: {(item.Path.Split(']') is [var list, _, ..] ? list + "]" : item.Path)}: warning: "
-            + (i < MaxWarnings ? item.Value : $"{item.Value} (further rows are not listed)")));
+    /// <summary>The rows of tables that items such as <c>requests[3]</c> were made of.</summary>
+    internal IReadOnlyDictionary<string, SourcePlace>? Rows { get; init; }
+
+    /// <summary>Warns of the items whose sentence is not null, each at its row if it has one.</summary>
+    internal void Warn(IEnumerable<Located<string?>> items)
+    {
+        IEnumerable<Located<string?>> first = items.Where(item => item.Value is not null).Take(MaxWarnings + 1);
+        foreach ((int i, Located<string?> item) in first.Index())
+        {
+            string path = item.Path.Split(']') is [var list, _, ..] ? list + "]" : item.Path;
+            _warnings.Add($"{Rows?.GetValueOrDefault(path, item.Place) ?? item.Place}: {path}: warning: {item.Value}"
+                + (i < MaxWarnings ? "" : " (further rows are not listed)"));
+        }
+    }
 
     /// <summary>Warns of text that is valid but probably a typo. The warning becomes the hint of any problem at the
     /// same value, or at a part of it.</summary>

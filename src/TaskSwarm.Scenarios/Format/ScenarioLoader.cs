@@ -65,6 +65,10 @@ public sealed partial class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, S
     /// <returns>The text, or null.</returns>
     public static string? ReadFile(string path, out IReadOnlyList<Problem> problems) => Read(path, null, out problems);
 
+    /// <summary>Whether a regular file has the key with which scenarios begin.</summary>
+    internal static bool IsScenario(string path) => KeyOfScenario().IsMatch(
+        TextBytes.Decode(PackedFile.HeadOrNothing(path, ScenarioLimits.FileBytes)));
+
     private static string? Read(string path, ICollection<string>? notes, out IReadOnlyList<Problem> problems)
     {
         string? text =
@@ -106,7 +110,7 @@ public sealed partial class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, S
     private ScenarioResult Load(
         SourceText source, ScenarioOverrides overrides, IReadOnlyDictionary<string, string> companions)
     {
-        var problems = new Problems();
+        var problems = new Problems { Rows = overrides.Rows };
         var files = new SortedDictionary<string, string>(companions.ToDictionary(), StringComparer.Ordinal);
         var added = new List<string>();
 
@@ -118,15 +122,28 @@ public sealed partial class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, S
         };
         try
         {
-            return ReadWhole(source, overrides, problems, added, out string? inlined) is { } root
-                && Load(root, overrides, problems, named, added, out _) is var loaded
-                ? loaded with
-                {
-                    Companions = loaded.Simulation is null ? loaded.Companions : files,
-                    Resolves = named.Resolved,
-                    WithTables = inlined,
-                }
+            ScenarioResult loaded = ReadWhole(source, overrides, problems, named.Mappings, added, out string? inlined)
+                is { } root
+                ? Load(root, overrides, problems, named, added, out _)
                 : Failed(problems, "");
+            named.Mappings.AddTo(files);
+            return loaded with
+            {
+                Companions = loaded.Simulation is null ? loaded.Companions : files,
+                Resolves = named.Resolved,
+                WithTables = inlined,
+                Mappings = named.Mappings,
+            };
+        }
+        catch (InputException e)
+        {
+            return Failed(problems, "") with { Problems = e.Problems, ProblemCount = e.Problems.Count };
+        }
+        catch (OutOfMemoryException) when (named.Mappings.LastPath is { } table)
+        {
+            // How much a table needs beyond its text shows only in reading it.
+            problems.Add(InstanceFile.TooLargeForMemory(table));
+            return Failed(problems, "");
         }
         catch (FileRefusedException e)
         {
@@ -138,7 +155,8 @@ public sealed partial class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, S
     /// <summary>The scenario with the lists of its tables and data sets; null if it cannot be read. If it has any,
     /// <paramref name="inlined"/> is its JSON.</summary>
     private SourceNode? ReadWhole(
-        SourceText source, ScenarioOverrides overrides, Problems problems, List<string> notes, out string? inlined)
+        SourceText source, ScenarioOverrides overrides, Problems problems, TableMappings mappings, List<string> notes,
+        out string? inlined)
     {
         inlined = null;
 
@@ -154,8 +172,8 @@ public sealed partial class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, S
         raw = (MapNode)OverrideApplier.Apply(raw, new ScenarioOverrides { Set = overrides.Tables }, problems);
         Lazy<JsonNode?> schema = new(() => kind is null ? null : IScenarioFields.Of(kind, strategies).Schema());
         MapNode listed = TableSections.Read(
-            raw, kind?.Tables ?? [], schema, ScenarioFile.FolderOf(source.File), StreetsOf(raw, overrides), problems,
-            notes);
+            raw, kind?.Tables ?? [], schema, ScenarioFile.FolderOf(source.File), StreetsOf(raw, overrides), mappings,
+            problems, notes);
 
         // A table with errors has no rows, which would be reported as a second error.
         MapNode? whole = problems.Count > before ? null : DataSetLists.Read(listed, kind?.Importers ?? [], problems);
@@ -200,9 +218,10 @@ public sealed partial class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, S
         RunCalendar? calendar = null;
         MapProjection? projection = null;
         SimTime? midnight = null;
+        List<Assumption> ofClocks = [];
         if (root is MapNode written)
         {
-            root = ClockTimes.Read(written, () => PlanningOf(written), problems, out calendar, out midnight);
+            root = ClockTimes.Read(written, () => PlanningOf(written), problems, out calendar, out midnight, ofClocks);
             root = EarthPlaces.ToMetres((MapNode)root, problems, out projection);
         }
 
@@ -224,8 +243,14 @@ public sealed partial class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, S
             CheckFork(before, built, at, named, problems);
         }
 
-        Simulation? simulation =
-            built is null ? null : built.Simulation with { Calendar = calendar, Map = projection, Midnight = midnight };
+        named.Mappings.Report(added);
+        Simulation? simulation = built is null ? null : built.Simulation with
+        {
+            Calendar = calendar,
+            Map = projection,
+            Midnight = midnight,
+            Assumptions = [.. named.Mappings.Assumptions, .. ofClocks],
+        };
         Simulation? readable = problems.Count == 0 ? simulation : null;
         foreach (Problem problem in setting.Lacks)
         {
@@ -355,6 +380,9 @@ public sealed record ScenarioResult(
     /// <summary>The scenario before its overrides, as JSON with the lists of its tables and data sets, which another
     /// machine can load; null if it has no such lists.</summary>
     internal string? WithTables { get; init; }
+
+    /// <summary>How its tables were read; null if loading ended early.</summary>
+    internal TableMappings? Mappings { get; init; }
 }
 
 internal static class ScenarioFile

@@ -20,6 +20,9 @@ public sealed record ScenarioOverrides
     /// <summary>Assignments that are applied before the tables are read, and so can name one.</summary>
     internal IReadOnlyList<string> Tables { get; init; } = [];
 
+    /// <inheritdoc cref="Problems.Rows"/>
+    internal IReadOnlyDictionary<string, SourcePlace>? Rows { get; init; }
+
     /// <summary>Whether the run has started already, so that its tasks must keep their numbers.</summary>
     public bool IsFork { get; init; }
 

@@ -9,6 +9,7 @@ using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Scenarios.Format.Sections;
+using TaskSwarm.Scenarios.Import;
 using static System.FormattableString;
 
 namespace TaskSwarm.Scenarios.Format;
@@ -187,6 +188,9 @@ public abstract partial class ScenarioReading
 
     /// <summary>The path of a file that the scenario names, relative to the scenario's folder.</summary>
     public string Resolve(string path) => _context.Companions.Resolve(path);
+
+    /// <summary>Where a kind begins the mapping of each table that it reads itself.</summary>
+    public TableMappings Mappings => _context.Companions.Mappings;
 
     /// <summary>The indices of names and patterns in a list of names; reports those without a match.</summary>
     public IEnumerable<int> Find(IReadOnlyList<Located<string>> patterns, IReadOnlyList<string> names) =>

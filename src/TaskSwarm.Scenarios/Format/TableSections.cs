@@ -21,11 +21,12 @@ public static class TableSections
     /// <param name="schema">The schema of its kind, which says what fields are lists.</param>
     /// <param name="folder">The folder of the scenario.</param>
     /// <param name="streets">The map in which addresses are looked up, relative to that folder; null for none.</param>
+    /// <param name="mappings">How the tables are read.</param>
     /// <param name="problems">Receives errors in the tables.</param>
     /// <param name="notes">Receives what was understood.</param>
     internal static MapNode Read(
         MapNode root, IReadOnlyList<TableLayout> layouts, Lazy<JsonNode?> schema, string folder, string? streets,
-        Problems problems, List<string> notes) =>
+        TableMappings mappings, Problems problems, List<string> notes) =>
         (MapNode)root.Rewrite(node =>
         {
             if (node is not MapNode map || FileOf(map) is not { } table)
@@ -36,7 +37,7 @@ public static class TableSections
             string section = root.Entries.FirstOrDefault(entry => entry.Value == node)?.Key ?? "";
             string path = Path.Combine(folder, table.Text);
             var errors = new List<Problem>();
-            TableChoices choices = ChosenIn(map, streets is null ? null : Path.Combine(folder, streets));
+            TableChoices choices = ChosenIn(map, streets is null ? null : Path.Combine(folder, streets), mappings);
             TableLayout[] known =
                 [.. layouts.Where(l => l.Section == section), new(section, [], ToFields) { KeepsOthers = true }];
             if (choices.Open(path, known[0], errors, notes) is not { } rows)
@@ -98,8 +99,9 @@ public static class TableSections
             ? table
             : null;
 
-    private static TableChoices ChosenIn(MapNode map, string? streets) => new()
+    private static TableChoices ChosenIn(MapNode map, string? streets, TableMappings mappings) => new()
     {
+        Mappings = mappings,
         Streets = streets,
         Place = map.Place,
         Sheets = map.Find(SheetKey)?.Value is ScalarNode sheet ? [("", sheet.Text)] : [],

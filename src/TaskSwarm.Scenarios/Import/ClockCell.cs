@@ -67,29 +67,6 @@ public static partial class ClockCell
     internal static string[] NumbersIn(string text) =>
         [.. Numbers().Match(text).Groups["n"].Captures.Select(n => n.Value)];
 
-    /// <summary>What some numbers for times of day count; null if they can be read in two ways.</summary>
-    internal static string? UnitOf(string[] numbers)
-    {
-        double[] all = [.. numbers.Select(number => ColumnReader.NumberOf(number) ?? 0).Where(x => x > 0).Distinct()];
-        double[] parts = [.. all.Select(x => Math.Round(x % 1 * 100, 6))];
-        bool hasTwoDigits =
-            numbers.All(n => n.IndexOfAny(['.', ',']) is var mark && (mark < 0 || mark == n.Length - 3));
-        bool areClocks = all.All(x => x % 1 == 0 && x % 100 < 60 && x >= 100);
-        return all.DefaultIfEmpty().Max() switch
-        {
-            <= 1 when parts.Any(part => part > 0) => "d",
-            <= 24 when parts.All(part => part is 0 or 15 or 30 or 45) => AsClock,
-            <= 24 when parts.All(part => part % 25 == 0) => hasTwoDigits && !parts.Contains(75) ? null : "h",
-            <= 24 => hasTwoDigits && parts.All(part => part < 60) ? AsClock : null,
-            <= 2400 when numbers.Any(number => number is ['0', >= '0', _, _]) => AsClock,
-            <= 1440 when !areClocks => "min",
-            <= 2400 when areClocks && all.All(x => x >= 400 && (x % 100 % 15 == 0 || x == 2359))
-                && all.Any(x => x % 15 != 0 || x > 1440) => AsClock,
-            < 60_000 when all.Min() > 40_000 && all.Max() - all.Min() < 366 && parts.Any(part => part > 0) => "d",
-            _ => all.All(x => x is > 1e9 and < 4e9) ? "s" : null,
-        };
-    }
-
     /// <summary>The time of a number that counts from midnight or, if it is that large, from 1970; days count as in
     /// spreadsheets.</summary>
     internal static string? InUnit(string number, string unit)

@@ -1,35 +1,33 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using TaskSwarm.Scenarios.Format;
-using static System.FormattableString;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Scenarios.Import.Inference;
+using TaskSwarm.Scenarios.Import.Mappings;
 
 namespace TaskSwarm.Scenarios.Import;
 
-/// <summary>Reads the cells of one column. What a cell leaves open is decided by the user, the title or the other
-/// cells, in this order; failing that, it is a question.</summary>
+/// <summary>One column of a table with its meaning: gives the values of its cells, and reports those that have none.
+/// </summary>
 /// <param name="table">Its table.</param>
 /// <param name="place">Its place there.</param>
 /// <param name="column">Its meaning.</param>
-/// <param name="how">What the user has said: a unit, one of <see cref="Forms"/>, or <c>word=meaning</c>.</param>
+/// <param name="how">What the user has said: a unit, a word such as <c>day-first</c>, or <c>word=meaning</c>.</param>
 public sealed partial class ColumnReader(TableReading table, int place, TableColumn column, string[] how)
 {
-    private const double MaxNumber = 1e12;
-    private const double MinGridMetres = 10_000;
-    private const string UnitExpected = "a unit for these numbers";
-
     /// <summary>Few enough for the errors of all columns to be listed.</summary>
     private const int MaxErrors = 3;
 
-    private static readonly string[] Forms =
-        ["decimal-comma", "decimal-point", "day-first", "month-first", "lon-lat", "lat-lon", ClockCell.AsClock, "skip"];
+    /// <summary>Times and amounts repeat, but names and degrees do not.</summary>
+    private const int MaxCached = 4096;
 
+    private static readonly CellValue Empty = new(Value: null);
+
+    private readonly string[] _translations = Array.FindAll(how, NotationWords.IsTranslation);
+    private readonly bool _isText = column.IsLabel || column is { Form: CellForm.Any, Notation: null };
+    private readonly Dictionary<string, CellValue> _cache = [];
+    private readonly HashSet<string> _ignored = [];
     private int _errors;
-    private bool _mayHaveThousands;
-    private double? _median;
-    private bool? _isYesOrNo;
-    private string? _expected;
-    private string[] _answers = [];
 
     /// <summary>The index of the column in its table.</summary>
     public int Place => place;
@@ -41,51 +39,47 @@ public sealed partial class ColumnReader(TableReading table, int place, TableCol
     public string Title => table.Table.Names[place].ReplaceLineEndings(" ");
 
     /// <summary>The cells that have a value.</summary>
-    public IEnumerable<string> Cells => table.Rows.Select(TextIn).Where(text => text != "");
-
-    /// <summary>Whether a cell that cannot be read is passed over with a warning, since the column may well mean
-    /// something else.</summary>
-    internal bool IsGuessed { get; init; }
+    public IEnumerable<string> Cells => table.RowsOfFile.Select(TextIn).Where(text => text != "");
 
     /// <summary>A hint that says how the user can leave the column out.</summary>
     public string LeaveOut => $"{table.Option(column.Key, "")} leaves the column out";
 
     /// <summary>The unit that the user or the title gives; null if neither does.</summary>
-    public string? StatedUnit => how.Select(ColumnTitle.Fold).Append(table.Titles[place].Unit)
-        .FirstOrDefault(word => column.SizeOf(word) is not null || (word == ClockCell.AsClock && column.HasClocks));
+    public string? StatedUnit => DeclaredUnit ?? (IsUnit(table.Titles[place].Unit) ? table.Titles[place].Unit : null);
+
+    /// <summary>The unit of bare numbers; empty if they have none or it is open.</summary>
+    public string Unit => Inferred.Notation.Unit;
+
+    /// <summary>Whether it is the quantity by which the load of a piece is multiplied.</summary>
+    public bool IsFactor => table.Items?.Factor == this;
+
+    /// <summary>Why it has its meaning.</summary>
+    internal Decision Field { get; init; } = Decision.Proven(column.Key);
+
+    /// <summary>Whether a cell that cannot be read is passed over with a warning, since the column may well mean
+    /// something else.</summary>
+    internal bool IsLenient { get; init; } = how.Contains(NotationWords.Lenient);
+
+    internal string[] Words => how;
+
+    /// <summary>Each different cell once.</summary>
+    internal string[] Texts => field ??= [.. Cells.Distinct()];
+
+    internal string? DeclaredUnit => how.Select(ColumnTitle.Fold).FirstOrDefault(IsUnit);
 
     /// <summary>Whether it has times of day in no certain unit: opening hours may be written as on a clock.</summary>
     internal bool HasOpenClocks =>
-        column.HasClocks && (StatedUnit is not { } unit || (how is [] && column.SizeOf(unit) == 60));
+        column.HasClocks && DeclaredUnit is null && (StatedUnit is not { } unit || column.SizeOf(unit) == 60);
 
-    /// <summary>The unit of bare numbers; empty if they have none or it is open.</summary>
-    public string Unit => field ??= (HasOpenClocks
-        ? table.ClockUnit
-        : StatedUnit ?? GridUnit ?? UsualUnit) ?? "";
+    internal bool SkipsRows => Says(NotationWords.Skip);
 
-    /// <summary>Whether its first cells are what the meaning needs.</summary>
-    internal bool IsPlausible => column.IsKey
-        ? Cells.Distinct().Count() == Cells.Count()
-        : Cells.Take(TextTable.TitleRows).Any(cell => (column.HasClocks && ClockCell.NumbersIn(cell).Length > 0)
-            || Value(cell) is not null || _answers.Length > 0);
+    /// <summary>All that is decided about its cells.</summary>
+    internal IEnumerable<Decision> Decisions => how.Select(Decision.Declared).Concat(Inferred.Decisions)
+        .Concat(IsLenient && !Says(NotationWords.Lenient) ? [Decision.Proven(NotationWords.Lenient)] : []);
 
-    private string? UsualUnit => column.BareUnit is { } usual ? usual(Median) : column.Units.FirstOrDefault();
+    private NotationInference Inferred => field ??= new NotationInference(table, this);
 
-    /// <summary>National grids count metres, and no other unit gives numbers as large as theirs.</summary>
-    private string? GridUnit =>
-        column.Form == CellForm.Metres && GridAxis().IsMatch(Title) && Median >= MinGridMetres ? "m" : null;
-
-    private bool IsYesOrNo => _isYesOrNo ??= Cells.All(YesOrNo().IsMatch)
-        && (table.Titles[place].Match(column, []) is null || Cells.Any(cell => cell.Length > 1));
-
-    private double Median => _median ??=
-        Cells.Select(AsRead).OfType<double>().Where(x => x != 0).Order().ToArray() is [_, ..] all
-            ? all[(all.Length - 1) / 2]
-            : 0;
-
-    private WritingHabits Habits => field ??= new(
-        Either(0) ?? (column.Form == CellForm.Any ? table.Table.Habits.HasDecimalComma : HasDecimalComma()),
-        Either(2) ?? (Cells.Any(WritingHabits.IsDateInAnyOrder) ? table.Table.Habits.HasDayFirst : null));
+    private CellConverter Converter => field ??= new CellConverter(column, Inferred.Notation);
 
     /// <summary>The number in a cell and its folded unit, which may be empty.</summary>
     public static (string Number, string Unit) Split(string cell) =>
@@ -99,105 +93,33 @@ public sealed partial class ColumnReader(TableReading table, int place, TableCol
         text.Replace(',', '.').Replace('−', '-'), NumberStyles.Float, CultureInfo.InvariantCulture, out double value)
         && double.IsFinite(value) ? value : null;
 
-    /// <summary>Reports what the user has said of it, or its title says, if that does not fit its meaning.</summary>
-    internal void CheckChoice()
-    {
-        string unit = table.Titles[place].Unit is [_, ..] known ? known : Bracketed().Match(Title).Value;
-        if (Array.Find(how, word => !Forms.Contains(word) && !word.Contains('=', StringComparison.Ordinal)
-            && column.SizeOf(ColumnTitle.Fold(word)) is null) is { } unknown)
-        {
-            table.Ask(
-                Title, $"\"{unknown}\"", $"a unit of {column.Key}, WORD=MEANING, {string.Join(", ", Forms)}", null);
-        }
-        else if (how is [] && column.Form == CellForm.Time && Rate().IsMatch(Title))
-        {
-            table.Ask(Title, "a rate", "the time that one takes", LeaveOut);
-        }
-        else if (StatedUnit is null && unit.Length > 1 && !column.HasClocks
-            && column.Units is [not ("pcs" or "eur") and var own])
-        {
-            table.Ask(Title, $"the unit {unit}", Quantity.Of(TableColumn.Fold(own))!.Name,
-                $"say {With(own)}, or another unit in its place");
-        }
-        else if (StatedUnit is null && column.Units is ["eur"] && Quantity.Of(unit) == Quantity.Length
-            && !column.Known().Any(name => name.Key.EndsWith(unit, StringComparison.Ordinal)))
-        {
-            table.Ask(Title, $"a price by the {unit}", column.Key, AnswersForPriceBy(unit));
-        }
-    }
-
-    /// <summary>Forgets what it has concluded from rows that have been skipped since.</summary>
-    internal ColumnReader Anew() => new(table, place, column, how) { IsGuessed = IsGuessed };
-
-    internal ColumnReader AsOptional() =>
-        new(table, place, column with { IsRequired = false }, how) { IsGuessed = IsGuessed };
-
-    /// <summary>Says how a number such as <c>1.200</c> was read, unless the user or the column has settled it.
-    /// </summary>
-    internal string? NoteOnMarks()
-    {
-        if (column.Form is not (CellForm.Number or CellForm.Time) || column.Notation is not null
-            || Either(0) is not null)
-        {
-            return null;
-        }
-
-        string[] numbers = Numbers();
-        if (Array.Find(numbers, WritingHabits.IsNumberInTwoWays) is not { } open
-            || numbers.Any(number => DecimalCommaIn(number) is not null) || Habits.HasDecimalComma is not { } comma
-            || _mayHaveThousands)
-        {
-            return null;
-        }
-
-        double? read = new WritingHabits(comma, null).Number(open, isWhole: false);
-        double? other = new WritingHabits(!comma, null).Number(open, isWhole: false);
-        string note = Invariant($"{Title}: '{open}' is read as {read}, taking the file to have decimal ")
-            + (comma ? "commas" : "points");
-        return table.TakesOptions ? Invariant($"{note}; {With(Forms[comma ? 1 : 0])} reads it as {other}") : note;
-    }
-
-    /// <summary>Whether the user wants a row to be skipped, because it has no value here.</summary>
-    internal bool Skips(TableRow row) => SkipsRows && Peek(row) is null;
-
-    internal bool SkipsRows => how.Contains("skip");
-
     /// <summary>The value in a row; null if there is none or it cannot be read.</summary>
-    public JsonNode? Peek(TableRow row) => TextIn(row) is { Length: > 0 } text ? Value(text) : null;
+    public JsonNode? Peek(TableRow row) => Convert(TextIn(row)).Value;
 
     /// <summary>The same, but reports what is wrong.</summary>
     public JsonNode? Read(TableRow row)
     {
-        _expected = null;
-        _answers = [];
-        JsonNode? value = Peek(row);
-        string answers = _answers is [] ? "" : "say " + string.Join(" or ", _answers);
-        if (value is null && answers != "" && column.NeverAsks && IsGuessed)
+        CellValue cell = Convert(TextIn(row));
+        if (cell.Lacks != Undecided.Nothing)
         {
-            Warn(row, $"is ignored; expected {_expected}", answers);
+            Ask(row, cell);
         }
-        else if (value is null && answers != "")
+        else if (cell.Expected is not null && IsLenient)
         {
-            Refuse(row, _expected!, column.IsRequired ? answers : $"{answers}; {LeaveOut}");
-            _errors = MaxErrors;
+            Ignore(row, cell, LeaveOut);
         }
-        else if (value is null && _expected is not null && IsGuessed)
+        else if (cell.Value is null && column.Otherwise is null && (cell.Expected is not null || column.IsRequired))
         {
-            Warn(row, $"is ignored; expected {_expected}", LeaveOut);
-        }
-        else if (value is null && column.Otherwise is null && (_expected is not null || column.IsRequired))
-        {
-            Refuse(row, _expected ?? "a value in every row", column.IsRequired
-                ? $"{With("skip")} skips such rows"
+            Refuse(row, cell.Expected ?? "a value in every row", column.IsRequired
+                ? $"{With(NotationWords.Skip)} skips such rows"
                 : $"{LeaveOut}, or {With(row.Cells[place] + "=VALUE")} translates it");
         }
-        else if (value is not null)
-        {
-            WarnOfOtherReading(row);
-        }
 
-        return value;
+        return cell.Value;
     }
+
+    /// <summary>Records an assumption about a cell, with a sentence that has the cell as its subject.</summary>
+    public void Warn(TableRow row, string predicate, string remedy) => Assume("a cell", row, predicate, remedy);
 
     /// <summary>Reports that the column's cell in a row is wrong, with what was expected and what to do.</summary>
     public void Refuse(TableRow row, string expected, string remedy)
@@ -207,10 +129,6 @@ public sealed partial class ColumnReader(TableReading table, int place, TableCol
             table.Ask(Title, InstanceText.Quoted(row.Cells[place]), expected, _errors == 1 ? remedy : null, row.Line);
         }
     }
-
-    /// <summary>Warns of a cell with a sentence that has the cell as its subject.</summary>
-    public void Warn(TableRow row, string predicate, string remedy) =>
-        table.Warn(Title, $"{InstanceText.Quoted(row.Cells[place])} {predicate}", remedy, row.Line);
 
     /// <summary>The option that says one more thing about it.</summary>
     public string With(string word) => table.Option(column.Key, string.Join(':', [table.NameOf(place), .. how, word]));
@@ -223,19 +141,12 @@ public sealed partial class ColumnReader(TableReading table, int place, TableCol
     public string TextIn(TableRow row)
     {
         string cell = row.Cells[place];
-        if (Array.Find(how, word => word.StartsWith(cell + "=", StringComparison.OrdinalIgnoreCase)) is { } said)
+        if (_translations is not [] && Translated(cell) is { } meant)
         {
-            return said[(cell.Length + 1)..];
+            return meant;
         }
 
-        if (cell.Split(' ') is [var number, var unit]
-            && Array.Find(how, word => word.StartsWith(unit + "=", StringComparison.OrdinalIgnoreCase)) is { } meant)
-        {
-            return $"{number} {meant[(unit.Length + 1)..]}";
-        }
-
-        bool isText = column.IsKey || column is { Form: CellForm.Text or CellForm.Any, Notation: null };
-        if (!isText && Nothing().IsMatch(cell))
+        if (!_isText && IsNothing(cell))
         {
             return "";
         }
@@ -243,286 +154,105 @@ public sealed partial class ColumnReader(TableReading table, int place, TableCol
         return cell is ['\'', <= '9', ..] ? cell.Trim('\'') : cell;
     }
 
-    /// <summary>Warns of a number that is read as it always was, although another reading is as likely.</summary>
-    private void WarnOfOtherReading(TableRow row)
+    /// <summary>Whether a cell stands for an empty one, as <c>n/a</c> does.</summary>
+    internal static bool IsNothing(string cell) => cell is not [>= '0' and <= '9', ..] && Nothing().IsMatch(cell);
+
+    internal bool Says(string word) => how.Contains(word);
+
+    /// <summary>True or false if the user has said one of two words.</summary>
+    internal bool? Says(string yes, string no) => Says(yes) || Says(no) ? Says(yes) : null;
+
+    internal CellValue Convert(string text)
     {
-        (string digits, string unit) = Split(TextIn(row));
-        if (_mayHaveThousands && WritingHabits.IsNumberInTwoWays(digits))
+        if (text == "")
         {
-            double? read = Habits.Number(digits, isWhole: false);
-            double? other = new WritingHabits(true, null).Number(digits, isWhole: false);
-            Warn(row, Invariant($"is read as {read}"), Invariant($"{With(Forms[0])} reads it as {other}"));
-        }
-        else if (unit == "" && StatedUnit is null && Median >= column.DoubtfulFrom && NumberOf(digits) is not null)
-        {
-            Warn(row, "is read as minutes", $"{With("s")} reads seconds");
-        }
-    }
-
-    /// <summary>The number in a cell without a unit; an amount may have separators of thousands.</summary>
-    private double? AsRead(string cell) =>
-        (column.Form == CellForm.Number ? Habits.Number(cell, isWhole: false) : null) ?? NumberOf(cell);
-
-    private bool? Either(int form)
-    {
-        if (how.Contains(Forms[form]))
-        {
-            return true;
+            return Empty;
         }
 
-        return how.Contains(Forms[form + 1]) ? false : null;
-    }
-
-    /// <summary>In a column of numbers, a repeated mark separates thousands; elsewhere it may be a telephone's.
-    /// </summary>
-    private static bool? DecimalCommaIn(string number)
-    {
-        if (number.Count('.') > 1)
+        if (!_cache.TryGetValue(text, out CellValue? cell))
         {
-            return true;
-        }
-
-        return number.Count(',') > 1 ? false : WritingHabits.DecimalCommaIn(number);
-    }
-
-    private string[] Numbers() => [.. Cells.Select(cell => Split(cell).Number)];
-
-    /// <summary>What the mark in <c>1.200</c> or <c>1,200</c> means; null if nothing shows it.</summary>
-    private bool? HasDecimalComma()
-    {
-        string[] numbers = Numbers();
-        string? open = Array.Find(numbers, WritingHabits.IsNumberInTwoWays);
-        bool?[] shown = [.. numbers.Select(DecimalCommaIn).Where(comma => comma is not null).Distinct()];
-        if (open is null || shown.Length > 0)
-        {
-            return shown is [var only] ? only : null;
-        }
-
-        // No load weighs thousands of tonnes.
-        double? kilograms = column.Units is ["kg"] ? column.SizeOf(StatedUnit ?? Split(Cells.First()).Unit) : null;
-        if (kilograms == 1000)
-        {
-            return open.Contains(',', StringComparison.Ordinal);
-        }
-
-        // Nor is one weighed to the milligram.
-        if (kilograms == 0.001 && table.Table.Separator != "," && open.Contains('.', StringComparison.Ordinal))
-        {
-            return table.Table.Habits.HasDecimalComma == true ? true : null;
-        }
-
-        // No vehicle carries 900.000 kg.
-        bool isOftenThousands = column.IsOftenThousands && numbers.All(number => number.Length <= "99.000".Length);
-        bool? hasComma = NumberMarks.HasDecimalComma(table, isOftenThousands, numbers);
-        _mayHaveThousands = hasComma == false && NumberMarks.AreInDoubt(table, isOftenThousands, numbers);
-        return hasComma;
-    }
-
-    private string AnswersForPriceBy(string unit)
-    {
-        string asItIs = $"{With("eur")} to take it as it is";
-        TableColumn? right = table.Layout.Columns.FirstOrDefault(other => other.Units is ["eur"]
-            && other.Known().Any(name => name.Key.EndsWith(unit, StringComparison.Ordinal)));
-        return right is null ? $"say {asItIs}" : $"say {table.Option(right.Key, table.NameOf(place))}, or {asItIs}";
-    }
-
-    private JsonNode? Value(string text) => column.Form switch
-    {
-        _ when column.HasClocks && ClockCell.NumbersIn(text) is [_, ..] numbers => Clocks(text, numbers),
-        _ when column.Notation is { } own => column.HasPlaces ? Pair(text) : own.Read(text) ?? Not(own.Expected),
-        CellForm.Date => Date(text, "yyyy-MM-dd", "a date such as 2026-03-02"),
-        CellForm.Clock => ClockCell.Read(text)
-            ?? Date(text, "yyyy-MM-dd HH:mm:ss" + (Zone().IsMatch(text) || table.Titles[place].IsInUtc ? "zzz" : ""),
-                "a time such as 08:30"),
-        CellForm.Degrees => PlaceCell.Degrees(text) ?? Not("degrees, such as 48.15"),
-        CellForm.Time when Title.Contains("mm:ss", StringComparison.OrdinalIgnoreCase) && text.Count(':') == 1
-            && !Title.Contains(":mm", StringComparison.OrdinalIgnoreCase) =>
-            ClockCell.Duration("0:" + text.PadLeft(5, '0')) ?? Not("minutes and seconds, such as 05:30"),
-        CellForm.Time when Split(text) is var (_, unit) && (unit == "" ? text.Contains(':', StringComparison.Ordinal)
-            || text.Any(char.IsLetter) : column.SizeOf(unit) is null) =>
-            ClockCell.Duration(text) ?? Not("a time such as 5min or 0:05"),
-        CellForm.Number or CellForm.Metres or CellForm.Time => Amount(text),
-        CellForm.Any when text is not ['0', >= '0' and <= '9', ..] && Habits.Number(text, isWhole: false) is { } x => x,
-        CellForm.Any when bool.TryParse(text, out bool truth) => truth,
-        CellForm.Words when IsYesOrNo =>
-            YesOrNo().Match(text).Groups[1].Success ? new JsonArray(TableColumn.Fold(Title)) : [],
-        CellForm.Words => new JsonArray([.. BetweenWords().Split(text.ToLowerInvariant())
-            .Select(word => word.Trim().Trim('\'')).Where(word => word != "")]),
-        _ => text,
-    };
-
-    private JsonNode? Amount(string text)
-    {
-        (string digits, string unit) = Split(text);
-        bool isPlace = column.Form == CellForm.Metres;
-        bool? comma = DecimalCommaIn(digits) ?? Habits.HasDecimalComma;
-        if (!isPlace && comma is null && WritingHabits.IsNumberInTwoWays(digits))
-        {
-            string[] forms = digits[^4] == '.' ? Forms[..2] : [Forms[1], Forms[0]];
-            _answers = [.. forms.Select(form => Invariant(
-                $"{With(form)} (reads it as {new WritingHabits(form == Forms[0], null).Number(digits, false)})"))];
-            return Not("a number that can be read in one way only");
-        }
-
-        double? number = isPlace ? NumberOf(digits) : new WritingHabits(comma, null).Number(digits, isWhole: false);
-        if (number is not { } value || !(Math.Abs(value) <= MaxNumber) || (value < 0 && !isPlace))
-        {
-            return Not(isPlace ? "metres, such as -12.5" : Invariant($"a number from 0 to {MaxNumber}"));
-        }
-
-        if ((unit = unit == "" ? Unit : unit) == "")
-        {
-            return column.Form switch
+            cell = Converter.Convert(text);
+            if (_cache.Count == MaxCached)
             {
-                CellForm.Metres => AskUnitOfAxis(),
-                CellForm.Number when column.Units is ["km"] => Not(UnitExpected, "m", "km"),
-                _ => AskUnitOfTime(["h", "min", "s"], 60),
-            };
+                return cell;
+            }
+
+            _cache.Add(text, cell);
         }
 
-        return (column.Form, column.SizeOf(unit)) switch
-        {
-            // Crates or rolls can be counted, as long as all rows count the same.
-            (_, null) when Quantity.Of(unit) is null => column.Units is ["pcs"] && unit == Split(Cells.First()).Unit
-                ? value
-                : Not("a known unit", $"{text.Split(' ')[^1]}={(column.Units is ["pcs"] ? "pcs" : "UNIT")}"),
-            (_, null) => Not($"{Quantity.Of(TableColumn.Fold(column.Units[0]))!.Name}, such as 5 {column.Units[0]}"),
-            (CellForm.Time, 1) when value * 60 % 1 == 0 => ImportText.Number(value) + "min",
-            (CellForm.Time, 60) when value * 60 % 1 == 0 => ImportText.Number(value) + "h",
-            (CellForm.Time, double size) => ImportText.Number(Math.Round(value * size * 60, 6)) + "s",
-            (CellForm.Metres, double size) when Math.Abs(value * size) > 1e6 && column.BareUnit is null =>
-                Not("metres within 1000 km, such as -12.5"),
-            _ when column.Units is ["eur"] && how is [] && Hundredths().IsMatch(Title) => value / 100,
-            (_, double size) => value * size,
-        };
+        return cell with { Value = cell.Value?.DeepClone() };
     }
 
-    private JsonNode? Clocks(string text, string[] numbers)
+    /// <summary>The same column without what was inferred from rows that have been skipped since.</summary>
+    internal ColumnReader Renewed(TableColumn? changed = null) =>
+        new(table, place, changed ?? column, how) { Field = Field, IsLenient = IsLenient };
+
+    /// <summary>Why the user wants a row to be skipped; null if not.</summary>
+    internal string? WhySkipped(TableRow row)
     {
-        if (Unit == "")
+        if (_translations is not [] && Translated(row.Cells[place]) == NotationWords.Skip)
         {
-            return AskUnitOfTime([ClockCell.AsClock, "min", "h", "s"], 2400);
+            return $"{Title} says {InstanceText.Quoted(row.Cells[place])}";
         }
 
-        string?[] times = [.. numbers.Select(number => ClockCell.InUnit(number, Unit))];
-        return (column.Notation, times) switch
-        {
-            ({ } own, _) => own.Read(Unit == ClockCell.AsClock ? string.Join('-', numbers) : string.Join('-', times))
-                ?? Not(own.Expected),
-            (_, [{ } time]) => time,
-            _ => Not("a time such as 08:30"),
-        };
+        return SkipsRows && Peek(row) is null ? $"no {column.Key}" : null;
     }
 
-    /// <summary>Lists of JSON have the longitude first as often as the latitude.</summary>
-    private JsonNode? Pair(string text) => (column.Notation!.Value.Read(text), Either(4)) switch
-    {
-        (JsonObject at, true) => PlaceCell.At((double)at["lon"]!, (double)at["lat"]!),
-        (JsonObject, null) when text[0] == '[' => Not("to know which is the latitude", Forms[4..6]),
-        (var value, _) => value ?? Not(column.Notation.Value.Expected),
-    };
+    private bool IsUnit(string word) =>
+        column.SizeOf(word) is not null || (word == ClockCell.AsClock && column.HasClocks);
 
-    // The parser would take today for a date that is left out.
-    private JsonNode? Date(string text, string format, string expected)
+    private string? Translated(string cell)
     {
-        if (HasYear().IsMatch(text) && Habits.Date(text) is { } at)
+        string? MeaningOf(string key) => _translations
+            .FirstOrDefault(one => one.StartsWith(key + "=", StringComparison.OrdinalIgnoreCase))?[(key.Length + 1)..];
+        if (MeaningOf(cell) is { } whole)
         {
-            return at.ToString(format, CultureInfo.InvariantCulture);
+            return whole;
         }
 
-        if (WritingHabits.IsDateInAnyOrder(text) && Habits.HasDayFirst is null)
+        if (cell.Split(' ') is [var number, var unit] && MeaningOf(unit) is { } meant)
         {
-            return Not("a date whose day and month cannot be confused, such as 2024-05-10", Forms[2..4]);
+            return $"{number} {meant}";
         }
 
-        return Not(expected);
+        return cell != "" && MeaningOf("*") == NotationWords.Skip ? NotationWords.Skip : null;
     }
 
-    /// <summary>Offers the likeliest unit first: the last if the numbers are large.</summary>
-    private JsonNode? AskUnitOfTime(string[] usual, double large)
+    /// <summary>A few odd cells are confirmed one by one, so that tomorrow's is named too.</summary>
+    private void Ignore(TableRow row, CellValue cell, string remedy)
     {
-        List<string> units = [.. usual];
-        if (Median > large)
-        {
-            units.Reverse();
-        }
-
-        // Spreadsheets count in days, from 1900 if there is a date, and programs in milliseconds.
-        if (Median < 2 || (column.HasClocks && Median is > 40_000 and < 60_000))
-        {
-            units.Add("d");
-        }
-
-        if (Median >= 10_000)
-        {
-            units.Add("ms");
-        }
-
-        return Not(UnitExpected, [.. units]);
+        string text = InstanceText.Quoted(row.Cells[place]);
+        bool isFew = _ignored.Contains(text) || (_ignored.Count < MaxErrors && _ignored.Add(text));
+        Assume(isFew ? text : "a further cell", row, $"is ignored; expected {cell.Expected}", remedy);
     }
 
-    private JsonNode? AskUnitOfAxis()
+    private void Assume(string subject, TableRow row, string predicate, string remedy) => table.Mapper.Assume(
+        $"{subject} {predicate}",
+        new Assumption(
+            table.Mapper.File, Title, $"{InstanceText.Quoted(row.Cells[place])} {predicate}",
+            table.TakesOptions ? [remedy] : [], [row.Line]));
+
+    private void Ask(TableRow row, CellValue cell)
     {
-        JsonNode? nothing = Not(UnitExpected, Median > 1000 ? ["m", "km"] : ["km", "m"]);
-        string prefix = column.Key[..^1];
-        string[] meanings = column.Key.EndsWith('x') ? ["lon", "lat"] : ["lat", "lon"];
-        if (Cells.All(cell => PlaceCell.Degrees(cell) is not null)
-            && table.Layout.Columns.Any(other => other.Key == prefix + meanings[0]))
+        if (_errors >= MaxErrors)
         {
-            _answers = [.. _answers, .. meanings.Select(key => table.Option(prefix + key, table.NameOf(place)))];
+            return;
         }
 
-        return nothing;
-    }
-
-    private JsonNode? Not(string expected, params string[] answers)
-    {
-        _expected = expected;
-        if (answers is not [])
+        string answers = "say " + string.Join(" or ", Inferred.AnswersTo(cell.Lacks, TextIn(row)));
+        if (column.NeverAsks && IsLenient)
         {
-            _answers = Array.ConvertAll(answers, With);
+            Ignore(row, cell, answers);
+            return;
         }
 
-        return null;
+        Refuse(row, cell.Expected!, column.IsRequired ? answers : $"{answers}; {LeaveOut}");
+        _errors = MaxErrors;
     }
 
     [GeneratedRegex(@"\A(\p{Sc}?)\s?(-?[0-9.,'’ ]*[0-9])\s?([\p{L}\p{Sc}][\p{L}/ ]*[3³.]?)?\z")]
     private static partial Regex WithUnit();
 
-    /// <summary>What may be a unit that is not known, as opposed to the remark in <c>Weight (net)</c>.</summary>
-    [GeneratedRegex(
-        @"(?<=[(\[])(?!(?:net|est|avg|max|tot|sum|plan|act|opt|new|old|ca|ist|soll|gps|wgs|dec|dd)\b)"
-        + @"\p{L}{1,4}(?=\.?[)\]]\z)",
-        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
-    private static partial Regex Bracketed();
-
-    [GeneratedRegex("easting|northing|rechtswert|hochwert", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
-    private static partial Regex GridAxis();
-
-    /// <summary>Pieces by the hour, or hours for a hundred pieces.</summary>
-    [GeneratedRegex(
-        @"(?:(?:pcs|pieces|units|stk) ?(?:/|per) ?(?:h|min)|(?:/|per) ?10)",
-        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
-    private static partial Regex Rate();
-
-    [GeneratedRegex(
-        @"(?<!\p{L})(?:ct|cents?|pence|100[ _]?km)(?!\p{L})", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
-    private static partial Regex Hundredths();
-
-    [GeneratedRegex(
-        @"\A(?:(x|y|yes|true|ja)|n|no|false|nein)\z", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
-    private static partial Regex YesOrNo();
-
-    /// <summary>Not the slash of <c>a/c</c>.</summary>
-    [GeneratedRegex("""[,;|\[\]"]|(?<=\p{L}{3}) ?/ ?(?=\p{L}{3})""")]
-    private static partial Regex BetweenWords();
-
     [GeneratedRegex(@"\A(?:[-–—]+|n/?a|nan|null|none)\z", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex Nothing();
-
-    [GeneratedRegex(@":[0-9.]+ ?(?:Z|GMT|[+-][0-9]{2}(?::?[0-9]{2})?)\z")]
-    private static partial Regex Zone();
-
-    [GeneratedRegex(@"\A[^:]*(?:[0-9]{4}|[0-9][-./ ]\w+[-./ ][0-9]{2})")]
-    private static partial Regex HasYear();
 }

@@ -48,6 +48,12 @@ public sealed partial class ColumnTitle
     /// <summary>Folded; empty if there is none.</summary>
     public string Unit { get; }
 
+    /// <summary>Its words before the unit, folded.</summary>
+    internal string[] Words => _words[.._unitAt];
+
+    /// <summary>Whether the unit stands in the title itself, not below it.</summary>
+    internal bool HasUnit => _unitAt < _words.Length;
+
     internal bool IsInUtc { get; }
 
     /// <summary>Folds a text, keeping signs of currencies as a unit.</summary>

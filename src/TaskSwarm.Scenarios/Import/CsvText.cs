@@ -9,10 +9,6 @@ internal static class CsvText
 {
     public static readonly string[] Separators = [",", ";", "\t", "|"];
 
-    /// <summary>The separator that gives the first rows the most cells.</summary>
-    public static string SeparatorOf(string text) => Separators.MaxBy(separator => Rows(text, separator)
-        .Take(TextTable.TitleRows).Sum(row => row.Cells.Count(cell => cell.Length > 0) - 1))!;
-
     public static IEnumerable<RawRow> Rows(string text, string separator) =>
         Rows(() => new StringReader(text), separator);
 

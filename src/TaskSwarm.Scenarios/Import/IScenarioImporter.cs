@@ -30,6 +30,9 @@ public interface IScenarioImporter
     /// <param name="instance">Its name, or its number from 1. See <see cref="InstanceChoice"/>.</param>
     IScenarioImporter? ForInstance(string instance) => null;
 
+    /// <summary>The importer that reads its tables by some mappings; this one if the format has no tables.</summary>
+    IScenarioImporter With(TableMappings mappings) => this;
+
     /// <summary>The size of the largest file that <see cref="ImportFile"/> reads, in uncompressed bytes.</summary>
     int MaxFileBytes => ScenarioLimits.FileBytes;
 
@@ -94,12 +97,6 @@ public sealed record ImportResult(string? Scenario, IReadOnlyList<Problem> Probl
         Rows.TryGetValue(problem.Path, out SourcePlace row) || Rows.TryGetValue(problem.Path.Split('.')[0], out row)
             ? (Choices?.WithRemedy(problem) ?? problem) with { Place = row }
             : problem;
-
-    /// <summary>The same for a note such as <c>day.yaml:9:3: requests[3]: warning: ...</c>.</summary>
-    internal string AtItsRow(string note) =>
-        note.Split(": ", 4) is [_, var path, "warning", var text] && Rows.TryGetValue(path, out SourcePlace row)
-            ? $"{row}: {path}: warning: {text}"
-            : note;
 
     /// <summary>How the tables were read.</summary>
     public TableChoices? Choices { get; init; }

@@ -7,6 +7,12 @@ namespace TaskSwarm.Scenarios.Import;
 /// (<see cref="TextBytes"/>).</summary>
 public static class InstanceFile
 {
+    /// <summary>A byte of text takes at least three in memory: itself, and its character.</summary>
+    private const int BytesInMemory = 3;
+
+    /// <summary>The bytes that the process may use.</summary>
+    private static long Memory => GC.GetGCMemoryInfo().TotalAvailableMemoryBytes;
+
     /// <summary>The text of a file, uncompressed; null and an error if it is unreadable or too large.</summary>
     public static string? ReadText(string path, out Problem? error, int most = ScenarioLimits.FileBytes) =>
         ReadText(path, null, out error, most);
@@ -29,6 +35,10 @@ public static class InstanceFile
     public static byte[]? ReadBytes(string path, out Problem? error, int most = ScenarioLimits.FileBytes) =>
         Read(path, "an instance file", most, unzips: false, out error);
 
+    internal static Problem TooLargeForMemory(string path) => new(
+        new SourcePlace(path, 0, 0), "file", Invariant($"more than fits into {Memory >> 20} MB of memory"),
+        "a smaller file", "leave out rows or long columns, or give the process more memory");
+
     internal static string? ReadText(string path, string what, ICollection<string>? notes, int most, out Problem? error)
     {
         byte[]? bytes = Read(path, what, most, unzips: true, out error);
@@ -43,10 +53,17 @@ public static class InstanceFile
         string expected;
         try
         {
-            if (PackedFile.ReadAll(path, most, unzips) is { } bytes)
+            int room = unzips ? (int)Math.Min(most, Memory / BytesInMemory) : most;
+            if (PackedFile.ReadAll(path, room, unzips) is { } bytes)
             {
                 error = null;
                 return bytes;
+            }
+
+            if (room < most)
+            {
+                error = TooLargeForMemory(path);
+                return null;
             }
 
             found = "more";

@@ -45,6 +45,13 @@ public sealed partial class JsonInstance(string file)
     /// <summary>The last name of a field's path.</summary>
     public static string LastOf(string path) => path[(path.LastIndexOf('.') + 1)..];
 
+    /// <summary>What a parser has found instead of JSON, as a noun phrase.</summary>
+    /// <remarks>The parser has one type of exception for all causes.</remarks>
+    public static string CauseOf(JsonException error) =>
+        error.Message.Contains("maximum configured depth", StringComparison.Ordinal)
+            ? "JSON that is nested too deeply"
+            : "text that is not JSON";
+
     /// <summary>The value of a key that may be left out; null if it is, if it is null, or if there is no object.
     /// </summary>
     public static JsonElement? Find(JsonElement of, string key) =>
@@ -139,7 +146,8 @@ public sealed partial class JsonInstance(string file)
         {
             Add(new Problem(
                 new SourcePlace(file, FirstLine + (int)(e.LineNumber ?? 0), (int)(e.BytePositionInLine ?? 0) + 1),
-                "instance", "text that is not JSON", expected));
+                "instance",
+                CauseOf(e), expected));
             return null;
         }
     }

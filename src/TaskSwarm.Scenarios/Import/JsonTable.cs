@@ -16,43 +16,41 @@ internal sealed class JsonTable(string path)
 
     /// <summary>The names of the columns, and a row for each record. Several lists are like sheets.</summary>
     /// <exception cref="InputException">The file is no such table.</exception>
-    public static RawRow[] Read(
-        string path, byte[] bytes, ICollection<string> notes, string? wanted, Func<RawRow[], int> fit)
+    public static RawRow[] Read(byte[] bytes, TableSource source)
     {
+        string path = source.Mapper.Path;
         var table = new JsonTable(path);
         if (table.CountDocuments(bytes) > 1)
         {
-            if (TextBytes.Guess(bytes) is { } guess)
-            {
-                notes.Add($"{Path.GetFileName(path)}: {guess}");
-            }
-
             return table.RowsOf(TextBytes.Lines(() => TextBytes.Reader(bytes))
                 .Select(line => JsonInstance.Read(path, line.Text, Expected, line.Number)));
         }
 
-        JsonPart root = JsonInstance.Read(path, TextBytes.Decode(bytes, path, notes), Expected);
+        JsonPart root = JsonInstance.Read(path, TextBytes.Decode(bytes), Expected);
         (string Key, JsonPart Value)[] lists = [.. root.Members.Where(member => member.Value[0].IsObject)];
         string key = "";
+        string[] rivals = [];
         JsonPart list;
         if (lists is [])
         {
             list = root.Members.Select(m => m.Value).FirstOrDefault(value => value.IsList && !value[0].Exists, root);
         }
-        else if (wanted is not null)
+        else if (source.Sheet is { } wanted)
         {
             (key, list) = Named(path, root, wanted);
         }
         else
         {
-            (key, list) = lists.MaxBy(l => l.Key == "features"
+            int FitOf((string Key, JsonPart Value) one) => one.Key == "features"
                 ? int.MaxValue
-                : fit(new JsonTable(path).RowsOf(l.Value.Items.Take(TextTable.TitleRows))));
+                : source.FitOf(new JsonTable(path).RowsOf(one.Value.Items.Take(TextTable.TitleRows)));
+            (key, list) = lists.MaxBy(FitOf);
+            rivals = [.. lists.Where(other => other.Key != key && FitOf(other) > 0).Select(other => other.Key)];
         }
 
-        if (lists.Length > 1 && wanted is null)
+        if (lists.Length > 1)
         {
-            notes.Add($"{Path.GetFileName(path)}: read the list {InstanceText.Quoted(key)}; --sheet reads another");
+            source.Record("list", key, rivals);
         }
 
         return table.RowsOf(list.IsList ? list.Items : [root]);

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using TaskSwarm.Kernel.Metrics;
 
 namespace TaskSwarm.Scenarios.Import;
 
@@ -36,16 +37,13 @@ internal static class OtherCells
             string title = Cut(table.NameOf(column), MaxTitle).Replace(":", "", StringComparison.Ordinal);
             foreach ((TableRow row, JsonObject own) in table.Rows.Zip(values).Where(r => r.First.Cells[column] != ""))
             {
-                string text = Cut(Unguarded(row.Cells[column]), MaxText);
+                string text = Cut(CsvField.Unguarded(row.Cells[column]), MaxText);
                 (own[key] ??= new JsonArray()).AsArray().Add((JsonNode)$"{title}: {text}");
             }
         }
 
         return dropped;
     }
-
-    /// <summary>Without the apostrophe that keeps a spreadsheet from taking it for a formula.</summary>
-    private static string Unguarded(string cell) => cell is ['\'', '=' or '+' or '-' or '@', ..] ? cell[1..] : cell;
 
     private static string Cut(string text, int length)
     {

@@ -30,6 +30,9 @@ public sealed class TableChoices
     /// <summary>Where a scenario says it; null for the command line.</summary>
     public SourcePlace? Place { get; init; }
 
+    /// <summary>What a mapping file declares, and how the tables were read.</summary>
+    internal TableMappings Mappings { get; set; } = new();
+
     /// <summary>The tables that have been read with these choices.</summary>
     public List<TableReading> Tables { get; } = [];
 
@@ -59,30 +62,34 @@ public sealed class TableChoices
         bool IsMine((string Key, string) sheet) => hasSheets && layout.IsCalled(sheet.Key);
         string? sheet = Sheets.FindLast(IsMine).Value;
         Sheets.RemoveAll(IsMine);
-        var said = new List<string>();
 
         // Orders have places and loads too, so their sheet could pass for that of the vehicles.
         bool IsTaken(TextTable head) => sheet is null && TableFile.IsWorkbook(path) && Tables.Exists(
             other => other.Table.PlaceOf(0).File == path && other.Table.Names.SequenceEqual(head.Names));
         int Fit(TextTable head) => IsTaken(head) ? 0
             : new TableReading(head, layout, new() { Columns = [.. Columns], Streets = Streets }).Fit;
-        TextTable? table = TableFile.Open(path, problems, said, sheet, Fit);
+        if (InstanceFile.ReadContent(path, out Problem? error, TableFile.MaxBytes) is not { } bytes)
+        {
+            problems.Add(error!);
+            return null;
+        }
+
+        TableMapper mapper = Mappings.Begin(layout.Purpose, path);
+        string option = Tables.Count > 0 ? $"--sheet {layout.Section}=" : "--sheet ";
+        mapper.SheetOption = Place is null ? option : "sheet: ";
+        TextTable? table = new TableSource(mapper, problems) { Sheet = sheet, Fit = Fit }.Open(bytes);
         if (table is not null && IsTaken(table))
         {
             return null;
         }
 
-        string option = "--sheet ";
-        if (Place is not null)
+        foreach (TableMapper earlier in Tables.Select(other => other.Mapper))
         {
-            option = "sheet: ";
-        }
-        else if (Tables.Count > 0)
-        {
-            option = $"--sheet {layout.Section}=";
+            earlier.RuleOutSheetOf(mapper);
+            mapper.RuleOutSheetOf(earlier);
         }
 
-        notes.AddRange(said.Select(note => note.Replace("--sheet ", option, StringComparison.Ordinal)));
+        mapper.ReportNotes(notes);
         return table;
     }
 

@@ -11,15 +11,13 @@ public static class TableFile
     private const int MaxCells = 10_000_000;
 
     /// <summary>Bytes of a table that are read at most: 200,000 orders with twenty columns.</summary>
-    private const int MaxBytes = 64 * 1024 * 1024;
+    internal const int MaxBytes = 64 * 1024 * 1024;
 
     /// <summary>Rows of a table: no list of a scenario is longer.</summary>
     private const int MaxRows = 200_000;
 
     /// <summary>The limit on rows, including titles and the header.</summary>
-    private const int MaxRowsRead = MaxRows + TextTable.TitleRows;
-
-    private const int LongestLine = 4 << 20;
+    internal const int MaxRowsRead = MaxRows + TextTable.TitleRows;
 
     /// <summary>Reads a table with all its columns; null if errors were reported.</summary>
     /// <param name="path">The file.</param>
@@ -48,55 +46,16 @@ public static class TableFile
         ICollection<string>? notes = null, string? sheet = null, Func<TextTable, int>? fit = null,
         bool hasRowLimit = true)
     {
-        int FitOf(RawRow[] head) => TextTable.OpenAny(path, () => head, []) is { } table ? fit?.Invoke(table) ?? 1 : -1;
-        try
+        var mapper = new TableMapper("", path) { SheetOption = "--sheet " };
+        TextTable? table = new TableSource(mapper, problems)
         {
-            string start = TextBytes.Decode(bytes.AsSpan(0, Math.Min(bytes.Length, 4096))).TrimStart();
-            FileFormat? format = start is ['<', ..] ? FileFormat.Of(start) : FileFormat.OfBinary(bytes);
-
-            // As a table of places, which may lack a header, a log is the track that was flown.
-            format ??= unnamed is [] ? FileFormat.OfFlight(start) : null;
-            if (format is not null && format != FileFormat.Excel)
-            {
-                throw new InputException([format.InsteadOf("a table as CSV, .xlsx, JSON or GeoJSON", path)]);
-            }
-
-            RawRow[]? rows = null;
-            if (format is not null || IsWorkbook(path))
-            {
-                rows = Workbook.Read(path, bytes, notes ?? [], sheet, FitOf);
-            }
-            else if (start is ['{' or '[', ..])
-            {
-                rows = JsonTable.Read(path, bytes, notes ?? [], sheet, FitOf);
-            }
-
-            if (rows is not null)
-            {
-                return TextTable.OpenAny(path, () => rows, problems);
-            }
-
-            int lines = 0;
-            foreach (Range line in ((ReadOnlySpan<byte>)bytes).SplitAny("\r\n"u8))
-            {
-                lines += bytes.AsSpan(line).Length <= LongestLine ? 1 : throw new InputException(
-                    path, "a longer line", Invariant($"lines of at most {LongestLine >> 20} MB"));
-            }
-
-            if (hasRowLimit && lines > MaxRowsRead)
-            {
-                CheckSize(path, CsvText.Rows(() => TextBytes.Reader(bytes), ",")
-                    .Where(row => row.Cells.Any(cell => cell.Any(char.IsLetterOrDigit)))
-                    .Take(MaxRowsRead + 1).Count());
-            }
-
-            return TextTable.OpenAny(path, TextBytes.Decode(bytes, path, notes), problems, unnamed);
-        }
-        catch (InputException e)
-        {
-            problems.AddRange(e.Problems);
-            return null;
-        }
+            Sheet = sheet,
+            Fit = fit,
+            Unnamed = unnamed,
+            HasRowLimit = hasRowLimit,
+        }.Open(bytes);
+        mapper.Report(notes ?? []);
+        return table;
     }
 
     /// <summary>Whether a file's name is that of a workbook.</summary>

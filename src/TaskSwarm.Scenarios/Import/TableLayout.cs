@@ -51,6 +51,28 @@ public sealed record TableLayout(
     /// drop them.</summary>
     public string? OthersKey { get; init; }
 
+    /// <summary>The keys of the columns that add up if an order has a row for each item. The last of them that counts
+    /// pieces is the quantity.</summary>
+    public IReadOnlyList<string> Loads { get; init; } = [];
+
+    /// <summary>The keys of the columns that are also taken under an unknown title, if it is made of known words and
+    /// the cells fit.</summary>
+    public IReadOnlyList<string> LooselyTitled { get; init; } = [];
+
+    /// <summary>Titles that are known to change nothing, whatever their cells hold.</summary>
+    public IReadOnlyCollection<string> HarmlessTitles { get; init; } = [];
+
+    /// <summary>What some keys stand for in messages, as noun phrases.</summary>
+    public IReadOnlyDictionary<string, string> Meanings { get; init; } = new Dictionary<string, string>();
+
+    /// <summary>What users call the table.</summary>
+    internal string Purpose => Section switch
+    {
+        "requests" when Numbered is not null => Numbered + "s",
+        "" => "table",
+        _ => Section,
+    };
+
     /// <summary>Corrects the choice of columns that make sense only together.</summary>
     internal Action<TableReading>? Regroup { get; init; }
 
@@ -59,6 +81,10 @@ public sealed record TableLayout(
 
     /// <summary>Whether a user may mean this table by a word, or by none.</summary>
     internal bool IsCalled(string word) => word == "" || word == Section || word == Numbered + "s";
+
+    internal string MeaningOf(string key) => Meanings.GetValueOrDefault(key, $"\"{key}\"");
+
+    internal (string Key, string Effect) Offer(string key) => (key, $"reads it as {MeaningOf(key)}");
 
     /// <summary>The column that a user means by its key or one of its names, which may follow the table's.</summary>
     public TableColumn? ColumnOf(string key)
@@ -123,7 +149,8 @@ public sealed partial record TableColumn(string Key, CellForm Form, params strin
     /// <summary>The unit of bare numbers with a given median, or null to ask; by default that of its values.</summary>
     public Func<double, string?>? BareUnit { get; init; }
 
-    /// <summary>The median from which bare numbers that are read as minutes may as well be seconds.</summary>
+    /// <summary>The median, in minutes, from which a time such as <c>05:00:00</c> may have been typed as minutes and
+    /// seconds.</summary>
     public double DoubtfulFrom { get; init; } = double.PositiveInfinity;
 
     /// <summary>What a cell must be like for a vague name to count.</summary>
@@ -137,6 +164,15 @@ public sealed partial record TableColumn(string Key, CellForm Form, params strin
 
     /// <summary>Whether <c>1.200</c> is more likely 1200 than 1.2, as for the payload of a van.</summary>
     public bool IsOftenThousands { get; init; }
+
+    /// <summary>Whether its cells are handed on as text although they are read.</summary>
+    internal bool IsAlsoNote { get; init; }
+
+    /// <summary>Whether it holds degrees, or both degrees of a place.</summary>
+    internal bool HasDegrees => HasPlaces || Form == CellForm.Degrees;
+
+    /// <summary>Whether it is text that is taken as it is.</summary>
+    internal bool IsLabel => IsKey || this is { Form: CellForm.Text, Notation: null };
 
     /// <summary>The unit to print after a value that does not show it.</summary>
     internal string ShownUnit =>

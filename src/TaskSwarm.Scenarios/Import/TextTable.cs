@@ -1,6 +1,8 @@
 using System.Globalization;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import.Inference;
+using TaskSwarm.Scenarios.Import.Mappings;
 using static System.FormattableString;
 
 namespace TaskSwarm.Scenarios.Import;
@@ -49,10 +51,12 @@ public sealed class TextTable
         Records().TakeWhile(_ => _problems.Count < InstanceLimits.MaxErrors).Where(FitsNames).Select(ToRow);
 
     /// <summary>What separates the cells; null unless it is a text.</summary>
-    public string? Separator { get; private set; }
+    public string? Separator { get; internal set; }
 
     /// <summary>Whether a problem has been reported.</summary>
     public bool HasProblems => _problems.Count > 0;
+
+    internal TableMapper Mapper { get => field ??= new TableMapper("", _file); private init; }
 
     internal WritingHabits Habits => field ??= WritingHabits.Of(AllCells);
 
@@ -99,61 +103,39 @@ public sealed class TextTable
         return null;
     }
 
-    /// <summary>A table with all columns of a text. The header is its first row with as many cells as the widest; a
-    /// text that begins with numbers has the columns <paramref name="unnamed"/>, if there are any.</summary>
-    internal static TextTable? OpenAny(string file, string text, List<Problem> problems, IReadOnlyList<string> unnamed)
+    /// <summary>A table with all columns of some rows, which each call of <paramref name="rows"/> reads again.
+    /// </summary>
+    internal static TextTable? Of(
+        TableMapper mapper, Func<IEnumerable<RawRow>> rows, TableMapping? declared, List<Problem> problems)
     {
-        // Decimal commas and lists may outnumber the separators, but not in the header.
-        bool SplitsHeader(string other) => CsvText.Rows(text, other).Take(TitleRows).ToArray() is var rows
-            && rows.Zip(rows.Skip(1), (row, next) => row.Cells.Length > 1 && row.Cells.Length == next.Cells.Length
-                && row.Cells.All(c => HasText(c) && !c.Contains(',', StringComparison.Ordinal))).Contains(true);
-        string separator = CsvText.SeparatorOf(text);
-        if (separator == ",")
-        {
-            separator = CsvText.Separators.Skip(1).FirstOrDefault(SplitsHeader, ",");
-        }
-
-        if (unnamed.Count == 0 || text.AsSpan().TrimStart() is not [(>= '0' and <= '9') or '-' or '+' or '.', ..])
-        {
-            TextTable? table = OpenAny(file, () => CsvText.Rows(text, separator), problems);
-            table?.Separator = separator;
-            return table;
-        }
-
-        // In a list of numbers with another separator, commas are decimal commas.
-        separator = CsvText.Separators.Skip(1)
-            .FirstOrDefault(s => text.Contains(s, StringComparison.Ordinal), separator);
-        int width = CsvText.Rows(text, separator).Take(TitleRows).Max(row => row.Cells.Count(HasText));
-        string[] names = [.. Enumerable.Range(0, width).Select(i => unnamed.ElementAtOrDefault(i) ?? $"no. {i + 1}")];
-        return OpenAny(file, () => CsvText.Rows(text, separator).Prepend(new RawRow(0, names)), problems);
-    }
-
-    /// <summary>A table with all columns of some rows, which each call of <paramref name="rows"/> reads anew.</summary>
-    internal static TextTable? OpenAny(string file, Func<IEnumerable<RawRow>> rows, List<Problem> problems)
-    {
-        RawRow[] first = [.. rows().Take(TitleRows)];
-        int widest = first.Select(row => row.Cells.Count(HasText)).DefaultIfEmpty().Max();
-        int titles = Array.FindIndex(first, row => row.Cells.Count(HasText) == widest);
-
-        // Rows can be wider than the header: by a column of row numbers, or by a stray separator.
-        int names = Array.FindLastIndex(first, titles, row => 2 * row.Cells.Count(HasText) > widest
-            && row.Cells.Where(HasText).All(cell => cell.Any(char.IsLetter)));
-        titles = names < 0 ? titles : names;
-        if (widest == 0 || !first[titles].Cells.Where(HasText).Any(cell => char.IsLetter(cell[0])))
+        int titles = HeaderInference.HeaderOf(rows(), declared);
+        if (titles < 0)
         {
             problems.Add(new Problem(
-                new SourcePlace(file, 0, 0), "first row", "no names of columns", "a table whose first row names them"));
+                new(mapper.Path, 0, 0), "first row", "no names of columns", "a table whose first row names them"));
             return null;
         }
 
         // Before the first title stand row numbers. Later columns without one are called by their own number.
-        string[] header = first[titles].Cells;
+        RawRow[] first = [.. rows().Skip(titles).Take(Math.Max(1, TitleRows - titles))];
+        string[] header = first[0].Cells;
         int[] places = [.. Enumerable.Range(0, Array.FindLastIndex(header, HasText) + 1)
             .SkipWhile(i => !HasText(header[i]))
-            .Where(i => first.Skip(titles).Any(row => HasText(row.Cells.ElementAtOrDefault(i) ?? "")))];
+            .Where(i => first.Any(row => HasText(row.Cells.ElementAtOrDefault(i) ?? "")))];
         string[] called = Array.ConvertAll(places, i => HasText(header[i]) ? header[i] : Invariant($"#{i + 1}"));
-        return new TextTable(file, rows, titles + 1, places, called, problems);
+        mapper.Source = mapper.Source with { HeaderRow = first[0].Line };
+        return new TextTable(mapper.Path, rows, titles + 1, places, called, problems) { Mapper = mapper };
     }
+
+    /// <summary>The lines with text in a column that is not among <see cref="Names"/>, row numbers apart.</summary>
+    internal IEnumerable<int> LinesWithUntitledCells()
+    {
+        int[] untitled = [.. Enumerable.Range(0, _width).Skip(_places.Min()).Except(_places)];
+        return untitled is [] ? [] : Records()
+            .Where(row => untitled.Any(i => i < row.Cells.Length && HasText(row.Cells[i]))).Select(row => row.Line);
+    }
+
+    internal void Refuse(Problem problem) => _problems.Add(problem);
 
     /// <summary>A column's number in the file, empty ones counted: <c>#4</c>.</summary>
     internal string NumberOf(int column) => Invariant($"#{_places[column] + 1}");
@@ -233,7 +215,8 @@ public sealed class TextTable
         {
             Refuse(
                 row.Line, "row", Invariant($"{width} cells"), Invariant($"{_width}, one for each column"),
-                "a text or number with the separator in it needs quotation marks");
+                $"the row has {(width == _width + 1 ? "a cell" : "cells")} too many: "
+                + "a text or number with the separator in it needs quotation marks");
         }
 
         return width <= _width;
@@ -241,7 +224,11 @@ public sealed class TextTable
 }
 
 /// <summary>A row of a file, before the columns are known.</summary>
-internal readonly record struct RawRow(int Line, string[] Cells);
+internal readonly record struct RawRow(int Line, string[] Cells)
+{
+    /// <summary>The number of cells with text.</summary>
+    public int Filled => Cells.Count(cell => cell.Length > 0);
+}
 
 /// <summary>A row of a table.</summary>
 /// <param name="Table">The table.</param>

@@ -8,6 +8,9 @@ public static class UsualColumns
     /// <summary>For <see cref="TableLayout.Places"/>.</summary>
     public static IReadOnlyList<string[]> Places { get; } = [["lat", "lon"], ["at"], ["x", "y"]];
 
+    /// <summary>The state of a row. Only the user chooses such a column, to skip the rows with some words.</summary>
+    public static TableColumn Status { get; } = new("status", CellForm.Words) { IsAlsoNote = true };
+
     /// <summary>A name without the number sign of shops, for <see cref="TableLayout.Numbered"/>.</summary>
     public static TableColumn Name(params string[] names) => new("name", CellForm.Text, names)
     {

@@ -29,13 +29,13 @@ internal sealed class Workbook(string path, ZipArchive zip)
 
     /// <summary>The rows of the sheet that is wanted, or else of the one whose first rows fit best.</summary>
     /// <exception cref="InputException">The file is damaged or too large, or lacks the sheet.</exception>
-    public static RawRow[] Read(
-        string path, byte[] bytes, ICollection<string> notes, string? wanted, Func<RawRow[], int> fit)
+    public static RawRow[] Read(byte[] bytes, TableSource source)
     {
+        string path = source.Mapper.Path;
         try
         {
             using var zip = new ZipArchive(new MemoryStream(bytes));
-            return new Workbook(path, zip).Read(wanted, fit, note => notes.Add($"{Path.GetFileName(path)}: {note}"));
+            return new Workbook(path, zip).Read(source);
         }
         catch (Exception e) when (
             e is IOException or InvalidDataException or NotSupportedException or XmlException or FormatException
@@ -96,37 +96,38 @@ internal sealed class Workbook(string path, ZipArchive zip)
         return isFormula && _text.Length == 0 ? null : XmlConvert.DecodeName(_text.ToString()).Trim();
     }
 
-    private RawRow[] Read(string? wanted, Func<RawRow[], int> fit, Action<string> note)
+    private RawRow[] Read(TableSource source)
     {
         static string Names(IEnumerable<Sheet> all) => string.Join(", ", all.Select(s => InstanceText.Quoted(s.Name)));
         List<Sheet> sheets = Open();
-        if (wanted is not null)
+        if (source.Sheet is { } wanted)
         {
             Sheet named = sheets.Find(s => s.Name.Trim().Equals(wanted.Trim(), StringComparison.OrdinalIgnoreCase))
                 ?? sheets.ElementAtOrDefault(int.TryParse(wanted, out int number) ? number - 1 : -1)
                 ?? throw new InputException(path, $"no sheet {InstanceText.Quoted(wanted)}", $"one of {Names(sheets)}");
-            return Read(named, note);
+            source.Record("sheet", named.Name, []);
+            return Read(named, source.Mapper);
+        }
+
+        if (sheets is [var only])
+        {
+            return Read(only, source.Mapper);
         }
 
         (Sheet Sheet, int Fit)[] ranked =
         [
-            .. sheets.Select(s => (Sheet: s, Fit: sheets is [_] ? 1 : fit(new Worksheet(this).Head(s.Part))))
+            .. sheets.Select(s => (Sheet: s, Fit: source.FitOf(new Worksheet(this).Head(s.Part))))
                 .OrderBy(s => s.Fit <= 0).ThenBy(s => s.Sheet.IsHidden).ThenByDescending(s => s.Fit),
         ];
         (Sheet best, int max) = ranked is [var first, ..] ? first : throw new InvalidDataException();
-        Sheet[] others = [.. ranked.Skip(1).Where(s => s.Fit >= Math.Min(max, 1)).Select(s => s.Sheet)];
-        if (sheets.Count > 1)
-        {
-            note($"read the {(best.IsHidden ? "hidden " : "")}sheet {Names([best])}" + (others is [var next, ..]
-                ? $" and left out {Names(others)}; --sheet {Names([next])} reads that one"
-                : ""));
-        }
-
-        return Read(best, note);
+        source.Record(
+            best.IsHidden ? "hidden sheet" : "sheet", best.Name,
+            [.. ranked.Skip(1).Where(s => s.Fit >= Math.Min(max, 1)).Select(s => s.Sheet.Name)]);
+        return Read(best, source.Mapper);
     }
 
     /// <summary>First counts the rows that end in a value, which is much quicker than parsing them.</summary>
-    private RawRow[] Read(Sheet sheet, Action<string> note)
+    private RawRow[] Read(Sheet sheet, TableMapper mapper)
     {
         using Stream content = EntryOf(sheet.Part)?.Open() ?? Stream.Null;
         byte[] chunk = new byte[1 << 20];
@@ -137,7 +138,7 @@ internal sealed class Workbook(string path, ZipArchive zip)
             TableFile.CheckSize(path, rows);
         }
 
-        return new Worksheet(this).Read(sheet.Part, note);
+        return new Worksheet(this).Read(sheet.Part, mapper);
     }
 
     /// <summary>No more is unpacked than an entry declares.</summary>

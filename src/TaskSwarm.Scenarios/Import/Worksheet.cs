@@ -24,7 +24,7 @@ internal sealed class Worksheet(Workbook book)
 
     public RawRow[] Head(string? part) => Rows(book.Elements(part).TakeWhile(_ => _rows.Count <= HeadRows));
 
-    public RawRow[] Read(string? part, Action<string> note)
+    public RawRow[] Read(string? part, TableMapper mapper)
     {
         RawRow[] rows = Rows(book.Elements(part));
         Note(row => _hidden.Contains(row.Line), "hidden rows are read too", "delete those that do not count");
@@ -34,10 +34,9 @@ internal sealed class Worksheet(Workbook book)
 
         void Note(Predicate<RawRow> applies, string fact, string remedy)
         {
-            if (Array.FindAll(rows, applies) is [var first, .. var more])
+            if (Array.FindAll(rows, applies) is [_, ..] all)
             {
-                string others = more is [] ? "" : Invariant($" and {more.Length} more");
-                note(Invariant($"{fact} (row {first.Line}{others}); {remedy}"));
+                mapper.Assume("", fact, remedy, all.Select(row => row.Line));
             }
         }
     }

@@ -107,7 +107,8 @@ public sealed partial record WritingHabits(bool? HasDecimalComma, bool? HasDayFi
         return DecimalPoint().IsMatch(cell) ? false : null;
     }
 
-    private static bool? DayFirstIn(string cell)
+    /// <summary>Whether a date begins with its day; null if it does not show it.</summary>
+    internal static bool? DayFirstIn(string cell)
     {
         if (ShortDate().Match(cell) is not { Success: true } date)
         {

@@ -12,15 +12,22 @@ internal static class AddressColumns
     public const string Postcode = "postcode";
     public const string Town = "city";
 
+    /// <summary>What stands before the keys of further addresses.</summary>
+    public const string Pickup = "pickup.";
+    public const string Billing = "billing.";
+
     /// <summary>An address with one of these wins over a plain one, which is then the customer's own.</summary>
-    private static readonly string[] ShippingPrefixes =
+    public static readonly string[] ShippingPrefixes =
         ["delivery_", "shipping_", "ship_to_", "dropoff_", "abw_liefer_", "abweichende_liefer_", "liefer_", "versand_"];
 
     public static TableColumn[] OfDeliveries { get; } =
         Of("", [.. ShippingPrefixes, "", "to_", "drop_", "destination_"]);
 
     public static TableColumn[] OfPickups { get; } =
-        Of("pickup.", "pickup_", "from_", "abhol_", "abholung_", "collection_", "origin_");
+        Of(Pickup, "pickup_", "from_", "abhol_", "abholung_", "collection_", "origin_");
+
+    /// <summary>They have no names, since they count only beside a shipping address.</summary>
+    private static TableColumn[] OfBills { get; } = [.. Of(Billing).Select(part => part with { IsAlsoNote = true })];
 
     /// <summary>The columns of one address.</summary>
     /// <param name="key">What stands before their keys, such as <c>pickup.</c>.</param>
@@ -53,7 +60,12 @@ internal static class AddressColumns
     /// <param name="layout">A layout with such columns.</param>
     /// <param name="keys">What stands before the keys of each place and its address.</param>
     public static TableLayout WithAddresses(this TableLayout layout, params string[] keys) =>
-        layout with { Regroup = KeepPartsTogether, LookUp = (table, map) => new AddressLookup(table, map, keys) };
+        layout with
+        {
+            Columns = [.. layout.Columns, .. layout.Columns.Contains(OfDeliveries[^1]) ? OfBills : []],
+            Regroup = table => new AddressInference(table).Complete(),
+            LookUp = (table, map) => new AddressLookup(table, map, keys),
+        };
 
     /// <summary>An address on one line, from its parts by their keys; empty if it has none.</summary>
     public static string Join(Func<string, string?> part)
@@ -68,29 +80,5 @@ internal static class AddressColumns
         string street = $"{part(Street)} {part(Number)}".Trim() + suffix;
         string?[] parts = [street, part(SecondLine), part(Postcode), part(Town)];
         return string.Join(", ", parts.Where(text => text is not (null or ""))).ReplaceLineEndings(", ");
-    }
-
-    /// <summary>In a table with a billing and a shipping address, takes all parts from the one whose street is read.
-    /// </summary>
-    private static void KeepPartsTogether(TableReading table)
-    {
-        bool IsShipping(int place) => ShippingPrefixes.Any(prefix => Spellings.KeyOf(table.Table.Names[place])
-            .StartsWith(Spellings.KeyOf(prefix), StringComparison.Ordinal));
-        bool Means(int place, TableColumn column) =>
-            table.Titles[place].Match(column, table.Layout.Fillers) is not null;
-        if (table[Street] is not { } street
-            || !table.Free.Any(place => Means(place, street.Column) && IsShipping(place) != IsShipping(street.Place)))
-        {
-            return;
-        }
-
-        foreach (string part in new[] { Number, Suffix, SecondLine, Postcode, Town }.Where(p => !table.IsChosen(p)))
-        {
-            if (table[part] is { } other && IsShipping(other.Place) != IsShipping(street.Place))
-            {
-                table.Move(other, table.Free.Select(place => (int?)place).FirstOrDefault(
-                    place => Means(place!.Value, other.Column) && IsShipping(place.Value) == IsShipping(street.Place)));
-            }
-        }
     }
 }

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using TaskSwarm.Kernel.World;
 using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.Streets.Addresses;
@@ -10,6 +11,9 @@ namespace TaskSwarm.Streets.Addresses;
 /// <param name="keys">What stands before the keys of each place of a row and its address.</param>
 internal sealed partial class AddressLookup(TableReading table, string map, string[] keys) : IAddressLookup
 {
+    /// <summary>Degrees may be those of a gate or a ramp, but not so far from their address.</summary>
+    private const double SiteMetres = 300;
+
     private readonly AddressReport _report = new();
     private AddressBook? _book;
     private bool _isUnreadable;
@@ -23,6 +27,8 @@ internal sealed partial class AddressLookup(TableReading table, string map, stri
 
     public bool Locate(TableRow row, JsonObject values)
     {
+        CompareWithDegrees(row, values);
+        FallBackToBill(row, values);
         bool isKept = true;
         foreach (string key in keys.Where(key => !HasPlace(values, key) && values[DepotOf(key)] is not JsonObject))
         {
@@ -30,7 +36,7 @@ internal sealed partial class AddressLookup(TableReading table, string map, stri
             string text = AddressColumns.Join(part => (string?)values[key + part]);
             bool isNeeded = key == "" && table.Layout.ColumnOf("lat")!.IsRequired;
             bool isGiven = street is not null && values[street.Column.Key] is not null;
-            if (isGiven && (isNeeded || Counts(street!, key)))
+            if (isGiven && (isNeeded || !IsOverruled(key)))
             {
                 isKept &= Place(row, values, key, street!, text);
             }
@@ -54,13 +60,45 @@ internal sealed partial class AddressLookup(TableReading table, string map, stri
     /// <summary>The column in which a vehicle may have that place as degrees, as an address or by a name.</summary>
     private static string DepotOf(string key) => key == "" ? "depot" : key.TrimEnd('.');
 
-    /// <summary>Beside orders in degrees, a vehicle's plain <c>address</c> may be its driver's home.</summary>
-    private bool Counts(ColumnReader street, string key)
+    /// <summary>A shop leaves the shipping address empty if it is the billing address.</summary>
+    private void FallBackToBill(TableRow row, JsonObject values)
     {
-        TableReading orders = table.TablesOfImport[0];
-        bool isPlain = !table.IsChosen(street.Column.Key)
-            && table.Titles[street.Place].Match(AddressColumns.OfDeliveries[0], []) is not null;
-        return !IsOverruled(key) && !(isPlain && orders != table && orders.PlaceReaders.Any());
+        if (values[AddressColumns.Billing + AddressColumns.Street] is null || values[AddressColumns.Street] is not null
+            || HasPlace(values, "") || table[AddressColumns.Street] is not { } street)
+        {
+            return;
+        }
+
+        foreach (TableColumn part in AddressColumns.OfDeliveries)
+        {
+            values[part.Key] = values[AddressColumns.Billing + part.Key]?.DeepClone();
+        }
+
+        table.Mapper.Assume(
+            street.Title, "where it is empty, the billing address is read", $"{street.With("skip")} skips such rows",
+            row.Line);
+    }
+
+    /// <summary>An address may have been edited since its degrees were looked up.</summary>
+    private void CompareWithDegrees(TableRow row, JsonObject values)
+    {
+        if (values[AddressColumns.Street] is null || !HasPlace(values, "") || LocatedTable.MatchesIn(table, "") >= 0
+            || UsualColumns.PlaceIn(values, "") is not JsonObject at
+            || ((double?)at["lat"], (double?)at["lon"]) is not ({ } lat, { } lon))
+        {
+            return;
+        }
+
+        string text = AddressColumns.Join(part => (string?)values[part]);
+        if (Find(text) is { Quality: MatchQuality.Exact, At: { } house }
+            && house.To(OsmPoint.Of(new GeoPoint(lat, lon))).Length is > SiteMetres and var metres)
+        {
+            table.Mapper.Assume(
+                table[AddressColumns.Street]!.Title,
+                FormattableString.Invariant(
+                    $"'{text}' is served at its degrees, {metres / 1000:0.0} km from that house"),
+                "clear them to have the address looked up", row.Line);
+        }
     }
 
     /// <summary>Where vehicles start, <c>--depot</c> says.</summary>
@@ -101,7 +139,15 @@ internal sealed partial class AddressLookup(TableReading table, string map, stri
             return true;
         }
 
-        _report.Add(row.Line, text, match, isSkipped: match.At is null);
+        _report.Count(match);
+        if (match.Quality != MatchQuality.Exact)
+        {
+            table.Mapper.Assume(
+                column.Title,
+                (match.At is null ? "the row is skipped, since " : "") + AddressReport.Sentence(text, match),
+                "correct it, or give the row a lat and lon", row.Line);
+        }
+
         if (match.At is not { Degrees: var degrees })
         {
             return false;

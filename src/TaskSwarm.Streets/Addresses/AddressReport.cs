@@ -24,12 +24,12 @@ internal sealed class AddressReport
     /// <summary>Counts an address that is named elsewhere.</summary>
     public void Count(AddressMatch match) => _counts[(int)match.Quality]++;
 
-    public void Add(int line, string text, AddressMatch match, bool isSkipped = false)
+    public void Add(int line, string text, AddressMatch match)
     {
         Count(match);
         if (match.Quality != MatchQuality.Exact)
         {
-            _warnings.Add(Invariant($"warning: row {line}{(isSkipped ? " is skipped" : "")}: {Sentence(text, match)}"));
+            _warnings.Add(Invariant($"warning: row {line}: {Sentence(text, match)}"));
         }
     }
 

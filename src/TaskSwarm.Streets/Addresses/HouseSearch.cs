@@ -300,6 +300,11 @@ internal sealed class HouseSearch(Gazetteer areas, TypedAddress typed, StreetRea
             return AddressMatch.Missing($"the map has no {TextOf(elsewhere)}", Labels([site]));
         }
 
+        // Before the street, a town comes with its postcode, or is one word.
+        Phrase[] leading = Array.FindAll(unknown, word => _areas is [] && word.Last < reading.Name.First
+            && !typed.AreTogether(word.Last, reading.Name.First) && areas.TownOf(site.House) is not null);
+        bool mayBeTown = leading is [{ Key.Length: >= LeastAreaLength }] || leading.Any(IsPostcode);
+        elsewhere = mayBeTown ? [.. leading, .. elsewhere] : elsewhere;
         if (Array.FindAll(unknown, word => IsBesideStreet(word) || elsewhere.Contains(word)) is [_, ..] strange)
         {
             _doubts.Add($"'{TextOf(strange)}' is not understood");

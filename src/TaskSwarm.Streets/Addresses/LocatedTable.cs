@@ -1,6 +1,8 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
+using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Scenarios.Import;
+using TaskSwarm.Scenarios.Import.Inference;
 
 namespace TaskSwarm.Streets.Addresses;
 
@@ -8,7 +10,8 @@ namespace TaskSwarm.Streets.Addresses;
 /// </summary>
 internal sealed class LocatedTable
 {
-    private const string Pickup = "pickup.";
+    private const string Pickup = AddressColumns.Pickup;
+    private const string Match = "match_address";
 
     /// <summary>In the order of <see cref="MatchQuality"/>.</summary>
     private static readonly string[] Qualities = ["exact", "guessed", "ambiguous", "not found"];
@@ -54,22 +57,19 @@ internal sealed class LocatedTable
     /// <summary>Whether every address has a place.</summary>
     public bool IsComplete => _report.Unplaced == 0;
 
+    /// <summary>The column that has the addresses which were found for a place; -1 if the table was not located.
+    /// </summary>
+    public static int MatchesIn(TableReading table, string key) =>
+        table.Table.Names.ToList().IndexOf(key.Replace('.', '_') + Match);
+
     public IEnumerable<string> Report() => _report.Sentences();
 
     /// <summary>With the separator and the decimal mark of the original, by which its other numbers are read.</summary>
     public string ToCsv()
     {
-        string separator = _table.Table.Separator is [_] own ? own : ",";
-        string Line(IEnumerable<string> cells) => string.Join(separator, cells.Select(Quoted)) + "\r\n";
-        string Quoted(string cell)
-        {
-            bool isFormula = cell is ['=' or '+' or '-' or '@', ..] && ColumnReader.NumberOf(cell) is null;
-            string text = isFormula || cell.StartsWith('+') ? "'" + cell : cell;
-            return text.AsSpan().ContainsAny(separator + "\"\r\n")
-                ? $"\"{text.Replace("\"", "\"\"", StringComparison.Ordinal)}\""
-                : text;
-        }
-
+        char separator = _table.Table.Separator is [var own] ? own : ',';
+        string Line(IEnumerable<string> cells) =>
+            string.Join(separator, cells.Select(cell => CsvField.ForSpreadsheet(cell, separator))) + "\r\n";
         return Line(_titles) + string.Concat(_rows.Select(row => Line(_titles.Select((_, column) =>
             row.Changed.GetValueOrDefault(column) ?? row.Row.Cells.ElementAtOrDefault(column) ?? ""))));
     }
@@ -87,7 +87,7 @@ internal sealed class LocatedTable
             return _table[key + name]?.Place ?? _titles.IndexOf(title);
         }
 
-        int[] columns = [.. ((string[])["lat", "lon", "match", "match_address", "match_remark"]).Select(ColumnFor)];
+        int[] columns = [.. ((string[])["lat", "lon", "match", Match, "match_remark"]).Select(ColumnFor)];
         foreach ((TableRow row, Dictionary<int, string> changed) in _rows)
         {
             string formerMatch = row.Cells.ElementAtOrDefault(columns[^2]) ?? "";
@@ -108,7 +108,8 @@ internal sealed class LocatedTable
             own[key + part] = _table[key + part]?.Peek(row);
         }
 
-        string text = AddressColumns.Join(part => _table[key + part]?.TextIn(row));
+        string owner = key == "" && _table[AddressColumns.Street]!.TextIn(row) == "" ? AddressColumns.Billing : key;
+        string text = AddressColumns.Join(part => _table[owner + part]?.TextIn(row));
         bool isCorrected = formerMatch != "" && book.Find(text).Address != formerMatch;
         if (!isCorrected && AddressLookup.HasPlace(own, key) && UsualColumns.PlaceIn(own, key) is { } place)
         {

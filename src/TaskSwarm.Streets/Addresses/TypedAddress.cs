@@ -51,6 +51,14 @@ internal sealed partial class TypedAddress
     public bool Mentions(string[] spellings) => spellings.Any(
         key => Array.Exists(Phrases, phrase => phrase.Key == key || Spellings.IsTypoOf(phrase.Key, key)));
 
+    /// <summary>Whether it has the street and number with which an address of the map begins.</summary>
+    public bool HasHouseOf(string address)
+    {
+        ILookup<bool, Word> words = new TypedAddress(address)._words.Where(w => w.Part == 0).ToLookup(w => w.IsNumber);
+        return Mentions([string.Concat(words[false].Select(word => word.Key))])
+            && words[true].All(number => Array.Exists(Phrases, phrase => phrase.Key == number.Key));
+    }
+
     public string TextOf(Phrase phrase) =>
         _text[_words[phrase.First].Index..(_words[phrase.Last].Index + _words[phrase.Last].Text.Length)];
 

@@ -31,6 +31,8 @@ class Run:
         """Equal digests mean equal runs."""
         self.shortfall: str = report["shortfall"]
         """What is undone, late or over its budget; empty if nothing is."""
+        self.assumptions: list[Mapping[str, Any]] = report.get("assumptions", [])
+        """What was guessed in reading the tables: each with its file, column, reading and alternatives."""
         self.metrics: Mapping[str, float] = report["metrics"]
         """By their names, which include their units."""
         self._store = store

@@ -66,7 +66,7 @@ public sealed class AddressTableTests : StreetTest
         Plan("order,address|a,Mühlenstraße 12|b,Mühlenstraße 32", Van).ShouldBe(ExitCode.Done, Said);
 
         Said.ShouldContain("orders.csv: 2 addresses: 1 found exactly, 1 guessed");
-        Said.ShouldContain("warning: row 3: 'Mühlenstraße 32' is taken for Mühlenstraße 30, Westdorf");
+        Said.ShouldContain("address, row 3: 'Mühlenstraße 32' is taken for Mühlenstraße 30, Westdorf");
     }
 
     [Fact]
@@ -78,7 +78,7 @@ public sealed class AddressTableTests : StreetTest
         Said.ShouldMatch("csv:2:.*'Hauptstraße 1, 2222 Ostdorf'.* address=address:skip\n.*csv:3:.*Mühlenstraße");
 
         Plan(Orders, Van, "--column", "address=address:skip").ShouldBe(ExitCode.Done, Said);
-        Said.ShouldContain("warning: row 3 is skipped: 'Müllerstraße 12' is not found");
+        Said.ShouldContain("row 3: the row is skipped, since 'Müllerstraße 12' is not found");
         Sheet("order").ShouldBe(["", "c", ""]);
     }
 
@@ -146,7 +146,19 @@ public sealed class AddressTableTests : StreetTest
     {
         Plan("order,address|a,Mühlenstraße 12", "vehicle,lat,lon,tonnes|van,0,10,7.5").ShouldBe(ExitCode.Done, Said);
 
-        Said.ShouldContain("if it is the gross weight, say --column vehicles.tonnes=tonnes");
+        Said.ShouldContain("--column vehicles.tonnes=tonnes reads it as the gross weight");
+    }
+
+    [Theory]
+    [InlineData("order,Shipping Street,Billing Street|a,,Mühlenstraße 12", "the billing address is read")]
+    [InlineData("order,address|a,\"9999 Fernhausen, Mühlenstraße 12\"", "'9999 Fernhausen' is not understood")]
+    [InlineData("order,address,lat,lon|a,Mühlenstraße 12,0,10.02", "km from that house")]
+    [InlineData("order,Sender Address,Recipient Address|a,Mühlenstraße 22,Mühlenstraße 12", "is fetched there")]
+    public void A_place_that_may_be_another_is_an_assumption(string orders, string assumption)
+    {
+        Plan(orders, Van).ShouldBe(ExitCode.Done, Said);
+
+        Said.ShouldContain(assumption);
     }
 
     [Fact]
@@ -165,8 +177,8 @@ public sealed class AddressTableTests : StreetTest
     }
 
     [Theory]
-    [InlineData("170000", "'170000' is read as kilometres, which is no limit; --column vehicles.range=range:m")]
-    [InlineData("10000", "'10000' is read as kilometres, which is no limit")]
+    [InlineData("170000", "'170000' has no unit, and is read as kilometres; --column vehicles.range=range:m")]
+    [InlineData("10000", "'10000' has no unit, and is read as kilometres")]
     [InlineData("99999", "range: 99999 km")]
     [InlineData("170000 m", "range: 170 km")]
     public void A_range_that_may_be_metres_is_read_as_kilometres_with_a_warning(string range, string said)
@@ -206,7 +218,8 @@ public sealed class AddressTableTests : StreetTest
     {
         Plan(orders, Van).ShouldBe(ExitCode.Done, Said);
 
-        Said.ShouldContain($"is read as {time} on the order's own day, and holds it back; --column");
+        Said.ShouldContain($"\"{time}\"");
+        Said.ShouldContain("is read as a time on the order's own day, and holds it back; --column");
     }
 
     [Fact]

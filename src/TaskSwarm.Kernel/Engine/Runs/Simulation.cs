@@ -131,6 +131,9 @@ public sealed record Simulation
     /// <summary>Makes the lines that a user should read before the run; null if the kind has none.</summary>
     public Func<IEnumerable<string>>? Briefing { get; init; }
 
+    /// <summary>What was guessed in reading its tables, and is not confirmed.</summary>
+    internal IReadOnlyList<Assumption> Assumptions { get; init; } = [];
+
     /// <summary>How many agents could do tasks, in a run that has neither facts nor a leader.</summary>
     internal int Workers { get; init; }
 

@@ -40,20 +40,13 @@ internal static class RouteFile
         return stream.ToArray();
     }
 
-    /// <summary>Writes the table as CSV. A text that a spreadsheet would take for a formula gets an apostrophe in
-    /// front.</summary>
     private static void WriteTable(RouteSheet sheet, Stream stream)
     {
         ExportTable<RouteRow> table = RouteTable.Of(sheet);
-        var writer = new CsvWriter(table, stream);
+        var writer = new CsvWriter(table, stream, isForSpreadsheet: true);
         foreach (RouteRow row in RouteTable.RowsOf(sheet))
         {
-            writer.Write(table.ValuesOf(row).Select(value => value switch
-            {
-                SimTime time => sheet.Clock.TextOf(time),
-                string and ['=' or '+' or '-' or '@' or '\t' or '\r', ..] => "'" + value,
-                _ => value,
-            }));
+            writer.Write(table.ValuesOf(row).Select(value => value is SimTime at ? sheet.Clock.TextOf(at) : value));
         }
     }
 

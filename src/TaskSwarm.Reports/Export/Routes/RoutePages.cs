@@ -43,13 +43,19 @@ internal static class RoutePages
             $"<section><h1>{Escape(sheet.Name)}: will it hold?</h1>", .. new RiskMap(sheet).Html(),
             $"<pre style='white-space: pre-wrap'>{Escape(string.Join('\n', summary))}</pre></section>",
         ]);
-        string findings = string.Concat(sheet.Findings.Select(finding => $"<p>{Escape(finding)}</p>\n"));
-        text.Append(findings == "" ? "" : $"<section>\n<h1>Audit findings</h1>\n{findings}</section>\n");
+        text.Append(Remarks("Assumptions", [.. sheet.Simulation.Assumptions.Select(one => one.ToString())]));
+        text.Append(Remarks("Audit findings", sheet.Findings));
         text.AppendJoin("", sheet.Vehicles.Select(tours => PageOf(sheet, tours.Key, [.. RouteTable.StopsOf(tours)])));
         text.Append(sheet.Undone.Count == 0 ? "" : Page(
             "Not done", Readable.Of(sheet.Undone.Count, "order"), sheet.Undone,
             [("Order", false, undone => undone.Order.Name), ("Reason", false, undone => undone.Reason)]));
         stream.Write(Encoding.UTF8.GetBytes(text.Append("</body>\n</html>\n").ToString()));
+    }
+
+    private static string Remarks(string title, IReadOnlyList<string> sentences)
+    {
+        string text = string.Concat(sentences.Select(sentence => $"<p>{Escape(sentence)}</p>\n"));
+        return text == "" ? "" : $"<section>\n<h1>{title}</h1>\n{text}</section>\n";
     }
 
     private static string PageOf(RouteSheet sheet, string vehicle, RouteRow[] rows)

@@ -13,6 +13,9 @@ internal static class RouteTable
 
     private const int MetreDigits = 3;
 
+    /// <summary>A cell of a workbook holds 32,767 characters.</summary>
+    private const int MaxAssumptions = 50;
+
     /// <summary>A ten-millionth of a degree is a centimetre.</summary>
     private const int DegreeDigits = 7;
 
@@ -57,6 +60,15 @@ internal static class RouteTable
             table.Optional("on_time", "Share of the days on which service begins in time.", r => r.Stop?.Risk?.OnTime)
                 .Optional("expect_from", "Service begins earlier on one day in twenty.", r => Expected(r.Stop)?.From)
                 .Optional("expect_until", "Service begins later on one day in twenty.", r => Expected(r.Stop)?.Until);
+        }
+
+        // Rows of their own would be stops to the scripts that read sheets.
+        if (sheet.Simulation.Assumptions is [_, ..] assumptions)
+        {
+            RouteRow? first = RowsOf(sheet).FirstOrDefault(row => row.Finding is null);
+            string text = string.Join(" | ", assumptions.Take(MaxAssumptions))
+                + (assumptions.Count > MaxAssumptions ? " | ..." : "");
+            table.Optional("assumptions", "What was guessed in reading the tables.", r => r == first ? text : null);
         }
 
         AddNotes(table, "order", sheet.Routes.Orders.Select(order => order.DeliveryLabel), row => row.OrderLabel);
@@ -118,8 +130,7 @@ internal static class RouteTable
     {
         foreach (string title in all.SelectMany(label => label.Notes ?? [], (_, note) => note.Key).Distinct())
         {
-            // A title is no formula either.
-            string name = title.TrimStart('=', '+', '-', '@');
+            string name = title;
             while (name == "" || table.Columns.Any(c => c.Name.Equals(name, StringComparison.OrdinalIgnoreCase)))
             {
                 name = $"{name} ({owner})".TrimStart();

@@ -49,6 +49,11 @@ internal sealed class FlightImporter(string name, string description, Func<strin
 
     private bool IsOfShows => name is "skybrush" or "crazyswarm" or "ulog-csv";
 
+    private TableMappings? Mappings { get; init; }
+
+    public IScenarioImporter With(TableMappings mappings) =>
+        new FlightImporter(name, description, recognises) { Mappings = mappings };
+
     public bool Recognises(string path) => recognises(path);
 
     public ImportResult Import(string text, string file) => Import(file, () => Encoding.UTF8.GetBytes(text));
@@ -74,7 +79,7 @@ internal sealed class FlightImporter(string name, string description, Func<strin
 
             // What the show's files leave open is said whenever the scenario reads them.
             string full = Path.TrimEndingDirectorySeparator(Path.GetFullPath(path));
-            Show show = ShowFiles.Read(file, site);
+            Show show = ShowFiles.Read(file, site, Mappings ?? new());
             notes.Clear();
             string scenario = ShowScenario.Write(file, full, show, site.Map);
             return new ImportResult(scenario, []) { Notes = notes, Files = [full] };
@@ -102,8 +107,9 @@ internal sealed class FlightImporter(string name, string description, Func<strin
         }
     }
 
-    private static ShowTable? TableIn(string path) =>
-        ShowTable.Open(new FlightFile(path, Encoding.UTF8.GetBytes(HeadOf(path, ".csv")), _ => { }));
+    private static ShowTable? TableIn(string path) => ShowTable.Open(
+        new FlightFile(path, Encoding.UTF8.GetBytes(HeadOf(path, ".csv")), _ => { }),
+        new TableMappings().Begin("show", path));
 
     private static bool Holds(string path, params string[] endings) =>
         FlightFile.EndsIn(PackedFile.InnerName(path), endings);

@@ -4,7 +4,7 @@ using TaskSwarm.Scenarios.Import;
 namespace TaskSwarm.Logistics.Import;
 
 /// <summary>Reads a column that says by yes and no which rows of the orders are depots.</summary>
-internal sealed partial class DepotFlags(TableReading table, List<TableItem> orders, List<string> notes)
+internal sealed partial class DepotFlags(TableReading table, List<TableItem> orders)
 {
     private const string Depot = "depot";
     private const RegexOptions AnyCase = RegexOptions.IgnoreCase | RegexOptions.CultureInvariant;
@@ -43,7 +43,7 @@ internal sealed partial class DepotFlags(TableReading table, List<TableItem> ord
     {
         foreach (int place in table.Free.Where(place => FlagTitle().IsMatch(table.Table.Names[place])))
         {
-            if (Flagged(row => row.Cells[place]) is not [var first, ..] flagged)
+            if (Flagged(row => row.Cells[place]) is not [_, ..] flagged)
             {
                 continue;
             }
@@ -51,9 +51,9 @@ internal sealed partial class DepotFlags(TableReading table, List<TableItem> ord
             string remedy = flagged.Exists(TableDepots.IsLoaded)
                 ? "if the vehicles start there, delete the row and give its place with --depot"
                 : $"{table.Option(Depot, table.NameOf(place))} makes it one";
-            notes.Add($"{Path.GetFileName(first.Place.File)}: warning: {table.Table.Names[place]}, row "
-                + $"{TableReading.Some(flagged.Select(row => row.Place.Line))}: the row is marked as a depot, "
-                + $"but read as an order; {remedy}");
+            table.Mapper.Assume(
+                table.Table.Names[place], "the row is marked as a depot, but read as an order", remedy,
+                flagged.Select(row => row.Place.Line));
         }
     }
 

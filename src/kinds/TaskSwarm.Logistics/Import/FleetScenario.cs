@@ -15,6 +15,14 @@ internal sealed class FleetScenario
 
     public List<JsonObject> Requests { get; } = [];
 
+    /// <summary>The keys and values of an item, as they count towards the limit of a scenario.</summary>
+    public static int ValuesIn(JsonNode? node) => node switch
+    {
+        JsonObject map => 1 + map.Sum(field => 1 + ValuesIn(field.Value)),
+        JsonArray list => 1 + list.Sum(ValuesIn),
+        _ => 1,
+    };
+
     /// <summary>The name of the depot at a place, which is added under a name if it is new.</summary>
     public string DepotAt(JsonNode place, string name)
     {

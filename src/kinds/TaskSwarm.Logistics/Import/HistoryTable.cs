@@ -20,7 +20,7 @@ internal static class HistoryTable
         Section = "history",
         Columns =
         [
-            .. OrderTables.Orders.Columns.Select(Widened),
+            .. OrderTables.Orders.Columns.Except([UsualColumns.Status]).Select(Widened),
             new(Day, CellForm.Text, "day", "tag"),
             new(OrderDate, CellForm.Date, "order_date? created_date? booking_date? auftragsdatum? bestelldatum?"),
         ],

@@ -25,9 +25,6 @@ internal static class OrderTables
     private const double MaxTonnes = 200;
     private const double MaxMetres = 6;
 
-    /// <summary>No vehicle drives so many kilometres, but many drive so many metres.</summary>
-    private const double DoubtfulRange = 10_000;
-
     // What these measure is told by their unit.
     private const string Amounts = "demand* demanda* quantity* qty* menge* load* amount* size* capacity*";
     private const string Capacities =
@@ -127,6 +124,7 @@ internal static class OrderTables
             new("customer", CellForm.Text, "customer", "customer_name", "recipient consignee", "kunde", "empfanger",
                 "name"),
             .. AddressColumns.OfDeliveries, .. AddressColumns.OfPickups,
+            Status,
         ],
         ToRequest)
     {
@@ -137,6 +135,25 @@ internal static class OrderTables
         Places = Places,
         EstablishedTitles = $"{EstablishedInBoth} {EstablishedInOrders}".Split(' '),
         Numbered = "order",
+        Loads = Loads,
+        Meanings = new Dictionary<string, string>
+        {
+            [Window] = "the time window",
+            [From] = "the earliest time",
+            [To] = "the latest time",
+            [Release] = "the time at which the order becomes known",
+            ["date"] = "the day of delivery",
+            ["kg"] = "the weight",
+            ["m3"] = "the volume",
+            ["parcels"] = "the number of parcels",
+            ["pallets"] = "the number of pallets",
+            ["units"] = "a load in pieces",
+            ["service"] = "the time at the stop",
+            ["type"] = "pickup or delivery",
+            ["priority"] = "the priority",
+            ["requires"] = "a skill that the vehicle needs",
+        },
+        LooselyTitled = [Window, From, To, .. Loads],
         Check = Check,
         OthersKey = Notes,
     }.WithAddresses("", "pickup.");
@@ -200,10 +217,11 @@ internal static class OrderTables
             new("skills", CellForm.Words, "skills skill", "equipment", "ausstattung", "trade? trades?"),
             new("profile", CellForm.Text, "profile", "profil"),
             Number("speed", "km/h", "speed geschwindigkeit", "*"),
-            Number("costPerKm", "eur", "eur_per_km cost_per_km per_km kosten_pro_km eur_km cost_km"),
+            Number("costPerKm", "eur", "eur_per_km cost_per_km per_km kosten_pro_km kosten_km eur_km cost_km"),
             Number("costPerMile", "eur", "cost_per_mile cost_per_mi per_mile eur_per_mile eur_mile eur_mi"),
             Number("costPerHour", "eur", "eur_per_hour cost_per_hour per_hour eur_h hourly_rate", "wage stundenlohn"),
             Number("fixedCost", "eur", "fixed_cost fixkosten"),
+            Status,
         ],
         ToVehicle)
     {
@@ -211,6 +229,16 @@ internal static class OrderTables
         Places = Places,
         EstablishedTitles = $"{EstablishedInBoth} {EstablishedInVehicles}".Split(' '),
         Numbered = "vehicle",
+        Meanings = new Dictionary<string, string>
+        {
+            ["shift"] = "the shift",
+            [From] = "the start of the shift",
+            [To] = "the end of the shift",
+            ["kg"] = "the payload",
+            ["tonnes"] = "the gross weight",
+            ["units"] = "a capacity in pieces",
+            ["skills"] = "a skill",
+        },
         Check = Check,
         OthersKey = Notes,
     }.WithAddresses("", "end.");
@@ -238,7 +266,7 @@ internal static class OrderTables
     private static TableColumn Time(string key, params string[] names) => new(key, CellForm.Time, names)
     {
         BareUnit = median => median is 0 or (>= 1 and <= 480) ? "min" : null,
-        DoubtfulFrom = 300,
+        DoubtfulFrom = 180,
     };
 
     private static TableColumn Hours(string key, params string[] names) => new(key, CellForm.Time, names)
@@ -268,7 +296,7 @@ internal static class OrderTables
     private static string Ends(string words) => string.Join(' ', words.Split(' ').Select(end =>
         $"window_{end} time_window_{end} tw_{end} time_{end}? zeitfenster_{end} {end}_time_window {end}_window "
         + $"{end}_1? drop_{end}? deliver_{end}? delivery_{end}? anlieferung_{end}? uhrzeit_{end}? "
-        + $"arrival_window_{end}"));
+        + $"zeit_{end}? arrival_window_{end}"));
 
     /// <summary>The two columns of a further period; <c>{0}</c> in the names stands for the word for each end.
     /// </summary>
@@ -316,11 +344,6 @@ internal static class OrderTables
         WarnOfDoubtfulRelease(table, row, values);
         DropOddSizes(table, row, values);
         DropOddPosition(table, row, values);
-        if ((double?)values["range"] >= DoubtfulRange && table["range"] is { StatedUnit: null } range
-            && ColumnReader.Split(range.TextIn(row)).Unit == "")
-        {
-            range.Warn(row, "is read as kilometres, which is no limit", $"{range.With("m")} reads metres");
-        }
 
         // From 9 to 5 is as doubtful in two cells as in one.
         if ((string?)values[From] is [_, _, ':', ..] from && (string?)values[To] is [_, _, ':', ..] to
@@ -358,7 +381,7 @@ internal static class OrderTables
         }
 
         if (table[Release] is not { } column || table.IsChosen(Release) || values[ReleaseDate] is not null
-            || (string?)values[Release] is not ([_, _, ':', ..] and var time))
+            || (string?)values[Release] is not [_, _, ':', ..])
         {
             return;
         }
@@ -366,7 +389,7 @@ internal static class OrderTables
         bool isBareNumber = column.StatedUnit is null && ColumnReader.NumberOf(column.TextIn(row)) is not null;
         if (isBareNumber || values["date"] is not null)
         {
-            column.Warn(row, $"is read as {time} on the order's own day, and holds it back", column.LeaveOut);
+            column.Warn(row, "is read as a time on the order's own day, and holds it back", column.LeaveOut);
         }
     }
 

@@ -30,9 +30,21 @@ internal sealed class OrdersImporter : ITableImporter
         List<string> notes = [];
         Dictionary<string, SourcePlace> rows = [];
         var result = new ImportResult(null, problems) { Notes = notes, Rows = rows, Choices = choices };
-        List<TableItem> orders = Read(path, OrderTables.Orders);
-        List<TableItem> vehicles =
-            other is not null || TableFile.IsWorkbook(path) ? Read(other ?? path, OrderTables.Vehicles) : [];
+
+        // Both are opened first, since the sheet of one is no other reading of the other.
+        List<Problem> ofOrders = [];
+        List<Problem> ofVehicles = [];
+        TableReading? orderTable = Open(path, OrderTables.Orders, ofOrders);
+        TableReading? vehicleTable = other is not null || TableFile.IsWorkbook(path)
+            ? Open(other ?? path, OrderTables.Vehicles, ofVehicles)
+            : null;
+        List<TableItem> orders = Read(path, orderTable, ofOrders);
+        if (orderTable is not null && vehicleTable is not null)
+        {
+            new TableLoads(orderTable, vehicleTable, problems).InferCapacity();
+        }
+
+        List<TableItem> vehicles = Read(other ?? path, vehicleTable, ofVehicles);
         if (other is null && choices.Tables.Count < 2)
         {
             problems.Add(new Problem(
@@ -54,90 +66,103 @@ internal sealed class OrdersImporter : ITableImporter
         bool haveSpeeds = vehicles.TrueForAll(vehicle => vehicle.Record["speed"] is not null);
         if (problems.Count == 0)
         {
-            new TableDepots(scenario, choices, problems, notes, rows).Add(orders, vehicles);
-            new TableLoads(choices.Tables[0], choices.Tables[1], problems, notes).Match(orders, vehicles);
+            new TableDepots(scenario, choices, problems, rows).Add(orders, vehicles);
+            new TableLoads(choices.Tables[0], choices.Tables[1], problems).Match(orders, vehicles);
             Add(orders, OrderTables.Orders, scenario.Requests);
             Add(vehicles, OrderTables.Vehicles, scenario.Vehicles);
-            notes.AddRange(choices.Streets is null ? [] : DoubtsOnStreets(choices.Tables[1], scenario.Vehicles));
         }
 
-        return problems.Count > 0
-            ? result
-            : result with { Scenario = Write(path, other ?? path, scenario, haveSpeeds, notes) };
+        if (problems.Count == 0)
+        {
+            AddCapacities(scenario, choices.Tables[1].Mapper);
+            AddDates(scenario);
+            NoteDefaults(scenario, haveSpeeds, choices.Tables[1].Mapper);
+            result = result with { Scenario = scenario.ToYaml(path, other ?? path) };
+        }
+
+        foreach (TableReading table in choices.Tables)
+        {
+            table.Mapper.Report(notes);
+        }
+
+        return result;
 
         // Rows stay as they are until the depots are known.
-        List<TableItem> Read(string file, TableLayout layout)
-        {
-            List<Problem> own = [];
-            List<TableItem> items = choices.Open(file, layout, own, notes) is { } table
+        TableReading? Open(string file, TableLayout layout, List<Problem> own) =>
+            choices.Open(file, layout, own, notes) is { } table
                 ? new TableReading(table, layout with { ToRecord = row => row }, choices)
-                    .Read(Path.GetFileName(file), notes)
-                : [];
-            problems.AddRange(own is [] && items is [] && (other is not null || layout == OrderTables.Orders)
-                ? [new(new SourcePlace(file, 0, 0), "", $"no {layout.Numbered}s", $"a row for each {layout.Numbered}")]
-                : own.Except(problems).ToList());
+                : null;
+
+        List<TableItem> Read(string file, TableReading? table, List<Problem> own)
+        {
+            List<TableItem> items = table?.Read(Path.GetFileName(file), notes) ?? [];
+            problems.AddRange([.. own.Except(problems)]);
+            if (own is [] && items is [] && table?.Layout.Numbered is { } noun
+                && (other is not null || table == orderTable))
+            {
+                problems.Add(new(new SourcePlace(file, 0, 0), "", $"no {noun}s", $"a row for each {noun}"));
+            }
+
             return items;
         }
 
         void Add(List<TableItem> items, TableLayout layout, List<JsonObject> records)
         {
+            long values = 0;
             foreach (TableItem item in items)
             {
+                if (values > ScenarioLimits.Nodes)
+                {
+                    problems.Add(new Problem(
+                        item.Place, "", Invariant($"{items.Count} {layout.Numbered}s"),
+                        Invariant($"fewer than {records.Count}, as many as a scenario holds with these columns"),
+                        "plan one day or depot at a time"));
+                    return;
+                }
+
                 rows[Invariant($"{layout.Section}[{records.Count}]")] = item.Place;
                 records.Add(layout.ToRecord(item.Record));
+                values += FleetScenario.ValuesIn(records[^1]);
             }
         }
     }
 
-    /// <summary>What may let vehicles drive where they must not.</summary>
-    private static IEnumerable<string> DoubtsOnStreets(TableReading table, List<JsonObject> vehicles)
-    {
-        if (vehicles.Count(vehicle => vehicle["profile"] is null) is > 0 and var cars)
-        {
-            yield return Invariant($"{cars} of {vehicles.Count} vehicles have no profile, and drive as cars; ")
-                + "a column profile, or --column profile=COLUMN, makes them a van, lorry or bicycle";
-        }
-
-        if (table["tonnes"] is null && !table.IsChosen("kg") && table["kg"] is { } payload
-            && table.Titles[payload.Place].Match(table.Layout.ColumnOf("tonnes")!, []) is not null)
-        {
-            yield return $"warning: {payload.Title} is read as the payload, which does not count for limits on "
-                + $"streets; if it is the gross weight, say {table.Option("tonnes", table.NameOf(payload.Place))}";
-        }
-    }
-
-    private static string Write(string path, string other, FleetScenario scenario, bool haveSpeeds, List<string> notes)
+    private static void NoteDefaults(FleetScenario scenario, bool haveSpeeds, TableMapper mapper)
     {
         List<JsonObject> vehicles = scenario.Vehicles;
-        AddCapacities(scenario, notes);
-        AddDates(scenario);
+        if (scenario.Head["travel"] is not null && vehicles.Count(v => v["profile"] is null) is > 0 and var cars)
+        {
+            mapper.Note(Invariant($"{cars} of {vehicles.Count} vehicles have no profile, and drive as cars; ")
+                + "a column profile, or --column profile=COLUMN, makes them a van, lorry or bicycle");
+        }
+
         foreach ((string cost, int usual) in new[] { ("costPerKm", 1), ("costPerHour", 0) })
         {
             if (vehicles.Any(v => v[cost] is not null) && vehicles.Count(v => v[cost] is null) is > 0 and var count)
             {
-                notes.Add(Invariant($"{count} of {vehicles.Count} vehicles have no {cost}: it is taken as {usual}"));
+                mapper.Note(Invariant($"{count} of {vehicles.Count} vehicles have no {cost}: it is taken as {usual}"));
             }
         }
 
         if (vehicles.TrueForAll(v => v["costPerKm"] is null)
             && vehicles.Exists(v => (v["costPerHour"] ?? v["fixedCost"]) is not null))
         {
-            notes.Add("no vehicle has a costPerKm: it is taken as 1 in the total cost; a column cost_per_km gives it");
+            mapper.Note(
+                "no vehicle has a costPerKm: it is taken as 1 in the total cost; a column cost_per_km gives it");
         }
 
         string speed = haveSpeeds ? "at their own speeds" : OrderTables.UsualSpeed;
-        notes.Add(scenario.Head["travel"] is null ? OrderTables.AssumptionAt(speed)
+        mapper.Note(scenario.Head["travel"] is null ? OrderTables.AssumptionAt(speed)
             : "vehicles drive at the speeds of the streets; junctions and signals take no time");
-        return scenario.ToYaml(path, other);
     }
 
     /// <summary>An empty cell means no limit, whereas a scenario takes a missing capacity for none.</summary>
-    private static void AddCapacities(FleetScenario scenario, List<string> notes)
+    private static void AddCapacities(FleetScenario scenario, TableMapper mapper)
     {
         if (scenario.Requests.TrueForAll(r => r["load"] is null)
             && scenario.Vehicles.Exists(v => v["capacity"] is not null))
         {
-            notes.Add("no order has a load, so capacities limit nothing; --column weight=COLUMN names one");
+            mapper.Note("no order has a load, so capacities limit nothing; --column weight=COLUMN names one");
         }
 
         foreach (string load in scenario.Requests.SelectMany(r => r["load"]?.AsObject() ?? []).Select(l => l.Key)
@@ -152,7 +177,7 @@ internal sealed class OrdersImporter : ITableImporter
             // TableLoads has warned of a load that no vehicle limits.
             if (open.Length > 0 && open.Length < scenario.Vehicles.Count)
             {
-                notes.Add(Invariant($"{open.Length} of {scenario.Vehicles.Count} vehicles have no limit for {load}"));
+                mapper.Note(Invariant($"{open.Length} of {scenario.Vehicles.Count} vehicles have no limit for {load}"));
             }
         }
     }

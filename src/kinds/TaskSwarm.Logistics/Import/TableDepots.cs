@@ -11,8 +11,7 @@ namespace TaskSwarm.Logistics.Import;
 /// <summary>Finds the depots of two tables. A place comes from <c>--depot</c>, from a vehicle or from a row among the
 /// orders; failing all, it is the middle of the orders.</summary>
 internal sealed partial class TableDepots(
-    FleetScenario scenario, TableChoices choices, List<Problem> problems, List<string> notes,
-    Dictionary<string, SourcePlace> rows)
+    FleetScenario scenario, TableChoices choices, List<Problem> problems, Dictionary<string, SourcePlace> rows)
 {
     private const string Depot = "depot";
 
@@ -35,7 +34,7 @@ internal sealed partial class TableDepots(
             _places.TryAdd(NameOf(vehicle)!, StartOf(vehicle)!);
         }
 
-        var flags = new DepotFlags(choices.Tables[0], orders, notes);
+        var flags = new DepotFlags(choices.Tables[0], orders);
         flags.Mark(vehicles.Select(NameOf).Concat(chosen));
         TakeRows(orders, areAllPlaced);
         flags.WarnOfUnread();
@@ -122,7 +121,8 @@ internal sealed partial class TableDepots(
 
         if (match.Quality != MatchQuality.Exact)
         {
-            notes.Add($"--depot: warning: {AddressReport.Sentence(text, match)}");
+            choices.Tables[1].Mapper.Assume(
+                "--depot", AddressReport.Sentence(text, match), "correct it, or give degrees");
         }
 
         return PlaceCell.At(degrees.Latitude, degrees.Longitude);
@@ -140,7 +140,14 @@ internal sealed partial class TableDepots(
         {
             _places.TryAdd((string)row.Record["name"]!, StartOf(row)!);
             _places.TryAdd("", StartOf(row)!);
-            notes.Add(Invariant(
+            if (row == first && (string?)row.Record["type"] != Depot && !DepotName().IsMatch($"{row.Record["name"]}"))
+            {
+                choices.Tables[0].Mapper.Assume(
+                    "", "the first row has no load, and is read as the depot", "move it down if it is an order",
+                    row.Place.Line);
+            }
+
+            choices.Tables[0].Mapper.Note(Invariant(
                 $"{Path.GetFileName(row.Place.File)}: row {row.Place.Line} is the place of a depot, not an order"));
         }
 
@@ -165,10 +172,11 @@ internal sealed partial class TableDepots(
             }
 
             lines.ExceptWith(called.Select(row => row.Line));
-            notes.Add($"{Path.GetFileName(table.Table.PlaceOf(0).File)}: warning: {table.Table.Names[place]}, row "
-                + $"{TableReading.Some(called.Select(row => row.Line))}: {InstanceText.Quoted(called[0].Cells[place])} "
-                + "is read as an order; if the vehicles start there, delete the row and give its place with --depot "
-                + (table["x"] is null ? "LAT,LON" : "X,Y"));
+            table.Mapper.Assume(
+                table.Table.Names[place], $"{InstanceText.Quoted(called[0].Cells[place])} is read as an order",
+                "if the vehicles start there, delete the row and give its place with --depot "
+                + (table["x"] is null ? "LAT,LON" : "X,Y"),
+                called.Select(row => row.Line));
         }
     }
 
@@ -186,8 +194,9 @@ internal sealed partial class TableDepots(
                 .Where(at => at is JsonArray || ((double)at[0]!, (double)at[1]!) != (0, 0))];
             double Middle(int axis) => Math.Round(all.Average(at => (double?)at[axis]) ?? 0, 4);
             place = all is [JsonArray, ..] ? new JsonArray(Middle(0), Middle(1)) : PlaceCell.At(Middle(0), Middle(1));
-            notes.Add($"{name} has no place in the tables: it is put in the middle of the orders, "
-                + $"{TableImport.ToYaml(place)}; --depot {TableChoices.ForShell(name == Depot ? "" : name + "=")}"
+            choices.Tables[1].Mapper.Assume(
+                "", $"{name} has no place in the tables: it is put in the middle of the orders",
+                $"--depot {TableChoices.ForShell(name == Depot ? "" : name + "=")}"
                 + $"{(place is JsonArray ? "X,Y" : "LAT,LON")} gives it one");
         }
 

@@ -1,4 +1,5 @@
 using TaskSwarm.Logistics.Import;
+using TaskSwarm.Logistics.Runs;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
 
@@ -34,6 +35,9 @@ internal sealed class PlanSheet
     /// <summary>Titles that mean a vehicle in a table of vehicles, but in a plan may as well mean a customer.</summary>
     private static readonly string[] Generic = ["name", "id"];
 
+    /// <summary>The columns of an exported sheet that follow from the others.</summary>
+    private static readonly string[] Results = ["begin", "window_from", "window_to", "expect_from", "expect_until"];
+
     private readonly TableReading _sheet;
     private readonly SheetColumns _columns;
     private readonly WorkingDays _days;
@@ -52,13 +56,14 @@ internal sealed class PlanSheet
         _hasHappened = sheet.Layout.Columns.Contains(Actuals[0]);
         foreach (TableColumn clock in (TableColumn[])[Arrival, Departure])
         {
-            if (columns[clock.Key] is { } found)
+            if (sheet[clock.Key] is { } found)
             {
                 _clocks[clock.Key] = needsTimes ? found : new ColumnReader(sheet, found.Place, clock, []);
             }
         }
 
-        foreach (string key in Actuals.Select(column => column.Key).Where(key => sheet[key] is not null))
+        foreach (string key in Actuals.Select(column => column.Key)
+            .Where(key => _hasHappened && sheet[key] is not null))
         {
             _clocks[key] = sheet[key]!;
         }
@@ -69,15 +74,18 @@ internal sealed class PlanSheet
     {
         PlanSection section = scenario.Sections.FromPlan!;
         bool needsTimes = section.Timed == true || section.Now is not null;
+        IEnumerable<string> remarks = (scenario.Sections.Requests ?? []).SelectMany(request => request.Notes ?? [])
+            .Concat((scenario.Sections.Vehicles ?? []).SelectMany(vehicle => vehicle.Notes ?? []));
+        HashSet<string> exported = [.. Results, .. new SheetNotes().Of([.. remarks])!.Select(note => note.Key)];
         List<Problem>? first = null;
         foreach (TableLayout layout in Layouts(needsTimes, section.Now is null ? [] : Actuals))
         {
             List<Problem> problems = [];
             List<string> notes = [];
             int Fit(TextTable head) => new TableReading(head, layout, ChoicesOf(section)).Fit;
-            TextTable? table = TableFile.Open(path, bytes, [], problems, notes, fit: Fit);
+            TextTable? table = scenario.Mappings.Begin("plan", path).Open(bytes, problems, Fit);
             TableChoices choices = ChoicesOf(section);
-            TableReading? sheet = table is null ? null : new(table, layout, choices);
+            TableReading? sheet = table is null ? null : new(table, layout with { HarmlessTitles = exported }, choices);
             problems.InsertRange(0, sheet is null ? [] : choices.Unused());
             first ??= problems;
             if (sheet is not { Fit: > 0 })
@@ -86,15 +94,17 @@ internal sealed class PlanSheet
             }
 
             var days = new WorkingDays(scenario);
-            var columns = new SheetColumns(sheet, days, path, notes);
+            var columns = new SheetColumns(sheet, days, path);
             columns.FindKinds();
+            columns.AssumeOrderOfRows();
             if (section.Timed != false || needsTimes)
             {
                 columns.FindTimes();
                 columns.WarnOfLostTimes();
             }
 
-            List<PlanRow> rows = new PlanSheet(sheet, columns, days, needsTimes).Rows(path, notes);
+            List<PlanRow> rows = new PlanSheet(sheet, columns, days, needsTimes).Rows(path);
+            sheet.Report(notes);
             foreach (string note in notes)
             {
                 scenario.Note(note);
@@ -122,7 +132,10 @@ internal sealed class PlanSheet
             OrderTables.Orders.Columns[0] with { Key = "order", IsKey = false, IsRequired = true },
             new("what", CellForm.Text, "what"), new("tour", CellForm.Text, "tour", "trip"),
             new("pinned", CellForm.Text, "pinned pin locked lock fixed fixiert"), Time(Arrival), Time(Departure),
-            new("leg_km", CellForm.Text, "leg_km"), new("total_km", CellForm.Text, "total_km"), .. actuals,
+            new("leg_km", CellForm.Text, "leg_km"), new("total_km", CellForm.Text, "total_km"),
+
+            // The morning's mapping has them too, for the plans of the day.
+            .. actuals is [] ? Actuals.Select(one => new TableColumn(one.Key, CellForm.Text, one.Names)) : actuals,
         ];
         string[] names =
         [
@@ -151,12 +164,12 @@ internal sealed class PlanSheet
             + (all.Length > Named ? " ..." : "");
     }
 
-    private List<PlanRow> Rows(string path, List<string> notes)
+    private List<PlanRow> Rows(string path)
     {
         List<SheetRow> all = [.. _sheet.Table.Rows.Select(RowOf)];
         if (FillVehiclesDown(all) is [_, ..] filled)
         {
-            notes.Add($"{path}: the vehicle above also holds for {Some(filled)}");
+            _sheet.Mapper.Note($"{path}: the vehicle above also holds for {Some(filled)}");
         }
 
         List<PlanRow> rows = [];
@@ -164,10 +177,11 @@ internal sealed class PlanSheet
             all.Where(row => row.Vehicle != "").GroupBy(row => row.Vehicle.ToLowerInvariant()))
         {
             var tours = new SheetTours([.. own], TourOf);
-            if (tours.Overruled is [_, ..] moved)
+            if (tours.Overruled is [_, ..] moved && !_sheet.IsChosen("stop"))
             {
-                notes.Add($"{path}: warning: {own.First().Vehicle} follows its stop numbers, not the order of "
-                    + $"{Some(moved)}; renumber the stops, or delete their column to follow the rows");
+                _sheet.Mapper.Assume(
+                    "", $"{own.First().Vehicle} follows its stop numbers, not the order of the rows",
+                    "renumber the stops, or delete their column to follow the rows", moved.Order());
             }
 
             _columns.WarnIfToursAreLost(own.First().Vehicle, tours);
@@ -245,7 +259,7 @@ internal sealed class PlanSheet
         TotalKm = Number(row, "total_km"),
     };
 
-    private string Cell(TableRow row, string key) => _columns[key]?.TextIn(row) ?? "";
+    private string Cell(TableRow row, string key) => _sheet[key]?.TextIn(row) ?? "";
 
     private double? Number(TableRow row, string key) => ColumnReader.NumberOf(Cell(row, key).TrimStart('#'));
 
@@ -255,7 +269,7 @@ internal sealed class PlanSheet
     private long? Time(SheetRow row, string key)
     {
         string text = Cell(row.Cells, key);
-        if (text == "")
+        if (text == "" || !_clocks.ContainsKey(key))
         {
             return null;
         }
@@ -269,6 +283,11 @@ internal sealed class PlanSheet
     /// <summary>What the columns of actual times and of done stops say of a row without such a time.</summary>
     private bool? IsDone(TableRow row)
     {
+        if (!_hasHappened)
+        {
+            return null;
+        }
+
         if (_sheet[Done] is not { } column)
         {
             return (_sheet[ActualArrival] ?? _sheet[ActualDeparture]) is null ? null : false;

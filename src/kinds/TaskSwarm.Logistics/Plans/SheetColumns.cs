@@ -4,17 +4,11 @@ namespace TaskSwarm.Logistics.Plans;
 
 /// <summary>Finds the renamed columns of an exported sheet by their cells, and says which missing column costs the
 /// sheet its times.</summary>
-internal sealed class SheetColumns(TableReading sheet, WorkingDays days, string path, List<string> notes)
+internal sealed class SheetColumns(TableReading sheet, WorkingDays days, string path)
 {
     private const string What = "what";
     private const string Arrival = "arrival";
     private const string Departure = "departure";
-
-    private readonly Dictionary<string, ColumnReader> _recognised = [];
-
-    public ColumnReader? this[string key] => sheet[key] ?? _recognised.GetValueOrDefault(key);
-
-    private IEnumerable<int> Free => sheet.Free.Except(_recognised.Values.Select(reader => reader.Place));
 
     private List<TableRow> Stops => sheet.Rows.FindAll(row => Cell(row, "order") != "" && Cell(row, "vehicle") != "");
 
@@ -26,6 +20,32 @@ internal sealed class SheetColumns(TableReading sheet, WorkingDays days, string 
     {
         List<TableRow> others = Others;
         Take(What, place => others.Exists(row => row.Cells[place].Equals("start", StringComparison.OrdinalIgnoreCase)));
+    }
+
+    /// <summary>Without numbers of stops the rows give the order, although another column may tell a different one.
+    /// </summary>
+    public void AssumeOrderOfRows()
+    {
+        if (sheet.Layout.ColumnOf("stop")?.Key != "stop" || !IsMissing("stop"))
+        {
+            return;
+        }
+
+        TableRow[][] tours =
+            [.. Stops.GroupBy(row => (Cell(row, "vehicle"), Cell(row, "tour")), (_, own) => own.ToArray())];
+        foreach (int place in sheet.Free.Where(place => sheet.Mapper.DeclaredFields(place) is []))
+        {
+            double?[][] numbers =
+                [.. tours.Select(rows => Array.ConvertAll(rows, row => ColumnReader.NumberOf(row.Cells[place])))];
+            if (!sheet.Layout.HarmlessTitles.Contains(sheet.Table.Names[place])
+                && numbers.All(own => own.All(number => number % 1 == 0) && own.Distinct().Count() == own.Length)
+                && numbers.Any(own => !own.SequenceEqual(own.Order())))
+            {
+                sheet.Mapper.Assume(
+                    sheet.Table.Names[place], "it is ignored, and the stops are driven in the order of the rows",
+                    $"{sheet.Option("stop", sheet.NameOf(place))} drives them in its order");
+            }
+        }
     }
 
     /// <summary>Finds the times: each stop has both, a start only a departure, and an end only an arrival.</summary>
@@ -45,9 +65,9 @@ internal sealed class SheetColumns(TableReading sheet, WorkingDays days, string 
     /// <summary>Warns if the sheet has times that cannot be kept for want of a column.</summary>
     public void WarnOfLostTimes()
     {
-        List<TableRow> starts = this[What] is null ? Others : RowsOf("start");
+        List<TableRow> starts = sheet[What] is null ? Others : RowsOf("start");
         bool areRead = starts.Exists(row => Cell(row, Departure) + Cell(row, Arrival) != "");
-        int[] timed = [.. Free.Where(place => starts.Exists(row => IsTime(row.Cells[place])))];
+        int[] timed = [.. sheet.Free.Where(place => starts.Exists(row => IsTime(row.Cells[place])))];
         List<string> options = [];
         if (IsMissing(What) && (areRead || timed.Length > 0))
         {
@@ -61,9 +81,10 @@ internal sealed class SheetColumns(TableReading sheet, WorkingDays days, string 
 
         if (options.Count > 0)
         {
-            string lack = this[What] is null ? "which rows are starts" : "when the tours start";
-            notes.Add($"{path}: warning: its departures are dropped, with any slack, since no known column says "
-                + $"{lack}; {string.Join(' ', options)} keeps them");
+            string lack = sheet[What] is null ? "which rows are starts" : "when the tours start";
+            sheet.Mapper.Assume(
+                "", $"its departures are dropped, with any slack, since no known column says {lack}",
+                $"{string.Join(' ', options)} keeps them");
         }
     }
 
@@ -73,22 +94,21 @@ internal sealed class SheetColumns(TableReading sheet, WorkingDays days, string 
         if (IsMissing("tour") && Array.Exists(tours.Rows, row => row.IsLoose)
             && tours.Rows.Count(row => row.Row.What == "start") > 1)
         {
-            notes.Add($"{path}: warning: no known column numbers the tours of {vehicle}; if the sheet was sorted, "
-                + $"{sheet.Option("tour", "COLUMN")} keeps them and their times");
+            sheet.Mapper.Assume(
+                "", $"no known column numbers the tours of {vehicle}",
+                $"if the sheet was sorted, {sheet.Option("tour", "COLUMN")} keeps them and their times");
         }
     }
 
     private void Take(string key, Func<int, bool> fits)
     {
-        if (IsMissing(key) && Free.Where(fits).ToArray() is [var place])
+        if (IsMissing(key) && sheet.Free.Where(fits).ToArray() is [var place] && sheet.Assign(place, key) is { } reader)
         {
-            var reader = new ColumnReader(sheet, place, sheet.Layout.ColumnOf(key)!, []);
-            _recognised[key] = reader;
-            notes.Add($"{path}: {reader.Title} is read as the column {key}; {reader.LeaveOut}");
+            sheet.Mapper.Note($"{path}: {reader.Title} is read as the column {key}; {reader.LeaveOut}");
         }
     }
 
-    private bool IsMissing(string key) => this[key] is null && !sheet.IsChosen(key);
+    private bool IsMissing(string key) => sheet[key] is null && !sheet.IsChosen(key);
 
     private bool IsTime(string cell) => cell.Contains(':', StringComparison.Ordinal)
         && (days.InstantOf(cell) is not null || ClockCell.Read(cell) is not null);
@@ -96,5 +116,5 @@ internal sealed class SheetColumns(TableReading sheet, WorkingDays days, string 
     private List<TableRow> RowsOf(string what) =>
         Others.FindAll(row => Cell(row, What).Equals(what, StringComparison.OrdinalIgnoreCase));
 
-    private string Cell(TableRow row, string key) => this[key]?.TextIn(row) ?? "";
+    private string Cell(TableRow row, string key) => sheet[key]?.TextIn(row) ?? "";
 }

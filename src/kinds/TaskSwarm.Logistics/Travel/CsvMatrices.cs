@@ -12,14 +12,8 @@ internal static partial class CsvMatrices
     /// <summary>Cells that show how numbers are written.</summary>
     private const int Sampled = 10_000;
 
-    private static readonly string[] Origins = ["from", "origin", "source", "von", "start"];
-    private static readonly string[] Destinations = ["to", "destination", "target", "nach", "ziel"];
-    private static readonly string[] Times = ["duration", "time", "dauer", "fahrzeit", "zeit"];
-    private static readonly string[] Instants = ["departure", "arrival", "start", "hour", "day", "abfahrt"];
-    private static readonly string[] Lengths = ["distance", "length", "entfernung", "distanz", "strecke"];
-
     /// <exception cref="InvalidDataException">The text is no such table.</exception>
-    public static MatrixFile Read(MatrixText text)
+    public static MatrixFile Read(MatrixText text, MatrixColumns columns)
     {
         string title = "";
         for (int line = 1; line <= TextTable.TitleRows; line++)
@@ -29,19 +23,10 @@ internal static partial class CsvMatrices
             string[] head = Cells(first, separator);
             if (head.Count(cell => cell.Length > 0) > 1)
             {
-                bool hasEnds = OriginIn(head) is >= 0 and var from && Find(head, Destinations) is >= 0 and var to
-                    && from != to;
-                if (hasEnds && Find(head, Times, SecondsIn) >= 0)
-                {
-                    return Pairs(text, separator, head, line);
-                }
-
-                if (hasEnds && head[0] != "" && Find(head, [.. Lengths, "cost", "km"]) > 0)
-                {
-                    throw new InvalidDataException("pairs of places without a column of times, such as duration_min");
-                }
-
-                return Square(text, separator, head, line, title);
+                columns.Infer(head, title);
+                return columns.HasPairs
+                    ? Pairs(text, separator, head, line, columns)
+                    : Square(text, separator, head, line, columns);
             }
 
             title = string.Join(' ', [title, .. head]);
@@ -50,7 +35,7 @@ internal static partial class CsvMatrices
         throw new InvalidDataException("no row with several cells");
     }
 
-    private static MatrixFile Square(MatrixText text, char separator, string[] head, int line, string title)
+    private static MatrixFile Square(MatrixText text, char separator, string[] head, int line, MatrixColumns columns)
     {
         // A matrix begins with the way from the first place to itself.
         bool hasNames = head[0].Length == 0 || head[0].Any(c => c is not ('0' or '.' or ','));
@@ -78,35 +63,26 @@ internal static partial class CsvMatrices
             row.Length > rows.Count && !row.AsSpan(rows.Count).ContainsAnyExcept(MatrixText.Empty)
                 ? row[..rows.Count]
                 : row));
-        RefuseThousands(sample, SecondsIn(head[0]) ?? MetresIn(head[0]));
+        RefuseThousands(sample, columns.Seconds() ?? columns.Metres());
         string[] above = head[1..(Array.FindLastIndex(head, cell => cell != "") + 1)];
         if (hasNames && !names.SequenceEqual(above, StringComparer.OrdinalIgnoreCase))
         {
             throw new InvalidDataException("other names before the rows than above the columns, or in another order");
         }
 
-        bool isLength = MetresIn(head[0]) is not null || Has(head[0], Lengths);
-        return new MatrixFile([isLength ? new("", null, matrix) : new("", matrix, null)])
+        return new MatrixFile([columns.Length >= 0 ? new("", null, matrix) : new("", matrix, null)])
         {
             Names = [.. names],
-            Seconds = SecondsIn(head[0]) ?? (SecondsIn(title) is 60 && Has(title, [.. Times, "times"]) ? 60 : null),
-            Metres = MetresIn(head[0]),
+            Seconds = columns.Seconds(),
+            Metres = columns.Metres(),
         };
     }
 
-    private static MatrixFile Pairs(MatrixText text, char separator, string[] head, int line)
+    private static MatrixFile Pairs(MatrixText text, char separator, string[] head, int line, MatrixColumns columns)
     {
-        int from = OriginIn(head);
-        int to = Find(head, Destinations);
-        int profile = Find(head, ["profile", "profil"]);
-        int time = Find(head, Times, SecondsIn);
-        int length = Find(head, Lengths, MetresIn);
-        if (length == time)
-        {
-            length = -1;
-        }
-
-        double? unit = SecondsIn(head[time]);
+        (int from, int to, int profile, int time, int length) =
+            (columns.From, columns.To, columns.Profile, columns.Time, columns.Length);
+        double? unit = null;
         List<(string Time, string Length)> sample = [];
         OrderedDictionary<string, int> places = new(StringComparer.Ordinal);
         OrderedDictionary<string, List<Pair>> profiles = new(StringComparer.Ordinal);
@@ -126,15 +102,17 @@ internal static partial class CsvMatrices
             }
 
             float taken = Cell(time).Contains(':', StringComparison.Ordinal)
-                ? (float)(ClockSeconds(Cell(time), head[time], line) / (unit ??= 1))
+                ? (float)(ClockSeconds(Cell(time), head[time], line)
+                    / (unit ??= columns.Seconds(hasClocks: true)!.Value))
                 : Value(time);
             profiles.TryAdd(Cell(profile), []);
             profiles[Cell(profile)]
                 .Add(new(line, NumberOf(Cell(from)), NumberOf(Cell(to)), taken, Value(length)));
         }
 
-        RefuseThousands(sample.ConvertAll(cells => cells.Time), SecondsIn(head[time]));
-        RefuseThousands(sample.ConvertAll(cells => cells.Length), MetresIn(head.ElementAtOrDefault(length) ?? ""));
+        unit ??= columns.Seconds();
+        RefuseThousands(sample.ConvertAll(cells => cells.Time), unit);
+        RefuseThousands(sample.ConvertAll(cells => cells.Length), columns.Metres());
 
         // The matrix for a few pairs of many places would take gigabytes.
         long needed = places.Count * (places.Count - 1L) / 2;
@@ -150,19 +128,16 @@ internal static partial class CsvMatrices
         {
             Names = [.. places.Keys],
             Seconds = unit,
-            Metres = length < 0 ? null : MetresIn(head[length]),
+            Metres = columns.Metres(),
         };
     }
 
     /// <summary>Two parts are hours and minutes, unless the title casts doubt on that.</summary>
     private static double ClockSeconds(string cell, string title, int line) =>
-        (cell.Count(':') > 1 || !(SecondsIn(title) < 3600 || Has(title, "ss")))
+        (cell.Count(':') > 1 || MatrixColumns.MayHaveHours(title))
         && TimeText.Parse($"{ClockCell.Duration(cell)}") is { } time
             ? time.Seconds
             : throw new InvalidDataException(Invariant($"'{cell}' in row {line}; write a number or h:mm:ss"));
-
-    /// <summary>QGIS calls it InputID.</summary>
-    private static int OriginIn(string[] head) => Find(head, Origins) is >= 0 and var at ? at : Find(head, ["input"]);
 
     /// <summary>Seconds or metres such as <c>1.250</c> beside <c>900</c> are likely thousands, unless another cell
     /// shows decimals, or thousands without a separator.</summary>
@@ -249,24 +224,6 @@ internal static partial class CsvMatrices
 
     private static string[] Cells(ReadOnlySpan<byte> row, char separator) =>
         TextTable.CellsOf(TextBytes.Decode(row), separator);
-
-    private static int Find(string[] head, string[] words) => Array.FindIndex(head, cell => Has(cell, words));
-
-    /// <summary>The column of a quantity: <c>duration_min</c> before <c>duration</c>, that before <c>time</c>, and
-    /// that before <c>minutes</c>. A time of departure comes last.</summary>
-    private static int Find(string[] head, string[] words, Func<string, double?> unit) => head.Index()
-        .Where(c => Has(c.Item, words) || unit(c.Item) is not null)
-        .OrderBy(c => (Has(c.Item, Instants), !Has(c.Item, words), unit(c.Item) is null, !Has(c.Item, words[0])))
-        .Select(c => c.Index).FirstOrDefault(-1);
-
-    private static bool Has(string title, params string[] words) =>
-        TableColumn.Fold(ColumnTitle.Spaced(title)).Split('_').Any(words.Contains);
-
-    /// <summary>No way takes days: the <c>D</c> of <c>O/D</c> is the destination.</summary>
-    private static double? SecondsIn(string title) =>
-        UnitWords.SizeIn(ColumnTitle.Spaced(title), "s") is >= 0.001 and <= 3600 and var seconds ? seconds : null;
-
-    private static double? MetresIn(string title) => UnitWords.SizeIn(ColumnTitle.Spaced(title), "m");
 
     [GeneratedRegex(@"[.,]|\d{4}")]
     private static partial Regex Decisive();

@@ -27,12 +27,13 @@ internal sealed record MatrixFile(TravelMatrix[] Profiles)
     /// <summary>Reads JSON or CSV.</summary>
     /// <exception cref="InvalidDataException">The file has no matrix; the message says what it has.</exception>
     /// <exception cref="IOException">It cannot be read.</exception>
-    public static MatrixFile Read(string path)
+    public static MatrixFile Read(string path, MatrixColumns? columns = null)
     {
+        columns ??= new MatrixColumns(new TableMappings().Begin("matrix", path));
         try
         {
             MatrixFile file = MatrixText.Read(
-                path, text => text.IsJson ? new JsonMatrices(text, path).ToFile() : CsvMatrices.Read(text));
+                path, text => text.IsJson ? new JsonMatrices(text, path).ToFile() : CsvMatrices.Read(text, columns));
             int[] sizes =
                 [.. file.Matrices.Select(m => m.Length), .. file.Points is [] ? [] : new[] { file.Points.Length }];
             return sizes.Distinct().Count() == 1 ? file : throw new InvalidDataException(
@@ -42,7 +43,7 @@ internal sealed record MatrixFile(TravelMatrix[] Profiles)
         {
             throw new InvalidDataException(other.Name, e);
         }
-        catch (InputException e)
+        catch (InputException e) when (e.Problems[0].Place.File == path)
         {
             throw new InvalidDataException(e.Found, e);
         }

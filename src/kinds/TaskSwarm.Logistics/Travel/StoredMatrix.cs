@@ -40,13 +40,13 @@ internal static class StoredMatrix
 
     /// <exception cref="FileNotFoundException">Only a path is kept, and that file is gone or has changed.</exception>
     /// <exception cref="IOException">The bytes are damaged.</exception>
-    public static MatrixFile Unpack(byte[] bytes)
+    public static MatrixFile Unpack(byte[] bytes, Func<string, MatrixFile> read)
     {
         using var reader = new BinaryReader(new MemoryStream(bytes));
         if (reader.ReadByte() == Reference)
         {
             string path = reader.ReadString();
-            return Find(path, reader.ReadString()) ?? throw new FileNotFoundException(null, path);
+            return Find(path, reader.ReadString(), read) ?? throw new FileNotFoundException(null, path);
         }
 
         T[] List<T>(Func<T> item) => [.. Enumerable.Range(0, Count()).Select(_ => item())];
@@ -65,12 +65,12 @@ internal static class StoredMatrix
         };
     }
 
-    private static MatrixFile? Find(string path, string checksum)
+    private static MatrixFile? Find(string path, string checksum, Func<string, MatrixFile> read)
     {
         try
         {
             // Pipes and devices have no length, and may never end.
-            return new FileInfo(path).Length > 0 && MatrixFile.Read(path) is var file && ChecksumOf(file) == checksum
+            return new FileInfo(path).Length > 0 && read(path) is var file && ChecksumOf(file) == checksum
                 ? file
                 : null;
         }

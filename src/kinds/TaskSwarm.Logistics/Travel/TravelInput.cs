@@ -194,6 +194,11 @@ internal sealed class TravelInput(ScenarioReading<LogisticsSections> scenario, W
 
     private MatrixFile? Read(Located<string> path)
     {
+        TravelProfile[] profiles =
+            Travel is null ? [] : [Travel.Usual, .. (Travel.Profiles ?? []).Select(p => p.Value)];
+        bool isOfDistances = profiles.Any(p => p.Distances?.Value == path.Value && p.Matrix?.Value != path.Value);
+        MatrixFile ReadTable(string at) => MatrixFile.Read(
+            at, new MatrixColumns(scenario.Mappings.Begin("matrix", path.Value), Travel, isOfDistances));
         MatrixFile? file = null;
         bool isStored = true;
         try
@@ -204,7 +209,7 @@ internal sealed class TravelInput(ScenarioReading<LogisticsSections> scenario, W
                 isStored = false;
                 bool mayLack = path == scenario.Sections.Matrix;
                 return mayLack && !Path.Exists(at) ? []
-                    : StoredMatrix.Pack(file = VrplibReader.MatrixIn(at) ?? MatrixFile.Read(at), at);
+                    : StoredMatrix.Pack(file = VrplibReader.MatrixIn(at) ?? ReadTable(at), at);
             });
             if (stored.Length == 0)
             {
@@ -212,7 +217,7 @@ internal sealed class TravelInput(ScenarioReading<LogisticsSections> scenario, W
                 return null;
             }
 
-            file ??= StoredMatrix.Unpack(stored);
+            file ??= StoredMatrix.Unpack(stored, ReadTable);
             if (StoredMatrix.IsTooLarge(file))
             {
                 scenario.Note($"{path.Value} is too large to be stored with a run: keep it to resume, fork or verify");

@@ -15,10 +15,6 @@ internal abstract class EvaluationLog(string path, OutcomeRows rows, ICollection
 {
     private const int LongestDescription = 100;
 
-    /// <summary>What tools keep under such names gives an answer away.</summary>
-    private static readonly string[] Revealing =
-        ["answer", "target", "label", "solution", "expected", "gold", "correct", "reference", "truth", "score"];
-
     protected string File => path;
 
     protected OutcomeRows Rows => rows;
@@ -45,7 +41,7 @@ internal abstract class EvaluationLog(string path, OutcomeRows rows, ICollection
         catch (JsonException e)
         {
             var place = new SourcePlace(path, (int)(e.LineNumber ?? 0) + 1, 1);
-            throw new InputException([new Problem(place, "file", "broken JSON", "a whole file")]);
+            throw new InputException([new Problem(place, "file", JsonInstance.CauseOf(e), "a whole file")]);
         }
 
         if (Errors > 0)
@@ -99,7 +95,7 @@ internal abstract class EvaluationLog(string path, OutcomeRows rows, ICollection
         foreach (JsonProperty field in FieldsOf(map))
         {
             bool isPlain = field.Value.ValueKind is not (JsonValueKind.Object or JsonValueKind.Array);
-            if (isPlain && !Revealing.Any(word => field.Name.Contains(word, StringComparison.OrdinalIgnoreCase)))
+            if (isPlain && !OutcomeTitles.MayReveal(field.Name))
             {
                 string text = field.Value.ToString();
                 rows.Describe(task, field.Name, text[..Math.Min(text.Length, LongestDescription)]);
@@ -121,7 +117,8 @@ internal abstract class EvaluationLog(string path, OutcomeRows rows, ICollection
 
         if (chosen is null && all.Length > 1)
         {
-            Note($"read the {what} {all[0]}; outcomes.columns.right can choose {string.Join(", ", all[1..])}");
+            rows.Mapper.Assume(
+                "", $"read the {what} {all[0]}", $"outcomes.columns.right can choose {string.Join(", ", all[1..])}");
         }
 
         return chosen ?? all[0];

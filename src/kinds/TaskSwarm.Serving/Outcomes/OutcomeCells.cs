@@ -18,7 +18,7 @@ internal sealed class OutcomeCells
 
     private readonly Dictionary<OutcomePart, PartColumn> _parts = [];
 
-    public IEnumerable<int> Columns => _parts.Values.Select(part => part.Column);
+    public IEnumerable<(int Column, TitleMeaning Meaning)> Parts => _parts.Values.Select(p => (p.Column, p.Meaning));
 
     /// <summary>Whether tokens of reasoning are apart from those of the output, which usually include them.</summary>
     public bool AddsReasoning { get; private set; }
@@ -35,8 +35,6 @@ internal sealed class OutcomeCells
             _parts[meaning.Part] = new PartColumn(column, meaning);
         }
     }
-
-    public void Drop(OutcomePart part) => _parts.Remove(part);
 
     /// <summary>Finds out from some rows how tokens are counted.</summary>
     public void Study(IEnumerable<TableRow> sample) => AddsReasoning = sample.Any(

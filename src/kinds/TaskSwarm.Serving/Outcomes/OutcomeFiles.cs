@@ -4,8 +4,9 @@ using TaskSwarm.Scenarios.Import;
 namespace TaskSwarm.Serving.Outcomes;
 
 /// <summary>Reads outcomes from tables, from the logs of evaluation tools, and from folders of such logs.</summary>
-internal sealed class OutcomeFiles(ColumnChoices choices, ICollection<string> notes)
+internal sealed class OutcomeFiles(ColumnChoices choices, ICollection<string> notes, TableMappings mappings)
 {
+    private const string Purpose = "outcomes";
     private const int MaxBytes = 1_000_000_000;
     private const int MaxFiles = 10_000;
 
@@ -35,18 +36,18 @@ internal sealed class OutcomeFiles(ColumnChoices choices, ICollection<string> no
         }
 
         return TableImport.IsTable(path) && HeadOf(path) is { } head
-            && new OutcomeSheet(path, head, NoChoices).HasOutcomes;
+            && new OutcomeColumns(head, NoChoices, new TableMappings().Begin(Purpose, path)).HasOutcomes;
     }
 
     /// <exception cref="InputException">A file cannot be read.</exception>
     public OutcomeTable Read(IReadOnlyList<string> paths)
     {
-        var rows = new OutcomeRows(paths[0], choices.Models);
         if (paths is [string only] && !Directory.Exists(only) && !IsLog(only))
         {
-            return ReadOnlyTable(only).ToTable(notes);
+            return Finish(ReadOnlyTable(only));
         }
 
+        var rows = new OutcomeRows(paths[0], choices.Models, mappings.Begin("results", paths[0]));
         foreach (string file in paths.SelectMany(FilesOf))
         {
             if (IsLog(file))
@@ -57,11 +58,13 @@ internal sealed class OutcomeFiles(ColumnChoices choices, ICollection<string> no
 
             var problems = new List<Problem>();
             OutcomeSheet sheet = OpenSheet(file, problems);
-            sheet.ReadInto(rows, sheet.Keys()[0], notes);
+            int[] keys = sheet.Columns.Keys()[0];
+            sheet.ReadInto(rows, keys, notes);
+            sheet.Columns.Record(keys);
             ThrowIfAny(problems);
         }
 
-        return rows.ToTable(notes);
+        return Finish(rows);
     }
 
     private static IEnumerable<string> FilesOf(string path)
@@ -124,6 +127,13 @@ internal sealed class OutcomeFiles(ColumnChoices choices, ICollection<string> no
             error! with { Expected = error.Expected.Replace("an instance file", "outcomes", StringComparison.Ordinal) },
         ]);
 
+    private OutcomeTable Finish(OutcomeRows rows)
+    {
+        OutcomeTable table = rows.ToTable();
+        rows.Mapper.Report(notes);
+        return table;
+    }
+
     private void ReadLog(string file, OutcomeRows rows)
     {
         if (file.EndsWith(".eval", StringComparison.OrdinalIgnoreCase))
@@ -145,12 +155,10 @@ internal sealed class OutcomeFiles(ColumnChoices choices, ICollection<string> no
 
     private OutcomeSheet OpenSheet(string file, List<Problem> problems)
     {
-        byte[] content = PivotTable.Flatten(ContentOf(file));
-        TextTable table = TableFile.Open(file, content, [], problems, notes, hasRowLimit: false)
+        TableMapper mapper = mappings.Begin(Purpose, file);
+        TextTable table = mapper.Open(PivotTable.Flatten(ContentOf(file)), problems, hasRowLimit: false)
             ?? throw new InputException(problems);
-        var sheet = new OutcomeSheet(file, table, choices);
-        notes.Add($"{file}: {sheet.Understood()}");
-        return sheet;
+        return new OutcomeSheet(table, new OutcomeColumns(table, choices, mapper));
     }
 
     /// <summary>Tries other columns for the task if the first give repeats, or give each row a task of its own.
@@ -160,14 +168,16 @@ internal sealed class OutcomeFiles(ColumnChoices choices, ICollection<string> no
         var problems = new List<Problem>();
         OutcomeSheet sheet = OpenSheet(file, problems);
         OutcomeRows? best = null;
-        foreach (int[] keys in sheet.Keys().DistinctBy(keys => string.Join(',', keys)))
+        int[] bestKeys = [];
+        foreach (int[] keys in sheet.Columns.Keys().DistinctBy(keys => string.Join(',', keys)))
         {
-            var rows = new OutcomeRows(file, choices.Models);
+            var rows = new OutcomeRows(file, choices.Models, sheet.Columns.Mapper);
             sheet.ReadInto(rows, keys, notes);
             ThrowIfAny(problems);
             if (best is null || FlawsOf(rows) < FlawsOf(best))
             {
                 best = rows;
+                bestKeys = keys;
             }
 
             if (rows.Repeats == 0 && (rows.Models < 2 || rows.Tasks < rows.Pairs))
@@ -176,6 +186,7 @@ internal sealed class OutcomeFiles(ColumnChoices choices, ICollection<string> no
             }
         }
 
+        sheet.Columns.Record(bestKeys);
         return best!;
     }
 

@@ -74,7 +74,7 @@ internal sealed class OutcomeReader(ScenarioReading scenario, OutcomesSection se
         {
             var notes = new List<string>();
             string[] paths = [.. section.Table.Value.Select(scenario.Resolve).Select(Tidy)];
-            read = new OutcomeFiles(section.Columns, notes).Read(paths);
+            read = new OutcomeFiles(section.Columns, notes, scenario.Mappings).Read(paths);
             foreach (string note in notes)
             {
                 scenario.Note(note);
@@ -134,11 +134,13 @@ internal sealed class OutcomeReader(ScenarioReading scenario, OutcomesSection se
                 "say from which score an answer is right: --set outcomes.rightFrom=SCORE");
         }
 
+        TableMapper mapper = scenario.Mappings.Begin("scores", File);
         double rightFrom = section.RightFrom ?? UsualRightFrom;
         if (section.RightFrom is null && scores.Any(score => score is > 0 and < 1))
         {
-            scenario.Note(
-                Invariant($"{File}: a score of {rightFrom} or more counts as right; outcomes.rightFrom changes that"));
+            mapper.Assume(
+                "", Invariant($"a score of {rightFrom} or more counts as right"),
+                "--set outcomes.rightFrom=SCORE changes that");
         }
 
         foreach (ref RecordedOutcome outcome in table.Outcomes.AsSpan())
@@ -197,7 +199,7 @@ internal sealed class OutcomeReader(ScenarioReading scenario, OutcomesSection se
         byte[] content = scenario.ReadBytes(
             file, path => InstanceFile.ReadContent(path, out Problem? error) ?? throw new InputException(
                 [error! with { Expected = "a table of prices" }]));
-        return new PriceList(file, content);
+        return new PriceList(file, content, scenario.Mappings.Begin("prices", file));
     }
 
     /// <summary>Tools record a price of 0 for a model that they do not know, so the list replaces those too.</summary>

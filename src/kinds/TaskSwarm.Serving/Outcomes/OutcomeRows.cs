@@ -8,7 +8,8 @@ namespace TaskSwarm.Serving.Outcomes;
 /// <summary>Collects outcomes in any order, from any number of files, and makes a table of them.</summary>
 /// <param name="file">The file that a problem of the whole is reported for.</param>
 /// <param name="wanted">The models to take; empty for all.</param>
-internal sealed class OutcomeRows(string file, IReadOnlyList<string> wanted)
+/// <param name="mapper">Receives the assumptions about the whole.</param>
+internal sealed class OutcomeRows(string file, IReadOnlyList<string> wanted, TableMapper mapper)
 {
     private const int MaxModels = 1000;
     private const int MaxPairs = 10_000_000;
@@ -19,8 +20,10 @@ internal sealed class OutcomeRows(string file, IReadOnlyList<string> wanted)
     private readonly Dictionary<string, Dictionary<int, RecordedOutcome>> _models = new(StringComparer.Ordinal);
     private readonly Dictionary<string, int> _tasks = new(StringComparer.Ordinal);
     private readonly Dictionary<string, Dictionary<int, string>> _columns = new(StringComparer.Ordinal);
-    private readonly SortedSet<string> _varying = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, HashSet<int>> _varying = new(StringComparer.Ordinal);
     private readonly SortedSet<string> _unwanted = new(StringComparer.Ordinal);
+
+    public TableMapper Mapper => mapper;
 
     public int Models => _models.Count;
 
@@ -47,9 +50,10 @@ internal sealed class OutcomeRows(string file, IReadOnlyList<string> wanted)
             _columns[title] = values = [];
         }
 
-        if (!values.TryAdd(task, value) && values[task] != value)
+        if (!values.TryAdd(task, value) && !values[task].Equals(value, StringComparison.OrdinalIgnoreCase))
         {
-            _varying.Add(title);
+            _varying.TryAdd(title, []);
+            _varying[title].Add(task);
         }
     }
 
@@ -88,7 +92,7 @@ internal sealed class OutcomeRows(string file, IReadOnlyList<string> wanted)
     }
 
     /// <exception cref="InputException">A wanted model is not there, or the table would be too large.</exception>
-    public OutcomeTable ToTable(ICollection<string> notes)
+    public OutcomeTable ToTable()
     {
         if (wanted.FirstOrDefault(model => !_models.ContainsKey(model)) is string absent)
         {
@@ -106,11 +110,11 @@ internal sealed class OutcomeRows(string file, IReadOnlyList<string> wanted)
         string[] keys = [.. _tasks.Keys.Order(StringComparer.Ordinal)];
         int[] tasks = [.. keys.Select(key => _tasks[key])];
         bool areNames = keys.All(key => key.Length <= LongestName && !key.Any(char.IsControl));
-        NoteWhatIsLeftOut(notes);
+        NoteWhatIsLeftOut();
         return new OutcomeTable(
             models, areNames ? keys : [.. tasks.Select(task => Invariant($"task-{task + 1}"))],
             [
-                .. _columns.Where(column => !_varying.Contains(column.Key))
+                .. _columns.Where(column => !_varying.ContainsKey(column.Key))
                     .OrderBy(column => column.Key, StringComparer.Ordinal)
                     .Select(column => new TaskColumn(
                         column.Key, [.. tasks.Select(task => column.Value.GetValueOrDefault(task, ""))])),
@@ -118,19 +122,30 @@ internal sealed class OutcomeRows(string file, IReadOnlyList<string> wanted)
             [.. models.SelectMany(_ => tasks, (m, t) => _models[m].GetValueOrDefault(t, RecordedOutcome.Missing))]);
     }
 
-    private void NoteWhatIsLeftOut(ICollection<string> notes)
+    private void NoteWhatIsLeftOut()
     {
         if (Repeats > 0)
         {
-            notes.Add(Invariant($"{file}: warning: {Repeats} outcomes repeat a model and a task, and only the first ")
-                + "of each is used; if they are different tasks, name their columns in outcomes.columns.task, "
+            mapper.Assume(
+                "", "of the outcomes that repeat a model and a task, only the first is used",
+                Invariant($"if the other {Repeats} are different tasks, name their columns in outcomes.columns.task, ")
                 + "and if they are variants of a model, in outcomes.columns.model");
         }
 
-        string[] varying = [.. _varying.Where(title => title is not (OutcomeTable.Prompt or OutcomeTable.Expected))];
+        string[] varying =
+            [.. _varying.Keys.Where(title => title is not (OutcomeTable.Prompt or OutcomeTable.Expected))];
         if (varying.Length > 0)
         {
-            notes.Add($"{file}: left out {string.Join(", ", varying)}: not known, and not the same for all models");
+            mapper.Note($"{file}: left out {string.Join(", ", varying)}: not known, and not the same for all models");
+        }
+
+        // A few differences are more likely typing errors.
+        foreach (string title in varying.Where(title => _varying[title].Count <= 1 + (Tasks / 10)))
+        {
+            IEnumerable<string> tasks = _tasks.Where(task => _varying[title].Contains(task.Value)).Select(t => t.Key);
+            mapper.Assume(
+                title, "it is ignored, since it differs between the models of a task",
+                $"make it the same for {TableReading.Some(tasks.Select(InstanceText.Quoted))}");
         }
     }
 

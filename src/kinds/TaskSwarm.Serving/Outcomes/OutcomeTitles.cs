@@ -54,6 +54,10 @@ internal static partial class OutcomeTitles
     /// <summary>Numbers from 0 to 1 that are about a task, not the scores of a model.</summary>
     public static readonly string[] OfTasks = Words("difficulty hard easy weight level priority complexity");
 
+    /// <summary>Objects of JSON that hold what is known only after an answer.</summary>
+    public static readonly string[] Graders =
+        Words("grading grade grader grading_result evaluation judge judgement judgment scoring scores");
+
     /// <summary>Rows and columns that sum up the others.</summary>
     public static readonly string[] Summaries = Words(
         "all any n num count total sum mean average avg accuracy overall oracle best max min majority pass_rate");
@@ -83,6 +87,12 @@ internal static partial class OutcomeTitles
 
     private static readonly string[] Cents = Words("cents cost_cents price_cents");
 
+    private static readonly string[] Currencies = Words("eur euro gbp chf cny rmb jpy inr cad aud credits");
+
+    /// <summary>What tools keep under such names gives an answer away.</summary>
+    private static readonly string[] Revealing =
+        ["answer", "target", "label", "solution", "expected", "gold", "correct", "reference", "truth", "score"];
+
     private static readonly string[] Times =
         Words("latency duration elapsed runtime response_time wall_time total_time elapsed_time time");
 
@@ -101,6 +111,18 @@ internal static partial class OutcomeTitles
     };
 
     public static string Fold(string title) => TableColumn.Fold(ColumnTitle.Spaced(title));
+
+    public static bool MayReveal(string title) =>
+        Revealing.Any(word => title.Contains(word, StringComparison.OrdinalIgnoreCase));
+
+    /// <summary>Names a column whose title has another currency.</summary>
+    public static void AssumeDollars(string title, TableMapper mapper)
+    {
+        if (title.AsSpan().ContainsAny("€£¥₹") || Fold(title).Split('_').Intersect(Currencies).Any())
+        {
+            mapper.Assume(title, "it is not converted, so USD stands for its currency", "give a budget in the same");
+        }
+    }
 
     /// <summary>The seconds in a unit of time; null for another word.</summary>
     public static double? SecondsIn(string unit) => TimeUnits.TryGetValue(unit, out double seconds) ? seconds : null;

@@ -23,10 +23,15 @@ internal readonly record struct ListedPrice(double PerAnswer, double PerInput, d
 /// <summary>A table with a row for each model, and its price for an answer or for tokens.</summary>
 internal sealed class PriceList
 {
+    private const string Thousand = "1k 1000 k thousand";
+
+    private static readonly (string Word, double Count)[] PerTokens =
+        [("per-million-tokens", 1e6), ("per-thousand-tokens", 1000), ("per-token", 1)];
+
     private readonly List<(string Model, ListedPrice Price)> _prices = [];
 
     /// <exception cref="InputException">It is no such table.</exception>
-    public PriceList(string file, byte[] content)
+    public PriceList(string file, byte[] content, TableMapper mapper)
     {
         if (ReadByName(content))
         {
@@ -34,20 +39,18 @@ internal sealed class PriceList
         }
 
         var problems = new List<Problem>();
-        TextTable table = TableFile.Open(file, content, [], problems) ?? throw new InputException(problems);
+        TextTable table = mapper.Open(content, problems) ?? throw new InputException(problems);
         string[] titles = [.. table.Names.Select(OutcomeTitles.Fold)];
-        int model = Math.Max(0, Array.FindIndex(titles, OutcomeTitles.Models.Contains));
-        int Find(string words, params int[] taken) => Enumerable.Range(0, titles.Length).FirstOrDefault(
-            c => c != model && !taken.Contains(c) && HasAny(titles[c], words) && !HasAny(titles[c], "cache cached max"),
-            -1);
-        int input = Find("input prompt");
-        int output = Find("output completion out");
-        if (input < 0 && output >= 0)
-        {
-            input = Find("in", output);
-        }
-
-        int single = Find("price cost usd dollars per", input, output);
+        mapper.Begin(table.Names, "model", "input", "output", "price");
+        int named = Math.Max(0, Array.FindIndex(titles, OutcomeTitles.Models.Contains));
+        int model = Math.Max(0, mapper.Choose("model", [named]));
+        IEnumerable<int> With(string words, params int[] taken) => Enumerable.Range(0, titles.Length).Where(
+            c => c != model && !taken.Contains(c) && HasAny(titles[c], words)
+                && !HasAny(titles[c], "cache cached max"));
+        int output = mapper.Choose("output", With("output completion out"));
+        int input = mapper.Choose(
+            "input", With("input prompt").Any() || output < 0 ? With("input prompt") : With("in", output));
+        int single = mapper.Choose("price", With("price cost usd dollars per", input, output));
         if ((input < 0 || output < 0) && single < 0)
         {
             throw new InputException(
@@ -55,17 +58,26 @@ internal sealed class PriceList
                 "model with input and output, in US dollars for a million tokens, or model with price, for an answer");
         }
 
-        bool isByTokens = single >= 0 && HasAny(titles[single], "token tokens mtok 1m million");
+        double? stated = TokensInColumn(table, Array.IndexOf(titles, "unit"));
+        double TokensOf(int column) =>
+            column < 0 ? double.NaN : mapper.ChooseUnit(column, TokensIn(titles[column]) ?? stated, PerTokens);
+        double inputs = TokensOf(input);
+        double outputs = TokensOf(output);
+        (double answers, double tokens) =
+            single < 0 ? (double.NaN, double.NaN) : UnitOfPrice(mapper, single, titles[single]);
+        double DollarsIn(TableRow row, int column) =>
+            OutcomeCells.DollarsIn(row, column) / (HasAny(titles[column], "cent cents ct") ? 100 : 1);
+        foreach (int column in new[] { input, output, single }.Where(column => column >= 0))
+        {
+            OutcomeTitles.AssumeDollars(table.Names[column], mapper);
+        }
+
         foreach (TableRow row in table.Rows)
         {
-            double PerToken(int column) => OutcomeCells.DollarsIn(row, column) / TokensIn(titles[column]);
-            double each = isByTokens ? PerToken(single) : double.NaN;
-            double perAnswer = single < 0 || isByTokens
-                ? double.NaN
-                : OutcomeCells.DollarsIn(row, single) / AnswersIn(titles[single]);
-            double perInput = input < 0 ? each : PerToken(input);
-            double perOutput = output < 0 ? each : PerToken(output);
-            _prices.Add((row.Cells[model], new ListedPrice(perAnswer, perInput, perOutput)));
+            double price = single < 0 ? double.NaN : DollarsIn(row, single);
+            double perInput = input < 0 ? price / tokens : DollarsIn(row, input) / inputs;
+            double perOutput = output < 0 ? price / tokens : DollarsIn(row, output) / outputs;
+            _prices.Add((row.Cells[model], new ListedPrice(price / answers, perInput, perOutput)));
         }
 
         if (problems.Count > 0)
@@ -113,17 +125,32 @@ internal sealed class PriceList
 
     private static bool HasAny(string title, string words) => title.Split('_').Intersect(words.Split(' ')).Any();
 
-    private static double AnswersIn(string title) => HasAny(title, "1k 1000 k thousand") ? 1000 : 1;
-
-    /// <summary>The number of tokens that a column's prices are for: a million unless its title says otherwise.
-    /// </summary>
-    private static double TokensIn(string title)
+    /// <summary>The answers or the tokens that a single price is for; NaN for the other.</summary>
+    private static (double Answers, double Tokens) UnitOfPrice(TableMapper mapper, int column, string title)
     {
-        if (HasAny(title, "1k 1000 k thousand"))
+        if (HasAny(title, "token tokens mtok 1m million"))
         {
-            return 1000;
+            return (double.NaN, mapper.ChooseUnit(column, TokensIn(title), PerTokens));
         }
 
-        return title.EndsWith("per_token", StringComparison.Ordinal) ? 1 : 1e6;
+        double? stated = HasAny(title, "answer call request task query") ? 1 : null;
+        double count = mapper.ChooseUnit(
+            column, HasAny(title, Thousand) ? 1000 : stated,
+            ("per-answer", 1), ("per-thousand-answers", 1000), PerTokens[0]);
+        return count == PerTokens[0].Count ? (double.NaN, count) : (count, double.NaN);
     }
+
+    /// <summary>The number of tokens that a column's prices are for; null if its title does not say.</summary>
+    private static double? TokensIn(string title) => title switch
+    {
+        _ when HasAny(title, Thousand) => 1000,
+        _ when title.EndsWith("per_token", StringComparison.Ordinal) => 1,
+        _ => HasAny(title, "1m m mtok million mio") ? 1e6 : null,
+    };
+
+    /// <summary>The same by a column of units; null if there is none, or if its rows differ.</summary>
+    private static double? TokensInColumn(TextTable table, int column) =>
+        column >= 0 && table.Rows.Select(row => row.Cells[column]).Distinct().ToArray() is [var unit]
+            ? TokensIn(TableColumn.Fold(unit))
+            : null;
 }

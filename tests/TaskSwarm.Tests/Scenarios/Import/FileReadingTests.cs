@@ -40,7 +40,7 @@ public sealed class FileReadingTests
     [InlineData("""{"vans": [{"plate": "x"}], "orders": [{"id": "a", "kg": 1.250}]}""", "id kg/a 1.2500")]
     [InlineData("{\"id\": \"a\", \"to\": {\"x\": [1, \"b\"]}}\n\n{\"id\": \"b\"}", "id to.x/a [1, b]/b ")]
     public void The_records_of_JSON_are_rows(string text, string rows) =>
-        JsonTable.Read("f", Encoding.UTF8.GetBytes(text), [], null, head => head[0].Cells[0] == "id" ? 1 : 0)
+        JsonTable.Read(Encoding.UTF8.GetBytes(text), Source(null))
             .Select(row => string.Join(' ', row.Cells)).ShouldBe(rows.Split('/'));
 
     [Theory]
@@ -143,9 +143,12 @@ public sealed class FileReadingTests
     private static MatrixFile MatrixOf(string content)
     {
         using var text = new MatrixText(new MemoryStream(Encoding.UTF8.GetBytes(content)));
-        return text.IsJson ? new JsonMatrices(text, "f").ToFile() : CsvMatrices.Read(text);
+        return text.IsJson ? new JsonMatrices(text, "f").ToFile() : CsvMatrices.Read(text, new(new("", "f")));
     }
 
     private static RawRow[] ListOfWeek(string sheet) => JsonTable.Read(
-        "f", [.. """{"mon": [{"id": "a"}], "tue": [{"id": "b"}], "wed": []}"""u8], [], sheet, _ => 1);
+        [.. """{"mon": [{"id": "a"}], "tue": [{"id": "b"}], "wed": []}"""u8], Source(sheet));
+
+    private static TableSource Source(string? sheet) =>
+        new(new TableMapper("", "f"), []) { Sheet = sheet, Fit = head => head.Names[0] == "id" ? 1 : 0 };
 }

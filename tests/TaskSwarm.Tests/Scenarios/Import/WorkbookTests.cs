@@ -43,7 +43,8 @@ public sealed class WorkbookTests
         Read(Book([Rows("id", "old"), Rows("remark"), Rows("id", "a"), Rows("id", "b")], hidden: 0))
             .ShouldBe(["id", "a"]);
 
-        _notes.ShouldBe(["b.xlsx: read the sheet 'S2' and left out 'S3', 'S0'; --sheet 'S3' reads that one"]);
+        _notes[^1].ShouldEndWith(
+            "only the sheet 'S2' is read; --sheet 'S3' reads that one; --sheet 'S0' reads that one");
     }
 
     [Fact]
@@ -71,7 +72,8 @@ public sealed class WorkbookTests
             .ShouldBe(["2", "=formula without a value"]);
 
         _notes.Select(note => note.Split(';')[0])
-            .ShouldBe(["b.xlsx: hidden rows are read too (row 1)", "b.xlsx: formulas have no values (row 2)"]);
+            .ShouldBe(["b.xlsx: warning: row 1: hidden rows are read too",
+                "b.xlsx: warning: row 2: formulas have no values"]);
     }
 
     [Fact]
@@ -103,7 +105,11 @@ public sealed class WorkbookTests
         ]);
     }
 
-    private string[] Read(byte[] book, string? sheet = null) => Array.ConvertAll(
-        Workbook.Read("b.xlsx", book, _notes, sheet, head => head[0].Cells[0] == "id" ? 1 : 0),
-        row => string.Join('|', row.Cells));
+    private string[] Read(byte[] book, string? sheet = null)
+    {
+        var mapper = new TableMapper("", "b.xlsx") { SheetOption = "--sheet " };
+        RawRow[] rows = Workbook.Read(book, new(mapper, []) { Sheet = sheet, Fit = t => t.Names[0] == "id" ? 1 : 0 });
+        mapper.Report(_notes);
+        return Array.ConvertAll(rows, row => string.Join('|', row.Cells));
+    }
 }

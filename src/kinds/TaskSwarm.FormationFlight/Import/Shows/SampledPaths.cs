@@ -20,10 +20,10 @@ internal static class SampledPaths
             throw other.File.Error(1, "show", "polynomials among tables of times and places", "files of one kind");
         }
 
-        double guessed = tables.Where(table => table.Time.PerSecond == 0 && !table.IsUlog)
-            .Select(table => GuessUnit(show, table)).FirstOrDefault();
+        bool areMillis = tables.Where(table => table.Time.PerSecond == 0 && !table.IsUlog).Select(AreMillis)
+            .FirstOrDefault();
         IEnumerable<TimedPath> others = tables.Where(table => !table.IsUlog)
-            .SelectMany(table => Read(table, table.Time.PerSecond > 0 ? table.Time.PerSecond : guessed, budget));
+            .SelectMany(table => Read(table, table.PerSecond(areMillis), budget));
         (ShowTable, TimedPath)[] logs =
             [.. from table in tables where table.IsUlog from path in Read(table, 1e6, budget) select (table, path)];
         return new Show(
@@ -49,37 +49,35 @@ internal static class SampledPaths
         return log.Rows.Where(row => !hasValid || IsValid(row));
     }
 
-    /// <summary>Units of a second: whole times that are at least 10 apart are milliseconds.</summary>
-    private static double GuessUnit(FlightFile show, ShowTable table)
+    /// <summary>Whole times that are at least 10 apart are more likely milliseconds than seconds.</summary>
+    private static bool AreMillis(ShowTable table)
     {
         double[] times =
             [.. table.Rows.Select(row => table.Number(row, table.Time.Column, 0, 1e15)).Distinct().Order()];
-        bool isMillis = times.All(double.IsInteger) && times.Zip(times.Skip(1)).All(t => t.Second - t.First >= 10)
+        return times.All(double.IsInteger) && times.Zip(times.Skip(1)).All(t => t.Second - t.First >= 10)
             && times.LastOrDefault() >= 1000;
-        show.Note($"took its times for {(isMillis ? "milliseconds" : "seconds")}; a column time_s or time_ms says so");
-        return isMillis ? 1e3 : 1;
     }
 
     private static IEnumerable<TimedPath> Read(ShowTable table, double perSecond, PointBudget budget)
     {
         (int Column, double Unit)[] place = table.Place;
-        int[] colour = [table.Find("red", "r"), table.Find("green", "g"), table.Find("blue", "b")];
-        int drone = table.Find("drone", "agent", "name", "drone_id", "id");
+        int[] colour = table.Colour;
         string own = Path.GetFileNameWithoutExtension(table.File.Name);
         bool isUlog = table.IsUlog;
         bool isLit = !colour.Contains(-1);
+        double full = isLit ? table.FullColour() : 1;
         var paths = new OrderedDictionary<string, List<PathPoint>>(StringComparer.Ordinal);
         foreach ((int Line, string[] Cells) row in isUlog ? ValidRows(table) : table.Rows)
         {
             double Metres(int axis) => table.Number(row, place[axis].Column, -Farthest, Farthest) * place[axis].Unit;
-            int Share(int channel) => (int)Math.Round(table.Number(row, colour[channel], 0, 255));
+            int Share(int channel) => (int)Math.Round(table.Number(row, colour[channel], 0, full) * (255 / full));
 
             // PX4 counts north, east and down.
             var point = new PathPoint(
                 table.Number(row, table.Time.Column, 0, (isUlog ? LatestDate : LongestSeconds) * perSecond) / perSecond,
                 isUlog ? new Vec3(Metres(1), Metres(0), 0 - Metres(2)) : new Vec3(Metres(0), Metres(1), Metres(2)),
                 isLit ? (Share(0) << 16) | (Share(1) << 8) | Share(2) : 0);
-            string name = row.Cells.ElementAtOrDefault(drone) ?? own;
+            string name = row.Cells.ElementAtOrDefault(table.Drone) ?? own;
             List<PathPoint> points = paths.TryGetValue(name, out List<PathPoint>? known) ? known : paths[name] = [];
 
             // Where parts of a show were joined, a row stands twice.

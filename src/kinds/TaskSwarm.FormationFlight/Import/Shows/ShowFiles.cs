@@ -66,7 +66,7 @@ internal static partial class ShowFiles
         try
         {
             var file = new FlightFile(path.Value, scenario.ReadBytes(path.Value, Load), scenario.Note);
-            return Read(file, new MapSite(file, scenario.Map));
+            return Read(file, new MapSite(file, scenario.Map), scenario.Mappings);
         }
         catch (InvalidDataException e)
         {
@@ -87,7 +87,7 @@ internal static partial class ShowFiles
 
     /// <summary>The paths of a show, in the natural order of the names: <c>Drone 2</c> before <c>Drone 10</c>.
     /// The file is what <see cref="Load"/> has given.</summary>
-    public static Show Read(FlightFile file, MapSite site)
+    public static Show Read(FlightFile file, MapSite site, TableMappings mappings)
     {
         if (!file.IsZip && file.Initial == '{')
         {
@@ -99,7 +99,7 @@ internal static partial class ShowFiles
                 .OrderBy(f => SortKey(f.Name), StringComparer.Ordinal).ThenBy(f => f.Name, StringComparer.Ordinal)]
             : [file];
         FlightFile[] plans = [.. files.Where(f => FlightFile.EndsIn(f.Name, ".plan"))];
-        ShowTable[] tables = [.. files.Except(plans).Select(ShowTable.Open).OfType<ShowTable>()];
+        ShowTable[] tables = TablesOf(file, [.. files.Except(plans)], mappings);
         var budget = new PointBudget();
         if (tables.Length == 0)
         {
@@ -131,6 +131,22 @@ internal static partial class ShowFiles
     }
 
     private static bool IsTable(string name) => FlightFile.EndsIn(name, ".csv", ".plan");
+
+    /// <summary>The files of a show share one mapping. That of the last to be opened is kept, so it is one whose
+    /// times have no unit, if there is any.</summary>
+    private static ShowTable[] TablesOf(FlightFile show, FlightFile[] files, TableMappings mappings)
+    {
+        string name = Path.GetFileName(Path.TrimEndingDirectorySeparator(show.Name));
+        ShowTable? Open(FlightFile file) => ShowTable.Open(file, mappings.Begin("show", name));
+        ShowTable[] tables = [.. files.Select(Open).OfType<ShowTable>()];
+        if (tables is not [])
+        {
+            int shown = Math.Max(0, Array.FindIndex(tables, table => table.Time.PerSecond == 0 && !table.IsUlog));
+            tables[shown] = Open(tables[shown].File)!;
+        }
+
+        return tables;
+    }
 
     /// <summary><c>ulog2csv</c> writes a table for each topic, and a dozen of them have an x, y and z.</summary>
     private static IEnumerable<T> WithoutOtherTopics<T>(IReadOnlyList<T> files, Func<T, string> nameOf)

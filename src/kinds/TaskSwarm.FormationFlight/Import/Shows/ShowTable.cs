@@ -12,13 +12,17 @@ internal sealed class ShowTable
 
     private static readonly string[] Usual = ["ms", "x", "y", "z", "r", "g", "b"];
 
+    private static readonly (string, double)[] Lengths = [("m", 1), ("cm", 0.01), ("mm", 0.001), ("ft", 0.3048)];
+
     private readonly char _separator;
     private readonly int _skipped;
     private readonly string[] _names;
+    private readonly TableMapper _mapper;
 
-    private ShowTable(FlightFile file, string first, int titles)
+    private ShowTable(FlightFile file, string first, int titles, TableMapper mapper)
     {
         File = file;
+        _mapper = mapper;
         _separator = ";\t,|".FirstOrDefault(first.Contains, ',');
         string[] cells = TextTable.CellsOf(first, _separator);
         bool hasHeader = cells.Length > 0 && NumberIn(cells[0]) is null;
@@ -44,9 +48,14 @@ internal sealed class ShowTable
             _names = Usual[..Math.Min(cells.Length, 4)];
         }
 
-        (int column, double? micros) = Measured("us", "timestamp", "time", "t", "");
-        Time = (column, 1e6 / micros ?? 0);
-        Place = [.. "xyz".Select(axis => Measured("m", $"{axis}", $"p{axis}")).Select(c => (c.Column, c.Size ?? 1))];
+        string[] written = hasHeader ? cells : _names;
+        mapper.Begin(IsPolynomial ? [] : written, "time", "x", "y", "z", "red", "green", "blue", "drone");
+        (int Column, double? Size)[] times = Measured("us", "timestamp", "time", "t", "");
+        int column = Choose("time", times.Select(time => time.Column));
+        Time = (column, 1e6 / Array.Find(times, time => time.Column == column).Size ?? 0);
+        Place = [AxisOf("x"), AxisOf("y"), AxisOf("z")];
+        Colour = [.. ((string[])["red", "green", "blue"]).Select(name => Choose(name, All(name, name[..1])))];
+        Drone = Choose("drone", All("drone", "agent", "name", "drone_id", "id"));
     }
 
     public FlightFile File { get; }
@@ -65,18 +74,39 @@ internal sealed class ShowTable
     /// <summary>The columns of x, y and z with their units in metres; -1 for one that is missing.</summary>
     public (int Column, double Unit)[] Place { get; }
 
+    /// <summary>The columns of red, green and blue; -1 for one that is missing.</summary>
+    public int[] Colour { get; }
+
+    /// <summary>The column of the drones' names; -1 if the file has one drone.</summary>
+    public int Drone { get; }
+
     /// <summary>The rows below the header.</summary>
     public IEnumerable<(int Line, string[] Cells)> Rows =>
         LinesOf(File).Skip(_skipped).Select(line => (line.Number, TextTable.CellsOf(line.Text, _separator)));
 
     /// <summary>The table of a file; null if it holds no paths.</summary>
-    public static ShowTable? Open(FlightFile file) =>
-        LinesOf(file).Take(TextTable.TitleRows).Select((line, i) => new ShowTable(file, line.Text, i)).FirstOrDefault(
+    public static ShowTable? Open(FlightFile file, TableMapper mapper) => LinesOf(file).Take(TextTable.TitleRows)
+        .Select((line, i) => new ShowTable(file, line.Text, i, mapper)).FirstOrDefault(
             table => table.IsPolynomial || (table.Time.Column >= 0 && table.Place.All(axis => axis.Column >= 0)));
 
+    /// <summary>How many units of its times a second has.</summary>
+    /// <param name="areMillis">Whether milliseconds are likelier than seconds, if the title does not say.</param>
+    public double PerSecond(bool areMillis)
+    {
+        (string, double)[] units = areMillis ? [("ms", 1e3), ("s", 1)] : [("s", 1), ("ms", 1e3)];
+        return _mapper.ChooseUnit(Time.Column, Time.PerSecond > 0 ? Time.PerSecond : null, units);
+    }
+
+    /// <summary>The number for a full red, green or blue: 255, or 1 if only fractions occur.</summary>
+    public double FullColour()
+    {
+        IEnumerable<double> values = Rows.SelectMany(row => Colour.Select(column => Optional(row, column) ?? 0));
+        bool hasFractions = values.All(value => value <= 1) && values.Any(value => value % 1 != 0);
+        return _mapper.ChooseUnit(Colour[0], hasFractions ? null : 255, ("up-to-1", 1), ("up-to-255", 255));
+    }
+
     /// <summary>The first column with one of some folded names; -1 if there is none.</summary>
-    public int Find(params string[] names) =>
-        names.Select(name => Array.IndexOf(_names, name)).FirstOrDefault(column => column >= 0, -1);
+    public int Find(params string[] names) => All(names).FirstOrDefault(-1);
 
     public double? Optional((int Line, string[] Cells) row, int column) =>
         NumberIn(row.Cells.ElementAtOrDefault(column) ?? "");
@@ -100,15 +130,31 @@ internal sealed class ShowTable
     private static IEnumerable<(int Number, string Text)> LinesOf(FlightFile file) =>
         file.Lines.Where(line => line.Text[0] != '#' && line.Text.AsSpan().ContainsAnyExcept(",;|"));
 
-    /// <summary>The column with one of some names, best with a unit behind it, and the size of that unit.</summary>
-    private (int Column, double? Size) Measured(string unit, params string[] names) => (
+    /// <summary>The columns with one of some names, first those with a unit behind it, and the size of that unit.
+    /// </summary>
+    private (int Column, double? Size)[] Measured(string unit, params string[] names) => (
         from name in names
         from column in _names.Index()
         where name == "" ? column.Item is "ms" or "msec" or "seconds" : column.Item.Split('_')[0] == name
         let size = UnitWords.SizeOf(column.Item[name.Length..].TrimStart('_'), unit)
         where size is not null || column.Item == name
         orderby size is null
-        select (column.Index, size)).FirstOrDefault((-1, null));
+        select (column.Index, size)).ToArray();
+
+    private IEnumerable<int> All(params string[] names) =>
+        names.Select(name => Array.IndexOf(_names, name)).Where(column => column >= 0);
+
+    private int Choose(string field, IEnumerable<int> candidates) =>
+        _mapper.Choose(field, IsPolynomial ? [] : candidates, rivalsMatter: field != "drone");
+
+    /// <summary>All programs for shows count in metres.</summary>
+    private (int Column, double Unit) AxisOf(string axis)
+    {
+        (int Column, double? Size)[] found = Measured("m", axis, "p" + axis);
+        int column = Choose(axis, found.Select(one => one.Column));
+        double stated = Array.Find(found, one => one.Column == column).Size ?? 1;
+        return (column, column < 0 ? 1 : _mapper.ChooseUnit(column, stated, Lengths));
+    }
 
     private double? NumberIn(string cell) => FlightFile.NumberIn(_separator == ',' ? cell : cell.Replace(',', '.'));
 }

@@ -57,7 +57,7 @@ internal static class SomeFile
         FlightMap.Read(file, new MapSite(file, origin));
 
     public static IReadOnlyList<TimedPath> Show(this FlightFile file) =>
-        ShowFiles.Read(file, new MapSite(file, null)).Paths;
+        ShowFiles.Read(file, new MapSite(file, null), new()).Paths;
 
     public static byte[] Zip(params (string Name, string Text)[] files)
     {

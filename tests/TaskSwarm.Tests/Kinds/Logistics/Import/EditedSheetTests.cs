@@ -172,7 +172,7 @@ public sealed class EditedSheetTests : DispatcherTest
     {
         Keep("vehicle,stop,order|van-1,1,a|van-1,3,c|van-1,2,b");
 
-        Said.ShouldContain("van-1 follows its stop numbers, not the order of rows 3, 4");
+        Said.ShouldContain("row 3, 4: van-1 follows its stop numbers, not the order of the rows");
     }
 
     [Fact]

@@ -130,9 +130,9 @@ public sealed class FleetImportTests : IDisposable
         made.Problems.ShouldBeEmpty();
         made.Notes.TakeLast(2).ShouldBe(
         [
-            "depot has no place in the tables: it is put in the middle of the orders, { lat: 48.1574, lon: 11.5959 }"
-                + "; --depot LAT,LON gives it one",
             "vehicles drive 40km/h on streets 1.3 times as long as the straight line, where no file says more",
+            "vehicles.csv: warning: depot has no place in the tables: it is put in the middle of the orders; "
+                + "--depot LAT,LON gives it one",
         ]);
         SequentialHost.Run(Load(made.Scenario!)).Ledger.CountOf(TaskState.Done).ShouldBe(2);
     }

@@ -30,7 +30,6 @@ public sealed partial class TableOptionTests : DispatcherTest
     [InlineData("id;location\na;[11.5, 48.1]", Van, "at: { lat: 48.1, lon: 11.5 }")]
     [InlineData("CUST NO.;XCOORD.;YCOORD.;DEMAND\n1;4;5;0\n2;1;1;3\n3;2;2;4", "capacity\n9", "depot: [4000, 5000]")]
     [InlineData(Order, "vehicle;Nutzlast (kg)\na;1.200\nb;950", "{ kg: 1200 }")]
-    [InlineData(Order, "vehicle;capacity\nvan;70", "{ kg: 70 }")]
     [InlineData(Order, "vehicle;speed\nvan;0", "speed: 40km/h")]
     [InlineData("lat;lon;kg\n48,123;11,512;1.125\n48.124;11.513;2,5\n48.125;11.514;2.5", Van, "{ kg: 1125 }")]
     [InlineData("lat;lon;weight_g\n48.1;11.5;1.125", Van, "{ kg: 1.125 }")]
@@ -112,14 +111,14 @@ public sealed partial class TableOptionTests : DispatcherTest
     [InlineData("Liftgate", "Y", "requires=Liftgate", "requires: [liftgate]")]
     [InlineData("From 1;To 1;From 2;To 2", "8:00;12:00;14:00;18:00", "type=", "[08:00-12:00, 14:00-18:00]")]
     [InlineData("service", "PT1H30M", "type=", "1h30m")]
-    [InlineData("Status", "Cancelled", "type=", "Status says 'Cancelled'; to leave them out, delete row 2")]
+    [InlineData("Status", "Cancelled", "type=", "Status, row 2: rows that say 'Cancelled' are planned too")]
     [InlineData("Open;Close", "00:00;00:00", "type=", "window: 00:00-24:00")]
     [InlineData("Due (UTC)", "2026-03-02 12:00", "type=", "2026-03-02 12:00:00+00:00")]
     [InlineData("Run Hrs/Pc", "2", "service=#3", "service: 2h")]
     [InlineData("pickup lat;pickup lon;pickup date;date", "48;11;2026-03-16;2026-03-17", "type=", "days: 2")]
     [InlineData("due", "46085,58333333", "type=", "2026-03-04 14:00:00")]
     [InlineData("Stop (mm:ss)", "5:30", "service=#3", "service: 330s")]
-    [InlineData("window", "after 2", "type=", "'after 2' is read as at night; for the afternoon, add pm in row 2")]
+    [InlineData("window", "after 2", "type=", "row 2: 'after 2' is read as at night; for the afternoon, add pm")]
     [InlineData("Anlieferung ab;Anlieferung bis", "8:00;12:30", "type=", "window: 08:00-12:30")]
     public void Orders_are_read_as_offices_write_them(string titles, string cells, string column, string read)
     {
@@ -170,13 +169,10 @@ public sealed partial class TableOptionTests : DispatcherTest
     [InlineData("Unit Weight")]
     [InlineData("Weight per piece (kg)")]
     [InlineData("Stückgewicht")]
-    public void A_quantity_beside_the_weight_of_a_piece_is_not_offered_as_the_weight(string title)
+    public void A_quantity_beside_the_weight_of_a_piece_multiplies_it(string title)
     {
-        Import($"lat;lon;Qty;{title}\n48.1;11.5;3;20", Van).ShouldBe(ExitCode.Usage);
+        Import($"lat;lon;Qty;{title}\n48.1;11.5;3;20", Van).ShouldBe(ExitCode.Done, Said);
 
-        Said.ShouldNotContain("kg=Qty");
-        Said.ShouldContain($"{title} is not read: add a column kg with each order's total; then --column units=");
-        Import($"lat;lon;Qty;{title};kg\n48.1;11.5;3;20;60", Van, "--column", "units=").ShouldBe(ExitCode.Done, Said);
         Day.ShouldContain("load: { kg: 60 }");
     }
 
@@ -220,14 +216,15 @@ public sealed partial class TableOptionTests : DispatcherTest
             orders.csv: skipped row 2: units
             orders.csv: skipped row 5: a total
             orders.csv: skipped row 6: a footer
-            orders.csv: type: unknown words are taken for deliveries: 'truck'; --column type=type:truck=pickup says
             """);
+        Said.ShouldContain(
+            "type, row 4: rows that say 'truck' are taken for deliveries; --column type=type:truck=pickup");
     }
 
     [Fact]
     public void An_ambiguous_table_in_a_scenario_gets_a_hint_in_YAML_that_resolves_it()
     {
-        TableHabitTests.SaveWorkbook(
+        WrittenDay.SaveWorkbook(
             PathOf("week.xlsx"), ("Mon", [["lat", "lon"], ["48.1", "11.5"]]),
             ("Tue", [["lat", "lon", "service"], ["48.1", "11.5", "600"]]));
         int Validate(string choice) => Try("validate", Save("day.yaml", Head + $$"""

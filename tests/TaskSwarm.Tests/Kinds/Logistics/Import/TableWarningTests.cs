@@ -42,14 +42,11 @@ public sealed class TableWarningTests : DispatcherTest
     }
 
     [Theory]
-    [InlineData("lat,lon,kg\n48.11,11.50,1.200\n48.12,11.51,2.500", "'1.200' is read as 1.2", "{ kg: 1.2 }")]
     [InlineData("lat,lon,kg\n48.111,11.502,1.200\n48.121,11.512,950", "'1.200' is read as 1.2", "{ kg: 1.2 }")]
     [InlineData("lat;lon;kg\n48.111;11.502;1.200\n48.121;11.512;5", "'1.200' is read as 1.2", "{ kg: 1.2 }")]
     [InlineData("gps;kg\n48.11, 11.50;12.750", "decimal-comma reads it as 12750", "{ kg: 12.75 }")]
     [InlineData("lat;lon;kg\n48.11;11.50;1,200", "'1,200' is read as 1200", "{ kg: 1200 }")]
     [InlineData("lat;lon;kg\n48,123;11,512;1.125", "'1.125' is read as 1125", "{ kg: 1125 }")]
-    [InlineData("lat;lon;kg\n48,11;11,50;1.200", "'1.200' is read as 1200", "{ kg: 1200 }")]
-    [InlineData("lat;lon;kg\n48,11;11,50;1,125\n48,12;11,51;950", "'1,125' is read as 1.125", "{ kg: 1.125 }")]
     public void The_other_numbers_of_a_file_say_what_a_mark_means(string orders, string note, string written)
     {
         Import(orders, Van);
@@ -58,18 +55,23 @@ public sealed class TableWarningTests : DispatcherTest
         Said.ShouldContain(note);
     }
 
-    [Fact]
-    public void A_column_that_shows_its_own_mark_needs_no_note()
+    [Theory]
+    [InlineData("lat,lon,kg\n48.11,11.50,1.200\n48.12,11.51,0.350", "{ kg: 1.2 }")]
+    [InlineData("lat,lon,kg\n48.11,11.50,1.200\n48.12,11.51,2.500", "{ kg: 1.2 }")]
+    [InlineData("lat;lon;kg\n48,11;11,50;1.200", "{ kg: 1200 }")]
+    [InlineData("lat;lon;kg\n48,11;11,50;1,125\n48,12;11,51;950", "{ kg: 1.125 }")]
+    [InlineData("version;lat;lon;kg\n2.5;48,11;11,50;1.200", "{ kg: 1200 }")]
+    public void A_mark_that_the_columns_in_use_prove_is_no_assumption(string orders, string written)
     {
-        Import("lat,lon,kg\n48.11,11.50,1.200\n48.12,11.51,0.350", Van);
+        Import(orders, Van);
 
-        Day.ShouldContain("{ kg: 1.2 }");
+        Day.ShouldContain(written);
         Said.ShouldNotContain("is read as");
     }
 
     [Theory]
-    [InlineData("weight,net_weight", "6,5", "{ kg: 6 }", "kg: weight is read, not net_weight; --column kg=net_weight")]
-    [InlineData("boxes,parcels", "6,5", "{ parcels: 5 }", "parcels: parcels is read, not boxes")]
+    [InlineData("weight,net_weight", "6,5", "{ kg: 6 }", "--column kg=net_weight reads it")]
+    [InlineData("boxes,parcels", "6,5", "{ parcels: 5 }", "boxes: it is ignored, since parcels is read")]
     [InlineData("window,Deadline", "8-18,09:00", "08:00-18:00", "Deadline, row 2: '09:00' is ignored beside the times")]
     [InlineData("window,Due Date", "8-18,2026-03-02", "08:00-18:00", "say --column date='Due Date' or")]
     [InlineData("size", "5\n48.2,11.6,XL", "{ units: 5 }", "size, row 3: 'XL' is ignored; expected a number")]
@@ -88,16 +90,16 @@ public sealed class TableWarningTests : DispatcherTest
     }
 
     [Theory]
-    [InlineData(Order, "is_available", "0", "name: van", "although is_available says '0'; to leave them out, delete")]
-    [InlineData(Order, "OutOfService", "yes", "name: van", "rows count although OutOfService says 'yes'")]
-    [InlineData(Order, "status", "In repair", "name: van", "rows count although status says 'In repair'")]
+    [InlineData(Order, "is_available", "0", "name: van", "is_available, row 2: rows that say '0' are planned too")]
+    [InlineData(Order, "OutOfService", "yes", "name: van", "OutOfService, row 2: rows that say 'yes' are")]
+    [InlineData(Order, "status", "In repair", "name: van", "rows that say 'In repair' are planned too")]
     [InlineData(Order, "profile", "bike", "profile: bike", "the profile bike changes nothing without streets")]
     [InlineData(Order, "shift_start,shift_end", "00:00,00:00", "00:00-24:00", "'00:00' is read as all day")]
     [InlineData(Order, "shift", "00:00 - 00:00", "name: van", "'00:00 - 00:00' is read as all day")]
     [InlineData(Order, "break_start", "12:00", "name: van", "'12:00' is ignored: a break needs both of its ends")]
-    [InlineData("lat,lon,demand_kg\n48.1,11.5,6", "capacity", "70", "capacity: { kg: 70 }", "is read in kg to limit")]
-    [InlineData("lat,lon,lbs\n48.1,11.5,6", "Payload", "900", "{ kg: 900 }", "say --column vehicles.kg=Payload:lb")]
-    [InlineData("lat,lon,lbs\n48.1,11.5,6", "speed", "30", "speed: 30km/h", "say --column vehicles.speed=speed:mph")]
+    [InlineData("lat,lon,demand_kg\n48.1,11.5,6", "capacity", "70", "capacity: { kg: 70 }", "is read as kilograms")]
+    [InlineData("lat,lon,lbs\n48.1,11.5,6", "Payload", "900", "{ kg: 900 }", "--column vehicles.kg=Payload:lb")]
+    [InlineData("lat,lon,lbs\n48.1,11.5,6", "speed", "30", "speed: 30km/h", "--column vehicles.speed=speed:mph")]
     public void A_doubt_about_vehicles_is_a_warning(
         string orders, string title, string cell, string written, string warning)
     {
@@ -155,7 +157,7 @@ public sealed class TableWarningTests : DispatcherTest
         const string First = "vehicles.units=Capacity:decimal-comma";
         const string Second = "vehicles.kg=Capacity:decimal-comma";
         TryImport(Order, Vans).ShouldBe(ExitCode.Usage);
-        Said.ShouldContain(First + " (reads it as 1400)");
+        Said.ShouldContain(Second + " (reads it as 1400)");
         Said.ShouldContain("decimal-point (reads it as 1.4)");
         TryImport(Order, Vans, "--column", First).ShouldBe(ExitCode.Usage);
         Said.ShouldContain(Second + " matches them");
@@ -199,7 +201,7 @@ public sealed class TableWarningTests : DispatcherTest
     public void Numbers_under_one_title_in_both_tables_are_offered_as_a_load()
     {
         const string Orders = "lat;lon;Lademeter;Zone\n48,1;11,5;2,4;3";
-        const string Vans = "vehicle;Lademeter;Zone\nvan;7,2;3";
+        const string Vans = "vehicle;lat;lon;Lademeter;Zone\nvan;48;11;7,2;3";
         Import(Orders, Vans, "--column", "units=Lademeter", "--column", "vehicles.units=Lademeter");
         Day.ShouldContain("load: { units: 2.4 }");
         Day.ShouldContain("capacity: { units: 7.2 }");
@@ -208,7 +210,8 @@ public sealed class TableWarningTests : DispatcherTest
 
         Import(Orders, Vans);
 
-        Said.ShouldContain("--column units=Lademeter --column vehicles.units=Lademeter makes it a load");
+        Said.ShouldContain("--column units=Lademeter reads it as a load");
+        Said.ShouldContain("--column vehicles.units=Lademeter reads it as a capacity");
     }
 
     [Theory]
@@ -237,7 +240,7 @@ public sealed class TableWarningTests : DispatcherTest
     {
         Import(
             "customer,source,lat,lon,kg\nHome Depot,Main Depot,48.1,11.5,5\nMiller,Main Depot,48.2,11.5,5",
-            "vehicle,max_kg,is_available,trailer\nvan,900,1,0");
+            "vehicle,lat,lon,max_kg,is_available,trailer\nvan,48,11,900,1,0");
 
         Said.ShouldNotContain("warning");
     }

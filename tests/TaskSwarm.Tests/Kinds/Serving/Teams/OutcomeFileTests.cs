@@ -28,8 +28,13 @@ public sealed class OutcomeFileTests : TeamTest
     [InlineData("id,small_correct,large_correct,small_cost,large_cost,n_correct", "#,0,1,0.002,0.05,2")]
     [InlineData(",correct,correct,cost,cost\nmodel,small,large,small,large\ntask,,,,", "#,0,1,0.002,0.05")]
     [InlineData("id,model,passed,Cost per 1k requests (USD)", "#,small,False,2\n#,large,True,50")]
-    public void A_table_is_read_in_its_usual_forms(string titles, string rows) =>
-        ShouldBeTheRecord(Write("results.csv", Ten(titles, rows)));
+    public void A_table_is_read_in_its_usual_forms_and_again_by_its_mapping(string titles, string rows)
+    {
+        string table = Write("results.csv", Ten(titles, rows));
+
+        ShouldBeTheRecord(table, "--mapping", table + ".yaml");
+        ShouldBeTheRecord(table, "--mapping", table + ".yaml", "--no-assumptions");
+    }
 
     [Theory]
     [InlineData("id,small,large", "#,0,1", "model,price\nsmall,0.002\nlarge,0.05")]
@@ -46,6 +51,7 @@ public sealed class OutcomeFileTests : TeamTest
         { "small": { "max_tokens": 4096, "input_cost_per_token": 1e-6, "output_cost_per_token": 2e-6 },
           "large": { "max_tokens": 4096, "input_cost_per_token": 2e-5, "output_cost_per_token": 6e-5 } }
         """)]
+    [InlineData("id,small,large", "#,0,1", "model,price (cents)\nsmall,0.2\nlarge,5")]
     [InlineData("id,small,large,All,oracle", "#,0,1,0.5,1", "model,price\nsmall,0.002\nlarge,0.05")]
     [InlineData("text,small,large", "#,[FAIL] (0.00) a,[PASS] (1.00) b", "model,price\nsmall,0.002\nlarge,0.05")]
     [InlineData(
@@ -143,7 +149,37 @@ public sealed class OutcomeFileTests : TeamTest
     {
         Run(Write("results.csv", Ten("id,small-1,large-2,multi_turn", "#,0,1,1")));
 
-        _error.ToString().ShouldContain("warning: if multi_turn is none, list the models");
+        _error.ToString().ShouldContain("warning: multi_turn: it is taken for a model");
+    }
+
+    [Fact]
+    public void The_score_of_a_grader_wins_over_the_success_of_the_call()
+    {
+        ShouldBeTheRecord(
+            Write("results.csv", Ten("id,model,success,grading.score,cost", "#,small,1,0,0.002\n#,large,0,1,0.05")));
+
+        _error.ToString().ShouldContain("warning: success: it is ignored, since grading.score is read");
+    }
+
+    [Fact]
+    public void The_expected_answer_of_a_grader_describes_no_task()
+    {
+        string table = Table("id,grading.ground_truth,a,b", 40, id => $"t{id},v{id % 2},{1 - (id % 2)},{id % 2}");
+
+        Metric(Run(Write("results.csv", table)), "outcomes.correct.share").ShouldBeLessThan(0.6);
+    }
+
+    [Fact]
+    public void A_mapping_gives_outcomes_and_prices_their_fields_and_units()
+    {
+        string mapping = Write("mapping.yaml", """
+            outcomes: { columns: { nr: task, who: model, fine: right, correct: ignore } }
+            prices: { columns: { name: model, fee: "price:per-thousand-answers" } }
+            """);
+
+        ShouldBeTheRecord(
+            Write("results.csv", Ten("nr,who,fine,correct", "#,small,0,1\n#,large,1,0")),
+            "--prices", Write("prices.csv", "name,fee\nsmall,2\nlarge,50"), "--mapping", mapping, "--no-assumptions");
     }
 
     [Fact]

@@ -1,7 +1,7 @@
-namespace TaskSwarm.Scenarios.Import;
+namespace TaskSwarm.Scenarios.Import.Inference;
 
-/// <summary>Decides whether the mark in <c>1.200</c> or <c>1,200</c> separates decimals or thousands, where no other
-/// number of the same column shows it.</summary>
+/// <summary>Ranks the readings of the mark in <c>1.200</c> or <c>1,200</c> where the columns in use prove none.
+/// </summary>
 internal static class NumberMarks
 {
     /// <summary>Whether a column has decimal commas; null if the user has to say it.</summary>
@@ -18,7 +18,8 @@ internal static class NumberMarks
 
         // Who writes decimal commas cannot well separate cells by commas.
         bool hasCommasBetweenCells = table.Table.Separator == ",";
-        IEnumerable<string> cells = table.TablesOfImport.SelectMany(other => other.Rows).SelectMany(row => row.Cells);
+        IEnumerable<string> cells = table.TablesOfImport.TakeWhile(other => other != table).Append(table)
+            .SelectMany(other => other.Rows).SelectMany(row => row.Cells);
         string[] open = Array.FindAll(numbers, WritingHabits.IsNumberInTwoWays);
         bool isOpenByComma = open[0].Contains(',', StringComparison.Ordinal);
         string[] places = [.. table.PlaceReaders.SelectMany(reader => reader.Cells).Where(IsPlace)];
@@ -42,14 +43,6 @@ internal static class NumberMarks
         return hasCommasBetweenCells || hasPoints || !LookLikeThousands(isOftenThousands, numbers, open, hasPoints)
             ? false
             : null;
-    }
-
-    /// <summary>Whether a column that is read with decimal points may well have points for thousands.</summary>
-    public static bool AreInDoubt(TableReading table, bool isOftenThousands, string[] numbers)
-    {
-        string[] open = Array.FindAll(numbers, WritingHabits.IsNumberInTwoWays);
-        return table.Table.Separator != "," && open[0].Contains('.', StringComparison.Ordinal)
-            && LookLikeThousands(isOftenThousands, numbers, open, hasPoints: true);
     }
 
     /// <summary>Degrees are copied from maps with their points in any language, so a column can speak against them.

@@ -3,11 +3,22 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using TaskSwarm.Scenarios.Format;
 
-namespace TaskSwarm.Scenarios.Import;
+namespace TaskSwarm.Scenarios.Import.Inference;
 
 /// <summary>Finds the rows of a table that are no items: units, totals, footers and repeated headers.</summary>
 internal static partial class OtherRows
 {
+    public const string Units = "units";
+
+    private const string Header = "the header again";
+    private const string Sum = "a total";
+    private const string Foot = "a footer";
+
+    /// <summary>Whether such a row belongs to the form of an export, and so is there every day.</summary>
+    public static bool IsRoutine(string what) => what is Units or Header or Sum or Foot;
+
+    public static bool IsCalledTotal(TableRow row) => Total().IsMatch(row.Cells.FirstOrDefault(cell => cell != "", ""));
+
     /// <summary>Joins each column of units to the numbers before it, unknown units too, so that these are asked about.
     /// </summary>
     /// <returns>The places of those columns.</returns>
@@ -49,6 +60,7 @@ internal static partial class OtherRows
             places.Add(table[IAddressLookup.Address]!);
         }
 
+        List<ColumnReader> choosers = readers.FindAll(reader => reader.Words is not []);
         bool hasPlaces = places.Exists(place => place.Cells.Any());
         List<(int Line, string What)> taken = [];
         List<TableRow> kept = [];
@@ -58,11 +70,12 @@ internal static partial class OtherRows
             string? what;
             if (row.Cells.SequenceEqual(table.Table.Names))
             {
-                what = "the header again";
+                what = Header;
             }
-            else if (readers.Find(reader => reader.Skips(row)) is { } lacking)
+            else if (choosers.Select(reader => reader.WhySkipped(row))
+                .FirstOrDefault(why => why is not null) is { } reason)
             {
-                what = $"no {lacking.Column.Key}";
+                what = reason;
             }
             else if (table.Layout.KeepsOthers && !hasPlaces)
             {
@@ -98,15 +111,32 @@ internal static partial class OtherRows
                 ? (!isPlaced && (hasPlaces || total.Length == cells[0].Length)) || IsSum(row) || SumsDegrees(row)
                 : !isPlaced && !isNamed && (hasPlaces || table["name"] is not null) && IsSum(row))
             {
-                return "a total";
+                return Sum;
+            }
+
+            if (isPlaced)
+            {
+                return null;
+            }
+
+            if (cells is [] || Footer().IsMatch(cells[0]))
+            {
+                return Foot;
             }
 
             // A name alone can be a vehicle, or an order that lacks its place.
             bool isApart = kept is [.., var last] && cells is [{ Length: > 1 } text, ..]
                 && (row.Line > last.Line + 1 || (hasPlaces && text.Contains(' ', StringComparison.Ordinal)))
                 && !last.Cells.Any(cell => cell.StartsWith(text[..2], StringComparison.Ordinal));
-            return !isPlaced && (cells is [] || Footer().IsMatch(cells[0]) || (readers.Count > 1
-                && cells.Distinct().Count() == 1 && (isApart || cells[0].Count(' ') > 3))) ? "a footer" : null;
+            if (readers.Count < 2 || cells.Distinct().Count() > 1 || !(isApart || cells[0].Count(' ') > 3))
+            {
+                return null;
+            }
+
+            table.Mapper.Assume(
+                "", $"{InstanceText.Quoted(cells[0])} is skipped as a footer", "if it is none, fill in its row",
+                row.Line);
+            return Foot;
         }
 
         // Among the last rows only, or the time would grow with the square of their number.
@@ -125,7 +155,8 @@ internal static partial class OtherRows
 
     private static bool IsNumber(string cell) => cell.TrimStart('-') is [>= '0' and <= '9', ..];
 
-    [GeneratedRegex(@"(?:(uom|unit_of_meas[a-z_]*|(?:weight|volume)_?unit|gewichtseinheit)|unit|einheit)\z")]
+    [GeneratedRegex(
+        @"(?:(uom|unit_of_meas[a-z_]*|(?:weight|volume)_?unit|gewichtseinheit)|unit|weight_units|einheit)\z")]
     private static partial Regex UnitTitle();
 
     [GeneratedRegex(

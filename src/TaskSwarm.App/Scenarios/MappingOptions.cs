@@ -1,0 +1,94 @@
+using System.CommandLine;
+using TaskSwarm.App.Output;
+using TaskSwarm.Hosting;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import;
+using TaskSwarm.Scenarios.Import.Mappings;
+
+namespace TaskSwarm.App.Scenarios;
+
+/// <summary>The options by which the reading of tables is confirmed once.</summary>
+internal sealed class MappingOptions
+{
+    public Option<string?> File { get; } = Options.Text(
+        "--mapping", "FILE", "Read tables as this file says; if it is not there, write it for you to check");
+
+    public Option<bool> Refuse { get; } =
+        Options.Flag("--no-assumptions", "Refuse tables with an assumption that is not confirmed");
+
+    public Option[] All => [File, Refuse];
+
+    /// <param name="parsed">The command line.</param>
+    /// <param name="listsColumns">Whether to say how confirmed tables are read too.</param>
+    public MappingRequest Read(ParseResult parsed, bool listsColumns = false)
+    {
+        string? path = parsed.GetValue(File);
+        if (path is null || !Path.Exists(path))
+        {
+            OutputFile.Require(path, mayReplace: false, File.Name);
+            return new MappingRequest { File = path, RefusesAssumptions = parsed.GetValue(Refuse) };
+        }
+
+        string text = InstanceFile.ReadText(path, out Problem? error) ?? throw new UsageException([error!]);
+        try
+        {
+            return new MappingRequest
+            {
+                File = path,
+                Text = text.Trim() == "" ? null : text,
+                RefusesAssumptions = parsed.GetValue(Refuse),
+                Mappings = new TableMappings(path, text, listsColumns),
+            };
+        }
+        catch (InputException e)
+        {
+            throw new UsageException(e.Problems);
+        }
+    }
+}
+
+/// <summary>What one command is to do with the mappings of its tables.</summary>
+internal sealed class MappingRequest
+{
+    /// <summary>The mapping file; null if none is named.</summary>
+    public string? File { get; init; }
+
+    /// <summary>Its text; null if it is to be written.</summary>
+    public string? Text { get; init; }
+
+    public bool RefusesAssumptions { get; init; }
+
+    public TableMappings Mappings { get; init; } = new();
+
+    /// <summary>Writes the mapping if there is none, or adds to it a further table that has assumptions. Only tables
+    /// that could be read are written, since a question must not count as answered.</summary>
+    /// <exception cref="UsageException">The file cannot be written.</exception>
+    public void Save(Terminal terminal, TableMappings used)
+    {
+        string sections = Text is null ? used.Text : used.Additions;
+        if (File is null || sections == "")
+        {
+            terminal.Error.WriteLines(
+                File is not null && used.Text == "" ? [$"{File}: warning: no table is read"] : []);
+            return;
+        }
+
+        if (OutputFile.WriteText(File, (Text ?? MappingFile.Introduction) + sections) is { } reason)
+        {
+            throw new UsageException($"--mapping {File}: {reason}");
+        }
+
+        terminal.Error.WriteLine(
+            $"{File}: {(Text is null ? "written" : "added a table")}; check it, since it counts as confirmed "
+            + "from now on");
+    }
+
+    /// <summary>Why the command is not to go on; nothing if it may.</summary>
+    public string[] Objections(IReadOnlyList<Assumption> assumptions) => assumptions is [] || !RefusesAssumptions ? [] :
+    [
+        .. assumptions.Select(assumption => assumption.ToString()),
+        $"--no-assumptions: found {Readable.Of(assumptions.Count, "assumption")}; choose a reading for each, or "
+        + $"confirm them in {File ?? "a file that --mapping FILE writes"}",
+    ];
+}

@@ -1,0 +1,192 @@
+using System.Globalization;
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using TaskSwarm.Scenarios.Format;
+using static System.FormattableString;
+
+namespace TaskSwarm.Scenarios.Import;
+
+/// <summary>How the cells of a column are written. What is null or empty is not decided.</summary>
+/// <param name="Unit">The unit of bare numbers, folded.</param>
+/// <param name="Locale">The marks in numbers, and the order in dates.</param>
+internal sealed record CellNotation(string Unit, WritingHabits Locale)
+{
+    public bool? HasLonFirst { get; init; }
+
+    /// <summary>Whether <c>05:30</c> is minutes and seconds.</summary>
+    public bool HasMinutesFirst { get; init; }
+
+    /// <summary>Whether a spreadsheet has made <c>05:30:00</c> of such a time.</summary>
+    public bool HasPaddedTimes { get; init; }
+
+    public bool IsInUtc { get; init; }
+
+    /// <summary>Whether prices are in cents, or for a hundred.</summary>
+    public bool IsInHundredths { get; init; }
+
+    /// <summary>What the pieces of a count are called, such as <c>crates</c>.</summary>
+    public string? Pieces { get; init; }
+
+    /// <summary>The word that a yes stands for in a column of yes and no.</summary>
+    public string? Flag { get; init; }
+}
+
+/// <summary>The decision that a cell needs and its notation lacks.</summary>
+internal enum Undecided
+{
+    Nothing,
+    Unit,
+    UnitInCell,
+    DecimalMark,
+    DateOrder,
+    DegreeOrder,
+}
+
+/// <summary>The value of a cell, or else what was expected there, as a noun phrase.</summary>
+internal sealed record CellValue(JsonNode? Value, string? Expected = null, Undecided Lacks = Undecided.Nothing);
+
+/// <summary>Converts cells by a notation. It sees neither the title nor other cells, and so cannot guess.</summary>
+internal sealed partial class CellConverter(TableColumn column, CellNotation notation)
+{
+    private const double MaxNumber = 1e12;
+    private const double MaxMetres = 1e6;
+    private const string ATime = "a time such as 08:30";
+
+    private static readonly CellValue WithoutUnit = new(null, "a unit for these numbers", Undecided.Unit);
+
+    private readonly double? _bareSize = column.SizeOf(notation.Unit);
+
+    public static bool IsYesOrNo(string text) => YesOrNo().IsMatch(text);
+
+    /// <summary>The words of a list, in lower case.</summary>
+    public static IEnumerable<string> WordsIn(string text) =>
+        BetweenWords().Split(text.ToLowerInvariant()).Select(word => word.Trim().Trim('\'')).Where(word => word != "");
+
+    /// <summary>Whether a number shows a decimal comma. In a column of numbers, a repeated mark separates thousands.
+    /// </summary>
+    public static bool? DecimalCommaIn(string number) => (number.Count('.'), number.Count(',')) switch
+    {
+        (0, 0) => null,
+        ( > 1, _) => true,
+        (_, > 1) => false,
+        _ => WritingHabits.DecimalCommaIn(number),
+    };
+
+    public CellValue Convert(string text) => column.Form switch
+    {
+        _ when column.HasClocks && ClockCell.NumbersIn(text) is [_, ..] numbers => Clocks(numbers),
+        _ when column.Notation is { } own => column.HasPlaces ? Pair(text) : Or(own.Read(text), own.Expected),
+        CellForm.Date => Date(text, "yyyy-MM-dd", "a date such as 2026-03-02"),
+        CellForm.Clock => ClockCell.Read(text) is { } clock
+            ? new(clock)
+            : Date(text, "yyyy-MM-dd HH:mm:ss" + (Zone().IsMatch(text) || notation.IsInUtc ? "zzz" : ""), ATime),
+        CellForm.Degrees => Or(PlaceCell.Degrees(text), "degrees, such as 48.15"),
+        CellForm.Time => Duration(notation.HasPaddedTimes && text.Count(':') == 2 ? text[..^":00".Length] : text),
+        CellForm.Number or CellForm.Metres => Amount(text),
+        CellForm.Any when text is not ['0', >= '0' and <= '9', ..]
+            && notation.Locale.Number(text, isWhole: false) is { } number => new(number),
+        CellForm.Any when bool.TryParse(text, out bool truth) => new(truth),
+        CellForm.Words when notation.Flag is { } flag =>
+            new(YesOrNo().Match(text).Groups[1].Success ? new JsonArray(flag) : []),
+        CellForm.Words => new(new JsonArray([.. WordsIn(text)])),
+        _ => new(text),
+    };
+
+    private static CellValue Or(JsonNode? value, string expected) => new(value, value is null ? expected : null);
+
+    private CellValue Duration(string text)
+    {
+        if (notation.HasMinutesFirst && text.Count(':') == 1)
+        {
+            return Or(ClockCell.Duration("0:" + text.PadLeft(5, '0')), "minutes and seconds, such as 05:30");
+        }
+
+        string unit = ColumnReader.Split(text).Unit;
+        bool isAmount = unit == "" ? !text.Any(c => c == ':' || char.IsLetter(c)) : column.SizeOf(unit) is not null;
+        return isAmount ? Amount(text) : Or(ClockCell.Duration(text), "a time such as 5min or 0:05");
+    }
+
+    private CellValue Amount(string text)
+    {
+        (string digits, string unit) = ColumnReader.Split(text);
+        bool isPlace = column.Form == CellForm.Metres;
+        bool? comma = DecimalCommaIn(digits) ?? notation.Locale.HasDecimalComma;
+        if (!isPlace && comma is null && WritingHabits.IsNumberInTwoWays(digits))
+        {
+            return new(null, "a number that can be read in one way only", Undecided.DecimalMark);
+        }
+
+        double? number = isPlace ? ColumnReader.NumberOf(digits) : new WritingHabits(comma, null).Number(digits, false);
+        if (number is not { } value || !(Math.Abs(value) <= MaxNumber) || (value < 0 && !isPlace))
+        {
+            return new(null, isPlace ? "metres, such as -12.5" : Invariant($"a number from 0 to {MaxNumber}"));
+        }
+
+        return (column.Form, unit == "" ? _bareSize : column.SizeOf(unit)) switch
+        {
+            (_, null) when unit == "" => WithoutUnit,
+            (_, null) when Quantity.Of(unit) is null =>
+                unit == notation.Pieces ? new(value) : new(null, "a known unit", Undecided.UnitInCell),
+            (_, null) =>
+                new(null, $"{Quantity.Of(TableColumn.Fold(column.Units[0]))!.Name}, such as 5 {column.Units[0]}"),
+            (CellForm.Time, 1) when value * 60 % 1 == 0 => new(ImportText.Number(value) + "min"),
+            (CellForm.Time, 60) when value * 60 % 1 == 0 => new(ImportText.Number(value) + "h"),
+            (CellForm.Time, double size) => new(ImportText.Number(Math.Round(value * size * 60, 6)) + "s"),
+            (CellForm.Metres, double size) when Math.Abs(value * size) > MaxMetres && column.BareUnit is null =>
+                new(null, "metres within 1000 km, such as -12.5"),
+            _ when notation.IsInHundredths => new(value / 100),
+            (_, double size) => new(value * size),
+        };
+    }
+
+    private CellValue Clocks(string[] numbers)
+    {
+        if (notation.Unit == "")
+        {
+            return WithoutUnit;
+        }
+
+        string?[] times = [.. numbers.Select(number => ClockCell.InUnit(number, notation.Unit))];
+        if (column.Notation is not { } own)
+        {
+            return Or(times is [var time] ? time : null, ATime);
+        }
+
+        return Or(own.Read(string.Join('-', notation.Unit == ClockCell.AsClock ? numbers : times)), own.Expected);
+    }
+
+    /// <summary>Lists of JSON have the longitude first as often as the latitude.</summary>
+    private CellValue Pair(string text) => (column.Notation!.Value.Read(text), notation.HasLonFirst) switch
+    {
+        (JsonObject at, true) => new(PlaceCell.At((double)at["lon"]!, (double)at["lat"]!)),
+        (JsonObject, null) when text[0] == '[' => new(null, "to know which is the latitude", Undecided.DegreeOrder),
+        (var value, _) => Or(value, column.Notation.Value.Expected),
+    };
+
+    private CellValue Date(string text, string format, string expected)
+    {
+        // The parser would take today for a date that is left out.
+        if (HasYear().IsMatch(text) && notation.Locale.Date(text) is { } at)
+        {
+            return new(at.ToString(format, CultureInfo.InvariantCulture));
+        }
+
+        return WritingHabits.IsDateInAnyOrder(text) && notation.Locale.HasDayFirst is null
+            ? new(null, "a date whose day and month cannot be confused, such as 2024-05-10", Undecided.DateOrder)
+            : new(null, expected);
+    }
+
+    [GeneratedRegex(
+        @"\A(?:(x|y|yes|true|ja)|n|no|false|nein)\z", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    private static partial Regex YesOrNo();
+
+    /// <summary>Not the slash of <c>a/c</c>.</summary>
+    [GeneratedRegex("""[,;|\[\]"]|(?<=\p{L}{3}) ?/ ?(?=\p{L}{3})""")]
+    private static partial Regex BetweenWords();
+
+    [GeneratedRegex(@":[0-9.]+ ?(?:Z|GMT|[+-][0-9]{2}(?::?[0-9]{2})?)\z")]
+    private static partial Regex Zone();
+
+    [GeneratedRegex(@"\A[^:]*(?:[0-9]{4}|[0-9][-./ ]\w+[-./ ][0-9]{2})")]
+    private static partial Regex HasYear();
+}

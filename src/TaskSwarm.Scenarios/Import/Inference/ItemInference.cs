@@ -1,0 +1,170 @@
+using System.Text.RegularExpressions;
+using TaskSwarm.Scenarios.Import.Mappings;
+
+namespace TaskSwarm.Scenarios.Import.Inference;
+
+/// <summary>Infers whether a table has a row for each item of an order, as shops export them, and whether a load is
+/// that of a piece, a row or an order.</summary>
+internal sealed partial class ItemInference(TableReading table)
+{
+    private const string Name = "name";
+
+    private static readonly string[] OfPiece =
+        "lineitem item unit piece each per product variant stuck einzel artikel je pro".Split(' ');
+
+    private static readonly string[] OfSum = ["total", "gesamt", "order", "cart", "auftrags"];
+    private static readonly string[] OfLine = ["line", "position", "positions"];
+    private static readonly string[] Packings = ["parcel", "package", "pallet", "box"];
+
+    /// <summary>The words by which a title of a load says what it is the load of.</summary>
+    public static string[] Words { get; } = [.. OfPiece, .. OfLine, "ordered", "purchased", "refund"];
+
+    /// <summary>The unused columns that say which item a row is.</summary>
+    private int[] Articles => field ??=
+        [.. table.Free.Where(
+            place => Article().IsMatch(TableColumn.Fold(ColumnTitle.Spaced(table.Table.Names[place]))))];
+
+    public static bool IsOfPiece(ColumnTitle title) =>
+        TitleWords.Of(title) is var words && words.Any(OfPiece.Contains) && !words.Any(OfSum.Contains);
+
+    /// <summary>Shopify has its own id in the first row of an order only, and the order's number in all.</summary>
+    public void FindOrderNumber()
+    {
+        if (table.Layout.Loads is [] || table.IsChosen(Name) || table[Name] is not { } name || Articles is []
+            || name.Cells.Count() == table.Rows.Count)
+        {
+            return;
+        }
+
+        foreach (ColumnReader other in table.Readers.FindAll(r => r != name && !table.IsChosen(r.Column.Key)))
+        {
+            if (table.Titles[other.Place].Match(name.Column, []) is not null && other.Texts.Length == name.Texts.Length
+                && other.Cells.Count() == table.Rows.Count)
+            {
+                table.Assign(other.Place, Name);
+                new FieldInference(table).FindAll(other.Column);
+                return;
+            }
+        }
+    }
+
+    /// <summary>The rows of each order; null if each row is one.</summary>
+    public List<List<TableRow>>? FindOrders()
+    {
+        if (table.Layout.Loads is [] || table[Name] is not { } name
+            || !(name.Says(NotationWords.Merge) || (Articles is not [] && !name.IsLenient)))
+        {
+            return null;
+        }
+
+        List<ColumnReader> places =
+            table.Readers.FindAll(r => r.Column.HasDegrees || r.Column.Key is "x" or IAddressLookup.Address);
+        bool GoesOn(TableRow row) => places.TrueForAll(place => place.TextIn(row) == "")
+            && (Articles is [] || Articles.Any(place => row.Cells[place] != "")) && !OtherRows.IsCalledTotal(row);
+        Dictionary<string, List<TableRow>> named = [];
+        List<List<TableRow>> orders = [];
+        List<TableRow>? order = null;
+        foreach (TableRow row in table.Rows)
+        {
+            // In a history, names may repeat from day to day.
+            string key = name.TextIn(row);
+            bool isKnown = named.TryGetValue(key, out List<TableRow>? same) && (name.Column.IsKey || same == order);
+            if (key == "" ? order is null || !GoesOn(row) : !isKnown)
+            {
+                order = named[key] = [];
+                orders.Add(order);
+            }
+            else if (key != "")
+            {
+                order = same;
+            }
+
+            order!.Add(row);
+        }
+
+        return orders.Count < table.Rows.Count ? orders : null;
+    }
+
+    /// <summary>What a load is the load of; null if that makes no difference.</summary>
+    public Decision? ShareOf(ColumnReader load, ColumnReader? quantity, IReadOnlyCollection<List<TableRow>> merged)
+    {
+        if (Array.Find([NotationWords.PerPiece, NotationWords.PerRow, NotationWords.PerOrder], load.Says) is { } said)
+        {
+            return Decision.Declared(said);
+        }
+
+        ColumnTitle title = table.Titles[load.Place];
+        string[] words = TitleWords.Of(title);
+        bool mayMultiply = quantity is not null && load.Column.Units is not ["pcs"];
+        if (IsOfPiece(title) && mayMultiply)
+        {
+            return IsPerPiece(load, quantity!) == false ? PerRow(quantity!) : Decision.Proven(NotationWords.PerPiece);
+        }
+
+        bool isOfItem =
+            words.Any(Words.Contains) || (load.Column.Key == table.Layout.Loads[^1] && !words.Any(OfSum.Contains));
+        if (merged.Count > 0 && !isOfItem && merged.All(rows => rows.DistinctBy(load.TextIn).Count() == 1))
+        {
+            return Decision.Assumed(
+                NotationWords.PerOrder, "it is the same in all rows of an order, and counts once",
+                [(NotationWords.PerRow, "adds the rows up"), .. mayMultiply ? new[] { TimesQuantity(quantity!) } : []]);
+        }
+
+        bool isSum = words.Any(OfSum.Contains) || words.Any(OfLine.Contains)
+            || (merged.Count > 0 && merged.All(rows => rows.Count(row => load.TextIn(row) != "") <= 1));
+        bool hasItems = merged.Count > 0 || words.Any(Packings.Contains)
+            || (Articles is not [] && quantity?.Column.Key == table.Layout.Loads[^1]);
+        if (!mayMultiply || isSum || !hasItems || quantity!.Texts is ["1"])
+        {
+            return merged.Count > 0 && !isOfItem ? Decision.Proven(NotationWords.PerRow) : null;
+        }
+
+        // A shop numbers the items also on a day on which each order has one.
+        bool isOfShop = merged.Count > 0 || Articles.Any(place => table.Table.Names[place].EndsWith('#'));
+        return (IsPerPiece(load, quantity), isOfShop) switch
+        {
+            (true, true) => Decision.Proven(NotationWords.PerPiece),
+            (null, true) => Decision.Assumed(
+                NotationWords.PerPiece, $"it is read as the load of one piece, times {quantity.Title}",
+                (NotationWords.PerRow, "reads the load of the whole row")),
+            _ => PerRow(quantity),
+        };
+    }
+
+    private static (string, string) TimesQuantity(ColumnReader quantity) =>
+        (NotationWords.PerPiece, $"multiplies it by {quantity.Title}");
+
+    private static Decision PerRow(ColumnReader quantity) =>
+        Decision.Assumed(NotationWords.PerRow, "it is read as the load of the whole row", TimesQuantity(quantity));
+
+    /// <summary>Whether an article has the same load in any quantity, or one that grows with it; null if no article
+    /// shows that.</summary>
+    private bool? IsPerPiece(ColumnReader load, ColumnReader quantity)
+    {
+        double? OfOne(TableRow row) =>
+            (double?)load.Peek(row) / (double?)quantity.Peek(row) is { } x ? Math.Round(x, 3) : null;
+        foreach (int place in Articles)
+        {
+            IGrouping<string, TableRow>[] varied =
+            [
+                .. table.RowsOfFile.Where(row => row.Cells[place] != "" && load.TextIn(row) != "")
+                    .GroupBy(row => row.Cells[place]).Where(rows => rows.DistinctBy(quantity.TextIn).Count() > 1),
+            ];
+            if (varied.Length > 1 && varied.All(rows => rows.DistinctBy(load.TextIn).Count() == 1))
+            {
+                return true;
+            }
+
+            if (varied.Length > 0 && varied.All(rows => rows.DistinctBy(OfOne).Count() == 1))
+            {
+                return false;
+            }
+        }
+
+        return null;
+    }
+
+    [GeneratedRegex(
+        @"(?:\A|_)(?:lineitem|item|sku|product|article|artikel[a-z]*|produkt[a-z]*)(?:\z|_)|\A(?:pos|line)\z")]
+    private static partial Regex Article();
+}

@@ -1,0 +1,222 @@
+using System.Text.RegularExpressions;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import.Mappings;
+
+namespace TaskSwarm.Scenarios.Import.Inference;
+
+/// <summary>Infers how the cells of a column are written. The user's words come first, then the title and the cells.
+/// The size of numbers only ranks the units.</summary>
+internal sealed partial class NotationInference
+{
+    private const double MinGridMetres = 10_000;
+
+    /// <summary>No length that a vehicle drives has so many kilometres, and no parcel so many kilograms.</summary>
+    private const double Large = 2000;
+
+    private readonly TableReading _table;
+    private readonly ColumnReader _reader;
+    private readonly TableColumn _column;
+    private readonly List<Decision> _decisions = [];
+    private readonly WritingHabits _locale;
+    private double? _median;
+
+    public NotationInference(TableReading table, ColumnReader reader)
+    {
+        _table = table;
+        _reader = reader;
+        _column = reader.Column;
+        var locale = new LocaleInference(table, reader);
+        _locale = locale.Infer();
+        bool hasMinutesFirst = _column.Form == CellForm.Time && HasMinutesFirst();
+        Notation = new CellNotation(reader.HasOpenClocks ? UnitOfClocks() : UnitOfAmounts(), _locale)
+        {
+            HasLonFirst = reader.Says(NotationWords.LonFirst, NotationWords.LatFirst),
+            HasMinutesFirst = hasMinutesFirst,
+            HasPaddedTimes = reader.Says(NotationWords.MinutesAndSeconds) && reader.Texts.All(Padded().IsMatch),
+            IsInUtc = Title.IsInUtc,
+            IsInHundredths =
+                _column.Units is ["eur"] && reader.DeclaredUnit is null && Hundredths().IsMatch(reader.Title),
+
+            // Crates or rolls can be counted, as long as all rows count the same.
+            Pieces = _column.Units is ["pcs"] ? ColumnReader.Split(reader.Cells.FirstOrDefault("")).Unit : null,
+            Flag = _column.Form == CellForm.Words && IsYesOrNo() ? TableColumn.Fold(reader.Title) : null,
+        };
+        _decisions.AddRange(locale.Decisions);
+    }
+
+    public CellNotation Notation { get; }
+
+    /// <summary>What was decided beyond the user's words.</summary>
+    public IReadOnlyList<Decision> Decisions => _decisions;
+
+    private ColumnTitle Title => _table.Titles[_reader.Place];
+
+    /// <summary>Of the bare numbers other than zero; 0 without any.</summary>
+    private double Median => _median ??=
+        _reader.Cells.Select(BareNumberIn).OfType<double>().Where(x => x != 0).Order().ToArray() is [_, ..] all
+            ? all[(all.Length - 1) / 2]
+            : 0;
+
+    /// <summary>The options that would decide a cell, the likeliest first.</summary>
+    public IEnumerable<string> AnswersTo(Undecided question, string cell) => question switch
+    {
+        Undecided.Unit => PossibleUnits().Select(_reader.With).Concat(AsDegrees()),
+        Undecided.UnitInCell => [_reader.With($"{cell.Split(' ')[^1]}={(_column.Units is ["pcs"] ? "pcs" : "UNIT")}")],
+        Undecided.DecimalMark => LocaleInference.ReadingsOf(ColumnReader.Split(cell).Number)
+            .Select(reading => $"{_reader.With(reading.Word)} (reads it as {reading.Value})"),
+        Undecided.DateOrder => [_reader.With(NotationWords.DayFirst), _reader.With(NotationWords.MonthFirst)],
+        Undecided.DegreeOrder => [_reader.With(NotationWords.LonFirst), _reader.With(NotationWords.LatFirst)],
+        _ => [],
+    };
+
+    private double? BareNumberIn(string cell) =>
+        (_column.Form == CellForm.Number ? _locale.Number(cell, isWhole: false) : null) ?? ColumnReader.NumberOf(cell);
+
+    private bool IsYesOrNo() => _reader.Texts.All(CellConverter.IsYesOrNo)
+        && (Title.Match(_column, []) is null || _reader.Texts.Any(cell => cell.Length > 1));
+
+    private string UnitOfAmounts()
+    {
+        bool isMeasured = _column.Units is [not ("pcs" or "eur" or "deg")];
+        if (_reader.StatedUnit is { } stated)
+        {
+            // A unit below the title may be another tomorrow, so a mapping must not fix it.
+            if (isMeasured && _reader.DeclaredUnit is null && Title.HasUnit && stated != _column.Key)
+            {
+                _decisions.Add(Decision.Proven(stated.Replace('_', '/')));
+            }
+
+            return stated;
+        }
+
+        // National grids count metres, and no other unit gives numbers as large as theirs.
+        bool isGrid = _column.Form == CellForm.Metres && GridAxis().IsMatch(_reader.Title) && Median >= MinGridMetres;
+        string? usual = _column.BareUnit is { } rank ? rank(Median) : _column.Units.FirstOrDefault();
+        string unit = isGrid ? "m" : usual ?? "";
+        if (isMeasured && unit != "" && _table.TakesOptions
+            && Array.Find(_reader.Texts, cell => BareNumberIn(cell) is not (null or 0)) is { } bare)
+        {
+            Assume(unit, bare, isGrid ? ["ft"] : PossibleUnits());
+        }
+
+        return unit;
+    }
+
+    /// <summary>Both ends of a window are written alike, so all columns of times count.</summary>
+    private string UnitOfClocks()
+    {
+        if (Array.Find(_reader.Texts, cell => ClockCell.NumbersIn(cell).Length > 0) is not { } bare)
+        {
+            return "";
+        }
+
+        string[] numbers =
+            [.. _table.Readers.Where(r => r.HasOpenClocks).SelectMany(r => r.Texts).SelectMany(ClockCell.NumbersIn)];
+        string unit = ClockUnits.Likeliest(numbers) ?? "";
+        if (unit == "" || numbers.All(ClockUnits.IsWholeHour))
+        {
+            return unit;
+        }
+
+        if (unit == ClockCell.AsClock && numbers.Any(ClockUnits.IsPadded))
+        {
+            _decisions.Add(Decision.Proven(unit));
+        }
+        else
+        {
+            Assume(unit, bare, ClockUnits.Others(numbers));
+        }
+
+        return unit;
+    }
+
+    private void Assume(string unit, string cell, IEnumerable<string> possible) =>
+        _decisions.Add(Decision.AssumedUnit(unit, InstanceText.Quoted(cell), possible.Except([unit]).Take(2)));
+
+    private bool HasMinutesFirst()
+    {
+        if (_reader.Says(NotationWords.MinutesAndSeconds, NotationWords.HoursAndMinutes) is { } said)
+        {
+            return said;
+        }
+
+        if (PatternOfTime().Match(_reader.Title) is { Success: true } pattern)
+        {
+            return !pattern.Groups["hours"].Success;
+        }
+
+        // What is counted in hours, such as a working day, is not written in minutes and seconds.
+        bool isInHours = _column.BareUnit?.Invoke(1) == "h" || _column.SizeOf(_reader.StatedUnit ?? "") == 60;
+        bool isLong = _reader.Texts.All(Padded().IsMatch)
+            && _reader.Texts.Any(cell => ClockTimes.ClockOf(cell)?.TotalMinutes >= _column.DoubtfulFrom);
+        if (!isInHours && Array.Find(_reader.Texts, cell => isLong || cell.Count(':') == 1) is { } open)
+        {
+            _decisions.Add(Decision.Assumed(
+                NotationWords.HoursAndMinutes, $"{InstanceText.Quoted(open)} is read as hours and minutes",
+                (NotationWords.MinutesAndSeconds, "reads minutes and seconds")));
+        }
+
+        return false;
+    }
+
+    private IEnumerable<string> PossibleUnits() => _column.Units switch
+    {
+        _ when _column.HasClocks => UnitsOfTime([ClockCell.AsClock, "min", "h", "s"], large: 2400),
+        _ when _column.Form == CellForm.Metres => Median > 1000 ? ["m", "km"] : ["km", "m"],
+        ["kg"] when _column.IsOftenThousands => Median < 50 ? ["t", "lb"] : ["lb"],
+        ["kg"] => Median > Large ? ["g", "lb"] : ["lb", Median < 20 ? "t" : "g"],
+        ["t"] => ["lb", "kg", "t"],
+        ["m3"] => ["l", "ft3"],
+        ["km"] => Median > Large ? ["m", "km", "mi"] : ["km", "mi", "m"],
+        ["m"] => ["ft", "cm", "m"],
+        ["km/h" or "m/s"] => ["km/h", "mph", "m/s"],
+        ["min"] => UnitsOfTime(["h", "min", "s"], large: 60),
+        _ => _column.Units,
+    };
+
+    /// <summary>The usual units, the last first if the numbers are large.</summary>
+    private List<string> UnitsOfTime(List<string> units, double large)
+    {
+        if (Median > large)
+        {
+            units.Reverse();
+        }
+
+        // Spreadsheets count in days, from 1900 if there is a date, and programs in milliseconds.
+        if (Median < 2 || (_column.HasClocks && Median is > 40_000 and < 60_000))
+        {
+            units.Add("d");
+        }
+
+        if (Median >= 10_000)
+        {
+            units.Add("ms");
+        }
+
+        return units;
+    }
+
+    private IEnumerable<string> AsDegrees()
+    {
+        string prefix = _column.Key[..^1];
+        string[] keys = _column.Key.EndsWith('x') ? ["lon", "lat"] : ["lat", "lon"];
+        bool mayBeDegrees =
+            _column.Form == CellForm.Metres && _reader.Texts.All(cell => PlaceCell.Degrees(cell) is not null)
+            && _table.Layout.Columns.Any(other => other.Key == prefix + keys[0]);
+        return mayBeDegrees ? keys.Select(key => _table.Option(prefix + key, _table.NameOf(_reader.Place))) : [];
+    }
+
+    [GeneratedRegex("(?<hours>h:mm|:mm)|mm:ss|min:se[ck]", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    private static partial Regex PatternOfTime();
+
+    /// <summary>What a spreadsheet makes of <c>5:30</c>.</summary>
+    [GeneratedRegex(@"\A[0-9]+:[0-9]{2}:00\z")]
+    private static partial Regex Padded();
+
+    [GeneratedRegex("easting|northing|rechtswert|hochwert", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    private static partial Regex GridAxis();
+
+    [GeneratedRegex(
+        @"(?<!\p{L})(?:ct|cents?|pence|100[ _]?km)(?!\p{L})", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    private static partial Regex Hundredths();
+}

@@ -1,0 +1,126 @@
+using System.Text.Json.Nodes;
+using TaskSwarm.Scenarios.Format;
+
+namespace TaskSwarm.Scenarios.Import.Inference;
+
+/// <summary>Ranks the fields that an unused column could have, by its cells and the words of its title.</summary>
+internal sealed class PossibleFields(TableReading table, int place)
+{
+    private const int MaxOffered = 3;
+    private const int MaxCategories = 6;
+
+    /// <summary>The fields that tables have most often, which are offered first.</summary>
+    private static readonly string[] Common = ["window", "shift", "to", "from", "date", "kg", "units", "service"];
+
+    /// <summary>The fields of which any few words could be the values, in any language.</summary>
+    private static readonly string[] Categories = ["type", "priority", "requires"];
+
+    private readonly string[] _words = TitleWords.Of(table.Titles[place]);
+    private readonly ColumnContent _content = table.ContentOf(place);
+
+    private enum Hint
+    {
+        Named,
+        SharesWord,
+        None,
+    }
+
+    private string Title => string.Join('_', _words);
+
+    /// <summary>The likeliest fields, each with what choosing it would do; none if no field could have the column.
+    /// </summary>
+    public (string Key, string Effect)[] Offers()
+    {
+        bool hasCategories = HasCategories();
+        (TableColumn Field, Hint Hint)[] ranked =
+        [
+            .. from field in table.Layout.Columns
+               where field.Names is not []
+               where _content.Fits(field) || IsNamedOrRead(field) || MayBeClocks(field) || MayBeSkills(field)
+                   || (hasCategories && Categories.Contains(field.Key))
+               let hint = HintAt(field)
+               orderby hint, table[field.Key] is not null, !Common.Contains(field.Key),
+                   field.Key == "costPerMile" && Quantity.SizeOf(_content.Unit, "mi") != 1,
+                   field.Key.Contains('.', StringComparison.Ordinal)
+               select (field, hint),
+        ];
+
+        // In a table of results, such as a plan, only a field that is missing matters.
+        if (table.Layout.Numbered is null && ranked.All(one => table[one.Field.Key] is not null))
+        {
+            return [];
+        }
+
+        bool IsLikely(TableColumn field, Hint hint) => ranked[0].Hint == Hint.Named
+            ? hint == Hint.Named
+            : table.Lacks(field.Key) && (hint == Hint.SharesWord || Common.Concat(Categories).Contains(field.Key));
+        return [.. ranked.Where((one, i) => i == 0 || IsLikely(one.Field, one.Hint)).Take(MaxOffered).Select(OfferOf)];
+    }
+
+    private (string, string) OfferOf((TableColumn Field, Hint) possible)
+    {
+        (string key, string effect) = table.Layout.Offer(possible.Field.Key);
+        return possible.Field.Notation is { } own && _content.Texts.All(cell => own.Read(cell) is null)
+            ? (key, $"{effect}, if :CELL=MEANING translates its cells to {own.Expected}")
+            : (key, effect);
+    }
+
+    private Hint HintAt(TableColumn field)
+    {
+        if (IsTitleOf(field) || IsNamedOrRead(field)
+            || (field.Key == "release" && OtherTitles.Receipt().IsMatch(Title)))
+        {
+            return Hint.Named;
+        }
+
+        bool sharesWord = _words.Except(table.Layout.Fillers).Intersect(TitleWords.AllOf(field)).Any();
+        return sharesWord || field.Form == CellForm.Degrees ? Hint.SharesWord : Hint.None;
+    }
+
+    private bool IsTitleOf(TableColumn field) => table.Titles[place].Match(field, table.Layout.Fillers) is not null;
+
+    /// <summary>Whether the title has a name of the field or, for one with words of its own, the cells have those.
+    /// </summary>
+    private bool IsNamedOrRead(TableColumn field)
+    {
+        string[] axis = field.Key is [.., 'l', 'a', 't'] ? ["lat", "latitude"] : ["lon", "lng", "longitude"];
+        return (field, _content.Kind) switch
+        {
+            ({ Form: CellForm.Degrees }, CellKind.Number) => _words.Intersect(axis).Any(),
+            ({ IsLabel: true } or { HasDegrees: true }, _) => false,
+            ({ Units: ["eur"] }, CellKind.Number) => OtherTitles.Money().IsMatch(Title),
+            ({ Notation: { } own, HasClocks: false }, CellKind.Text or CellKind.Flag) => HasWordsOf(own.Read),
+            _ => TitleWords.HaveNameOf(_words, field),
+        };
+    }
+
+    /// <summary>A word that means the same as an empty cell changes nothing.</summary>
+    private bool HasWordsOf(Func<string, JsonNode?> read)
+    {
+        JsonNode[] values = [.. _content.Texts.Where(cell => cell.Any(char.IsLetter)).Select(read).OfType<JsonNode>()];
+        return 2 * values.Length >= _content.Texts.Length && values.Any(value => !JsonNode.DeepEquals(value, read("")));
+    }
+
+    private bool MayBeClocks(TableColumn field) =>
+        field.Form == CellForm.Clock && _content is { Kind: CellKind.Number, Unit: "" }
+        && _content.Texts.All(cell => cell.Length > 2 && cell.All(char.IsDigit) && ClockCell.Read(cell) is not null);
+
+    /// <summary>Words that the other table has too may say which vehicle can take which order.</summary>
+    private bool MayBeSkills(TableColumn field)
+    {
+        IEnumerable<string> ofOthers =
+            from other in table.TablesOfImport.Except([table])
+            let read = other.Readers.Where(reader => reader.Column is { Form: CellForm.Words } or { IsKey: true })
+            from column in read.Select(reader => reader.Place).Concat(other.Free)
+            from word in other.ContentOf(column).Texts.SelectMany(CellConverter.WordsIn)
+            select word;
+        return field.Form == CellForm.Words && _content.Kind == CellKind.Text && table.Lacks(field.Key)
+            && ofOthers.Intersect(_content.Texts.SelectMany(CellConverter.WordsIn)).Any();
+    }
+
+    /// <summary>Whether a few short texts repeat under a title that is not that of a name or an address.</summary>
+    private bool HasCategories() => _content is { Kind: CellKind.Text, Texts.Length: > 1 and <= MaxCategories }
+        && _content.Texts.All(cell => cell.Count(' ') < 3 && cell.Any(char.IsLetter))
+        && table.Rows.Count(row => row.Cells[place] != "") > _content.Texts.Length
+        && !table.Layout.Columns.Any(field => field.IsLabel && IsTitleOf(field));
+}

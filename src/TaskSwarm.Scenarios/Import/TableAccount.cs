@@ -1,0 +1,161 @@
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import.Inference;
+using TaskSwarm.Scenarios.Import.Mappings;
+using static System.FormattableString;
+
+namespace TaskSwarm.Scenarios.Import;
+
+/// <summary>Accounts for every column and row of a table that has been read: notes what became of each, and records
+/// the assumptions about its cells.</summary>
+internal sealed partial class TableAccount(TableReading table, string file, JsonObject[] values)
+{
+    /// <summary>More different words than this are named together.</summary>
+    private const int MaxWords = 5;
+
+    private TableMapper Mapper => table.Mapper;
+
+    public void OfColumns(int[] leftOut)
+    {
+        foreach (string line in table.TakesOptions && table.ListsColumns && !Mapper.IsQuiet ? Meanings() : [])
+        {
+            Mapper.Note(line);
+        }
+
+        HandOn(leftOut);
+        foreach (TableColumn column in table.Layout.Columns.Where(column => column.IfMissing is not null))
+        {
+            if (values.Any(row => row[column.Key] is null))
+            {
+                Mapper.Note($"{file}: {column.IfMissing}");
+            }
+        }
+
+        foreach (ColumnReader reader in table.Readers)
+        {
+            AssumeNight(reader);
+            AssumeUnknownWords(reader);
+            AssumeDeclaredMark(reader);
+        }
+
+        if (table.Table.LinesWithUntitledCells().ToArray() is [_, ..] untitled && table.TakesOptions)
+        {
+            Mapper.Assume("", "cells without a title are ignored", "give their column a title", untitled);
+        }
+    }
+
+    public void OfRows(List<(int Line, string What)> skipped)
+    {
+        if (Mapper.Source.HeaderRow > 1 && table.TakesOptions)
+        {
+            Mapper.Note(Invariant($"{file}: skipped the rows above the titles in row {Mapper.Source.HeaderRow}"));
+        }
+
+        if (table.RowsOfFile.Count() is var rows && rows > table.Rows.Count)
+        {
+            Mapper.Note(Invariant($"{file}: merged {rows} rows of items into {table.Rows.Count}, one for each order"));
+        }
+
+        foreach (IGrouping<string, int> lines in skipped.GroupBy(row => row.What, row => row.Line))
+        {
+            Action<string> note = OtherRows.IsRoutine(lines.Key) ? Mapper.Note : Mapper.NoteAlways;
+            note($"{file}: skipped {(lines.Count() > 1 ? "rows" : "row")} {TableReading.Some(lines)}: {lines.Key}");
+        }
+    }
+
+    private IEnumerable<string> Meanings()
+    {
+        yield return Invariant(
+            $"{file}: {values.Length} {(values.Length == 1 ? "row" : "rows")} of {table.Layout.Section}");
+        int width = table.Readers.Select(reader => reader.Title.Length).DefaultIfEmpty().Max();
+        foreach (ColumnReader reader in table.Readers.OrderBy(reader => reader.Place))
+        {
+            JsonNode[] found = [.. values.Select(row => row[reader.Column.Key]).OfType<JsonNode>()];
+            string first = found is [] ? "nothing read" : ScalarNode.Shorten(TableImport.ToYaml(found[0]));
+            int empty = values.Length - found.Length;
+            string own = found is [] ? "" : reader.Column.ShownUnit;
+            bool isBare = reader.Unit != TableColumn.Fold(own)
+                && reader.Unit != "" && reader.Cells.Any(cell => ClockCell.NumbersIn(cell.TrimStart('-')).Length > 0);
+            yield return $"  {reader.Title.PadRight(width)}  {reader.Column.Key}"
+                + (isBare && reader.Unit is not ("" or "eur" or "pcs") ? $" ({reader.Unit.Replace('_', '/')})" : "")
+                + $": {first} {own}".TrimEnd()
+                + (found.Length > 0 && empty > 0 ? Invariant($" ({empty} without)") : "");
+        }
+    }
+
+    /// <summary>Gives the rows their other cells if the layout wants them, and says what becomes of these.</summary>
+    private void HandOn(int[] leftOut)
+    {
+        string TitlesOf(IEnumerable<int> places) => string.Join(", ", places.Select(place => table.Table.Names[place]));
+        string note = $"{file}: left out the columns {TitlesOf(leftOut)}";
+        if (table.Layout.OthersKey is { } key)
+        {
+            int[] shown =
+                [.. leftOut.Union(table.Readers.Where(r => r.Column.IsAlsoNote).Select(r => r.Place)).Order()];
+            note += "; route sheets show them as text";
+            note += OtherCells.Add(table, shown, values, key) is [_, ..] dropped
+                ? $", except for the longest: {TitlesOf(dropped)}"
+                : "";
+        }
+
+        if (leftOut is not [] && table.ListsColumns)
+        {
+            Mapper.Note(note);
+        }
+    }
+
+    private void AssumeNight(ColumnReader reader)
+    {
+        if (!reader.Column.HasClocks || !reader.Texts.Any(SmallHour().IsMatch))
+        {
+            return;
+        }
+
+        foreach (TableRow row in table.Rows.Where(row => SmallHour().IsMatch(reader.TextIn(row))))
+        {
+            string option = reader.With($"{row.Cells[reader.Place]}={reader.TextIn(row)}pm");
+            reader.Warn(row, "is read as at night", $"for the afternoon, add pm, or say {option}");
+        }
+    }
+
+    private void AssumeUnknownWords(ColumnReader reader)
+    {
+        if (reader.Column is not { Otherwise: { } taken, Notation: { } notation })
+        {
+            return;
+        }
+
+        HashSet<string> unknown = [.. reader.Texts.Where(cell => notation.Read(cell) is null)];
+        foreach (TableRow row in table.Rows.Where(row => unknown.Contains(reader.TextIn(row))))
+        {
+            string word = reader.TextIn(row);
+            Mapper.Assume(
+                reader.Title,
+                $"rows that say {(unknown.Count > MaxWords ? "unknown words" : InstanceText.Quoted(word))} are "
+                + $"taken for {taken}",
+                $"{reader.With($"{word}={notation.Expected}")} says otherwise", row.Line);
+        }
+    }
+
+    /// <summary>A table may have been saved in another language since its mapping was written.</summary>
+    private void AssumeDeclaredMark(ColumnReader reader)
+    {
+        if (reader.Says(NotationWords.DecimalComma, NotationWords.DecimalPoint) is not { } hasComma
+            || Mapper.DeclaredAt(reader.Place) is [] || new LocaleInference(table, reader).ProvenMark() != !hasComma)
+        {
+            return;
+        }
+
+        foreach (TableRow row in table.RowsOfFile.Where(
+            row => WritingHabits.IsNumberInTwoWays(ColumnReader.Split(reader.TextIn(row)).Number)))
+        {
+            reader.Warn(
+                row, "is read as declared, although other cells have the other decimal mark", "adapt the mapping");
+        }
+    }
+
+    /// <summary>A first hour from 1 to 5, without a leading zero, am or pm: <c>1-4</c>, <c>after 2:30</c>.</summary>
+    [GeneratedRegex(@"\A(?:\p{L}+ )*[1-5](?::[0-9]{2})?(?: ?[-–] ?[1-9](?::[0-9]{2})?)?\z")]
+    private static partial Regex SmallHour();
+}

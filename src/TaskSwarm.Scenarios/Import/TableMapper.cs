@@ -1,0 +1,313 @@
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import.Mappings;
+
+namespace TaskSwarm.Scenarios.Import;
+
+/// <summary>Makes the mapping of one table. Its reader offers the readings that are possible; what the user has
+/// declared wins, and a choice that the file does not prove becomes an assumption.</summary>
+public sealed class TableMapper
+{
+    /// <summary>The field of a column that is not read.</summary>
+    public const string Ignored = "ignore";
+
+    private const string Adapt = "adapt the mapping, or delete it to have it written again";
+
+    private readonly OrderedDictionary<string, (Assumption First, List<int> Rows)> _aboutCells = [];
+    private readonly HashSet<string> _confirmed;
+    private readonly HashSet<string> _reported = [];
+    private readonly List<string> _notes = [];
+    private IReadOnlyList<string> _titles = [];
+    private ColumnMapping[][] _declared = [];
+    private List<ColumnMapping>[] _columns = [];
+
+    internal TableMapper(string name, string path, TableMapping? declared = null)
+    {
+        Path = path;
+        Declared = declared;
+        Source = new TableMapping(name);
+        _confirmed = [.. declared?.Confirmed ?? []];
+    }
+
+    /// <summary>The option that gives a field to a title with some words after it, or to no title; null if only a
+    /// mapping can.</summary>
+    public Func<string, string, string[], string?> Option { get; set; } = (_, _, _) => null;
+
+    internal string Name => Source.Name;
+
+    internal string Path { get; }
+
+    internal string File => System.IO.Path.GetFileName(Path);
+
+    internal TableMapping? Declared { get; }
+
+    /// <summary>The format, sheet and header that were found.</summary>
+    internal TableMapping Source { get; set; }
+
+    /// <summary>What stands before the name of a sheet to choose it; null if only a mapping can.</summary>
+    internal string? SheetOption { get; set; }
+
+    /// <summary>Whether the user has confirmed the table, and needs no account of it.</summary>
+    internal bool IsQuiet { get; init; }
+
+    /// <summary>Opens the table; see <see cref="TableFile"/>. Null if errors were reported.</summary>
+    public TextTable? Open(
+        byte[] bytes, List<Problem> problems, Func<TextTable, int>? fit = null, bool hasRowLimit = true) =>
+        new TableSource(this, problems) { Fit = fit, HasRowLimit = hasRowLimit }.Open(bytes);
+
+    /// <summary>Names the columns, before any is mapped.</summary>
+    /// <param name="titles">Their titles.</param>
+    /// <param name="fields">The fields that a mapping may give them.</param>
+    /// <exception cref="InputException">The mapping has another field.</exception>
+    public void Begin(IReadOnlyList<string> titles, params IReadOnlyList<string> fields)
+    {
+        ILookup<string, string> same = titles.ToLookup(title => title);
+        SetTitles([.. titles.Select((text, i) => text != "" && same[text].Count() == 1 ? text : $"#{i + 1}")]);
+        if (Declared?.Columns.FirstOrDefault(one => !one.IsIgnored && !fields.Contains(one.Field.Word)) is { } unknown)
+        {
+            throw new InputException([Unknown(unknown, unknown.Field.Word, [Ignored, .. fields])]);
+        }
+    }
+
+    /// <summary>The fields that the user's mapping gives a column; none if it does not have the column.</summary>
+    public IReadOnlyList<string> DeclaredFields(int column) => [.. _declared[column].Select(one => one.Field.Word)];
+
+    /// <summary>Gives a field to the column that is declared for it, or else to the first candidate.</summary>
+    /// <param name="field">The field.</param>
+    /// <param name="candidates">The columns that could have it, the likeliest first.</param>
+    /// <param name="rivalsMatter">Whether another of them would change the result.</param>
+    /// <returns>The column; -1 if there is none.</returns>
+    public int Choose(string field, IEnumerable<int> candidates, bool rivalsMatter = true)
+    {
+        int[] ranked =
+        [
+            .. Enumerable.Range(0, _titles.Count).Where(column => DeclaredFields(column).Contains(field)),
+            .. candidates.Distinct().Where(column => _declared[column] is []),
+        ];
+        if (ranked is not [var best, .. var rivals])
+        {
+            return -1;
+        }
+
+        if (rivals is [var second, ..] && _declared[second] is [var twice, ..])
+        {
+            throw new InputException([Repeated(twice, _titles[best])]);
+        }
+
+        Map(best, field);
+        foreach (int rival in rivals.Where(rival => rivalsMatter && _columns[rival] is []))
+        {
+            Record(rival, Decision.Rival(field, _titles[best]), []);
+        }
+
+        return best;
+    }
+
+    /// <summary>Records that a column has a field.</summary>
+    /// <param name="column">The column.</param>
+    /// <param name="field">The field, or <see cref="Ignored"/>.</param>
+    /// <param name="doubt">The reading as a clause, if the file does not prove it.</param>
+    /// <param name="others">The fields that it could have instead.</param>
+    public void Map(int column, string field, string? doubt = null, params string[] others)
+    {
+        Decision inferred = doubt is null ? Decision.Proven(field) : Decision.AssumedField(field, doubt, others);
+        Record(column, _declared[column] is [] ? inferred : Decision.Declared(field), []);
+    }
+
+    /// <summary>The size of the unit of a column that has a field: as declared, as stated, or else the first.
+    /// </summary>
+    /// <param name="column">The column.</param>
+    /// <param name="stated">The size that the file states; null if it states none.</param>
+    /// <param name="units">The units that are possible, the likeliest first.</param>
+    /// <exception cref="InputException">The mapping has another unit.</exception>
+    public double ChooseUnit(int column, double? stated, params (string Word, double Size)[] units)
+    {
+        string[] words = [.. units.Select(unit => unit.Word)];
+        Decision? decision = Decision.AssumedUnit(words[0], "it", words[1..]);
+        if (_declared[column] is [{ Notation: [var said, ..] } declared, ..])
+        {
+            decision =
+                words.Contains(said.Word) ? said : throw new InputException([Unknown(declared, said.Word, words)]);
+        }
+        else if (stated is not null)
+        {
+            decision = units.Where(unit => unit.Size == stated).Select(u => Decision.Proven(u.Word)).FirstOrDefault();
+        }
+
+        if (decision is null)
+        {
+            return stated!.Value;
+        }
+
+        _columns[column][^1] = _columns[column][^1] with { Notation = [decision] };
+        return units[Array.IndexOf(words, decision.Word)].Size;
+    }
+
+    /// <summary>Records an assumption that no field or unit settles. A mapping confirms it by its sentence.</summary>
+    /// <param name="title">The column; empty for the whole table.</param>
+    /// <param name="reading">How it is read, as a clause.</param>
+    /// <param name="alternative">The other reading and how to choose it, as a clause.</param>
+    /// <param name="rows">The lines that it is about.</param>
+    public void Assume(string title, string reading, string alternative, params IEnumerable<int> rows) =>
+        Assume(reading, new Assumption(File, title, reading, [alternative], [.. rows]));
+
+    /// <summary>Says how the table was read, unless the user has confirmed that.</summary>
+    public void Note(string sentence)
+    {
+        if (!IsQuiet)
+        {
+            _notes.Add(sentence);
+        }
+    }
+
+    /// <summary>Adds the notes, and a warning for each assumption, as far as it has not done so before.</summary>
+    public void Report(ICollection<string> notes)
+    {
+        _notes.AddRange(Assumptions().Select(assumption => assumption.ToWarning()).Where(_reported.Add));
+        ReportNotes(notes);
+    }
+
+    internal void ReportNotes(ICollection<string> notes)
+    {
+        foreach (string note in _notes)
+        {
+            notes.Add(note);
+        }
+
+        _notes.Clear();
+    }
+
+    internal static Problem Unknown(ColumnMapping column, string word, IReadOnlyList<string> known) => new(
+        column.Place, column.Title, $"\"{word}\"", $"one of {string.Join(", ", known)}",
+        Suggestion.DidYouMean(word, known));
+
+    internal static Problem Repeated(ColumnMapping column, string other) => new(
+        column.Place, column.Title, $"\"{column.Field.Word}\"", "each field once",
+        $"{other} has it too; set one of them to {Ignored}");
+
+    /// <summary>Says what a confirmed mapping does not tell, such as which rows were skipped today.</summary>
+    internal void NoteAlways(string sentence) => _notes.Add(sentence);
+
+    /// <summary>Assumptions of one column and topic become one with all their rows, and are confirmed together.
+    /// </summary>
+    internal void Assume(string topic, Assumption assumption)
+    {
+        string key = SentenceOf(assumption.Column, topic);
+        _aboutCells.TryAdd(key, (assumption, []));
+        _aboutCells[key].Rows.AddRange(assumption.Rows);
+    }
+
+    internal void Confirm(string title, string reading) => _confirmed.Add(SentenceOf(title, reading));
+
+    /// <summary>Titles must differ. A declared one also counts in another case or spacing.</summary>
+    internal void SetTitles(IReadOnlyList<string> titles)
+    {
+        ILookup<string, ColumnMapping> exact = (Declared?.Columns ?? []).ToLookup(column => column.Title);
+        ILookup<string, ColumnMapping> alike = exact.ExceptBy(titles, same => same.Key).SelectMany(same => same)
+            .ToLookup(column => TableColumn.Fold(column.Title));
+        _titles = titles;
+        _declared = [.. titles.Select(t => (exact.Contains(t) ? exact[t] : alike[TableColumn.Fold(t)]).ToArray())];
+        _columns = [.. titles.Select(_ => new List<ColumnMapping>())];
+    }
+
+    /// <summary>A sheet that has turned out to be another table is no other reading of this one.</summary>
+    internal void RuleOutSheetOf(TableMapper other)
+    {
+        if (other.Path == Path && Source.Sheet is { Basis: Basis.Assumed } sheet)
+        {
+            (string, string)[] left = [.. sheet.Others.Where(rival => rival.Word != other.Source.Sheet?.Word)];
+            Source = Source with
+            {
+                Sheet = left is [] ? Decision.Proven(sheet.Word) : Decision.Assumed(sheet.Word, sheet.Reading, left),
+            };
+        }
+    }
+
+    internal ColumnMapping[] DeclaredAt(int column) => _declared[column];
+
+    internal void Record(int column, Decision field, IReadOnlyList<Decision> notation)
+    {
+        _columns[column].RemoveAll(known => known.IsIgnored || known.Field.Word == field.Word);
+        _columns[column].Add(new ColumnMapping(_titles[column], field, notation));
+    }
+
+    internal string ToText() => MappingFile.Write(
+        Source with { Columns = [.. _titles.SelectMany((_, at) => MappingsAt(at))], Confirmed = [.. _aboutCells.Keys] },
+        File);
+
+    internal IEnumerable<Assumption> Assumptions()
+    {
+        if (Source.Sheet is { Basis: Basis.Assumed } sheet)
+        {
+            yield return Of("", sheet, name =>
+                SheetOption is null ? InMapping("sheet", name) : SheetOption + InstanceText.Quoted(name));
+        }
+
+        foreach (Assumption assumption in Changes().Concat(_columns.SelectMany(all => all).SelectMany(AssumptionsOn)))
+        {
+            yield return assumption;
+        }
+
+        foreach ((string key, (Assumption first, List<int> rows)) in _aboutCells)
+        {
+            if (!_confirmed.Contains(key) && !_confirmed.Contains(SentenceOf(first.Column, first.Reading)))
+            {
+                yield return first with { Rows = [.. rows.Distinct()] };
+            }
+        }
+    }
+
+    private static string SentenceOf(string title, string clause) => title == "" ? clause : $"{title}: {clause}";
+
+    private static string InMapping(string key, string value) => $"\"{key}: {value}\" in a --mapping";
+
+    private List<ColumnMapping> MappingsAt(int column) => _columns[column] is []
+        ? [new(_titles[column], new Decision(Ignored, _declared[column] is [] ? Basis.Proven : Basis.Declared), [])]
+        : _columns[column];
+
+    /// <summary>The columns that are new or missing since the mapping was written.</summary>
+    private IEnumerable<Assumption> Changes()
+    {
+        if (Declared is not { Columns: [_, ..] } || _titles is [])
+        {
+            yield break;
+        }
+
+        foreach (ColumnMapping lost in Declared.Columns.Except(_declared.SelectMany(all => all)))
+        {
+            yield return new(File, lost.Title, "this column of the mapping is missing", [Adapt], []);
+        }
+
+        foreach (int column in Enumerable.Range(0, _titles.Count).Where(column => _declared[column] is []))
+        {
+            ColumnMapping added = MappingsAt(column)[0];
+            if (added.Field.Basis != Basis.Declared)
+            {
+                string reading = added.IsIgnored ? "ignored" : $"read for \"{added.Field.Word}\"";
+                string remedy = $"add \"{added.Title}: {added.Field.Word}\" to the mapping, or give it another field";
+                yield return new(File, added.Title, $"this column is new, and is {reading}", [remedy], []);
+            }
+        }
+    }
+
+    private IEnumerable<Assumption> AssumptionsOn(ColumnMapping column)
+    {
+        (string title, Decision field, IReadOnlyList<Decision> notation) = column;
+        if (field.Basis == Basis.Assumed)
+        {
+            yield return Of(title, field, other =>
+                (other == Ignored ? Option(field.Word, "", []) : Option(other, title, [])) ?? InMapping(title, other));
+        }
+
+        foreach (Decision decision in notation.Where(decision => decision.Basis == Basis.Assumed))
+        {
+            yield return Of(title, decision, other =>
+                Option(field.Word, title, [.. column.DeclaredWords, other])
+                    ?? InMapping(title, $"{field.Word}:{other}"));
+        }
+    }
+
+    private Assumption Of(string title, Decision decision, Func<string, string> choiceOf) => new(
+        File, title.ReplaceLineEndings(" "), decision.Reading,
+        [.. decision.Others.Select(other => $"{choiceOf(other.Word)} {other.Effect}")], []);
+}

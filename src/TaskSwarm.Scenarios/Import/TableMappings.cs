@@ -1,0 +1,122 @@
+using System.Text.Json;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Scenarios.Import.Mappings;
+using static System.FormattableString;
+
+namespace TaskSwarm.Scenarios.Import;
+
+/// <summary>The mappings of all tables of one scenario: those that the user has declared, and those that were used.
+/// </summary>
+public sealed class TableMappings
+{
+    /// <summary>Its name among the files that a run stores and sends to other nodes.</summary>
+    internal const string Companion = "(mappings)";
+
+    private static readonly JsonSerializerOptions Whole = new() { RespectRequiredConstructorParameters = true };
+
+    private readonly StoredMappings _stored;
+    private readonly TableMapping[] _declared;
+    private readonly OrderedDictionary<string, (string Purpose, TableMapper Mapper)> _mappers = [];
+
+    /// <summary>Mappings of which nothing is declared.</summary>
+    public TableMappings()
+        : this("", "")
+    {
+    }
+
+    /// <summary>The mappings that a file declares.</summary>
+    /// <exception cref="InputException">The text is no mapping.</exception>
+    internal TableMappings(string file, string text, bool listsColumns = false)
+        : this(new StoredMappings(file, text, listsColumns, []))
+    {
+    }
+
+    private TableMappings(StoredMappings stored)
+    {
+        _stored = stored;
+        _declared = MappingFile.Read(stored.File, stored.Text);
+    }
+
+    internal IReadOnlyList<Assumption> Assumptions => [.. Tables().SelectMany(table => table.Assumptions)];
+
+    /// <summary>The table that was begun last; null if there is none.</summary>
+    internal string? LastPath => _mappers.Values.LastOrDefault().Mapper?.Path;
+
+    /// <summary>The sections of a mapping file for all tables.</summary>
+    internal string Text => string.Concat(Tables().Select(table => table.Text));
+
+    /// <summary>The sections for the tables that have assumptions and are not declared.</summary>
+    internal string Additions => string.Concat(
+        Tables().Where(table => table.Assumptions.Count > 0 && !Declares(table.Name)).Select(t => t.Text));
+
+    /// <summary>Begins the mapping of a table, in place of an earlier one of the same purpose and path.</summary>
+    /// <param name="purpose">What the table is for, such as <c>prices</c>. It names its section in a mapping file.
+    /// </param>
+    /// <param name="path">The file.</param>
+    public TableMapper Begin(string purpose, string path)
+    {
+        List<string> paths =
+        [
+            .. _stored.Tables.Where(table => table.Purpose == purpose).Select(table => table.Path)
+                .Union(_mappers.Values.Where(one => one.Purpose == purpose).Select(one => one.Mapper.Path))
+                .Union([path]),
+        ];
+        string name = paths[0] == path ? purpose : Invariant($"{purpose}-{paths.IndexOf(path) + 1}");
+        var mapper = new TableMapper(name, path, Declared(name))
+        {
+            IsQuiet = Declares(name) && !_stored.ListsColumns,
+        };
+        _mappers[name] = (purpose, mapper);
+        return mapper;
+    }
+
+    /// <summary>Those that came with a scenario.</summary>
+    /// <exception cref="InputException">What is stored is damaged.</exception>
+    internal static TableMappings In(IReadOnlyDictionary<string, string> companions)
+    {
+        try
+        {
+            return companions.TryGetValue(Companion, out string? json)
+                ? new TableMappings(JsonSerializer.Deserialize<StoredMappings>(json, Whole)!)
+                : new TableMappings();
+        }
+        catch (JsonException)
+        {
+            throw new InputException(Companion, "damaged data", "the mappings that the run was stored with");
+        }
+    }
+
+    /// <summary>Adds them to the files of a scenario, unless there are none.</summary>
+    internal void AddTo(IDictionary<string, string> companions)
+    {
+        if (_declared.Length + _stored.Tables.Count + _mappers.Count > 0)
+        {
+            companions[Companion] = JsonSerializer.Serialize(_stored with { Tables = [.. Tables()] }, Whole);
+        }
+    }
+
+    /// <inheritdoc cref="TableMapper.Report"/>
+    internal void Report(ICollection<string> notes)
+    {
+        foreach ((_, TableMapper mapper) in _mappers.Values)
+        {
+            mapper.Report(notes);
+        }
+    }
+
+    internal bool Declares(string name) => Declared(name) is not null;
+
+    private TableMapping? Declared(string name) => Array.Find(_declared, mapping => mapping.Name == name);
+
+    private IEnumerable<UsedMapping> Tables() => _stored.Tables
+        .Concat(_mappers.Values.Select(one => new UsedMapping(
+            one.Purpose, one.Mapper.Name, one.Mapper.Path, one.Mapper.ToText(), [.. one.Mapper.Assumptions()])))
+        .GroupBy(table => table.Name).Select(same => same.Last());
+}
+
+/// <summary>What a run stores: the user's mapping file, since some tables are read again when it is resumed, and how
+/// each table was read. The names of the properties are part of the stored form.</summary>
+internal sealed record StoredMappings(string File, string Text, bool ListsColumns, IReadOnlyList<UsedMapping> Tables);
+
+internal sealed record UsedMapping(
+    string Purpose, string Name, string Path, string Text, IReadOnlyList<Assumption> Assumptions);

@@ -1,0 +1,117 @@
+using System.Globalization;
+using System.Text.Json.Nodes;
+using Shouldly;
+using TaskSwarm.Logistics.Import;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import;
+using TaskSwarm.Tests.App;
+using Xunit;
+
+namespace TaskSwarm.Tests.Kinds.Logistics.Import;
+
+/// <summary>What is read from the tables of random days.</summary>
+[Trait("Category", "Long")]
+public sealed class MappingLaws : CommandLineTest
+{
+    [Fact]
+    public void What_is_read_is_the_truth_or_each_column_that_differs_is_named() => CheckDays(0, LawCases.Or(300));
+
+    [Fact]
+    [Trait("Category", "Exhaustive")]
+    public void That_holds_for_twenty_thousand_tables() => CheckDays(1_000_000, 10_000);
+
+    [Fact]
+    public void Tables_with_usual_titles_and_stated_units_hardly_ever_have_an_assumption()
+    {
+        int days = LawCases.Or(200);
+        List<string> doubted = [];
+        for (int seed = 0; seed < days; seed++)
+        {
+            var mappings = new TableMappings();
+            ImportResult read = Import(new WrittenDay(seed, isUsual: true).Save(_folder), mappings);
+            doubted.AddRange(
+                read.Problems.Concat<object>(mappings.Assumptions).Take(1).Select(one => $"{seed}: {one}"));
+        }
+
+        doubted.Count.ShouldBeLessThanOrEqualTo(days / 20, string.Join('\n', doubted));
+    }
+
+    [Fact]
+    public void A_written_mapping_gives_the_same_day_without_a_word() => LawCases.ForSeeds(150, seed =>
+    {
+        var day = new WrittenDay(seed, isUsual: false);
+        (string, string?) files = day.Save(_folder);
+        var inferred = new TableMappings();
+        if (Import(files, inferred).Scenario is { } first)
+        {
+            ImportResult again = Import(files, new TableMappings("mapping.yaml", inferred.Text));
+
+            again.Notes.Concat<object>(again.Problems).ShouldBeEmpty($"{day}\n{inferred.Text}");
+            again.Scenario.ShouldBe(first, inferred.Text);
+        }
+    });
+
+    private static ImportResult Import((string Orders, string? Vehicles) files, TableMappings mappings) =>
+        new OrdersImporter().ImportFile(files.Orders, files.Vehicles, new TableChoices { Mappings = mappings });
+
+    private static double? ValueOf(JsonNode item, string field)
+    {
+        static double? Number(JsonNode? node) =>
+            node is null ? null : double.Parse($"{node}", CultureInfo.InvariantCulture);
+        JsonNode? site = item["delivery"] ?? item["pickup"];
+        JsonNode? period = site?["window"] ?? item["shift"];
+        string[] ends = period is JsonArray dated ? [$"{dated[0]}", $"{dated[1]}"] : $"{period}".Split('-');
+        DateTime? End(Index which) =>
+            DateTime.TryParse(ends[which], CultureInfo.InvariantCulture, out DateTime at) ? at : null;
+        return field switch
+        {
+            "kg" => Number((item["load"] ?? item["capacity"])?["kg"]),
+            "lat" or "lon" => Number(site!["at"]![field]),
+            "service" => TimeText.Parse($"{site!["service"]}")?.Seconds / 60,
+            "from" => End(0)?.TimeOfDay.TotalMinutes,
+            "to" => End(^1)?.TimeOfDay.TotalMinutes,
+            "day" => period is JsonArray ? End(0)?.Ticks / TimeSpan.TicksPerDay : null,
+            "isPickup" => item["pickup"] is null ? 0 : 1,
+            _ => $"{item["priority"]}" == "express" ? 1 : 0,
+        };
+    }
+
+    private static IEnumerable<string> Differing(WrittenColumn[] columns, JsonArray items) =>
+        items.Count != columns[0].Cells.Length
+            ? ["the number of rows"]
+            : from column in columns
+              where column.Truth?.Where(
+                  (truth, row) => !(Math.Abs(ValueOf(items[row]!, column.Field!) - truth ?? 1) < 1e-5)).Any() == true
+              select column.Title;
+
+    private void CheckDays(int firstSeed, int count)
+    {
+        List<string> silent = [];
+        int asked = 0;
+        foreach (int seed in Enumerable.Range(firstSeed, count))
+        {
+            var day = new WrittenDay(seed, isUsual: false);
+            var mappings = new TableMappings();
+            ImportResult read = Import(day.Save(_folder), mappings);
+            if (read.Scenario is null)
+            {
+                asked++;
+                silent.AddRange(read.Problems.Any(p => $"{p.Hint}".Contains("--column", StringComparison.Ordinal))
+                    ? []
+                    : [$"seed {seed}: no remedy for {read.Problems[0]}\n{day}"]);
+                continue;
+            }
+
+            JsonNode scenario = YamlReader.Read(new SourceText("day", read.Scenario), new Problems())!.ToJson()!;
+            silent.AddRange(Differing(day.Orders, scenario["requests"]!.AsArray())
+                .Concat(Differing(day.Vehicles, scenario["vehicles"]!.AsArray()))
+                .Except(mappings.Assumptions.Select(assumption => assumption.Column))
+                .Select(title => $"seed {seed}: {title}\n{day}"));
+        }
+
+        silent.Count.ShouldBe(0, string.Join("\n\n", silent.Take(10)));
+
+        // A reader that always asked would keep the law too.
+        asked.ShouldBeLessThan(count / 3);
+    }
+}
