@@ -1,5 +1,4 @@
 using System.CommandLine;
-using TaskSwarm.Scenarios;
 using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.App.Scenarios;

@@ -77,10 +77,9 @@ internal sealed partial class ClockTimes(
         midnight = start is null && day.IsValueCreated ? SimTime.Zero + run.Value.Until(day.Value.Start) : null;
         if (offset == TimeSpan.Zero)
         {
-            const string Reading = "times with Z are taken for local times";
-            const string Remedy = "to convert them, run with --set timeZone=Europe/Berlin or the like";
-            warnings.Insert(0, new($"{Reading}; {Remedy}", root.Place with { Line = 0 }, ZoneKey));
-            assumptions.Add(new Assumption(Path.GetFileName(root.Place.File), "", Reading, [Remedy], []));
+            assumptions.Add(new Assumption(
+                Path.GetFileName(root.Place.File), "", "times with Z are taken for local times",
+                ["to convert them, run with --set timeZone=Europe/Berlin or the like"], []));
         }
 
         problems.Warn(warnings);

@@ -244,6 +244,7 @@ public sealed partial class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, S
         }
 
         named.Mappings.Report(added);
+        added.AddRange(ofClocks.Select(assumption => assumption.ToWarning()));
         Simulation? simulation = built is null ? null : built.Simulation with
         {
             Calendar = calendar,

@@ -123,7 +123,7 @@ public sealed class TableMapper
     public double ChooseUnit(int column, double? stated, params (string Word, double Size)[] units)
     {
         string[] words = [.. units.Select(unit => unit.Word)];
-        Decision? decision = Decision.AssumedUnit(words[0], "it", words[1..]);
+        var decision = Decision.AssumedUnit(words[0], "it", words[1..]);
         if (_declared[column] is [{ Notation: [var said, ..] } declared, ..])
         {
             decision =
@@ -163,7 +163,8 @@ public sealed class TableMapper
     /// <summary>Adds the notes, and a warning for each assumption, as far as it has not done so before.</summary>
     public void Report(ICollection<string> notes)
     {
-        _notes.AddRange(Assumptions().Select(assumption => assumption.ToWarning()).Where(_reported.Add));
+        _notes.AddRange(Assumptions().Select(assumption => assumption.ToWarning()).Except(_reported));
+        _reported.UnionWith(_notes);
         ReportNotes(notes);
     }
 

@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Xml;
-using static System.FormattableString;
 
 namespace TaskSwarm.Scenarios.Import;
 

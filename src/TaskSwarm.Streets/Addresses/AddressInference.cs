@@ -1,4 +1,3 @@
-using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Scenarios.Import;
 using TaskSwarm.Scenarios.Import.Mappings;
 using static TaskSwarm.Streets.Addresses.AddressColumns;

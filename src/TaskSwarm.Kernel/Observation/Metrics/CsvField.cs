@@ -1,8 +1,12 @@
+using System.Buffers;
+
 namespace TaskSwarm.Kernel.Metrics;
 
 /// <summary>Quoting of CSV fields (RFC 4180).</summary>
 public static class CsvField
 {
+    private static readonly SearchValues<char> OfNumbers = SearchValues.Create("0123456789.,");
+
     /// <summary>A text as a field, quoted if necessary.</summary>
     public static string Quote(string text) => Quote(text, ',');
 
@@ -15,7 +19,7 @@ public static class CsvField
     internal static string Unguarded(string cell) => cell is ['\'', .. var text] && IsFormula(text) ? text : cell;
 
     private static bool IsFormula(string text) => text is ['=' or '+' or '-' or '@' or '\t' or '\r', ..]
-        && !(text is ['-', >= '0' and <= '9', ..] && !text.AsSpan(1).ContainsAnyExcept("0123456789.,"));
+        && !(text is ['-', >= '0' and <= '9', ..] && !text.AsSpan(1).ContainsAnyExcept(OfNumbers));
 
     private static string Quote(string text, char separator) => text.AsSpan().ContainsAny([separator, '"', '\r', '\n'])
         ? $"\"{text.Replace("\"", "\"\"", StringComparison.Ordinal)}\""

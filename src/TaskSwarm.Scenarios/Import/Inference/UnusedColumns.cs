@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import.Mappings;
 using static System.FormattableString;

@@ -269,13 +269,12 @@ internal sealed class PlanSheet
     private long? Time(SheetRow row, string key)
     {
         string text = Cell(row.Cells, key);
-        if (text == "" || !_clocks.ContainsKey(key))
+        if (text == "" || !_clocks.TryGetValue(key, out ColumnReader? clock))
         {
             return null;
         }
 
         bool isNeeded = _needsTimes && (row.What is "start" or "break" || _hasHappened);
-        ColumnReader clock = _clocks[key];
         return _days.InstantOf(text)
             ?? _days.InstantOf($"{(isNeeded ? clock.Read(row.Cells) : clock.Peek(row.Cells))}");
     }

@@ -97,12 +97,12 @@ internal sealed class ShowTable
         return _mapper.ChooseUnit(Time.Column, Time.PerSecond > 0 ? Time.PerSecond : null, units);
     }
 
-    /// <summary>The number for a full red, green or blue: 255, or 1 if only fractions occur.</summary>
+    /// <summary>The number for a full red, green or blue: 255, or 1 if none is larger.</summary>
     public double FullColour()
     {
         IEnumerable<double> values = Rows.SelectMany(row => Colour.Select(column => Optional(row, column) ?? 0));
-        bool hasFractions = values.All(value => value <= 1) && values.Any(value => value % 1 != 0);
-        return _mapper.ChooseUnit(Colour[0], hasFractions ? null : 255, ("up-to-1", 1), ("up-to-255", 255));
+        bool areShares = values.All(value => value <= 1) && values.Any(value => value > 0);
+        return _mapper.ChooseUnit(Colour[0], areShares ? null : 255, ("up-to-1", 1), ("up-to-255", 255));
     }
 
     /// <summary>The first column with one of some folded names; -1 if there is none.</summary>
