@@ -55,16 +55,15 @@ internal sealed partial class DeliveryHours
     private static DeliveryHours? Of(string tag, params string[] values)
     {
         var hours = new DeliveryHours();
-        foreach (Match rule in Rule().Matches(tag).Where(rule => values.Contains(rule.Groups["value"].Value)))
+        foreach (ConditionalRule rule in ConditionalRule.AllIn(tag).Where(rule => values.Contains(rule.Value)))
         {
             // Seasons, weights and the like would be guessed at.
-            string condition = Purpose().Replace(rule.Groups["condition"].Value, "");
-            if (Times().Replace(condition, "").AsSpan().ContainsAnyExcept(" ,;"))
+            if (rule.Hours is not { } condition || Times().Replace(condition, "").AsSpan().ContainsAnyExcept(" ,;"))
             {
                 continue;
             }
 
-            hours._conditions.Add(condition.Trim());
+            hours._conditions.Add(condition);
             foreach (Match times in Times().Matches(condition).Where(times => times.Length > 0))
             {
                 hours.Add(times);
@@ -101,12 +100,6 @@ internal sealed partial class DeliveryHours
             }
         }
     }
-
-    [GeneratedRegex(@"(?<value>[a-z]+) *@ *(?:\((?<condition>[^)]*)\)|(?<condition>[^;]*))")]
-    private static partial Regex Rule();
-
-    [GeneratedRegex(" *(?:AND|and) *(?:delivery|destination)|(?:delivery|destination) *(?:AND|and) *")]
-    private static partial Regex Purpose();
 
     /// <summary>Days, times or both. Public holidays (PH) are read, but no day counts as one.</summary>
     [GeneratedRegex("""

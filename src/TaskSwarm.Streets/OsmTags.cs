@@ -12,6 +12,8 @@ internal sealed partial class OsmTags(string text)
 
     public string? Class => this["highway"]?.Replace("_link", "", StringComparison.Ordinal) ?? this["route"];
 
+    public bool MayLimitSize => LimitSize(text);
+
     public bool HasContraflow => text.Contains("=opposite", StringComparison.Ordinal);
 
     /// <summary>Whether nobody can unload there, whatever stands beside it, above it or below it.</summary>
@@ -42,6 +44,9 @@ internal sealed partial class OsmTags(string text)
         _ => MapLineKind.Path,
     };
 
+    /// <summary>The conditions on sizes in all its tags.</summary>
+    public IEnumerable<SizeBound> Bounds => _values.Values.SelectMany(ConditionalRule.AllIn).SelectMany(r => r.Bounds);
+
     public string? this[string key] => _values.GetValueOrDefault(key);
 
     public static bool LimitSize(string tags) => SizeKey().IsMatch(tags);
@@ -50,12 +55,15 @@ internal sealed partial class OsmTags(string text)
         string.Join('\n', tags.Where(tag => Routing().IsMatch(tag.Key)).Select(tag => $"{tag.Key}={tag.Value}"));
 
     /// <summary>In km/h, tonnes or metres; null for none, or for a word that is not known.</summary>
-    public double? Limit(string key)
+    public double? Limit(string key) => LimitIn(this[key]);
+
+    /// <inheritdoc cref="Limit"/>
+    public static double? LimitIn(string? value)
     {
-        Match match = Measure().Match(this[key] ?? "");
+        Match match = Measure().Match(value ?? "");
         double Number(int group) =>
             double.Parse("0" + match.Groups[group].Value.Replace(',', '.'), CultureInfo.InvariantCulture);
-        return (Number(1), match.Success ? match.Groups[2].Value : this[key]?.Split(':')[^1]) switch
+        return (Number(1), match.Success ? match.Groups[2].Value : value?.Split(':')[^1]) switch
         {
             (_, "urban" or "nsl_restricted") => 50,
             (_, "walk" or "living_street") => 7,
@@ -73,7 +81,7 @@ internal sealed partial class OsmTags(string text)
         + @"|PT(?:(?<h>[0-9]{1,2})H)?(?:(?<m>[0-9]{1,4})M)?)\z")]
     private static partial Regex Duration();
 
-    [GeneratedRegex("max(weight|height|width)")]
+    [GeneratedRegex("weight|height|width")]
     private static partial Regex SizeKey();
 
     [GeneratedRegex("^(highway|route|area|service|junction|oneway|cycleway|tunnel|motorroad|barrier|locked|zone|type"

@@ -9,7 +9,10 @@ internal sealed record StreetMap(
     OsmPoint[] Points, OsmWay[] Ways, (int Node, string Tags)[] Barriers, OsmRestriction[] Restrictions)
 {
     /// <summary>Stored runs hold packed maps: another form needs another number.</summary>
-    private const int Form = 2;
+    private const int Form = 3;
+
+    /// <summary>It has the same content, but its runs drove by fewer conditional tags.</summary>
+    private const int HoursOnlyForm = 2;
 
     /// <summary>It has the same layout, but fewer tags.</summary>
     private const int PlainForm = 1;
@@ -22,6 +25,10 @@ internal sealed record StreetMap(
     /// <summary>Whether it comes from a stored run whose vehicles drove by <see cref="StreetProfile.IsPlain"/> rules.
     /// </summary>
     public bool IsPlain { get; init; }
+
+    /// <summary>False for a stored run whose vehicles knew neither conditions on their size, nor limits for wider
+    /// classes of vehicles. It goes on by its own rules.</summary>
+    public bool ReadsConditions { get; init; } = true;
 
     /// <summary>The different tags of ways and barriers that limit the size of vehicles.</summary>
     public OsmTags[] SizeLimits => field ??=
@@ -49,7 +56,7 @@ internal sealed record StreetMap(
         int east = 0;
         int node = 0;
         int form = input.ReadInt32();
-        if (form is not (Form or PlainForm))
+        if (form is not (Form or HoursOnlyForm or PlainForm))
         {
             throw new InvalidDataException("streets of another version");
         }
@@ -63,6 +70,7 @@ internal sealed record StreetMap(
         {
             IsInvented = !input.IsAtEnd && input.ReadBool(),
             IsPlain = form == PlainForm,
+            ReadsConditions = form == Form,
         };
     }
 
@@ -88,7 +96,8 @@ internal sealed record StreetMap(
             int north = 0;
             int east = 0;
             int node = 0;
-            output.WriteInt32(IsPlain ? PlainForm : Form);
+            int form = ReadsConditions ? Form : HoursOnlyForm;
+            output.WriteInt32(IsPlain ? PlainForm : form);
             List(Points, p => Step(ref north, p.North), p => Step(ref east, p.East));
             List(Ways, w => output.WriteInt64(w.Id), w => output.WriteString(w.Name), w => output.WriteString(w.Tags),
                 w => List(w.Nodes, n => Step(ref node, n)));

@@ -75,6 +75,8 @@ internal sealed class StreetNetwork
 
     public bool HasFerries { get; }
 
+    public bool HasUnplannedRestrictions => Edges.Exists(edge => edge.Use.Unplanned is not null);
+
     public bool HasZones => Edges.Exists(edge => edge.Use.Hours is not null);
 
     /// <summary>The network of a profile on a packed map, shared by all who hold it.</summary>

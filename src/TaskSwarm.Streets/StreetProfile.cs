@@ -38,11 +38,17 @@ internal sealed record StreetProfile(string Name, double TopSpeed, int TurnSecon
     /// time. Routino's ways are so, and those of runs that were stored with a map of the first form.</summary>
     public bool IsPlain { get; init; }
 
+    /// <inheritdoc cref="StreetMap.ReadsConditions"/>
+    public bool ReadsConditions { get; init; } = true;
+
     public string Key => string.Join(' ', Speeds.Select(s => Invariant($"{s.Class}={s.Speed}")))
         + Invariant($" {Name} {Modes[0]} {Size.Tonnes} {Size.Height} {Size.Width}")
         + $" {IsTimedByLimits} {NeedsWayBack} {IsPlain}";
 
     public bool HasMotor => TurnSeconds > 0;
+
+    /// <summary>The modes whose limits of size it keeps.</summary>
+    private string[] LimitedModes => ReadsConditions ? Modes : Modes[..1];
 
     /// <summary>The profile of a name, for a vehicle of which a part of the size may be known; null for no such name.
     /// </summary>
@@ -68,7 +74,13 @@ internal sealed record StreetProfile(string Name, double TopSpeed, int TurnSecon
     public StreetProfile On(StreetMap map)
     {
         StreetProfile own = map.IsPlain && Name == "van" ? Car with { Speeds = Speeds } : this;
-        return own with { Size = own.Size.RoundedUp(map, own.Modes[0]), IsPlain = IsPlain || map.IsPlain };
+        bool isPlain = IsPlain || map.IsPlain;
+        return own with
+        {
+            Size = own.Size.RoundedUp(map, own.Modes),
+            IsPlain = isPlain,
+            ReadsConditions = map.ReadsConditions && !isPlain,
+        };
     }
 
     /// <summary>Null for a way that it must not use.</summary>
@@ -103,6 +115,7 @@ internal sealed record StreetProfile(string Name, double TopSpeed, int TurnSecon
             IsFerry = way.Class == "ferry",
             Crossing = way.Crossing,
             Hours = hours,
+            Unplanned = hours is null ? new StreetConditions(this, way).Unplanned() : null,
         };
         bool isOpen = oneWay != "reversible" && !(HasMotor && way["area"] == "yes");
         return isOpen && use.Forward + use.Backward > 0 ? use : null;
@@ -135,10 +148,19 @@ internal sealed record StreetProfile(string Name, double TopSpeed, int TurnSecon
         return Own(relation, "restriction:") ?? (applies ? relation["restriction"] : null);
     }
 
+    /// <summary>What a value of access means, on a way where the vehicle usually belongs or not.</summary>
+    public StreetAccess RightBy(string word, bool isUsual) => word switch
+    {
+        "yes" or "designated" or "permissive" or "official" or "public" or "unknown" => StreetAccess.Yes,
+        "destination" or "delivery" or "customers" or "discouraged" or "dismount" => StreetAccess.Destination,
+        "private" or "permit" or "residents" when !IsPlain && isUsual => StreetAccess.Private,
+        _ => StreetAccess.No,
+    };
+
     /// <summary>When a street or barrier is open that is not always so; null for all others.</summary>
     private DeliveryHours? HoursOf(OsmTags tags, bool isUsual)
     {
-        string? rule = Modes.Append("access").Select(mode => tags[mode + ":conditional"])
+        string? rule = Modes.Append("access").Select(mode => tags[mode + StreetConditions.Suffix])
             .FirstOrDefault(value => value is not null);
         if (rule is null || IsPlain || !HasMotor)
         {
@@ -156,31 +178,22 @@ internal sealed record StreetProfile(string Name, double TopSpeed, int TurnSecon
 
     private StreetAccess AccessTo(OsmTags tags, bool isUsual, string side, DeliveryHours? hours)
     {
-        StreetAccess right = hours is null ? RightTo(tags, isUsual, side) : StreetAccess.Private;
-        if (Size.IsTooLarge(tags, side, Modes[0]))
+        var conditions = new StreetConditions(this, tags);
+        string[] exceeded = Size.ExceededWeights(tags, side, LimitedModes);
+        if (Size.IsTooLarge(tags, side, LimitedModes) || !exceeded.All(conditions.ExemptsDeliveriesFrom))
         {
             return StreetAccess.No;
         }
 
-        if (!Size.IsTooHeavy(tags, side, Modes[0]))
-        {
-            return right;
-        }
-
-        bool exemptsDeliveries = !IsPlain && tags["maxweight:conditional"]?.Split(['@', '(', ')', ' '],
-            StringSplitOptions.RemoveEmptyEntries) is ["none" or "no", "destination" or "delivery"];
-        return exemptsDeliveries ? (StreetAccess)Math.Min((int)right, (int)StreetAccess.Destination) : StreetAccess.No;
+        StreetAccess plain = hours is null ? RightTo(tags, isUsual, side) : StreetAccess.Private;
+        StreetAccess right = conditions.Apply(plain, isUsual, side);
+        return exceeded is [] ? right : (StreetAccess)Math.Min((int)right, (int)StreetAccess.Destination);
     }
 
     /// <summary>The general key opens no footpath to cars.</summary>
     private StreetAccess RightTo(OsmTags tags, bool isUsual, string side) =>
-        (Own(tags, "", side) ?? (isUsual ? tags["access"] ?? "yes" : "no")).Split(';').Max(word => word.Trim() switch
-        {
-            "yes" or "designated" or "permissive" or "official" or "public" or "unknown" => StreetAccess.Yes,
-            "destination" or "delivery" or "customers" or "discouraged" or "dismount" => StreetAccess.Destination,
-            "private" or "permit" or "residents" when !IsPlain && isUsual => StreetAccess.Private,
-            _ => StreetAccess.No,
-        });
+        (Own(tags, "", side) ?? (isUsual ? tags["access"] ?? "yes" : "no")).Split(';')
+            .Max(word => RightBy(word.Trim(), isUsual));
 
     private string? Own(OsmTags tags, string prefix, string side = "") =>
         Modes.Select(mode => tags[prefix + mode + side] ?? tags[prefix + mode]).FirstOrDefault(v => v is not null);
@@ -216,4 +229,7 @@ internal sealed record StreetUse(double Forward, double Backward)
 
     /// <summary>When a pedestrian zone is open; null for a street that always is.</summary>
     public DeliveryHours? Hours { get; init; }
+
+    /// <inheritdoc cref="StreetConditions.Unplanned"/>
+    public string? Unplanned { get; init; }
 }

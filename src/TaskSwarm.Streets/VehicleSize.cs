@@ -25,30 +25,38 @@ internal readonly record struct VehicleSize(double Tonnes, double Height, double
         Height > 0 ? Height : usual.Height,
         Width > 0 ? Width : usual.Width);
 
-    public bool IsTooHeavy(OsmTags tags, string side, string mode) => Exceeds(Tonnes, WeightKeys, tags, side, mode);
+    /// <summary>The keys of the limits of weight that it exceeds.</summary>
+    public string[] ExceededWeights(OsmTags tags, string side, string[] modes) =>
+        [.. Exceeded(Tonnes, WeightKeys, tags, side, modes)];
 
-    public bool IsTooLarge(OsmTags tags, string side, string mode) =>
-        Exceeds(Height, HeightKeys, tags, side, mode) || Exceeds(Width, WidthKeys, tags, side, mode);
+    /// <summary>The keys of all limits that could concern it.</summary>
+    public IEnumerable<string> LimitKeys(string[] modes) =>
+        this == default ? [] : KeysOf([.. WeightKeys, .. HeightKeys, .. WidthKeys], "", modes);
+
+    public bool IsTooLarge(OsmTags tags, string side, string[] modes) =>
+        Exceeded(Height, HeightKeys, tags, side, modes).Concat(Exceeded(Width, WidthKeys, tags, side, modes)).Any();
 
     /// <summary>The largest size that passes the same limits of a map, so that similar vehicles share their ways.
     /// </summary>
-    public VehicleSize RoundedUp(StreetMap map, string mode)
+    public VehicleSize RoundedUp(StreetMap map, string[] modes)
     {
-        double NextLimit(double size, string[] keys) => size == 0 ? 0 : (
-            from tags in map.SizeLimits
-            from side in Sides
-            from key in KeysOf(keys, side, mode)
-            where tags.Limit(key) >= size
-            select tags.Limit(key)).Min() ?? double.MaxValue;
+        IEnumerable<double> LimitsIn(OsmTags tags, string[] keys) =>
+            Sides.SelectMany(side => KeysOf(keys, side, modes)).Select(tags.Limit).OfType<double>()
+                .Concat(tags.Bounds.Where(bound => "max" + bound.Dimension == keys[0]).Select(bound => bound.Limit));
+        double NextLimit(double size, string[] keys) => size == 0 ? 0 : map.SizeLimits
+            .SelectMany(tags => LimitsIn(tags, keys)).Where(limit => limit >= size).Append(double.MaxValue).Min();
 
         return new(NextLimit(Tonnes, WeightKeys), NextLimit(Height, HeightKeys), NextLimit(Width, WidthKeys));
     }
 
-    private static IEnumerable<string> KeysOf(string[] keys, string side, string mode) =>
-        keys.SelectMany(key => new[] { key, key + side, $"{key}:{mode}", $"{key}:{mode}{side}" });
+    private static IEnumerable<string> KeysOf(string[] keys, string side, string[] modes) =>
+        keys.SelectMany(key => modes.Select(mode => $"{key}:{mode}").Prepend(key))
+            .SelectMany(key => new[] { key, key + side });
 
     /// <summary>What is below the legal height is still high enough for a van.</summary>
-    private static bool Exceeds(double size, string[] keys, OsmTags tags, string side, string mode) =>
-        size > 0 && KeysOf(keys, side, mode)
-            .Any(key => tags.Limit(key) < size || (mode == "hgv" && tags[key] == "below_default"));
+    private static IEnumerable<string> Exceeded(
+        double size, string[] keys, OsmTags tags, string side, string[] modes) => size == 0 || !tags.MayLimitSize
+        ? []
+        : KeysOf(keys, side, modes)
+            .Where(key => tags.Limit(key) < size || (modes[0] == "hgv" && tags[key] == "below_default"));
 }

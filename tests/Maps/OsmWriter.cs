@@ -38,16 +38,22 @@ internal sealed class OsmWriter
     public void Relate(string tags, string role, params long[] ways) =>
         _relations.Add((_relations.Count + 1, tags, [.. ways.Select(way => (role, 1L, way))]));
 
-    public string Save(string path, bool isDense = true)
+    public string Save(string path, bool isDense = true, bool hasLocationsOnWays = false)
     {
         using FileStream file = File.Create(path);
-        Write(file, "OSMHeader", Message((4, "OsmSchema-V0.6"), (4, "DenseNodes"), (17, Source)));
-        Blocks(file, _nodes, isDense ? 2 : 1, nodes => isDense
+        (int, object)[] features = hasLocationsOnWays ? [(5, "LocationsOnWays")] : [];
+        (int, object)[] Locations(long[] ids) => hasLocationsOnWays
+            ? [(9, Steps(ids.Select(id => _nodes[(int)id - 1].North))),
+                (10, Steps(ids.Select(id => _nodes[(int)id - 1].East)))]
+            : [];
+        Write(file, "OSMHeader", Message([(4, "OsmSchema-V0.6"), (4, "DenseNodes"), .. features, (17, Source)]));
+        Blocks(file, _nodes.FindAll(node => !hasLocationsOnWays || node.Tags != ""), isDense ? 2 : 1, nodes => isDense
             ? [Message(
                 (1, Steps(nodes.Select(n => n.Id))), (8, Steps(nodes.Select(n => n.North))),
                 (9, Steps(nodes.Select(n => n.East))), (10, Packed(nodes.SelectMany(n => Words(n.Tags).Append(0)))))]
             : nodes.Select(n => Item(Zigzag(n.Id), n.Tags, (8, Zigzag(n.North)), (9, Zigzag(n.East)))));
-        Blocks(file, _ways, 3, ways => ways.Select(way => Item(way.Id, way.Tags, (8, Steps(way.Nodes)))));
+        Blocks(file, _ways, 3, ways => ways.Select(
+            way => Item(way.Id, way.Tags, [(8, Steps(way.Nodes)), .. Locations(way.Nodes)])));
         Blocks(file, _relations, 4, relations => relations.Select(r => Item(
             r.Id, r.Tags, (8, Packed(r.Members.SelectMany(m => Words(m.Role)))),
             (9, Steps(r.Members.Select(m => m.Id))), (10, Packed(r.Members.Select(m => m.Type))))));

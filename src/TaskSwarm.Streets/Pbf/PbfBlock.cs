@@ -19,6 +19,9 @@ internal sealed class PbfBlock(ProtoMessage block)
 
     private readonly string[] _texts = [.. block.Parts(1).First().Texts(1)];
     private readonly ProtoMessage[] _groups = [.. block.Parts(2)];
+    private readonly long _step = block.Number(17, 100);
+    private readonly long _south = block.Number(19);
+    private readonly long _west = block.Number(20);
 
     public PbfItems Contents => If(PlainNodes, PbfItems.Nodes) | If(DenseNodes, PbfItems.Nodes)
         | If(WayField, PbfItems.Ways) | If(RelationField, PbfItems.Relations);
@@ -35,12 +38,6 @@ internal sealed class PbfBlock(ProtoMessage block)
 
     public void ReadNodes(Action<long, OsmPoint, PbfTags> take)
     {
-        long step = block.Number(17, 100);
-        long south = block.Number(19);
-        long west = block.Number(20);
-        OsmPoint PointAt(long north, long east) =>
-            new((int)((south + (step * north)) / 100), (int)((west + (step * east)) / 100));
-
         foreach (ProtoMessage node in Items(PlainNodes))
         {
             take(node.Sums(1)[0], PointAt(node.Sums(8)[0], node.Sums(9)[0]), TagsOf(node));
@@ -64,6 +61,24 @@ internal sealed class PbfBlock(ProtoMessage block)
             }
         }
     }
+
+    /// <summary>Reads the places that ways have of their nodes. One that is not known lies beyond the pole.</summary>
+    public void ReadLocationsOnWays(Action<long, OsmPoint, PbfTags> take)
+    {
+        foreach (ProtoMessage way in Items(WayField))
+        {
+            foreach ((long id, long north, long east) in way.Sums(8).Zip(way.Sums(9), way.Sums(10)))
+            {
+                if (PointAt(north, east) is { Degrees.Latitude: >= -90 and <= 90 } at)
+                {
+                    take(id, at, new PbfTags([]));
+                }
+            }
+        }
+    }
+
+    private OsmPoint PointAt(long north, long east) =>
+        new((int)((_south + (_step * north)) / 100), (int)((_west + (_step * east)) / 100));
 
     private PbfItems If(int field, PbfItems items) =>
         _groups.Any(group => group.Bytes(field).Any()) ? items : PbfItems.None;

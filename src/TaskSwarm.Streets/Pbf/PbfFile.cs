@@ -15,6 +15,9 @@ internal sealed class PbfFile
 
     private readonly ProtoMessage[] _blobs;
 
+    /// <summary>Such a file usually lacks the nodes that have no tags.</summary>
+    private readonly bool _hasLocationsOnWays;
+
     /// <summary>What each block holds; null until it has been read once.</summary>
     private readonly PbfItems?[] _contents;
 
@@ -28,6 +31,7 @@ internal sealed class PbfFile
             !header.Texts(4).Contains("HistoricalInformation"),
             "a file with history; take one day of it with osmium time-filter");
         Source = header.Texts(17).FirstOrDefault();
+        _hasLocationsOnWays = header.Texts(5).Contains("LocationsOnWays");
         _blobs = blobs[1..];
         _contents = new PbfItems?[_blobs.Length];
     }
@@ -74,12 +78,17 @@ internal sealed class PbfFile
         return [.. parts.SelectMany(part => part)];
     }
 
-    /// <summary>Gives the id, place and tags of each node to a function, on several threads.</summary>
-    public void ReadNodes(Action<long, OsmPoint, PbfTags> take) => Collect<int>(PbfItems.Nodes, block =>
+    /// <summary>Gives the id, place and tags of each node to a function, on several threads. A node may come
+    /// several times, and then comes with its tags last.</summary>
+    public void ReadNodes(Action<long, OsmPoint, PbfTags> take)
     {
-        block.ReadNodes(take);
-        return [];
-    });
+        if (_hasLocationsOnWays)
+        {
+            Visit(PbfItems.Ways, block => block.ReadLocationsOnWays(take));
+        }
+
+        Visit(PbfItems.Nodes, block => block.ReadNodes(take));
+    }
 
     /// <summary>Some ids in rising order, each once.</summary>
     public static long[] Sorted(IEnumerable<long> ids)
@@ -88,6 +97,12 @@ internal sealed class PbfFile
         Array.Sort(all);
         return [.. all.Where((id, i) => i == 0 || id != all[i - 1])];
     }
+
+    private void Visit(PbfItems wanted, Action<PbfBlock> visit) => Collect<int>(wanted, block =>
+    {
+        visit(block);
+        return [];
+    });
 
     private static void Require(bool isMet, string found)
     {

@@ -252,6 +252,7 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
                 .. plan.Kept is null ? [] : new[] { new MovedOrders(plan.Kept) },
                 new VainTrips(plan),
                 .. FerryTrips.ArePossible(plan) ? new[] { new FerryTrips(plan) } : [],
+                .. RestrictedStreets.ArePossible(plan) ? new[] { new RestrictedStreets(plan) } : [],
             ],
             CreateReferee = () => new FleetStormReferee(plan),
             CreateAudits = () =>

@@ -53,7 +53,9 @@ public sealed class ReaderCaptureTests
             Path.Combine(folder, "kept.yaml"), Shipped.Kind("logistics").Template + "\nfromPlan: { file: plan.csv }",
             ScenarioOverrides.None), bytes);
         var sound = new OsmWriter();
-        sound.Way("route=ferry,motorcar=yes", sound.Node(new GeoPoint(0, 10)), sound.Node(new GeoPoint(0, 10.01)));
+        sound.Way(
+            "route=ferry,motorcar=yes,motorcar:conditional=no @ winter",
+            sound.Node(new GeoPoint(0, 10)), sound.Node(new GeoPoint(0, 10.01)));
         sound.Save(Path.Combine(folder, "sound.osm.pbf"));
         Check("ferry", Shipped.Loader.LoadText(Path.Combine(folder, "ferry.yaml"), """
             taskswarm: 1

@@ -81,6 +81,25 @@ public sealed class VanTests : StreetTest
             .ShouldBe(monday);
 
     [Fact]
+    public void A_plan_names_a_restriction_on_its_way_that_it_does_not_follow()
+    {
+        Town("goods:conditional=no @ winter").Save(Map);
+
+        Run(Day);
+
+        _out.ToString().ShouldMatch(@"van\s+on\s[^(]+\(goods:conditional=no\s+@\s+winter\)");
+    }
+
+    [Fact]
+    public void A_map_with_locations_on_its_ways_is_the_same_map()
+    {
+        OsmWriter town = Town("oneway=yes");
+        byte[] usual = OsmFile.Read(town.Save(Map));
+
+        OsmFile.Read(town.Save(Map, hasLocationsOnWays: true)).ShouldBe(usual);
+    }
+
+    [Fact]
     public void A_plan_that_takes_a_ferry_says_so()
     {
         OsmWriter town = Town("access=no");

@@ -22,11 +22,10 @@ internal sealed class StreetWay
             sums.Add(sums[^1].Then(step.Step, 0));
         }
 
-        Ferries =
-        [
-            .. stretches.Where(stretch => stretch.Length > 0).Select(stretch => network.Edges[stretch.Edge])
-                .Where(edge => edge.Use.IsFerry).DistinctBy(edge => edge.Way.Id),
-        ];
+        IEnumerable<StreetEdge> edges =
+            stretches.Where(stretch => stretch.Length > 0).Select(stretch => network.Edges[stretch.Edge]);
+        Ferries = [.. edges.Where(edge => edge.Use.IsFerry).DistinctBy(edge => edge.Way.Id)];
+        Restricted = [.. edges.Where(edge => edge.Use.Unplanned is not null)];
         Trip = new Trip(((sums[^1].Length + 5) / 10 * 100L) + rank, (sums[^1].Time + 50) / 100 * 100_000L);
         double Share(int i, double part) =>
             (sums[i].Time + (part * (sums[i + 1].Time - sums[i].Time))) / Math.Max(1, sums[^1].Time);
@@ -42,6 +41,9 @@ internal sealed class StreetWay
 
     /// <summary>An edge of each ferry that it takes.</summary>
     public StreetEdge[] Ferries { get; }
+
+    /// <summary>Its edges with a restriction that plans do not follow.</summary>
+    public StreetEdge[] Restricted { get; }
 
     /// <summary>The shares between which it is on the street of a closure.</summary>
     public (StreetClosure Closure, double From, double To)[] Passes { get; }
