@@ -21,6 +21,9 @@ internal sealed class Outlook
     /// <summary>A vehicle keeps one in so many parts of a step in hand.</summary>
     private const int ReserveOneIn = 2;
 
+    /// <summary>A future has no more orders on average, since planning it takes memory by their square.</summary>
+    private const double MaxExpected = 300;
+
     private readonly TransportRequest[] _past;
     private readonly int _days;
     private readonly long _start;
@@ -70,14 +73,15 @@ internal sealed class Outlook
         ];
     }
 
-    /// <summary>A future: orders from all earlier days, on average as many as one day had (a Poisson process).
-    /// </summary>
+    /// <summary>A future: orders from all earlier days, on average as many as one day had (a Poisson process), up to
+    /// <see cref="MaxExpected"/>.</summary>
     /// <param name="candidates">The result of <see cref="After"/>.</param>
     /// <param name="random">The stream of futures.</param>
     public List<TransportRequest> Draw(TransportRequest[] candidates, RandomStream random)
     {
         List<TransportRequest> future = [];
-        for (double at = random.NextExponential(_days); at < candidates.Length; at += random.NextExponential(_days))
+        double gap = Math.Max(_days, candidates.Length / MaxExpected);
+        for (double at = random.NextExponential(gap); at < candidates.Length; at += random.NextExponential(gap))
         {
             future.Add(candidates[(int)at]);
         }

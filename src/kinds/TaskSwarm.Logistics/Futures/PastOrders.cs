@@ -42,6 +42,8 @@ internal sealed record PastOrders(IReadOnlyList<PastOrder> Orders, int Days)
     /// on streets each place takes a search.</summary>
     public const int Enough = 1000;
 
+    private const int MaxOfDay = 2 * Enough;
+
     public static PastOrders? Of(IEnumerable<PastOrder>? history)
     {
         if (history is null)
@@ -59,7 +61,10 @@ internal sealed record PastOrders(IReadOnlyList<PastOrder> Orders, int Days)
                 break;
             }
 
-            orders.AddRange(day.Where(order => order.Release is not null));
+            // Of a very busy day, an even sample is kept.
+            PastOrder[] arrived = [.. day.Where(order => order.Release is not null)];
+            int kept = Math.Min(arrived.Length, MaxOfDay);
+            orders.AddRange(Enumerable.Range(0, kept).Select(i => arrived[(long)i * arrived.Length / kept]));
             days++;
         }
 
