@@ -220,9 +220,17 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
     private static Simulation? SimulationOf(
         ScenarioReading<LogisticsSections> scenario, FleetPlan plan, LoadUnits units, Background background)
     {
+        // Faults are read with the agents, so the dispatcher's list of them is filled afterwards.
+        SortedDictionary<int, SimTime> reported = [];
+        plan = plan with { ReportedBreakdowns = reported };
         Simulation? simulation = scenario.HasPeers
             ? AssemblePeers(scenario, plan)
             : scenario.Assemble(AgentsOf(scenario, plan));
+        if (simulation is not null && plan.Kept?.Past is { } past)
+        {
+            simulation = ReportedBreakdowns.AddTo(simulation, past, reported);
+        }
+
         if (simulation?.Faults.Any(fault => StrikesBefore(fault, plan.NowMicros)) == true)
         {
             scenario.Problem(

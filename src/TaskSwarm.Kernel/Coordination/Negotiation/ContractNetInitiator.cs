@@ -89,6 +89,11 @@ public sealed class ContractNetInitiator
     /// <summary>Whether a watched agent is considered failed.</summary>
     public bool IsFailed(AgentId agent) => _peers.IsSuspected(agent);
 
+    /// <summary>Considers an agent failed without waiting for its lease, and announces its tasks again. Its next
+    /// heartbeat brings it back.</summary>
+    public void TakeForFailed(AgentContext context, AgentId agent) =>
+        ReportAll(context, _holders.TakeForFailed(context, agent));
+
     /// <summary>Announces a task for the first time and calls for proposals.</summary>
     /// <exception cref="InvalidOperationException">It has been announced before.</exception>
     public void Announce(AgentContext context, TaskSpec task)

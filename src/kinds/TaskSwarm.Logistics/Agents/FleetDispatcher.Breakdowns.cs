@@ -1,6 +1,8 @@
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Logistics.Runs;
 
@@ -38,6 +40,26 @@ internal partial class FleetDispatcher
         else if (!IsNegotiating(context) && ContractNet.HolderOf(new TaskId(id)) != by)
         {
             Reclaim(context, id, by);
+        }
+    }
+
+    protected override void OnOtherTimer(AgentContext context, IMessage tag)
+    {
+        if (tag is BreakdownTag report)
+        {
+            ContractNet.TakeForFailed(context, FleetDirectory.Vehicle(report.Vehicle));
+            return;
+        }
+
+        base.OnOtherTimer(context, tag);
+    }
+
+    /// <summary>It acts on each as soon as the vehicle's last messages have arrived.</summary>
+    private void AwaitReportedBreakdowns(AgentContext context)
+    {
+        foreach ((int vehicle, SimTime at) in _plan.ReportedBreakdowns.Where(one => _plan.Commands(one.Key)))
+        {
+            context.Schedule(at + Options.ReplyWithin - context.Now, new BreakdownTag(vehicle));
         }
     }
 
@@ -126,4 +148,6 @@ internal partial class FleetDispatcher
 
         return holder == AgentId.None || holder == carrier;
     }
+
+    private sealed record BreakdownTag(int Vehicle) : IMessage;
 }

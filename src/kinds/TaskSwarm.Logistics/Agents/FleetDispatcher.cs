@@ -98,6 +98,7 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
     {
         base.OnStart(context);
         AnnounceFrom(context, 0);
+        AwaitReportedBreakdowns(context);
         Settle(context);
     }
 

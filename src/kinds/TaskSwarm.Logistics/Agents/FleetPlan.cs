@@ -83,6 +83,9 @@ internal sealed record FleetPlan
     /// <summary>Until when the day is only recalled from that plan, microseconds; 0 if it is not.</summary>
     public long NowMicros => Kept?.Past?.Now ?? 0;
 
+    /// <summary>By vehicle, the time of a breakdown that the user has told the dispatcher of.</summary>
+    public IReadOnlyDictionary<int, SimTime> ReportedBreakdowns { get; init; } = new SortedDictionary<int, SimTime>();
+
     /// <summary>What the dispatcher expects of the orders to come; null if it draws no futures.</summary>
     public Outlook? Outlook { get; init; }
 

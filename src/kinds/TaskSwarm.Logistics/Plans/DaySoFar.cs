@@ -14,6 +14,9 @@ internal sealed record DaySoFar(long Now, IReadOnlyList<VehiclePast> Vehicles)
         from request in vehicle.Item.Begun
         select (request.Key, (vehicle.Index, request.Value))).ToDictionary();
 
+    /// <summary>The vehicles that have set out, and that the user takes out of service now.</summary>
+    public IReadOnlyList<int> Dropped { get; init; } = [];
+
     /// <summary>The vehicle that has begun a request, and when; null if none has.</summary>
     public (int Vehicle, long Since)? BeginOf(int request) =>
         _begun.TryGetValue(request, out (int, long) begun) ? begun : null;

@@ -76,7 +76,10 @@ internal sealed class PlanInput(ScenarioReading<LogisticsSections> scenario, Fle
         }
 
         // The times of a vehicle that has set out are no longer those of the plan.
-        DaySoFar? past = now is null ? null : new DaySoFar(now.Value, pasts);
+        DaySoFar? past = now is null ? null : new DaySoFar(now.Value, pasts)
+        {
+            Dropped = [.. RetiredAtStart.Where(vehicle => pasts[vehicle].Steps is not []).Order()],
+        };
         ILookup<int, PlanStop> unstarted = stops.Where(own => past?.Vehicles[own.Key].Steps is null or [])
             .SelectMany(own => own).ToLookup(stop => stop.Vehicle);
         PlannedTimes? times = new PlanTimes(scenario, plan, _warnings).Choose(unstarted, routes, rows);
@@ -91,6 +94,12 @@ internal sealed class PlanInput(ScenarioReading<LogisticsSections> scenario, Fle
         (VehiclePast past, PlanStop[] underWay, PlanStop[] later) =
             new PastReader(van, vehicle, now, _warnings).Read(stops, Positions.ElementAtOrDefault(vehicle));
         var empty = new Route(van, past.Start, []);
+        if (RetiredAtStart.Contains(vehicle) && later is [var next, ..])
+        {
+            _warnings.Add(next.Row, $"{van.Name} is retired; the orders that it has not loaded are {_warnings.Fate}");
+            later = [];
+        }
+
         if (past.Start.InDepot)
         {
             return (past, RouteOf(empty, later));
@@ -125,6 +134,15 @@ internal sealed class PlanInput(ScenarioReading<LogisticsSections> scenario, Fle
         bool helps = !new Route(van, past.Start, ahead).IsFeasible && new Route(van, earlier.Start, ahead).IsFeasible;
         return helps ? earlier : past;
     }
+
+    /// <summary>Without those that a fork retires later.</summary>
+    private IReadOnlySet<int> RetiredAtStart => field ??= ForkEdits.Find(
+        scenario,
+        [
+            .. scenario.Sections.Retired.Take(
+                scenario.CountAtStart(nameof(LogisticsSections.Retired), scenario.Sections.Retired.Count)),
+        ],
+        plan.Fleet.Select(van => van.Name), "a vehicle");
 
     /// <summary>Where the scenario says that each vehicle is now.</summary>
     private Vec3?[] Positions => field ??=
@@ -196,9 +214,12 @@ internal sealed class PlanInput(ScenarioReading<LogisticsSections> scenario, Fle
             Times = times,
             Past = past,
         };
-        FleetPlan keeping = past is null
-            ? plan
-            : plan with { Requests = RequestsAfter(past, routes), PlanningEndMicros = 0 };
+        FleetPlan keeping = past is null ? plan : plan with
+        {
+            Requests = RequestsAfter(past, routes),
+            PlanningEndMicros = 0,
+            Retired = new SortedSet<int>(plan.Retired.Except(past.Dropped)),
+        };
         keeping = keeping with { Terms = terms, Kept = kept.For(keeping.Requests) };
         return _section.AsIs ? keeping with { Router = null, Reauction = new(0) } : keeping;
     }

@@ -92,7 +92,9 @@ internal sealed partial class PlanMatcher(
         return stops.OrderBy(stop => (stop.Row.Tour, stop.Position)).ToLookup(stop => stop.Vehicle);
     }
 
-    private bool IsInFleet(int vehicle) => vehicle != Unknown && !plan.Retired.Contains(vehicle);
+    /// <summary>On a day under way, the rows of a retired vehicle still say what it has done.</summary>
+    private bool IsInFleet(int vehicle) =>
+        vehicle != Unknown && (!plan.Retired.Contains(vehicle) || scenario.Sections.FromPlan!.Now is not null);
 
     /// <summary>Finds a name, or else the only one that differs in case and in what is ignored.</summary>
     private static Func<string, int> IndexOf(IEnumerable<string> names, Regex ignored)
@@ -121,6 +123,13 @@ internal sealed partial class PlanMatcher(
         {
             int line = (last ?? pickup)!.Row.Place.Line;
             warnings.Add(again.Row, Invariant($"{order.Name} is also in line {line}; skipped"));
+        }
+
+        if (pickup is not null && order.Pickup is null)
+        {
+            warnings.Add(
+                pickup.Row, $"{order.Name} is loaded at the depot, not here; if it lies in a broken vehicle, plan "
+                + "again from the sheet before the breakdown, with --now and --drop-vehicle");
         }
 
         // One row that was given to another vehicle moves the whole order there.

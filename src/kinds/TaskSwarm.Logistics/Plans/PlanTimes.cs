@@ -66,6 +66,7 @@ internal sealed class PlanTimes(ScenarioReading<LogisticsSections> scenario, Fle
 
             times ??= new PlannedTimes(isBinding: false);
             AddTimes(times, route.Vehicle, own);
+            WarnOfEditedBreaks(route, [.. own.Where(stop => stop.HasOwnRow)]);
         }
 
         string[] unstarted =
@@ -113,6 +114,32 @@ internal sealed class PlanTimes(ScenarioReading<LogisticsSections> scenario, Fle
 
         long? duty = stops[0].Row.Back - stops[0].Row.Timing.Departure;
         return duty - PlannedTimes.Minute > van.Duty?.MaxDutyMicros ? "they exceed its maxDuty" : null;
+    }
+
+    /// <summary>A sheet gives a break its place among the stops, but not its length or its time. One that was moved
+    /// overlaps a stop, and a longer one leaves no time for the drive.</summary>
+    private void WarnOfEditedBreaks(Route route, PlanStop[] stops)
+    {
+        VehicleSpec van = route.Vehicle;
+        long longest = (van.Duty?.Breaks ?? []).Select(rest => rest.DurationMicros)
+            .Append(van.Duty?.BreakAfter?.Takes ?? 0).Max();
+        long? SpareBetween(PlanStop from, PlanStop to) => to.Row.Arrival - from.Row.Departure
+            - van.TripAt(from.On(route).Place, to.On(route).Place, from.Row.Departure ?? 0).Micros;
+        foreach (PlanRow rest in stops[0].Row.Others.Where(row => row.What == "break"))
+        {
+            long? begin = rest.Arrival + PlannedTimes.Minute;
+            long? end = rest.Departure - PlannedTimes.Minute;
+            bool overlaps = stops.Any(stop => stop.Row.Arrival < end && stop.Row.Departure > begin);
+            bool isTooLong = end - begin > longest && stops.Zip(stops.Skip(1)).Any(
+                pair => pair.First.Row.Departure <= begin && pair.Second.Row.Arrival >= end
+                    && SpareBetween(pair.First, pair.Second) < end - begin);
+            if (overlaps || isTooLong)
+            {
+                warnings.Add(
+                    rest, "the times of this break do not fit its stops, and are ignored; to lengthen or move it, "
+                    + $"change the breaks of {van.Name}");
+            }
+        }
     }
 
     private bool MissesWindow(VehicleSpec van, PlanStop stop)

@@ -241,6 +241,44 @@ public sealed class PlanAgainTests : DispatcherTest
         Sheet("what order arrival").ShouldBe(times);
     }
 
+    /// <summary>At 08:45 the van is 15 km out; at 08:25 it is serving a, 10 km out, until 08:30.</summary>
+    [Theory]
+    [InlineData("08:45", "--drop-vehicle", "van", "09:00")]
+    [InlineData("08:45", "--set", "faults[]={ at: \"08:45\", crash: van, permanent: true }", "09:00")]
+    [InlineData("08:25", "--drop-vehicle", "van", "08:40")]
+    public void After_a_reported_breakdown_done_stops_stay_done_and_the_loads_are_fetched_at_once(
+        string now, string option, string value, string fetched)
+    {
+        const string Spare = "vehicles[]={ name: spare, depot: hub, speed: 60km/h, shift: 08:00-17:00 }";
+
+        Again(Day, SlowStart, now, "--set", Spare, option, value);
+
+        Sheet("what vehicle order").Where(row => row.StartsWith("delivery", StringComparison.Ordinal)).Order()
+            .ShouldBe(["delivery spare b", "delivery spare c", "delivery van a"]);
+        Sheet("what arrival").First(row => row.StartsWith("pickup", StringComparison.Ordinal))
+            .ShouldStartWith($"pickup {fetched}");
+    }
+
+    [Theory]
+    [InlineData("08:20,08:50", false)]
+    [InlineData("08:20,08:58", true)]
+    [InlineData("09:00,09:30", true)]
+    public void A_break_that_was_lengthened_or_moved_in_the_sheet_is_named(string times, bool isNamed)
+    {
+        string sheet = Save("sheet.csv", $"""
+            vehicle,what,order,arrival,departure
+            van,start,,,08:00
+            van,delivery,a,08:10,08:20
+            van,break,,{times}
+            van,delivery,b,09:00,09:10
+            van,delivery,c,09:20,09:30
+            """);
+
+        Run(Day, "--from-plan", sheet, "--set", "vehicles[0].breaks=[{ window: 08:15-09:15, duration: 30min }]");
+
+        Said.Contains("sheet.csv:4:1: warning: the times of this break", StringComparison.Ordinal).ShouldBe(isNamed);
+    }
+
     [Fact]
     public void A_fault_before_now_is_refused()
     {

@@ -1,5 +1,7 @@
 using System.Globalization;
 using Shouldly;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Logistics.Futures;
 using Xunit;
 
 namespace TaskSwarm.Tests.Kinds.Logistics;
@@ -64,6 +66,16 @@ public sealed class SameDayTests : DispatcherTest
             """, "--set", strategy);
 
         Sheet("order arrival total_km").ShouldBe(["0.0", "call 08:12 12.0", "a 08:30 30.0", "09:00 60.0"]);
+    }
+
+    [Fact]
+    public void Of_a_very_busy_day_an_even_sample_is_kept()
+    {
+        IEnumerable<PastOrder> day = Enumerable.Range(0, 20_000)
+            .Select(i => new PastOrder(null, new SimDuration(i), null, null, null, null, null));
+
+        PastOrders.Of(day)!.Orders.Select(order => order.Release!.Value.Micros)
+            .ShouldBe(Enumerable.Range(0, 2000).Select(i => 10L * i));
     }
 
     [Fact]

@@ -148,6 +148,9 @@ internal sealed class Holders(
         awards.KeepWatching(context);
     }
 
+    public IEnumerable<Outcome> TakeForFailed(AgentContext context, AgentId agent) =>
+        peers.Suspect(agent) ? Lose(context, agent, tasks.HeldBy(agent), "its holder was reported as down") : [];
+
     private IEnumerable<Outcome> ExpireLeases(AgentContext context)
     {
         SimTime oldest = context.Now - options.Lease;
