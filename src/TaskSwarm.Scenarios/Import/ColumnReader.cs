@@ -54,7 +54,7 @@ public sealed partial class ColumnReader(TableReading table, int place, TableCol
     public bool IsFactor => table.Items?.Factor == this;
 
     /// <summary>Why it has its meaning.</summary>
-    internal Decision Field { get; init; } = Decision.Proven(column.Key);
+    internal Choice Field { get; init; } = Choice.Proven(column.Key);
 
     /// <summary>Whether a cell that cannot be read is passed over with a warning, since the column may well mean
     /// something else.</summary>
@@ -74,8 +74,8 @@ public sealed partial class ColumnReader(TableReading table, int place, TableCol
     internal bool SkipsRows => Says(NotationWords.Skip);
 
     /// <summary>All that is decided about its cells.</summary>
-    internal IEnumerable<Decision> Decisions => how.Select(Decision.Declared).Concat(Inferred.Decisions)
-        .Concat(IsLenient && !Says(NotationWords.Lenient) ? [Decision.Proven(NotationWords.Lenient)] : []);
+    internal IEnumerable<Choice> Decisions => how.Select(Choice.Declared).Concat(Inferred.Decisions)
+        .Concat(IsLenient && !Says(NotationWords.Lenient) ? [Choice.Proven(NotationWords.Lenient)] : []);
 
     private NotationInference Inferred => field ??= new NotationInference(table, this);
 

@@ -14,7 +14,7 @@ internal sealed class OrderItems(TableReading table)
     private readonly Dictionary<int, List<TableRow>> _merged = [];
 
     /// <summary>What each load is the load of, where that makes a difference.</summary>
-    public Dictionary<ColumnReader, Decision> Shares { get; } = [];
+    public Dictionary<ColumnReader, Choice> Shares { get; } = [];
 
     public IReadOnlyCollection<List<TableRow>> Merged =>
         [.. table.Rows.Select(row => _merged.GetValueOrDefault(row.Line)).OfType<List<TableRow>>()];
@@ -59,16 +59,16 @@ internal sealed class OrderItems(TableReading table)
     }
 
     /// <summary>What was decided for a column beyond the user's words.</summary>
-    public IEnumerable<Decision> InferredFor(ColumnReader reader)
+    public IEnumerable<Choice> InferredFor(ColumnReader reader)
     {
-        if (Shares.TryGetValue(reader, out Decision? share) && share.Basis != Basis.Declared)
+        if (Shares.TryGetValue(reader, out Choice? share) && share.Basis != Basis.Declared)
         {
             yield return share;
         }
 
         if (reader.Column.Key == "name" && _merged.Count > 0 && !reader.Says(NotationWords.Merge))
         {
-            yield return Decision.Proven(NotationWords.Merge);
+            yield return Choice.Proven(NotationWords.Merge);
         }
     }
 

@@ -66,8 +66,13 @@ public sealed class TableChoices
         // Orders have places and loads too, so their sheet could pass for that of the vehicles.
         bool IsTaken(TextTable head) => sheet is null && TableFile.IsWorkbook(path) && Tables.Exists(
             other => other.Table.PlaceOf(0).File == path && other.Table.Names.SequenceEqual(head.Names));
-        int Fit(TextTable head) => IsTaken(head) ? 0
-            : new TableReading(head, layout, new() { Columns = [.. Columns], Streets = Streets }).Fit;
+        List<TextTable> heads = [];
+        int Fit(TextTable head)
+        {
+            heads.Add(head);
+            return IsTaken(head) ? 0 : FitOf(head, layout);
+        }
+
         if (InstanceFile.ReadContent(path, out Problem? error, TableFile.MaxBytes) is not { } bytes)
         {
             problems.Add(error!);
@@ -83,10 +88,18 @@ public sealed class TableChoices
             return null;
         }
 
-        foreach (TableMapper earlier in Tables.Select(other => other.Mapper))
+        foreach (TableReading earlier in Tables)
         {
-            earlier.RuleOutSheetOf(mapper);
-            mapper.RuleOutSheetOf(earlier);
+            // Two sheets rule each other out, unless they would fit as well the other way round.
+            int? Lead(TextTable? sheet) => heads.Find(head => head.Names.SequenceEqual(sheet?.Names ?? [])) is { } own
+                ? FitOf(own, layout) - FitOf(own, earlier.Layout)
+                : null;
+            bool mayBeSwapped = Lead(earlier.Table) >= Lead(table);
+            mapper.RuleOutSheetOf(earlier.Mapper);
+            if (!mayBeSwapped)
+            {
+                earlier.Mapper.RuleOutSheetOf(mapper);
+            }
         }
 
         mapper.ReportNotes(notes);
@@ -112,6 +125,9 @@ public sealed class TableChoices
         && path.FirstOrDefault(key => table[key] is not null) is { } key
             ? problem with { Hint = $"{problem.Hint}; {table[key]!.LeaveOut}".TrimStart(';', ' ') }
             : problem;
+
+    private int FitOf(TextTable head, TableLayout layout) =>
+        new TableReading(head, layout, new() { Columns = [.. Columns], Streets = Streets }).Fit;
 }
 
 /// <summary>An importer whose tables the user can explain.</summary>

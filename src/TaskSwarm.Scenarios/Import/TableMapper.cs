@@ -97,7 +97,7 @@ public sealed class TableMapper
         Map(best, field);
         foreach (int rival in rivals.Where(rival => rivalsMatter && _columns[rival] is []))
         {
-            Record(rival, Decision.Rival(field, _titles[best]), []);
+            Record(rival, Choice.Rival(field, _titles[best]), []);
         }
 
         return best;
@@ -110,8 +110,8 @@ public sealed class TableMapper
     /// <param name="others">The fields that it could have instead.</param>
     public void Map(int column, string field, string? doubt = null, params string[] others)
     {
-        Decision inferred = doubt is null ? Decision.Proven(field) : Decision.AssumedField(field, doubt, others);
-        Record(column, _declared[column] is [] ? inferred : Decision.Declared(field), []);
+        Choice inferred = doubt is null ? Choice.Proven(field) : Choice.AssumedField(field, doubt, others);
+        Record(column, _declared[column] is [] ? inferred : Choice.Declared(field), []);
     }
 
     /// <summary>The size of the unit of a column that has a field: as declared, as stated, or else the first.
@@ -123,7 +123,7 @@ public sealed class TableMapper
     public double ChooseUnit(int column, double? stated, params (string Word, double Size)[] units)
     {
         string[] words = [.. units.Select(unit => unit.Word)];
-        var decision = Decision.AssumedUnit(words[0], "it", words[1..]);
+        var decision = Choice.AssumedUnit(words[0], "it", words[1..]);
         if (_declared[column] is [{ Notation: [var said, ..] } declared, ..])
         {
             decision =
@@ -131,7 +131,7 @@ public sealed class TableMapper
         }
         else if (stated is not null)
         {
-            decision = units.Where(unit => unit.Size == stated).Select(u => Decision.Proven(u.Word)).FirstOrDefault();
+            decision = units.Where(unit => unit.Size == stated).Select(u => Choice.Proven(u.Word)).FirstOrDefault();
         }
 
         if (decision is null)
@@ -219,14 +219,14 @@ public sealed class TableMapper
             (string, string)[] left = [.. sheet.Others.Where(rival => rival.Word != other.Source.Sheet?.Word)];
             Source = Source with
             {
-                Sheet = left is [] ? Decision.Proven(sheet.Word) : Decision.Assumed(sheet.Word, sheet.Reading, left),
+                Sheet = left is [] ? Choice.Proven(sheet.Word) : Choice.Assumed(sheet.Word, sheet.Reading, left),
             };
         }
     }
 
     internal ColumnMapping[] DeclaredAt(int column) => _declared[column];
 
-    internal void Record(int column, Decision field, IReadOnlyList<Decision> notation)
+    internal void Record(int column, Choice field, IReadOnlyList<Choice> notation)
     {
         _columns[column].RemoveAll(known => known.IsIgnored || known.Field.Word == field.Word);
         _columns[column].Add(new ColumnMapping(_titles[column], field, notation));
@@ -263,7 +263,7 @@ public sealed class TableMapper
     private static string InMapping(string key, string value) => $"\"{key}: {value}\" in a --mapping";
 
     private List<ColumnMapping> MappingsAt(int column) => _columns[column] is []
-        ? [new(_titles[column], new Decision(Ignored, _declared[column] is [] ? Basis.Proven : Basis.Declared), [])]
+        ? [new(_titles[column], new Choice(Ignored, _declared[column] is [] ? Basis.Proven : Basis.Declared), [])]
         : _columns[column];
 
     /// <summary>The columns that are new or missing since the mapping was written.</summary>
@@ -293,14 +293,14 @@ public sealed class TableMapper
 
     private IEnumerable<Assumption> AssumptionsOn(ColumnMapping column)
     {
-        (string title, Decision field, IReadOnlyList<Decision> notation) = column;
+        (string title, Choice field, IReadOnlyList<Choice> notation) = column;
         if (field.Basis == Basis.Assumed)
         {
             yield return Of(title, field, other =>
                 (other == Ignored ? Option(field.Word, "", []) : Option(other, title, [])) ?? InMapping(title, other));
         }
 
-        foreach (Decision decision in notation.Where(decision => decision.Basis == Basis.Assumed))
+        foreach (Choice decision in notation.Where(decision => decision.Basis == Basis.Assumed))
         {
             yield return Of(title, decision, other =>
                 Option(field.Word, title, [.. column.DeclaredWords, other])
@@ -308,7 +308,7 @@ public sealed class TableMapper
         }
     }
 
-    private Assumption Of(string title, Decision decision, Func<string, string> choiceOf) => new(
+    private Assumption Of(string title, Choice decision, Func<string, string> choiceOf) => new(
         File, title.ReplaceLineEndings(" "), decision.Reading,
         [.. decision.Others.Select(other => $"{choiceOf(other.Word)} {other.Effect}")], []);
 }

@@ -77,7 +77,7 @@ public sealed class TableReading
     internal IEnumerable<int> Undeclared => Free.Where(place => Mapper.DeclaredAt(place) is []);
 
     /// <summary>What inference has found out about some columns that it leaves out.</summary>
-    internal Dictionary<int, Decision> Doubts { get; } = [];
+    internal Dictionary<int, Choice> Doubts { get; } = [];
 
     /// <summary>Null without a map, or if the layout has no addresses.</summary>
     internal IAddressLookup? Lookup { get; }
@@ -140,7 +140,7 @@ public sealed class TableReading
         Readers.RemoveAll(reader => reader.Place == place || reader.Column.Key == key);
         Readers.Add(new ColumnReader(this, place, Layout.ColumnOf(key)!, words)
         {
-            Field = doubt is null ? Decision.Proven(key) : Decision.AssumedField(key, doubt, TableMapper.Ignored),
+            Field = doubt is null ? Choice.Proven(key) : Choice.AssumedField(key, doubt, TableMapper.Ignored),
         });
         return Readers[^1];
     }

@@ -77,8 +77,8 @@ internal sealed class TableSource(TableMapper mapper, List<Problem> problems)
         mapper.Source = mapper.Source with
         {
             Sheet = rivals is []
-                ? new Decision(name, Sheet is null ? Basis.Proven : Basis.Declared)
-                : Decision.Assumed(name, $"only {sheet} is read", rivals.Select(other => (other, "reads that one"))),
+                ? new Choice(name, Sheet is null ? Basis.Proven : Basis.Declared)
+                : Choice.Assumed(name, $"only {sheet} is read", rivals.Select(other => (other, "reads that one"))),
         };
     }
 

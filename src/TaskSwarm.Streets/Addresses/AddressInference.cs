@@ -51,7 +51,7 @@ internal sealed class AddressInference(TableReading table)
         foreach (int place in table.Free.Where(place => IsPart(place, street.Column, Senders)))
         {
             table.Doubts[place] =
-                Decision.AssumedField(
+                Choice.AssumedField(
                     TableMapper.Ignored, "it is ignored: the goods lie at the depot", Pickup + Street);
         }
     }
@@ -94,7 +94,7 @@ internal sealed class AddressInference(TableReading table)
         if (!table.PlaceReaders.Any() && !table.HasChosenDepot)
         {
             table.Doubts[street.Place] =
-                Decision.AssumedField(TableMapper.Ignored, "it is ignored: no vehicle starts there", Street);
+                Choice.AssumedField(TableMapper.Ignored, "it is ignored: no vehicle starts there", Street);
         }
     }
 

@@ -306,6 +306,7 @@ public sealed partial class InterfaceTests : CommandLineTest
     {
         Simulation simulation = Drill.Loader.LoadText(
             "monday.yaml", DrillKind.Scenario, ScenarioOverrides.None with { Set = ["does=throw"] }).Simulation!;
+        simulation = simulation with { Assumptions = [new("orders.csv", "Slot", "it is ignored", ["read it"], [2])] };
         var host = new HostSettings(HostKind.Sequential, 1, 1);
         AuditFinding[] found = [new("windows", "order-1", "is served early", SimTime.Zero)];
         RunResult result = SequentialHost.Run(simulation) with { Audit = new(["windows"], 1, found, found, []) };

@@ -169,7 +169,7 @@ public sealed class AddressTableTests : StreetTest
         Plan(Orders, Vans).ShouldBe(ExitCode.Done, Said);
 
         Dictionary<string, string> stop = Sheet().Single(row => row["order"] == "a");
-        stop.TakeLast(5).Select(cell => $"{cell.Key}={cell.Value}").ShouldBe(
+        stop.Where(cell => cell.Key != "assumptions").TakeLast(5).Select(cell => $"{cell.Key}={cell.Value}").ShouldBe(
             ["phone=0043 1", "status (note)=done", "tour (note)='=1+1", "driver=<Kim>", "phone (vehicle)=7"]);
         Export("day.html").ShouldMatch("driver: &lt;Kim&gt;(.|\n)*phone: 0043 1");
         Plan(Orders, Vans, "--from-plan", PathOf("routes.csv"), "--now", "07:00").ShouldBe(ExitCode.Done, Said);

@@ -62,6 +62,9 @@ internal static class RouteTable
                 .Optional("expect_until", "Service begins later on one day in twenty.", r => Expected(r.Stop)?.Until);
         }
 
+        AddNotes(table, "order", sheet.Routes.Orders.Select(order => order.DeliveryLabel), row => row.OrderLabel);
+        AddNotes(table, "vehicle", sheet.Routes.Tours.Select(tour => tour.Stops[0].Label), r => r.Tour?.Stops[0].Label);
+
         // Rows of their own would be stops to the scripts that read sheets.
         if (sheet.Simulation.Assumptions is [_, ..] assumptions)
         {
@@ -71,8 +74,6 @@ internal static class RouteTable
             table.Optional("assumptions", "What was guessed in reading the tables.", r => r == first ? text : null);
         }
 
-        AddNotes(table, "order", sheet.Routes.Orders.Select(order => order.DeliveryLabel), row => row.OrderLabel);
-        AddNotes(table, "vehicle", sheet.Routes.Tours.Select(tour => tour.Stops[0].Label), r => r.Tour?.Stops[0].Label);
         return table;
     }
 

@@ -45,8 +45,8 @@ internal sealed class FieldInference(TableReading table)
             {
                 IsLenient = true,
                 Field = TitleWords.Of(table.Titles[place]).Any(ItemInference.Words.Contains)
-                    ? Decision.Proven(field.Key)
-                    : Decision.AssumedField(
+                    ? Choice.Proven(field.Key)
+                    : Choice.AssumedField(
                         field.Key, $"it is read as {table.Layout.MeaningOf(field.Key)}", TableMapper.Ignored),
             });
         }
@@ -130,7 +130,7 @@ internal sealed class FieldInference(TableReading table)
         ChooseAmong([.. best.OrderBy(reader => PrecedenceOf(reader.Place))]);
     }
 
-    private Decision DecisionOn(int place, TableColumn column, Likeness likeness)
+    private Choice DecisionOn(int place, TableColumn column, Likeness likeness)
     {
         ColumnTitle title = table.Titles[place];
 
@@ -138,13 +138,13 @@ internal sealed class FieldInference(TableReading table)
         if (column.Form == CellForm.Date && (title.Is("date") || title.Is("datum")) && table.Layout.Columns[0].IsKey
             && table.ContentOf(place).Texts.Length > 1)
         {
-            return Decision.AssumedField(column.Key, "each row is planned for this day", TableMapper.Ignored);
+            return Choice.AssumedField(column.Key, "each row is planned for this day", TableMapper.Ignored);
         }
 
         // The weight of a vehicle is its payload or its own.
         if (column.Form != CellForm.Number || column.NeverAsks || (likeness != Likeness.Vague && title.Words is not []))
         {
-            return Decision.Proven(column.Key);
+            return Choice.Proven(column.Key);
         }
 
         string[] others =
@@ -155,8 +155,8 @@ internal sealed class FieldInference(TableReading table)
                select other.Key,
         ];
         return others is []
-            ? Decision.Proven(column.Key)
-            : Decision.Assumed(
+            ? Choice.Proven(column.Key)
+            : Choice.Assumed(
                 column.Key, $"it is read as {table.Layout.MeaningOf(column.Key)}", others.Select(table.Layout.Offer));
     }
 
@@ -170,7 +170,7 @@ internal sealed class FieldInference(TableReading table)
         bool asks = !first.Column.NeverAsks && PrecedenceOf(first.Place) == PrecedenceOf(rivals[1].Place);
         foreach (ColumnReader rival in rivals[1..])
         {
-            table.Doubts[rival.Place] = asks ? Decision.Proven(TableMapper.Ignored) : Decision.Rival(key, first.Title);
+            table.Doubts[rival.Place] = asks ? Choice.Proven(TableMapper.Ignored) : Choice.Rival(key, first.Title);
         }
 
         if (asks)

@@ -86,11 +86,11 @@ internal sealed partial class ItemInference(TableReading table)
     }
 
     /// <summary>What a load is the load of; null if that makes no difference.</summary>
-    public Decision? ShareOf(ColumnReader load, ColumnReader? quantity, IReadOnlyCollection<List<TableRow>> merged)
+    public Choice? ShareOf(ColumnReader load, ColumnReader? quantity, IReadOnlyCollection<List<TableRow>> merged)
     {
         if (Array.Find([NotationWords.PerPiece, NotationWords.PerRow, NotationWords.PerOrder], load.Says) is { } said)
         {
-            return Decision.Declared(said);
+            return Choice.Declared(said);
         }
 
         ColumnTitle title = table.Titles[load.Place];
@@ -98,14 +98,14 @@ internal sealed partial class ItemInference(TableReading table)
         bool mayMultiply = quantity is not null && load.Column.Units is not ["pcs"];
         if (IsOfPiece(title) && mayMultiply)
         {
-            return IsPerPiece(load, quantity!) == false ? PerRow(quantity!) : Decision.Proven(NotationWords.PerPiece);
+            return IsPerPiece(load, quantity!) == false ? PerRow(quantity!) : Choice.Proven(NotationWords.PerPiece);
         }
 
         bool isOfItem =
             words.Any(Words.Contains) || (load.Column.Key == table.Layout.Loads[^1] && !words.Any(OfSum.Contains));
         if (merged.Count > 0 && !isOfItem && merged.All(rows => rows.DistinctBy(load.TextIn).Count() == 1))
         {
-            return Decision.Assumed(
+            return Choice.Assumed(
                 NotationWords.PerOrder, "it is the same in all rows of an order, and counts once",
                 [(NotationWords.PerRow, "adds the rows up"), .. mayMultiply ? new[] { TimesQuantity(quantity!) } : []]);
         }
@@ -116,15 +116,15 @@ internal sealed partial class ItemInference(TableReading table)
             || (Articles is not [] && quantity?.Column.Key == table.Layout.Loads[^1]);
         if (!mayMultiply || isSum || !hasItems || quantity!.Texts is ["1"])
         {
-            return merged.Count > 0 && !isOfItem ? Decision.Proven(NotationWords.PerRow) : null;
+            return merged.Count > 0 && !isOfItem ? Choice.Proven(NotationWords.PerRow) : null;
         }
 
         // A shop numbers the items also on a day on which each order has one.
         bool isOfShop = merged.Count > 0 || Articles.Any(place => table.Table.Names[place].EndsWith('#'));
         return (IsPerPiece(load, quantity), isOfShop) switch
         {
-            (true, true) => Decision.Proven(NotationWords.PerPiece),
-            (null, true) => Decision.Assumed(
+            (true, true) => Choice.Proven(NotationWords.PerPiece),
+            (null, true) => Choice.Assumed(
                 NotationWords.PerPiece, $"it is read as the load of one piece, times {quantity.Title}",
                 (NotationWords.PerRow, "reads the load of the whole row")),
             _ => PerRow(quantity),
@@ -134,8 +134,8 @@ internal sealed partial class ItemInference(TableReading table)
     private static (string, string) TimesQuantity(ColumnReader quantity) =>
         (NotationWords.PerPiece, $"multiplies it by {quantity.Title}");
 
-    private static Decision PerRow(ColumnReader quantity) =>
-        Decision.Assumed(NotationWords.PerRow, "it is read as the load of the whole row", TimesQuantity(quantity));
+    private static Choice PerRow(ColumnReader quantity) =>
+        Choice.Assumed(NotationWords.PerRow, "it is read as the load of the whole row", TimesQuantity(quantity));
 
     /// <summary>Whether an article has the same load in any quantity, or one that grows with it; null if no article
     /// shows that.</summary>

@@ -7,7 +7,7 @@ namespace TaskSwarm.Scenarios.Import.Inference;
 /// Others rank the readings, so that a table which they once decided is still read alike.</summary>
 internal sealed class LocaleInference(TableReading table, ColumnReader reader)
 {
-    public List<Decision> Decisions { get; } = [];
+    public List<Choice> Decisions { get; } = [];
 
     /// <summary>The two values of a number such as <c>1.200</c>, that with thousands first.</summary>
     public static IEnumerable<(string Word, string Value)> ReadingsOf(string number) =>
@@ -58,11 +58,11 @@ internal sealed class LocaleInference(TableReading table, ColumnReader reader)
         };
         if (hasComma is { } mark && mark == proven && (reader.Column.Units is not ["pcs"] || open is not null))
         {
-            Decisions.Add(Decision.Proven(MarkOf(mark)));
+            Decisions.Add(Choice.Proven(MarkOf(mark)));
         }
         else if (hasComma is { } guess && open is not null)
         {
-            Decisions.Add(Decision.Assumed(
+            Decisions.Add(Choice.Assumed(
                 MarkOf(guess), $"'{open}' is read as {ValueOf(open, guess)}",
                 (MarkOf(!guess), $"reads it as {ValueOf(open, !guess)}")));
         }
@@ -118,7 +118,7 @@ internal sealed class LocaleInference(TableReading table, ColumnReader reader)
         IEnumerable<string> used = dates.Concat(table.Readers.Where(HasDates).SelectMany(other => other.Texts));
         if (used.Select(WritingHabits.DayFirstIn).FirstOrDefault(order => order is not null) is { } proven)
         {
-            Decisions.Add(Decision.Proven(OrderOf(proven)));
+            Decisions.Add(Choice.Proven(OrderOf(proven)));
             return proven;
         }
 
@@ -134,7 +134,7 @@ internal sealed class LocaleInference(TableReading table, ColumnReader reader)
             return null;
         }
 
-        Decisions.Add(Decision.Assumed(
+        Decisions.Add(Choice.Assumed(
             OrderOf(guess), $"{InstanceText.Quoted(open)} is read as {DayOf(open, guess)}",
             (OrderOf(!guess), $"reads it as {DayOf(open, !guess)}")));
         return guess;

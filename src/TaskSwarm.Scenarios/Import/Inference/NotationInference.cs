@@ -16,7 +16,7 @@ internal sealed partial class NotationInference
     private readonly TableReading _table;
     private readonly ColumnReader _reader;
     private readonly TableColumn _column;
-    private readonly List<Decision> _decisions = [];
+    private readonly List<Choice> _decisions = [];
     private readonly WritingHabits _locale;
     private double? _median;
 
@@ -47,7 +47,7 @@ internal sealed partial class NotationInference
     public CellNotation Notation { get; }
 
     /// <summary>What was decided beyond the user's words.</summary>
-    public IReadOnlyList<Decision> Decisions => _decisions;
+    public IReadOnlyList<Choice> Decisions => _decisions;
 
     private ColumnTitle Title => _table.Titles[_reader.Place];
 
@@ -83,7 +83,7 @@ internal sealed partial class NotationInference
             // A unit below the title may be another tomorrow, so a mapping must not fix it.
             if (isMeasured && _reader.DeclaredUnit is null && Title.HasUnit && stated != _column.Key)
             {
-                _decisions.Add(Decision.Proven(stated.Replace('_', '/')));
+                _decisions.Add(Choice.Proven(stated.Replace('_', '/')));
             }
 
             return stated;
@@ -120,7 +120,7 @@ internal sealed partial class NotationInference
 
         if (unit == ClockCell.AsClock && numbers.Any(ClockUnits.IsPadded))
         {
-            _decisions.Add(Decision.Proven(unit));
+            _decisions.Add(Choice.Proven(unit));
         }
         else
         {
@@ -131,7 +131,7 @@ internal sealed partial class NotationInference
     }
 
     private void Assume(string unit, string cell, IEnumerable<string> possible) =>
-        _decisions.Add(Decision.AssumedUnit(unit, InstanceText.Quoted(cell), possible.Except([unit]).Take(2)));
+        _decisions.Add(Choice.AssumedUnit(unit, InstanceText.Quoted(cell), possible.Except([unit]).Take(2)));
 
     private bool HasMinutesFirst()
     {
@@ -151,7 +151,7 @@ internal sealed partial class NotationInference
             && _reader.Texts.Any(cell => ClockTimes.ClockOf(cell)?.TotalMinutes >= _column.DoubtfulFrom);
         if (!isInHours && Array.Find(_reader.Texts, cell => isLong || cell.Count(':') == 1) is { } open)
         {
-            _decisions.Add(Decision.Assumed(
+            _decisions.Add(Choice.Assumed(
                 NotationWords.HoursAndMinutes, $"{InstanceText.Quoted(open)} is read as hours and minutes",
                 (NotationWords.MinutesAndSeconds, "reads minutes and seconds")));
         }

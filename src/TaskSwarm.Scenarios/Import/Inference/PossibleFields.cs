@@ -39,7 +39,7 @@ internal sealed class PossibleFields(TableReading table, int place)
                where _content.Fits(field) || IsNamedOrRead(field) || MayBeClocks(field) || MayBeSkills(field)
                    || (hasCategories && Categories.Contains(field.Key))
                let hint = HintAt(field)
-               orderby hint, table[field.Key] is not null, !Common.Contains(field.Key),
+               orderby hint, table[field.Key] is not null, !HasFullName(field), !Common.Contains(field.Key),
                    field.Key == "costPerMile" && Quantity.SizeOf(_content.Unit, "mi") != 1,
                    field.Key.Contains('.', StringComparison.Ordinal)
                select (field, hint),
@@ -79,6 +79,10 @@ internal sealed class PossibleFields(TableReading table, int place)
 
     private bool IsTitleOf(TableColumn field) => table.Titles[place].Match(field, table.Layout.Fillers) is not null;
 
+    /// <summary>As in <c>Cost per mile (pence)</c>, or in <c>Pickup time</c> for the times of a pickup.</summary>
+    private bool HasFullName(TableColumn field) => TitleWords.HaveNameOf(_words, field)
+        || (field.Key.Split('.') is [var part, _] && _words.Contains(part));
+
     /// <summary>Whether the title has a name of the field or, for one with words of its own, the cells have those.
     /// </summary>
     private bool IsNamedOrRead(TableColumn field)
@@ -103,7 +107,8 @@ internal sealed class PossibleFields(TableReading table, int place)
 
     private bool MayBeClocks(TableColumn field) =>
         field.Form == CellForm.Clock && _content is { Kind: CellKind.Number, Unit: "" }
-        && _content.Texts.All(cell => cell.Length > 2 && cell.All(char.IsDigit) && ClockCell.Read(cell) is not null);
+        && _content.Texts.All(cell => cell.Length > 2 && cell.Remove(cell.Length - 3, 1).All(char.IsDigit)
+            && ClockCell.Read(cell) is not null);
 
     /// <summary>Words that the other table has too may say which vehicle can take which order.</summary>
     private bool MayBeSkills(TableColumn field)

@@ -20,21 +20,20 @@ internal sealed class UnusedColumns(TableReading table)
     /// </summary>
     public void Record(int place)
     {
-        Decision decision = Judge(place);
-        bool mayChange = decision.Basis == Basis.Proven && table.TakesOptions && !HasOtherTitle(place)
-            && !IsJudgedElsewhere(place);
-        table.Mapper.Record(place, decision, mayChange ? [Decision.Proven(Watch)] : []);
+        Choice decision = Judge(place);
+        bool mayChange = decision.Basis == Basis.Proven && table.TakesOptions && !IsJudgedElsewhere(place);
+        table.Mapper.Record(place, decision, mayChange ? [Choice.Proven(Watch)] : []);
     }
 
-    private Decision Judge(int place)
+    private Choice Judge(int place)
     {
         bool isWatched = table.Mapper.DeclaredAt(place) is [{ DeclaredWords: [Watch] }];
         if ((table.Mapper.DeclaredAt(place) is not [] && !isWatched) || IsLeftOutByOption(place))
         {
-            return Decision.Declared(TableMapper.Ignored);
+            return Choice.Declared(TableMapper.Ignored);
         }
 
-        if (table.Doubts.TryGetValue(place, out Decision? known))
+        if (table.Doubts.TryGetValue(place, out Choice? known))
         {
             return known;
         }
@@ -45,13 +44,13 @@ internal sealed class UnusedColumns(TableReading table)
             table.Mapper.Assume(
                 table.Table.Names[place], "its lists of records are ignored",
                 "to have them read, give each record a row, or each value a column");
-            return Decision.Proven(TableMapper.Ignored);
+            return Choice.Proven(TableMapper.Ignored);
         }
 
         if (!table.TakesOptions || IsHarmless(place, content)
             || new PossibleFields(table, place).Offers() is not [_, ..] fields)
         {
-            return Decision.Proven(TableMapper.Ignored);
+            return Choice.Proven(TableMapper.Ignored);
         }
 
         string what = content.Kind switch
@@ -64,7 +63,7 @@ internal sealed class UnusedColumns(TableReading table)
         };
         string reading = $"its {what}, such as {InstanceText.Quoted(content.Example)}, are ignored";
         string confirmation = isWatched ? $" (to confirm that, delete its :{Watch} in the mapping)" : "";
-        return Decision.Assumed(TableMapper.Ignored, reading + confirmation, fields);
+        return Choice.Assumed(TableMapper.Ignored, reading + confirmation, fields);
     }
 
     /// <summary>Whether the user has given the field that the column would have to another, or to none.</summary>

@@ -115,7 +115,7 @@ internal sealed partial class DeclaredColumns(TableReading table)
             words.Contains(NotationWords.Lenient) && table.Titles[place].Match(column, table.Layout.Fillers) is null;
         table.Readers.Add(new ColumnReader(table, place, isLoose ? column with { NeverAsks = true } : column, words)
         {
-            Field = Decision.Declared(column.Key),
+            Field = Choice.Declared(column.Key),
         });
     }
 

@@ -72,16 +72,16 @@ internal static partial class MappingFile
 
     private static string LineOf(IGrouping<string, ColumnMapping> column)
     {
-        Decision[][] fields = [.. column.Select(one => one.Notation.Prepend(one.Field).ToArray())];
+        Choice[][] fields = [.. column.Select(one => one.Notation.Prepend(one.Field).ToArray())];
         string[] values = [.. fields.Select(all => Scalar(string.Join(':', all.Select(one => one.Word))))];
         return Commented(
             $"    {Scalar(column.Key)}: {(values is [var only] ? only : ImportText.List(values))}",
             CommentOn([.. fields.SelectMany(all => all)]));
     }
 
-    private static string CommentOn(Decision[] decisions)
+    private static string CommentOn(Choice[] decisions)
     {
-        static string Doubt(Decision one) =>
+        static string Doubt(Choice one) =>
             one.Reading + (one.Others is [] ? "" : $" (or: {string.Join(", ", one.Others.Select(o => o.Word))})");
         return decisions.Max(decision => decision.Basis) switch
         {
@@ -106,7 +106,7 @@ internal static partial class MappingFile
             mapping = key switch
             {
                 FormatKey => mapping with { Format = FormatIn(value, path) },
-                SheetKey => mapping with { Sheet = Decision.Declared(TextIn(value, path, "the name of a sheet")) },
+                SheetKey => mapping with { Sheet = Choice.Declared(TextIn(value, path, "the name of a sheet")) },
                 HeaderKey => mapping with { HeaderRow = RowIn(value, path) },
                 ColumnsKey => mapping with
                 {
@@ -126,8 +126,8 @@ internal static partial class MappingFile
     private static IEnumerable<ColumnMapping> FieldsOf(MapEntry column) =>
         from item in ItemsOf(column.Value)
         let parts = TextIn(item, column.Key, $"a field such as kg:lb, or {TableMapper.Ignored}").Split(':', 2)
-        let words = parts.Skip(1).SelectMany(NotationWords.Split).Select(Decision.Declared)
-        select new ColumnMapping(column.Key, Decision.Declared(parts[0]), [.. words]) { Place = item.Place };
+        let words = parts.Skip(1).SelectMany(NotationWords.Split).Select(Choice.Declared)
+        select new ColumnMapping(column.Key, Choice.Declared(parts[0]), [.. words]) { Place = item.Place };
 
     private static string FormatIn(SourceNode node, string path)
     {

@@ -21,7 +21,7 @@ internal sealed record TableMapping(string Name)
     public string? Format { get; init; }
 
     /// <summary>The sheet of a workbook or the list of JSON; null if the file has only one.</summary>
-    public Decision? Sheet { get; init; }
+    public Choice? Sheet { get; init; }
 
     /// <summary>The line of the titles, from 1; 0 if no line has them.</summary>
     public int HeaderRow { get; init; }
@@ -37,7 +37,7 @@ internal sealed record TableMapping(string Name)
 /// <param name="Title">Its title, or <c>#4</c> for a fourth column that has none of its own.</param>
 /// <param name="Field">What it means, or <see cref="TableMapper.Ignored"/>.</param>
 /// <param name="Notation">Its unit, its locale and whatever else its cells need.</param>
-internal sealed record ColumnMapping(string Title, Decision Field, IReadOnlyList<Decision> Notation)
+internal sealed record ColumnMapping(string Title, Choice Field, IReadOnlyList<Choice> Notation)
 {
     /// <summary>Where a mapping file declares it.</summary>
     public SourcePlace Place { get; init; }
@@ -63,7 +63,7 @@ internal enum Basis
 /// <summary>One choice among readings.</summary>
 /// <param name="Word">The choice as a user would write it: <c>service</c>, <c>min</c>, <c>day-first</c>.</param>
 /// <param name="Basis">Why it holds.</param>
-internal sealed record Decision(string Word, Basis Basis)
+internal sealed record Choice(string Word, Basis Basis)
 {
     /// <summary>What an assumed choice does, as a clause.</summary>
     public string Reading { get; private init; } = "";
@@ -71,22 +71,22 @@ internal sealed record Decision(string Word, Basis Basis)
     /// <summary>The choices that remain possible, the likeliest first, each with what it would do.</summary>
     public IReadOnlyList<(string Word, string Effect)> Others { get; private init; } = [];
 
-    public static Decision Declared(string word) => new(word, Basis.Declared);
+    public static Choice Declared(string word) => new(word, Basis.Declared);
 
-    public static Decision Proven(string word) => new(word, Basis.Proven);
+    public static Choice Proven(string word) => new(word, Basis.Proven);
 
-    public static Decision Assumed(string word, string reading, params IEnumerable<(string, string)> others) =>
+    public static Choice Assumed(string word, string reading, params IEnumerable<(string, string)> others) =>
         new(word, Basis.Assumed) { Reading = reading, Others = [.. others] };
 
-    public static Decision AssumedField(string field, string reading, params IEnumerable<string> others) => Assumed(
+    public static Choice AssumedField(string field, string reading, params IEnumerable<string> others) => Assumed(
         field, reading, others.Select(key => (key, key == TableMapper.Ignored ? "ignores it" : "reads it")));
 
-    public static Decision AssumedUnit(string unit, string subject, IEnumerable<string> others) => Assumed(
+    public static Choice AssumedUnit(string unit, string subject, IEnumerable<string> others) => Assumed(
         unit, $"{subject} has no unit, and is read as {NameOf(unit)}",
         others.Select(other => (other, $"reads {NameOf(other)}")));
 
     /// <summary>For a column that loses its field to another.</summary>
-    public static Decision Rival(string field, string winner) =>
+    public static Choice Rival(string field, string winner) =>
         AssumedField(TableMapper.Ignored, $"it is ignored, since {winner} is read for \"{field}\"", field);
 
     private static string NameOf(string unit) => unit switch

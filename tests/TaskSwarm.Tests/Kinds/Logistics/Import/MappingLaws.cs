@@ -6,12 +6,13 @@ using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
 using TaskSwarm.Tests.App;
 using Xunit;
+using Xunit.Abstractions;
 
 namespace TaskSwarm.Tests.Kinds.Logistics.Import;
 
 /// <summary>What is read from the tables of random days.</summary>
 [Trait("Category", "Long")]
-public sealed class MappingLaws : CommandLineTest
+public sealed class MappingLaws(ITestOutputHelper output) : CommandLineTest
 {
     [Fact]
     public void What_is_read_is_the_truth_or_each_column_that_differs_is_named() => CheckDays(0, LawCases.Or(300));
@@ -19,6 +20,9 @@ public sealed class MappingLaws : CommandLineTest
     [Fact]
     [Trait("Category", "Exhaustive")]
     public void That_holds_for_twenty_thousand_tables() => CheckDays(1_000_000, 10_000);
+
+    [Fact]
+    public void Sheets_that_could_be_the_other_way_round_are_named() => CheckDays(1_000_400, 30);
 
     [Fact]
     public void Tables_with_usual_titles_and_stated_units_hardly_ever_have_an_assumption()
@@ -33,6 +37,7 @@ public sealed class MappingLaws : CommandLineTest
                 read.Problems.Concat<object>(mappings.Assumptions).Take(1).Select(one => $"{seed}: {one}"));
         }
 
+        output.WriteLine($"{doubted.Count} of {days} days have one");
         doubted.Count.ShouldBeLessThanOrEqualTo(days / 20, string.Join('\n', doubted));
     }
 
@@ -99,6 +104,13 @@ public sealed class MappingLaws : CommandLineTest
                 silent.AddRange(read.Problems.Any(p => $"{p.Hint}".Contains("--column", StringComparison.Ordinal))
                     ? []
                     : [$"seed {seed}: no remedy for {read.Problems[0]}\n{day}"]);
+                continue;
+            }
+
+            // The sheet of the vehicles is taken for the orders, and the right one is offered.
+            if (mappings.Assumptions.Any(one => one.Alternatives.Contains("--sheet 'a' reads that one")))
+            {
+                asked++;
                 continue;
             }
 

@@ -25,6 +25,7 @@ public sealed class MappingTests : DispatcherTest
     [InlineData("Date Shipped", "2026-03-14", "Date Shipped", "*=skip")]
     [InlineData("lines", "\"[{ grams: 500 }]\"", "lines", "give each record a row")]
     [InlineData("window_end", "2026-03-14T10:00:00Z", "", "--set timeZone")]
+    [InlineData("Lieferzeit bis", "12.30", "Lieferzeit bis", "--column to=")]
     [InlineData("Stop Duration", "05:00", "Stop Duration", ":min-s")]
     [InlineData("weight", "20", "weight", "--column kg=weight:lb")]
     [InlineData("date,Bin", "03/04/2026,14-02-03", "date", "month-first reads it as 4 March 2026")]
@@ -155,11 +156,11 @@ public sealed class MappingTests : DispatcherTest
     [Fact]
     public void A_column_that_was_empty_when_it_was_confirmed_is_named_once_it_is_filled()
     {
-        Plan("lat,lon,Slot A\n48.16,11.54,", Mapping)["assumptions"]!.AsArray().ShouldBeEmpty();
+        Plan("lat,lon,Gate\n48.16,11.54,", Mapping)["assumptions"]!.AsArray().ShouldBeEmpty();
 
-        JsonNode later = Plan("lat,lon,Slot A\n48.16,11.54,14:00", Mapping);
+        JsonNode later = Plan("lat,lon,Gate\n48.16,11.54,14:00", Mapping);
 
-        $"{later["assumptions"]!.AsArray().Single()!["column"]}".ShouldBe("Slot A");
+        $"{later["assumptions"]!.AsArray().Single()!["column"]}".ShouldBe("Gate");
     }
 
     [Fact]
