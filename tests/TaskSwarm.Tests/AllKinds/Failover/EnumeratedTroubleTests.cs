@@ -82,11 +82,19 @@ public sealed class EnumeratedTroubleTests
         // The first two robots are given a task each, and tell the other two at once.
         bool isUnheardOf = simulation.SensedWorld is not null && wire.Lost is [var first, var second]
             && first == second && first is { Sender: "a" or "b", At.Micros: > 0 and < 15_000 }
-            && faults.Contains($"15ms, crash: {first.Sender},", StringComparison.Ordinal);
+            && IsSilencedAtOnce(first.Sender, faults);
         done.ShouldBe(isUnheardOf ? 1 : 2, trouble);
         int next = lost.LastOrDefault(-1) + 1;
         return 1 + Enumerable.Range(next, lost.Length < maxLost ? wire.Sent - next : 0)
             .Sum(message => Run(simulation, faults, [.. lost, message], maxLost));
+    }
+
+    /// <summary>Whether a robot crashes before its first call, or is cut off from the others until it crashes.
+    /// </summary>
+    private static bool IsSilencedAtOnce(string robot, string faults)
+    {
+        bool Has(string text) => faults.Contains(text, StringComparison.Ordinal);
+        return Has($"15ms, crash: {robot},") || (Has($"crash: {robot},") && Has($"{robot}]"));
     }
 
     /// <summary>Numbers the messages of a run.</summary>
