@@ -136,13 +136,16 @@ internal sealed class PlanInput(ScenarioReading<LogisticsSections> scenario, Fle
     }
 
     /// <summary>Without those that a fork retires later.</summary>
-    private IReadOnlySet<int> RetiredAtStart => field ??= ForkEdits.Find(
-        scenario,
-        [
-            .. scenario.Sections.Retired.Take(
-                scenario.CountAtStart(nameof(LogisticsSections.Retired), scenario.Sections.Retired.Count)),
-        ],
-        plan.Fleet.Select(van => van.Name), "a vehicle");
+    private IReadOnlySet<int> RetiredAtStart => field ??= FindRetiredAtStart();
+
+    private IReadOnlySet<int> FindRetiredAtStart()
+    {
+        IReadOnlyList<Located<string>> names = scenario.Sections.Retired;
+        int count = scenario.CountAtStart(nameof(LogisticsSections.Retired), names.Count);
+        return count == names.Count
+            ? plan.Retired
+            : ForkEdits.Find(scenario, [.. names.Take(count)], plan.Fleet.Select(van => van.Name), "a vehicle");
+    }
 
     /// <summary>Where the scenario says that each vehicle is now.</summary>
     private Vec3?[] Positions => field ??=
