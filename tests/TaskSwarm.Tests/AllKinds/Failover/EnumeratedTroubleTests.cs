@@ -89,12 +89,12 @@ public sealed class EnumeratedTroubleTests
             .Sum(message => Run(simulation, faults, [.. lost, message], maxLost));
     }
 
-    /// <summary>Whether a robot crashes before its first call, or is cut off from the others until it crashes.
-    /// </summary>
+    /// <summary>Whether a robot crashes before its first call, or is cut off from the others until it crashes. Only
+    /// the second robot calls late enough for the cut.</summary>
     private static bool IsSilencedAtOnce(string robot, string faults)
     {
         bool Has(string text) => faults.Contains(text, StringComparison.Ordinal);
-        return Has($"15ms, crash: {robot},") || (Has($"crash: {robot},") && Has($"{robot}]"));
+        return Has($"15ms, crash: {robot},") || (robot == "b" && Has("crash: b,") && Has("b]"));
     }
 
     /// <summary>Numbers the messages of a run.</summary>
