@@ -2,7 +2,6 @@ using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Logistics.Agents;
-using TaskSwarm.Logistics.Travel;
 using TaskSwarm.Streets;
 using static System.FormattableString;
 
@@ -21,24 +20,11 @@ internal sealed class RestrictedStreets(FleetPlan plan) : IRunReader, IAdviceSou
     ];
 
     /// <summary>Whether any vehicle of a plan could take one.</summary>
-    public static bool ArePossible(FleetPlan plan) => plan.Fleet.Select(vehicle => StreetTravel.Of(vehicle.Roads))
-        .Distinct().Any(streets => streets?.Table.Network.HasUnplannedRestrictions == true);
+    public static bool ArePossible(FleetPlan plan) =>
+        StreetUsers.NetworksOf(plan).Any(network => network.HasUnplannedRestrictions);
 
-    public void OnEvent(in EventRecord record)
-    {
-        if (record.Event is not LegDriven leg)
-        {
-            return;
-        }
-
-        int vehicle = FleetDirectory.IndexOf(record.Agent);
-        StreetWay? way = StreetTravel.WayOf(plan.Fleet[vehicle], leg.From, leg.To, leg.Millimetres);
-        foreach (string street in way?.Restricted.Select(Describe) ?? [])
-        {
-            _users.TryAdd(street, []);
-            _users[street].Add(vehicle);
-        }
-    }
+    public void OnEvent(in EventRecord record) =>
+        StreetUsers.Record(plan, record, _users, static way => way.Restricted.Select(Describe));
 
     public void Report(MetricSet metrics)
     {

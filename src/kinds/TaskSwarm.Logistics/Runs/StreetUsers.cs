@@ -1,0 +1,34 @@
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Logistics.Agents;
+using TaskSwarm.Logistics.Travel;
+using TaskSwarm.Streets;
+
+namespace TaskSwarm.Logistics.Runs;
+
+/// <summary>Finds the vehicles that take certain streets. Readers keep the result themselves, since runs store their
+/// fields.</summary>
+internal static class StreetUsers
+{
+    /// <summary>The networks on which the vehicles of a plan drive.</summary>
+    public static IEnumerable<StreetNetwork> NetworksOf(FleetPlan plan) => plan.Fleet
+        .Select(vehicle => StreetTravel.Of(vehicle.Roads)?.Table.Network).OfType<StreetNetwork>().Distinct();
+
+    /// <summary>If an event is a leg on streets, adds its vehicle to the users of some streets of its way.</summary>
+    public static void Record(
+        FleetPlan plan, in EventRecord record, SortedDictionary<string, SortedSet<int>> users,
+        Func<StreetWay, IEnumerable<string>> streetsOf)
+    {
+        if (record.Event is not LegDriven leg)
+        {
+            return;
+        }
+
+        int vehicle = FleetDirectory.IndexOf(record.Agent);
+        StreetWay? way = StreetTravel.WayOf(plan.Fleet[vehicle], leg.From, leg.To, leg.Millimetres);
+        foreach (string street in way is null ? [] : streetsOf(way))
+        {
+            users.TryAdd(street, []);
+            users[street].Add(vehicle);
+        }
+    }
+}
