@@ -54,7 +54,8 @@ internal abstract record PastStep(long At)
     /// <summary>The step with none of its times after a given one.</summary>
     public PastStep NoLaterThan(long time) => this switch
     {
-        LegBegin begin => begin with { At = Math.Min(At, time), Arrival = Math.Min(begin.Arrival, time) },
+        LegBegin(RoadLeg leg, long arrival, LoadVector load) =>
+            new LegBegin(leg with { DepartMicros = Math.Min(At, time) }, Math.Min(arrival, time), load),
         Break rest => rest with { At = Math.Min(At, time), Until = Math.Min(rest.Until, time) },
         _ => this with { At = Math.Min(At, time) },
     };

@@ -134,9 +134,11 @@ internal sealed class PlanInput(
         Route whole = bidder.Route.Copy();
         List<int> late = bidder.DropLate(order => _section.AsIs || _pinnedOrders.Contains(order));
 
-        // An exported sheet lists every break, so none may be added to its past.
+        // An exported sheet lists every break, so none may be added to its past. And no route sets out for an order
+        // before its release.
+        long setsOut = Math.Min(now, past.Start.Time);
         bool leavesItsWay = (bidder.Route.NextBreak?.At < now && others.Any(row => row.LegMillimetres is not null))
-            || (underWay is [{ Request: var goal }, ..] && (late.Contains(goal.Id) || goal.ReleaseMicros > now));
+            || (underWay is [{ Request: var goal }, ..] && (late.Contains(goal.Id) || goal.ReleaseMicros > setsOut));
         if (leavesItsWay && !losesGoal)
         {
             return DivideDay(vehicle, stops, others, now, losesGoal: true);

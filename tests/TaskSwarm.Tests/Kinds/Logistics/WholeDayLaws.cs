@@ -14,8 +14,8 @@ public sealed class WholeDayLaws : DispatcherTest
     private const double Seconds = 2;
     private const double Kilometres = 0.02;
 
-    /// <summary>Days on which a break or a wait at the roadside lies around the time of a new plan.</summary>
-    private static readonly int[] Hard = [117, 140, 290, 350, 360, 440];
+    /// <summary>Days on which a break, a turn or a wait at the roadside lies around the time of a new plan.</summary>
+    private static readonly int[] Hard = [115, 117, 140, 193, 290, 350, 360, 440];
 
     public static TheoryData<int> Seeds => [.. Enumerable.Range(1, TestExtent.Of(3, 500)).Union(Hard)];
 
