@@ -25,7 +25,8 @@ internal sealed partial class TaskLife
     public CallRound? RoundOf(AwardRecord award) =>
         award.IsByInterim || (award.IsDirect && Rounds.All(r => r.Market.Length == 0))
             ? null
-            : Rounds.LastOrDefault(r => r.At <= award.At && r.Exchanges.Any(e => e.Answer is { IsBid: true }));
+            : Rounds.Where(r => r.At <= award.At && r.Exchanges.Any(e => e.Answer is { IsBid: true }))
+                .OrderBy(r => r.Initiator == award.Initiator).LastOrDefault();
 
     /// <summary>Reads a message between the initiator and a participant.</summary>
     public void OnMessage(in MessageRecord record, ContractNetMessage message, AgentId participant)

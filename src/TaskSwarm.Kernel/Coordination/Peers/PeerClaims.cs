@@ -1,6 +1,7 @@
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Peers;
 
@@ -8,7 +9,10 @@ namespace TaskSwarm.Kernel.Peers;
 /// messages of the contract net. Stored runs keep those messages, and a monitor checks them.</summary>
 public sealed class PeerClaims
 {
+    private const int BytesOfCallAndBid = 256;
+
     private readonly PeerWork _work;
+    private SimDuration? _replyTime;
 
     internal PeerClaims(AgentContext context, PeerWork work)
     {
@@ -24,6 +28,11 @@ public sealed class PeerClaims
 
     /// <summary>What the peer knows of the tasks.</summary>
     public PeerBoard Board => _work.Board;
+
+    /// <summary>How long to wait for the answers to a call: <c>replyWithin</c>, or on a slow radio the time for a call
+    /// and an answer of each peer, if heartbeats take half of it.</summary>
+    public SimDuration ReplyTime => _replyTime ??= new(Math.Max(
+        Plan.Options.ReplyWithin.Micros, (Context.TimeToSend(Plan.Settings.Agents, BytesOfCallAndBid) * 2).Micros));
 
     /// <summary>The last that a peer is known to have said of itself.</summary>
     public PeerStatus StatusOf(AgentId peer) => _work.Contacts.StatusOf(peer);

@@ -46,7 +46,8 @@ internal static class PeerStrategies
         }
         catch (NotSupportedException e)
         {
-            return $"{e.Message.Split(": ")[0]}; keep numbers, texts, records and collections, and use peer.Random";
+            return $"{e.Message.Split(": ")[0]}; keep numbers, texts, records and collections, a matrix as an array "
+                + "of arrays, and for chance use peer.Random";
         }
     }
 

@@ -37,6 +37,13 @@ public sealed class BaselineTests
             initiator + "strategy: sequential-auction", OneRobot, TasksAt(10, 25, 50, -12))
         ["distance.km"].ShouldBe((12 + 12 + 50) / 1000.0, tolerance: 1e-9);
 
+    [Theory]
+    [InlineData("contract-net", "bandwidth: 2400bit/s, shared: true")]
+    [InlineData("cbba", "latency: 600ms")]
+    public void Peers_wait_for_each_other_on_a_radio_that_is_slower_than_the_reply_time(string strategy, string link) =>
+        Metrics(Peers + $"strategy: {strategy}", "planning: 1min", $"network: {{ {link} }}", TwoRobots, TasksAt(10, 30, 80))
+            ["distance.km"].ShouldBe(0.030 + 0.020, tolerance: 1e-9);
+
     /// <summary>a is nearer to both, but takes one task at a time.</summary>
     [Fact]
     public void An_outbid_robot_takes_the_next_task_in_cbaa_and_the_distances_are_summed()

@@ -64,8 +64,8 @@ internal sealed class CallTurns
     }
 
     /// <summary>The longest time from a call until its winner's claim has arrived.</summary>
-    private static SimDuration CycleOf(SwarmPlan plan) =>
-        (plan.Options.ReplyWithin * plan.MaxRounds) + (plan.Arrival * 3);
+    private static SimDuration CycleOf(PeerClaims claims) =>
+        (claims.ReplyTime * claims.Plan.MaxRounds) + (claims.Plan.Arrival * 3);
 
     /// <summary>Tasks that appear at once are known to all after one message.</summary>
     private static SimTime InTurn(Peer peer, Vacancy vacancy) =>
@@ -75,12 +75,12 @@ internal sealed class CallTurns
     private static SimTime Staggered(Peer peer, SimTime from)
     {
         SwarmPlan plan = peer.Claims.Plan;
-        return from + CycleOf(plan) + (plan.Arrival * (peer.Self.Index - plan.Settings.Agents[0].Index));
+        return from + CycleOf(peer.Claims) + (plan.Arrival * (peer.Self.Index - plan.Settings.Agents[0].Index));
     }
 
     private TaskId? Own(Peer peer)
     {
-        SimDuration cycle = CycleOf(peer.Claims.Plan);
+        SimDuration cycle = CycleOf(peer.Claims);
         bool isInTurn = true;
         foreach (Vacancy vacancy in peer.Claims.Board.Vacancies)
         {

@@ -99,7 +99,7 @@ internal sealed class PeerCalls : PeerProtocol
 
     private static void CallAwaited(Peer peer, OpenCall open)
     {
-        open.Until = peer.Now + peer.Claims.Plan.Options.ReplyWithin;
+        open.Until = peer.Now + peer.Claims.ReplyTime;
         var call = new CallForProposals(
             open.Conversation, ++open.Round, peer.SpecOf(open.Conversation.Task), open.Until, open.Ceiling);
         foreach (AgentId called in open.Awaited)
@@ -155,7 +155,7 @@ internal sealed class PeerCalls : PeerProtocol
 
             // The winner's claim ends the call. If it or the award is lost, the task is called for again.
             call.IsAwarded = true;
-            call.Until = peer.Now + peer.Claims.Plan.Options.ReplyWithin;
+            call.Until = peer.Now + peer.Claims.ReplyTime;
             _call = call;
         }
         else if (isWanted)
