@@ -2,6 +2,7 @@ using System.IO.Compression;
 using System.Text;
 using Microsoft.AspNetCore.Http;
 using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Reports.Export.Routes;
 using TaskSwarm.Reports.Export.Trajectories;
@@ -31,14 +32,15 @@ internal sealed class RunDownloads(RunArchive archive, PersistedRun run)
 
     private IEnumerable<(RunDownload Offer, Action<Stream> Write)> All()
     {
-        if (run.HasEnded && run.Record.Kind == "logistics")
+        bool isWhole = run is { HasEnded: true, HasEvents: true };
+        if (isWhole && run.Simulation.CreateReaders().OfType<IRouteSource>().Any())
         {
             yield return Routes("route sheets for Excel", "-routes.xlsx");
             yield return Routes("route sheets as CSV", "-routes.csv");
             yield return Routes("route sheets to print", "-routes.html");
         }
 
-        if (run.HasEnded && run.Record.Kind == "formation-flight")
+        if (isWhole && run.Record.Kind == "formation-flight")
         {
             yield return Paths("paths for Skybrush", "skybrush");
             if (run.Simulation.Map is not null)

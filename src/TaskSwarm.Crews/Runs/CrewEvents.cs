@@ -36,6 +36,9 @@ public sealed record WorkStopped(TaskId Task, int Attempt, SimTime Start, Reason
 {
     /// <inheritdoc/>
     public EventExplanation Explain() => new(ExplanationKind.Work, Task, $"gives the work up: {Reason}");
+
+    /// <inheritdoc/>
+    public WorkInterval? Work() => new(Start, Task: Task);
 }
 
 /// <summary>Work on a task was completed but failed its check.</summary>

@@ -203,11 +203,12 @@ public sealed class CrewLog(CrewPlan plan, string name) : IRunReader, IPlotSourc
     internal RunPlot PlotWith(LostWork lost)
     {
         string[] rows = [.. Plan.Whole.Agents.Select(a => a.Name)];
-        IEnumerable<GanttBar> brokenOff = lost.All.Select(work => new GanttBar(
-            work.Unit, work.Start.Seconds, work.End.Seconds, LostWork.Activity,
-            Plan.Whole.Tasks[PlaceOf(work.Task).Task].Name));
-        return new RunPlot(Name, [new GanttPanel("Agents", rows, [.. Bars(), .. brokenOff], _moments)]);
+        return new RunPlot(Name, [new GanttPanel("Agents", rows, [.. BarsWith(lost)], _moments)]);
     }
+
+    internal IEnumerable<GanttBar> BarsWith(LostWork lost) => Bars().Concat(lost.All.Select(work => new GanttBar(
+        work.Unit, work.Start.Seconds, work.End.Seconds, LostWork.Activity,
+        Plan.Whole.Tasks[PlaceOf(work.Task).Task].Name)));
 
     /// <inheritdoc/>
     public IEnumerable<GanttBar> Activities() => Bars().Select(OfAgent);

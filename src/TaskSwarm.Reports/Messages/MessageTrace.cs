@@ -39,17 +39,17 @@ internal sealed class MessageTrace : IMessageTap
     private const int MaxMessages = 400_000;
 
     private readonly Dictionary<(AgentId From, AgentId To, long Sequence), TracedMessage> _onTheWay = [];
-    private readonly List<TracedMessage> _messages = [];
     private readonly Dictionary<TaskId, string> _names = [];
     private readonly SimTime _wanted;
     private readonly SimDuration _slowest;
     private readonly Action _stop;
+    private List<TracedMessage> _messages = [];
 
     private MessageTrace(RunFacts facts, SimTime wanted, Action stop)
     {
         Facts = facts;
         _wanted = wanted;
-        _slowest = new MessageMatcher(facts.Simulation.Network).Slowest;
+        _slowest = MessageMatcher.SlowestOf(facts.Simulation.Network);
         _stop = stop;
     }
 
@@ -61,7 +61,7 @@ internal sealed class MessageTrace : IMessageTap
     public SimTime Until { get; private set; } = SimTime.Never;
 
     /// <summary>In the order of sending.</summary>
-    public IReadOnlyList<TracedMessage> Messages { get; private set; } = [];
+    public IReadOnlyList<TracedMessage> Messages => _messages;
 
     /// <summary>What agents have said of tasks and failures in the stretch, whether or not it counts.</summary>
     public List<EventRecord> Events { get; } = [];
@@ -150,7 +150,7 @@ internal sealed class MessageTrace : IMessageTap
     private void Close(StoredHistory history, SimTime begun)
     {
         From = SimTime.Max(From, begun);
-        Messages = [.. _messages.OrderBy(message => message.Sent)];
+        _messages = [.. _messages.OrderBy(message => message.Sent)];
         _onTheWay.Clear();
         foreach (EventRecord record in history.Windows(SimTime.Zero, Until).SelectMany(window => window.Events))
         {

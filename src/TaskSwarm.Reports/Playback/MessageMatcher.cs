@@ -83,7 +83,7 @@ internal sealed class MessageMatcher(NetworkModel network)
     }
 
     /// <summary>The longest time from sending to receipt, with a megabyte waiting before the message.</summary>
-    private static SimDuration SlowestOf(NetworkModel network)
+    public static SimDuration SlowestOf(NetworkModel network)
     {
         const double Queue = 8e6;
         IEnumerable<LinkSpec> links = Enumerable.Range(0, network.Groups).SelectMany(

@@ -50,9 +50,10 @@ internal sealed class WorkLog(RunAccount account)
     /// <summary>All bars so far, by agent and start.</summary>
     public WorkBar[] Bars(SimTime now)
     {
-        IEnumerable<WorkBar> work = _stated.Count > 0 ? _stated : account.Lives.Values.SelectMany(
+        IEnumerable<WorkBar> begun = account.Lives.Values.SelectMany(
             task => task.Work(account.Outages).Select(
                 w => new WorkBar(w.Agent.Index, w.From, SimTime.Min(w.Until, now), task.Id.Number, 0)));
+        IEnumerable<WorkBar> work = _stated.Count > 0 ? _stated.Concat(CutShort(begun)) : begun;
         WorkBar[] bars =
         [
             .. work, .. account.Outages.All.Where(o => o.Outage.Start is AgentCrashed).Select(o => new WorkBar(
@@ -61,5 +62,20 @@ internal sealed class WorkLog(RunAccount account)
         ];
         Array.Sort(bars, static (a, b) => (a.Agent, a.From, a.To, a.Task).CompareTo((b.Agent, b.From, b.To, b.Task)));
         return bars;
+    }
+
+    /// <summary>The work that a crash has ended before any event stated it.</summary>
+    private IEnumerable<WorkBar> CutShort(IEnumerable<WorkBar> begun)
+    {
+        HashSet<(int, SimTime)> crashes =
+            [.. account.Outages.All.Where(o => o.Outage.Start is AgentCrashed).Select(o => (o.Agent.Index, o.Outage.From))];
+        if (crashes.Count == 0)
+        {
+            return [];
+        }
+
+        ILookup<int, WorkBar> stated = _stated.ToLookup(bar => bar.Agent);
+        return begun.Where(bar => bar.From < bar.To && crashes.Contains((bar.Agent, bar.To))
+            && !stated[bar.Agent].Any(other => other.From < bar.To && other.To > bar.From));
     }
 }

@@ -60,7 +60,7 @@ internal sealed class AssignmentLog(CrewLog log, PairTable written, bool isProfi
 
     public RunPlot Plot(IReadOnlyList<string> agentNames) => log.PlotWith(_lost);
 
-    public IEnumerable<GanttBar> Activities() => log.Activities();
+    public IEnumerable<GanttBar> Activities() => log.BarsWith(_lost).Select(CrewLog.OfAgent);
 
     public string PlanJson() => _plan.Whole.HasTravel ? Schedules() : Table();
 

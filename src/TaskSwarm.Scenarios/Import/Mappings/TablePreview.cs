@@ -1,11 +1,13 @@
+using TaskSwarm.Kernel.Runs;
+
 namespace TaskSwarm.Scenarios.Import.Mappings;
 
 /// <summary>A column with its field, its notation, and what is assumed about it, as sentences.</summary>
 internal sealed record ColumnPreview(string Title, string Field, WordPreview[] Notation, string[] Assumptions)
 {
-    public static ColumnPreview Of(ColumnMapping column) => new(
+    public static ColumnPreview Of(ColumnMapping column, IEnumerable<Assumption> ofTable) => new(
         column.Title, column.Field.Word, [.. column.Notation.Select(WordPreview.Of)],
-        [.. column.Notation.Prepend(column.Field).Where(one => one.Basis == Basis.Assumed).Select(one => one.Reading)]);
+        [.. ofTable.Where(one => one.Column == column.Title.ReplaceLineEndings(" ")).Select(one => one.Reading)]);
 }
 
 /// <summary>A choice, and the others that are possible.</summary>
@@ -19,10 +21,15 @@ internal sealed record TablePreview(
     string Name, string File, WordPreview? Sheet, IReadOnlyList<string> Fields, ColumnPreview[] Columns,
     IReadOnlyList<IReadOnlyList<string>> Rows)
 {
-    public static TablePreview Of(TableMapper mapper) => new(
-        mapper.Name, mapper.File, mapper.Source.Sheet is { } sheet ? WordPreview.Of(sheet) : null,
-        [TableMapper.Ignored, .. mapper.Fields],
-        [.. mapper.Used.Columns.DistinctBy(column => column.Title).Select(ColumnPreview.Of)], mapper.FirstRows);
+    public static TablePreview Of(TableMapper mapper)
+    {
+        Assumption[] assumed = [.. mapper.Assumptions()];
+        return new TablePreview(
+            mapper.Name, mapper.File, mapper.Source.Sheet is { } sheet ? WordPreview.Of(sheet) : null,
+            [TableMapper.Ignored, .. mapper.Fields],
+            [.. mapper.Used.Columns.DistinctBy(one => one.Title).Select(column => ColumnPreview.Of(column, assumed))],
+            mapper.FirstRows);
+    }
 
     /// <summary>The same with the assumptions of an earlier reading, for the columns that are still read so and that
     /// the user has not corrected. A mapping would hide them, since it declares all columns.</summary>

@@ -99,7 +99,12 @@ internal sealed class OutcomeColumns
     /// they have places.</summary>
     public bool HasOutcomes => (Model is not null && IsScored(Cells[""]))
         || ((Model == 0 || Cells.Count > 1)
-            && First(["lat", "latitude", "x", "address", "location", "place"]) is null);
+            && First(["lat", "latitude", "x", "address", "location", "place"]) is null && !HasCoordinates);
+
+    /// <summary>Whether the titles have both words of a pair, as in <c>point.lat</c> or <c>north_m</c>.</summary>
+    private bool HasCoordinates => Array.Exists(
+        [["lat", "lon"], ["lat", "lng"], ["latitude", "longitude"], ["north", "east"]],
+        (string[] pair) => !pair.Except(_table.Names.SelectMany(title => TableColumn.Fold(title).Split('_'))).Any());
 
     /// <summary>The sets of columns that may identify a task, the likeliest first.</summary>
     /// <exception cref="InputException">A long table has none, or no outcomes.</exception>

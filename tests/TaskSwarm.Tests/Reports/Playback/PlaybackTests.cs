@@ -169,6 +169,24 @@ public sealed class PlaybackTests(StoredRun stored) : IClassFixture<StoredRun>
         before.Max(i => to[i]).ShouldBe(from[bar]);
     }
 
+    [Theory]
+    [InlineData("silence: bob, for: 120s", 150)]
+    [InlineData("crash: bob, repair: 120s", 25)]
+    public void Work_that_is_broken_off_has_a_bar(string fault, double until)
+    {
+        string text = $$"""
+            { taskswarm: 1, kind: assignment, name: three, duration: 20min, allocation: { heartbeat: 10s },
+              agents: [{ name: ada }, { name: bob }], tasks: [{ name: job, count: 2, duration: 200s }],
+              faults: [{ at: 25s, {{fault}} }] }
+            """;
+
+        var read = PlaybackReader.Of(LiveHistory.Of(Shipped.Catalog.Loader.LoadText("a.yaml", text, new()).Simulation!));
+
+        int first = Array.IndexOf(read.Column<int>("bar.agent"), 2);
+        (read.Column<uint>("bar.from")[first] * read.Header.Tick).ShouldBe(10, 0.1);
+        (read.Column<uint>("bar.to")[first] * read.Header.Tick).ShouldBe(until, 0.1);
+    }
+
     [Fact]
     public void Too_many_agents_are_counted_in_grids()
     {

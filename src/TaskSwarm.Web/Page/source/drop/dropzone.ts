@@ -138,8 +138,9 @@ export class DropZone {
     this.problems.replaceChildren(...problems.map((problem) => this.problemLine(problem, tables)));
     const offsets = [...this.result.querySelectorAll('.mapping > div')].map(({ scrollLeft }) => scrollLeft);
     this.result.replaceChildren(
-      ...tables.map((table) => showMapping(table, (correction) => this.correct(correction))),
-      create('ul', { class: 'notes', 'aria-label': 'Notes' }, ...notes.map(noteLine)),
+      ...tables.filter(({ columns, sheet }) => columns.length > 0 || sheet !== null)
+        .map((table) => showMapping(table, (correction) => this.correct(correction))),
+      create('ul', { class: 'notes', 'aria-label': 'Notes' }, ...notes.map((note) => this.noteLine(note, tables))),
       this.footer(drop, reading));
     this.result.querySelectorAll('.mapping > div').forEach((rows, index) => rows.scrollTo(offsets[index] ?? 0, 0));
   }
@@ -173,6 +174,13 @@ export class DropZone {
     return create('li', {}, `${text} `, ...links, ...remediesOf(problem, tables, (one) => this.correct(one)));
   }
 
+  /** The other readings of a column are in its menus; rows to skip are not. */
+  private noteLine(text: string, tables: Table[]): HTMLElement {
+    const remedies = text.includes('=skip')
+      ? remediesOf({ file: text.split(': ')[0]!, line: 0, text }, tables, (one) => this.correct(one)) : [];
+    return create('li', { class: text.includes('warning') && 'warning' }, `${text} `, ...remedies);
+  }
+
   private footer(drop: Drop, { command, mapping, problems }: Reading): HTMLElement {
     const { editor } = this;
     const run = (): void => this.queue(async () => {
@@ -188,8 +196,4 @@ export class DropZone {
       ...(mapping === '' ? [] : [button('Save mapping', () => saveFile(new Blob([mapping]), 'mapping.yaml'))]),
       button('Run these files', run, { class: 'primary', disabled: problems.length > 0 }));
   }
-}
-
-function noteLine(note: string): HTMLElement {
-  return create('li', { class: note.includes('warning') && 'warning' }, note);
 }

@@ -62,9 +62,10 @@ function tellLead(run: Playback, { role, holder, term, isInterim }: Lead, time: 
   return `${agentName(run, holder)} leads${whom} in term ${term}${role === holder ? '' : how}.`;
 }
 
-function tellCut(run: Playback, cut: Cut, passes = 'No message passes'): string {
+function tellCut(run: Playback, cut: Cut, isOver = false): string {
   const [side, others] = [listAgents(run, cut.side), listAgents(run, othersOf(run, cut))];
-  return `${passes} from ${side} to ${others}${cut.isOneWay ? '' : ', or back'}.`;
+  const [passes, back] = isOver ? ['Messages pass again', ', and back'] : ['No message passes', ', or back'];
+  return `${passes} from ${side} to ${others}${cut.isOneWay ? '' : back}.`;
 }
 
 function changesOf(run: Playback): { at: number; text: string }[] {
@@ -75,7 +76,7 @@ function changesOf(run: Playback): { at: number; text: string }[] {
     : tellLead(run, lead, lead.from);
   return [
     ...cuts.map((cut) => ({ at: cut.from, text: tellCut(run, cut) })),
-    ...cuts.map((cut) => ({ at: cut.until ?? Infinity, text: tellCut(run, cut, 'Messages pass again') })),
+    ...cuts.map((cut) => ({ at: cut.until ?? Infinity, text: tellCut(run, cut, true) })),
     ...crashes
       .filter(({ agent, at }) => leads.some((one) => one.holder === agent && one.from <= at && at <= (one.until ?? at)))
       .map(({ agent, at }) => ({ at, text: `The leader ${agentName(run, agent)} crashes.` })),

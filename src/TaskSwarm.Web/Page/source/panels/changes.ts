@@ -101,7 +101,7 @@ function addTasks(choices: Choices): Change {
   const copy = () => {
     const { entry } = chosen();
     const name = typeof entry['name'] === 'string' ? { name: freeName(entry['name'], choices.taskNames) } : {};
-    text.value = writeYaml({ ...entry, ...name });
+    text.value = writeYaml({ ...entry, ...name, ...('count' in entry ? { count: 1 } : {}) });
   };
   const selected = options.findIndex(({ entry }) => entry['name'] === choices.task);
   like.value = String(Math.max(selected, 0));

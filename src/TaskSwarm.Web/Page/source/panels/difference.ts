@@ -175,9 +175,14 @@ export function changeOf({ first, second }: Metric): number {
     : first === 0 ? Math.sign(change) * Infinity : change / Math.abs(first);
 }
 
-/** A change needs no more digits than tell that there is one. */
-function formatShare(share: number): string {
-  return share < 1e-3 ? '<0.1 %' : `${formatNumber(Math.round(1000 * share) / 10)} %`;
+/** A change needs no more digits than tell that there is one. From three times as much on, it is a factor. */
+function formatChange(change: number, first: number): string {
+  if (change >= 2 && first > 0) {
+    return `× ${formatNumber(Number((1 + change).toPrecision(2)))}`;
+  }
+
+  const share = Math.abs(change);
+  return `${change > 0 ? '+' : '−'}${share < 1e-3 ? '<0.1' : formatNumber(Math.round(1000 * share) / 10)} %`;
 }
 
 function metricRow(metric: Metric): HTMLElement {
@@ -186,7 +191,7 @@ function metricRow(metric: Metric): HTMLElement {
   const isHigher = change > 0;
   const verdict = better == null || first === null || second === null ? ''
     : (better === 'higher') === isHigher ? 'better' : 'worse';
-  const share = Number.isFinite(change) ? `${isHigher ? '+' : '−'}${formatShare(Math.abs(change))}`
+  const share = Number.isFinite(change) ? formatChange(change, first ?? 0)
     : first === null ? 'new' : second === null ? 'gone' : `from 0`;
   return create(
     'tr', { class: verdict }, create('th', { scope: 'row', title: name }, metricTitle(name)),
