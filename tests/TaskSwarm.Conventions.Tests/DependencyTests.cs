@@ -24,7 +24,7 @@ public sealed class DependencyTests
     [InlineData("TaskSwarm.Scenarios", "TaskSwarm.Kernel")]
     [InlineData("TaskSwarm.Crews", "TaskSwarm.Kernel TaskSwarm.Scenarios")]
     [InlineData("TaskSwarm.Policies", "TaskSwarm.Learning TaskSwarm.Scenarios")]
-    [InlineData("TaskSwarm.FormationFlight", "TaskSwarm.Scenarios")]
+    [InlineData("TaskSwarm.FormationFlight", "TaskSwarm.Routing TaskSwarm.Scenarios")]
     [InlineData("TaskSwarm.Logistics", "TaskSwarm.Futures TaskSwarm.Routing TaskSwarm.Scenarios TaskSwarm.Streets")]
     [InlineData("TaskSwarm.Assignment", "TaskSwarm.Crews")]
     [InlineData("TaskSwarm.Workflow", "TaskSwarm.Crews")]

@@ -301,7 +301,7 @@ internal sealed class ComparisonSession(
         {
             notes.AddRange(loaded.Notes.Except(notes));
             _asksOutside |= loaded.Simulation?.AsksOutside == true;
-            foreach ((string name, string content) in loaded.Companions)
+            foreach ((string name, string content) in loaded.Companions.Where(one => !CompanionFiles.IsPlan(one.Key)))
             {
                 companions.TryAdd(name, content);
             }

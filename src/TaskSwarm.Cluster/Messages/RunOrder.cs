@@ -90,7 +90,7 @@ public sealed record RunOrder(
     /// <exception cref="RunArchiveException">This program cannot load it.</exception>
     internal ScenarioResult Load(ScenarioLoader loader)
     {
-        ScenarioResult loaded = loader.LoadText(File, Document, ScenarioOverrides.None, Companions);
+        ScenarioResult loaded = loader.LoadText(File, Document, ScenarioOverrides.Stored, Companions);
         return loaded.Simulation is not null ? loaded : throw Refused(loaded);
     }
 

@@ -25,7 +25,7 @@ internal sealed class RunTimeline(IReadOnlyList<(SimTime From, Simulation Simula
     public static RunTimeline Of(RunDescription description, ScenarioLoader loader)
     {
         ScenarioResult[] loaded = [.. description.Scenarios.Select(
-            s => loader.LoadText(description.File, s.Document, ScenarioOverrides.None, s.Companions))];
+            s => loader.LoadText(description.File, s.Document, ScenarioOverrides.Stored, s.Companions))];
         List<(SimTime From, Simulation Simulation)> all = [];
         foreach ((ScenarioSegment segment, Simulation next) in description.Scenarios.Zip(loaded.Select(SimulationOf)))
         {

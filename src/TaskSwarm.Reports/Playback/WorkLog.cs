@@ -68,7 +68,8 @@ internal sealed class WorkLog(RunAccount account)
     private IEnumerable<WorkBar> CutShort(IEnumerable<WorkBar> begun)
     {
         HashSet<(int, SimTime)> crashes =
-            [.. account.Outages.All.Where(o => o.Outage.Start is AgentCrashed).Select(o => (o.Agent.Index, o.Outage.From))];
+            [.. account.Outages.All.Where(o => o.Outage.Start is AgentCrashed)
+                .Select(o => (o.Agent.Index, o.Outage.From))];
         if (crashes.Count == 0)
         {
             return [];

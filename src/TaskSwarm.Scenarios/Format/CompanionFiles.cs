@@ -14,10 +14,15 @@ internal sealed class CompanionFiles(string scenario, IDictionary<string, string
     /// stores the mark, so it holds for forks too.</summary>
     public const string DropMark = "(dropped)";
 
+    private const string PlanMark = "(plan) ";
+
     private readonly HashSet<string> _resolved = new(StringComparer.Ordinal);
 
     /// <summary>Decides whether a file that is not known may be opened; null if every file may.</summary>
     public Func<string, bool>? Admits { get; init; }
+
+    /// <summary>Whether the scenario is that of a run under way, whose plans hold.</summary>
+    public bool KeepsPlans { get; init; }
 
     /// <summary>The paths that were looked up on this machine.</summary>
     public IReadOnlySet<string> Resolved => _resolved;
@@ -29,6 +34,21 @@ internal sealed class CompanionFiles(string scenario, IDictionary<string, string
     public static Problem Refusal(string path) => new(
         new SourcePlace(ScalarNode.Shorten(path), 0, 0), "file", "a file that the run does not hold",
         "one that it has: the page reads no others", "use the command fork for that");
+
+    /// <summary>Whether a name is that of a plan, which belongs to one run, and not that of a file.</summary>
+    public static bool IsPlan(string name) => name.StartsWith(PlanMark, StringComparison.Ordinal);
+
+    /// <inheritdoc cref="ScenarioReading.PlanOnce"/>
+    public string? PlanOnce(string subject, Func<string> plan)
+    {
+        string name = PlanMark + ResolvedScenario.Hash(subject);
+        if (KeepsPlans && (known.TryGetValue(name, out string? kept) || !known.Keys.Any(IsPlan)))
+        {
+            return kept;
+        }
+
+        return known[name] = plan();
+    }
 
     /// <inheritdoc cref="ScenarioReading.ReadText"/>
     public string? ReadText(string path, out Problem? error, int most)

@@ -119,6 +119,7 @@ public sealed partial class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, S
         var named = new CompanionFiles(source.File, files, added)
         {
             Admits = overrides.NamesNoNewFiles ? path => usual.Value.Contains(path) : null,
+            KeepsPlans = overrides.IsStored || overrides.ForkedAt > SimTime.Zero,
         };
         try
         {

@@ -12,6 +12,9 @@ public sealed record ScenarioOverrides
     /// <summary>No changes.</summary>
     public static readonly ScenarioOverrides None = new();
 
+    /// <summary>No changes, and the plans that the run has started with.</summary>
+    internal static readonly ScenarioOverrides Stored = new() { IsStored = true };
+
     /// <summary>Assignments <c>path=value</c>, such as <c>faults[0].at=20s</c>, applied in order. A path that ends in
     /// <c>[]</c> appends the value to a list, which is created if the scenario has none. The value
     /// <c>null</c> removes a field.</summary>
@@ -29,6 +32,8 @@ public sealed record ScenarioOverrides
     /// <summary>When a fork begins: faults that it adds or changes must not be over by then. Null for no such check.
     /// </summary>
     public SimTime? ForkedAt { get; init; }
+
+    internal bool IsStored { get; private init; }
 
     /// <summary>For a fork, the lists whose items keep their places; see <see cref="ForkEdits"/>.</summary>
     internal ForkLists? Lists { get; init; }

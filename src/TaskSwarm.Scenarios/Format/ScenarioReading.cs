@@ -189,6 +189,13 @@ public abstract partial class ScenarioReading
     /// <summary>The path of a file that the scenario names, relative to the scenario's folder.</summary>
     public string Resolve(string path) => _context.Companions.Resolve(path);
 
+    /// <summary>A plan that is made before a run and stored with it, so that forks and later versions have the same.
+    /// </summary>
+    /// <param name="subject">What is planned. A fork that changes this gets a new plan.</param>
+    /// <param name="plan">Makes the plan.</param>
+    /// <returns>Null for a run that was stored without any plan.</returns>
+    public string? PlanOnce(string subject, Func<string> plan) => _context.Companions.PlanOnce(subject, plan);
+
     /// <summary>Where a kind begins the mapping of each table that it reads itself.</summary>
     public TableMappings Mappings => _context.Companions.Mappings;
 
@@ -385,7 +392,7 @@ public abstract partial class ScenarioReading
         RequireDeclared(members, specs);
         _allocation.RequireRule(Allocation.Strategy.Rules, _problems);
         roster.Find([.. _allocation.Table.Select(entry => entry.Value)]);
-        if (HasBids)
+        if (HasBids && (!HasPeers || IsByAwardRule))
         {
             CheckTimeForBids();
         }

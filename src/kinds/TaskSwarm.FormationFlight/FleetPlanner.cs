@@ -28,26 +28,42 @@ internal static class FleetPlanner
 
     private static DroneType TypeOf(DronesSection type, int first, Air air)
     {
-        AircraftFit? fit = type.Maker is null ? null : new AircraftFit(type.Model, type.Maker);
-        DroneModel bare = fit?.Solve() ?? type.Model;
+        double rating = (type.MaxTakeOffMass / type.Model.Mass) ?? 1;
+        DroneModel stated = type.Model with { ThrustToWeight = type.Model.ThrustToWeight * rating };
+        AircraftFit? fit = type.Maker is null ? null : new AircraftFit(stated, type.Maker);
+        DroneModel bare = fit?.Solve() ?? stated;
         DroneModel model = bare.Carrying(type.Payload).InAir(air.DensityAt(0));
         GpsSection gps = type.Dynamics == Dynamics.Ideal ? GpsSection.Off : type.Gps;
         return new DroneType(first, model, gps, type.Sensor ?? 0)
         {
             Payload = type.Payload,
+            MaxTakeOffMass = type.MaxTakeOffMass,
             Figures = [.. fit?.FiguresOf(bare) ?? []],
         };
     }
 
     /// <summary>A model whose motions all the models can follow, also against the wind.</summary>
-    public static DroneModel Weakest(DroneModel[] models) => models is [var only] ? only
-        : models.MinBy(model => model.TopAirspeed)! with
+    public static DroneModel Weakest(DroneModel[] models)
+    {
+        DroneModel slowest = models.MinBy(model => model.TopAirspeed)!;
+        if (models.Length == 1)
+        {
+            return slowest;
+        }
+
+        DroneModel weakest = slowest with
         {
             MaxSpeed = models.Min(model => model.MaxSpeed),
             MaxAcceleration = models.Min(model => model.Braking),
             MaxClimb = models.Min(model => model.MaxClimb),
             MaxDescent = models.Min(model => model.MaxDescent),
+            ThrustToWeight = models.Min(model => model.ThrustToWeight),
+            Pace = models.Min(model => model.Pace),
         };
+
+        // Another's thrust must not lower its top airspeed.
+        return weakest with { Drag = slowest.Drag * (weakest.LevelAcceleration / slowest.LevelAcceleration) };
+    }
 
     /// <summary>Where the drones start; types with the same <c>start</c> share its grid. Null after a problem.
     /// </summary>

@@ -132,7 +132,8 @@ public sealed class FormationFlightKind : IScenarioKind<FormationFlightSections>
             Unannounced = plan.Unannounced,
             Briefing = () => new PreflightReport(plan, hasOwnClimb).Lines(),
             CreateReaders = () => [new FlightReader(plan)],
-            CreateAudits = () => [new WaypointAudit(plan), new TrackAudit(plan), new SeparationAudit(plan)],
+            CreateAudits = () =>
+                [new WaypointAudit(plan), new TrackAudit(plan), new SeparationAudit(plan), new GroundAudit(plan)],
             CreateReferee = () => new FlightStormReferee(plan, simulation),
             Forks = new FlightForks(scenario.Sections),
             Safeguard = FlightStrains.Of(scenario, plan),

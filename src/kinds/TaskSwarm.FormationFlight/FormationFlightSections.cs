@@ -60,6 +60,8 @@ internal sealed record DronesSection(
     [Field("figures of the data sheet, from which drag, rotorArea, efficiency and avionics follow")]
     MakerFigures? Maker,
     [Field("mass that each drone carries beside its own", Min = "0kg", Max = "1t", Default = "0kg")] double Payload,
+    [Field("greatest mass with payload that the maker allows; the thrust follows from it", Above = "0kg", Max = "2t")]
+    double? MaxTakeOffMass,
     [Field("positioning accuracy: rtk, standard, off, or a receiver", Default = "rtk")] GpsSection Gps,
     [Field("range of a sensor that sees other drones without radio (default: none)", Above = "0m", Max = "10km")]
     double? Sensor,
@@ -104,6 +106,11 @@ internal sealed record DronesSection(
             {
                 problems.Add(needed, "nothing", "the value of the data sheet, since the maker's figures depend on it");
             }
+        }
+
+        if (MaxTakeOffMass < Model.Mass)
+        {
+            problems.Add(nameof(MaxTakeOffMass), "less than the drone's own mass", "its mass with the largest payload");
         }
 
         if (Slots > count)

@@ -84,7 +84,9 @@ internal static class PadPlanner
             {
                 scenario.Problem(
                     Field, Invariant($"none in range of [{place.X:0}, {place.Y:0}] in leg {leg.Number + 1}"),
-                    "a pad from which the drones get there and back", "add a nearer pad, or enlarge drones.battery");
+                    Invariant($"a pad from which the drones get there, stay {PadRange.ShortestStint} s, ")
+                        + "and return with their reserve",
+                    "add a nearer pad, or enlarge drones.battery");
             }
         }
     }
@@ -96,7 +98,7 @@ internal static class PadPlanner
         const int MaxSamples = 1000;
         (IEnumerable<(Vec3 From, Vec3 To)> lines, int needed, double stay) = leg switch
         {
-            SearchLeg search => (search.Strips, 1, search.Search.Inspect.Seconds),
+            SearchLeg search => (search.Strips.Select(one => (one.From, one.To)), 1, search.Search.Inspect.Seconds),
             FormationLeg flown => (
                 flown.Route.Waypoints.Prepend(flown.Course.At(0).Origin)
                     .Zip(flown.Route.Waypoints.Append(flown.Course.End.Origin)),

@@ -58,7 +58,8 @@ public sealed class DroppedFileTests : IDisposable
     [Fact]
     public void Orders_with_columns_of_yes_and_no_are_no_outcomes_and_a_cancelled_one_marks_its_column()
     {
-        Save("day.csv", "id,point.lat,point.lon,hard,units,Status\na,48.1,11.5,True,1,open\nb,48.2,11.5,True,1,cancelled");
+        Save("day.csv",
+            "id,point.lat,point.lon,hard,units,Status\na,48.1,11.5,True,1,open\nb,48.2,11.5,True,1,cancelled");
         Save("vans.csv", Vans);
 
         DropReading reading = Read();

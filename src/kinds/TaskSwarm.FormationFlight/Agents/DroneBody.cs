@@ -232,8 +232,9 @@ internal sealed class DroneBody(FlightPlan plan)
         double height = State.Position.Z;
         State = DroneDynamics.Step(Model, State, thrust, wind, seconds, Terrain);
 
-        // Ground that is higher than the drone was is the side of a plateau.
-        if (IsAirborne ? State.EnergyJoules <= 0 : speed > HardLanding || State.Position.Z > height)
+        // Ground that is higher than the drone was is a hillside. A landing on a slope may drift against that.
+        bool hitsSide = State.Position.Z > height && (!Terrain.IsStated || speed > Terrain.Touchdown);
+        if (IsAirborne ? State.EnergyJoules <= 0 : speed > HardLanding || hitsSide)
         {
             Fall(context, IsAirborne ? "battery empty" : "hit the ground");
         }
@@ -254,6 +255,7 @@ internal sealed class DroneBody(FlightPlan plan)
             return wanted;
         }
 
+        wanted = Model.WithinThrust(wanted);
         _guard.Begin(Reported);
         _guard.StayBetween(setpoint.Floor, plan.Airspace.Ceiling, Estimate.Position.Z);
         for (int i = 0; distances is not null && i < Around.Drones.Count; i++)

@@ -18,7 +18,8 @@ namespace TaskSwarm.FormationFlight.Agents;
 /// <param name="Slots">Slots of the leg's formation.</param>
 /// <param name="Departure">When the formation's frame sets off; never while it has to wait.</param>
 /// <param name="Transit">How drones fly to their slots together; null if each flies at its own pace.</param>
-/// <param name="Reserve">The receiver's place among the spare drones, from 0; -1 if it has none.</param>
+/// <param name="Reserve">The receiver's place among the spare drones, from 0; -1 if it has none. In a search,
+/// spare drones wait at home.</param>
 /// <param name="Holders">In consensus, the holder of each slot; <see cref="AgentId.None"/> if vacant.</param>
 internal sealed record MissionState(
     int Version, int Leg, int Released, int Slots, SimTime Departure, Transit? Transit, int Reserve,

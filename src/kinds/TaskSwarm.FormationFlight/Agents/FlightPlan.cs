@@ -27,7 +27,7 @@ internal sealed record FlightPlan
         {
             field = value;
             TopSpeed = value.Max(t => t.Model.MaxSpeed);
-            LongestBraking = value.Max(t => t.Model.MaxSpeed / t.Model.Braking);
+            LongestBraking = value.Max(t => t.Model.BrakingSeconds);
         }
     } = [];
 
@@ -133,6 +133,9 @@ internal sealed record FlightPlan
     /// <summary>Speed of a drone on its own way, m/s; the rest is for avoiding others.</summary>
     public double CruiseSpeed => 0.8 * Model.MaxSpeed;
 
+    /// <summary>Pads within this distance of their middle are one launch site, m.</summary>
+    public double SiteRadius => 10 * Math.Sqrt(Drones.Count);
+
     /// <summary>Whether drones plan their ways round hazards.</summary>
     public bool PlansWays => !Ideal && Airspace.Hazards.Count > 0 && (Guard is not null || Airspace.Fence is not null);
 
@@ -193,6 +196,9 @@ internal sealed record DroneType(int First, DroneModel Model, GpsSection Gps, do
 {
     /// <summary>The part of the model's mass that is payload, kg.</summary>
     public double Payload { get; init; }
+
+    /// <summary>The greatest mass that its maker allows, kg; null if that is unknown.</summary>
+    public double? MaxTakeOffMass { get; init; }
 
     /// <summary>The maker's figures to which the model is fitted; empty if it is not.</summary>
     public IReadOnlyList<FittedFigure> Figures { get; init; } = [];

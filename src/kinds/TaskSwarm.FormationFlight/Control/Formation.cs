@@ -76,12 +76,15 @@ internal sealed record VeePlan(
     });
 }
 
-/// <summary>The leader in the middle, the others alternately to its left and right.</summary>
+/// <summary>Centred on the origin: the leader nearest to it, the others alternately to its left and right.</summary>
 [Section("a line abreast", Word = "line")]
 internal sealed record LinePlan([Spacing] double Spacing) : FormationPlan
 {
-    public override Formation Make(int count) =>
-        Make("line", count, k => new Vec3(0, (k % 2 == 1 ? Spacing : -Spacing) * ((k + 1) / 2), 0));
+    public override Formation Make(int count)
+    {
+        double middle = count % 2 == 0 ? Spacing / 2 : 0;
+        return Make("line", count, k => new Vec3(0, ((k % 2 == 1 ? Spacing : -Spacing) * ((k + 1) / 2)) - middle, 0));
+    }
 }
 
 /// <summary>A column in line astern.</summary>

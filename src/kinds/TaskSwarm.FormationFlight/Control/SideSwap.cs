@@ -8,7 +8,7 @@ namespace TaskSwarm.FormationFlight.Control;
 /// <param name="Slide">How far ahead all slots move, m: in a column its length, so that the last drone leads.</param>
 /// <param name="Folds">Whether instead those behind the origin go as far ahead of it, as the arms of a vee must.
 /// </param>
-/// <param name="IsOffCentre">Whether one side is longer, as in a line of four, and is then the other side.</param>
+/// <param name="IsOffCentre">Whether one side is longer, as in a grid of four, and is then the other side.</param>
 internal readonly record struct SideSwap(double Slide, bool Folds, bool IsOffCentre)
 {
     /// <summary>Slots that are nearer are the same, m.</summary>

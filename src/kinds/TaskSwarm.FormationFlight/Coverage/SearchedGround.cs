@@ -22,7 +22,7 @@ internal sealed class SearchedGround(FlightPlan plan) : GroundSeen(plan)
     public override IEnumerable<IReadOnlyList<Vec3>> Area => [_search!.Search.Area];
 
     protected override (Vec3 Along, double Swath)? PassesOf(int leg) => leg == _search?.Number
-        ? ((_search.Strips[0].To - _search.Strips[0].From).Normalized(), _search.Search.Swath)
+        ? (_search.Strips[0].Direction, _search.Search.Swath)
         : null;
 
     protected override double SwathOf(int drone, DroneSampled sample) =>

@@ -9,7 +9,7 @@ namespace TaskSwarm.FormationFlight.Ground;
 /// keep, m, two drones would push each other aside, and both leave gaps.</summary>
 internal sealed class BusyLanes(SearchLeg leg, double distance)
 {
-    private readonly Vec3 _across = VectorMath.RightOf((leg.Strips[0].To - leg.Strips[0].From).Normalized());
+    private readonly Vec3 _across = VectorMath.RightOf(leg.Strips[0].Direction);
 
     /// <summary>Where the busy strips lie across the area, m.</summary>
     private readonly SortedSet<double> _taken = [];

@@ -168,6 +168,7 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
     public void OnAwarded(AgentContext context, TaskSpec task, Bid winner)
     {
         _fleet.Assign(task.Id, winner.Bidder);
+        _search.OnAwarded(task.Id, winner.Bidder);
         _formation.Excuse();
     }
 
@@ -282,8 +283,8 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
         int rank = 0;
         foreach (AgentId drone in _plan.Drones)
         {
-            MissionState own =
-                hasReserve && IsFree(drone) && _formation.Wants(drone) ? state with { Reserve = rank++ } : state;
+            bool isSpare = (hasReserve && IsFree(drone) && _formation.Wants(drone)) || _search.IsDismissed(drone);
+            MissionState own = isSpare ? state with { Reserve = rank++ } : state;
             bool mayHalt = _plan.HasPads || (isFormation && _formation.Halt != default);
             _fleet.Links.Send(context, drone, mayHalt ? new PadState(own, _formation.Halt, _pads.AwardOf(drone)) : own);
         }

@@ -1,4 +1,5 @@
 using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Control;
 using TaskSwarm.FormationFlight.Missions;
 using TaskSwarm.FormationFlight.Piloting;
 using TaskSwarm.Kernel.Agents;
@@ -9,9 +10,9 @@ using TaskSwarm.Kernel.Time;
 namespace TaskSwarm.FormationFlight.Ground;
 
 /// <summary>
-/// Runs a search. Whenever drones are free, the tasks nearest to them are put out to tender, visits to finds before
-/// strips. What a drone has not seen of its strip, by its last report, is announced again. The
-/// finder's report calls other drones to a target.
+/// Runs a search. Drones bid for the routes by their first strips, and the winner is then called alone for each next
+/// one. What a drone has not seen of its strip, by its last report, is announced again. The finder's report calls
+/// other drones to a target.
 /// </summary>
 internal sealed class SearchControl(FlightPlan plan, Fleet fleet, ContractNetInitiator contracts) : ILegControl
 {
@@ -24,9 +25,20 @@ internal sealed class SearchControl(FlightPlan plan, Fleet fleet, ContractNetIni
     /// <summary>For each task, the drones that cannot reach it from any pad.</summary>
     private readonly Dictionary<TaskId, SortedSet<AgentId>> _beyond = [];
 
-    /// <summary>With pads, the drone for which each task was put out: on a crowded pad it is seldom the nearest.
-    /// </summary>
+    /// <summary>The drone for which each task was put out: on a crowded pad it is seldom the nearest.</summary>
     private readonly Dictionary<TaskId, AgentId> _meantFor = [];
+
+    /// <summary>The tasks that have been called for since their last award. A second call goes to all who are near.
+    /// </summary>
+    private readonly SortedSet<TaskId> _called = [];
+
+    private readonly RouteBook _book = new();
+
+    /// <summary>The drones for which the last tender had nothing.</summary>
+    private readonly SortedSet<AgentId> _idle = [];
+    /// <summary>Whether a visit has taken a drone off its route since the routes were planned.</summary>
+    private bool _isDiverted;
+
     private int _leg;
 
     /// <summary>When the last task was closed; the leg waits for reports that are under way.</summary>
@@ -38,6 +50,7 @@ internal sealed class SearchControl(FlightPlan plan, Fleet fleet, ContractNetIni
     {
         _leg = leg.Number;
         _idleSince = SimTime.Never;
+        _book.Begin(Leg.Survey);
         context.Emit(new LegBegan(_leg, leg.Name, 0));
         return [.. Leg.StripTasks(context.Now)];
     }
@@ -86,9 +99,38 @@ internal sealed class SearchControl(FlightPlan plan, Fleet fleet, ContractNetIni
 
     public IReadOnlyList<AgentId> ParticipantsFor(TaskSpec task)
     {
-        IReadOnlyList<AgentId> nearest = fleet.Nearest(fleet.Free.Where(drone => CanDo(drone, task.Id)), task);
-        return _meantFor.Remove(task.Id, out AgentId meant) ? [.. nearest.Union([meant]).Order()] : nearest;
+        IEnumerable<AgentId> able = fleet.Free.Where(drone => CanDo(drone, task.Id));
+        bool isFirstCall = _called.Add(task.Id);
+        if (!_meantFor.Remove(task.Id, out AgentId meant))
+        {
+            return fleet.Nearest(able, task);
+        }
+
+        if (isFirstCall && Leg.Survey.HasRoutes && Leg.IsStrip(task.Id))
+        {
+            bool isOwnGap = _book.LastOf(meant) == Leg.IndexOf(task.Id);
+            able = able.Where(drone => !isOwnGap && IsRival(drone, meant));
+        }
+
+        return [.. fleet.Nearest(able, task).Union([meant]).Order()];
     }
+
+    public void OnAwarded(TaskId task, AgentId drone)
+    {
+        _called.Remove(task);
+        _idle.Remove(drone);
+        if (plan.LegOf(task) is SearchLeg leg && leg.IsStrip(task))
+        {
+            _book.OnAwarded(leg.IndexOf(task), drone);
+        }
+        else
+        {
+            _isDiverted |= plan.LegOf(task) is SearchLeg;
+        }
+    }
+
+    /// <summary>Whether a drone should fly home already. It is still called if work turns up.</summary>
+    public bool IsDismissed(AgentId drone) => _idle.Contains(drone) && Leg.Survey.HasRoutes && Leg.EndsAtHome(plan);
 
     public void Note(AgentId drone, Refuse? refusal)
     {
@@ -115,26 +157,58 @@ internal sealed class SearchControl(FlightPlan plan, Fleet fleet, ContractNetIni
     private bool CanDo(AgentId drone, TaskId task) => (!Leg.IsStrip(task) || Leg.Detection[drone.Index] > 0)
         && _beyond.GetValueOrDefault(task)?.Contains(drone) != true;
 
+    /// <summary>Whether a drone may bid for what is meant for another: neither has a route to go on with, and a first
+    /// route is planned for drones like it.</summary>
+    private bool IsRival(AgentId drone, AgentId meant) => !HasRoute(drone) && !HasRoute(meant)
+        && (HasBegun(meant) || (plan.TypeOf(drone.Index) == plan.TypeOf(meant.Index)
+            && plan.Pads[drone.Index].DistanceTo(plan.Pads[meant.Index]) <= 2 * plan.SiteRadius));
+
+    private bool HasBegun(AgentId drone) => _book.LastOf(drone) >= 0;
+
+    private bool HasRoute(AgentId drone) => HasBegun(drone) && _book.NextOf(drone) is >= 0 and int next
+        && contracts.Find(Leg.TaskOf(next)) is not null && fleet.HolderOf(Leg.TaskOf(next)) == AgentId.None;
+
+    /// <summary>Routes that bids have only exchanged at the start need no new plan, and on narrow lanes each drone
+    /// keeps to its block.</summary>
+    private bool NeedsNewRoutes(OpenRoutes routes) =>
+        Leg.Survey.HasRoutes && _beyond.Count == 0 && Leg.Spacing >= Margins.Separation(plan)
+        && (_isDiverted || routes.Unclaimed.Length > 0) && fleet.Free.Any(HasBegun);
+
     private void Tender(AgentContext context)
     {
         bool IsClear(TaskSpec task) => fleet.Links.KeptFor(task.Id) is not AgentId former || fleet.IsFree(former);
-        if (fleet.Free.Any() && contracts.WaitingTasks.Where(IsClear).ToArray() is { Length: > 0 } waiting)
+        _idle.UnionWith(fleet.Free.Where(drone => !HasRoute(drone)));
+        if (!fleet.Free.Any() || contracts.WaitingTasks.Where(IsClear).ToArray() is not [_, ..] waiting)
         {
-            var lanes = new BusyLanes(Leg, plan.Guard?.Separation ?? 0);
-            foreach (TaskSpec held in contracts.OpenTasks.Where(task => fleet.HolderOf(task.Id) != AgentId.None))
+            return;
+        }
+
+        var lanes = new BusyLanes(Leg, plan.Guard?.Separation ?? 0);
+        Dictionary<AgentId, TaskSpec> tasks = [];
+        foreach (TaskSpec held in contracts.OpenTasks.Where(task => fleet.HolderOf(task.Id) != AgentId.None))
+        {
+            lanes.Add(held.Id);
+            tasks[fleet.HolderOf(held.Id)] = held;
+        }
+
+        OpenRoutes Open() => new(plan, Leg, fleet, waiting, _book, CanDo) { Held = tasks };
+        OpenRoutes routes = Open();
+        if (NeedsNewRoutes(routes))
+        {
+            _isDiverted = false;
+            routes.Replan();
+            routes = Open();
+        }
+
+        foreach ((TaskId task, AgentId drone) in new SearchTender(plan, Leg, fleet, routes, CanDo, lanes).Choose())
+        {
+            if (Leg.Survey.HasRoutes || plan.HasPads || plan.Types.Count > 1)
             {
-                lanes.Add(held.Id);
+                _meantFor[task] = drone;
             }
 
-            foreach ((TaskId task, AgentId drone) in new SearchTender(plan, Leg, fleet, waiting, CanDo, lanes).Choose())
-            {
-                if (plan.HasPads || plan.Types.Count > 1)
-                {
-                    _meantFor[task] = drone;
-                }
-
-                contracts.CallFor(context, task);
-            }
+            _idle.Remove(drone);
+            contracts.CallFor(context, task);
         }
     }
 

@@ -6,12 +6,12 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Ground;
 
-/// <summary>Chooses which of the waiting tasks of a search are put out to tender: for each free drone the nearest
-/// visit to a find, or else the nearest strip that is clear of those being flown. A drone that leaves the only pad gets
-/// the farthest, and so works its way back while its battery drains.</summary>
+/// <summary>Chooses which of the waiting tasks of a search are put out to tender. Each free drone gets the nearest
+/// visit to a find, or the next strip of its route, or the nearest route that nobody has, or the end of the longest
+/// one. Without routes, a drone that leaves the only pad gets the farthest strip, and so works its way back while its
+/// battery drains.</summary>
 internal sealed class SearchTender(
-    FlightPlan plan, SearchLeg leg, Fleet fleet, IReadOnlyList<TaskSpec> waiting, Func<AgentId, TaskId, bool> canDo,
-    BusyLanes lanes)
+    FlightPlan plan, SearchLeg leg, Fleet fleet, OpenRoutes routes, Func<AgentId, TaskId, bool> canDo, BusyLanes lanes)
 {
     /// <summary>Up to so many drones, one that is free takes a task however far away it is.</summary>
     private const int MaxWithoutReach = 50;
@@ -19,8 +19,8 @@ internal sealed class SearchTender(
     /// <summary>A task is within reach of drones up to so many lengths of the longest strip away.</summary>
     private const double ReachInStrips = 1.5;
 
-    private readonly TaskEnds _visits = new([.. waiting.Where(task => !leg.IsStrip(task.Id))]);
-    private readonly TaskEnds _strips = new([.. waiting.Where(task => leg.IsStrip(task.Id))]);
+    private readonly TaskEnds _visits = new(routes.Visits);
+    private readonly TaskEnds _strips = new(routes.Unclaimed);
 
     /// <summary>
     /// The tasks to call for. In a large search the drone that is free first may be kilometres from a task that
@@ -29,9 +29,9 @@ internal sealed class SearchTender(
     /// </summary>
     public List<(TaskId Task, AgentId Drone)> Choose()
     {
-        double reach = plan.Drones.Count <= MaxWithoutReach
+        double reach = plan.Drones.Count <= MaxWithoutReach || leg.Survey.HasRoutes
             ? double.PositiveInfinity
-            : ReachInStrips * leg.Strips.Max(strip => strip.From.DistanceTo(strip.To));
+            : ReachInStrips * leg.Strips.Max(strip => strip.Length);
         List<(TaskId, AgentId)> chosen = [];
         List<AgentId> left = [];
         foreach (AgentId drone in fleet.Free)
@@ -46,7 +46,7 @@ internal sealed class SearchTender(
             }
         }
 
-        if (left.Count == 0)
+        if (left.Count == 0 || double.IsInfinity(reach))
         {
             return chosen;
         }
@@ -67,7 +67,12 @@ internal sealed class SearchTender(
         TaskId? taken = _visits.Take(position, reach, IsWanted);
         if (taken is null && leg.Detection[drone.Index] > 0)
         {
-            taken = _strips.Take(position, reach, strip => IsWanted(strip) && lanes.IsClear(strip), setsOut);
+            bool IsOpen(TaskId strip) => IsWanted(strip) && lanes.IsClear(strip);
+            taken = routes.NextOf(drone) switch
+            {
+                null => _strips.Take(position, reach, IsOpen, setsOut) ?? routes.Divide(drone, IsOpen),
+                { } next => lanes.IsClear(next) ? next : null,
+            };
         }
 
         if (taken is not TaskId task)

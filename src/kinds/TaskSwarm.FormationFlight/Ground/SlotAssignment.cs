@@ -62,7 +62,7 @@ internal sealed class SlotAssignment(FlightPlan plan, Fleet fleet)
             bool takesOff = !plan.Ideal && !_matched.All(fleet.IsAirborne);
             Transit = new Transit(takesOff ? from + TakeOff.Time : from, SpeedProfile.Of(
                 longest, Math.Min(longest / cruiseSeconds, Math.Max(Slowest, spare)),
-                Math.Min(Acceleration, 0.3 * plan.Model.Braking)));
+                Math.Min(Acceleration, 0.3 * plan.Model.BrakingIn(ways.Max(way => Math.Abs(way.Z)) / longest))));
         }
     }
 

@@ -106,6 +106,11 @@ internal static class FlightFields
             file.Note("places without a height are flown at that of mission.at");
         }
 
+        if (map.Ground.Count > 0)
+        {
+            file.Note("left out its terrain; import writes that as mission.ground");
+        }
+
         if (map.Stops.Any(s => s.Speed is not null) || map.Routes.Any(r => r.Hold > 0 || r.End != RouteEnd.FlyOn))
         {
             file.Note("took only its places; import makes legs of its speeds, waits and landings too");

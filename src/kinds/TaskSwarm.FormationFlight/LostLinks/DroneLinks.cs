@@ -96,7 +96,10 @@ internal sealed class DroneLinks(FlightPlan plan)
     {
         StatusReport status = (delayed.Report as PadReport)?.Status ?? (StatusReport)delayed.Report;
         var position = new RelayedPosition(new Contact(drone, status.Body, false, status.IsAirborne), delayed.At);
-        context.Broadcast(delayed.Missed, position);
+
+        // A drone whose own position is not relayed has to keep to the plane that the other one counts on.
+        bool IsHeard(AgentId other) => context.Now - _heardAt[other.Index] < plan.Control.Beacon * 2;
+        context.Broadcast([.. delayed.Missed.Where(IsHeard)], position);
         foreach (AgentId other in delayed.Missed.Where(other => IsHeardDown(context, other)))
         {
             context.Send(drone, new RelayedPosition(Hearing.BroadcastOf(plan, other, context), context.Now));

@@ -111,7 +111,7 @@ internal sealed class LostLinkPlan(FlightPlan plan, GuardParameters guard, bool 
     public SimDuration TimeToLand(int drone, Vec3 position, bool isLinkLost)
     {
         double way = VectorMath.Horizontal(position - plan.Pads[drone]).Length / plan.CruiseSpeed;
-        double descent = (isLinkLost ? 1 : 2) * HeightOf(drone) / Math.Min(Lander.DescentSpeed, plan.Model.MaxDescent);
+        double descent = (isLinkLost ? 1 : 2) * HeightOf(drone) / plan.Model.LandingSpeed;
         return TimeToClimb(HeightOf(Wanted - 1) - position.Z)
             + SimDuration.FromSeconds((Detours * (way + plan.Control.LinkTimeout.Seconds)) + descent + Slack);
     }

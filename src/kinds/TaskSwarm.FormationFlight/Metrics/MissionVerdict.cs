@@ -23,6 +23,7 @@ internal sealed class MissionVerdict(FlightPlan plan)
     private readonly SortedDictionary<string, int> _withdrawn = new(StringComparer.Ordinal);
     private readonly List<SlotMissed> _missed = [];
     private readonly List<DroneLanded> _landings = [];
+    private readonly SortedSet<AgentId> _landed = [];
     private readonly List<BatteryRenewed> _renewals = [];
 
     /// <summary>When each target was first found, s.</summary>
@@ -109,6 +110,7 @@ internal sealed class MissionVerdict(FlightPlan plan)
                 break;
             case DroneLanded landed:
                 _landings.Add(landed);
+                _landed.Add(record.Agent);
                 break;
             case BatteryRenewed renewed:
                 _renewals.Add(renewed);
@@ -167,7 +169,7 @@ internal sealed class MissionVerdict(FlightPlan plan)
             metrics.Set("pads.waiting.seconds", _renewals.Sum(each => each.Waited));
         }
 
-        metrics.Set("drones.landed", _landings.Count);
+        metrics.Set("drones.landed", _landed.Count);
         metrics.Set("landing.from.home.largest.m", _landings.Select(l => l.FromHome).DefaultIfEmpty(double.NaN).Max());
         metrics.Set("fence.breaches", plan.Airspace.Fence is null ? double.NaN : _breaches);
         if (plan.Search is not null)

@@ -14,13 +14,6 @@ internal sealed class CoursePlanner(FlightPlan plan, LegSection leg, int slots)
     /// <summary>How long before a hazard a drone leaves the line, and what it loses at a corner, s.</summary>
     private const double DodgeSeconds = 3;
 
-    /// <summary>Acceleration at which drones hold their slots by any law and beside any hazard, m/s^2.</summary>
-    private double Gentle => Math.Min(1, 0.4 * plan.Model.Braking);
-
-    /// <summary>Leaves 1 m/s^2 for corrections; in a formation more, for turns and for keeping apart.</summary>
-    private double Brisk => plan.Control.Law != ControlLaw.VirtualStructure ? Gentle
-        : Math.Clamp(plan.Model.Braking - 1, 0.4 * plan.Model.Braking, (slots == 1 ? 0.8 : 0.4) * plan.Model.Braking);
-
     public FormationLeg Plan(FormationCache shape, Reference start)
     {
         bool avoids = !plan.Ideal && (plan.Control.Separation > 0 || plan.Airspace.Fence is not null);
@@ -58,6 +51,15 @@ internal sealed class CoursePlanner(FlightPlan plan, LegSection leg, int slots)
         return new FormationLeg(shape, leg, course, slots, EnergyBudget.ForCourse(plan, detoured), detoured, detours);
     }
 
+    /// <summary>Acceleration at which drones that can brake so hard hold their slots by any law and beside any hazard,
+    /// m/s^2.</summary>
+    private static double Gentle(double braking) => Math.Min(1, 0.4 * braking);
+
+    /// <summary>Leaves a single drone a fifth for corrections; a formation more, for turns and for keeping apart.
+    /// </summary>
+    private double Brisk(double braking) =>
+        plan.Control.Law == ControlLaw.VirtualStructure ? (slots == 1 ? 0.8 : 0.4) * braking : Gentle(braking);
+
     /// <summary>The place straight above the start of a line that would climb from the ground at a slant; else null.
     /// </summary>
     private Vec3? AfterTakeOff(Vec3 from, Vec3 to)
@@ -77,7 +79,7 @@ internal sealed class CoursePlanner(FlightPlan plan, LegSection leg, int slots)
     {
         Vec3 upwind = VectorMath.DirectionOr(-VectorMath.Horizontal(plan.Wind.Mean), new Vec3(1, 0, 0));
         double fastest = EnergyBudget.SpeedAlong(plan, upwind, leg.Fastest.Value);
-        return new TurnPlanner(shape, fastest, Gentle, Margins.SafeSpacing(plan));
+        return new TurnPlanner(shape, fastest, Gentle(plan.Model.Braking), Margins.SafeSpacing(plan));
     }
 
     /// <summary>The way of a drone that follows the line until a hazard is near; null if there is none.</summary>
@@ -109,15 +111,17 @@ internal sealed class CoursePlanner(FlightPlan plan, LegSection leg, int slots)
             double speed = EnergyBudget.SpeedAlong(plan, direction, wanted);
             double airspeed = Math.Max(plan.Wind.Mean.Length, (direction * speed).DistanceTo(plan.Wind.Mean));
             double spare = model.LevelAcceleration * (1 - StableMath.Pow(airspeed / model.TopAirspeed, 2));
-            double acceleration = Math.Clamp(0.7 * spare, Gentle, Brisk);
+            double braking = model.BrakingIn(Math.Abs(direction.Z));
+            double gentle = Gentle(braking);
+            double acceleration = Math.Clamp(0.7 * spare, gentle, Brisk(braking));
 
             // The guard brakes for a hazard behind the waypoint earlier than the frame would, by up to this distance.
             double critical = Math.Min(speed, acceleration * plan.BrakingSeconds);
             Vec3 beyond = to + (direction * (critical * (plan.BrakingSeconds - (critical / (2 * acceleration)))));
             if (!plan.Airspace.IsFree(beyond) || !plan.Airspace.IsClear(to, beyond))
             {
-                yield return new(to + (from - to).ClampLength(speed * speed / (2 * Gentle)), speed, acceleration);
-                acceleration = Gentle;
+                yield return new(to + (from - to).ClampLength(speed * speed / (2 * gentle)), speed, acceleration);
+                acceleration = gentle;
             }
 
             yield return new(from = to, speed, acceleration);

@@ -2,50 +2,62 @@ using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Control;
 using TaskSwarm.FormationFlight.Physics;
 using TaskSwarm.FormationFlight.Piloting;
+using TaskSwarm.FormationFlight.Surveys;
+using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Missions;
 
-/// <summary>What a mission takes of a drone that flies in the leader's slot and sweeps an equal share of the strips and
-/// finds; in a show, of the drone that needs most. Energies are in joules, without the reserve.</summary>
+/// <summary>What a mission takes of a drone on its itinerary; in a show, of the drone that needs most. Energies are in
+/// joules, without the reserve.</summary>
 internal sealed class EnergyEstimate
 {
-    /// <summary>Time of hovering that is counted for forming up, and for turning into a strip, s.</summary>
-    private const double SettlingSeconds = 5;
+    /// <summary>Times of hovering, s: until a formation that has formed sets off and after it has arrived, for
+    /// forming up among other drones, and for the last metres of a landing.</summary>
+    private const double SignalSeconds = 3, SettlingSeconds = 5, FlareSeconds = 1;
+
+    /// <summary>What a search allows for giving way, and for flying a gap again, s.</summary>
+    private const double GapSeconds = 15;
+
+    /// <summary>What it has used may be more than estimated by this factor.</summary>
+    private const double Error = 1.05;
 
     /// <summary>At so many places of a leg at most, a way home or to a pad is planned.</summary>
     private const int MaxPlaces = 40;
 
     private readonly FlightPlan _plan;
-    private readonly int _drone;
+    private readonly Vec3 _pad;
 
-    /// <summary>The most that it has used at some place, together with what it keeps there for the way home.</summary>
+    /// <summary>The most that it has used at some place, together with what it must have left there.</summary>
     private double _peak;
 
-    /// <summary>Estimates for a drone, by the plan as that drone sees it.</summary>
-    public EnergyEstimate(FlightPlan plan, int drone)
+    private EnergyEstimate(Itinerary itinerary)
     {
-        _plan = plan;
-        _drone = drone;
-        if (plan.Show is { } show)
+        _plan = itinerary.Plan;
+        _pad = itinerary.Pad;
+        if (_plan.Show is { } show)
         {
+            double Watts(Vec3 velocity) => PowerModel.CruiseWatts(_plan.Model, velocity, _plan.Wind.Mean);
             (Joules, Metres) = show.Paths.Max(path => (
-                ShowCheck.Moves(path).Sum(m => PowerModel.CruiseWatts(plan.Model, m.Velocity, plan.Wind.Mean) * m.Step),
-                ShowCheck.Moves(path).Sum(m => m.Velocity.Length * m.Step)));
+                ShowCheck.Moves(path).Sum(move => Watts(move.Velocity) * move.Step),
+                ShowCheck.Moves(path).Sum(move => move.Velocity.Length * move.Step)));
             return;
         }
 
-        foreach ((MissionLeg leg, Vec3 from, Vec3 to) in Approaches(plan, plan.Pads[drone]))
+        foreach ((MissionLeg leg, Vec3 from, Vec3 to) in itinerary.Approaches())
         {
-            AddApproach(leg, from, to);
-            if (leg is FormationLeg flown)
+            switch (leg)
             {
-                AddCourse(flown);
-            }
-            else if (leg is SearchLeg search && search.Detection[drone] > 0)
-            {
-                AddSearch(search, to);
+                case FormationLeg flown:
+                    AddFormation(flown, from, to);
+                    break;
+                case SearchLeg search:
+                    AddSearch(search, from, itinerary.Strips);
+                    break;
+                default:
+                    AddLanding(from, to);
+                    break;
             }
         }
     }
@@ -59,98 +71,110 @@ internal sealed class EnergyEstimate
 
     private double Reserve => _plan.Model.Battery * _plan.Model.Reserve;
 
-    /// <summary>The line on which a drone gets to each leg. A mission that ends in the air needs a way home, too.
-    /// </summary>
-    public static IEnumerable<(MissionLeg Leg, Vec3 From, Vec3 To)> Approaches(FlightPlan plan, Vec3 pad)
-    {
-        Vec3 at = pad;
-        foreach (MissionLeg leg in plan.Legs is [.., LandingLeg]
-            ? plan.Legs
-            : plan.Legs.Append(new LandingLeg(LandingPlace.Home, 0)))
-        {
-            (Vec3 start, Vec3 end) = leg switch
-            {
-                FormationLeg flown => (flown.Course.At(0).Origin, flown.Course.End.Origin),
-                SearchLeg { Strips: var strips } => (strips[strips.Count / 2].From, strips[^1].To),
-                LandingLeg { Place: LandingPlace.Home } => (pad with { Z = at.Z }, pad with { Z = 0 }),
-                _ => (at, plan.Airspace.Terrain.Below(at)),
-            };
-            yield return (leg, at, start);
-            at = end;
-        }
-    }
+    /// <summary>That of the drone of a type that needs most.</summary>
+    public static EnergyEstimate Of(FlightPlan plan, DroneType type) =>
+        Itinerary.Of(plan, type).Select(itinerary => new EnergyEstimate(itinerary)).MaxBy(need => need.ToFinish)!;
 
     /// <summary>From the work to the nearest pad and back, on average.</summary>
-    public double RoundTrip()
+    public double RoundTrip(int drone)
     {
-        var range = new PadRange(_plan, _drone);
+        var range = new PadRange(_plan, drone);
         Vec3[] places = [.. PreflightCheck.Places(_plan)];
         double ThereAndBack(Vec3 place) => range.ForReturn(place)
             + EnergyBudget.ForWay(_plan, range.Spot(range.Nearest(place)), place, _plan.CruiseSpeed);
         return places.Where((_, i) => i % (1 + (2 * (places.Length / MaxPlaces))) == 0).Average(ThereAndBack) - Reserve;
     }
 
-    private void AddApproach(MissionLeg leg, Vec3 from, Vec3 to)
+    /// <summary>Notes that it must have some joules now, the reserve included.</summary>
+    private void Require(double joules) => _peak = Math.Max(_peak, (Error * Joules) + joules - Reserve);
+
+    private void Hover(double seconds) => Joules += EnergyBudget.ForHover(_plan, seconds);
+
+    private void Fly(Vec3 from, Vec3 direction, SpeedProfile profile)
     {
-        Metres += PathPlanner.Length(from, PathPlanner.Find(_plan.Airspace, from, to) ?? [to]);
-        if (leg is LandingLeg)
+        Metres += profile.Length;
+        Joules += EnergyBudget.ForLine(_plan, new Course.Line(0, from, direction, profile));
+    }
+
+    private void Travel(Vec3 from, Vec3 to)
+    {
+        Hover(_plan.Airspace.Terrain.HeightOf(from) > 0 ? 0 : TakeOff.Time.Seconds / 2);
+        foreach (Vec3 corner in (_plan.PlansWays ? PathPlanner.Find(_plan.Airspace, from, to) : null) ?? [to])
         {
-            Metres += Math.Abs(_plan.Airspace.Terrain.HeightOf(to));
-            Joules += EnergyBudget.ForHome(_plan, from, to) - Reserve;
+            Fly(from, (corner - from).Normalized(), Navigator.ProfileOf(_plan, corner - from));
+            from = corner;
         }
-        else
-        {
-            Joules += EnergyBudget.ForWay(_plan, from, to, _plan.CruiseSpeed);
-        }
+    }
+
+    private void AddLanding(Vec3 from, Vec3 above)
+    {
+        double height = Math.Max(0, _plan.Airspace.Terrain.HeightOf(above));
+        Vec3 risen = new(from.X, from.Y, above.Z);
+        Travel(from, risen);
+        Travel(risen, above);
+        Fly(above, -VectorMath.Up, SpeedProfile.Of(height, _plan.Model.LandingSpeed, _plan.Model.Braking));
+        Hover(FlareSeconds);
     }
 
     /// <summary>The way home from a high or far point can take more than the rest of the course does.</summary>
-    private void AddCourse(FormationLeg leg)
+    private void AddFormation(FormationLeg leg, Vec3 from, Vec3 to)
     {
+        // All wait for the drone with the outermost slot, which may also have the longest way home.
+        double outermost = leg.Shape.With(leg.Slots).Radius / _plan.CruiseSpeed;
+        double farther = EnergyBudget.ForHover(_plan, outermost);
+        Hover(SignalSeconds + (leg.Slots > 1 ? outermost + (SettlingSeconds / 2) : 0));
+        TaskSpec slot = leg.MakeTask(0, "", SimTime.Zero, to);
+        Require(EnergyBudget.ForTask(_plan, slot, from, _pad, flown: 0) + farther);
+        Travel(from, to);
         IReadOnlyList<Course.Line> lines = leg.Detoured.Lines;
-        Joules += EnergyBudget.ForHover(_plan, SettlingSeconds);
-        double used = Joules;
-        foreach (Course.Line[] some in lines.Chunk(1 + (lines.Count / MaxPlaces)))
+        Hover(leg.Detoured.Seconds - lines.Sum(line => line.Profile.Seconds));
+        foreach ((int k, Course.Line line) in lines.Index())
         {
-            used += some.Sum(line => EnergyBudget.ForLine(_plan, line));
-            Vec3 end = some[^1].From + (some[^1].Direction * some[^1].Profile.Length);
-            _peak = Math.Max(_peak, used + EnergyBudget.ForHome(_plan, end, _plan.Pads[_drone]) - Reserve);
+            if (k % (1 + (lines.Count / MaxPlaces)) == 0)
+            {
+                // It gathers speed before it gets any nearer to home.
+                double starting = EnergyBudget.ForHover(_plan, line.Profile.Peak / line.Profile.Acceleration);
+                Require(EnergyBudget.ForHome(_plan, line.From, _pad) + farther + starting);
+            }
+
+            Fly(line.From, line.Direction, line.Profile);
         }
 
-        Metres += lines.Sum(line => line.Profile.Length);
-        Joules += EnergyBudget.ForCourse(_plan, leg.Detoured) + EnergyBudget.ForHover(_plan, leg.Route.Hold.Seconds);
-        _peak = Math.Max(_peak, Joules + ForOutermostSlot(leg));
+        Hover(leg.Route.Hold.Seconds);
+        Require(EnergyBudget.ForHome(_plan, leg.Course.End.Origin, _pad) + farther);
     }
 
-    /// <summary>What the drone at the tip of a formation must have beyond the leader's use: for the longer way out,
-    /// and for the way home from its slot.</summary>
-    private double ForOutermostSlot(FormationLeg leg)
+    private void AddSearch(SearchLeg leg, Vec3 at, IReadOnlyList<Strip> route)
     {
-        Vec3 pad = _plan.Pads[_drone];
-        Vec3 tip = leg.Shape.With(leg.Slots).Offsets.MaxBy(offset => offset.Length);
-        Reference start = leg.Course.At(0);
-        double farther = EnergyBudget.ForWay(_plan, pad, start.Place(tip), _plan.CruiseSpeed)
-            - EnergyBudget.ForWay(_plan, pad, start.Origin, _plan.CruiseSpeed);
-        return farther + EnergyBudget.ForHover(_plan, SettlingSeconds)
-            + EnergyBudget.ForHome(_plan, leg.Course.End.Place(tip), pad) - Reserve;
-    }
-
-    private void AddSearch(SearchLeg leg, Vec3 middle)
-    {
-        IReadOnlyList<(Vec3 From, Vec3 To)> strips = leg.Strips;
-        double BothWays((Vec3 From, Vec3 To) strip) =>
-            EnergyBudget.ForWay(_plan, strip.From, strip.To, leg.Search.Speed)
-            + EnergyBudget.ForWay(_plan, strip.To, strip.From, leg.Search.Speed);
-        double share = Math.Ceiling((double)strips.Count / leg.Detection.Count(p => p > 0));
-        Metres += share * strips.Average(strip => strip.From.DistanceTo(strip.To));
-        Joules += share * (EnergyBudget.ForHover(_plan, SettlingSeconds) + (strips.Average(BothWays) / 2));
-        IEnumerable<Vec3> visits = Enumerable.Range(0, leg.Search.Targets.Count)
-            .SelectMany(target => leg.VisitsTo(_plan, target, SimTime.Zero)).Select(visit => visit.Locations[0]);
-        foreach (double detour in visits.Select(visit => 2 * middle.DistanceTo(visit)))
+        double forGap = EnergyBudget.ForHover(_plan, GapSeconds);
+        AddVisits(leg, route is [] ? at : route[route.Count / 2].From);
+        foreach ((int k, Strip strip) in route.Index())
         {
-            double seconds = SettlingSeconds + leg.Search.Inspect.Seconds + (detour / _plan.CruiseSpeed);
-            Metres += detour / _plan.Drones.Count;
-            Joules += EnergyBudget.ForHover(_plan, seconds) / _plan.Drones.Count;
+            if (route.Count - k <= MaxPlaces)
+            {
+                // A drone bids only for what it could do and fly home from.
+                TaskSpec task = leg.MakeTask(0, "", SimTime.Zero, strip.From, strip.To);
+                Require(EnergyBudget.ForTask(_plan, task, at, _pad, flown: 0) + forGap);
+            }
+
+            Hover(SurveyTimes.AwardSeconds);
+            Travel(at, strip.From);
+            Fly(strip.From, strip.Direction, Searcher.ProfileOf(_plan, leg.Search, strip));
+            at = strip.To;
         }
+    }
+
+    /// <summary>Its share of the visits to finds, each from a place and back.</summary>
+    private void AddVisits(SearchLeg leg, Vec3 place)
+    {
+        double[] detours =
+        [
+            .. Enumerable.Range(0, leg.Search.Targets.Count)
+                .SelectMany(target => leg.VisitsTo(_plan, target, SimTime.Zero))
+                .Select(visit => 2 * place.DistanceTo(visit.Locations[0])),
+        ];
+        double staying = detours.Length * (SettlingSeconds + leg.Search.Inspect.Seconds);
+        Metres += detours.Sum() / _plan.Drones.Count;
+        Hover((staying + (detours.Sum() / _plan.CruiseSpeed)) / _plan.Drones.Count);
     }
 }

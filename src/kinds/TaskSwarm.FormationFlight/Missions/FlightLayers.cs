@@ -1,6 +1,6 @@
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Control;
-using TaskSwarm.FormationFlight.Piloting;
+using TaskSwarm.FormationFlight.Surveys;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 
@@ -37,6 +37,7 @@ internal sealed class FlightLayers(FlightPlan plan)
         (string Name, double? Height)[] layers =
         [
             ("transit", TopOf(Approaches().Where(way => way.Leg is not LandingLeg))),
+            ("between strips", plan.Search?.TransitHeight(plan)),
             ("spares", Reserve),
             ("finds", Visits),
             ("way home", TopOf(Approaches().Where(way => way.Leg is LandingLeg { Place: LandingPlace.Home }))),
@@ -56,35 +57,23 @@ internal sealed class FlightLayers(FlightPlan plan)
 
     /// <summary>The ways between the legs, for the drone that starts highest and then takes the highest place.
     /// </summary>
-    private IEnumerable<(MissionLeg Leg, Vec3 From, Vec3 To)> Approaches()
+    private IEnumerable<Approach> Approaches()
     {
-        Vec3 pad = plan.Pads.MaxBy(start => start.Z);
-        Vec3 at = pad;
-        foreach (MissionLeg leg in plan.Legs)
-        {
-            (Vec3 start, Vec3 end) = leg switch
-            {
-                FormationLeg flown => EndsOf(flown),
-                SearchLeg { Strips: var strips } search =>
-                    (strips[0].From, strips[^1].To with { Z = Visits ?? search.Search.Height }),
-                LandingLeg { Place: LandingPlace.Home } =>
-                    (pad with { Z = Lander.HeightHome(plan, at, pad with { Z = 0 }) }, pad with { Z = 0 }),
-                _ => (at, plan.Airspace.Terrain.Below(at)),
-            };
-            yield return (leg, at, start);
-            at = end;
-        }
+        Strip[] strips = plan.Search is { Strips: var all } search
+            ? [new Strip(all[0].From, all[^1].To with { Z = Visits ?? search.Search.Height })]
+            : [];
+        return new Itinerary(plan, plan.Pads.MaxBy(start => start.Z), strips) { OffsetIn = HighestIn }.Approaches()
+            .Where(way => way.Leg.Tasks > 0);
     }
 
-    private (Vec3 Start, Vec3 End) EndsOf(FormationLeg leg)
+    private Vec3 HighestIn(FormationLeg leg)
     {
         Vec3[] reserve = leg.Slots < plan.Drones.Count ? [leg.ReservePlace(plan, leg.Slots, 0)] : [];
-        Vec3 highest = leg.Shape.With(leg.Slots).Offsets.Concat(reserve).MaxBy(offset => offset.Z);
-        return (leg.Course.At(0).Place(highest), leg.Course.End.Place(highest));
+        return leg.Shape.With(leg.Slots).Offsets.Concat(reserve).MaxBy(offset => offset.Z);
     }
 
     /// <summary>The highest corner of some ways, with their detours; null for none.</summary>
-    private double? TopOf(IEnumerable<(MissionLeg Leg, Vec3 From, Vec3 To)> ways) => ways
+    private double? TopOf(IEnumerable<Approach> ways) => ways
         .SelectMany(way => (plan.PlansWays ? PathPlanner.Find(plan.Airspace, way.From, way.To) : null)
             ?.Append(way.From) ?? [way.From, way.To])
         .Max(corner => (double?)corner.Z);

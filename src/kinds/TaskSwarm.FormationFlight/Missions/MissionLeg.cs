@@ -1,6 +1,8 @@
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Control;
 using TaskSwarm.FormationFlight.Physics;
+using TaskSwarm.FormationFlight.Piloting;
+using TaskSwarm.FormationFlight.Surveys;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
@@ -68,18 +70,31 @@ internal sealed record ShowLeg(IReadOnlyList<TimedPath> Paths) : MissionLeg("sho
 /// <summary>An area is swept. Its tasks are the strips, then for each target the visits of the drones called to it.
 /// </summary>
 /// <param name="Search">The search as written.</param>
-/// <param name="Strips">The ends of each strip, m.</param>
+/// <param name="Survey">Its strips and routes.</param>
 /// <param name="Spacing">The greatest distance between two neighbouring strips, m.</param>
 /// <param name="Detection">For each drone, the probability that it finds a target in one pass.</param>
-internal sealed record SearchLeg(
-    SearchSection Search, IReadOnlyList<(Vec3 From, Vec3 To)> Strips, double Spacing, IReadOnlyList<double> Detection)
-    : MissionLeg("search", Strips.Count + (Search.Targets.Count * Search.Call))
+internal sealed record SearchLeg(SearchSection Search, Survey Survey, double Spacing, IReadOnlyList<double> Detection)
+    : MissionLeg("search", Survey.Strips.Count + (Search.Targets.Count * Search.Call))
 {
+    public IReadOnlyList<Strip> Strips => Survey.Strips;
+
     /// <summary>The targets, as seen from above.</summary>
     public PointTree Targets { get; } = new(Search.Targets.Select(VectorMath.Horizontal));
 
     /// <summary>The width of the ground that a drone sees from a height, m.</summary>
     public double SwathAt(double height) => Footprint.SwathAt(Search.Swath, Search.Height, height);
+
+    /// <summary>The height at which drones pass below each other's routes, m; null if there is no need or no room.
+    /// </summary>
+    public double? TransitHeight(FlightPlan plan)
+    {
+        const double Downwashes = 1.5;
+        double? height = Search.Height - (Downwashes * plan.Guard?.Downwash);
+        bool isShared = Survey.Drones is [int first, .., int last] && first != last;
+        return isShared && height >= Lander.SafeHeight && !plan.Airspace.Terrain.IsStated ? height : null;
+    }
+
+    public bool EndsAtHome(FlightPlan plan) => plan.LegAt(Number + 1) is LandingLeg { Place: LandingPlace.Home };
 
     public bool IsStrip(TaskId task) => IndexOf(task) < Strips.Count;
 

@@ -1,5 +1,6 @@
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.FormationFlight.Surveys;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Scenarios.Format;
 using static System.FormattableString;
@@ -33,9 +34,10 @@ internal sealed class MissionPlanner(ScenarioReading<FormationFlightSections> sc
         List<MissionLeg> legs = Sections.Mission is { } mission
             ? Flown(mission)
             : [new LandingLeg(LandingPlace.Home, Drones)];
-        if (Sections.Search is { } search && SearchOf(search) is { } swept)
+        int place = legs is [.., LandingLeg] ? legs.Count - 1 : legs.Count;
+        if (Sections.Search is { } search && new SearchPlanner(scenario, plan, search).Leg(legs, place) is { } swept)
         {
-            legs.Insert(legs is [.., LandingLeg] ? legs.Count - 1 : legs.Count, swept);
+            legs.Insert(place, swept);
         }
 
         for (int i = 1; i < legs.Count; i++)
@@ -129,47 +131,5 @@ internal sealed class MissionPlanner(ScenarioReading<FormationFlightSections> sc
         {
             Tasks = Sections.Drones.Slots ?? Drones,
         };
-    }
-
-    private SearchLeg? SearchOf(SearchSection search)
-    {
-        double spacing = StripSpacing.For(search, plan.Gps.Noise);
-        List<(Vec3 From, Vec3 To)>? strips = SearchPattern.Strips(search, plan, spacing);
-        if (strips is null && spacing < StripSpacing.Asked(search))
-        {
-            scenario.Note(Invariant($"this GPS noise needs more than {SearchPattern.MaxStrips} strips; expect gaps"));
-            spacing = StripSpacing.Asked(search);
-            strips = SearchPattern.Strips(search, plan, spacing);
-        }
-
-        if (strips is null or [])
-        {
-            scenario.Problem(
-                nameof(Sections.Search),
-                strips is null
-                    ? Invariant($"more than {SearchPattern.MaxStrips} strips")
-                    : "nothing that can be searched",
-                strips is null
-                    ? "a wider swath or a smaller area"
-                    : "an area within the fence, at a height below its ceiling",
-                search.Height > plan.Airspace.Ceiling
-                    ? Invariant($"with this GPS noise, drones stay below {plan.Airspace.Ceiling:0.#} m")
-                    : null);
-            return null;
-        }
-
-        string[] names = [.. Enumerable.Range(0, Drones).Select(drone => FlightPlan.NameOf(drone, Drones))];
-        double[] missed = [.. names.Select(_ => 1.0)];
-        foreach (SensorSection sensor in search.Sensors)
-        {
-            IEnumerable<int> carriers =
-                sensor.Drones is { } named ? scenario.Find(named, names) : Enumerable.Range(0, Drones);
-            foreach (int drone in carriers.Distinct())
-            {
-                missed[drone] *= 1 - sensor.Detection;
-            }
-        }
-
-        return new SearchLeg(search, strips, spacing, [.. missed.Select(probability => 1 - probability)]);
     }
 }

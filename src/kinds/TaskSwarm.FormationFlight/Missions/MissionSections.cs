@@ -9,7 +9,7 @@ namespace TaskSwarm.FormationFlight.Missions;
 /// <summary>The section <c>mission</c>: initial pose of the formation, and its legs.</summary>
 [Section("the mission")]
 internal sealed record MissionSection(
-    [Place("initial position of the formation: that of its leader, or the centre of a circle")] Vec3 At,
+    [Place("initial position of the formation: that of its leader, or the centre of a line or circle")] Vec3 At,
     [Field(
         "initial heading; unless it is given, a leg with waypoints forms up facing the first", Min = -1e6, Max = 1e6,
         Dimensions = 2, Default = "[1, 0]")]
@@ -18,7 +18,11 @@ internal sealed record MissionSection(
     [Place(
         "corners of the field that legs with a swath are to cover (default: the ground along their course)",
         Dimensions = 2, MinItems = 3, MaxItems = 10_000)]
-    IReadOnlyList<Vec3>? Area) : ICheckedSection
+    IReadOnlyList<Vec3>? Area,
+    [Place(
+        "points of the ground in the order of the course, with heights above the launch point (default: flat)",
+        MaxItems = 100_000, Default = "[]", FixedAtStart = "drones may have landed on it")]
+    IReadOnlyList<Vec3> Ground) : ICheckedSection
 {
     public void Check(SectionProblems problems) => RequireDirection(problems, nameof(Heading), Heading);
 

@@ -63,7 +63,9 @@ internal static class PreflightCheck
     /// <summary>Why no drone can be at a place, as a clause; null if one can.</summary>
     public static string? Obstruction(FlightPlan plan, Vec3 place)
     {
-        if (plan.Airspace.Terrain.HeightOf(place) is < -Airspace.Touching and var height)
+        // Ground that is interpolated gets a warning of the report.
+        Terrain terrain = plan.Airspace.Terrain;
+        if (!terrain.IsStated && terrain.HeightOf(place) is < -Airspace.Touching and var height)
         {
             return Invariant($"{-height:0.#} m under the ground");
         }

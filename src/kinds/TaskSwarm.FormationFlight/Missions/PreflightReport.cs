@@ -3,6 +3,7 @@ using TaskSwarm.FormationFlight.Control;
 using TaskSwarm.FormationFlight.Coverage;
 using TaskSwarm.FormationFlight.Physics;
 using TaskSwarm.FormationFlight.Piloting;
+using TaskSwarm.FormationFlight.Surveys;
 using TaskSwarm.Kernel.World;
 using static System.FormattableString;
 
@@ -19,6 +20,8 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb)
 
     private IEnumerable<FormationLeg> Formations => plan.Legs.OfType<FormationLeg>();
 
+    private IEnumerable<Approach> Approaches => Itinerary.Of(plan, plan.Types[0]).First().Approaches();
+
     /// <summary>Warnings come first. A flock and a formation that is adrift have no plan to report on.</summary>
     public IEnumerable<string> Lines()
     {
@@ -28,6 +31,7 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb)
         }
 
         AddHeights();
+        AddGround();
         AddRates();
         AddSpacing();
         AddLostLink();
@@ -43,6 +47,7 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb)
         foreach (DroneType type in plan.Ideal ? [] : plan.Types)
         {
             AddAircraft(type);
+            AddLoad(type);
             AddEnergy(type);
         }
 
@@ -85,10 +90,24 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb)
             Add("warning", $"a slot passes {asked - ceiling:0.#} m above the ceiling; its drone stays below");
         }
 
-        if (plan.Airspace.Terrain.Floor is < 0 and var floor)
+        if (plan.Airspace.Terrain is { IsStated: false, Floor: < 0 and var floor })
         {
             Add("warning", $"the mission leads below the launch point; took the ground to be level at {floor} m");
         }
+    }
+
+    private void AddGround()
+    {
+        if (!plan.Airspace.Terrain.IsStated)
+        {
+            return;
+        }
+
+        GroundClearance[] lines = [.. GroundClearance.Of(plan).OrderBy(line => line.Metres)];
+        IEnumerable<string> least = lines.Take(1).Select(line => Invariant($"; least clearance {line.Metres:0} m"));
+        Add("ground", $"interpolated between the points that the mission gives{string.Concat(least)}");
+        AddSome("warning", lines.Where(line => line.Metres < 0).DistinctBy(line => line.Name).Select(line => Invariant(
+            $"the way {line.Name} leads {-line.Metres:0} m under the ground at [{(int)line.At.X}, {(int)line.At.Y}]")));
     }
 
     private void AddRates()
@@ -152,7 +171,9 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb)
             string why = leg.Spacing < asked
                 ? Invariant($" instead of {asked:0.#}, for a GPS noise of {plan.Gps.Noise:0.##} m")
                 : "";
-            Add("strips", $"{leg.Strips.Count}, at most {leg.Spacing:0.#} m apart{why}");
+            int routes = leg.Survey.Routes().Count();
+            string shared = routes > 1 ? Invariant($" in {routes} routes") : "";
+            Add("strips", $"{leg.Strips.Count}{shared}, at most {leg.Spacing:0.#} m apart{why}");
         }
     }
 
@@ -224,6 +245,26 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb)
         }
     }
 
+    private void AddLoad(DroneType type)
+    {
+        const double Gram = 0.001;
+
+        // With less thrust for its weight, a drone has to brake more gently than usual.
+        const double AmpleThrust = 1.3;
+        DroneModel model = type.Model;
+        string who = plan.PrefixOf(type);
+        if (model.Mass - type.MaxTakeOffMass >= Gram)
+        {
+            Add("warning",
+                $"{who}overloaded: {model.Mass:0.###} kg, and maxTakeOffMass is {type.MaxTakeOffMass:0.###}");
+        }
+        else if (model is { CanLift: true, ThrustToWeight: < AmpleThrust })
+        {
+            string remedy = type.MaxTakeOffMass is null ? "; if it has more, give drones.maxTakeOffMass" : "";
+            Add("warning", $"{who}heavily laden: thrustToWeight falls to {model.ThrustToWeight:0.##}{remedy}");
+        }
+    }
+
     private static string Describe(FittedFigure figure) => figure.Field switch
     {
         AircraftFit.HoverTime => Invariant($"hovers {figure.Reached / 60:0.#} min"),
@@ -240,12 +281,12 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb)
 
     /// <summary>Without lines that end in a hazard: a formation may surround that.</summary>
     private IEnumerable<(Detour Way, string Name)> Detours() =>
-        EnergyEstimate.Approaches(plan, plan.Pads[0])
+        Approaches
         .SelectMany(line => ((line.Leg as FormationLeg)?.Detours ?? [])
             .Select(way => (way, Name: "to " + ((FormationLeg)line.Leg).Route.NameOf(way.Waypoint, line.Leg.Number)))
             .Prepend((
                 way: new Detour(0, line.From, line.To, PathPlanner.Length(plan.Airspace, line.From, line.To)),
-                Name: line.Leg is LandingLeg ? "home" : Invariant($"to the start of leg {line.Leg.Number + 1}"))))
+                Name: line.Name)))
         .Where(named => !plan.Airspace.IsClear(named.way.From, named.way.To)
             && (plan.Airspace.Covering(named.way.From) ?? plan.Airspace.Covering(named.way.To)) is null);
 
@@ -268,7 +309,7 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb)
             return;
         }
 
-        var need = new EnergyEstimate(own, type.First);
+        var need = EnergyEstimate.Of(plan, type);
         double usable = own.Model.Battery * (1 - own.Model.Reserve);
         if (!EnergyBudget.MakesHeadway(own) && need.ToFinish > usable)
         {
@@ -277,34 +318,37 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb)
             return;
         }
 
-        string way = Length(need.Metres) + (plan.Show is null ? " until landing" : "");
+        string end = plan.Legs[^1] is LandingLeg ? " until landing" : " with a way home";
+        string way = Length(need.Metres) + (plan.Show is null ? end : "");
         Add("energy", $"{who}about {need.Joules / WattHour:0.0} Wh for {way} (usable {usable / WattHour:0.#})");
         if (need.Joules > usable && plan.HasPads)
         {
-            double swaps = Math.Ceiling((need.Joules - usable) / Math.Max(usable / 10, usable - need.RoundTrip()));
+            double swaps =
+                Math.Ceiling((need.Joules - usable) / Math.Max(usable / 10, usable - need.RoundTrip(type.First)));
             Add("pads", $"{who}roughly {1 + swaps} batteries a drone");
         }
         else if (!plan.HasPads && need.ToFinish > usable)
         {
-            Add("warning", $"{who}{Shortage(own, type.First, need, usable)}");
+            Add("warning", $"{who}{Shortage(type, need, usable)}");
         }
     }
 
     /// <summary>Why a battery with some usable joules does not last.</summary>
-    private string Shortage(FlightPlan own, int drone, EnergyEstimate need, double usable)
+    private string Shortage(DroneType type, EnergyEstimate need, double usable)
     {
         double wind = VectorMath.Horizontal(plan.Wind.Mean).Length;
 
-        string remedy = "raise drones.battery" + (plan.Show is null ? ", or add pads: [{ swap: 60s }]" : "");
+        string remedy =
+            "raise drones.battery" + (plan.Show is null ? ", or add pads: [{ swap: 60s }] within reach" : "");
         if (need.Joules * EnergyBudget.Margin <= usable)
         {
-            return Invariant($"drones will turn back, since they keep enough to get home from every point, which ")
-                + Invariant($"takes {need.ToFinish / WattHour:0.0} Wh; {remedy}");
+            return Invariant($"drones may turn back or not start, since they keep enough to get home from every ")
+                + Invariant($"point, which takes {need.ToFinish / WattHour:0.0} Wh; {remedy}");
         }
 
         string verb = need.Joules > usable ? "will" : "may";
-        FlightPlan calm = own with { Wind = WindField.Calm };
-        return wind > 0 && new EnergyEstimate(calm, drone).ToFinish <= usable
+        FlightPlan calm = plan with { Wind = WindField.Calm };
+        return wind > 0 && EnergyEstimate.Of(calm, type).ToFinish <= usable
             ? Invariant($"the battery {verb} not last in a wind of {wind:0.#} m/s, only in calm air; {remedy}")
             : $"the battery {verb} not last; {remedy}";
     }

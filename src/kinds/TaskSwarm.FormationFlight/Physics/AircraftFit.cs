@@ -28,6 +28,10 @@ internal sealed class AircraftFit(DroneModel stated, MakerFigures maker)
     /// </summary>
     private const double Motors = 0.75;
 
+    /// <summary>The share of a rotor's losses that is the drag of its blades. Small rotors have an induced power factor
+    /// of about 1.5 at a figure of merit of 0.6, which leaves (1 / 0.6 - 1.5) / (1 / 0.6 - 1).</summary>
+    private const double ProfileShare = 0.25;
+
     /// <summary>No rotor is better than 90 %.</summary>
     private const double BestEfficiency = 0.9 * Motors;
 
@@ -38,6 +42,10 @@ internal sealed class AircraftFit(DroneModel stated, MakerFigures maker)
     private const double SpeedShare = 0.95;
     private const int Speeds = 60, Steps = 60;
     private const double Difference = 1e-4;
+
+    /// <summary>A data sheet gives the limits of manual flight. These are PX4's defaults for missions, m/s
+    /// (MPC_Z_V_AUTO_UP and MPC_Z_V_AUTO_DN).</summary>
+    private static readonly (double Climb, double Descent) AutopilotPace = (3, 1.5);
 
     private static readonly Vec3[] Axes = [new(1, 0, 0), new(0, 1, 0), new(0, 0, 1)];
 
@@ -90,6 +98,8 @@ internal sealed class AircraftFit(DroneModel stated, MakerFigures maker)
     {
         Avionics = 0,
         MotorEfficiency = Motors,
+        ProfileShare = ProfileShare,
+        Pace = AutopilotPace,
         RotorArea = stated.Mass / DiscLoading * StableMath.Exp(unknowns.X),
         Efficiency = Math.Min(Motors, UsualEfficiency * StableMath.Exp(unknowns.Y)),
         Drag = UsualDrag * StableMath.Pow(stated.Mass, 2.0 / 3) * StableMath.Exp(unknowns.Z),

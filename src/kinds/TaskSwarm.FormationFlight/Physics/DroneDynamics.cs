@@ -16,7 +16,9 @@ internal sealed record DroneModel(
     [Field("maximum rate of descent", Above = "0m/s", Max = "200m/s", Default = "4m/s")] double MaxDescent,
     [Field("maximum angle between thrust and the vertical", Min = "5deg", Max = "85deg", Default = "45deg")]
     double MaxTilt,
-    [Field("maximum thrust over weight, at sea level and without payload", Min = 1.05, Max = 30, Default = 2)]
+    [Field(
+        "maximum thrust over weight at sea level: at maxTakeOffMass, or else without payload", Min = 1.05, Max = 30,
+        Default = 2)]
     double ThrustToWeight,
     [Field("energy of a full battery", Above = "0J", Default = "50Wh")] double Battery,
     [Field("share of the battery that must remain after landing at home", Default = "10%")] double Reserve,
@@ -47,6 +49,16 @@ internal sealed record DroneModel(
     /// rest are the losses of the blades.</summary>
     public double MotorEfficiency { get; init; } = 1;
 
+    /// <summary>The share of the blades' losses that does not fall with the induced power. It is all of them for an
+    /// efficiency that the user states, which lumps motors and blades.</summary>
+    public double ProfileShare { get; init; } = 1;
+
+    /// <summary>The pace of its autopilot, m/s: the highest rate of climb on its own way, and the descent of a landing.
+    /// </summary>
+    public (double Climb, double Descent) Pace { get; init; } = (double.PositiveInfinity, 2);
+
+    public double LandingSpeed => Math.Min(Pace.Descent, MaxDescent);
+
     public bool CanLift => ThrustToWeight >= LeastLift;
 
     /// <summary>Largest level thrust over vertical thrust.</summary>
@@ -67,12 +79,25 @@ internal sealed record DroneModel(
     /// <summary>The airspeed that leaves thrust to steer with, m/s; against more wind it makes no headway.</summary>
     public double UsableAirspeed => UsableShare * TopAirspeed;
 
-    /// <summary>Deceleration that is available in every direction, m/s^2.</summary>
-    public double Braking =>
-        Math.Min(MaxAcceleration, BrakingShare * Math.Min(LevelAcceleration, Gravity * (Lift - 1)));
+    /// <summary>Deceleration that is available in level flight and in a climb, m/s^2.</summary>
+    public double Braking => Math.Min(MaxAcceleration, BrakingShare * LevelAcceleration);
+
+    /// <summary>Its top speed over the deceleration that is available in its steepest descent at that speed, s.
+    /// </summary>
+    public double BrakingSeconds => MaxSpeed / BrakingIn(Math.Min(1, MaxDescent / MaxSpeed));
 
     /// <summary>A drone that cannot lift stays on the ground, but its limits must be numbers all the same.</summary>
     private double Lift => Math.Max(LeastLift, ThrustToWeight);
+
+    /// <summary>Deceleration that is available in a descent, by the sine of its angle, m/s^2. The same holds for
+    /// gathering speed in such a climb.</summary>
+    public double BrakingIn(double descent) => Math.Min(Braking, BrakingShare * AccelerationUp(descent));
+
+    /// <summary>An acceleration within its thrust, in the same direction. A laden drone that spent all on a climb could
+    /// not steer.</summary>
+    public Vec3 WithinThrust(Vec3 acceleration) => Gravity * (Lift - 1) >= MaxAcceleration
+        ? acceleration
+        : acceleration.ClampLength(AccelerationUp(acceleration.Normalized().Z));
 
     /// <summary>The same drone with a payload, kg. Its greatest thrust stays as it is.</summary>
     public DroneModel Carrying(double payload) =>
@@ -99,6 +124,9 @@ internal sealed record DroneModel(
         return Math.Abs(limited.Z) > max ? limited * (max / Math.Abs(limited.Z)) : limited;
     }
 
+    /// <summary>A velocity within its <see cref="Pace"/> of climb, in the same direction.</summary>
+    public Vec3 Paced(Vec3 velocity) => velocity.Z > Pace.Climb ? velocity * (Pace.Climb / velocity.Z) : velocity;
+
     /// <summary>A velocity whose level airspeed in a wind is within the rating, and a little to steer with.</summary>
     public Vec3 LimitInWind(Vec3 velocity, Vec3 wind)
     {
@@ -116,6 +144,9 @@ internal sealed record DroneModel(
         double squared = (airspeed * airspeed) - wind.LengthSquared + (tailwind * tailwind);
         return squared <= 0 ? 0 : Math.Clamp(tailwind + Math.Sqrt(squared), 0, Limit(direction * MaxSpeed).Length);
     }
+
+    /// <summary>The acceleration that takes all thrust, by the sine of its angle above the level, m/s^2.</summary>
+    private double AccelerationUp(double sine) => Gravity * (Math.Sqrt((sine * sine) + (Lift * Lift) - 1) - sine);
 }
 
 /// <summary>The motion and energy of one drone: metres, metres a second, joules left.</summary>

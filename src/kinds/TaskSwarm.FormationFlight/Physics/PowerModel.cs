@@ -7,12 +7,15 @@ namespace TaskSwarm.FormationFlight.Physics;
 /// chapter 2): thrust times the speed of the air through the rotors, whose induced part follows from Glauert's
 /// equation. In hover and climb the ideal power is divided by the efficiency; the avionics are added.
 /// </summary>
-/// <remarks>Forward flight lowers the induced power but not the drag of the blades, so the losses never fall below
-/// those of hover at the same thrust. Momentum theory does not hold in slow descent, which is charged as
-/// hover.</remarks>
+/// <remarks>Forward flight and descent lower the induced power, and the losses that go with it. The drag of the blades
+/// stays that of hover at the same thrust.</remarks>
 internal static class PowerModel
 {
     private const int NewtonSteps = 4;
+
+    /// <summary>Momentum theory holds in a descent up to this share of the induced velocity of hover. Then the rotor
+    /// sinks into its own wake, and saves no more.</summary>
+    private const double VortexRing = 0.5;
 
     /// <summary>Power, W, for a thrust over mass (m/s^2) at a velocity relative to the air (m/s).</summary>
     public static double Watts(DroneModel model, Vec3 thrust, Vec3 airVelocity)
@@ -27,18 +30,19 @@ internal static class PowerModel
         double hoverSquared = newtons / (2 * model.Density * model.RotorArea);
         double axial = airVelocity.Dot(thrust) / size;
         double edgewiseSquared = Math.Max(0, airVelocity.LengthSquared - (axial * axial));
-        axial = Math.Max(0, axial);
-        double ideal = newtons * (axial + Induced(hoverSquared, axial, edgewiseSquared));
+        double hover = Math.Sqrt(hoverSquared);
+        axial = Math.Max(-VortexRing * hover, axial);
+        double ideal = newtons * Math.Max(0, axial + Induced(hoverSquared, axial, edgewiseSquared));
         double ofBlades = (model.MotorEfficiency / model.Efficiency) - 1;
-        double losses = Math.Max(ideal, newtons * Math.Sqrt(hoverSquared)) * ofBlades;
+        double losses = (ideal + (model.ProfileShare * Math.Max(0, (newtons * hover) - ideal))) * ofBlades;
         return ((ideal + losses) / model.MotorEfficiency) + model.Avionics;
     }
 
-    /// <summary>Power at a constant velocity (m/s) in a steady wind (m/s), W.</summary>
-    public static double CruiseWatts(DroneModel model, Vec3 velocity, Vec3 wind)
+    /// <summary>Power at a velocity (m/s) in a steady wind (m/s), and with an acceleration (m/s^2), W.</summary>
+    public static double CruiseWatts(DroneModel model, Vec3 velocity, Vec3 wind, Vec3 acceleration = default)
     {
         const double Instant = 1e-3;
-        return Watts(model, DroneDynamics.Thrust(model, velocity, Vec3.Zero, wind, Instant), velocity - wind);
+        return Watts(model, DroneDynamics.Thrust(model, velocity, acceleration, wind, Instant), velocity - wind);
     }
 
     /// <summary>Power in still hover, W.</summary>

@@ -4,24 +4,53 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Physics;
 
-/// <summary>The ground, at height 0. A mission that leads below that says no more of it than that it is lower still,
-/// so the pads then stand on plateaus above a level valley.</summary>
+/// <summary>The ground: as the mission states it, or else at height 0. A mission that leads below that and states none
+/// says only that it is lower still, so it lies over a level valley. The pads always stand on plateaus at 0.</summary>
 [Immutable]
-internal sealed class Terrain(double floor, IReadOnlyList<Vec3> pads)
+internal sealed class Terrain(double floor, IReadOnlyList<Vec3> pads, GroundProfile? profile = null)
 {
     /// <summary>Radius of a plateau, and depth of the valley below the lowest waypoint, m.</summary>
     public const double Room = 10;
 
-    /// <summary>Height of the ground away from the pads, m.</summary>
+    /// <summary>A drone that meets the ground faster is not landing, m/s.</summary>
+    public const double Touchdown = 2;
+
+    /// <summary>Height of the lowest ground, m.</summary>
     public double Floor => floor;
 
-    public static Terrain Under(MissionSection? mission, IReadOnlyList<Vec3> pads) => new(
-        mission?.Legs.SelectMany(leg => leg.Waypoints).Append(mission.At).Min(place => place.Z)
-            is < -Airspace.Touching and var lowest ? Math.Floor(lowest) - Room : 0,
-        pads);
+    public bool IsStated => profile is not null;
 
-    /// <summary>Height of the ground at a place, m.</summary>
-    public double LevelAt(Vec3 place) => floor == 0 || IsAtPad(place) ? 0 : floor;
+    public static Terrain Under(MissionSection? mission, IReadOnlyList<Vec3> pads)
+    {
+        if (mission is { Ground: [_, ..] stated })
+        {
+            Vec3[] points = [VectorMath.Horizontal(pads[0]), .. stated];
+            return new Terrain(points.Min(point => point.Z), pads, new GroundProfile(points));
+        }
+
+        double lowest = mission?.Legs.SelectMany(leg => leg.Waypoints).Append(mission.At).Min(place => place.Z) ?? 0;
+        return new Terrain(lowest < -Airspace.Touching ? Math.Floor(lowest) - Room : 0, pads);
+    }
+
+    /// <summary>Height of the ground at a place, m. It goes by millimetres, as samples do, so that they show a drone
+    /// that stands on a slope as standing.</summary>
+    public double LevelAt(Vec3 place)
+    {
+        if ((floor == 0 && profile is null) || IsAtPad(place))
+        {
+            return 0;
+        }
+
+        return Math.Round(profile?.LevelAt(new Vec3(Math.Round(place.X, 3), Math.Round(place.Y, 3), 0)) ?? floor, 3);
+    }
+
+    /// <summary>The place of a line that is lowest above the ground, or deepest in it, to about a metre.</summary>
+    public Vec3 LowestOn(Vec3 from, Vec3 to)
+    {
+        const int MaxSteps = 2000;
+        int steps = (int)Math.Clamp(VectorMath.Horizontal(to - from).Length, 1, MaxSteps);
+        return Enumerable.Range(0, steps + 1).Select(step => from + ((to - from) * step / steps)).MinBy(HeightOf);
+    }
 
     /// <summary>Height of a place above the ground, m.</summary>
     public double HeightOf(Vec3 place) => place.Z - LevelAt(place);

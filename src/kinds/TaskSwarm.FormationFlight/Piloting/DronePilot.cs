@@ -41,7 +41,7 @@ internal sealed class DronePilot(FlightPlan plan, int number) : ITrack
 
     public MissionLeg? Leg => plan.LegAt(_mission.Leg);
 
-    public bool IsInReserve => _mission.Reserve >= 0;
+    public bool IsInReserve => _mission.Reserve >= 0 && Leg is FormationLeg;
 
     Body ITrack.At(double seconds) => Body.At(_hover!.Value);
 
@@ -109,7 +109,8 @@ internal sealed class DronePilot(FlightPlan plan, int number) : ITrack
 
         Vec3? hover = _hover;
         _hover = null;
-        LandingPlace? planned = (Leg as LandingLeg)?.Place;
+        bool isDismissed = Leg is SearchLeg && _mission.Reserve >= 0 && !Search.IsBusy;
+        LandingPlace? planned = isDismissed ? LandingPlace.Home : (Leg as LandingLeg)?.Place;
         LandingPlace? landing = planned == LandingPlace.Here ? planned : forced ?? planned;
         Lander.Aim(pad is not null ? LandingPlace.Home : landing, pad ?? plan.Pads[number], body);
         Search.OwnHeight = body.Missing.IsLostPeer ? plan.LostLink!.HeightOf(number) : null;
@@ -140,6 +141,11 @@ internal sealed class DronePilot(FlightPlan plan, int number) : ITrack
         else
         {
             setpoint = Formation.Steer(context, body, _navigator);
+        }
+
+        if (setpoint is { } level && forced is null && pad is null && (isDismissed || Search.IsFarFromStrip(body)))
+        {
+            setpoint = BelowStrips(level, body);
         }
 
         if (setpoint is not null && !body.IsAirborne && Show is null)
@@ -182,7 +188,8 @@ internal sealed class DronePilot(FlightPlan plan, int number) : ITrack
         {
             SearchLeg => Search.Outcome,
             ShowLeg => Show!.Outcome(context.Now),
-            LandingLeg when isCurrent && Lander.StandsOn(plan.Pads[number], body) => new TaskOutcome(null),
+            LandingLeg when isCurrent && body.FallCause is null && Lander.StandsOn(plan.Pads[number], body) =>
+                new TaskOutcome(null),
             FormationLeg when MissionLeg.PlannedNumberOf(task) < _mission.Released || IsDropped(task) =>
                 new TaskOutcome(null),
             _ => null,
@@ -206,6 +213,19 @@ internal sealed class DronePilot(FlightPlan plan, int number) : ITrack
         (Vec3 target, int slot, int leg) = TargetAt(now, body);
         int light = body.FallCause is not null ? 0 : Show?.LightAt(now) ?? Formation.Light;
         body.Sample(context, target, slot, leg, light);
+    }
+
+    /// <summary>Keeps a drone in transit below those on their routes, which it would push off their strips.</summary>
+    private Setpoint BelowStrips(Setpoint setpoint, DroneBody body)
+    {
+        if ((Leg as SearchLeg)?.TransitHeight(plan) is not double height
+            || body.Around.Hazards.Any(hazard => hazard < plan.Obstacles.Count))
+        {
+            return setpoint;
+        }
+
+        double climb = Math.Max(-Lander.ClimbSpeed, height - body.Estimate.Position.Z);
+        return setpoint with { Velocity = setpoint.Velocity with { Z = Math.Min(setpoint.Velocity.Z, climb) } };
     }
 
     /// <summary>Where a drone with a setpoint is bound for.</summary>

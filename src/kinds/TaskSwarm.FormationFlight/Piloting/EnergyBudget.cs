@@ -14,7 +14,7 @@ internal static class EnergyBudget
     public const double Margin = 1.1;
 
     /// <summary>Time that is lost by slowing down for a corner of a detour, s.</summary>
-    private const double CornerSeconds = 3;
+    public const double CornerSeconds = 3;
 
     /// <summary>Time of hovering that is counted for starting, stopping and centring, s.</summary>
     private const double SettlingSeconds = 10;
@@ -40,6 +40,10 @@ internal static class EnergyBudget
             : Math.Min(wanted, Math.Max(Crawl, plan.Model.SpeedAlong(direction, plan.Wind.Mean)));
     }
 
+    /// <summary>The same for a drone on its own way, which climbs at its autopilot's pace.</summary>
+    public static double OwnSpeedAlong(FlightPlan plan, Vec3 direction, double wanted) =>
+        SpeedAlong(plan, direction, direction.Z > 0 ? Math.Min(wanted, plan.Model.Pace.Climb / direction.Z) : wanted);
+
     /// <summary>To follow a course from its start to its end.</summary>
     public static double ForCourse(FlightPlan plan, Course course)
     {
@@ -51,7 +55,13 @@ internal static class EnergyBudget
     public static double ForLine(FlightPlan plan, Course.Line line)
     {
         DroneModel model = plan.ModelAt(line.From.Z + (line.Direction.Z * line.Profile.Length / 2));
-        return PowerModel.CruiseWatts(model, line.Direction * line.Profile.Peak, plan.Wind.Mean) * line.Profile.Seconds;
+        (_, double entry, double peak, double exit, double ramp) = line.Profile;
+        double Watts(double speed, double acceleration) =>
+            PowerModel.CruiseWatts(model, line.Direction * speed, plan.Wind.Mean, line.Direction * acceleration);
+        double rising = (peak - entry) / ramp;
+        double falling = (peak - exit) / ramp;
+        return (rising * Watts((entry + peak) / 2, ramp)) + (falling * Watts((exit + peak) / 2, -ramp))
+            + ((line.Profile.Seconds - rising - falling) * Watts(peak, 0));
     }
 
     /// <summary>To fly home from a position and land there with the reserve left.</summary>
@@ -107,12 +117,12 @@ internal static class EnergyBudget
             : ForLine(plan, from, to, speed);
 
     private static double ForDescent(FlightPlan plan, double metres) =>
-        ForHover(plan, SettlingSeconds + (metres / Math.Min(Lander.DescentSpeed, plan.Model.MaxDescent)));
+        ForHover(plan, SettlingSeconds + (metres / plan.Model.LandingSpeed));
 
     private static double ForLine(FlightPlan plan, Vec3 from, Vec3 to, double speed)
     {
         Vec3 direction = (to - from).Normalized();
-        speed = SpeedAlong(plan, direction, speed);
+        speed = OwnSpeedAlong(plan, direction, speed);
         DroneModel model = plan.ModelAt((from.Z + to.Z) / 2);
         return PowerModel.CruiseWatts(model, direction * speed, plan.Wind.Mean) * from.DistanceTo(to) / speed;
     }

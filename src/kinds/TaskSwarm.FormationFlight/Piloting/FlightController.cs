@@ -43,7 +43,7 @@ internal sealed class FlightController(FlightPlan plan)
         }
 
         _descends |= !plan.Ideal && body.State.EnergyJoules < EnergyBudget.ForEmergency(plan, body.State.Position);
-        body.Coast(context, _descends ? Math.Min(Lander.DescentSpeed, plan.Model.MaxDescent) : 0);
+        body.Coast(context, _descends ? plan.Model.LandingSpeed : 0);
         return true;
     }
 }

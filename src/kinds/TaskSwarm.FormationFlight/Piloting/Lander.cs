@@ -16,8 +16,8 @@ namespace TaskSwarm.FormationFlight.Piloting;
 /// </summary>
 internal sealed class Lander(FlightPlan plan, int number) : ITrack
 {
-    /// <summary>Speeds straight down and up, m/s.</summary>
-    public const double DescentSpeed = 2, ClimbSpeed = 3;
+    /// <summary>Speed straight up, m/s.</summary>
+    public const double ClimbSpeed = 3;
 
     private const double TouchDownSpeed = 0.4;
 
@@ -169,7 +169,7 @@ internal sealed class Lander(FlightPlan plan, int number) : ITrack
         navigator.Reset();
         bool isCentred = level.Length < Math.Max(Centred, plan.Gps.Noise);
         double lowest = isAdrift || isCentred ? double.NegativeInfinity : 1 + level.Length;
-        double descent = Math.Min(DescentSpeed, TouchDownSpeed + (0.5 * Math.Max(0, height)));
+        double descent = Math.Min(plan.Model.Pace.Descent, TouchDownSpeed + (0.5 * Math.Max(0, height)));
         Vec3 centring = SlotTracking.DesiredVelocity(Vec3.Zero, level, Vec3.Zero, 1, plan.Control.Deceleration);
 
         // Without a floor, a drone that passes overhead can press it to the ground beside its spot.

@@ -36,11 +36,6 @@ internal sealed class Navigator(FlightPlan plan)
     private static readonly SimDuration LookEvery = SimDuration.FromMillis(400);
     private static readonly SimDuration LookAfterFailure = SimDuration.FromMillis(5000);
 
-    /// <summary>A drone that cannot brake as hard as the control assumes would overshoot, m/s^2.</summary>
-    private readonly double _deceleration = plan.Ideal || plan.Control.Deceleration <= plan.Model.Braking
-        ? plan.Control.Deceleration
-        : 0.8 * plan.Model.Braking;
-
     /// <summary>Least height of level flight, m: a drone may be lower than it thinks.</summary>
     private readonly double _lowest = Math.Max(Grounded, 5 * plan.Gps.Noise);
     private List<Vec3> _way = [];
@@ -56,6 +51,22 @@ internal sealed class Navigator(FlightPlan plan)
     /// <summary>For how long it has been next to a drone with the right of way, and until when it yields, s.</summary>
     private double _crowded;
     private double _yieldsUntil;
+
+    /// <summary>The deceleration at the end of a way, m/s^2. A drone that cannot brake as hard as the control assumes
+    /// would overshoot.</summary>
+    public static double DecelerationOn(FlightPlan plan, Vec3 way)
+    {
+        double braking = way.Z < 0 ? plan.Model.BrakingIn(-way.Normalized().Z) : plan.Model.Braking;
+        return plan.Ideal || plan.Control.Deceleration <= braking ? plan.Control.Deceleration : 0.8 * braking;
+    }
+
+    /// <summary>About how a drone flies a straight way by itself, from rest to rest.</summary>
+    public static SpeedProfile ProfileOf(FlightPlan plan, Vec3 way)
+    {
+        Vec3 direction = way.Normalized();
+        double ramps = (1 / plan.Model.BrakingIn(Math.Max(0, direction.Z))) + (1 / DecelerationOn(plan, way));
+        return SpeedProfile.Of(way.Length, EnergyBudget.OwnSpeedAlong(plan, direction, plan.CruiseSpeed), 2 / ramps);
+    }
 
     /// <summary>Forgets the way, since there is another point to follow.</summary>
     public void Reset()
@@ -93,7 +104,10 @@ internal sealed class Navigator(FlightPlan plan)
         Terrain terrain = plan.Airspace.Terrain;
         bool isTravelling = VectorMath.Horizontal(body.State.Velocity).Length > SlowestPace;
         double lowestAtRest = terrain.HeightOf(aim.Position) < Grounded ? double.NegativeInfinity : Grounded / 2;
-        double floor = terrain.LevelAt(position) + (isTravelling ? _lowest : lowestAtRest);
+
+        // An autopilot knows no hills.
+        double ground = terrain.IsStated ? terrain.Floor : terrain.LevelAt(position);
+        double floor = ground + (isTravelling ? _lowest : lowestAtRest);
         if (track is Searcher && aim.Velocity == Vec3.Zero && GiveWay(context, body) is Vec3 away)
         {
             return new Setpoint(away, Floor: floor);
@@ -102,6 +116,7 @@ internal sealed class Navigator(FlightPlan plan)
         if (_way.Count > 0)
         {
             Vec3 next = _way[0] with { Z = Math.Max(_way[0].Z, terrain.Floor + _lowest) } - position;
+            double Braking(double metres) => BrakingCurve.Speed(metres, DecelerationOn(plan, next), 1);
             double speed = Math.Min(
                 Math.Min(_pace, Braking(WayLeft(position))), CornerSpeed + Braking(next.Length));
             return new Setpoint(
@@ -109,8 +124,9 @@ internal sealed class Navigator(FlightPlan plan)
         }
 
         Vec3 target = AboveGround(position, aim.Position);
-        Vec3 approach = byLaw - aim.Velocity ?? SlotTracking.DesiredVelocity(
-            position, target, Vec3.Zero, plan.Control.Gain.Value, _deceleration).ClampLength(fastest);
+        double deceleration = DecelerationOn(plan, target - position);
+        Vec3 approach = byLaw - aim.Velocity ?? plan.Model.Paced(SlotTracking.DesiredVelocity(
+            position, target, Vec3.Zero, plan.Control.Gain.Value, deceleration).ClampLength(fastest));
         return new Setpoint(
             aim.Velocity + StepAside(context, body, aim.Velocity, approach, position.DistanceTo(target)),
             (track.At(now + tick).Velocity - aim.Velocity) / tick, floor);
@@ -126,7 +142,7 @@ internal sealed class Navigator(FlightPlan plan)
         double above = Math.Min(Approach, VectorMath.Horizontal(aim - position).Length - Centred);
         double level = plan.Airspace.Terrain.LevelAt(aim);
         double height = aim.Z - level;
-        if (height >= Grounded || plan.Ideal)
+        if (height >= Grounded || plan.Ideal || (height < -Grounded && plan.Airspace.Terrain.IsStated))
         {
             return aim;
         }
@@ -139,14 +155,14 @@ internal sealed class Navigator(FlightPlan plan)
         return aim with { Z = level + (height > Airspace.Touching ? height : -Sink) };
     }
 
-    /// <summary>The margin for noise can span the ends of several strips, whose drones would keep each other from them
+    /// <summary>Strips can end nearer to each other than drones may come, which would keep each other from them
     /// for ever. So those with higher numbers back off for a while, at this velocity, m/s; else null.</summary>
     private Vec3? GiveWay(AgentContext context, DroneBody body)
     {
         const double Next = 1.15;
         const double Room = 2;
         const double YieldSeconds = 8;
-        if (body.Around.IsNoiseless || !body.IsAirborne || plan.Guard is not { } guard)
+        if (!body.IsAirborne || plan.Guard is not { } guard)
         {
             return null;
         }
@@ -173,8 +189,6 @@ internal sealed class Navigator(FlightPlan plan)
         away = away with { Z = Math.Max(0, away.Z) };
         return context.Now.Seconds < _yieldsUntil ? away.Normalized() * SideSpeed : null;
     }
-
-    private double Braking(double metres) => BrakingCurve.Speed(metres, _deceleration, 1);
 
     private void Look(SimTime now, Vec3 position, ITrack track)
     {

@@ -12,7 +12,7 @@ internal sealed record PadRange(FlightPlan Plan, int Drone)
 
     /// <summary>The least time that a drone must have at a task: to settle, to work, and to fly that way back, s.
     /// </summary>
-    private const double ShortestStint = 30;
+    public const double ShortestStint = 30;
 
     /// <summary>Share of the battery that a drone keeps at most to have the choice of a second pad.</summary>
     private const double ForChoice = 0.05;

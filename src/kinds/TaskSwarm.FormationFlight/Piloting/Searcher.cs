@@ -2,6 +2,7 @@ using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Control;
 using TaskSwarm.FormationFlight.Missions;
 using TaskSwarm.FormationFlight.Physics;
+using TaskSwarm.FormationFlight.Surveys;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
@@ -10,7 +11,7 @@ using TaskSwarm.Kernel.World;
 namespace TaskSwarm.FormationFlight.Piloting;
 
 /// <summary>
-/// Flies a task of a search: to the nearer end of a strip and along it, or to the place of a find, where it stays for
+/// Flies a task of a search: to the start of a strip and along it, or to the place of a find, where it stays for
 /// the task's duration. A strip in which it has left a gap is returned, so that the gap is announced again.
 /// </summary>
 internal sealed class Searcher(FlightPlan plan) : ITrack
@@ -38,6 +39,9 @@ internal sealed class Searcher(FlightPlan plan) : ITrack
     private SpeedProfile _profile;
     private SimTime _began;
 
+    /// <summary>The strip that it has taken last; -1 before the first.</summary>
+    private int _lastStrip = -1;
+
     public bool IsBusy => _task is not null;
 
     /// <summary>Null while the task goes on.</summary>
@@ -63,6 +67,9 @@ internal sealed class Searcher(FlightPlan plan) : ITrack
         return position.DistanceTo(first) <= position.DistanceTo(last) ? (first, last) : (last, first);
     }
 
+    public static SpeedProfile ProfileOf(FlightPlan plan, SearchSection search, Strip strip) => SpeedProfile.Of(
+        strip.Length, EnergyBudget.SpeedAlong(plan, strip.Direction, search.Speed), 0.4 * plan.Model.Braking);
+
     public Body At(double seconds)
     {
         (double distance, double speed) = _profile.At(seconds - _began.Seconds);
@@ -76,10 +83,18 @@ internal sealed class Searcher(FlightPlan plan) : ITrack
         _stay = task.Duration;
         _began = SimTime.Never;
         Outcome = null;
-        (_from, _to) = EndsOf(task, position);
-        double speed = EnergyBudget.SpeedAlong(plan, (_to - _from).Normalized(), Leg.Search.Speed);
-        _profile = SpeedProfile.Of(_from.DistanceTo(_to), speed, 0.4 * plan.Model.Braking);
+        (_from, _to) = IsOnRoute(task) ? (task.Locations[0], task.Locations[^1]) : EndsOf(task, position);
+        _lastStrip = IsOnStrip ? Leg.IndexOf(task.Id) : _lastStrip;
+        _profile = ProfileOf(plan, Leg.Search, new Strip(_from, _to));
         _progress.Reset();
+    }
+
+    /// <summary>Whether it is on its way to a strip, and need not be at its height yet.</summary>
+    public bool IsFarFromStrip(DroneBody body)
+    {
+        const double ApproachSeconds = 3;
+        return IsBusy && IsOnStrip && _began == SimTime.Never
+            && VectorMath.Horizontal(_from - body.Estimate.Position).Length > ApproachSeconds * plan.CruiseSpeed;
     }
 
     public void Drop() => _task = null;
@@ -113,6 +128,13 @@ internal sealed class Searcher(FlightPlan plan) : ITrack
         return OwnHeight - body.Estimate.Position.Z > plan.Control.Separation && body.Missing.HasBoundary
             ? new Setpoint(VectorMath.Up * Lander.ClimbSpeed)
             : navigator.Follow(context, body, this, plan.CruiseSpeed);
+    }
+
+    /// <summary>Whether a strip is flown in its planned direction, and not from its nearer end.</summary>
+    private bool IsOnRoute(TaskSpec task)
+    {
+        int strip = Leg.IndexOf(task.Id);
+        return Leg.Survey.HasRoutes && IsOnStrip && _lastStrip == (Leg.Survey.Continues(strip) ? strip - 1 : -1);
     }
 
     /// <summary>The distance from an end at which it has arrived, m. A strip must not begin with a gap.</summary>

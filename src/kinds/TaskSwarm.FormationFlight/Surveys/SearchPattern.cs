@@ -1,10 +1,11 @@
 using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Missions;
 using TaskSwarm.FormationFlight.Physics;
 using TaskSwarm.Kernel.World;
 
-namespace TaskSwarm.FormationFlight.Missions;
+namespace TaskSwarm.FormationFlight.Surveys;
 
-/// <summary>Covers a polygon with parallel strips along its longest side, as a boustrophedon survey does.</summary>
+/// <summary>Covers a polygon with parallel strips, as a boustrophedon survey does.</summary>
 internal static class SearchPattern
 {
     public const int MaxStrips = 10_000;
@@ -19,18 +20,16 @@ internal static class SearchPattern
     /// <summary>It is worth its flight from this length on, in swaths.</summary>
     private const double LeastAside = 3;
 
-    /// <summary>The ends of strips at most some metres apart, without their parts in obstacles or beyond the fence;
-    /// null if there would be more than <see cref="MaxStrips"/>.</summary>
-    public static List<(Vec3 From, Vec3 To)>? Strips(SearchSection search, FlightPlan plan, double spacing)
+    /// <summary>Strips along a unit vector, at most some metres apart, without their parts in obstacles or beyond the
+    /// fence; null if there would be more than <see cref="MaxStrips"/>.</summary>
+    public static List<Strip>? Strips(SearchSection search, FlightPlan plan, double spacing, Vec3 along)
     {
-        (Vec3 start, Vec3 end) = SideOf(search.Area, plan);
-        Vec3 along = VectorMath.DirectionOr(end - start, new Vec3(1, 0, 0));
         Vec3[] corners = [.. search.Area.Select(corner => VectorMath.TurnBack(corner, along))];
         double widening = StripSpacing.Widening(search, plan.Gps.Noise, spacing);
         double low = corners.Min(c => c.Y) - widening;
         double high = corners.Max(c => c.Y) + widening;
         double rows = Math.Ceiling(((high - low) / spacing) - 1e-9);
-        List<(Vec3 From, Vec3 To)> strips = [];
+        List<Strip> strips = [];
         for (int row = 0; row < rows && rows <= MaxStrips; row++)
         {
             double width = (high - low) / rows;
@@ -39,6 +38,12 @@ internal static class SearchPattern
             Vec3 aside = VectorMath.Turn(new Vec3(0, AsideShare * width, 0), along);
             foreach ((double from, double to) in Spans(corners, y, width / 2))
             {
+                if (IsOpen(At(from), At(to), plan.Airspace))
+                {
+                    strips.Add(new Strip(At(from), At(to)));
+                    continue;
+                }
+
                 strips.AddRange(FreeParts(At(from), At(to), search.Swath * StepShare, plan.Airspace.IsFree));
                 strips.AddRange(Beside(At(from), At(to), aside, search, plan.Airspace));
                 strips.AddRange(Beside(At(from), At(to), aside * -1, search, plan.Airspace));
@@ -48,22 +53,10 @@ internal static class SearchPattern
         return rows > MaxStrips || strips.Count > MaxStrips ? null : strips;
     }
 
-    /// <summary>The longest side. With pads, of those nearly as long the one that points from the first pad to the
-    /// area: the way out and back is then flown along strips.</summary>
-    private static (Vec3 From, Vec3 To) SideOf(IReadOnlyList<Vec3> area, FlightPlan plan)
-    {
-        const double Nearly = 0.8;
-        static double LengthOf((Vec3 From, Vec3 To) side) => side.From.DistanceTo(side.To);
-        (Vec3 From, Vec3 To) longest = Polygon.Sides(area).MaxBy(LengthOf);
-        if (!plan.HasPads)
-        {
-            return longest;
-        }
-
-        Vec3 outwards = (area.Aggregate((a, b) => a + b) / area.Count) - plan.BatteryPads[0].Spots[0];
-        return Polygon.Sides(area).Where(side => LengthOf(side) >= Nearly * LengthOf(longest))
-            .MaxBy(side => Math.Abs((side.To - side.From).Normalized().Dot(outwards)));
-    }
+    /// <summary>Whether a whole line is free, so that it need not be tested in steps.</summary>
+    private static bool IsOpen(Vec3 from, Vec3 to, Airspace airspace) => !airspace.Terrain.IsStated
+        && airspace.IsFree(from)
+        && airspace.Hazards.All(hazard => hazard.Solid.DistanceTo(from, to) > hazard.Clearance);
 
     /// <summary>The ranges of x in which the polygon reaches into the band around <paramref name="y"/>: where its
     /// middle line is inside, and where a side runs through it.</summary>
@@ -105,15 +98,15 @@ internal static class SearchPattern
     }
 
     /// <summary>Where a strip runs just inside a zone, the part of its band outside needs a strip of its own.</summary>
-    private static IEnumerable<(Vec3 From, Vec3 To)> Beside(
+    private static IEnumerable<Strip> Beside(
         Vec3 from, Vec3 to, Vec3 aside, SearchSection search, Airspace airspace)
     {
         bool IsMissed(Vec3 at) => airspace.IsFree(at) && !airspace.IsFree(at - aside);
         return FreeParts(from + aside, to + aside, search.Swath * StepShare, IsMissed)
-            .Where(part => part.From.DistanceTo(part.To) >= LeastAside * search.Swath);
+            .Where(part => part.Length >= LeastAside * search.Swath);
     }
 
-    private static IEnumerable<(Vec3 From, Vec3 To)> FreeParts(Vec3 from, Vec3 to, double step, Predicate<Vec3> isFree)
+    private static IEnumerable<Strip> FreeParts(Vec3 from, Vec3 to, double step, Predicate<Vec3> isFree)
     {
         int steps = (int)Math.Clamp(Math.Ceiling(from.DistanceTo(to) / step), 1, MaxSteps);
         Vec3 At(int k) => from + ((to - from) * ((double)k / steps));
@@ -124,7 +117,7 @@ internal static class SearchPattern
             {
                 if (k - 1 > begin)
                 {
-                    yield return (At(begin), At(k - 1));
+                    yield return new Strip(At(begin), At(k - 1));
                 }
 
                 begin = k + 1;

@@ -1,4 +1,6 @@
-namespace TaskSwarm.FormationFlight.Missions;
+using TaskSwarm.FormationFlight.Missions;
+
+namespace TaskSwarm.FormationFlight.Surveys;
 
 /// <summary>How far apart the strips of a search may lie. No drone knows the error of its GPS, so no drone can tell
 /// the gaps that this leaves: only overlap closes them.</summary>

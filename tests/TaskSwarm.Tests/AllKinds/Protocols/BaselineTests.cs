@@ -41,7 +41,8 @@ public sealed class BaselineTests
     [InlineData("contract-net", "bandwidth: 2400bit/s, shared: true")]
     [InlineData("cbba", "latency: 600ms")]
     public void Peers_wait_for_each_other_on_a_radio_that_is_slower_than_the_reply_time(string strategy, string link) =>
-        Metrics(Peers + $"strategy: {strategy}", "planning: 1min", $"network: {{ {link} }}", TwoRobots, TasksAt(10, 30, 80))
+        Metrics(
+            Peers + $"strategy: {strategy}", "planning: 1min", $"network: {{ {link} }}", TwoRobots, TasksAt(10, 30, 80))
             ["distance.km"].ShouldBe(0.030 + 0.020, tolerance: 1e-9);
 
     /// <summary>a is nearer to both, but takes one task at a time.</summary>

@@ -17,6 +17,9 @@ public sealed class AircraftTests
     private const string Air3 = "mass: 720g, battery: 62.6Wh, maxSpeed: 21m/s, maker: { hoverTime: 42min, "
         + "flightTime: 46min, flightSpeed: 28.8km/h, range: 32km }";
 
+    private const string Laden =
+        "mass: 4kg, battery: 220Wh, maxSpeed: 18m/s, maker: { hoverTime: 26min }, payload: 3.2kg";
+
     private const string Matrice350 =
         "mass: 6.47kg, battery: 526Wh, maxSpeed: 23m/s, maker: { flightTime: 55min, flightSpeed: 8m/s }";
 
@@ -67,6 +70,23 @@ public sealed class AircraftTests
         flown.Metric("height.highest.m").ShouldBe(0);
         flown.Troubles.ShouldContain(trouble => trouble.Contains("too heavy"));
     }
+
+    /// <summary>8 kg of thrust for 7.2 kg leave 4.7 m/s², so 10 m/s are reached well within 150 m.</summary>
+    [Fact]
+    public void A_laden_drone_gathers_speed_as_its_level_thrust_allows_and_is_named()
+    {
+        var flown = FlownMission.Of(Flight(Laden, 10), "mission.legs[0].waypoints=[[150, 0, 5]]");
+
+        flown.Samples.First(sample => sample.Event.Velocity.X > 9.9).Event.Position.X.ShouldBeInRange(100 / 9.4, 30);
+        flown.Result.Simulation.Briefing!().ElementAt(1).ShouldContain("thrustToWeight falls to 1.11");
+    }
+
+    [Theory]
+    [InlineData("7kg", "  warning   overloaded: 7.2 kg, and maxTakeOffMass is 7")]
+    [InlineData("7.2kg", null)]
+    public void A_drone_is_overloaded_above_its_maximum_take_off_mass(string most, string? warning) =>
+        SomeFlight.Of(FlownMission.Text(Flight(Laden, 10)), $"drones.maxTakeOffMass={most}").Briefing!()
+            .SingleOrDefault(row => row.Contains("warning", StringComparison.Ordinal)).ShouldBe(warning);
 
     [Fact]
     public void A_makers_top_speed_is_one_through_the_air()

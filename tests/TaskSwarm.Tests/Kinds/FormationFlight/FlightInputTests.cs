@@ -35,8 +35,8 @@ public sealed class FlightInputTests
         "drones: { count: 4, maxspeed: 3m/s }",
         "test.yaml:5:21: drones.maxspeed: found the unknown field \"maxspeed\"; expected only count, "
         + "slots, dynamics, mass, drag, maxSpeed, maxAcceleration, maxClimb, maxDescent, maxTilt, "
-        + "thrustToWeight, battery, reserve, rotorArea, efficiency, avionics, timeConstant, maker, payload, gps, "
-        + "sensor, start, paths; did you mean \"maxSpeed\"?")]
+        + "thrustToWeight, battery, reserve, rotorArea, efficiency, avionics, timeConstant, maker, payload, "
+        + "maxTakeOffMass, gps, sensor, start, paths; did you mean \"maxSpeed\"?")]
     [InlineData(
         "drones: { count: 400, start: { scatter: 20m } }\n"
         + "control: { law: flocking }",

@@ -3,6 +3,7 @@ using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Ground;
 using TaskSwarm.FormationFlight.Metrics;
 using TaskSwarm.FormationFlight.Missions;
+using TaskSwarm.FormationFlight.Surveys;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Tasks;
@@ -71,10 +72,10 @@ public sealed class LargeFleetTests
     public void In_a_large_search_a_far_drone_leaves_a_strip_to_a_busy_one_nearby(int drones, int strips, int? chosen)
     {
         var search = new SearchSection([], 20, 0, 30, 6, [], [], 1, SimDuration.Zero);
-        var leg = new SearchLeg(
-            search, [.. Enumerable.Range(0, strips).Select(i => (new Vec3(20 * i, 0, 0), new Vec3(20 * i, 100, 0)))],
-            Spacing: 20,
-            [.. Enumerable.Repeat(1.0, drones)]);
+        var survey = new Survey(
+            [.. Enumerable.Range(0, strips).Select(i => new Strip(new Vec3(20 * i, 0, 0), new Vec3(20 * i, 100, 0)))],
+            []);
+        var leg = new SearchLeg(search, survey, Spacing: 20, [.. Enumerable.Repeat(1.0, drones)]);
         var plan = new FlightPlan
         {
             Model = null!,
@@ -89,8 +90,9 @@ public sealed class LargeFleetTests
         var fleet = new Fleet(plan, _ => false);
         plan.Drones.Skip(1).ToList().ForEach(drone => fleet.Assign(new TaskId(100 + drone.Index), drone));
         TaskSpec[] waiting = [.. leg.Strips.Select((s, i) => leg.MakeTask(i, "strip", SimTime.Zero, s.From, s.To))];
+        var routes = new OpenRoutes(plan, leg, fleet, waiting, new RouteBook(), (_, _) => true);
 
-        new SearchTender(plan, leg, fleet, waiting, (_, _) => true, new BusyLanes(leg, 3)).Choose()
+        new SearchTender(plan, leg, fleet, routes, (_, _) => true, new BusyLanes(leg, 3)).Choose()
             .Select(chosen => chosen.Task).ShouldBe(chosen is int task ? [new TaskId(task)] : []);
     }
 }

@@ -27,6 +27,26 @@ public sealed class LostLinkTests
         run.EndReason.ShouldBe("the mission is flown");
     }
 
+    /// <summary>The fourth drone still hears the station while it is silent, on a way home that crosses the fifth's.
+    /// </summary>
+    [Fact]
+    public void A_silent_drone_that_then_goes_deaf_keeps_to_the_plane_that_the_others_count_on() => TextRuns.Run("""
+        taskswarm: 1
+        kind: formation-flight
+        name: crossing
+        seed: 8
+        duration: 80s
+        drones: { count: 6, slots: 5, start: { spacing: 8m } }
+        formations: { first: { shape: vee, spacing: 10m }, second: { shape: grid, spacing: 9m } }
+        mission:
+          at: [-1, 1, 23]
+          legs:
+            - { formation: first, waypoints: [[32, 40, 23], [-24, 5, 23]], speed: 5m/s }
+            - { formation: second, waypoints: [[-43, 40, 23]] }
+            - { land: home }
+        faults: [{ at: 71.509s, silence: drone-04, for: 4s }, { at: 75.329s, cut: { between: drone-04 }, for: 2s }]
+        """).Metrics.Values["separation.smallest.m"].ShouldBeGreaterThan(2.85);
+
     /// <summary>Heights begin above the work, 1.5 separations of about 3.3 m apart.</summary>
     [Fact]
     public void The_second_drone_flies_home_at_the_second_height() =>

@@ -147,15 +147,15 @@ public sealed class MissionTests
     public void With_a_fixed_heading_every_drone_flies_straight_lines_to_the_corners()
     {
         var flown = FlownMission.Of(Line + """
-            drones: { count: 2, start: { pads: [[0, 0, 30], [0, 8, 30]] } }
+            drones: { count: 2, start: { pads: [[0, -4, 30], [0, 4, 30]] } }
             mission:
               at: [0, 0, 30]
               legs: [{ formation: line, heading: [1, 0], waypoints: [[60, 0, 30], [60, -40, 30]], speed: 5m/s }]
             """);
 
-        flown.Samples.Select(s => s.Event.Position - new Vec3(0, 8 * s.Drone, 0))
+        flown.Samples.Select(s => s.Event.Position - new Vec3(0, (8 * s.Drone) - 4, 0))
             .Max(p => Math.Min(Math.Abs(p.Y), Math.Abs(p.X - 60))).ShouldBeLessThan(0.25);
-        flown.LastPlaceOf(1).DistanceTo(new Vec3(60, -32, 30)).ShouldBeLessThan(0.25);
+        flown.LastPlaceOf(1).DistanceTo(new Vec3(60, -36, 30)).ShouldBeLessThan(0.25);
     }
 
     [Fact]

@@ -97,7 +97,7 @@ public sealed class PreflightTests
 
     [Fact]
     public void The_way_out_of_a_valley_counts_its_climb() =>
-        Report("mission.legs[0].waypoints=[[100, 0, 30], [100, 0, -50]]")[^1].ShouldContain("for 360 m until landing");
+        Report("mission.legs[0].waypoints=[[100, 0, 30], [100, 0, -50]]")[^1].ShouldContain("for 380 m until landing");
 
     [Fact]
     public void A_slot_that_passes_above_the_ceiling_is_a_warning() => Report(
@@ -122,7 +122,7 @@ public sealed class PreflightTests
 
     [Theory]
     [InlineData(5, 15.78)]
-    [InlineData(3, 17.38)]
+    [InlineData(3, 16.82)]
     public void The_speed_changes_without_a_stop_as_fast_as_the_drone_can(double acceleration, double seconds)
     {
         var flown = FlownMission.Of(
@@ -131,7 +131,7 @@ public sealed class PreflightTests
         (double Seconds, int Drone, DroneSampled Event)[] moving =
             [.. flown.Samples.Where(s => s.Event.Target.X is > 1 and < 124)];
 
-        // 15 s of cruise; at a = the limit less 1, the three ramps lose (5 + 1.25 + 2.5) / a. The first and the last
+        // 15 s of cruise; at a = 0.8 of the limit, the three ramps lose (5 + 1.25 + 2.5) / a. The first and the last
         // metre, of sqrt(2 / a) each, are not counted.
         (moving[^1].Seconds - moving[0].Seconds).ShouldBe(seconds, 0.4);
         moving.First(s => s.Event.Position.X > 100).Event.Velocity.X.ShouldBe(5, 0.3);

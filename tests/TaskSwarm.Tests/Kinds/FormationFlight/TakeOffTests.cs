@@ -69,7 +69,7 @@ public sealed class TakeOffTests
             Far, "drones={ count: 1, battery: 15Wh }",
             "mission={ at: [0, 0, 10], legs: [{ formation: f, waypoints: [[0, 0, 500], [0, 0, 10]] }] }");
 
-        flown.Result.Simulation.Briefing!().ElementAt(1).ShouldStartWith("  warning   drones will turn back");
+        flown.Result.Simulation.Briefing!().ElementAt(1).ShouldStartWith("  warning   drones may turn back");
         flown.Metric("drones.retired").ShouldBe(1);
     }
 
@@ -83,7 +83,7 @@ public sealed class TakeOffTests
             "mission={ at: [0, 0, 30], legs: [{ formation: f, speed: 10m/s, "
             + "waypoints: [[150, 0, 30], [150, 150, 30], [0, 150, 30], [0, 0, 30]] }, { land: home }] }");
 
-        flown.Result.Simulation.Briefing!().Any(row => row.Contains("will turn back", StringComparison.Ordinal))
+        flown.Result.Simulation.Briefing!().Any(row => row.Contains("raise drones.battery", StringComparison.Ordinal))
             .ShouldBe(tooSmall);
         flown.HasFailed.ShouldBe(tooSmall);
     }
@@ -101,7 +101,8 @@ public sealed class TakeOffTests
     {
         Simulation wide = SomeFlight.Of(
             FlownMission.Text(Far), "fence.area=[[-50, -50], [400, -50], [400, 110], [-50, 110]]",
-            "mission.legs[0].waypoints=[[300, 100, 20], [0, 100, 20], [0, 50, 20]]", "formations.f.spacing=15m");
+            "mission.legs[0].waypoints=[[300, 100, 20], [0, 100, 20], [0, 50, 20]]", "formations.f.spacing=15m",
+            "drones.count=3");
 
         wide.Briefing!().ShouldContain(line => line.Contains("a slot of leg 1 passes beyond the fence at [300, 115]"));
     }

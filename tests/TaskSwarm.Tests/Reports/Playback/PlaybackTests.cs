@@ -180,7 +180,8 @@ public sealed class PlaybackTests(StoredRun stored) : IClassFixture<StoredRun>
               faults: [{ at: 25s, {{fault}} }] }
             """;
 
-        var read = PlaybackReader.Of(LiveHistory.Of(Shipped.Catalog.Loader.LoadText("a.yaml", text, new()).Simulation!));
+        var read =
+            PlaybackReader.Of(LiveHistory.Of(Shipped.Catalog.Loader.LoadText("a.yaml", text, new()).Simulation!));
 
         int first = Array.IndexOf(read.Column<int>("bar.agent"), 2);
         (read.Column<uint>("bar.from")[first] * read.Header.Tick).ShouldBe(10, 0.1);

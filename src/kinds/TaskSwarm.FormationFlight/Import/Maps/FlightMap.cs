@@ -21,6 +21,9 @@ internal sealed record FlightMap
 
     public IReadOnlyList<MapPoint> Points { get; init; } = [];
 
+    /// <summary>The points of the ground that a mission states, in its order.</summary>
+    public IReadOnlyList<Vec3> Ground { get; init; } = [];
+
     /// <summary>A ceiling that belongs to no polygon, as in an exported plan; null if there is none.</summary>
     public double? Ceiling { get; init; }
 

@@ -112,6 +112,13 @@ internal static class MapScenario
         text.Battery(seconds);
         text.Line($"formations:\n  abreast: {{ shape: line, spacing: 8m }}\nmission:");
         text.Field("  at", PlaceJson.Of(first, 0));
+        if (map.Ground.Count > 0)
+        {
+            string known = FlightFile.Count(map.Ground.Count, "point");
+            file.Note($"gives the terrain at {known}; the ground between and around them is interpolated");
+            text.Field("  ground", PlaceJson.Of(map.Ground, 0));
+        }
+
         text.Line($"  legs:");
         foreach (MapRoute route in routes)
         {

@@ -53,6 +53,9 @@ internal sealed record MissionItem(
     /// <summary>Whether a vehicle that is higher keeps its height.</summary>
     public bool OnlyClimbs { get; init; }
 
+    /// <summary>How high its place is above the ground there, m; null if the file does not say.</summary>
+    public double? Clearance { get; init; }
+
     /// <summary>What an altitude of zero stands for: in MAVLink that of the vehicle, which is NaN.</summary>
     private double Zero { get; init; } = double.NaN;
 
@@ -66,6 +69,11 @@ internal sealed record MissionItem(
     public bool HasDegrees => HasPlace && (Parameters[4] != 0 || Parameters[5] != 0);
 
     public bool FollowsTerrain => Frame is AboveTerrain or 11;
+
+    /// <summary>Whether an autopilot would fly otherwise for it: the commands of navigation, and those that change
+    /// altitude, mode or home, or that pause, move, end the flight, jump to a tag, or hand over to a script.</summary>
+    public bool ShapesFlight =>
+        (int)Command is < 100 or 113 or 176 or 179 or 185 or 186 or 190 or 192 or 193 or 601 or 42_702 or 42_703;
 
     public GeoPlace Place =>
         Math.Abs(Parameters[4]) > GeoPlace.MaxLatitude || Math.Abs(Parameters[5]) > 180

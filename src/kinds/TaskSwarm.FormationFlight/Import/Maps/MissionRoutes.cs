@@ -13,6 +13,13 @@ internal sealed class MissionRoutes(FlightFile file, MapSite site, Vec3 home, do
     private const int CornersOfTurn = 16;
     private const double UnlimitedLoiterSeconds = 30;
 
+    /// <summary>A payload is set down from so many metres, in so many seconds, after a descent at so many m/s.
+    /// </summary>
+    private const double PlacingHeight = 1, PlacingSeconds = 2, PlacingSpeed = 1.5;
+
+    /// <summary>The first parameter of a change of a vertical speed.</summary>
+    private const int OfClimb = 2, OfDescent = 3;
+
     private readonly Vec3 _home = home;
     private readonly double? _usualSpeed = usualSpeed;
     private readonly List<MapRoute> _routes = [];
@@ -20,9 +27,15 @@ internal sealed class MissionRoutes(FlightFile file, MapSite site, Vec3 home, do
     private List<MapStop> _way = [];
     private Vec3 _at = home;
     private double? _speed = usualSpeed;
+    private double? _climb;
+    private double? _descent;
     private double _delay;
     private bool _isFlying;
     private int _item;
+
+    private Vec3[] Ground { get; init; } = [];
+
+    private GroundProfile Profile => field ??= new GroundProfile([_home, .. Ground]);
 
     /// <summary>The flight and the fence of a mission.</summary>
     /// <param name="file">Its file.</param>
@@ -40,6 +53,12 @@ internal sealed class MissionRoutes(FlightFile file, MapSite site, Vec3 home, do
             home = new GeoPlace(first.Place.Point);
         }
 
+        if (home is { Height: 0 or double.NaN } unset && GroundAt(unset, placed) is { } altitude)
+        {
+            file.Note(Invariant($"its launch point has no altitude: took the nearest terrain's, {altitude:0.#} m"));
+            home = unset with { Height = altitude };
+        }
+
         site.Anchor(home, [.. placed.Select(item => item.IsFence ? new GeoPlace(item.Place.Point) : item.Place)]);
         var map = new FlightMap { Zones = [.. ZonesOf([.. placed.Where(item => item.IsFence)], site)] };
         if (home is null)
@@ -47,9 +66,33 @@ internal sealed class MissionRoutes(FlightFile file, MapSite site, Vec3 home, do
             return map;
         }
 
-        var flight = new MissionRoutes(file, site, site.ToMetres(home.Value) with { Z = 0 }, speed);
+        Vec3[] ground =
+        [
+            .. placed.Where(item => item.Clearance is not null)
+                .Select(item => site.ToMetres(item.Place) - (VectorMath.Up * item.Clearance!.Value))
+                .Where(point => !double.IsNaN(point.Z)),
+        ];
+        var flight = new MissionRoutes(file, site, site.ToMetres(home.Value) with { Z = 0 }, speed) { Ground = ground };
         flight.Follow([.. items.Where(item => !item.IsFence)]);
-        return map with { Home = flight._home, Routes = flight._routes };
+        return map with { Home = flight._home, Routes = flight._routes, Ground = ground };
+    }
+
+    /// <summary>The altitude of the terrain that is nearest to a launch point, m; null if the items give none, or if a
+    /// slope of 45° leads there from the point's own. Ground stations write 0 for an altitude that they do not know.
+    /// </summary>
+    private static double? GroundAt(GeoPlace home, MissionItem[] items)
+    {
+        const double TerrainError = 10;
+        var plane = new MapProjection(home.Point);
+        double Distance(MissionItem item) => plane.ToPlane(item.Place.Point).Length;
+        if (items.Where(item => item is { Clearance: not null, Frame: MissionItem.Global }).MinBy(Distance)
+            is not { } nearest)
+        {
+            return null;
+        }
+
+        double altitude = nearest.Place.Height - nearest.Clearance!.Value;
+        return home.Height == 0 && Math.Abs(altitude) <= Distance(nearest) + TerrainError ? null : altitude;
     }
 
     private static IEnumerable<MapZone> ZonesOf(MissionItem[] items, MapSite site)
@@ -95,16 +138,18 @@ internal sealed class MissionRoutes(FlightFile file, MapSite site, Vec3 home, do
         }
 
         EndRoute(0, RouteEnd.FlyOn);
-        string[] others = [.. items.Where(item => !Enum.IsDefined(item.Command))
-            .Select(item => (int)item.Command).Distinct().Order().Select(number => Invariant($"{number}"))];
-        if (others.Length > 0)
+        foreach (IGrouping<bool, int> others in items.Where(item => !Enum.IsDefined(item.Command))
+            .GroupBy(item => item.ShapesFlight, item => (int)item.Command))
         {
-            file.Note($"left out commands that move no drone: MAV_CMD {string.Join(", ", others)}");
+            string effect = others.Key ? "would change the flight" : "move no drone";
+            file.Note($"left out commands that {effect}: MAV_CMD {string.Join(", ", others.Distinct().Order())}");
         }
 
         if (items.Any(item => item.HasPlace && item.FollowsTerrain))
         {
-            file.Note("the terrain is taken to be flat");
+            file.Note(Ground is []
+                ? "the terrain is taken to be flat"
+                : "heights above a terrain that the item does not give are flown above the launch point");
         }
 
         foreach (string sentence in items.Select(SimplificationOf).OfType<string>())
@@ -118,7 +163,9 @@ internal sealed class MissionRoutes(FlightFile file, MapSite site, Vec3 home, do
         (MavCommand.SplineWaypoint or MavCommand.ArcWaypoint, _) => "splines and arcs are flown as straight lines",
         (MavCommand.Jump, [_, < 0, ..]) => "an endless loop is flown once",
         (MavCommand.Delay, [< 0, ..]) => "left out a wait for a time of the day",
-        (MavCommand.ChangeSpeed, [> 1, ..]) => "left out vertical speeds; see drones.maxClimb and maxDescent",
+        (MavCommand.ChangeSpeed, [OfDescent, ..]) => "a speed of descent holds between waypoints, not in landings",
+        (MavCommand.PlacePayload, _) =>
+            Invariant($"brings a payload at its present height, places it from {PlacingHeight} m, and keeps its mass"),
         (MavCommand.LoiterUnlimited, _) => Invariant($"a loiter without end lasts {UnlimitedLoiterSeconds} s"),
         _ => null,
     };
@@ -150,7 +197,7 @@ internal sealed class MissionRoutes(FlightFile file, MapSite site, Vec3 home, do
                 FlyTo(PlaceOf(item));
                 break;
             case MavCommand.PlacePayload:
-                FlyTo(PlaceOf(item) with { Z = Height });
+                PlacePayload(PlaceOf(item) with { Z = Height }, first > 0 ? first : double.PositiveInfinity);
                 break;
             case MavCommand.LoiterTurns:
                 Circle(PlaceOf(item), Math.Abs(first), item.Parameters[2]);
@@ -169,8 +216,8 @@ internal sealed class MissionRoutes(FlightFile file, MapSite site, Vec3 home, do
                 _at = _home;
                 _isFlying = false;
                 break;
-            case MavCommand.ChangeSpeed when first <= 1 && item.Parameters[1] is > 0 or MissionItem.UsualSpeed:
-                _speed = item.Parameters[1] > 0 ? item.Parameters[1] : _usualSpeed;
+            case MavCommand.ChangeSpeed when item.Parameters[1] is > 0 or MissionItem.UsualSpeed:
+                ChangeSpeed(first, item.Parameters[1] > 0 ? item.Parameters[1] : null);
                 break;
         }
     }
@@ -191,19 +238,56 @@ internal sealed class MissionRoutes(FlightFile file, MapSite site, Vec3 home, do
         return (item.HasDegrees ? at : _at) with { Z = keepsHeight ? Height : at.Z };
     }
 
+    private void ChangeSpeed(double which, double? speed)
+    {
+        switch (which)
+        {
+            case OfClimb:
+                _climb = speed;
+                break;
+            case OfDescent:
+                _descent = speed;
+                break;
+            default:
+                _speed = speed ?? _usualSpeed;
+                break;
+        }
+    }
+
     private void FlyTo(Vec3 place)
     {
-        // A multicopter takes off straight up.
+        // A multicopter takes off straight up. It flies to a route's first place at its own pace.
         if (!_isFlying)
         {
-            _way.Add(new MapStop(_at = _at with { Z = place.Z > 0 ? place.Z : Height }, _speed, _item));
+            double ground = Profile.LevelAt(_at);
+            Vec3 above = _at with { Z = place.Z > ground ? place.Z : ground + Height };
+            _at = _climb is null ? above : _at with { Z = Math.Min(above.Z, ground + PlacingHeight) };
+            _way.Add(new MapStop(_at, _speed, _item));
             _isFlying = true;
+            FlyTo(above);
         }
 
         if (_at.DistanceTo(place) > 0.01)
         {
-            _way.Add(new MapStop(_at = place, _speed, _item));
+            _way.Add(new MapStop(place, SpeedAlong((place - _at).Normalized()), _item));
+            _at = place;
         }
+    }
+
+    /// <summary>The speed along a unit vector that keeps both the level and the vertical one, m/s.</summary>
+    private double? SpeedAlong(Vec3 way) => (way.Z > 0 ? _climb : _descent) is double vertical && way.Z != 0
+        ? Math.Min((_speed ?? MapStop.UsualSpeed) / VectorMath.Horizontal(way).Length, vertical / Math.Abs(way.Z))
+        : _speed;
+
+    /// <summary>Descends to the ground below a place, or by some metres at most, and climbs back.</summary>
+    private void PlacePayload(Vec3 above, double maxDescent)
+    {
+        FlyTo(above);
+        double lowest = Math.Max(Profile.LevelAt(above) + PlacingHeight, above.Z - maxDescent);
+        _at = above with { Z = Math.Min(above.Z, lowest) };
+        _way.Add(new MapStop(_at, _descent ?? PlacingSpeed, _item));
+        Wait(PlacingSeconds);
+        FlyTo(above);
     }
 
     /// <summary>Flies turns about a place, clockwise if the radius (m) is positive.</summary>

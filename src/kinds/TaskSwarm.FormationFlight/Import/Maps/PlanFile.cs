@@ -9,6 +9,10 @@ internal static class PlanFile
     private const int FixedWing = 1;
     private const int MaxLayers = 100;
 
+    /// <summary>The altitude modes in which QGroundControl has looked up the terrain: to work out an altitude above
+    /// sea level, or beside a height that the autopilot keeps.</summary>
+    private const int CalculatedAboveTerrain = 3, TerrainFrame = 4;
+
     public static FlightMap Read(FlightFile file, JsonPart root, MapSite site)
     {
         // A .mission of early versions is a plan's mission alone.
@@ -40,8 +44,8 @@ internal static class PlanFile
         JsonPart transects = item["TransectStyleComplexItem"];
         return item["complexItemType"].Text switch
         {
-            null => [SimpleOf(item)],
-            _ when transects["Items"].IsList => transects["Items"].Items.Select(SimpleOf),
+            null => [WithTerrain(SimpleOf(item), item)],
+            _ when transects["Items"].IsList => TransectsOf(transects),
             _ when transects["VisualTransectPoints"].IsList => transects["VisualTransectPoints"].Items.Select(
                 point => At(
                     point, MavCommand.Waypoint, PointOf(point),
@@ -66,6 +70,39 @@ internal static class PlanFile
                 (int)(item["doJumpId"].Or(item["id"]).Optional ?? -1), (MavCommand)item["command"].Number(0, 65_535),
                 (int)item["frame"].Number(0, 255), [.. parameters.Select(p => p.Exists ? p.Number(-1e39, 1e39) : 0)],
                 expected => item.Error(expected));
+    }
+
+    /// <summary>In the other modes, <c>AMSLAltAboveTerrain</c> repeats the altitude or is out of date. Early versions
+    /// number the modes otherwise.</summary>
+    private static MissionItem WithTerrain(MissionItem item, JsonPart written)
+    {
+        if ((written["AMSLAltAboveTerrain"].Optional, written["Altitude"].Optional) is not ({ } altitude, { } height))
+        {
+            return item;
+        }
+
+        double? mode = written["AltitudeMode"].Optional;
+        bool isCalculated = item.Frame == MissionItem.Global && Math.Abs(item.Parameters[6] - altitude) < 1
+            && (altitude != height || mode == CalculatedAboveTerrain);
+        if (isCalculated)
+        {
+            return item with { Clearance = height };
+        }
+
+        double[] parameters = [.. item.Parameters.Take(6), altitude];
+        return item.FollowsTerrain && mode == TerrainFrame && altitude != height
+            ? item with { Frame = MissionItem.Global, Parameters = parameters, Clearance = height }
+            : item;
+    }
+
+    private static IEnumerable<MissionItem> TransectsOf(JsonPart transects)
+    {
+        JsonPart camera = transects["CameraCalc"];
+        bool follows =
+            transects["FollowTerrain"].Truth == true || camera["DistanceMode"].Optional == CalculatedAboveTerrain;
+        double? clearance = follows ? camera["DistanceToSurface"].Optional : null;
+        return transects["Items"].Items.Select(SimpleOf)
+            .Select(item => item.HasDegrees && !item.FollowsTerrain ? item with { Clearance = clearance } : item);
     }
 
     /// <summary>The plan of a structure scan has no items: a round at a distance from the structure for each layer.

@@ -17,6 +17,11 @@ internal static class PlannedPaths
     {
         FlightMap[] plans = [.. files.Select(file => FlightMap.Read(file, site))];
         show.Note("each plan is one drone; all start at once, round their corners, and avoid nothing");
+        if (plans.Any(plan => plan.Ground.Count > 0))
+        {
+            show.Note("left out the terrain; validate each plan by itself");
+        }
+
         IEnumerable<Vec3> fence = plans[0].Zones.SelectMany(zone => zone.Corners);
         bool shareFence = plans.All(plan => plan.Zones.SelectMany(zone => zone.Corners).SequenceEqual(fence));
         if (!shareFence)

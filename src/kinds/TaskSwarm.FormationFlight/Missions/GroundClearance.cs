@@ -1,0 +1,57 @@
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.FormationFlight.Physics;
+using TaskSwarm.FormationFlight.Piloting;
+using TaskSwarm.Kernel.World;
+
+namespace TaskSwarm.FormationFlight.Missions;
+
+/// <summary>The place at which a line of a mission is lowest above the ground, and its height there.</summary>
+/// <param name="Name">Continues "the way".</param>
+/// <param name="At">The place.</param>
+/// <param name="Metres">Negative under the ground.</param>
+internal readonly record struct GroundClearance(string Name, Vec3 At, double Metres)
+{
+    /// <summary>Those of all lines that are not vertical, for the outermost and lowest slots of a formation.</summary>
+    public static IEnumerable<GroundClearance> Of(FlightPlan plan)
+    {
+        Terrain terrain = plan.Airspace.Terrain;
+        return from line in Itinerary.Of(plan, plan.Types[0]).First().Approaches().SelectMany(way => LinesOf(plan, way))
+               where Course.HeadingFor(line.To - line.From) is not null
+               let lowest = terrain.LowestOn(line.From, line.To)
+               select new GroundClearance(line.Name, lowest, terrain.HeightOf(lowest));
+    }
+
+    private static IEnumerable<(string Name, Vec3 From, Vec3 To)> LinesOf(FlightPlan plan, Approach way)
+    {
+        if (way.Leg.Tasks == 0)
+        {
+            yield break;
+        }
+
+        // A drone climbs straight up from the ground, and to the height of its way home.
+        double takeOff = plan.Airspace.Terrain.HeightOf(way.From) == 0 ? TakeOff.Height : 0;
+        double height = way.Leg is LandingLeg ? way.To.Z : way.From.Z + takeOff;
+        if (VectorMath.Horizontal(way.To - way.From).Length > Terrain.Room)
+        {
+            yield return (way.Name, way.From with { Z = height }, way.To);
+        }
+
+        if (way.Leg is not FormationLeg leg)
+        {
+            yield break;
+        }
+
+        IReadOnlyList<Vec3> offsets = leg.Shape.With(leg.Slots).Offsets;
+        Vec3[] outer = [offsets.MinBy(slot => slot.Y), offsets.MaxBy(slot => slot.Y), offsets.MinBy(slot => slot.Z)];
+        foreach ((int waypoint, Vec3 to) in leg.Route.Waypoints.Index())
+        {
+            Vec3 from = waypoint == 0 ? way.To : leg.Route.Waypoints[waypoint - 1];
+            Vec3 heading = leg.Route.Heading?.Normalized() ?? Course.HeadingFor(to - from) ?? Vec3.Zero;
+            foreach (Vec3 arm in outer.Distinct().Select(slot => VectorMath.Turn(slot, heading)))
+            {
+                yield return ("to " + leg.Route.NameOf(waypoint, leg.Number), from + arm, to + arm);
+            }
+        }
+    }
+}

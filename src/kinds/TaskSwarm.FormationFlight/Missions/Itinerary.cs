@@ -1,0 +1,75 @@
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Physics;
+using TaskSwarm.FormationFlight.Piloting;
+using TaskSwarm.FormationFlight.Surveys;
+using TaskSwarm.Kernel.World;
+using static System.FormattableString;
+
+namespace TaskSwarm.FormationFlight.Missions;
+
+/// <summary>The straight line on which a drone gets to a leg. That to a landing ends above its spot.</summary>
+internal readonly record struct Approach(MissionLeg Leg, Vec3 From, Vec3 To)
+{
+    public string Name => Leg is LandingLeg ? "home" : Invariant($"to the start of leg {Leg.Number + 1}");
+}
+
+/// <summary>One drone's way through the legs of a mission, for all that is worked out before take-off.</summary>
+/// <param name="Plan">The plan as the drone sees it.</param>
+/// <param name="Pad">Where it starts.</param>
+/// <param name="Strips">Its route in the search.</param>
+internal sealed record Itinerary(FlightPlan Plan, Vec3 Pad, IReadOnlyList<Strip> Strips)
+{
+    /// <summary>Of a type, the longest so many routes are worked out.</summary>
+    private const int MaxRoutes = 12;
+
+    /// <summary>Its place in the frame of a formation.</summary>
+    public Func<FormationLeg, Vec3> OffsetIn { get; init; } = static _ => Vec3.Zero;
+
+    /// <summary>Those of the drones of a type that have most to do.</summary>
+    public static IEnumerable<Itinerary> Of(FlightPlan plan, DroneType type)
+    {
+        FlightPlan own = plan.For(type.First);
+        return RoutesOf(own, type).OrderByDescending(route => route.Sum(strip => strip.Length)).Take(MaxRoutes)
+            .Select(route => new Itinerary(own, plan.Pads[route.Key], [.. route]))
+            .DefaultIfEmpty(new Itinerary(own, plan.Pads[type.First], []));
+    }
+
+    /// <summary>A mission that ends in the air gets a way home too, in a leg without tasks.</summary>
+    public IEnumerable<Approach> Approaches()
+    {
+        Vec3 at = Pad;
+        Vec3 home = VectorMath.Horizontal(Pad);
+        foreach (MissionLeg leg in
+            Plan.Legs is [.., LandingLeg] ? Plan.Legs : Plan.Legs.Append(new LandingLeg(LandingPlace.Home, 0)))
+        {
+            (Vec3 start, Vec3 end) = leg switch
+            {
+                FormationLeg flown =>
+                    (flown.Course.At(0).Place(OffsetIn(flown)), flown.Course.End.Place(OffsetIn(flown))),
+                SearchLeg => Strips is [] ? (at, at) : (Strips[0].From, Strips[^1].To),
+                LandingLeg { Place: LandingPlace.Home } => (home with { Z = Lander.HeightHome(Plan, at, home) }, home),
+                _ => (at, Plan.Airspace.Terrain.Below(at)),
+            };
+            yield return new Approach(leg, at, start);
+            at = end;
+        }
+    }
+
+    /// <summary>Without planned routes, the drones take the strips in turn.</summary>
+    private static IEnumerable<IGrouping<int, Strip>> RoutesOf(FlightPlan plan, DroneType type)
+    {
+        if (plan.Search is not { } leg)
+        {
+            return [];
+        }
+
+        int[] drones = [.. Enumerable.Range(0, plan.Drones.Count).Where(drone => leg.Detection[drone] > 0)];
+        IEnumerable<(int Drone, Strip Strip)> InTurn(int drone, int turn) =>
+            new SurveyTimes(plan, leg.Search, plan.Pads[drone], home: null)
+                .Oriented(leg.Strips.Where((_, k) => k % drones.Length == turn)).Select(strip => (drone, strip));
+        return (leg.Survey.HasRoutes
+            ? leg.Survey.Routes()
+            : drones.SelectMany(InTurn).GroupBy(of => of.Drone, of => of.Strip))
+            .Where(route => plan.TypeOf(route.Key) == type);
+    }
+}

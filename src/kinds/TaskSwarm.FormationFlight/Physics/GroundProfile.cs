@@ -1,0 +1,98 @@
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.World;
+
+namespace TaskSwarm.FormationFlight.Physics;
+
+/// <summary>Interpolates the ground between points along a closed course: linearly from each to the next, and beside
+/// these lines from the nearest ones, by Shepard's method with the weights of Franke and Little.</summary>
+/// <remarks>A triangulation would let a straight way home pass a ridge that the way out has crossed.</remarks>
+[Immutable]
+internal sealed class GroundProfile
+{
+    /// <summary>A line leads over a point from which its ends are at least 150 degrees apart; the cosine of that.
+    /// </summary>
+    private const double Straight = -0.866;
+
+    /// <summary>Points that are nearer are one, m.</summary>
+    private const double SamePlace = 0.5;
+
+    /// <summary>Lines count up to so many times the distance of the nearest.</summary>
+    private const double Reach = 2;
+
+    private const int LinesInGroup = 32;
+
+    /// <summary>Consecutive lines with the circle around them, by which a search skips most.</summary>
+    private readonly (Vec3 Centre, double Radius, (Vec3 From, Vec3 To)[] Lines)[] _groups;
+
+    public GroundProfile(IReadOnlyList<Vec3> points) => _groups =
+    [
+        .. from lines in LinesOver(points).Chunk(LinesInGroup)
+           let centre = lines[lines.Length / 2].From
+           select (centre, lines.Max(line => Math.Max(Apart(line.From, centre), Apart(line.To, centre))), lines),
+    ];
+
+    /// <summary>Height of the ground at a place, m.</summary>
+    public double LevelAt(Vec3 place)
+    {
+        double bound = _groups.Min(group => Apart(group.Centre, place));
+        double radius = (Reach * FeetWithin(place, bound + SamePlace).Min(foot => Apart(foot, place))) + SamePlace;
+        double weights = 0;
+        double sum = 0;
+        foreach (Vec3 foot in FeetWithin(place, radius))
+        {
+            double distance = Math.Max(Airspace.Touching, Apart(foot, place));
+            double nearness = Math.Max(0, radius - distance) / distance;
+            weights += nearness * nearness;
+            sum += nearness * nearness * foot.Z;
+        }
+
+        return sum / weights;
+    }
+
+    private static double Apart(Vec3 one, Vec3 other) => VectorMath.Horizontal(one - other).Length;
+
+    /// <summary>The lines from point to point, each divided at the other points over which it leads.</summary>
+    private static IEnumerable<(Vec3 From, Vec3 To)> LinesOver(IReadOnlyList<Vec3> points)
+    {
+        var tree = new PointTree(points.Select(VectorMath.Horizontal));
+        var open = new Stack<(Vec3 From, Vec3 To)>(Polygon.Sides(points));
+        HashSet<(Vec3, Vec3)> seen = [];
+        while (open.TryPop(out (Vec3 From, Vec3 To) line))
+        {
+            (Vec3 from, Vec3 to) = line;
+            if (!seen.Add((from, to)) || (from != to && !seen.Add((to, from))))
+            {
+                continue;
+            }
+
+            IEnumerable<Vec3> near = tree.Nearest(VectorMath.Horizontal(from + to) / 2)
+                .TakeWhile(found => found.Distance < (Apart(from, to) / 2) - SamePlace)
+                .Select(found => points[found.Point]);
+            bool IsBetween(Vec3 point) =>
+                VectorMath.Horizontal(from - point).Dot(to - point) < Straight * Apart(from, point) * Apart(to, point);
+            if (near.Where(IsBetween).Take(1).ToArray() is [var between])
+            {
+                open.Push((from, between));
+                open.Push((between, to));
+            }
+            else
+            {
+                yield return line;
+            }
+        }
+    }
+
+    /// <summary>The nearest point of each line that may come within some metres of a place.</summary>
+    private IEnumerable<Vec3> FeetWithin(Vec3 place, double metres)
+    {
+        foreach ((Vec3 centre, double radius, (Vec3, Vec3)[] lines) in _groups)
+        {
+            foreach ((Vec3 from, Vec3 to) in Apart(centre, place) - radius <= metres ? lines : [])
+            {
+                Vec3 along = VectorMath.Horizontal(to - from);
+                double ahead = along.Dot(place - from);
+                yield return ahead <= 0 ? from : from + ((to - from) * Math.Min(1, ahead / along.LengthSquared));
+            }
+        }
+    }
+}

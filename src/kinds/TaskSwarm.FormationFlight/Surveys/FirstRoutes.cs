@@ -1,0 +1,62 @@
+using TaskSwarm.Kernel.World;
+
+namespace TaskSwarm.FormationFlight.Surveys;
+
+/// <summary>Routes to begin with: one tour over all strips, divided into stretches of equal time (Beasley, Omega 11(4),
+/// 1983).</summary>
+internal static class FirstRoutes
+{
+    private const int Halvings = 14;
+
+    /// <summary>From a place always to the nearest end of a strip.</summary>
+    public static IEnumerable<Strip> TourOver(List<Strip> strips, Vec3 place)
+    {
+        var ends = new PointTree(strips.SelectMany(strip => new[] { strip.From, strip.To }));
+        for (int left = strips.Count; left > 0; left--)
+        {
+            int end = ends.Nearest(place).Take(2).MinBy(near => (Math.Round(near.Distance, 1), near.Point)).Point;
+            ends.SetShown(end, false);
+            ends.SetShown(end ^ 1, false);
+            Strip next = end % 2 == 0 ? strips[end / 2] : strips[end / 2].Reversed();
+            place = next.To;
+            yield return next;
+        }
+    }
+
+    /// <summary>Finds by halving the least time in which the drones, one after another, use up the tour.</summary>
+    public static List<Strip>[] Divide(Strip[] tour, IReadOnlyList<SurveyTimes> drones)
+    {
+        double tooShort = 0;
+        double enough = drones[0].Of(tour);
+        for (int step = 0; step < Halvings; step++)
+        {
+            double limit = (tooShort + enough) / 2;
+            bool fits = drones[^1].Of(Within(limit, tour, drones)[^1]) <= limit;
+            tooShort = fits ? tooShort : limit;
+            enough = fits ? limit : enough;
+        }
+
+        return Within(enough, tour, drones);
+    }
+
+    /// <summary>The last drone takes all that is left.</summary>
+    private static List<Strip>[] Within(double limit, Strip[] tour, IReadOnlyList<SurveyTimes> drones)
+    {
+        List<Strip>[] routes = [.. drones.Select(_ => new List<Strip>())];
+        int drone = 0;
+        double seconds = 0;
+        foreach (Strip piece in tour)
+        {
+            seconds += drones[drone].Through(routes[drone] is [.., var last] ? last.To : drones[drone].Start, piece);
+            while (drone < drones.Count - 1 && seconds + drones[drone].HomeFrom(piece.To) > limit)
+            {
+                drone++;
+                seconds = drones[drone].Through(drones[drone].Start, piece);
+            }
+
+            routes[drone].Add(piece);
+        }
+
+        return routes;
+    }
+}

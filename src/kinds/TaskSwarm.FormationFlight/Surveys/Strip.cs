@@ -1,0 +1,35 @@
+using TaskSwarm.Kernel.World;
+
+namespace TaskSwarm.FormationFlight.Surveys;
+
+/// <summary>A line along which a drone looks at the ground, m.</summary>
+internal readonly record struct Strip(Vec3 From, Vec3 To)
+{
+    public double Length => From.DistanceTo(To);
+
+    public Vec3 Direction => (To - From).Normalized();
+
+    public Strip Reversed() => new(To, From);
+
+    /// <summary>The same, from the end that is nearer to a place.</summary>
+    public Strip SeenFrom(Vec3 place) => place.DistanceTo(From) <= place.DistanceTo(To) ? this : Reversed();
+
+    /// <summary>Makes one strip of those in a route that continue each other.</summary>
+    public static List<Strip> Join(IEnumerable<Strip> route)
+    {
+        List<Strip> joined = [];
+        foreach (Strip strip in route)
+        {
+            if (joined is [.., var last] && last.To == strip.From)
+            {
+                joined[^1] = last with { To = strip.To };
+            }
+            else
+            {
+                joined.Add(strip);
+            }
+        }
+
+        return joined;
+    }
+}

@@ -1,0 +1,100 @@
+using System.Collections.Immutable;
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Missions;
+using TaskSwarm.FormationFlight.Physics;
+using TaskSwarm.FormationFlight.Piloting;
+using TaskSwarm.Kernel.World;
+
+namespace TaskSwarm.FormationFlight.Surveys;
+
+/// <summary>The seconds that a drone takes for the parts of a survey, quickly enough for a table of all ways.</summary>
+/// <param name="plan">The plan as the drone sees it.</param>
+/// <param name="search">The search.</param>
+/// <param name="start">Where the drone is before it.</param>
+/// <param name="home">The place above which it ends; null for its last strip.</param>
+internal sealed class SurveyTimes(FlightPlan plan, SearchSection search, Vec3 start, Vec3? home)
+{
+    /// <summary>From the end of a task to the award of the next, s.</summary>
+    public const double AwardSeconds = 0.6;
+
+    /// <summary>Only the largest no-fly zones count, each by some of its corners.</summary>
+    private const int MaxZones = 12, MaxCorners = 16;
+
+    public FlightPlan Plan => plan;
+
+    public Vec3 Start => start;
+
+    /// <summary>In how many seconds it is there.</summary>
+    public double Delay { get; init; }
+
+    private (Vec3 Centre, double Radius, Vec3[] Corners)[] Zones => field ??=
+    [
+        .. (from zone in plan.Airspace.Fence?.KeepOut ?? []
+            let hull = StripDirections.HullOf(zone)
+            let centre = StripDirections.CentreOf(hull)
+            let radius = hull.Max(centre.DistanceTo)
+            orderby radius descending
+            select (centre, radius, hull.Chunk(1 + (hull.Length / MaxCorners)).Select(some => some[0]).ToArray()))
+        .Take(MaxZones),
+    ];
+
+    public double Along(Strip strip) => Searcher.ProfileOf(plan, search, strip).Seconds;
+
+    public double Between(Vec3 from, Vec3 to) =>
+        AwardSeconds + Navigator.ProfileOf(plan, to - from).Seconds + (DetourOf(from, to) / plan.CruiseSpeed);
+
+    public double HomeFrom(Vec3 place) => home is { } pad ? Between(place, pad with { Z = place.Z }) : 0;
+
+    /// <summary>What a piece adds to a route that ends at a place; it may continue a strip without a stop.</summary>
+    public double Through(Vec3 from, Strip piece) => from == piece.From
+        ? piece.Length / EnergyBudget.SpeedAlong(plan, piece.Direction, search.Speed)
+        : Between(from, piece.From) + Along(piece);
+
+    public double Of(IReadOnlyList<Strip> route) => route is [.., var last]
+        ? Delay + route.Select((piece, k) => Through(k == 0 ? start : route[k - 1].To, piece)).Sum() + HomeFrom(last.To)
+        : 0;
+
+    /// <summary>The route with each strip in the direction that makes the whole quickest, by dynamic programming.
+    /// </summary>
+    public List<Strip> Oriented(IEnumerable<Strip> route)
+    {
+        (double Seconds, Vec3 End, ImmutableStack<Strip> Flown)[] best = [(0, start, [])];
+        foreach (Strip strip in route)
+        {
+            best = Array.ConvertAll([strip, strip.Reversed()], (Strip way) => best
+                .Select(before => (Seconds: before.Seconds + Through(before.End, way), way.To, before.Flown.Push(way)))
+                .MinBy(after => Rounded(after.Seconds)));
+        }
+
+        return [.. best.MinBy(whole => Rounded(whole.Seconds + HomeFrom(whole.End))).Flown.Reverse()];
+    }
+
+    /// <summary>Equal times stay equal if a scenario is turned or moved.</summary>
+    public static double Rounded(double seconds) => Math.Round(seconds, 1);
+
+    /// <summary>How much longer the way round each zone that a line crosses is, past its farthest corner, m.</summary>
+    private double DetourOf(Vec3 from, Vec3 to)
+    {
+        from = VectorMath.Horizontal(from);
+        to = VectorMath.Horizontal(to);
+        double metres = 0;
+        foreach ((Vec3 centre, double radius, Vec3[] corners) in Zones)
+        {
+            if (VectorMath.NearestOnSegment(from - centre, to - centre).Length < radius && Crosses(from, to, corners))
+            {
+                double Past(bool isLeft) => corners.Where(corner => IsLeftOf(from, to, corner) == isLeft)
+                    .Max(corner => from.DistanceTo(corner) + corner.DistanceTo(to));
+                metres += Math.Min(Past(isLeft: true), Past(isLeft: false)) - from.DistanceTo(to)
+                    + (EnergyBudget.CornerSeconds * plan.CruiseSpeed);
+            }
+        }
+
+        return metres;
+    }
+
+    private static bool Crosses(Vec3 from, Vec3 to, Vec3[] corners) => Polygon.Sides(corners).Any(side =>
+        IsLeftOf(from, to, side.From) != IsLeftOf(from, to, side.To)
+        && IsLeftOf(side.From, side.To, from) != IsLeftOf(side.From, side.To, to));
+
+    private static bool IsLeftOf(Vec3 from, Vec3 to, Vec3 place) => (to - from).Cross(place - from).Z > 0;
+}

@@ -1,0 +1,59 @@
+using Shouldly;
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Metrics;
+using TaskSwarm.FormationFlight.Missions;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Tests.Kinds.FormationFlight.Surveys;
+using Xunit;
+using static System.FormattableString;
+
+namespace TaskSwarm.Tests.Kinds.FormationFlight;
+
+/// <summary>Flies random missions in calm air, each with the smallest battery that the pre-flight report passes.
+/// </summary>
+[Trait("Category", "Long")]
+public sealed class BatteryLaws
+{
+    public static TheoryData<int> Seeds => [.. Enumerable.Range(1, TestExtent.Of(6, 200))];
+
+    [Theory]
+    [MemberData(nameof(Seeds))]
+    public void A_battery_that_the_report_passes_lasts_and_the_estimate_is_at_most_a_fifth_high(int seed)
+    {
+        string mission = MissionOf(seed);
+        FlightPlan plan =
+            SomeFlight.Of(FlownMission.Text(mission)).CreateReaders().OfType<FlightReader>().Single().Plan;
+        var need = EnergyEstimate.Of(plan, plan.Types[0]);
+        Simulation tight = SomeFlight.Of(
+            FlownMission.Text(mission), "duration=1h", Invariant($"drones.battery={(need.ToFinish / 0.9) + 1:0}J"));
+
+        var flown = FlownMission.Of(tight);
+
+        tight.Briefing!().ShouldNotContain(line => line.Contains("battery"), mission);
+        Assert.False(flown.HasFailed || flown.Of<DroneRetired>().Any(), mission);
+        Assert.InRange(need.Joules / flown.Samples.Max(sample => sample.Event.Energy), 0.85, 1.2);
+    }
+
+    private static string MissionOf(int seed)
+    {
+        var random = new Random(seed);
+        if (seed % 3 == 0)
+        {
+            return RandomField.Of(random.Next()).Sections();
+        }
+
+        int reach = random.Next(50, 400);
+        string Place() =>
+            Invariant($"[{random.Next(-reach, reach)}, {random.Next(-reach, reach)}, {random.Next(15, 90)}]");
+        string Some(int most, Func<string> one) =>
+            string.Join(", ", Enumerable.Range(0, 1 + random.Next(most)).Select(_ => one()));
+        string Leg() => Invariant($"{{ formation: {"abc"[random.Next(3)]}, speed: {random.Next(3, 11)}m/s, ")
+            + Invariant($"hold: {random.Next(20)}s, waypoints: [{Some(3, Place)}] }}");
+        return Invariant($$"""
+            drones: { count: {{(seed % 3 == 1 ? 1 : random.Next(2, 9))}}, payload: {{random.Next(3) * 400}}g }
+            control: { tick: 200ms }
+            formations: { a: { shape: line, spacing: 15m }, b: { shape: vee }, c: { shape: grid } }
+            mission: { at: {{Place()}}, legs: [{{Some(2, Leg)}}, { land: home }] }
+            """);
+    }
+}
