@@ -83,7 +83,8 @@ internal sealed partial class RunArchive(
         changes = changes with { Lists = parent.Timeline.Last.Forks?.Lists };
         ScenarioResult Load(params string[] more) => loader.LoadText(
             parent.Description.File, last.Document,
-            changes with { Set = [.. changes.Set, .. more], IsFork = true, ForkedAt = at }, last.Companions);
+            changes with { Set = [.. changes.Set, .. more], IsFork = true, ForkedAt = at, IsStored = at.Micros > 0 },
+            last.Companions);
 
         // With a shorter heartbeat, the leases of all agents would expire before their next one.
         ScenarioResult changed = Load();

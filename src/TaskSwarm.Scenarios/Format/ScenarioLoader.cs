@@ -119,7 +119,8 @@ public sealed partial class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, S
         var named = new CompanionFiles(source.File, files, added)
         {
             Admits = overrides.NamesNoNewFiles ? path => usual.Value.Contains(path) : null,
-            KeepsPlans = overrides.IsStored || overrides.ForkedAt > SimTime.Zero,
+            KeepsPlans = overrides.IsStored
+                || (overrides.ForkedAt > SimTime.Zero && files.Keys.Any(CompanionFiles.IsPlan)),
         };
         try
         {

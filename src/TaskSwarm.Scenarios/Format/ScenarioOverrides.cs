@@ -33,7 +33,8 @@ public sealed record ScenarioOverrides
     /// </summary>
     public SimTime? ForkedAt { get; init; }
 
-    internal bool IsStored { get; private init; }
+    /// <summary>Whether it continues a stored run, which may be older than plans are.</summary>
+    internal bool IsStored { get; init; }
 
     /// <summary>For a fork, the lists whose items keep their places; see <see cref="ForkEdits"/>.</summary>
     internal ForkLists? Lists { get; init; }

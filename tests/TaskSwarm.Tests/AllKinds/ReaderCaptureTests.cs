@@ -46,6 +46,9 @@ public sealed class ReaderCaptureTests
             allocation: { objective: { response: 1 } }
             faults: [{ at: 0s, lie: a, factor: 0.1 }]
             """, ScenarioOverrides.None), bytes);
+        Check("hill", Shipped.Loader.LoadText(
+            "hill.yaml", Shipped.Kind("formation-flight").Template,
+            ScenarioOverrides.None with { Set = ["mission.ground=[[100, 0, 2]]"] }), bytes);
 
         string folder = Directory.CreateTempSubdirectory("taskswarm-").FullName;
         File.WriteAllText(Path.Combine(folder, "plan.csv"), "vehicle,order\nsold-van,flowers\nvan-1,furniture\n");

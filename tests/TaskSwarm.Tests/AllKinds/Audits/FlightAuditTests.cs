@@ -19,7 +19,7 @@ public sealed class FlightAuditTests
         name: out-and-back
         duration: 5min
         drones: { gps: off, start: { pads: [[0, 0, 10], [0, 8, 10]] } }
-        formations: { pair: { shape: line, spacing: 8m } }
+        formations: { pair: { shape: custom, offsets: [[0, 0, 0], [0, 8, 0]] } }
         mission:
           at: [0, 0, 10]
           legs: [{ formation: pair, heading: [1, 0], waypoints: [[30, 0, 10], [60, 0, 10], [0, 0, 10]] }]

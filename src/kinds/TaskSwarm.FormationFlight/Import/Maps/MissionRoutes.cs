@@ -163,6 +163,8 @@ internal sealed class MissionRoutes(FlightFile file, MapSite site, Vec3 home, do
         (MavCommand.SplineWaypoint or MavCommand.ArcWaypoint, _) => "splines and arcs are flown as straight lines",
         (MavCommand.Jump, [_, < 0, ..]) => "an endless loop is flown once",
         (MavCommand.Delay, [< 0, ..]) => "left out a wait for a time of the day",
+        (MavCommand.ChangeSpeed, [_, not (> 0 or MissionItem.UsualSpeed), ..]) =>
+            "left out a change of speed that gives no speed in its second parameter",
         (MavCommand.ChangeSpeed, [OfDescent, ..]) => "a speed of descent holds between waypoints, not in landings",
         (MavCommand.PlacePayload, _) =>
             Invariant($"brings a payload at its present height, places it from {PlacingHeight} m, and keeps its mass"),
