@@ -87,6 +87,7 @@ public sealed class DependencyTests
     [InlineData("OpenTelemetry", "TaskSwarm.Hosting TaskSwarm.Web")]
     [InlineData("MathNet.Numerics", "TaskSwarm.Experiments TaskSwarm.Scenarios")]
     [InlineData("Microsoft.Extensions.AI", "TaskSwarm.Hosting")]
+    [InlineData("SharpCompress", "TaskSwarm.Serving")]
     [InlineData("YamlDotNet", "TaskSwarm.Scenarios")]
     [InlineData("CsvHelper", "TaskSwarm.Scenarios")]
     // The package TaskSwarm.App contains TaskSwarm.Web, so it must name the framework.

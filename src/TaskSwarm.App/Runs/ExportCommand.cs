@@ -16,23 +16,25 @@ internal sealed class ExportCommand(Terminal terminal, ScenarioCatalog catalog)
 {
     private const string Perfetto = "perfetto";
     private const string Routes = "routes";
+    private const string Rule = "rule";
 
     public static readonly string[] Examples =
     [
         "export k7f2 --out k7f2", "export k7f2 --out k7f2 --format csv --from 1h --to 2h",
         "export k7f2 --out k7f2.json.gz --format perfetto", "export k7f2 --out routes.xlsx --format routes",
-        "export k7f2 --out show.zip --format skybrush --rate 25",
+        "export k7f2 --out show.zip --format skybrush --rate 25", "export k7f2 --out rule.json --format rule",
     ];
 
     private readonly Argument<string> _run = StoreOption.Run();
 
     private readonly Option<string?> _format = Options.Choice(
-        "--format", "Tables, a trace (perfetto), route sheets, or flight trajectories (default: parquet)",
-        ["parquet", "csv", "jsonl", Perfetto, Routes, .. TrajectoryFormat.All.Select(format => format.Name)]);
+        "--format",
+        "Tables, a trace (perfetto), route sheets, a team's rule, or flight trajectories (default: parquet)",
+        ["parquet", "csv", "jsonl", Perfetto, Routes, Rule, .. TrajectoryFormat.All.Select(format => format.Name)]);
 
     private readonly Option<string> _out = Options.Required(
         "--out", "PATH", "Output: a folder for tables, a .json or .json.gz file for perfetto, a "
-        + $"{RouteFile.Endings} file for routes, a file for geojson, a folder or .zip for other trajectories");
+        + $"{RouteFile.Endings} file for routes, a file for rule and geojson, a folder or .zip for other trajectories");
 
     private readonly Option<bool> _force = Options.Force();
 
@@ -63,6 +65,7 @@ internal sealed class ExportCommand(Terminal terminal, ScenarioCatalog catalog)
         var export = new StoredExport(terminal, archive, run, parsed.GetRequiredValue(_out), parsed.GetValue(_force));
         (SimTime from, SimTime to) = WrittenInstant.Between(parsed.GetValue(_from), parsed.GetValue(_to), run);
         var request = new TrajectoryRequest(from, to, parsed.GetValue(_rate), parsed.GetValue(_origin));
+        bool hasInterval = (parsed.GetValue(_from) ?? parsed.GetValue(_to)) is not null;
         return name switch
         {
             _ when TrajectoryFormat.All.FirstOrDefault(format => format.Name == name) is { } format =>
@@ -71,7 +74,8 @@ internal sealed class ExportCommand(Terminal terminal, ScenarioCatalog catalog)
                 "--rate and --origin require a trajectory format: "
                 + string.Join(", ", TrajectoryFormat.All.Select(format => format.Name))),
             Perfetto => export.Trace(request.From, request.To),
-            Routes => export.Routes(hasInterval: (parsed.GetValue(_from) ?? parsed.GetValue(_to)) is not null),
+            Routes => export.Routes(hasInterval),
+            Rule => export.Rule(hasInterval),
             "csv" => export.Tables(ExportFormat.Csv, request.From, request.To),
             "jsonl" => export.Tables(ExportFormat.JsonLines, request.From, request.To),
             _ => export.Tables(ExportFormat.Parquet, request.From, request.To),

@@ -1,4 +1,5 @@
 using System.IO.Compression;
+using System.Text;
 using TaskSwarm.App.Output;
 using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
@@ -6,6 +7,8 @@ using TaskSwarm.Kernel.Time;
 using TaskSwarm.Reports.Export;
 using TaskSwarm.Reports.Export.Routes;
 using TaskSwarm.Reports.Export.Trajectories;
+using TaskSwarm.Serving.Teams;
+using TaskSwarm.Serving.Teams.Rules;
 
 namespace TaskSwarm.App.Runs;
 
@@ -62,6 +65,17 @@ internal sealed class StoredExport(
         return OutputFile.Export(
             terminal, path, $"written, with the stops of {Readable.Of(sheet.Vehicles.Count(), "vehicle")}{undone}",
             (stream, _) => RouteFile.Write(sheet, path, stream));
+    }
+
+    public int Rule(bool hasInterval)
+    {
+        Refuse(hasInterval ? "a rule has no times; omit --from and --to" : OutputFile.Objection(path, mayReplace));
+        _ = run.Timeline;
+        TeamBaselines? team = (RunFacts.Of(run).Simulation.Facts as TeamFacts)?.Baselines;
+        string? lack = team is null ? "it is no run on the outcomes of models" : team.LackOfRule;
+        Refuse(lack is null ? null : $"run {run.Record.Id} has no rule: {lack}");
+        return OutputFile.Export(
+            terminal, path, "written", (stream, _) => stream.Write(Encoding.UTF8.GetBytes(team!.RuleText)));
     }
 
     public int Trajectories(TrajectoryFormat format, TrajectoryRequest request)

@@ -1,5 +1,7 @@
 using System.ClientModel;
 using System.ClientModel.Primitives;
+using System.Text;
+using System.Text.Json.Nodes;
 using Microsoft.Extensions.AI;
 using OpenAI;
 using TaskSwarm.Kernel.Answers;
@@ -13,10 +15,15 @@ internal sealed class ChatConnection : IDisposable
     private const int LongestReply = 16 << 20;
 
     private readonly HttpClient? _http;
+    private readonly HttpClient? _renaming;
     private readonly string? _key;
 
     /// <summary>A client that the program has made, and owns.</summary>
-    public ChatConnection(IChatClient client) => Client = client;
+    public ChatConnection(IChatClient client)
+    {
+        Client = client;
+        ClientWithMaxTokens = client;
+    }
 
     /// <summary>A client for a server of the OpenAI protocol.</summary>
     /// <exception cref="UnansweredException">The key is not in the environment.</exception>
@@ -37,23 +44,53 @@ internal sealed class ChatConnection : IDisposable
             // A request on a connection that the server has just closed would look like a lost reply, which is billed.
             PooledConnectionLifetime = TimeSpan.Zero,
         };
-        _http = new HttpClient(new UsualReplies(handler, LongestReply)) { Timeout = Timeout.InfiniteTimeSpan };
-        var options = new OpenAIClientOptions
-        {
-            Endpoint = endpoint.Url,
-            Transport = new HttpClientPipelineTransport(_http),
-            RetryPolicy = new ClientRetryPolicy(maxRetries: 0),
-            NetworkTimeout = Timeout.InfiniteTimeSpan,
-        };
-        Client = new OpenAIClient(new ApiKeyCredential(_key ?? "none"), options)
-            .GetChatClient(endpoint.Name).AsIChatClient();
+        var replies = new UsualReplies(handler, LongestReply);
+        _http = new HttpClient(replies);
+        _renaming = new HttpClient(new MaxTokensRenaming(replies));
+        Client = ClientOver(_http, endpoint);
+        ClientWithMaxTokens = ClientOver(_renaming, endpoint);
     }
 
+    /// <summary>Limits replies by <c>max_completion_tokens</c>, which some servers reject and some ignore.</summary>
     public IChatClient Client { get; }
+
+    /// <summary>Limits them by <c>max_tokens</c>, which servers either read or reject.</summary>
+    public IChatClient ClientWithMaxTokens { get; }
 
     /// <summary>A text from the server, which may repeat the key, without it.</summary>
     public string WithoutKey(string text) =>
         _key is null ? text : text.Replace(_key, "[key]", StringComparison.Ordinal);
 
-    public void Dispose() => _http?.Dispose();
+    public void Dispose()
+    {
+        _http?.Dispose();
+        _renaming?.Dispose();
+    }
+
+    private IChatClient ClientOver(HttpClient http, ChatEndpoint endpoint)
+    {
+        http.Timeout = Timeout.InfiniteTimeSpan;
+        var options = new OpenAIClientOptions
+        {
+            Endpoint = endpoint.Url,
+            Transport = new HttpClientPipelineTransport(http),
+            RetryPolicy = new ClientRetryPolicy(maxRetries: 0),
+            NetworkTimeout = Timeout.InfiniteTimeSpan,
+        };
+        return new OpenAIClient(new ApiKeyCredential(_key ?? "none"), options)
+            .GetChatClient(endpoint.Name).AsIChatClient();
+    }
+
+    private sealed class MaxTokensRenaming(HttpMessageHandler inner) : DelegatingHandler(inner)
+    {
+        protected override async Task<HttpResponseMessage> SendAsync(
+            HttpRequestMessage request, CancellationToken cancellationToken)
+        {
+            JsonObject body = JsonNode.Parse(await request.Content!.ReadAsStringAsync(cancellationToken))!.AsObject();
+            body.Remove("max_completion_tokens", out JsonNode? most);
+            body["max_tokens"] = most;
+            request.Content = new StringContent(body.ToJsonString(), Encoding.UTF8, "application/json");
+            return await base.SendAsync(request, cancellationToken);
+        }
+    }
 }

@@ -82,7 +82,8 @@ internal sealed class OutsideSession(OutsideAccess? access, AnswerShelf shelf) :
         Dictionary<string, IResponder> responders = FunctionResponder.AllOf(simulation);
         foreach (ChatEndpoint endpoint in simulation.ChatEndpoints)
         {
-            _models.Add(new ChatResponder(endpoint, new Lazy<ChatConnection>(() => Connect(endpoint)), _limit));
+            var connection = new Lazy<ChatConnection>(() => Connect(endpoint));
+            _models.Add(new ChatResponder(endpoint, connection, _limit, access!.Notice));
             responders[endpoint.Name] = _models[^1];
         }
 

@@ -5,8 +5,8 @@ using System.Text.Json.Nodes;
 
 namespace TaskSwarm.Hosting.Answers;
 
-/// <summary>Gives two common dialects the form of the OpenAI protocol: an error that comes with the status 200, and a
-/// message whose content is a list of blocks.</summary>
+/// <summary>Gives common dialects the form of the OpenAI protocol: an error that comes with the status 200, a message
+/// whose content is a list of blocks, and other reasons for its end.</summary>
 internal sealed class UsualReplies(HttpMessageHandler inner, int longestReply) : DelegatingHandler(inner)
 {
     protected override async Task<HttpResponseMessage> SendAsync(
@@ -39,21 +39,31 @@ internal sealed class UsualReplies(HttpMessageHandler inner, int longestReply) :
     {
         if (reply["choices"] is not JsonArray choices)
         {
-            if (reply["error"] is JsonObject error)
+            if (reply["error"] is JsonNode error)
             {
-                response.StatusCode = error["code"] is JsonValue code && code.TryGetValue(out int status)
-                    && status is >= 400 and < 600
-                        ? (HttpStatusCode)status
-                        : HttpStatusCode.BadGateway;
+                int status = (error as JsonObject)?["code"] is JsonValue code && code.TryGetValue(out int n) ? n : 0;
+                response.StatusCode = status is >= 400 and < 600 ? (HttpStatusCode)status : HttpStatusCode.BadGateway;
             }
 
             return;
         }
 
-        if (choices.FirstOrDefault()?["message"] is JsonObject message && message["content"] is JsonArray blocks)
+        foreach (JsonObject choice in choices.OfType<JsonObject>())
         {
-            message["content"] = string.Concat(blocks.OfType<JsonObject>().Select(block => block["text"]?.ToString()));
-            response.Content = new StringContent(reply.ToJsonString(), Encoding.UTF8, "application/json");
+            string? reason = choice["finish_reason"]?.ToString().ToUpperInvariant();
+            choice["finish_reason"] = reason switch
+            {
+                "LENGTH" or "MAX_TOKENS" or "MODEL_LENGTH" => "length",
+                "CONTENT_FILTER" or "SAFETY" or "REFUSAL" => "content_filter",
+                _ => "stop",
+            };
+            response.StatusCode = reason == "ERROR" ? HttpStatusCode.BadGateway : response.StatusCode;
+            if (choice["message"] is JsonObject message && message["content"] is JsonArray blocks)
+            {
+                message["content"] = string.Concat(blocks.OfType<JsonObject>().Select(one => one["text"]?.ToString()));
+            }
         }
+
+        response.Content = new StringContent(reply.ToJsonString(), Encoding.UTF8, "application/json");
     }
 }

@@ -34,6 +34,12 @@ public static class TableSections
             }
 
             string section = root.Entries.FirstOrDefault(entry => entry.Value == node)?.Key ?? "";
+            if (schema.Value?["properties"]?[section]?["properties"]?[TableKey] is not null)
+            {
+                // The section has a field of that name.
+                return null;
+            }
+
             string path = files.Locate(table.Text);
             var errors = new List<Problem>();
             TableChoices choices = ChosenIn(map, streets is null ? null : files.Locate(streets), files.Mappings);

@@ -11,6 +11,7 @@ from ._protocols import PathBid, Peer, Protocol
 from ._results import Comparison, Run
 from ._rules import AwardRule, Bid, BidFunction, Call, Round
 from ._tasks import Task
+from ._team_rule import TeamRule
 
 __all__ = [
     "AwardRule",
@@ -28,6 +29,7 @@ __all__ = [
     "Task",
     "TaskSwarmError",
     "TaskSwarmWarning",
+    "TeamRule",
     "compare",
     "fork",
     "resume",

@@ -4,7 +4,7 @@ import json
 import os
 import tempfile
 from collections.abc import Iterable, Iterator, Mapping
-from contextlib import contextmanager
+from contextlib import ExitStack, contextmanager
 from pathlib import Path
 
 import pandas as pd
@@ -12,25 +12,53 @@ import pandas as pd
 Location = str | os.PathLike[str]
 """A file, a folder, or the name of a shipped scenario."""
 
-Scenario = Location | pd.DataFrame
-"""That, or a table of outcomes or of orders."""
+Scenario = Location | pd.DataFrame | Mapping[str, object]
+"""That, a table of outcomes or of orders, or the fields of a scenario file."""
 
 
 @contextmanager
-def operands(scenario: Scenario | None) -> Iterator[list[str]]:
-    """The name of a scenario, such that it cannot be taken for an option. A table gets a file for the time being."""
-    if isinstance(scenario, pd.DataFrame):
-        if scenario.columns.nlevels > 1:
-            scenario = scenario.set_axis([" ".join(map(str, titles)) for titles in scenario.columns], axis="columns")
-        with tempfile.TemporaryDirectory() as folder:
-            file = Path(folder, "table.csv")
-            scenario.to_csv(file, index=any(scenario.index.names))
-            yield [str(file)]
-    elif scenario is None:
-        yield []
-    else:
-        name = os.fspath(scenario)
-        yield [f"./{name}" if name.startswith(("-", "@")) else name]
+def command_line(scenario: Scenario | None, values: Mapping[str, object]) -> Iterator[list[str]]:
+    """A scenario and options as arguments. Tables and dictionaries get files for the time being.
+
+    `budget` and `prices`, which only the command `run` has, become the settings that they stand for.
+    """
+    with tempfile.TemporaryDirectory() as folder, ExitStack() as cleanup:
+        chosen = {name: _filed(value, Path(folder), name) for name, value in values.items()}
+        budget = chosen.pop("budget", None)
+        prices = chosen.pop("prices", None)
+        taken = [] if budget is None else [f"outcomes.budget={str(budget).lstrip('$')}"]
+        taken += [] if prices is None else [f"outcomes.prices={_json(Path(str(prices)).resolve())}"]
+        source = _filed(scenario, Path(folder), "table")
+        if isinstance(source, Mapping):
+            # The paths in a scenario count from its file.
+            home = "." if os.access(".", os.W_OK) else folder
+            file = Path(home, f".scenario-{Path(folder).name}.yaml")
+            cleanup.callback(file.unlink, missing_ok=True)
+            file.write_text(_json({"taskswarm": 1, **source}), encoding="utf-8")
+            source = file
+        yield [*_operands(source), *options({"set": taken}), *options(chosen)]
+
+
+def _operands(scenario: object) -> list[str]:
+    """The name of a scenario, such that it cannot be taken for an option."""
+    if scenario is None:
+        return []
+    name = str(os.fspath(scenario) if isinstance(scenario, os.PathLike) else scenario)
+    return [f"./{name}" if name.startswith(("-", "@")) else name]
+
+
+def _filed(value: object, folder: Path, name: str) -> object:
+    """A value with the path of a file in place of each table."""
+    if isinstance(value, Mapping):
+        return {key: _filed(each, folder, f"{name}-{place}") for place, (key, each) in enumerate(value.items())}
+    if not isinstance(value, pd.DataFrame):
+        return value
+    if value.columns.nlevels > 1:
+        value = value.set_axis([" ".join(map(str, titles)) for titles in value.columns], axis="columns")
+    has_models = name == "prices" and not pd.api.types.is_numeric_dtype(value.index)
+    file = folder / f"{name}.csv"
+    value.to_csv(file, index=has_models or any(value.index.names), index_label="model" if has_models else None)
+    return file
 
 
 def options(values: Mapping[str, object]) -> list[str]:
@@ -58,7 +86,7 @@ def yaml(value: object) -> str:
     """A text is written as in a scenario file, such as `5%` or `20s`. JSON is YAML too."""
     if isinstance(value, str | os.PathLike):
         return str(value)
-    return json.dumps(value, default=_plain, ensure_ascii=False)
+    return _json(value)
 
 
 def seeds(numbers: Iterable[int] | str | None) -> str | None:
@@ -68,6 +96,10 @@ def seeds(numbers: Iterable[int] | str | None) -> str | None:
     if isinstance(numbers, range) and numbers.step == 1:
         return f"{numbers.start}..{numbers.stop - 1}"
     return numbers if numbers is None or isinstance(numbers, str) else ",".join(map(str, numbers))
+
+
+def _json(value: object) -> str:
+    return json.dumps(value, default=_plain, ensure_ascii=False)
 
 
 def _plain(value: object) -> object:

@@ -4,7 +4,6 @@ Further keywords are the options of the command: `budget=0.15` is `--budget 0.15
 """
 
 import json
-import os
 import tempfile
 import warnings
 from collections.abc import Iterable, Mapping
@@ -36,7 +35,7 @@ def run(
     store: Location | None = None,
     **options: object,
 ) -> Run:
-    """Runs a scenario file, a shipped scenario, or a table of orders or of outcomes, and stores the run.
+    """Runs a scenario file or dictionary, a shipped scenario, or a table of orders or of outcomes, and stores the run.
 
     A program of your own that has its swarm built in takes None.
     `set` overrides values of the scenario by their paths, as in `{"network.loss": "1%"}`.
@@ -44,8 +43,8 @@ def run(
     """
     rules = Rules(bid, award, protocol)
     chosen = {"seed": seed, "set": _settings(set, rules) + _strategy(protocol), **options}
-    with _arguments.operands(scenario) as operands:
-        return _run(["run", *operands, *_arguments.options(chosen)], rules, store)
+    with _arguments.command_line(scenario, chosen) as given:
+        return _run(["run", *given], rules, store)
 
 
 def resume(
@@ -96,7 +95,7 @@ def compare(
     names = strategies if strategies is None or isinstance(strategies, str) else ",".join(strategies)
     if protocol is not None and _OUTSIDE not in (names or "").split(","):
         names = f"{_OUTSIDE},{names or 'contract-net'}"
-    fixed = _settings(set, rules) + _take_outcomes(options)
+    fixed = _settings(set, rules)
     chosen = {"strategies": names, "seeds": _arguments.seeds(seeds), "set": fixed, **options}
     return _compare("compare", scenario, chosen, rules)
 
@@ -118,7 +117,7 @@ def sweep(
         f"{path}={each if isinstance(each, str) else ','.join(map(_arguments.yaml, each))}"
         for path, each in (values or {}).items()
     ]
-    fixed = _settings(set, rules) + _take_outcomes(options)
+    fixed = _settings(set, rules)
     chosen = {"seeds": _arguments.seeds(seeds), "set": varied + fixed + _strategy(protocol), **options}
     return _compare("sweep", scenario, chosen, rules)
 
@@ -140,8 +139,8 @@ def stress(
     """
     rules = Rules(bid, award, protocol)
     chosen = {"storms": storms, "seed": seed, "set": _settings(set, rules) + _strategy(protocol), **options}
-    with _arguments.operands(scenario) as operands:
-        arguments = ["stress", *operands, *_arguments.options(chosen), *_asking(rules), "--format=json"]
+    with _arguments.command_line(scenario, chosen) as given:
+        arguments = ["stress", *given, *_asking(rules), "--format=json"]
         ended = _program.call(arguments, rules)
     _warn(ended, _CALLER - 1)
     return _report(ended, rules)
@@ -154,16 +153,6 @@ def _settings(values: Mapping[str, object] | None, rules: Rules) -> list[str]:
 
 def _strategy(protocol: ProtocolClass | None) -> list[str]:
     return [] if protocol is None else [f"allocation.strategy={_OUTSIDE}"]
-
-
-def _take_outcomes(options: dict[str, object]) -> list[str]:
-    """Turns `budget` and `prices`, which only the command `run` has, into the settings that they stand for."""
-    budget = options.pop("budget", None)
-    prices = options.pop("prices", None)
-    if not isinstance(prices, str | os.PathLike | None):
-        raise TypeError("prices= needs the path of a file")
-    taken = [] if budget is None else [f"outcomes.budget={budget}"]
-    return taken + ([] if prices is None else [f"outcomes.prices={json.dumps(str(Path(str(prices)).resolve()))}"])
 
 
 def _run(arguments: list[str], rules: Rules, store: Location | None) -> Run:
@@ -186,9 +175,9 @@ def _compare(command: str, scenario: Scenario, options: dict[str, object], rules
     """The second call only prints the runs that the first has saved."""
     if rules.are_given and options.get("results"):
         raise TypeError("results= cannot tell whether its runs were made with the same functions and protocol")
-    with tempfile.TemporaryDirectory() as folder, _arguments.operands(scenario) as operands:
-        options["results"] = options.get("results") or Path(folder, "results.jsonl")
-        arguments = [command, *operands, *_arguments.options(options), *_asking(rules)]
+    with tempfile.TemporaryDirectory() as folder, _arguments.command_line(scenario, options) as given:
+        results = [] if options.get("results") else [f"--results={Path(folder, 'results.jsonl')}"]
+        arguments = [command, *given, *results, *_asking(rules)]
         summary = _program.call([*arguments, "--format=json"], rules)
         _warn(summary)
         report = _report(summary, rules)

@@ -2,6 +2,7 @@
 
 import html
 import io
+import json
 import tempfile
 from collections.abc import Mapping
 from functools import cached_property
@@ -12,6 +13,7 @@ import pandas as pd
 
 from . import _arguments, _program
 from ._errors import TaskSwarmError
+from ._team_rule import TeamRule
 
 _TEXT_COLUMNS = ("agent", "peer", "squad", "task_name", "reason", "digest", "setting", "strategy")
 _DIFFERS = 3
@@ -37,10 +39,13 @@ class Run:
         """By their names, which include their units."""
         self._store = store
 
-    @property
+    @cached_property
     def tasks(self) -> pd.DataFrame:
-        """A row for each task: its state, its times and its agent."""
-        return self._tables["tasks"]
+        """A row for each task: its state, its times and its agent. Those of a team also have `right` and `usd`."""
+        tasks = self._tables["tasks"]
+        if "outcomes.tasks" not in self.metrics or "events" not in self._tables:
+            return tasks
+        return _with_outcomes(tasks, self.events, has_prices="outcomes.cost.per.task.usd" in self.metrics)
 
     @property
     def agents(self) -> pd.DataFrame:
@@ -68,6 +73,13 @@ class Run:
             file = Path(folder, "run.html")
             self._call("report", f"--out={file}")
             return file.read_text(encoding="utf-8")
+
+    def rule(self) -> TeamRule:
+        """What a team of models has learnt."""
+        with tempfile.TemporaryDirectory() as folder:
+            file = Path(folder, "rule.json")
+            self._call("export", "--format=rule", f"--out={file}")
+            return TeamRule(file)
 
     def verify(self) -> bool:
         """Whether simulating the run again, from its stored answers, gives the same run."""
@@ -125,6 +137,24 @@ class Comparison:
 
     def _rows(self, part: str) -> pd.DataFrame:
         return pd.DataFrame({"metric": each["name"], **row} for each in self.report["metrics"] for row in each[part])
+
+
+def _with_outcomes(tasks: pd.DataFrame, events: pd.DataFrame, has_prices: bool) -> pd.DataFrame:
+    """The result of a vote is as right as the first answer with that ballot."""
+    usd = dict.fromkeys(tasks["task"], 0.0 if has_prices else float("nan"))
+    ballots: dict[tuple[int, str], bool] = {}
+    results: dict[tuple[int, str], bool] = {}
+    own = events[events["event"].isin(["ModelPaid", "AnswerGiven"])]
+    for agent, event in zip(own["agent"], map(json.loads, own["data"]), strict=True):
+        task = event["task"]
+        if "usd" in event:
+            usd[task] += event["usd"]
+            continue
+        ballots.setdefault((task, event["ballot"]), event["is_right"])
+        results[task, agent] = ballots[task, event["result"]] if event["result"] else event["is_right"]
+    rows = zip(tasks["task"], tasks["agent"], tasks["state"], strict=True)
+    right = [state == "done" and results[task, agent] for task, agent, state in rows]
+    return tasks.assign(right=right, usd=list(usd.values()))
 
 
 def _table(source: Path | io.StringIO) -> pd.DataFrame:

@@ -5,7 +5,7 @@ Times are simulated seconds since the start of the run, and places are metres.
 
 import json
 import math
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from typing import Any, NamedTuple, SupportsFloat
 
 from ._protocols import Exchange, Instances, ProtocolClass
@@ -33,6 +33,12 @@ class Call(NamedTuple):
     """The way that the task would take it."""
     load: float | None = None
     """How busy it is."""
+    chance: float | None = None
+    """How likely a model expects its answer to be right, from 0 to 1."""
+    price: float | None = None
+    """The US dollars that it expects the answer and its check to cost."""
+    description: Mapping[str, str] | None = None
+    """What the table of outcomes says of the task beforehand, by the titles of its columns."""
 
 
 class Bid(NamedTuple):

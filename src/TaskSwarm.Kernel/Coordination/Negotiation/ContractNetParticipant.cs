@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Text.Json;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Answers;
 using TaskSwarm.Kernel.Elections;
@@ -154,7 +155,8 @@ public sealed class ContractNetParticipant(ContractNetOptions options, IParticip
 
     private void Answer(AgentContext context, AgentId initiator, CallForProposals call)
     {
-        BidDecision decision = OutsideRules.Reconsider(context, call.Task, _host.Evaluate(context, call));
+        BidDecision decision =
+            OutsideRules.Reconsider(context, call.Task, _host.Evaluate(context, call), (_host, call));
         string? refusal = decision.Refusal;
         double cost = decision.Cost * context.BidFactor;
         if (refusal is null && cost >= call.Ceiling)
@@ -397,6 +399,12 @@ public interface IParticipantHost
 
     /// <summary>What the agent registers with the directories of its initiators, if they have one.</summary>
     AgentDescription Describe(AgentContext context) => new();
+
+    /// <summary>Adds to what a bid function outside the run is told of a call that the agent has just evaluated: the
+    /// numbers <c>chance</c> and <c>price</c>, and the object <c>description</c>.</summary>
+    void DescribeCall(CallForProposals call, Utf8JsonWriter json)
+    {
+    }
 
     /// <summary>Called when an award arrives.</summary>
     /// <returns>False if the task has become infeasible: the initiator receives a <c>failure</c>.</returns>

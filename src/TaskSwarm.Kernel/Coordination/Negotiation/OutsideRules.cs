@@ -27,7 +27,9 @@ public static class OutsideRules
 
     /// <summary>The bid that an agent makes instead of its own. An agent that cannot do a task still refuses it.
     /// </summary>
-    internal static BidDecision Reconsider(AgentContext context, TaskSpec task, BidDecision own)
+    internal static BidDecision Reconsider(
+        AgentContext context, TaskSpec task, BidDecision own,
+        (IParticipantHost Host, CallForProposals Call)? called = null)
     {
         if (!context.HasOutsideBids || own.Refusal is not null)
         {
@@ -42,6 +44,7 @@ public static class OutsideRules
             Write(json, "backlog", own.Terms?.Backlog?.Seconds);
             Write(json, "metres", own.Terms?.Metres);
             Write(json, "load", own.Terms?.Load);
+            called?.Host.DescribeCall(called.Value.Call, json);
         }));
         return answer == Nothing
             ? BidDecision.Refuse("its bid function declines")

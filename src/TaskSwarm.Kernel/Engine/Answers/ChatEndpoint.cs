@@ -14,6 +14,10 @@ namespace TaskSwarm.Kernel.Answers;
 public sealed record ChatEndpoint(
     string Name, Uri? Url, string? KeyFrom, double InputPrice, double OutputPrice, double TimeoutSeconds)
 {
+    /// <summary>The parameters that are not sent, separated by spaces: <c>seed</c>, <c>response_format</c>, or
+    /// <c>max_tokens</c>, which <c>max_completion_tokens</c> then replaces.</summary>
+    public string Omitted { get; init; } = "";
+
     internal double PriceOf(long input, long output) => ((input * InputPrice) + (output * OutputPrice)) / 1e6;
 }
 

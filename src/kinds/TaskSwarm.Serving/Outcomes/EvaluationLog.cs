@@ -15,6 +15,11 @@ internal abstract class EvaluationLog(string path, OutcomeRows rows, ICollection
 {
     private const int LongestDescription = 100;
 
+    private readonly HashSet<(string Model, int Task)> _own = [];
+
+    /// <summary>For each model the number of its outcomes that an earlier file has given.</summary>
+    private readonly SortedDictionary<string, int> _superseded = new(StringComparer.Ordinal);
+
     protected string File => path;
 
     protected OutcomeRows Rows => rows;
@@ -27,21 +32,17 @@ internal abstract class EvaluationLog(string path, OutcomeRows rows, ICollection
     {
         try
         {
-            var reader = new Utf8JsonReader(
-                content.AsSpan(content.AsSpan().StartsWith("\uFEFF"u8) ? "\uFEFF"u8.Length : 0),
-                new JsonReaderOptions { AllowMultipleValues = true, MaxDepth = 256 });
-            var values = new List<JsonElement>();
-            while (reader.Read())
-            {
-                values.Add(JsonElement.ParseValue(ref reader));
-            }
-
-            Read(values);
+            Read(PythonJson.Parse(content));
         }
         catch (JsonException e)
         {
             var place = new SourcePlace(path, (int)(e.LineNumber ?? 0) + 1, 1);
             throw new InputException([new Problem(place, "file", JsonInstance.CauseOf(e), "a whole file")]);
+        }
+
+        foreach ((string model, int count) in _superseded)
+        {
+            Note(Invariant($"warning: left out {count} outcomes of {model}, which a newer or finished run has too"));
         }
 
         if (Errors > 0)
@@ -52,6 +53,31 @@ internal abstract class EvaluationLog(string path, OutcomeRows rows, ICollection
 
     /// <summary>Reads the values of a JSON file, or the lines of JSON Lines.</summary>
     protected abstract void Read(List<JsonElement> values);
+
+    /// <summary>Whether this file gives the outcome of a model on a task, since no earlier one has.</summary>
+    protected bool Gives(string model, int task)
+    {
+        if (rows.Has(model, task) && !_own.Contains((model, task)))
+        {
+            _superseded[model] = _superseded.GetValueOrDefault(model) + 1;
+            return false;
+        }
+
+        _own.Add((model, task));
+        return true;
+    }
+
+    /// <summary>Takes the field of a map that has a task's text by its name, or else the only field.</summary>
+    protected void TakePrompt(int task, JsonElement map)
+    {
+        string[] names = [.. FieldsOf(map).Select(field => field.Name).Where(name => !OutcomeTitles.MayReveal(name))];
+        string? only = names is [var one] ? one : null;
+        if (OutcomeTitles.Prompts.SelectMany(title => names.Where(name => OutcomeTitles.Fold(name) == title))
+            .FirstOrDefault(only) is string chosen)
+        {
+            rows.SetPrompt(task, chosen, At(map, chosen).ToString());
+        }
+    }
 
     protected void Note(string sentence) => notes.Add($"{path}: {sentence}");
 

@@ -3,7 +3,7 @@ using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.Serving.Outcomes;
 
-/// <summary>A JSON log of Inspect: one model on one evaluation.</summary>
+/// <summary>A log of Inspect: one model on one evaluation.</summary>
 internal sealed class InspectLog(string path, OutcomeRows rows, ICollection<string> notes, ColumnChoices choices)
     : EvaluationLog(path, rows, notes)
 {
@@ -14,6 +14,12 @@ internal sealed class InspectLog(string path, OutcomeRows rows, ICollection<stri
     {
         JsonElement log = values.FirstOrDefault();
         JsonElement[] samples = [.. ItemsOf(At(log, "samples")).OrderBy(sample => AmountOf(At(sample, "epoch")))];
+        if (TextOf(At(log, "status")) != "success" && !samples.SelectMany(ScoresIn).Any())
+        {
+            Note("warning: left out, since its run has not ended well and has no scores");
+            return;
+        }
+
         if (samples.Length == 0 || TextOf(At(log, "eval", "model")) is not string model)
         {
             throw new InputException(File, "a log without samples", "a log of Inspect with the outcome of each sample");
@@ -24,11 +30,25 @@ internal sealed class InspectLog(string path, OutcomeRows rows, ICollection<stri
         foreach (JsonElement sample in samples)
         {
             int task = Rows.Task($"{evaluation}/{At(sample, "id")}");
+            if (!Gives(model, task))
+            {
+                continue;
+            }
+
+            Rows.SetPrompt(task, "input", TextIn(At(sample, "input")));
             Rows.Describe(task, "evaluation", evaluation);
             Describe(task, At(sample, "metadata"));
             Rows.Add(model, task, OutcomeOf(sample, model, scorer));
         }
     }
+
+    /// <summary>An input is a text or a list of messages, whose content is a text or a list of blocks.</summary>
+    private static string TextIn(JsonElement input) => input.ValueKind switch
+    {
+        JsonValueKind.Array => string.Join('\n', ItemsOf(input).Select(TextIn)),
+        JsonValueKind.Object => TextIn(At(input, "content")) + At(input, "text"),
+        _ => input.ToString(),
+    };
 
     /// <summary>A scorer whose value is a map has a score for each key.</summary>
     private static IEnumerable<(string Name, JsonElement Value, string Answer)> ScoresIn(JsonElement sample)

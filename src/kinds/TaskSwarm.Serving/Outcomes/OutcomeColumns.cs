@@ -34,7 +34,7 @@ internal sealed class OutcomeColumns
     private readonly TableRow[] _sample;
 
     /// <exception cref="InputException">A column that the user has named is not there.</exception>
-    public OutcomeColumns(TextTable table, ColumnChoices choices, TableMapper mapper)
+    public OutcomeColumns(TextTable table, ColumnChoices choices, TableMapper mapper, bool isOneOfMany = false)
     {
         Mapper = mapper;
         mapper.Begin(table.Names, [ModelField, TaskField, "prompt", "expected", DescriptionField, .. PartFields]);
@@ -47,21 +47,24 @@ internal sealed class OutcomeColumns
         int[] models = [.. choices.Model is [] ? Declared(ModelField) : choices.Model.Select(Named)];
         Model = models is [] ? Choose(ModelField, OutcomeTitles.Models) : models[0];
         Variants = [.. models.Skip(1)];
+        bool hasScore = choices.Right is not null || Everything.Any(c => MeaningOf(c)?.Part == OutcomePart.Score);
+        bool isWide = table.Names.Count(title => OutcomeTitles.Split(title)?.Meaning.Part == OutcomePart.Score) > 1;
+        IsOfOneModel = isOneOfMany && Model is null && hasScore && !isWide;
         Prompt = Choose("prompt", OutcomeTitles.Prompts);
 
         // "answer" is the right one unless nothing else could be the model's.
         bool hasOtherAnswer = _titles.Any(title => title != "answer"
             && OutcomeTitles.MeaningOf(title)?.Part == OutcomePart.Answer);
-        bool isAnswerExpected = Model is null || (hasOtherAnswer && choices.Answer is null);
+        bool isAnswerExpected = !IsLong || (hasOtherAnswer && choices.Answer is null);
         Expected =
             Choose("expected", isAnswerExpected ? [.. OutcomeTitles.Expected, "answer"] : OutcomeTitles.Expected);
-        if (Model is null)
+        if (IsLong)
         {
-            FindModelColumns();
+            FindPartsOfRow();
         }
         else
         {
-            FindPartsOfRow();
+            FindModelColumns();
         }
 
         foreach (OutcomeCells cells in Cells.Values)
@@ -76,6 +79,9 @@ internal sealed class OutcomeColumns
     /// <summary>The column of the models' names; null in a wide table.</summary>
     public int? Model { get; }
 
+    /// <summary>Whether it is one of several tables, and has a score but names no model.</summary>
+    public bool IsOfOneModel { get; }
+
     /// <summary>Further columns of a model's name, such as its effort of reasoning.</summary>
     public int[] Variants { get; }
 
@@ -89,6 +95,8 @@ internal sealed class OutcomeColumns
     /// <summary>The columns that describe a task before it is done.</summary>
     public int[] Descriptions => field ??= [.. Others.Where(Describes)];
 
+    private bool IsLong => Model is not null || IsOfOneModel;
+
     private IEnumerable<int> Everything => Enumerable.Range(0, _titles.Length);
 
     private IEnumerable<int> Others =>
@@ -98,7 +106,7 @@ internal sealed class OutcomeColumns
     /// <summary>Whether it has outcomes beyond doubt. Tables of orders can have columns of yes and no as well, but
     /// they have places.</summary>
     public bool HasOutcomes => (Model is not null && IsScored(Cells[""]))
-        || ((Model == 0 || Cells.Count > 1)
+        || ((Model == 0 || IsOfOneModel || Cells.Count > 1)
             && First(["lat", "latitude", "x", "address", "location", "place"]) is null && !HasCoordinates);
 
     /// <summary>Whether the titles have both words of a pair, as in <c>point.lat</c> or <c>north_m</c>.</summary>
@@ -110,7 +118,7 @@ internal sealed class OutcomeColumns
     /// <exception cref="InputException">A long table has none, or no outcomes.</exception>
     public int[][] Keys()
     {
-        if (Model is not null && !IsScored(Cells[""]))
+        if (IsLong && !IsScored(Cells[""]))
         {
             throw Lacks(
                 "whether an answer is right",
@@ -162,7 +170,13 @@ internal sealed class OutcomeColumns
             Mapper.Map(column, DescriptionField, doubt, TableMapper.Ignored);
         }
 
-        Mapper.Note($"{_file}: {(Model is null ? UnderstoodOfModels() : UnderstoodOfRow())}");
+        string[] hidden = [.. Others.Except(Descriptions).Select(c => _table.Names[c]).Where(OutcomeTitles.Reveals)];
+        if (hidden is not [])
+        {
+            Mapper.Note($"{_file}: left out {string.Join(", ", hidden)}, as known only afterwards");
+        }
+
+        Mapper.Note($"{_file}: {(IsLong ? UnderstoodOfRow() : UnderstoodOfModels())}");
     }
 
     private string UnderstoodOfRow()
@@ -213,27 +227,27 @@ internal sealed class OutcomeColumns
 
     private static int[] Single(int column) => [column];
 
-    private bool IsScored(OutcomeCells cells) => cells.ColumnOf(OutcomePart.Score) is not null
+    public bool IsScored(OutcomeCells cells) => cells.ColumnOf(OutcomePart.Score) is not null
         || (cells.ColumnOf(OutcomePart.Answer) is not null && Expected is not null);
 
     /// <summary>Such a column could be the same for all models, and still tell what only a trial shows.</summary>
     private bool IsAboutAnswers(int column) => IsSummary(column)
         || (OutcomeTitles.MeaningOf(_table.Names[column]) is { } meaning
-            && (Model is not null || meaning.Part is OutcomePart.Score or OutcomePart.Answer));
+            && (IsLong || meaning.Part is OutcomePart.Score or OutcomePart.Answer));
 
     /// <summary>A column such as <c>oracle</c> or <c>n_correct</c> beside those of the models.</summary>
     private bool IsSummary(int column)
     {
         string title = _table.Names[column];
         string name = OutcomeTitles.Split(title)?.Model ?? title;
-        return Model is null && !_choices.Models.Contains(name)
+        return !IsLong && !_choices.Models.Contains(name)
             && OutcomeTitles.Summaries.Contains(OutcomeTitles.Fold(name));
     }
 
     private bool Describes(int column) => Mapper.DeclaredFields(column) switch
     {
         _ when _choices.Describe?.Contains(_table.Names[column]) == true && !IsAboutAnswers(column) => true,
-        [] => !IsAboutAnswers(column) && !IsOfGrading(column),
+        [] => !IsAboutAnswers(column) && !IsOfGrading(column) && !OutcomeTitles.Reveals(_table.Names[column]),
         var fields => fields.Contains(DescriptionField) || fields.Contains(TaskField),
     };
 
@@ -331,7 +345,7 @@ internal sealed class OutcomeColumns
     }
 
     private string? OptionFor(string field, string title, string[] words) =>
-        Model is not null && words is [] && field is "right" or "price"
+        IsLong && words is [] && field is "right" or "price"
             ? $"--set {TableChoices.ForShell($"outcomes.columns.{field}={title}")}"
             : null;
 

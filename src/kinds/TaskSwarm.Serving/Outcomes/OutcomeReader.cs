@@ -162,9 +162,9 @@ internal sealed class OutcomeReader(ScenarioReading scenario, OutcomesSection se
         var free = new List<string>();
         for (int model = 0; model < table.Models.Length; model++)
         {
-            if (list?.Find(table.Models[model]) is ListedPrice price)
+            if (list?.Find(table.Models[model]) is var (listed, price))
             {
-                Apply(price, table.Models[model], table.OutcomesOf(model));
+                Apply(listed, price, table.Models[model], table.OutcomesOf(model));
             }
 
             double mean = FillPrices(table.Models[model], table.OutcomesOf(model));
@@ -203,7 +203,7 @@ internal sealed class OutcomeReader(ScenarioReading scenario, OutcomesSection se
     }
 
     /// <summary>Tools record a price of 0 for a model that they do not know, so the list replaces those too.</summary>
-    private void Apply(ListedPrice price, string model, Span<RecordedOutcome> outcomes)
+    private void Apply(string listed, ListedPrice price, string model, Span<RecordedOutcome> outcomes)
     {
         bool hasOwn = MeanOf(outcomes, static outcome => outcome.Usd) > 0;
         bool isByTotal = false;
@@ -219,6 +219,10 @@ internal sealed class OutcomeReader(ScenarioReading scenario, OutcomesSection se
         if (hasOwn)
         {
             scenario.Note($"{File}: {model} keeps its recorded prices, not those of {section.Prices?.Value}");
+        }
+        else if (listed != model)
+        {
+            scenario.Note($"{File}: {model} has the price of {listed}");
         }
 
         if (isByTotal && price.PerInput != price.PerOutput)
@@ -260,6 +264,8 @@ internal sealed class OutcomeReader(ScenarioReading scenario, OutcomesSection se
                 + "for a million tokens; or name a column of US dollars in outcomes.columns.price",
             _ when list.Find(unpriced[0]) is not null =>
                 $"its outcomes have no tokens, so {section.Prices?.Value} needs a column price, for an answer",
+            _ when list.OffersOf(unpriced[0]) is [_, ..] offers =>
+                $"name it with its provider, as {section.Prices?.Value} does: {Some(offers)}",
             _ => $"{section.Prices?.Value} has only {Some([.. list.Models])}",
         };
         if (section.Budget is not null || list is not null)

@@ -57,6 +57,15 @@ internal sealed class OutcomeRows(string file, IReadOnlyList<string> wanted, Tab
         }
     }
 
+    public bool Has(string model, int task) => _models.GetValueOrDefault(model)?.ContainsKey(task) == true;
+
+    /// <summary>Notes the text of a task.</summary>
+    public void SetPrompt(int task, string title, string text)
+    {
+        Describe(task, OutcomeTable.Prompt, text);
+        Describe(task, OutcomeTable.NameOfPrompt, title);
+    }
+
     /// <exception cref="InputException">There are too many.</exception>
     public void Add(string model, int task, RecordedOutcome outcome)
     {
@@ -133,7 +142,7 @@ internal sealed class OutcomeRows(string file, IReadOnlyList<string> wanted, Tab
         }
 
         string[] varying =
-            [.. _varying.Keys.Where(title => title is not (OutcomeTable.Prompt or OutcomeTable.Expected))];
+            [.. _varying.Keys.Where(title => title is not ['\0', ..])];
         if (varying.Length > 0)
         {
             mapper.Note($"{file}: left out {string.Join(", ", varying)}: not known, and not the same for all models");

@@ -27,7 +27,7 @@ internal sealed record OutcomesSection(
     Located<double>? Budget,
     [Field("whether a check tells if an answer is right, so that another model can try", Default = false)]
     bool Checked,
-    [Field("a check that errs, instead of checked")] CheckerSection? Checker,
+    [Field("a check that errs or has a price, instead of checked")] CheckerSection? Checker,
     [Field(
         "without a check: the number of models whose majority decides a task", Min = 1, Max = 99, Default = 1,
         FixedAtStart = "the votes that are under way would not be counted alike")]
@@ -91,7 +91,8 @@ internal sealed record ColumnChoices(
 [Section("the checker")]
 internal sealed record CheckerSection(
     [Field("share of wrong answers that pass", Unit = "%", Default = 0)] double FalseAccept,
-    [Field("share of right answers that fail", Unit = "%", Default = 0)] double FalseReject);
+    [Field("share of right answers that fail", Unit = "%", Default = 0)] double FalseReject,
+    [Field("US dollars that checking one answer costs", Min = 0, Max = 1e6, Default = 0)] double Price);
 
 [Section("a model of the team")]
 internal sealed record MemberSection(
@@ -112,16 +113,27 @@ internal sealed partial record LiveSection(
     [Field("whether it reads each call and states its chance, instead of bidding from its record", Default = false)]
     bool ReadsCalls,
     [Field("simulated time that an answer takes", Above = "0s", Max = "1d", Default = "2s")] SimDuration Time,
-    [Field("real time after which a request is tried again", Above = "0s", Max = "1h", Default = "2min")]
+    [Field(
+        "real time after which a request is tried again, and for which a busy server is waited for", Above = "0s",
+        Max = "1h", Default = "2min")]
     SimDuration Timeout,
     [Field("most tokens of a reply", Min = 1, Max = 1_000_000, Default = 512)] int MaxTokens,
-    [Field("sampling temperature (default: the server's)", Min = 0, Max = 2)] double? Temperature) : ICheckedSection
+    [Field("sampling temperature (default: the server's)", Min = 0, Max = 2)] double? Temperature,
+    [Field(
+        "parameters that the server is not sent: seed, response_format, or max_tokens, for which it then gets "
+        + "max_completion_tokens (default: those that it rejects)", OrSingle = true)]
+    IReadOnlyList<string>? Omit) : ICheckedSection
 {
     public Uri? Address => Uri.TryCreate(Url, UriKind.Absolute, out Uri? url) ? url : null;
 
     /// <summary>Scenarios are stored, so they must hold no key. No message repeats what may be one.</summary>
     public void Check(SectionProblems problems)
     {
+        if (Omit?.Except(["seed", "response_format", "max_tokens"]).Any() == true)
+        {
+            problems.Add(nameof(Omit), "another parameter", "seed, response_format or max_tokens");
+        }
+
         if (KeyFrom is not null && !VariableName().IsMatch(KeyFrom))
         {
             problems.Add(

@@ -8,30 +8,48 @@ internal sealed class OutcomeSheet(TextTable table, OutcomeColumns columns)
 {
     public OutcomeColumns Columns => columns;
 
-    /// <summary>Adds its outcomes to those of earlier files.</summary>
-    public void ReadInto(OutcomeRows rows, int[] keys, ICollection<string> notes)
+    /// <summary>The keys of its tasks, as one text.</summary>
+    public string Tasks
+    {
+        get
+        {
+            int[] keys = columns.Keys()[0];
+            return string.Join('\n', table.Rows.Select((row, k) => KeyOf(row, k, keys)).Order(StringComparer.Ordinal));
+        }
+    }
+
+    /// <summary>Adds its outcomes to those of earlier files, with what its path says of them.</summary>
+    public void ReadInto(
+        OutcomeRows rows, int[] keys, ICollection<string> notes, (string? Model, string? Evaluation) named = default)
     {
         int[] others = columns.Descriptions;
         foreach ((int number, TableRow row) in table.Rows.Index())
         {
-            string key = keys is []
-                ? Invariant($"task-{number + 1}")
-                : string.Join('/', keys.Select(c => row.Cells[c]));
+            string key = KeyOf(row, number, keys);
             if (IsSummary(row, key))
             {
                 notes.Add($"{table.PlaceOf(row.Line)}: left out this row, which is no outcome of a model on a task");
                 continue;
             }
 
-            int task = rows.Task(key);
+            int task = rows.Task(named.Evaluation is null ? key : $"{named.Evaluation}/{key}");
+            if (named.Evaluation is not null)
+            {
+                rows.Describe(task, "evaluation", named.Evaluation);
+            }
+
             Describe(rows, task, row, others);
             string? expected = columns.Expected is int column ? row.Cells[column] : null;
             foreach ((string name, OutcomeCells cells) in columns.Cells)
             {
-                rows.Add(columns.Model is int model ? ModelIn(row, model) : name, task, cells.Read(row, expected));
+                string model = columns.Model is int own ? ModelIn(row, own) : named.Model ?? name;
+                rows.Add(model, task, cells.Read(row, expected));
             }
         }
     }
+
+    private static string KeyOf(TableRow row, int number, int[] keys) =>
+        keys is [] ? Invariant($"task-{number + 1}") : string.Join('/', keys.Select(column => row.Cells[column]));
 
     private string ModelIn(TableRow row, int model) => columns.Variants is []
         ? row.Cells[model]
@@ -54,7 +72,7 @@ internal sealed class OutcomeSheet(TextTable table, OutcomeColumns columns)
 
         if (columns.Prompt is int prompt)
         {
-            rows.Describe(task, OutcomeTable.Prompt, row.Cells[prompt]);
+            rows.SetPrompt(task, table.Names[prompt], row.Cells[prompt]);
         }
 
         if (columns.Expected is int expected)

@@ -41,7 +41,17 @@ internal sealed record OutcomeTable(string[] Models, string[] Tasks, TaskColumn[
     /// <summary>The same for their right answers.</summary>
     public const string Expected = "\0expected";
 
+    /// <summary>The same for what the files call the texts.</summary>
+    public const string NameOfPrompt = "\0prompt title";
+
     private const int Format = 1;
+
+    public string PromptTitle => Column(NameOfPrompt)?.Distinct().ToArray() is [var title] ? title : "prompt";
+
+    /// <summary>The columns that may be known before a task is done, by the user's titles.</summary>
+    public IEnumerable<TaskColumn> Descriptions => Columns
+        .Select(column => column.Title == Prompt ? column with { Title = PromptTitle } : column)
+        .Where(column => column.Title is not (Expected or NameOfPrompt)).DistinctBy(column => column.Title);
 
     public string[]? Column(string title) => Array.Find(Columns, column => column.Title == title)?.Values;
 

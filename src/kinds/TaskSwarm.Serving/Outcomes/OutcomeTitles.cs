@@ -45,7 +45,8 @@ internal static partial class OutcomeTitles
     public static readonly string[] Groups =
         Words("dataset benchmark suite eval eval_name split subset subject category");
 
-    public static readonly string[] Prompts = Words("prompt question input query problem text");
+    public static readonly string[] Prompts =
+        Words("prompt question input query problem text problem_statement instruction");
 
     public static readonly string[] Expected = Words(
         "expected expected_answer expected_output target gold gold_answer reference ground_truth correct_answer "
@@ -114,6 +115,15 @@ internal static partial class OutcomeTitles
 
     public static bool MayReveal(string title) =>
         Revealing.Any(word => title.Contains(word, StringComparison.OrdinalIgnoreCase));
+
+    /// <summary>Whether a column has the right answer or a verdict, beyond much doubt.</summary>
+    public static bool Reveals(string title) => Fold(title).Split('_') switch
+    {
+        ["label"] => false,
+        [.., "answer" or "expected"] or ["answer", "key"] or [.., "pass" or "solve" or "success", "rate"] => true,
+        var words => Expected.Contains(Fold(title))
+            || words.Intersect(["truth", "gold", "solution", "correct", "solved", "passed"]).Any(),
+    };
 
     /// <summary>Names a column whose title has another currency.</summary>
     public static void AssumeDollars(string title, TableMapper mapper)

@@ -28,7 +28,16 @@ internal sealed class PriceList
     private static readonly (string Word, double Count)[] PerTokens =
         [("per-million-tokens", 1e6), ("per-thousand-tokens", 1000), ("per-token", 1)];
 
-    private readonly List<(string Model, ListedPrice Price)> _prices = [];
+    /// <summary>LiteLLM's providers that evaluation tools call otherwise.</summary>
+    private static readonly (string OfTool, string Listed)[] Providers =
+    [
+        ("google", "gemini"), ("grok", "xai"), ("togetherai", "together"), ("azureopenai", "azure"),
+        ("azureai", "azure"),
+        ("hf", "huggingface"),
+    ];
+
+    /// <summary>Only LiteLLM's entries have a provider.</summary>
+    private readonly List<(string Model, ListedPrice Price, string Provider)> _prices = [];
 
     /// <exception cref="InputException">It is no such table.</exception>
     public PriceList(string file, byte[] content, TableMapper mapper)
@@ -77,7 +86,7 @@ internal sealed class PriceList
             double price = single < 0 ? double.NaN : DollarsIn(row, single);
             double perInput = input < 0 ? price / tokens : DollarsIn(row, input) / inputs;
             double perOutput = output < 0 ? price / tokens : DollarsIn(row, output) / outputs;
-            _prices.Add((row.Cells[model], new ListedPrice(price / answers, perInput, perOutput)));
+            _prices.Add((row.Cells[model], new ListedPrice(price / answers, perInput, perOutput), ""));
         }
 
         if (problems.Count > 0)
@@ -88,19 +97,37 @@ internal sealed class PriceList
 
     public IEnumerable<string> Models => _prices.Select(listed => listed.Model);
 
-    /// <summary>The price of a model by its name, or by that without its provider if only one row fits.</summary>
-    public ListedPrice? Find(string model)
+    /// <summary>The row of a model: that with its name, that of its provider, that whose name its own ends in, that
+    /// of the maker that it is named after, or the only one that ends in its name.</summary>
+    public (string Model, ListedPrice Price)? Find(string model)
     {
-        static bool EndsIn(string whole, string end) => whole.EndsWith(end, StringComparison.OrdinalIgnoreCase)
-            && (whole.Length == end.Length || whole[^(end.Length + 1)] is '/' or ':');
-        string provider = model.Split(" prompt ")[0];
-        ListedPrice[] Where(Func<string, bool> fits) => [.. _prices.Where(row => fits(row.Model)).Select(r => r.Price)];
-        if (Where(name => name.Equals(model, StringComparison.OrdinalIgnoreCase)) is [ListedPrice same, ..])
-        {
-            return same;
-        }
+        string name = model.Split(" prompt ")[0];
+        string ofMaker = $"{name.Split('-')[0]}/{name}";
+        (string Model, ListedPrice Price)?[] Where(Func<string, string, bool> fits) =>
+        [
+            .. _prices.Where(row => fits(row.Model, row.Provider)).OrderByDescending(row => row.Model.Length)
+                .Select(row => (row.Model, row.Price)),
+        ];
+        return Where((listed, _) => listed.Equals(model, StringComparison.OrdinalIgnoreCase)).FirstOrDefault()
+            ?? Where((listed, provider) => IsOfProvider(name, listed, provider)).FirstOrDefault()
+            ?? Where((listed, _) => EndsIn(name, listed)).FirstOrDefault()
+            ?? Where((listed, provider) => IsOfProvider(ofMaker, listed, provider)).FirstOrDefault()
+            ?? (Where((listed, _) => EndsIn(listed, name)) is [var only] ? only : null);
+    }
 
-        return Where(name => EndsIn(provider, name) || EndsIn(name, provider)) is [ListedPrice alike] ? alike : null;
+    /// <summary>The names under which providers offer a model.</summary>
+    public string[] OffersOf(string model) => [.. Models.Where(listed => EndsIn(listed, model.Split('/', ':')[^1]))];
+
+    private static bool EndsIn(string whole, string end) => whole.EndsWith(end, StringComparison.OrdinalIgnoreCase)
+        && (whole.Length == end.Length || whole[^(end.Length + 1)] is '/' or ':');
+
+    /// <summary>Whether a name such as <c>openai:chat:gpt-4.1</c> has the provider and the model of an entry.</summary>
+    private static bool IsOfProvider(string name, string listed, string provider)
+    {
+        string company = provider.Split('_', '-')[0];
+        string bare = listed.Split('/', 2) is [var first, var rest] && first.Split('_')[0] == company ? rest : listed;
+        return company != "" && EndsIn(name, bare) && name[..^bare.Length].Split('/', ':', '_')
+            .Any(word => word == company || Providers.Contains((word, company)));
     }
 
     /// <summary>Reads LiteLLM's list, a JSON object with an entry for each model.</summary>
@@ -114,7 +141,8 @@ internal sealed class PriceList
                 let input = EvaluationLog.AmountOf(EvaluationLog.At(entry.Value, "input_cost_per_token"))
                 let output = EvaluationLog.AmountOf(EvaluationLog.At(entry.Value, "output_cost_per_token"))
                 where input >= 0 && output >= 0
-                select (entry.Name, new ListedPrice(double.NaN, input, output)));
+                let provider = EvaluationLog.At(entry.Value, "litellm_provider").ToString()
+                select (entry.Name, new ListedPrice(double.NaN, input, output), provider));
             return _prices.Count > 0;
         }
         catch (JsonException)

@@ -32,10 +32,17 @@ internal sealed class PromptfooLog(string path, OutcomeRows rows, ICollection<st
         foreach (JsonElement result in results)
         {
             int task = Rows.Task(TaskOf(result));
+            string variant = isTriedTwice ? Invariant($" prompt {Array.IndexOf(prompts, PromptOf(result)) + 1}") : "";
+            string model = ProviderOf(result) + variant;
+            if (!Gives(model, task))
+            {
+                continue;
+            }
+
+            TakePrompt(task, At(result, "vars"));
             Describe(task, At(result, "testCase", "metadata"));
             Describe(task, At(result, "vars"));
-            string variant = isTriedTwice ? Invariant($" prompt {Array.IndexOf(prompts, PromptOf(result)) + 1}") : "";
-            Rows.Add(ProviderOf(result) + variant, task, OutcomeOf(result, score));
+            Rows.Add(model, task, OutcomeOf(result, score));
         }
 
         if (isTriedTwice)
@@ -83,6 +90,10 @@ internal sealed class PromptfooLog(string path, OutcomeRows rows, ICollection<st
         JsonElement usage = At(response, "tokenUsage");
         double input = AmountOf(At(usage, "prompt"));
         double output = AmountOf(At(usage, "completion"));
+
+        // Some providers count reasoning as part of the completion, and others beside it.
+        double reasoning = AmountOf(At(usage, "completionDetails", "reasoning"));
+        output += reasoning > output || AmountOf(At(usage, "total")) >= input + output + reasoning ? reasoning : 0;
         if (input + output is not > 0)
         {
             input = AmountOf(At(usage, "total"));

@@ -5,35 +5,36 @@ namespace TaskSwarm.Serving.Teams;
 
 /// <summary>How many of some tasks are right, and the US dollars that each has cost, with 95% intervals. These say how
 /// much the figures would vary with other tasks of the same sort.</summary>
-internal sealed class ShareAndPrice(int right, IReadOnlyList<double> usd)
+internal sealed class ShareAndPrice(IReadOnlyList<Prospect> tasks)
 {
     private const double Z = 1.959964;
 
-    public int Right => right;
+    public int Tasks => tasks.Count;
 
-    public double Share => (double)right / usd.Count;
+    public double Share { get; } = tasks.Sum(task => task.Chance) / tasks.Count;
 
-    public double Price { get; } = usd.Sum() / usd.Count;
+    public double Price { get; } = tasks.Sum(task => task.Usd) / tasks.Count;
+
+    private IEnumerable<double> Scores => tasks.Select(task => task.Chance);
 
     /// <summary>Wilson's interval (JASA 22, 1927), which stays within 0 and 1.</summary>
     private (double Low, double High) ShareInterval
     {
         get
         {
-            double count = usd.Count;
+            double count = tasks.Count;
+            double right = Share * count;
             double centre = (right + (Z * Z / 2)) / (count + (Z * Z));
             double half = Z * Math.Sqrt((right * (1 - Share)) + (Z * Z / 4)) / (count + (Z * Z));
             return (Math.Max(0, centre - half), Math.Min(1, centre + half));
         }
     }
 
-    /// <summary>By the normal approximation.</summary>
     private (double Low, double High) PriceInterval
     {
         get
         {
-            double variance = usd.Sum(each => (each - Price) * (each - Price)) / Math.Max(1, usd.Count - 1);
-            double half = Z * Math.Sqrt(variance / usd.Count);
+            double half = MarginOf([.. tasks.Select(task => task.Usd)]);
             return (Math.Max(0, Price - half), Price + half);
         }
     }
@@ -66,5 +67,17 @@ internal sealed class ShareAndPrice(int right, IReadOnlyList<double> usd)
         return hasPrices
             ? $"{share} at {Dollars(Price)} USD ({Dollars(PriceInterval.Low)} to {Dollars(PriceInterval.High)})"
             : share;
+    }
+
+    /// <summary>How much higher its share is than another on the same tasks, and half the interval of that.</summary>
+    public (double Lead, double Margin) LeadOver(ShareAndPrice other) =>
+        (Share - other.Share, MarginOf([.. Scores.Zip(other.Scores, (own, theirs) => own - theirs)]));
+
+    /// <summary>Half the interval of a mean, by the normal approximation.</summary>
+    private static double MarginOf(double[] values)
+    {
+        double mean = values.Average();
+        double variance = values.Sum(each => (each - mean) * (each - mean)) / Math.Max(1, values.Length - 1);
+        return Z * Math.Sqrt(variance / values.Length);
     }
 }

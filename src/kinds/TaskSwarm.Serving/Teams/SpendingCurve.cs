@@ -1,5 +1,6 @@
-using System.Runtime.InteropServices;
 using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Serving.Teams.Forecasts;
+using TaskSwarm.Serving.Teams.Rules;
 
 namespace TaskSwarm.Serving.Teams;
 
@@ -22,26 +23,28 @@ internal sealed class SpendingCurve
 
     private const int UncheckedSample = 2000;
 
-    /// <summary>By rising worth. Each worth lies between two at which some award changes.</summary>
+    /// <summary>By rising worth.</summary>
     private readonly List<(double Worth, double Usd)> _points = [];
 
     public SpendingCurve(TeamPlan plan)
     {
-        TrackRecord[] records = [.. plan.Members.Select((_, model) => new TrackRecord(plan, model))];
         int size = plan.Options.IsChecked ? CheckedSample : UncheckedSample;
         int[] sample = plan.Learnt.Length > 0 ? [.. plan.Learnt.Take(size)] : [plan.Tasks[0]];
+        Prospect[][] tasks = Array.ConvertAll(sample, plan.Experience.Expect);
+        if (plan.Options.IsChecked)
+        {
+            AddCascades(plan, sample, tasks);
+            return;
+        }
+
         if (plan.Options.Votes.Value > 1)
         {
-            AddVotes(plan, [.. sample.Take(CheckedSample).Select(row => ExpectedOf(records, row))]);
+            AddVotes(plan, [.. tasks.Take(CheckedSample)]);
             return;
         }
 
         IGrouping<double, (double Worth, double Usd)>[] steps =
-        [
-            .. sample
-                .SelectMany(row => plan.Options.IsChecked ? Retries(plan, records, row) : Upgrades(plan, records, row))
-                .GroupBy(step => step.Worth).OrderBy(same => same.Key),
-        ];
+            [.. tasks.SelectMany(all => Upgrades(plan, all)).GroupBy(step => step.Worth).OrderBy(same => same.Key)];
 
         double usd = 0;
         for (int i = 0; i < steps.Length; i++)
@@ -61,9 +64,6 @@ internal sealed class SpendingCurve
         int below = _points.FindLastIndex(point => point.Usd <= usd);
         return (_points[Math.Max(0, below)], _points[Math.Min(_points.Count - 1, below + 1)]);
     }
-
-    private static Prospect[] ExpectedOf(TrackRecord[] records, int row) =>
-        [.. records.Select(record => record.Expect(row, []))];
 
     /// <summary>The cheapest model alone, and then votes at rising worths. A majority always votes, and each of the
     /// others in half of the tasks.</summary>
@@ -85,30 +85,37 @@ internal sealed class SpendingCurve
         }
     }
 
-    /// <summary>The tries of a task in the order of their bids: the worth from which each is made, and its price times
-    /// the chance that it is needed. The first is always made.</summary>
-    private static IEnumerable<(double Worth, double Usd)> Retries(TeamPlan plan, TrackRecord[] records, int row)
+    private static double PriceOf(TeamPlan plan, IEnumerable<(int Model, Prospect Expected)> cascade) =>
+        Cascade.SumsOf(plan, cascade.Select(turn => turn.Expected)).Last().Usd;
+
+    /// <summary>Cascades at rising worths. Under a check that errs, their order changes with the worth.</summary>
+    private void AddCascades(TeamPlan plan, int[] rows, Prospect[][] tasks)
     {
-        var failed = new List<int>();
-        double needed = 1;
-        double worth = 0;
-        while (failed.Count < records.Length)
+        const double Step = 1.2;
+        double[] efforts = [.. plan.Experience.Forecasts.Select(model => plan.EffortOf(plan.WithCheck(model.Mean)))];
+        List<double> worths = [Worthless];
+        for (double worth = efforts.Min(); worth < efforts.Max() / Forecast.LeastChance; worth *= Step)
         {
-            (int model, Prospect best) = Enumerable.Range(0, records.Length).Except(failed)
-                .Select(model => (model, Expected: records[model].Expect(row, CollectionsMarshal.AsSpan(failed))))
-                .MinBy(bid => plan.BidOf(bid.Expected, Priceless));
-            worth = failed.Count == 0 ? 0 : Math.Max(worth, plan.BidOf(best, Priceless));
-            yield return (worth, needed * best.Usd);
-            needed *= 1 - best.Chance;
-            failed.Add(model);
+            worths.Add(worth);
         }
+
+        foreach (double worth in worths.Append(Priceless))
+        {
+            double usd =
+                rows.Zip(tasks, (row, first) => PriceOf(plan, plan.Experience.CascadeOf(row, first, worth))).Average();
+            if (_points is [] || usd > _points[^1].Usd)
+            {
+                _points.Add((worth, usd));
+            }
+        }
+
+        _points[^1] = (Priceless, _points[^1].Usd);
     }
 
     /// <summary>The cheapest model, and then each that takes the task over as the worth rises, with what it costs more.
     /// </summary>
-    private static IEnumerable<(double Worth, double Usd)> Upgrades(TeamPlan plan, TrackRecord[] records, int row)
+    private static IEnumerable<(double Worth, double Usd)> Upgrades(TeamPlan plan, Prospect[] all)
     {
-        Prospect[] all = ExpectedOf(records, row);
         Prospect holder = all.MinBy(expected => (plan.EffortOf(expected), -expected.Chance));
         yield return (0, holder.Usd);
         double WorthOf(Prospect better) =>

@@ -8,6 +8,8 @@ using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Serving.Outcomes;
+using TaskSwarm.Serving.Teams.Forecasts;
+using TaskSwarm.Serving.Teams.Rules;
 using static System.FormattableString;
 
 namespace TaskSwarm.Serving.Teams;
@@ -45,9 +47,9 @@ internal sealed partial class TeamBuilder(ScenarioReading scenario, OutcomesSect
 
         int[] order = [.. Enumerable.Range(0, table.Tasks.Length)];
         new RandomStream(scenario.Seed, "outcomes", "order").Shuffle(order.AsSpan());
-        var plan = new TeamPlan(
-            section, table, members, new TaskTraits(table, section.Columns.Describe), order[..learnt], order[learnt..],
-            scenario.Seed);
+        var traits = new TaskTraits(table, section.Columns.Describe, order[..learnt]);
+        var plan = new TeamPlan(section, table, members, traits, order[..learnt], order[learnt..], scenario.Seed);
+        plan = plan with { Experience = new Experience(plan) };
         plan = WithTimes(plan) with { Curve = section.Budget is null ? null : new SpendingCurve(plan) };
         Tell(plan);
         return Assemble(plan);
@@ -134,7 +136,7 @@ internal sealed partial class TeamBuilder(ScenarioReading scenario, OutcomesSect
 
     private bool HasColumns(OutcomeTable table, TeamMember[] members)
     {
-        string[] titles = [.. table.Columns.Select(column => column.Title).Where(title => title[0] != '\0')];
+        string[] titles = [.. table.Descriptions.Select(column => column.Title)];
         if (section.Columns.Describe?.FirstOrDefault(title => !titles.Contains(title)) is string unknown)
         {
             scenario.Problem(section.Table.Problem(
@@ -206,10 +208,18 @@ internal sealed partial class TeamBuilder(ScenarioReading scenario, OutcomesSect
 
     private void Tell(TeamPlan plan)
     {
-        string traits = plan.Traits.Titles.Count == 0 ? "" : $", described by {string.Join(", ", plan.Traits.Titles)}";
+        string traits = plan.Traits.Titles.Any() ? $", described by {string.Join(", ", plan.Traits.Titles)}" : "";
         string models = plan.Members.Count == 1 ? "1 model" : Invariant($"{plan.Members.Count} models");
         scenario.Note(Invariant($"{File}: {models} and {plan.Table.Tasks.Length} tasks{traits}; ")
             + Invariant($"they learn from {plan.Learnt.Length}"));
+        foreach (TaskColumn column in section.Columns.Describe is null ? plan.Table.Descriptions : [])
+        {
+            if (plan.Traits.Known.All(known => known.Title != column.Title))
+            {
+                scenario.Note($"{File}: left out {column.Title}, which names models, as known only afterwards");
+            }
+        }
+
         if (plan.Table.Models.Length > 0 && plan.Learnt.Length < FewLearnt)
         {
             scenario.Note($"{File}: warning: with so few tasks to learn from, the team depends much on the seed");
@@ -219,6 +229,11 @@ internal sealed partial class TeamBuilder(ScenarioReading scenario, OutcomesSect
         {
             scenario.Note($"warning: the budget is below the {ShareAndPrice.Dollars(plan.Curve.Least)} USD that the "
                 + "first answers to a task are expected to cost");
+        }
+
+        if (!plan.HasPrices)
+        {
+            scenario.WarnIfGiven("the models have no prices", "outcomes.checker.price");
         }
 
         foreach (TeamMember member in plan.Members)
@@ -242,6 +257,7 @@ internal sealed partial class TeamBuilder(ScenarioReading scenario, OutcomesSect
     private Simulation Assemble(TeamPlan plan)
     {
         IAwardRule rule = scenario.AwardRule;
+        var baselines = new TeamBaselines(plan);
         Simulation simulation = scenario.Assemble(
         [
             .. plan.Members.Select(
@@ -251,9 +267,9 @@ internal sealed partial class TeamBuilder(ScenarioReading scenario, OutcomesSect
         return simulation with
         {
             End = SimTime.Min(simulation.End, LatestEnd(plan)),
-            Facts = new TeamFacts(plan),
+            Facts = new TeamFacts(plan, baselines),
             ChatEndpoints = [.. plan.Members.Where(member => member.Live is not null).Select(EndpointOf)],
-            CreateReaders = () => [new TeamLog(plan)],
+            CreateReaders = () => [new TeamLog(plan, baselines)],
             CreateAudits = () => [new TeamAudit(plan)],
             Sweep = BudgetsToTry(plan),
             Scene = () => new Scene
@@ -266,7 +282,10 @@ internal sealed partial class TeamBuilder(ScenarioReading scenario, OutcomesSect
 
     private static ChatEndpoint EndpointOf(TeamMember member) => new(
         member.Name, member.Live!.Address, member.Live.KeyFrom, member.Live.InputPrice, member.Live.OutputPrice,
-        member.Live.Timeout.Seconds);
+        member.Live.Timeout.Seconds)
+    {
+        Omitted = string.Join(' ', member.Live.Omit ?? []),
+    };
 
     /// <summary>A day after ten times what all models would take for all tasks. A run that has lost its router for
     /// good would otherwise send heartbeats for the whole duration.</summary>

@@ -2,12 +2,15 @@ using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Serving.Teams.Rules;
 
 namespace TaskSwarm.Serving.Teams;
 
-/// <summary>The tasks of a team by name, for explanations.</summary>
-internal sealed class TeamFacts(TeamPlan plan) : IScenarioFacts
+/// <summary>The tasks of a team by name, for explanations, and its rule, for exports.</summary>
+internal sealed class TeamFacts(TeamPlan plan, TeamBaselines baselines) : IScenarioFacts
 {
+    public TeamBaselines Baselines => baselines;
+
     public IReadOnlyList<AgentId> Workers => plan.Models;
 
     public TaskId? Find(string taskName) =>

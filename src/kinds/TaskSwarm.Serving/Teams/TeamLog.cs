@@ -3,15 +3,17 @@ using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Serving.Teams.Rules;
 using static System.FormattableString;
 
 namespace TaskSwarm.Serving.Teams;
 
-/// <summary>What a team has got right and what it has cost, beside the best single model and the bound of hindsight.
+/// <summary>What a team has got right and what it has cost, beside its baselines.
 /// Tasks that were learnt from count nowhere, and a task that is not done counts as wrong.</summary>
-internal sealed class TeamLog(TeamPlan plan) : IRunReader, ITroubleSource, IAdviceSource
+internal sealed class TeamLog(TeamPlan plan, TeamBaselines baselines) : IRunReader, ITroubleSource, IAdviceSource
 {
     private readonly double[] _usd = new double[plan.Tasks.Length];
+    private readonly bool[] _isRight = new bool[plan.Tasks.Length];
     private readonly int[] _calls = new int[plan.Tasks.Length];
     private readonly Part[] _parts = new Part[plan.Members.Count];
 
@@ -34,7 +36,9 @@ internal sealed class TeamLog(TeamPlan plan) : IRunReader, ITroubleSource, IAdvi
                 troubles.Add(Invariant($"over the budget of {budget} USD by {excess}"));
             }
 
-            troubles.AddRange(_refusals.Select(refusal => Invariant($"{refusal.Value} times {refusal.Key}")));
+            troubles.AddRange(_refusals.Select(
+                refusal =>
+                    refusal.Value == 1 ? $"once {refusal.Key}" : Invariant($"{refusal.Value} times {refusal.Key}")));
             return troubles;
         }
     }
@@ -43,38 +47,24 @@ internal sealed class TeamLog(TeamPlan plan) : IRunReader, ITroubleSource, IAdvi
     {
         get
         {
-            var lines = new List<string>
-            {
-                Invariant($"Right answers to the {plan.Tasks.Length} tasks that were not learnt from ")
-                    + "(95 % intervals):",
-                $"  team       {Team.Text(plan.HasPrices)}",
-            };
-            if (BestSingle() is var (model, alone))
-            {
-                lines.Add($"  best alone {alone.Text(plan.HasPrices)}");
-                lines.Add($"  hindsight  {Hindsight().Text(plan.HasPrices)}");
-                lines.Add($"The best model alone is {plan.Members[model].Name}.");
-                if (plan.Table.Models.Length < plan.Members.Count || plan.Options.Deadline is not null)
-                {
-                    lines.Add("Best alone and hindsight leave out live models and deadlines.");
-                }
-            }
-
+            List<string> lines = [.. new TeamComparison(plan, baselines, Team).Lines()];
             if (_closed < plan.Tasks.Length)
             {
                 lines.Insert(0, Invariant($"{plan.Tasks.Length - _closed} tasks are still open, and count as wrong."));
             }
 
-            if (plan.Options.Checker is not null)
+            if (plan.Options.Checker is { FalseAccept: > 0 })
             {
-                lines.Add(Invariant($"The checker has passed {_done - Team.Right} wrong answers."));
+                lines.Add(Invariant($"The checker has passed {_done - Right} wrong answers."));
             }
 
             return [string.Join('\n', lines)];
         }
     }
 
-    private ShareAndPrice Team => new(_parts.Sum(part => part.Right), _usd);
+    private int Right => _parts.Sum(part => part.Right);
+
+    private ShareAndPrice Team => new([.. _isRight.Zip(_usd, (isRight, usd) => new Prospect(isRight ? 1 : 0, usd, 0))]);
 
     public void OnEvent(in EventRecord record)
     {
@@ -105,9 +95,12 @@ internal sealed class TeamLog(TeamPlan plan) : IRunReader, ITroubleSource, IAdvi
     public void Report(MetricSet metrics)
     {
         double tasks = plan.Tasks.Length;
-        foreach ((string name, double value) in Team.Figures(plan.HasPrices))
+        foreach ((string prefix, _, ShareAndPrice result) in new TeamComparison(plan, baselines, Team).Results())
         {
-            metrics.Set($"outcomes.{name}", value);
+            foreach ((string name, double value) in result.Figures(plan.HasPrices))
+            {
+                metrics.Set($"{prefix}.{name}", value);
+            }
         }
 
         metrics.Set("outcomes.tasks", tasks);
@@ -115,24 +108,11 @@ internal sealed class TeamLog(TeamPlan plan) : IRunReader, ITroubleSource, IAdvi
         metrics.Set("outcomes.calls.per.task", _calls.Sum() / tasks);
         metrics.Set("outcomes.refusals", _refusals.Values.Sum());
         double spent = _usd.Sum() - _answers.Keys.Sum(open => _usd[open]);
-        ReportPoint(metrics, "answered", (double)Team.Right / _closed, spent / _closed);
+        ReportPoint(metrics, "answered", (double)Right / _closed, spent / _closed);
         for (int model = 0; model < plan.Table.Models.Length; model++)
         {
-            ShareAndPrice rival = Alone(model);
+            ShareAndPrice rival = baselines.Alone[model];
             ReportPoint(metrics, $"alone.{plan.Members[model].Name}", rival.Share, rival.Price);
-        }
-
-        if (BestSingle() is var (_, alone))
-        {
-            foreach ((string name, double value) in alone.Figures(plan.HasPrices))
-            {
-                metrics.Set($"outcomes.best.{name}", value);
-            }
-
-            foreach ((string name, double value) in Hindsight().Figures(plan.HasPrices))
-            {
-                metrics.Set($"outcomes.hindsight.{name}", value);
-            }
         }
 
         // Who is asked first comes first, and among those who is asked most.
@@ -172,28 +152,10 @@ internal sealed class TeamLog(TeamPlan plan) : IRunReader, ITroubleSource, IAdvi
         Given last = answers!.FindLast(answer => answer.Model == completed.By.Index && answer.Result is not null);
         Given result = last.Result == "" ? last : answers.Find(answer => answer.Ballot == last.Result);
         _parts[result.Model].Right += result.IsRight ? 1 : 0;
+        _isRight[completed.Task.Number] = result.IsRight;
         _done++;
         _closed++;
     }
-
-    /// <summary>The recorded model with most right answers, and the cheaper of equals; null if there is none.</summary>
-    private (int Model, ShareAndPrice Alone)? BestSingle() => plan.Table.Models.Length == 0
-        ? null
-        : Enumerable.Range(0, plan.Table.Models.Length).Select(model => (model, Alone: Alone(model)))
-            .MinBy(single => (-single.Alone.Right, single.Alone.Price));
-
-    private ShareAndPrice Alone(int model) => Of([.. plan.Tasks.Select(row => plan.OutcomeOf(model, row))]);
-
-    /// <summary>Each task goes to the cheapest model that is right, and to none if none is.</summary>
-    private ShareAndPrice Hindsight() => Of(
-    [
-        .. plan.Tasks.Select(row => Enumerable.Range(0, plan.Table.Models.Length)
-            .Select(model => plan.OutcomeOf(model, row)).Where(outcome => outcome.Chance == 1)
-            .DefaultIfEmpty().MinBy(outcome => outcome.Usd)),
-    ]);
-
-    private static ShareAndPrice Of(Prospect[] outcomes) =>
-        new(outcomes.Count(outcome => outcome.Chance == 1), [.. outcomes.Select(outcome => outcome.Usd)]);
 
     private readonly record struct Given(int Model, bool IsRight, string Ballot, string? Result);
 

@@ -11,9 +11,14 @@ namespace TaskSwarm.Serving.Teams;
 /// <param name="Ballots">In a vote, the answers so far.</param>
 /// <param name="Worth">The US dollars that a right answer is worth.</param>
 /// <param name="Allowance">The US dollars that an answer may be expected to cost.</param>
+/// <param name="PriceFactor">How much dearer than usual the task seems, by the prices of the failed answers.</param>
 [OfNewScenarios]
 internal sealed record TeamTerms(
-    ImmutableArray<int> Failed, ImmutableArray<string> Ballots, double Worth, double Allowance) : IMessage;
+    ImmutableArray<int> Failed, ImmutableArray<string> Ballots, double Worth, double Allowance,
+    double PriceFactor = 1) : IMessage;
+
+/// <summary>Tells the router the <see cref="TeamTerms.PriceFactor"/> of a task that is about to be returned.</summary>
+internal sealed record PriceHint(TaskId Task, double Factor) : IUnrecordedMessage;
 
 /// <summary>All US dollars that a model has cost, with the expected price of the awards that it holds. Each bill has a
 /// higher number than the one before.</summary>

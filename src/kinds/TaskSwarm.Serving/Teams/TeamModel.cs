@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text.Json;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Answers;
 using TaskSwarm.Kernel.Codec;
@@ -7,6 +8,7 @@ using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Serving.Outcomes;
+using TaskSwarm.Serving.Teams.Forecasts;
 using static System.FormattableString;
 
 namespace TaskSwarm.Serving.Teams;
@@ -118,7 +120,7 @@ internal sealed class TeamModel : Agent, IParticipantHost
         }
 
         var terms = (TeamTerms)call.Terms!;
-        Prospect own = _record.Expect(RowOf(call.Task.Id), terms.Failed.AsSpan());
+        Prospect own = _record.Expect(RowOf(call.Task.Id), terms);
         SimTime start = context.Now + Wait(context, own.Seconds);
         SimTime end = start + SimDuration.FromSeconds(own.Seconds / context.SpeedFactor);
         Prospect expected = own with { Chance = _statedChance ?? own.Chance, Seconds = (end - context.Now).Seconds };
@@ -140,10 +142,29 @@ internal sealed class TeamModel : Agent, IParticipantHost
             : BidDecision.Propose(cost, new BidTerms { Start = start, End = end });
     }
 
+    void IParticipantHost.DescribeCall(CallForProposals call, Utf8JsonWriter json)
+    {
+        int row = RowOf(call.Task.Id);
+        Prospect expected = _record.Expect(row, (TeamTerms)call.Terms!);
+        json.WriteNumber("chance", _statedChance ?? expected.Chance);
+        if (_plan.HasPrices)
+        {
+            json.WriteNumber("price", expected.Usd);
+        }
+
+        json.WriteStartObject("description");
+        foreach (TaskColumn column in _plan.Traits.Known)
+        {
+            json.WriteString(column.Title, column.Values[row]);
+        }
+
+        json.WriteEndObject();
+    }
+
     bool IParticipantHost.OnAwarded(AgentContext context, HeldTask held)
     {
         var terms = (TeamTerms)held.Terms!;
-        double usd = _record.Expect(RowOf(held.Task.Id), terms.Failed.AsSpan()).Usd;
+        double usd = _record.Expect(RowOf(held.Task.Id), terms).Usd;
         _waiting.Add(new Job { Task = held.Task.Id, Terms = terms, ExpectedUsd = usd });
         Charge(context, usd);
         return true;
@@ -221,7 +242,7 @@ internal sealed class TeamModel : Agent, IParticipantHost
         }
 
         Prospect outcome = _plan.OutcomeOf(_model, RowOf(job.Task));
-        context.Emit(new ModelPaid(job.Task, outcome.Usd));
+        context.Emit(new ModelPaid(job.Task, outcome.Usd + _plan.CheckPrice));
         context.Schedule(TimeOf(outcome.Seconds), new AnswerReady(job.Task, job.Since));
     }
 
@@ -229,7 +250,7 @@ internal sealed class TeamModel : Agent, IParticipantHost
     {
         int row = RowOf(job.Task);
         Prospect outcome = _plan.OutcomeOf(_model, row);
-        Release(context, job, outcome.Usd);
+        Release(context, job, outcome.Usd + _plan.CheckPrice);
         Hand(context, job, outcome, _plan.Table.OutcomesOf(_model)[row].Ballot);
     }
 
@@ -238,7 +259,7 @@ internal sealed class TeamModel : Agent, IParticipantHost
         double usd = _plan.PriceOf(_model, answer.InputTokens, answer.OutputTokens);
         if (_studying.Count > 0)
         {
-            _record.Learn(_studying[0], [], OutcomeOf(_studying[0], answer, usd));
+            _record.Study(OutcomeOf(_studying[0], answer, usd));
             _studying.RemoveAt(0);
             return;
         }
@@ -259,18 +280,18 @@ internal sealed class TeamModel : Agent, IParticipantHost
             context.Emit(new ModelRefused(call.Task.Id, answer.Text));
         }
 
-        const double LeastChance = 0.001;
         _statedChance = answer.IsRefusal
             ? double.NaN
-            : Math.Max(LeastChance, double.Parse(answer.Text, CultureInfo.InvariantCulture));
+            : Math.Max(Forecast.LeastChance, double.Parse(answer.Text, CultureInfo.InvariantCulture));
         _participant.OnMessage(context, call.Conversation.Initiator, call);
         _statedChance = null;
     }
 
     private void FinishLive(AgentContext context, Job job, Answer answer, double usd)
     {
-        context.Emit(new ModelPaid(job.Task, usd));
-        Release(context, job, usd);
+        double paid = usd + (answer.IsRefusal ? 0 : _plan.CheckPrice);
+        context.Emit(new ModelPaid(job.Task, paid));
+        Release(context, job, paid);
         Prospect came = OutcomeOf(RowOf(job.Task), answer, usd);
         if (!answer.IsRefusal)
         {
@@ -305,10 +326,8 @@ internal sealed class TeamModel : Agent, IParticipantHost
     {
         int row = RowOf(job.Task);
         bool isRight = came.Chance == 1;
-        bool isChecked = _plan.Options.IsChecked;
-        bool passes = !isChecked || _plan.Passes(_model, row, isRight);
-        double verdict = isChecked ? Convert.ToDouble(passes) : double.NaN;
-        _record.Learn(row, job.Terms.Failed.AsSpan(), came with { Chance = verdict });
+        bool passes = !_plan.Options.IsChecked || _plan.Passes(_model, row, isRight);
+        _record.Learn(row, job.Terms.Failed.AsSpan(), came with { Chance = _plan.ShareBehind(passes) });
 
         string ballot = BallotOf(answer);
         string? result = passes ? Elected([.. job.Terms.Ballots, ballot], job.Terms.Worth) : null;
@@ -322,6 +341,11 @@ internal sealed class TeamModel : Agent, IParticipantHost
         {
             _participant.Complete(context, job.Task);
             return;
+        }
+
+        if (!passes)
+        {
+            context.Send(_plan.Router, new PriceHint(job.Task, _record.PriceFactorAfter(row, job.Terms, came.Usd)));
         }
 
         Reason reason = passes ? new Reason(ReasonCode.Doubtful, ballot) : TeamReasons.FailedCheck;

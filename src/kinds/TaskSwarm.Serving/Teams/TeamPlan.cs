@@ -7,6 +7,7 @@ using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Serving.Outcomes;
+using TaskSwarm.Serving.Teams.Forecasts;
 
 namespace TaskSwarm.Serving.Teams;
 
@@ -47,10 +48,6 @@ internal sealed record TeamPlan(
         + "not do the task. Reply with a JSON object whose field \"chance\" is the probability, from 0 to 1, that "
         + "your answer would be right.";
 
-    /// <summary>For each recorded model, a bit for each of <see cref="Learnt"/> that it got wrong.</summary>
-    public IReadOnlyList<ulong[]> LearntFailures { get; } =
-        [.. Enumerable.Range(0, Table.Models.Length).Select(model => FailuresOf(Table, model, Learnt))];
-
     public IReadOnlyList<AgentId> Models { get; } = [.. Members.Select((_, model) => new AgentId(model))];
 
     public bool HasPrices { get; } = Table.Models.Length == 0 || !double.IsNaN(Table.Outcomes[0].Usd);
@@ -67,10 +64,17 @@ internal sealed record TeamPlan(
     /// <summary>The time between the arrivals of tasks.</summary>
     public SimDuration Every { get; init; }
 
+    public Experience Experience { get; init; } = null!;
+
     /// <summary>What tasks are expected to cost; null without a budget.</summary>
     public SpendingCurve? Curve { get; init; }
 
     public AgentId Router => new(Members.Count);
+
+    /// <summary>The US dollars for checking one answer.</summary>
+    public double CheckPrice => HasPrices ? Options.Checker?.Price ?? 0 : 0;
+
+    private double FalseAccept => Options.Checker?.FalseAccept ?? 0;
 
     public string NameOf(TaskId task) => Table.Tasks[Tasks[task.Number]];
 
@@ -101,12 +105,29 @@ internal sealed record TeamPlan(
     public double PriceOf(int model, double input, double output) =>
         ((input * Members[model].Live!.InputPrice) + (output * Members[model].Live!.OutputPrice)) / 1e6;
 
-    /// <summary>What a right answer costs on average if a check allows another try, and else what it loses to take
-    /// this answer, in right answers. The lowest wins.</summary>
+    public Prospect WithCheck(Prospect answer) => answer with { Usd = answer.Usd + CheckPrice };
+
+    /// <summary>The chance that the check accepts an answer that is right with some chance.</summary>
+    public double ChanceToPass(double right) =>
+        (right * (1 - (Options.Checker?.FalseReject ?? 0))) + ((1 - right) * FalseAccept);
+
+    /// <summary>A number whose mean over verdicts is the share of right answers (Rogan and Gladen, American Journal of
+    /// Epidemiology 107, 1978); NaN if there is no check, or if it tells too little.</summary>
+    public double ShareBehind(bool passes)
+    {
+        const double LeastSkill = 0.25;
+        double skill = ChanceToPass(1) - FalseAccept;
+        return Options.IsChecked && skill >= LeastSkill ? ((passes ? 1 : 0) - FalseAccept) / skill : double.NaN;
+    }
+
+    /// <summary>With a check, what an answer that passes costs on average, in US dollars: a wrong one costs the worth
+    /// of a right one. Without, what it loses to take this answer, in right answers. The lowest wins.</summary>
     /// <param name="expected">The answer's prospect, with the time in a queue.</param>
     /// <param name="worth">The US dollars that a right answer is worth.</param>
-    public double BidOf(Prospect expected, double worth) =>
-        Options.IsChecked ? EffortOf(expected) / expected.Chance : LossOf(expected, worth);
+    public double BidOf(Prospect expected, double worth) => Options.IsChecked
+        ? (EffortOf(expected) + (worth * (1 - expected.Chance) * FalseAccept))
+            / Math.Max(Forecast.LeastChance, ChanceToPass(expected.Chance))
+        : LossOf(expected, worth);
 
     /// <summary>What it loses to take an answer as the only one, in right answers.</summary>
     public double LossOf(Prospect expected, double worth) => 1 - expected.Chance + (EffortOf(expected) / worth);
@@ -143,16 +164,5 @@ internal sealed record TeamPlan(
             data.ToJsonString(ChatQuestion.Readable), AsksChance: failures is not null, live.MaxTokens,
             live.Temperature);
         return new Question(Members[model].Name, chat.ToText());
-    }
-
-    private static ulong[] FailuresOf(OutcomeTable table, int model, int[] learnt)
-    {
-        ulong[] bits = new ulong[(learnt.Length + 63) / 64];
-        for (int i = 0; i < learnt.Length; i++)
-        {
-            bits[i / 64] |= table.OutcomesOf(model)[learnt[i]].Score == 0 ? 1UL << (i % 64) : 0;
-        }
-
-        return bits;
     }
 }

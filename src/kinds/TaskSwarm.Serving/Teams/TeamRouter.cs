@@ -67,6 +67,12 @@ internal sealed class TeamRouter : Agent, IInitiatorHost
             return;
         }
 
+        if (message is PriceHint hint)
+        {
+            _open.GetValueOrDefault(hint.Task.Number)?.PriceFactor = hint.Factor;
+            return;
+        }
+
         if (message is ContractNetMessage answer
             && _open.TryGetValue(answer.Conversation.Task.Number, out Tries? tries))
         {
@@ -104,7 +110,7 @@ internal sealed class TeamRouter : Agent, IInitiatorHost
     {
         Tries tries = _open[task.Id.Number];
         double allowance = tries.Ballots.Count > 0 ? double.MaxValue : _purse.AllowanceFor(tries.Failed.Count == 0);
-        return new TeamTerms([.. tries.Failed], [.. tries.Ballots], tries.Worth, allowance);
+        return new TeamTerms([.. tries.Failed], [.. tries.Ballots], tries.Worth, allowance, tries.PriceFactor);
     }
 
     void IInitiatorHost.OnAwarded(AgentContext context, TaskSpec task, Bid winner)
@@ -246,6 +252,8 @@ internal sealed class TeamRouter : Agent, IInitiatorHost
         public AgentId[] Shortlisted { get; set; } = [];
 
         public double Worth { get; set; }
+
+        public double PriceFactor { get; set; } = 1;
 
         public double ExpectedUsd { get; set; }
 

@@ -11,6 +11,7 @@ unproven:
   "outcomes.models[].live.timeout": *live
   "outcomes.models[].live.maxTokens": *live
   "outcomes.models[].live.temperature": *live
+  "outcomes.models[].live.omit": *live
 situations:
   - &base
     taskswarm: 1

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Net;
 using System.Text;
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
@@ -37,12 +38,12 @@ internal sealed class ChatServer : IDisposable
         context, request.AsksChance ? """{ "chance": 0.9 }""" : $$"""{ "answer": "{{request.Task.Split(' ')[1]}}" }""");
 
     public static Task Say(
-        HttpContext context, string content, string finish = "stop", string usage = Usage)
+        HttpContext context, string content, string? finish = "stop", string usage = Usage)
     {
         context.Response.ContentType = "application/json";
         return context.Response.WriteAsync($$"""
             { "id": "1", "object": "chat.completion", "created": 1, "model": "m",
-              "choices": [{ "index": 0, "finish_reason": "{{finish}}", "message": {
+              "choices": [{ "index": 0, "finish_reason": {{JsonSerializer.Serialize(finish)}}, "message": {
                 "role": "assistant", "content": {{JsonValue.Create(content).ToJsonString()}} } }],
               "usage": {{usage}} }
             """);
@@ -64,14 +65,15 @@ internal sealed class ChatServer : IDisposable
         var request = new Request(
             (string)body["messages"]![0]!["content"]!, data, context.Request.Headers.Authorization.ToString(),
             _requests.Count(earlier => earlier.Data == data) + 1, TimeProvider.System.GetTimestamp(),
-            HasSchema: body["response_format"] is not null);
+            [.. body.AsObject().Select(field => field.Key)]);
         _requests.Enqueue(request);
         await Reply(request, context);
     }
 
-    /// <summary>A request: its two messages, its header with the key, how often it has come, and when.</summary>
+    /// <summary>A request: its two messages, its header with the key, how often it has come, when, and its fields.
+    /// </summary>
     internal sealed record Request(
-        string Instructions, string Data, string Authorization, int Attempt, long Timestamp, bool HasSchema)
+        string Instructions, string Data, string Authorization, int Attempt, long Timestamp, string[] Parameters)
     {
         public string Task => (string)JsonNode.Parse(Data)!["task"]!;
 

@@ -146,43 +146,125 @@ public sealed class LiveModelTests : TeamTest
     }
 
     [Theory]
-    [InlineData("cut off", "a reply that was cut off at maxTokens")]
-    [InlineData("senseless", "a senseless reply")]
-    [InlineData("busy", "HTTP 429")]
-    [InlineData("broken", "HTTP 500")]
-    [InlineData("no JSON", "a reply that could not be read")]
-    public void A_fault_is_tried_three_times_and_then_counts_as_a_refusal(string fault, string cause)
+    [InlineData("cut off", "a reply that was cut off at maxTokens", 4)]
+    [InlineData("senseless", "a senseless reply", 4)]
+    [InlineData("filtered", "a reply that a content filter has stopped", 4)]
+    [InlineData("broken", "HTTP 500 (no)", 6)]
+    [InlineData("no JSON", "a reply that could not be read", 6)]
+    public void A_fault_of_one_task_is_tried_again_and_then_counts_as_a_refusal(string fault, string cause, int more)
     {
         using var server = new ChatServer();
 
-        // The first task always fails, and the second only twice.
+        // The first task always fails, and the second only twice. A server's error also takes a trivial question,
+        // and a fourth attempt.
         server.Reply = (request, context) => request is { Task: "say 1" } or { Task: "say 2", Attempt: < 3 }
             ? Misbehave(fault, context)
             : ChatServer.Solve(request, context);
 
         JsonNode run = Run(Scenario(server));
 
-        server.Requests.Count.ShouldBe(Tasks + 4);
+        server.Requests.Count.ShouldBe(Tasks + more);
         Metric(run, "outcomes.correct.share").ShouldBe(5 / 6.0);
         ((string)run["shortfall"]!).ShouldContain($"{cause} from live");
     }
 
     [Fact]
-    public void A_server_that_never_replies_costs_a_refusal_for_each_task()
+    public void A_server_that_never_replies_stops_the_run()
     {
         using var server = new ChatServer();
         server.Reply = (_, context) => new TaskCompletionSource().Task.WaitAsync(context.RequestAborted);
 
-        JsonNode run = Run(Scenario(server, "timeout: 100ms"));
+        JsonNode run = Json(ExitCode.Interrupted, "run", Scenario(server, "timeout: 100ms"), "--store", Store);
 
-        ((string)run["shortfall"]!).ShouldContain("6 times no reply in time from live");
+        ((string)run["reason"]!).ShouldContain("fails for every request: no reply in time");
+    }
+
+    [Theory]
+    [InlineData(400, """{ "object": "error", "message": "Out of order" }""")]
+    [InlineData(403, """[{ "error": { "code": 403, "message": "Out of order" } }]""")]
+    [InlineData(418, "Out of order")]
+    [InlineData(500, """{ "detail": "Out of order" }""")]
+    public void An_error_that_meets_every_request_stops_the_run_and_costs_the_model_nothing(int status, string body)
+    {
+        using var server = new ChatServer();
+        server.Reply = (_, context) =>
+        {
+            context.Response.StatusCode = status;
+            context.Response.Headers.RetryAfter = "0";
+            return context.Response.WriteAsync(body);
+        };
+
+        JsonNode stopped = Json(ExitCode.Interrupted, "run", Scenario(server), "--store", Store);
+        server.Reply = ChatServer.Solve;
+
+        ((string)stopped["reason"]!).ShouldContain($"HTTP {status} (Out of order)");
+        Metric(Json(ExitCode.Done, "resume", "last", "--store", Store), "outcomes.correct.share").ShouldBe(1);
+    }
+
+    [Theory]
+    [InlineData(HttpStatusCode.Forbidden, "Your input was flagged")]
+    [InlineData(HttpStatusCode.BadRequest, "The prompt and max_tokens exceed the context")]
+    public void A_prompt_that_is_rejected_fails_only_its_task(HttpStatusCode status, string reason)
+    {
+        using var server = new ChatServer();
+        server.Reply = (request, context) =>
+            request.Task == "say 1" ? ChatServer.Fail(context, status, reason) : ChatServer.Solve(request, context);
+
+        JsonNode run = Run(Scenario(server));
+
+        Metric(run, "outcomes.correct.share").ShouldBe(5 / 6.0);
+        ((string)run["shortfall"]!).ShouldContain(reason);
+        server.Requests.Where(r => r.Task != "say 1").ShouldAllBe(r => r.Parameters.Contains("max_tokens"));
+    }
+
+    [Fact]
+    [Trait("Category", "Long")]
+    public void A_server_that_is_loading_is_waited_for()
+    {
+        using var server = new ChatServer();
+        server.Reply = (request, context) => request.Attempt <= 3
+            ? ChatServer.Fail(context, HttpStatusCode.ServiceUnavailable, "Loading model")
+            : ChatServer.Solve(request, context);
+
+        Metric(Run(Scenario(server)), "outcomes.correct.share").ShouldBe(1);
+        _error.ToString().ShouldContain("HTTP 503 (Loading model)");
+    }
+
+    [Theory]
+    [InlineData("", "seed")]
+    [InlineData("", "max_completion_tokens", "seed")]
+    [InlineData("temperature: 0", "max_tokens", "temperature")]
+    [InlineData("omit: [seed, max_tokens]", "seed", "max_tokens")]
+    public void Parameters_that_a_server_rejects_are_left_out_but_never_the_limit(string live, params string[] rejected)
+    {
+        using var server = new ChatServer();
+        bool saysWhy = !live.StartsWith("omit", StringComparison.Ordinal);
+        server.Reply = (request, context) => request.Parameters.Intersect(rejected).FirstOrDefault() is string name
+            ? ChatServer.Fail(context, HttpStatusCode.UnprocessableEntity, saysWhy ? $"Unknown name '{name}'" : "no")
+            : ChatServer.Solve(request, context);
+
+        Metric(Run(Scenario(server, live)), "outcomes.correct.share").ShouldBe(1);
+        server.Requests.ShouldAllBe(
+            r => r.Parameters.Count(name => name.StartsWith("max_", StringComparison.Ordinal)) == 1);
+    }
+
+    [Theory]
+    [InlineData("eos")]
+    [InlineData(null)]
+    public void A_reply_may_end_for_any_reason_but_its_length(string? finish)
+    {
+        using var server = new ChatServer();
+        server.Reply = (request, context) =>
+            ChatServer.Say(context, $$"""{ "answer": {{request.Task[^1]}} }""", finish);
+
+        Metric(Run(Scenario(server)), "outcomes.correct.share").ShouldBe(1);
     }
 
     [Fact]
     public void A_server_without_schemas_is_asked_without_and_may_think_aloud()
     {
         using var server = new ChatServer();
-        server.Reply = (request, context) => request.HasSchema
+        server.Reply = (request, context) => request.Parameters.Contains("response_format")
             ? ChatServer.Fail(context, HttpStatusCode.BadRequest, "response_format is not supported")
             : ChatServer.Say(context, $$"""<think>Say {"answer": "0"}?</think> {"answer": {{request.Task[^1]}} }""");
 
@@ -357,7 +439,7 @@ public sealed class LiveModelTests : TeamTest
         {
             "cut off" => ChatServer.Say(context, """{ "answer": "1" }""", finish: "length"),
             "senseless" => ChatServer.Say(context, "Once upon a time"),
-            "busy" => ChatServer.Fail(context, HttpStatusCode.TooManyRequests),
+            "filtered" => ChatServer.Say(context, "", finish: "content_filter"),
             "broken" => ChatServer.Fail(context, HttpStatusCode.InternalServerError),
             _ => context.Response.WriteAsync("<html>"),
         };

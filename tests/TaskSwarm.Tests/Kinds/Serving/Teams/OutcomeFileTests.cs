@@ -1,6 +1,11 @@
+using System.Text;
 using System.Text.Json.Nodes;
+using SharpCompress.Common;
+using SharpCompress.Writers.Zip;
 using Shouldly;
 using TaskSwarm.App;
+using TaskSwarm.Scenarios.Import;
+using TaskSwarm.Serving.Outcomes;
 using Xunit;
 
 namespace TaskSwarm.Tests.Kinds.Serving.Teams;
@@ -61,6 +66,15 @@ public sealed class OutcomeFileTests : TeamTest
         ShouldBeTheRecord(Write("results.csv", Ten(titles, rows)), "--prices", Write("prices.csv", prices));
 
     [Fact]
+    public void A_scenario_may_give_nothing_but_the_table()
+    {
+        Write("results.csv", Ten("id,model,correct,cost", "#,small,0,0.002\n#,large,1,0.05"));
+
+        ShouldBeTheRecord(Write(
+            "a.yaml", "{ taskswarm: 1, kind: serving, name: a, duration: 1h, outcomes: { table: results.csv } }"));
+    }
+
+    [Fact]
     public void Two_columns_can_name_a_model() => ShouldBeTheRecord(
         Write("results.csv", Ten("id,model,effort,correct,cost", "#,one,low,0,0.002\n#,one,high,1,0.05")),
         Set("outcomes.columns.model=[model, effort]"));
@@ -113,6 +127,134 @@ public sealed class OutcomeFileTests : TeamTest
     }
 
     [Fact]
+    public void An_eval_set_is_read_without_its_listing_and_its_failed_logs()
+    {
+        string Log(string model, string status, params string[] grades) =>
+            $$"""{ {{HeaderOf(model, status)}}, "samples": [{{string.Join(',', grades.Select(SampleOf))}}] }""";
+        Write("logs/a.json", Log("large", "error", "I", "I", "I", "I"));
+        Write("logs/b.json", Log("large", "success", [.. Enumerable.Repeat("C", 10)]));
+        Write("logs/c.json", Log("small", "success", [.. Enumerable.Repeat("I", 10)]));
+        Write("logs/d.json", Log("small", "error"));
+        string listing = Write("logs/logs.json", $$"""{ "b.json": { {{HeaderOf("large", "success")}} } }""");
+
+        ShouldBeTheRecord(listing, "--prices", Write("prices.csv", TokenPrices));
+    }
+
+    [Fact]
+    public void Archives_of_Inspect_are_read_in_both_compressions()
+    {
+        foreach ((string model, string grade, CompressionType packing) in
+            new[] { ("small", "I", CompressionType.Deflate), ("large", "C", CompressionType.ZStandard) })
+        {
+            using FileStream file = File.Create(Write($"logs/{model}.eval", ""));
+            using var zip = new ZipWriter(file, new ZipWriterOptions(packing));
+            void Add(string name, string text) =>
+                zip.Write(name, new MemoryStream(Encoding.UTF8.GetBytes(text)), DateTime.UnixEpoch);
+            Add("header.json", $"{{ {HeaderOf(model, "success")} }}");
+            foreach (int id in Enumerable.Range(0, 10))
+            {
+                Add($"samples/{id}_epoch_1.json", SampleOf(grade, id));
+            }
+        }
+
+        ShouldBeTheRecord(Path.Combine(_folder, "logs"), "--prices", Write("prices.csv", TokenPrices));
+    }
+
+    [Fact]
+    public void A_damaged_archive_is_named() => Refusal(Write("cut.eval", "PK")).ShouldContain("cannot be unpacked");
+
+    [Fact]
+    public void Runs_of_the_harness_in_one_folder_are_told_apart_and_the_newer_accuracy_counts()
+    {
+        foreach ((int day, string model, int score) in new[] { (1, "large", 0), (2, "small", 0), (3, "large", 1) })
+        {
+            Write($"out/x_2026-01-0{day}T03-04-05.6.json", $$"""{ "model_name": "{{model}}" }""");
+            Write($"out/samples_quiz_2026-01-0{day}T03-04-05.6.jsonl", Table("", 10, id => $$"""
+                { "doc_id": {{id}}, "doc": {}, "metrics": ["perplexity", "acc"], "perplexity": -3.2, "acc": {{score}} }
+                """));
+        }
+
+        ShouldBeTheRecord(
+            Path.Combine(_folder, "out"), "--prices", Write("prices.csv", "model,price\nsmall,0.002\nlarge,0.05"));
+    }
+
+    [Theory]
+    [InlineData(300)]
+    [InlineData(500)]
+    public void Reasoning_is_paid_once_whether_promptfoo_counts_it_as_completion_or_not(int completion)
+    {
+        string results = Table("", 20, k => $$"""
+            { "provider": "{{(k % 2 == 0 ? "small" : "large")}}", "promptIdx": 0, "testIdx": {{(k + 1) / 2}},
+              "success": {{k % 2}}, "response": { "tokenUsage": {
+                "prompt": 1000, "completion": {{completion}}, "total": 1500,
+                "completionDetails": { "reasoning": 200 } } } }
+            """);
+
+        ShouldBeTheRecord(Write("output.jsonl", results), "--prices", Write("prices.csv", TokenPrices));
+    }
+
+    [Theory]
+    [InlineData("openai/wren", "wren")]
+    [InlineData("openai:chat:wren", "wren")]
+    [InlineData("openai/azure/wren", "azure/wren")]
+    [InlineData("azureopenai:chat:wren", "azure/wren")]
+    [InlineData("shop:openai/wren", "shop/openai/wren")]
+    [InlineData("google/heron", "gemini/heron")]
+    [InlineData("vertex:heron", "heron")]
+    [InlineData("together/acme/Crane", "together_ai/acme/Crane")]
+    [InlineData("acme-large", "acme/acme-large")]
+    [InlineData("openai/wren-mini", null)]
+    public void A_model_gets_the_price_of_its_own_provider_in_the_list_of_LiteLLM(string model, string? entry)
+    {
+        (string Name, string Provider)[] entries =
+        [
+            ("shop/openai/wren", "shop"), ("azure/wren", "azure"), ("wren", "openai"), ("gemini/heron", "gemini"),
+            ("heron", "vertex_ai-language-models"), ("together_ai/acme/Crane", "together_ai"),
+            ("shop/acme/Crane", "shop"), ("azure/acme-large", "azure"), ("acme/acme-large", "acme"),
+        ];
+        string list = string.Join(',', entries.Select(one => $$"""
+            "{{one.Name}}": { "input_cost_per_token": 1, "output_cost_per_token": 1,
+              "litellm_provider": "{{one.Provider}}" }
+            """));
+
+        var prices =
+            new PriceList("list", Encoding.UTF8.GetBytes($"{{{list}}}"), new TableMappings().Begin("", "list"));
+
+        (prices.Find(model)?.Model).ShouldBe(entry);
+    }
+
+    [Theory]
+    [InlineData("all/small.csv", "all/large.csv")]
+    [InlineData("all/small/results.csv", "all/large/results.csv")]
+    public void A_folder_may_have_a_table_for_each_model(string small, string large)
+    {
+        Write(small, Ten("id,correct", "#,0"));
+        Write(large, Ten("correct,id", "1,#"));
+
+        ShouldBeTheRecord(
+            Path.Combine(_folder, "all"), "--prices", Write("all/prices.csv", "model,price\nsmall,0.002\nlarge,0.05"));
+    }
+
+    [Theory]
+    [InlineData("MODEL-1/SET", 5)]
+    [InlineData("SET/MODEL-1", 5)]
+    [InlineData("MODEL/SET", 3)]
+    [InlineData("SET/MODEL", 3)]
+    public void Folders_and_files_may_name_models_and_sets_of_tasks_in_either_order(string path, int ofLaw)
+    {
+        foreach ((string set, int tasks) in new[] { ("law", ofLaw), ("gsm8k", 10 - ofLaw) })
+        {
+            foreach ((string model, string outcome) in new[] { ("small", "0,0.002"), ("large", "1,0.05") })
+            {
+                StringBuilder name = new StringBuilder(path).Replace("MODEL", model).Replace("SET", set);
+                Write($"all/{name}.csv", Table("id,correct,cost", tasks, id => $"{id},{outcome}"));
+            }
+        }
+
+        ShouldBeTheRecord(Path.Combine(_folder, "all"));
+    }
+
+    [Fact]
     public void A_missing_pair_is_named_with_both_remedies()
     {
         string file = Write("gap.csv", Ten("id,small,large", "#,0,1") + "\nt11,1,");
@@ -161,10 +303,13 @@ public sealed class OutcomeFileTests : TeamTest
         _error.ToString().ShouldContain("warning: success: it is ignored, since grading.score is read");
     }
 
-    [Fact]
-    public void The_expected_answer_of_a_grader_describes_no_task()
+    [Theory]
+    [InlineData("grading.ground_truth")]
+    [InlineData("gold_label")]
+    [InlineData("answerKey")]
+    public void The_right_answer_describes_no_task(string title)
     {
-        string table = Table("id,grading.ground_truth,a,b", 40, id => $"t{id},v{id % 2},{1 - (id % 2)},{id % 2}");
+        string table = Table($"id,{title},a,b", 40, id => $"t{id},v{id % 2},{1 - (id % 2)},{id % 2}");
 
         Metric(Run(Write("results.csv", table)), "outcomes.correct.share").ShouldBeLessThan(0.6);
     }
@@ -190,6 +335,16 @@ public sealed class OutcomeFileTests : TeamTest
 
         ((string?)Json(ExitCode.Done, "run", file, "--store", "none")["kind"]).ShouldBe("formation-flight");
     }
+
+    private static string HeaderOf(string model, string status) => $$"""
+        "status": "{{status}}", "eval": { "task": "quiz", "task_id": "x", "model": "{{model}}" },
+        "results": { "stderr": NaN, "least": -Infinity, "note": "a \"NaN\"" }
+        """;
+
+    private static string SampleOf(string grade, int id) => $$"""
+        { "id": {{id}}, "epoch": 1, "scores": { "match": { "value": "{{grade}}" } },
+          "output": { "usage": { "input_tokens": 1000, "output_tokens": 500 } } }
+        """;
 
     private static string Ten(string titles, string rows) =>
         Table(titles, 10, id => $"{rows.Replace("#", $"t{id}", StringComparison.Ordinal)}");

@@ -57,12 +57,15 @@ public sealed class TeamLaws : TeamTest
         }
     }
 
+    private static string TaskOf(int task) => Invariant($"t{task},{task % 3},do a{task % 4} and b{task % 5}");
+
     private static int RowOf(string task) => int.Parse(task[1..], CultureInfo.InvariantCulture);
 
     private (RunResult Run, Notebook Notes) RunOn(string[] outcomes, string options, int seed)
     {
-        string table = Write("outcomes.csv", Table("task,topic,model,correct,usd,seconds", outcomes.Length, line =>
-            $"t{(line - 1) / Models},{(line - 1) / Models % 3},m{(line - 1) % Models},{outcomes[line - 1]}"));
+        const string Titles = "task,topic,prompt,model,correct,usd,seconds";
+        string table = Write("outcomes.csv", Table(Titles, outcomes.Length, line =>
+            $"{TaskOf((line - 1) / Models)},m{(line - 1) % Models},{outcomes[line - 1]}"));
         Simulation simulation = TextRuns.Load($$"""
             { taskswarm: 1, kind: serving, name: law, seed: {{seed}}, duration: 1d,
               outcomes: { table: '{{table}}', learnFrom: 20, {{options}} } }

@@ -77,12 +77,48 @@ public sealed class TeamRunTests : TeamTest
     public void A_checker_that_accepts_everything_lets_the_wrong_answers_count_as_wrong()
     {
         JsonNode run = Run(
-            Write("ladder.csv", Ladder(isDescribed: false)), Set("outcomes.checker={ falseAccept: 100% }"));
+            Write("ladder.csv", Ladder(isDescribed: false)),
+            Set("outcomes.checker={ falseAccept: 100% }", "outcomes.budget=0.01"));
 
         ((int)run["tasks"]!["done"]!).ShouldBe(160);
         Metric(run, "outcomes.calls.per.task").ShouldBe(1);
         Metric(run, "outcomes.correct.share").ShouldBe(0.5, tolerance: 0.06);
     }
+
+    /// <summary>A check for 2 USD makes the cheap model's try cost 2.01, to save 3 in half of the tasks.</summary>
+    [Theory]
+    [InlineData("falseAccept: 30%", 1)]
+    [InlineData("price: 2", 3)]
+    public void A_lax_or_dear_check_lets_the_sure_model_try_first(string checker, double usd)
+    {
+        JsonNode run = Run(Write("ladder.csv", Ladder(isDescribed: false)), Set($"outcomes.checker={{ {checker} }}"));
+
+        Metric(run, "outcomes.correct.share").ShouldBe(1);
+        Metric(run, "outcomes.cost.per.task.usd").ShouldBe(usd, tolerance: 1e-9);
+    }
+
+    /// <summary>The budget buys the dear model for a fifth of the tasks, or for twice that share of the cheap one's
+    /// failures, which are half of all.</summary>
+    [Fact]
+    public void The_rivals_spend_the_same_budget()
+    {
+        JsonNode run = Run(
+            Write("ladder.csv", Ladder(isDescribed: false)), Set("outcomes.budget=0.208", "outcomes.checked=true"));
+
+        double cheap = Metric(run, "outcomes.alone.cheap.correct.share");
+        double hardLearnt = (100 - (160 * (1 - cheap))) / 40;
+        Metric(run, "outcomes.single.correct.share").ShouldBe(cheap);
+        Metric(run, "outcomes.mix.correct.share").ShouldBe((0.8 * cheap) + 0.2, tolerance: 1e-9);
+        Metric(run, "outcomes.mix.cost.per.task.usd").ShouldBe(0.208, tolerance: 1e-9);
+        Metric(run, "outcomes.cascade.correct.share").ShouldBe(cheap + ((1 - cheap) * 0.198 / hardLearnt), 1e-9);
+    }
+
+    [Theory]
+    [InlineData("0.01", "The team is not better than its best rival (one model).")]
+    [InlineData("0.6", "points ahead of its best rival (mix of two).")]
+    public void The_summary_says_whether_the_team_is_better_than_its_rivals(string budget, string verdict) =>
+        Say(ExitCode.Done, "run", Write("ladder.csv", Ladder(isDescribed: true)), "--store", "none", "--budget", budget)
+            .ShouldContain(verdict);
 
     /// <summary>On each task one of three models errs, so each is right twice in three times, and the majority always.
     /// </summary>

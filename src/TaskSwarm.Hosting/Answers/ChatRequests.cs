@@ -1,0 +1,141 @@
+using System.Collections.Immutable;
+using System.Net;
+using System.Text.Json;
+using Microsoft.Extensions.AI;
+using TaskSwarm.Kernel.Answers;
+
+namespace TaskSwarm.Hosting.Answers;
+
+/// <summary>Sends requests to one language model, without the parameters that its server rejects. Thread-safe.
+/// </summary>
+internal sealed class ChatRequests(ChatEndpoint endpoint, Lazy<ChatConnection> connection, Action<string> notice)
+{
+    private const string Seed = "seed";
+    private const string Schema = "response_format";
+    private const string Temperature = "temperature";
+    private const string MaxTokens = "max_tokens";
+
+    /// <summary>Anthropic's status for a server with too much to do.</summary>
+    private const HttpStatusCode Overloaded = (HttpStatusCode)529;
+
+    /// <summary>For each parameter that can be left out, its name and other words for it.</summary>
+    private static readonly string[][] Optional =
+    [
+        [Seed], [Schema, "json_schema", "response format", "JSON mode", "structured output"], [Temperature],
+        [MaxTokens],
+    ];
+
+    private static readonly JsonElement ChanceSchema =
+        SchemaOf("chance", """{ "type": "number", "minimum": 0, "maximum": 1 }""");
+
+    private static readonly JsonElement AnswerSchema = SchemaOf("answer", """{ "type": "string" }""");
+
+    private ImmutableHashSet<string> _omitted = [.. endpoint.Omitted.Split(' ')];
+
+    /// <summary>The model and its address, for messages.</summary>
+    public string Name => endpoint.Url is null ? endpoint.Name : $"{endpoint.Name} at {endpoint.Url}";
+
+    /// <summary>An error may name a parameter for another reason, such as a long prompt. So one is left out for good
+    /// only once that has helped.</summary>
+    /// <exception cref="UnansweredException">Other questions would fail in the same way.</exception>
+    public async Task<ChatAttempt> SendAsync(ChatQuestion chat, int seed, CancellationToken cancellation)
+    {
+        ImmutableHashSet<string> omitted = _omitted;
+        List<(string Parameter, ChatAttempt Attempt)> rejections = [];
+        ChatAttempt attempt = await TryAsync(chat, seed, omitted, cancellation);
+        while (attempt is { End: AttemptEnd.Rejected or AttemptEnd.Broken, Error: { } error }
+            && Array.Find(Optional, words => !omitted.Contains(words[0]) && error.Mentions(words)) is [var name, ..])
+        {
+            rejections.Add((name, attempt));
+            omitted = omitted.Add(name);
+            attempt = await TryAsync(chat, seed, omitted, cancellation);
+        }
+
+        foreach ((string parameter, ChatAttempt rejection) in attempt.HasReachedModel ? rejections : [])
+        {
+            Omit(parameter, rejection.Text);
+        }
+
+        return attempt.End == AttemptEnd.Rejected && rejections is [.., (MaxTokens, var before)]
+            && attempt.Error!.Mentions("max_completion_tokens")
+                ? before
+                : attempt;
+    }
+
+    private static JsonElement SchemaOf(string field, string type) => JsonElement.Parse($$"""
+        { "type": "object", "properties": { "{{field}}": {{type}} }, "required": ["{{field}}"],
+          "additionalProperties": false }
+        """);
+
+    private void Omit(string parameter, string reason)
+    {
+        if (ImmutableInterlocked.Update(ref _omitted, known => known.Add(parameter)))
+        {
+            string how = parameter == MaxTokens ? "with max_completion_tokens" : $"without {parameter}";
+            notice($"{(parameter == Temperature ? "warning: " : "")}{endpoint.Name} is asked {how}, after {reason}");
+        }
+    }
+
+    private async Task<ChatAttempt> TryAsync(
+        ChatQuestion chat, int seed, ImmutableHashSet<string> omitted, CancellationToken cancellation)
+    {
+        var options = new ChatOptions
+        {
+            ModelId = chat.Model,
+            MaxOutputTokens = chat.MaxTokens,
+            Temperature = omitted.Contains(Temperature) ? null : (float?)chat.Temperature,
+            Seed = omitted.Contains(Seed) ? null : seed,
+            ResponseFormat = omitted.Contains(Schema)
+                ? null
+                : ChatResponseFormat.ForJsonSchema(chat.AsksChance ? ChanceSchema : AnswerSchema, chat.Field),
+        };
+        ChatMessage[] messages = [new(ChatRole.System, chat.Instructions), new(ChatRole.User, chat.Data)];
+        IChatClient client =
+            omitted.Contains(MaxTokens) ? connection.Value.Client : connection.Value.ClientWithMaxTokens;
+        using var patience = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        patience.CancelAfter(TimeSpan.FromSeconds(endpoint.TimeoutSeconds));
+        try
+        {
+            Task<ChatResponse> reply = client.GetResponseAsync(messages, options, patience.Token);
+            return ChatAttempt.Of(chat, await reply.WaitAsync(patience.Token));
+        }
+        catch (Exception e) when (!cancellation.IsCancellationRequested)
+        {
+            var error = new ServerError(e, connection.Value);
+            if (patience.IsCancellationRequested || error is { Status: 0 or HttpStatusCode.OK, IsUnreachable: false })
+            {
+                // The server may have done all the work, and bill it.
+                string text = patience.IsCancellationRequested ? "no reply in time" : "a reply that could not be read";
+                return ChatAttempt.Unmeasured(chat, AttemptEnd.Broken, text);
+            }
+
+            return ReasonToStop(error) is string reason
+                ? throw new UnansweredException(reason)
+                : new ChatAttempt(EndOf(error.Status), error.Text) { Error = error };
+        }
+    }
+
+    private static AttemptEnd EndOf(HttpStatusCode status) => status switch
+    {
+        HttpStatusCode.TooManyRequests or HttpStatusCode.ServiceUnavailable or Overloaded => AttemptEnd.Busy,
+        HttpStatusCode.RequestTimeout or >= HttpStatusCode.InternalServerError => AttemptEnd.Broken,
+        _ => AttemptEnd.Rejected,
+    };
+
+    /// <summary>Null unless the error is known to meet every request for long.</summary>
+    private string? ReasonToStop(ServerError error) => error.Status switch
+    {
+        0 => $"no answer is stored for a question, and {Name} cannot be reached: {error.Reason}",
+        HttpStatusCode.PaymentRequired => $"the quota is used up for {Name}: {error.Text}",
+        HttpStatusCode.TooManyRequests or HttpStatusCode.BadRequest
+            when error.Mentions("insufficient_quota", "credit balance", "per-day", "per day", "PerDay", "per_day") =>
+            $"the quota is used up for {Name}: {error.Text}",
+        HttpStatusCode.Unauthorized => $"{Name} refuses access with {error.Text}: "
+            + (endpoint.KeyFrom is null ? "name its key's variable in keyFrom" : $"check {endpoint.KeyFrom}"),
+        < HttpStatusCode.BadRequest =>
+            $"{Name} redirects (HTTP {(int)error.Status}), and only addresses in the scenario are called: correct url",
+        HttpStatusCode.NotFound or HttpStatusCode.MethodNotAllowed =>
+            $"{Name} fails with {error.Text}; check model, and url, which usually ends in /v1",
+        _ => null,
+    };
+}
