@@ -53,6 +53,9 @@ internal abstract record FormationPlan
     /// <summary>The formation with <paramref name="count"/> slots; a custom one drops its last offsets.</summary>
     public abstract Formation Make(int count);
 
+    /// <summary>The formation with <paramref name="count"/> slots, if it was planned for more.</summary>
+    public virtual Formation Shrink(int planned, int count) => Make(count);
+
     /// <summary>The formation whose offsets a function computes from the slot numbers.</summary>
     protected static Formation Make(string name, int count, Func<int, Vec3> place)
     {
@@ -80,9 +83,12 @@ internal sealed record VeePlan(
 [Section("a line abreast", Word = "line")]
 internal sealed record LinePlan([Spacing] double Spacing) : FormationPlan
 {
-    public override Formation Make(int count)
+    public override Formation Make(int count) => Shrink(count, count);
+
+    /// <summary>The drones that are left keep their lanes.</summary>
+    public override Formation Shrink(int planned, int count)
     {
-        double middle = count % 2 == 0 ? Spacing / 2 : 0;
+        double middle = planned % 2 == 0 ? Spacing / 2 : 0;
         return Make("line", count, k => new Vec3(0, ((k % 2 == 1 ? Spacing : -Spacing) * ((k + 1) / 2)) - middle, 0));
     }
 }

@@ -121,7 +121,7 @@ internal sealed record SearchLeg(SearchSection Search, Survey Survey, double Spa
 /// <remarks>Threads may race for an entry; each writes a complete formation, and equal numbers give equal
 /// ones.</remarks>
 [Kernel.Codec.Immutable]
-internal sealed class FormationCache(FormationPlan plan, string name)
+internal sealed class FormationCache(FormationPlan plan, string name, int planned)
 {
     private readonly Formation?[] _made = new Formation?[16];
 
@@ -135,6 +135,6 @@ internal sealed class FormationCache(FormationPlan plan, string name)
         slots = Math.Clamp(slots, 1, MaxSlots);
         return _made[slots % _made.Length] is { } known && known.Count == slots
             ? known
-            : _made[slots % _made.Length] = plan.Make(slots);
+            : _made[slots % _made.Length] = plan.Shrink(planned, slots);
     }
 }

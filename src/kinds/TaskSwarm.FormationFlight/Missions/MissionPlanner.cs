@@ -14,6 +14,8 @@ internal sealed class MissionPlanner(ScenarioReading<FormationFlightSections> sc
 
     private int Drones => plan.Drones.Count;
 
+    private int Slots => Math.Min(Sections.Drones.Slots ?? Drones, Drones);
+
     /// <summary>The legs in order; none for a flock. A search comes before the mission's last landing; without a
     /// mission, a landing at home follows it.</summary>
     public IReadOnlyList<MissionLeg> Legs(IReadOnlyList<TimedPath>? show)
@@ -63,7 +65,8 @@ internal sealed class MissionPlanner(ScenarioReading<FormationFlightSections> sc
 
     private List<MissionLeg> Flown(MissionSection mission)
     {
-        FormationCache[] shapes = [.. Sections.Formations.Select(named => new FormationCache(named.Value, named.Key))];
+        FormationCache[] shapes =
+            [.. Sections.Formations.Select(named => new FormationCache(named.Value, named.Key, Slots))];
         var frame = new Reference(mission.At, Vec3.Zero, mission.Heading.Normalized(), 0);
         List<MissionLeg> legs = [];
         foreach (LegSection leg in mission.Legs)
@@ -89,8 +92,7 @@ internal sealed class MissionPlanner(ScenarioReading<FormationFlightSections> sc
     private static Vec3? FirstHeading(Vec3 start, LegSection leg) => leg.Waypoints.Prepend(start)
         .Zip(leg.Waypoints, (from, to) => Course.HeadingFor(to - from)).FirstOrDefault(heading => heading is not null);
 
-    private int SlotsOf(FormationCache shape) =>
-        Math.Min(Math.Min(Sections.Drones.Slots ?? Drones, Drones), shape.MaxSlots);
+    private int SlotsOf(FormationCache shape) => Math.Min(Slots, shape.MaxSlots);
 
     private FormationCache? ShapeOf(Located<string> name, FormationCache[] shapes)
     {

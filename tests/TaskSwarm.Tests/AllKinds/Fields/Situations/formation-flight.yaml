@@ -139,6 +139,13 @@ situations:
       maker: { hoverTime: 40min, flightTime: 46min, flightSpeed: 9m/s, range: 30km, rangeSpeed: 14m/s }
   - { <<: *maker, name: makers, x-for: drones...maker, drones: [*mavic] }
   - <<: *base
+    name: laden
+    x-for: drones.maxTakeOffMass|mission.ground
+    x-try: { drones.maxTakeOffMass: 3kg, mission.ground: [[20, 0, 30]] }
+    drones: &laden { count: 1, mass: 1kg, payload: 700g, maxTakeOffMass: 1kg, start: { at: [0, 0, 10] } }
+  - { <<: *base, name: all-laden, x-for: drones...maxTakeOffMass, x-try: { "drones[].maxTakeOffMass": 3kg },
+      drones: [*laden] }
+  - <<: *base
     name: swath
     x-for: mission.(area|legs...swath)
     mission:

@@ -18,7 +18,7 @@ internal sealed class AskedFormation
     /// <param name="speed">The speed on the lines.</param>
     public AskedFormation(string shape, int slots, double spacing, IReadOnlyList<Xyz> points, double speed)
     {
-        Xyz[] offsets = [.. Enumerable.Range(0, slots).Select(slot => OffsetOf(shape, slot) * spacing)];
+        Xyz[] offsets = [.. Enumerable.Range(0, slots).Select(slot => OffsetOf(shape, slot, slots) * spacing)];
         Xyz[]? mirrored = Mirrored(shape, offsets);
         double reach = offsets.Max(offset => offset.Length);
         double course = CourseOf(points[1] - points[0]);
@@ -31,8 +31,7 @@ internal sealed class AskedFormation
             double sweep = Math.Abs(angle) * reach;
             double rest = angle - (Math.Sign(angle) * Math.PI);
             double swap = (Math.Abs(rest) * reach) + (mirrored?.Zip(offsets, (a, b) => (a - b).Length).Max() ?? sweep);
-            bool isOffCentre = shape == "line" && slots % 2 == 0;
-            if (Math.Abs(angle) > (isOffCentre ? 165 : 90) * Math.PI / 180 && swap < sweep - 1)
+            if (Math.Abs(angle) > Math.PI / 2 && swap < sweep - 1)
             {
                 turned = new Pose(pose.Origin, pose.Heading + rest, pose.Offsets == offsets ? mirrored! : offsets);
                 sweep = swap;
@@ -62,14 +61,14 @@ internal sealed class AskedFormation
 
     private static double CourseOf(Xyz way) => Math.Atan2(way.Y, way.X);
 
-    private static Xyz OffsetOf(string shape, int slot)
+    private static Xyz OffsetOf(string shape, int slot, int slots)
     {
         int rank = (slot + 1) / 2;
         int side = slot % 2 == 1 ? 1 : -1;
         return shape switch
         {
             "vee" => new Xyz(-rank, side * rank, 0) * Math.Sqrt(0.5),
-            "line" => new Xyz(0, side * rank, 0),
+            "line" => new Xyz(0, (side * rank) - (slots % 2 == 0 ? 0.5 : 0), 0),
             _ => new Xyz(-slot, 0, 0),
         };
     }
