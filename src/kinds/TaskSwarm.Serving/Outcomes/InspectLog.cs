@@ -14,15 +14,15 @@ internal sealed class InspectLog(string path, OutcomeRows rows, ICollection<stri
     {
         JsonElement log = values.FirstOrDefault();
         JsonElement[] samples = [.. ItemsOf(At(log, "samples")).OrderBy(sample => AmountOf(At(sample, "epoch")))];
-        if (TextOf(At(log, "status")) != "success" && !samples.SelectMany(ScoresIn).Any())
+        if (!samples.SelectMany(ScoresIn).Any())
         {
-            Note("warning: left out, since its run has not ended well and has no scores");
+            Note("warning: left out, since it has no scored samples");
             return;
         }
 
-        if (samples.Length == 0 || TextOf(At(log, "eval", "model")) is not string model)
+        if (TextOf(At(log, "eval", "model")) is not string model)
         {
-            throw new InputException(File, "a log without samples", "a log of Inspect with the outcome of each sample");
+            throw new InputException(File, "a log without a model", "a log of Inspect with the outcome of each sample");
         }
 
         string evaluation = At(log, "eval", "task").ToString().Split('/')[^1];

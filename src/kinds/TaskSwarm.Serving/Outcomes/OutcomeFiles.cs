@@ -45,7 +45,9 @@ internal sealed class OutcomeFiles(ColumnChoices choices, ICollection<string> no
         }
 
         ReadTables(tables, rows);
-        return Finish(rows);
+        return rows.Tasks > 0 || tables is not []
+            ? Finish(rows)
+            : throw new InputException(paths[0], "no scores", "the samples of an evaluation that was scored");
     }
 
     private IEnumerable<string> FilesOf(string path)

@@ -22,7 +22,7 @@ internal sealed class OutcomeSheet(TextTable table, OutcomeColumns columns)
     public void ReadInto(
         OutcomeRows rows, int[] keys, ICollection<string> notes, (string? Model, string? Evaluation) named = default)
     {
-        int[] others = columns.Descriptions;
+        int[] others = [.. columns.Descriptions.Except(named.Evaluation is null ? [] : keys)];
         foreach ((int number, TableRow row) in table.Rows.Index())
         {
             string key = KeyOf(row, number, keys);

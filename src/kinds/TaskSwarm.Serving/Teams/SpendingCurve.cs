@@ -107,6 +107,11 @@ internal sealed class SpendingCurve
             {
                 _points.Add((worth, usd));
             }
+            else if (usd == 0)
+            {
+                // Tries of free models take a worth too.
+                _points[^1] = (worth, usd);
+            }
         }
 
         _points[^1] = (Priceless, _points[^1].Usd);

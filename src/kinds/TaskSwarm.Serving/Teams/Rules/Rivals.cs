@@ -35,7 +35,7 @@ internal sealed class Rivals(TeamPlan plan)
             IEnumerable<int[]> orders = singles.Select(dearest => ranked.Where(one => one.Mean.Usd <= dearest.Mean.Usd)
                 .Select(one => one.Cascade.Models[0]).Take(LongestCascade).ToArray());
             Mix best = orders.Prepend(GreedyOrder()).Select(order => BestMix(OptionsOf(order, isChecked: true)))
-                .MaxBy(mix => (mix.Mean.Usd <= Budget, RankOf(mix.Mean)))!;
+                .MaxBy(mix => (-Math.Max(mix.Mean.Usd, Budget), RankOf(mix.Mean)))!;
             yield return RivalOf("cascade", "cascade", best);
         }
     }

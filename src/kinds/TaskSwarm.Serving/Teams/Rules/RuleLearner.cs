@@ -72,11 +72,14 @@ internal sealed class RuleLearner
     private IEnumerable<double> Worths()
     {
         double[] shares = [1, 0.75, 1.25];
-        return _plan.Options.Budget?.Value is double budget
-            ? shares.Select(share => _plan.Curve!.Around(share * budget))
+        return _plan.Options.Budget?.Value switch
+        {
+            null => [SpendingCurve.Priceless],
+            0 => [_plan.Curve!.Around(0).Below.Worth],
+            double budget => shares.Select(share => _plan.Curve!.Around(share * budget))
                 .SelectMany(near => new[] { near.Below.Worth, near.Above.Worth }).Append(SpendingCurve.Worthless)
-                .Distinct()
-            : [SpendingCurve.Priceless];
+                .Distinct(),
+        };
     }
 
     /// <summary>The most common cascades, and the most common that begins with each model.</summary>
@@ -109,7 +112,7 @@ internal sealed class RuleLearner
     {
         const int Halvings = 30;
         double budget = _plan.Options.Budget?.Value ?? double.PositiveInfinity;
-        bool Fits(double worth) => Trials(worth).Average(trial => trial.Usd) <= budget * (1 + 1e-9);
+        bool Fits(double worth) => Trials(worth).Average(trial => Math.Max(0, trial.Usd)) <= budget * (1 + 1e-9);
         double high = SpendingCurve.Priceless;
         double low = Fits(high) ? high : SpendingCurve.Worthless;
         for (int step = 0; step < Halvings && low < high; step++)

@@ -31,8 +31,9 @@ internal sealed class TeamComparison(TeamPlan plan, TeamBaselines baselines, Sha
 
     public IEnumerable<string> Lines()
     {
-        Rival? strongest =
-            baselines.Rivals.MaxBy(one => (Math.Round(one.Result.Share * team.Tasks), -one.Result.Price));
+        // One that is as good for no more money says most.
+        Rival? strongest = baselines.Rivals.MaxBy(rival => (
+            AnswersAhead(rival) >= 0 && !IsCheaperThan(rival), AnswersAhead(rival), -rival.Result.Price));
         if (strongest is not null)
         {
             yield return VerdictOn(strongest);
@@ -67,23 +68,22 @@ internal sealed class TeamComparison(TeamPlan plan, TeamBaselines baselines, Sha
         }
     }
 
+    private double AnswersAhead(Rival rival) => Math.Round((rival.Result.Share - team.Share) * team.Tasks);
+
+    private bool IsCheaperThan(Rival rival) => plan.HasPrices && team.Price < Cheaper * rival.Result.Price;
+
     private string VerdictOn(Rival rival)
     {
         (double lead, double margin) = team.LeadOver(rival.Result);
-        double halfTask = 0.5 / team.Tasks;
         string other = $"its best rival ({rival.Title})";
-        bool isCheaper = plan.HasPrices && team.Price < Cheaper * rival.Result.Price;
-        if (lead > halfTask)
+        string points = Invariant($"{100 * Math.Abs(lead):0.0} points");
+        return (AnswersAhead(rival), IsCheaperThan(rival)) switch
         {
-            string doubt = lead < margin ? ", which may be chance" : "";
-            return Invariant($"The team is {100 * lead:0.0} points ahead of {other}{doubt}.");
-        }
-
-        return (isCheaper, lead > -halfTask) switch
-        {
-            (true, true) => $"The team is as often right as {other}, and cheaper.",
-            (true, false) => $"The team is not better than {other}, only cheaper.",
-            _ => $"The team is not better than {other}.",
+            ( < 0, _) => $"The team is {points} ahead of {other}{(lead < margin ? ", which may be chance" : "")}.",
+            (0, true) => $"The team is as often right as {other}, and cheaper.",
+            (0, false) => $"The team is not better than {other}.",
+            (_, true) => $"The team is not better than {other}: it is cheaper, but {points} behind.",
+            _ => $"The team is not better than {other}: it is {points} behind.",
         };
     }
 }

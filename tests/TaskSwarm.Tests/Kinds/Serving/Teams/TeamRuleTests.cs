@@ -71,6 +71,22 @@ public sealed class TeamRuleTests : TeamTest
         Metric(Run(Write("two.csv", table), "--budget", "0.3"), "outcomes.rule.cost.per.task.usd").ShouldBe(0.3, 0.04);
     }
 
+    /// <summary>Of the two free models, one is right on each task but every fifth.</summary>
+    [Fact]
+    public void Without_money_the_team_its_rule_and_the_cascade_ask_all_free_models_and_no_other()
+    {
+        string table = Table("task,a,a cost,b,b cost,c,c cost", Tasks, k => $"{k},{k % 5 < 2},0,{k % 5 > 2},0,True,1");
+
+        JsonNode run = Run(Write("free.csv", table), Set("outcomes.budget=0", "outcomes.checked=true"));
+
+        double free = Metric(run, "outcomes.alone.a.correct.share") + Metric(run, "outcomes.alone.b.correct.share");
+        foreach (string who in new[] { "outcomes", "outcomes.rule", "outcomes.cascade" })
+        {
+            Metric(run, $"{who}.correct.share").ShouldBe(free, 1e-9, who);
+            Metric(run, $"{who}.cost.per.task.usd").ShouldBe(0, who);
+        }
+    }
+
     [Fact]
     public void A_team_that_votes_has_no_rule()
     {

@@ -113,6 +113,11 @@ public sealed class TeamRunTests : TeamTest
         Metric(run, "outcomes.cascade.correct.share").ShouldBe(cheap + ((1 - cheap) * 0.198 / hardLearnt), 1e-9);
     }
 
+    [Fact]
+    public void A_rival_that_cannot_keep_the_budget_is_as_cheap_as_it_can_be() => Metric(
+        Run(Write("ladder.csv", Ladder(isDescribed: false)), Set("outcomes.budget=0.005", "outcomes.checked=true")),
+        "outcomes.cascade.cost.per.task.usd").ShouldBe(0.01, tolerance: 1e-9);
+
     [Theory]
     [InlineData("0.01", "The team is not better than its best rival (one model).")]
     [InlineData("0.6", "points ahead of its best rival (mix of two).")]
