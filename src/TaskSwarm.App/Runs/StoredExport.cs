@@ -70,6 +70,8 @@ internal sealed class StoredExport(
     public int Rule(bool hasInterval)
     {
         Refuse(hasInterval ? "a rule has no times; omit --from and --to" : OutputFile.Objection(path, mayReplace));
+
+        // This throws with the reason if the scenario cannot be loaded.
         _ = run.Timeline;
         TeamBaselines? team = (RunFacts.Of(run).Simulation.Facts as TeamFacts)?.Baselines;
         string? lack = team is null ? "it is no run on the outcomes of models" : team.LackOfRule;

@@ -7,8 +7,9 @@ namespace TaskSwarm.Serving.Outcomes;
 internal sealed class InspectLog(string path, OutcomeRows rows, ICollection<string> notes, ColumnChoices choices)
     : EvaluationLog(path, rows, notes)
 {
-    public static bool Matches(string head) =>
-        head.Contains("\"eval\"", StringComparison.Ordinal) && head.Contains("\"task_id\"", StringComparison.Ordinal);
+    public static bool Matches(string head) => Array.Exists(
+        [["eval", "task_id"], ["eval", "model", "samples", "scores"]],
+        (string[] keys) => keys.All(key => head.Contains($"\"{key}\"", StringComparison.Ordinal)));
 
     protected override void Read(List<JsonElement> values)
     {

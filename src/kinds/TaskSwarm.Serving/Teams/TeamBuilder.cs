@@ -212,14 +212,7 @@ internal sealed partial class TeamBuilder(ScenarioReading scenario, OutcomesSect
         string models = plan.Members.Count == 1 ? "1 model" : Invariant($"{plan.Members.Count} models");
         scenario.Note(Invariant($"{File}: {models} and {plan.Table.Tasks.Length} tasks{traits}; ")
             + Invariant($"they learn from {plan.Learnt.Length}"));
-        foreach (TaskColumn column in section.Columns.Describe is null ? plan.Table.Descriptions : [])
-        {
-            if (plan.Traits.Known.All(known => known.Title != column.Title))
-            {
-                scenario.Note($"{File}: left out {column.Title}, which names models, as known only afterwards");
-            }
-        }
-
+        TellOfHindsight(plan);
         if (plan.Table.Models.Length > 0 && plan.Learnt.Length < FewLearnt)
         {
             scenario.Note($"{File}: warning: with so few tasks to learn from, the team depends much on the seed");
@@ -252,6 +245,26 @@ internal sealed partial class TeamBuilder(ScenarioReading scenario, OutcomesSect
         scenario.WarnIfGiven("models have no places", ScenarioReading.FieldsOfDistance);
         scenario.WarnIfGiven("it is for instances, not for outcomes", "accelerators", "routing", "scaling", "learning");
         scenario.WarnOfOtherStrategies();
+    }
+
+    /// <summary>Names the columns whose values suggest that they were filled in after the answers.</summary>
+    private void TellOfHindsight(TeamPlan plan)
+    {
+        foreach (TaskColumn column in section.Columns.Describe is null ? plan.Table.Descriptions : [])
+        {
+            bool Tells(int model) => column.Values.Select((flag, row) => (flag, plan.OutcomeOf(model, row).Chance))
+                .Distinct().ToArray() is [var one, var other] && one.flag != other.flag && one.Chance != other.Chance;
+            if (plan.Traits.Known.All(known => known.Title != column.Title))
+            {
+                scenario.Note($"{File}: left out {column.Title}, which names models, as known only afterwards");
+            }
+            else if (column.Values.All(flag => flag is "0" or "1" || OutcomeCells.ScoreOfWord(flag) is not null)
+                && plan.Table.Models.Where((_, model) => Tells(model)).FirstOrDefault() is string told)
+            {
+                scenario.Note($"{File}: warning: {column.Title} says exactly when {told} is right; if it is known "
+                    + "only afterwards, list the other columns in outcomes.columns.describe");
+            }
+        }
     }
 
     private Simulation Assemble(TeamPlan plan)
@@ -308,8 +321,8 @@ internal sealed partial class TeamBuilder(ScenarioReading scenario, OutcomesSect
     {
         const int Steps = 4;
         const int WidestRatio = 30;
-        double dearest = plan.Members.Select((_, model) => plan.PriorOf(model).Usd).Max();
-        double cheapest = plan.Members.Select((_, model) => plan.PriorOf(model).Usd).Min();
+        double dearest = plan.Members.Select((_, model) => plan.PriorOf(model).Usd).Max() + plan.CheckPrice;
+        double cheapest = plan.Members.Select((_, model) => plan.PriorOf(model).Usd).Min() + plan.CheckPrice;
         if (cheapest == dearest || plan.Members.Any(member => member.Live is not null))
         {
             return "";

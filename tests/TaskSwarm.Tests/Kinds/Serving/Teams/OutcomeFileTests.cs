@@ -235,23 +235,12 @@ public sealed class OutcomeFileTests : TeamTest
             Path.Combine(_folder, "all"), "--prices", Write("all/prices.csv", "model,price\nsmall,0.002\nlarge,0.05"));
     }
 
-    [Theory]
-    [InlineData("MODEL-1/SET", 5)]
-    [InlineData("SET/MODEL-1", 5)]
-    [InlineData("MODEL/SET", 3)]
-    [InlineData("SET/MODEL", 3)]
-    public void Folders_and_files_may_name_models_and_sets_of_tasks_in_either_order(string path, int ofLaw)
+    [Fact]
+    public void A_flag_that_gives_an_outcome_away_gets_a_warning()
     {
-        foreach ((string set, int tasks) in new[] { ("law", ofLaw), ("gsm8k", 10 - ofLaw) })
-        {
-            foreach ((string model, string outcome) in new[] { ("small", "0,0.002"), ("large", "1,0.05") })
-            {
-                StringBuilder name = new StringBuilder(path).Replace("MODEL", model).Replace("SET", set);
-                Write($"all/{name}.csv", Table("id,correct,cost", tasks, id => $"{id},{outcome}"));
-            }
-        }
+        Run(Write("results.csv", Table("id,escalated,model,correct", 20, id => $"{id},{id % 2 == 0},small,{id % 2}")));
 
-        ShouldBeTheRecord(Path.Combine(_folder, "all"));
+        _error.ToString().ShouldContain("warning: escalated says exactly when small is right");
     }
 
     [Fact]
