@@ -157,9 +157,13 @@ internal sealed partial class Strikes(Launcher launcher, INetwork network, Rando
     }
 
     /// <summary>Isolates a minority for a time or until it has shut itself down, sometimes with the process that
-    /// requests the run.</summary>
-    private Task PartAsync(IReadOnlyList<Node> minority, CancellationToken over) => CutAsync(
-        minority, random.Next(3) == 0 ? Starter : null, random.Next(3) == 0 ? null : random.Next(1, 21), over);
+    /// requests the run. A node that has not joined yet would not shut down, but wait for its seeds.</summary>
+    private Task PartAsync(IReadOnlyList<Node> minority, CancellationToken over)
+    {
+        Place? starter = random.Next(3) == 0 ? Starter : null;
+        bool isForGood = random.Next(3) == 0 && minority.All(static node => node.Up.IsCompleted);
+        return CutAsync(minority, starter, isForGood ? null : random.Next(1, 21), over);
+    }
 
     private async Task CutAsync(
         IReadOnlyList<Node> minority, Place? starter, int? seconds, CancellationToken over)
