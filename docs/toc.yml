@@ -56,6 +56,7 @@
     - href: reference/tables.md
     - href: reference/imports.md
     - href: reference/exports.md
+    - href: reference/team-rules.md
     - href: reference/strategies.md
     - href: reference/protocols.md
     - href: reference/store.md

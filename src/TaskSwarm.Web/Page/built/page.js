@@ -1,4 +1,4 @@
-/* sources d1305ede3d3c08e5f3cbc65ecb022c3189a8fc81f85263e266da1e30c9aee447
+/* sources 3f879025be58cadc9623d4e68bc8f6e63eac7bdada540492350fcfc8b9e212c4
 
 three
 The MIT License

@@ -142,7 +142,7 @@ internal sealed class Experience
     private FailureRecord RecordOf(int group) => new(
         this,
         [
-            .. _plan.Learnt.Select((row, k) => new OpenTask(
+            .. _plan.Learnt.Select((row, k) => new UnsolvedTask(
                 k, IsAlike: group < _groups.Count && GroupOf(row) == group, Chance: 1,
                 Learnt.Aggregate(default(Evidence), (sum, own) => sum + own[k]))),
         ]);

@@ -18,7 +18,7 @@ internal readonly record struct Evidence(Prospect Came, Prospect Promised)
 /// <param name="IsAlike">Whether it is of the same group, such as the topic, as the task that is bid for.</param>
 /// <param name="Chance">That all of them would have failed the check.</param>
 /// <param name="Others">The answers of all recorded models that have not tried it.</param>
-internal readonly record struct OpenTask(int Number, bool IsAlike, double Chance, Evidence Others);
+internal readonly record struct UnsolvedTask(int Number, bool IsAlike, double Chance, Evidence Others);
 
 /// <summary>How each model has fared on the tasks that some others have failed on.</summary>
 /// <param name="experience">The tasks that were learnt from.</param>
@@ -26,7 +26,7 @@ internal readonly record struct OpenTask(int Number, bool IsAlike, double Chance
 /// <param name="before">The record before the last failure; null if none has failed.</param>
 /// <param name="change">The factors by which that failure has changed the answers of all others together.</param>
 internal sealed class FailureRecord(
-    Experience experience, OpenTask[] open, FailureRecord? before = null, Prospect change = default)
+    Experience experience, UnsolvedTask[] open, FailureRecord? before = null, Prospect change = default)
 {
     /// <summary>Sets of failed models quickly become too rare to speak for themselves. So many tasks are assumed to
     /// have changed for a model as for all, and so many of a group to have gone as all tasks have.</summary>
@@ -55,10 +55,10 @@ internal sealed class FailureRecord(
             return new FailureRecord(experience, open, this, Discount);
         }
 
-        List<OpenTask> left = [];
+        List<UnsolvedTask> left = [];
         Evidence earlier = default;
         Evidence now = default;
-        foreach (OpenTask task in open)
+        foreach (UnsolvedTask task in open)
         {
             Evidence others = task.Others + (answers[task.Number] * -1);
             double chance = task.Chance * (1 - plan.ChanceToPass(answers[task.Number].Came.Chance));

@@ -28,7 +28,7 @@ internal sealed class RidgeRegression
         {
             foreach (int one in task)
             {
-                Array.ForEach(task, other => together[one][other]++);
+                AddAt(together[one], task, 1);
             }
         }
 
@@ -96,6 +96,14 @@ internal sealed class RidgeRegression
         }
     }
 
+    private static void AddAt(double[] sums, int[] places, double value)
+    {
+        foreach (int place in places)
+        {
+            sums[place] += value;
+        }
+    }
+
     private static double SumAt(double[] values, int[] places)
     {
         double sum = 0;
@@ -139,7 +147,7 @@ internal sealed class RidgeRegression
         double[] sums = new double[_trait.Count + 1];
         foreach ((int[] task, double value) in _tasks.Zip(series))
         {
-            Array.ForEach(task, k => sums[k] += value);
+            AddAt(sums, task, value);
         }
 
         return sums;
