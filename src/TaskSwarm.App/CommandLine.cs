@@ -257,7 +257,8 @@ internal sealed class HelpWithExamples(HelpAction help) : SynchronousCommandLine
         };
         if (examples.Count > 0)
         {
-            output.WriteLines(["Examples:", .. examples.Select(example => $"  {CommandLine.Program} {example}"), ""]);
+            IEnumerable<string> typed = examples.Select(example => ShellWords.Requote(example, ShellWords.Current));
+            output.WriteLines(["Examples:", .. typed.Select(example => $"  {CommandLine.Program} {example}"), ""]);
         }
 
         return code;

@@ -6,6 +6,9 @@ namespace TaskSwarm.Hosting;
 /// <summary>Formats quantities for display: few digits, a suitable unit, a decimal point.</summary>
 internal static class Readable
 {
+    /// <summary>ERROR_SHARING_VIOLATION of Windows.</summary>
+    private const int SharingViolation = unchecked((int)0x8007_0020);
+
     private const double Minute = 60;
     private const double Hour = 3600;
     private const double Day = 86_400;
@@ -48,8 +51,16 @@ internal static class Readable
     };
 
     /// <summary>Why a file cannot be used: the system's message without the path at its end.</summary>
-    public static string FileError(Exception e) =>
-        e is UnauthorizedAccessException ? "permission denied" : e.Message.Split(" : '")[0].TrimEnd('.');
+    public static string FileError(Exception e) => e switch
+    {
+        IOException { HResult: SharingViolation } => "it is open in another program; close it there",
+
+        // Windows also denies access to whoever replaces an open file.
+        UnauthorizedAccessException when OperatingSystem.IsWindows() =>
+            "it is open in another program, or permission is denied",
+        UnauthorizedAccessException => "permission denied",
+        _ => e.Message.Split(" : '")[0].TrimEnd('.'),
+    };
 
     /// <summary>A duration: <c>20 ms</c>, <c>4.25 s</c>, <c>3 min 20 s</c>, <c>2 h 05 min</c>.</summary>
     public static string Time(double seconds) => Math.Abs(seconds) switch

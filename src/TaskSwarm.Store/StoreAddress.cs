@@ -83,7 +83,7 @@ public sealed class StoreAddress
         }
 
         if (trimmed.EndsWith(".conf", StringComparison.OrdinalIgnoreCase)
-            && !trimmed.Contains(':', StringComparison.Ordinal)
+            && !trimmed.AsSpan(Path.GetPathRoot(trimmed.AsSpan()).Length).Contains(':')
             && (File.Exists(trimmed) || PostgresText.Split(trimmed) is null))
         {
             return FromFile(trimmed);
@@ -134,7 +134,7 @@ public sealed class StoreAddress
         try
         {
             // No shell expands a ~ in a file or after "sqlite:".
-            bool isAtHome = path.StartsWith("~/", StringComparison.Ordinal) && !File.Exists(path);
+            bool isAtHome = path is ['~', _, ..] && Path.EndsInDirectorySeparator(path[..2]) && !File.Exists(path);
             string full = Path.GetFullPath(isAtHome ? Home + path[1..] : path);
             return Path.EndsInDirectorySeparator(full) || Directory.Exists(full)
                 ? throw new StoreException($"The store '{path}' is a folder; give the path of a file in it.")

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Reflection;
+using System.Text;
 using TaskSwarm.App.Output;
 using TaskSwarm.Cluster;
 
@@ -163,7 +164,12 @@ internal sealed class LocalNodes : IDisposable
     {
         string program = Environment.ProcessPath!;
         string[] head = Invocation.IsDotnet(program) ? [Assembly.GetEntryAssembly()!.Location] : [];
-        return new(program, [.. head, .. arguments]) { RedirectStandardOutput = true, RedirectStandardInput = true };
+        return new(program, [.. head, .. arguments])
+        {
+            RedirectStandardOutput = true,
+            RedirectStandardInput = true,
+            StandardOutputEncoding = Encoding.UTF8,
+        };
     }
 
     private void StartNode()

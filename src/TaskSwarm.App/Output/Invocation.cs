@@ -31,13 +31,15 @@ internal static class Invocation
     /// <summary>Whether an executable is the .NET host, which takes the program as its first argument.</summary>
     public static bool IsDotnet(string file) => Path.GetFileNameWithoutExtension(file) == "dotnet";
 
+    /// <summary>The first file of a name in the folders of PATH; null if there is none.</summary>
+    public static string? OnPath(string name) => (Environment.GetEnvironmentVariable("PATH") ?? "")
+        .Split(Path.PathSeparator).Select(folder => Path.Combine(folder, name)).FirstOrDefault(File.Exists);
+
     /// <summary>The name of an executable if the shell finds it by that, else its path.</summary>
     private static string Shortest(string executable)
     {
         string name = Path.GetFileName(executable);
-        string? found = (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator)
-            .Select(folder => Path.Combine(folder, name)).FirstOrDefault(File.Exists);
-        if (found is not null && (IsDotnet(executable) || Target(found) == executable))
+        if (OnPath(name) is string found && (IsDotnet(executable) || Target(found) == executable))
         {
             return OperatingSystem.IsWindows() ? Path.GetFileNameWithoutExtension(name) : name;
         }

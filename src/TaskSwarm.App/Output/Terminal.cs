@@ -52,8 +52,16 @@ internal sealed class Terminal
     /// <summary>The terminal of this process. Colours follow https://no-color.org.</summary>
     public static Terminal OfProcess()
     {
-        bool dumb = Environment.GetEnvironmentVariable("TERM") is null or "" or "dumb";
+        // The consoles of Windows have no TERM.
+        string? term = Environment.GetEnvironmentVariable("TERM");
+        bool dumb = term == "dumb" || (string.IsNullOrEmpty(term) && !OperatingSystem.IsWindows());
         bool plain = dumb || !string.IsNullOrEmpty(Environment.GetEnvironmentVariable("NO_COLOR"));
+        if (OperatingSystem.IsWindows())
+        {
+            WindowsConsole.UseUnicode();
+            plain = plain || !WindowsConsole.EnableColours();
+        }
+
         bool watched = !Console.IsErrorRedirected && !dumb;
         return new Terminal
         {

@@ -1,7 +1,7 @@
 using TaskSwarm.App.Clusters;
 using TaskSwarm.App.Output;
+using TaskSwarm.Scenarios;
 using TaskSwarm.Scenarios.Format;
-using TaskSwarm.Scenarios.Import;
 using TaskSwarm.Store;
 
 namespace TaskSwarm.App.Runs;
@@ -42,7 +42,7 @@ internal static class ShellCommand
     /// the program's name instead, since they outlive the way in which it was started.</summary>
     public static string AsStarted(Terminal terminal, string command) =>
         command.StartsWith(CommandLine.Program + " ", StringComparison.Ordinal)
-            ? string.Join(' ', terminal.Program().Select(Quote)) + command[CommandLine.Program.Length..]
+            ? ShellWords.Call(terminal.Program(), ShellWords.Current) + command[CommandLine.Program.Length..]
             : command;
 
     public static string Of(IEnumerable<string> words) =>
@@ -63,5 +63,5 @@ internal static class ShellCommand
     public static bool IsPipe(string file) => file.StartsWith("/dev/", StringComparison.Ordinal)
         || file.StartsWith("/proc/self/fd/", StringComparison.Ordinal);
 
-    public static string Quote(string word) => word == "" ? "''" : TableChoices.ForShell(word);
+    public static string Quote(string word) => ShellWords.Quote(word, ShellWords.Current);
 }

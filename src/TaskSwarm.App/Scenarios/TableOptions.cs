@@ -21,7 +21,7 @@ internal sealed class TableOptions
     ];
 
     public static Option<string[]> Column() =>
-        Options.Repeated("--column", "MEANING=COLUMN", "A column's meaning, as in weight='Gross Wt:lb' (repeatable)");
+        Options.Repeated("--column", "MEANING=COLUMN", "A column's meaning, as in weight=\"Gross Wt:lb\" (repeatable)");
 
     public static Option<string[]> Sheet() =>
         Options.Repeated("--sheet", "NAME", "Sheet of the orders, or vehicles=NAME (default: the one that fits)");

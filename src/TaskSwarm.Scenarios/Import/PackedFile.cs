@@ -18,7 +18,8 @@ public static class PackedFile
         ArgumentNullException.ThrowIfNull(path);
         try
         {
-            using ZipArchive? zip = IsZip(path) && new FileInfo(path).Length > 0 ? ZipFile.OpenRead(path) : null;
+            using FileStream? file = IsZip(path) && new FileInfo(path).Length > 0 ? Open(path) : null;
+            using ZipArchive? zip = file is null ? null : new ZipArchive(file);
             if (zip is not null && FilesOf(zip) is [var only])
             {
                 return only.Name;
@@ -46,7 +47,7 @@ public static class PackedFile
     public static T Read<T>(string path, Func<Stream, T> read)
     {
         ArgumentNullException.ThrowIfNull(read);
-        using FileStream file = File.OpenRead(path);
+        using FileStream file = Open(path);
         using ZipArchive? zip = IsZip(path) ? Unpacking("zip", () => new ZipArchive(file)) : null;
         Stream Unzipped() => IsGzip(file) ? new GZipStream(file, CompressionMode.Decompress) : file;
         using Stream content = zip is not null ? Unpacking("zip", OnlyFileOf(zip).Open) : Unzipped();
@@ -83,7 +84,7 @@ public static class PackedFile
     /// <inheritdoc cref="Read" path="/exception"/>
     internal static byte[]? ReadAll(string path, int max, bool unzips)
     {
-        using FileStream file = File.OpenRead(path);
+        using FileStream file = Open(path);
         if (unzips && IsZip(path))
         {
             using ZipArchive zip = Unpacking("zip", () => new ZipArchive(file));
@@ -98,6 +99,11 @@ public static class PackedFile
 
     internal static bool IsUnreadable(Exception e) =>
         e is IOException or InvalidDataException or UnauthorizedAccessException or ArgumentException;
+
+    /// <summary>Also opens a file that another program may write, as Excel on Windows does with all that it shows.
+    /// </summary>
+    private static FileStream Open(string path) =>
+        new(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
 
     /// <summary>Checks the magic number, since browsers unpack a download and keep its name.</summary>
     private static bool IsGzip(FileStream file)

@@ -49,11 +49,8 @@ public sealed class TableChoices
         return $"--column {section}{key}={ForShell(value.ReplaceLineEndings(" "))}";
     }
 
-    /// <summary>A word as a shell needs it.</summary>
-    public static string ForShell(string text) =>
-        text.All(c => char.IsAsciiLetterOrDigit(c) || "-_./=:,+@%".Contains(c, StringComparison.Ordinal))
-            ? text
-            : $"'{text.Replace("'", @"'\''", StringComparison.Ordinal)}'";
+    /// <summary>A word as the user's shell needs it; nothing for an empty one.</summary>
+    public static string ForShell(string text) => text.Length == 0 ? "" : ShellWords.Quote(text, ShellWords.Current);
 
     /// <summary>Opens a table, in a workbook the chosen sheet or else the one that fits a layout best.</summary>
     public TextTable? Open(string path, TableLayout layout, List<Problem> problems, List<string> notes)

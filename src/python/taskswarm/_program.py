@@ -22,6 +22,7 @@ from ._rules import Rules
 
 _VARIABLE = "TASKSWARM_PROGRAM"
 _LINGER_SECONDS = 0.0002
+_STORING_SECONDS = 10
 _BUILT = Path("src", "TaskSwarm.Cli", "bin", "Release", "net10.0", "TaskSwarm.Cli.dll")
 _HOW_TO_GET_IT = (
     "Install the .NET 10 SDK (https://dotnet.microsoft.com/download), and in a clone of TaskSwarm run\n"
@@ -67,12 +68,20 @@ def call(arguments: Sequence[str], rules: Rules | None = None) -> Ended:
         try:
             output = _converse(child.stdout, child.stdin, rules)
         except BaseException:
-            child.terminate()
-            child.communicate()
+            _stop(child)
             raise
         code = child.wait()
         notes.seek(0)
         return Ended(code, output.decode(), notes.read().decode(errors="replace").strip())
+
+
+def _stop(child: subprocess.Popen[bytes]) -> None:
+    if sys.platform == "win32":
+        # Here terminate() kills. The console has passed Ctrl-C on, so the program gets time to store its run.
+        with contextlib.suppress(subprocess.TimeoutExpired):
+            child.communicate(timeout=_STORING_SECONDS)
+    child.terminate()
+    child.communicate()
 
 
 def _converse(lines: IO[bytes], answers: IO[bytes], rules: Rules | None) -> bytes:
@@ -80,8 +89,8 @@ def _converse(lines: IO[bytes], answers: IO[bytes], rules: Rules | None) -> byte
     linger = _lingering(lines)
 
     def say(line: bytes) -> None:
-        # The exit code will say why the program has ended.
-        with contextlib.suppress(BrokenPipeError):
+        # The exit code will say why the program has ended. Windows calls a broken pipe an invalid argument.
+        with contextlib.suppress(OSError):
             while line:
                 line = line[os.write(answers.fileno(), line) :]
             linger()

@@ -18,7 +18,7 @@ internal sealed class FerryTrips(FleetPlan plan) : IRunReader, IAdviceSource
         .. from ferry in _passengers
            let vehicles = string.Join(", ", ferry.Value.Select(vehicle => plan.Fleet[vehicle].Name))
            select $"{vehicles} {(ferry.Value.Count == 1 ? "takes" : "take")} {ferry.Key}. No wait for it is planned, "
-               + "so check its timetable; --set 'travel.speeds={ferry: 0km/h}' plans without ferries.",
+               + "so check its timetable; --set \"travel.speeds={ferry: 0km/h}\" plans without ferries.",
     ];
 
     /// <summary>Whether any vehicle of a plan could take one.</summary>

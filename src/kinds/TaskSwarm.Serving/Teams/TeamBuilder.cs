@@ -104,7 +104,7 @@ internal sealed partial class TeamBuilder(ScenarioReading scenario, OutcomesSect
         {
             scenario.Problem(section.Table.Problem(
                 "no outcomes of models", "a column called model and one called correct, or a column for each model",
-                "--set outcomes.columns.model=TITLE or --set 'outcomes.columns.models=[TITLE, TITLE]' names them"));
+                "--set outcomes.columns.model=TITLE or --set \"outcomes.columns.models=[TITLE, TITLE]\" names them"));
         }
 
         return members.Count == 0 ? null : [.. members];
