@@ -24,8 +24,8 @@ internal sealed class ActorTree : ITurnCaller, IDisposable
     /// <summary>For each agent, the outside actor that last sent it a message.</summary>
     private readonly SortedDictionary<int, (IActorRef Outside, IActorRef Agent)> _writers = [];
 
-    /// <summary>By agent; null for one that has stopped, or that another node executes.</summary>
-    private IActorRef?[] _actors = [];
+    /// <summary>By agent; empty for one that has stopped, or that another node executes.</summary>
+    private ActorSeat[] _actors = [];
     private int _known;
 
     /// <summary>Creates the actors of all agents that this process executes. Without a <paramref name="pace"/>,
@@ -84,7 +84,7 @@ internal sealed class ActorTree : ITurnCaller, IDisposable
         for (; _known < agents; _known++)
         {
             var id = new AgentId(_known);
-            if (_run.IsLocal(id) && _actors[_known] is null && _run.CellAt(id).Status != AgentStatus.Stopped)
+            if (_run.IsLocal(id) && _actors[_known].Address is null && _run.CellAt(id).Status != AgentStatus.Stopped)
             {
                 StartActor(_run.CellAt(id), RegionOf(id, agents));
             }
@@ -98,7 +98,7 @@ internal sealed class ActorTree : ITurnCaller, IDisposable
         {
             if (!_run.IsLocal(new AgentId(agent)))
             {
-                _actors[agent]?.Tell(PoisonPill.Instance, ActorRefs.NoSender);
+                _actors[agent].Address?.Tell(PoisonPill.Instance, ActorRefs.NoSender);
             }
         }
 
@@ -106,19 +106,22 @@ internal sealed class ActorTree : ITurnCaller, IDisposable
         _known = 0;
     }
 
-    /// <summary>Registers an agent's actor; null when it has stopped.</summary>
-    public void Seat(AgentId agent, IActorRef? actor) => _actors[agent.Index] = actor;
+    /// <summary>Registers an agent's actor; an empty seat when it has stopped.</summary>
+    public void Seat(AgentId agent, ActorSeat actor) => _actors[agent.Index] = actor;
 
     /// <summary>Registers a supervisor; null when it has stopped.</summary>
     public void Seat(SquadSeat seat, IActorRef? supervisor) => _supervisors[seat] = supervisor;
 
-    public AgentCrash? Call(AgentCell agent, RegionCore region) => _actors[agent.Id.Index] is { } actor
+    public AgentCrash? Call(AgentCell agent, RegionCore region) => _actors[agent.Id.Index].Address is { } actor
         ? TurnsOf(region).Begin.Pass(actor)
         : agent.TakeTurn(region); // It has stopped; the kernel counts what still arrives.
 
-    /// <summary>Nothing: how Akka lays out an actor is its own affair.</summary>
     public void ReadAhead(ReadOnlySpan<int> agents)
     {
+        foreach (int agent in agents)
+        {
+            _actors[agent].ReadAhead();
+        }
     }
 
     /// <summary>Has the supervisors act on an agent's crash; then the agent handles the rest of its window.</summary>
@@ -126,12 +129,12 @@ internal sealed class ActorTree : ITurnCaller, IDisposable
     public AgentCrash? GoOn(AgentCell agent, RegionCore region)
     {
         Dispatcher.Process();
-        return _actors[agent.Id.Index] is { } actor ? TurnsOf(region).GoOn.Pass(actor) : agent.Resume(region);
+        return _actors[agent.Id.Index].Address is { } actor ? TurnsOf(region).GoOn.Pass(actor) : agent.Resume(region);
     }
 
     /// <summary>The actor of an agent; null if the run has none of this name, or if it has stopped.</summary>
-    public IActorRef? Find(string agent) =>
-        _actors.Where((actor, index) => actor is not null && _run.Cells[index].Name == agent).FirstOrDefault();
+    public IActorRef? Find(string agent) => _actors.Select(seat => seat.Address)
+        .Where((actor, index) => actor is not null && _run.Cells[index].Name == agent).FirstOrDefault();
 
     /// <summary>Takes a message from outside for an agent; its answers go to the sender.</summary>
     /// <returns>False if the run cannot take it, since other nodes execute a part of it.</returns>

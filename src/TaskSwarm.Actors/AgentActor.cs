@@ -34,14 +34,14 @@ internal sealed class AgentActor(ActorTree tree, AgentCell agent) : ActorBase
         return true;
     }
 
-    protected override void PreStart() => tree.Seat(agent.Id, Self);
+    protected override void PreStart() => tree.Seat(agent.Id, new ActorSeat(this, Context));
 
     /// <summary>No cleanup: the agent's state is in its cell, and the kernel decides what survives.</summary>
     protected override void PreRestart(Exception reason, object message)
     {
     }
 
-    protected override void PostStop() => tree.Seat(agent.Id, null);
+    protected override void PostStop() => tree.Seat(agent.Id, default);
 }
 
 /// <summary>
