@@ -55,8 +55,8 @@ public sealed class RunStore : IAsyncDisposable
                 return true;
             }));
 
-            // Who may create a store is about to write.
-            store._work = database.Options.CreateIfMissing ? [store.WarmUpAsync()] : [];
+            // Who may create a store is about to write. A failure of the plugin is left to the first commit.
+            store._work = database.Options.CreateIfMissing ? [database.StartAsync()] : [];
             return store;
         }
         catch
@@ -289,6 +289,21 @@ public sealed class RunStore : IAsyncDisposable
         await Database.DisposeAsync();
     }
 
+    /// <summary>The epochs of <see cref="ReadEpochsAsync"/>, with their checksums verified, but without the plugin,
+    /// whose start takes longer than most reports.</summary>
+    internal async IAsyncEnumerable<EpochBlock> ScanEpochsAsync(
+        string runId, [EnumeratorCancellation] CancellationToken cancellation)
+    {
+        Session session = Reading("while a run was read", cancellation);
+        foreach (Stretch stretch in await EpochChain.StretchesAsync(session, runId))
+        {
+            await foreach (EpochBlock block in EpochChain.ScanAsync(session, stretch))
+            {
+                yield return block;
+            }
+        }
+    }
+
     /// <summary>Gives another actor system a journal in this store, for persistence ids that no run can have.</summary>
     /// <returns>The id of the plugin.</returns>
     internal Task<string> AddJournalAsync(ActorSystem system, CancellationToken cancellation = default) =>
@@ -326,13 +341,6 @@ public sealed class RunStore : IAsyncDisposable
         AnswerTable.ReadAsync(Reading("while answers were read", cancellation), runId, cancellation);
 
     internal Session Reading(string during, CancellationToken stop) => new(Database, during, null, stop);
-
-    /// <summary>Starts the plugin while a run is prepared. A failure is left to the first commit.</summary>
-    private async Task WarmUpAsync()
-    {
-        PersistenceSystem system = await Database.StartAsync();
-        await system.UseAsync(Database, s => s.WarmUpAsync(_closing.Token));
-    }
 
     private async Task<RunWriter> StartAsync(Func<RunClaim, Task<ClaimedRun>> claim, string layoutId)
     {

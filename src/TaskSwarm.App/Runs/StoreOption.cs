@@ -69,5 +69,5 @@ internal sealed class StoreOption : Option<string?>
     }
 
     public int Use(ParseResult parsed, Argument<string> run, Func<RunArchive, PersistedRun, int> use) => Use(
-        parsed, archive => use(archive, archive.FindAsync(parsed.GetRequiredValue(run)).GetAwaiter().GetResult()));
+        parsed, archive => use(archive, archive.OpenAsync(parsed.GetRequiredValue(run)).GetAwaiter().GetResult()));
 }

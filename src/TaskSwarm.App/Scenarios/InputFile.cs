@@ -39,6 +39,11 @@ internal sealed class InputFile(ScenarioCatalog catalog, string file)
             return ending is ".yaml" or ".yml" ? [] : [.. ofOrders];
         }
 
+        if (ending is ".yaml" or ".yml" && ScenarioLoader.IsScenario(file))
+        {
+            return [];
+        }
+
         bool isTable = Directory.Exists(file) || (TableImport.IsTable(file) && ending != ".json");
         bool areOutcomesMeant = isTable && Choices is null && (Mapping.Mappings.Declares(OutcomeOptions.Section)
             || Overrides.Set.Any(set => set.StartsWith(OutcomeOptions.Section + ".", StringComparison.Ordinal)));

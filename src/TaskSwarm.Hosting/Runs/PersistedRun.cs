@@ -18,16 +18,13 @@ internal sealed class PersistedRun
     /// version.</summary>
     public PersistedRun(
         RunRecord record, RunDescription description, ScenarioLoader loader, FormerLayout? former = null,
-        FormerLayout? formerEnding = null)
+        FormerLayout? formerEnding = null, Lazy<RunTimeline>? timeline = null)
     {
         Record = record;
         Description = description;
         Former = former;
         _isForeign = !loader.Knows(record.Kind);
-        _timeline = new Lazy<RunTimeline>(() => loader.Knows(record.Kind)
-            ? RunTimeline.Of(description, loader)
-            : throw new RunArchiveException($"Run {record.Id} is of kind {record.Kind}, which this program does not "
-                + "know, so it cannot simulate it: use the program that stored it."));
+        _timeline = timeline ?? TimelineOf(record, description, loader);
         _simulation = new Lazy<Simulation>(() =>
         {
             try
@@ -58,6 +55,13 @@ internal sealed class PersistedRun
     /// <summary>Its last scenario as a simulation, to show the run; a stand-in if this program cannot load
     /// it.</summary>
     public Simulation Simulation => _simulation.Value;
+
+    /// <summary>Loads the scenarios of a run on first use.</summary>
+    public static Lazy<RunTimeline> TimelineOf(RunRecord record, RunDescription description, ScenarioLoader loader) =>
+        new(() => loader.Knows(record.Kind)
+            ? RunTimeline.Of(description, loader)
+            : throw new RunArchiveException($"Run {record.Id} is of kind {record.Kind}, which this program does not "
+                + "know, so it cannot simulate it: use the program that stored it."));
 
     /// <summary>Reads a window, with or without the messages, which are most of it.</summary>
     /// <exception cref="RunArchiveException">It holds events or messages of a program that this one does not know, and

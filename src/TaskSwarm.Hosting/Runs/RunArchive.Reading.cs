@@ -1,5 +1,6 @@
 using TaskSwarm.Kernel.Answers;
 using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Store;
@@ -13,7 +14,14 @@ internal sealed partial class RunArchive
     /// <exception cref="StoreException">There is no such run, or it cannot be read.</exception>
     /// <exception cref="RunArchiveException">Its description is damaged, or it is older than the first release.
     /// </exception>
-    public async Task<PersistedRun> FindAsync(string id, CancellationToken cancellation = default)
+    public Task<PersistedRun> FindAsync(string id, CancellationToken cancellation = default) =>
+        FindAsync(id, loadsAhead: false, cancellation);
+
+    /// <summary>A run whose scenario will be needed, and is therefore loaded on another processor meanwhile.</summary>
+    /// <inheritdoc cref="FindAsync(string, CancellationToken)" path="/exception"/>
+    public Task<PersistedRun> OpenAsync(string id) => FindAsync(id, loadsAhead: true, default);
+
+    private async Task<PersistedRun> FindAsync(string id, bool loadsAhead, CancellationToken cancellation)
     {
         RunRecord record = await store.FindAsync(id, cancellation);
         var description = RunDescription.Read(record.Description);
@@ -24,13 +32,21 @@ internal sealed partial class RunArchive
                 + "versions read: use that version.");
         }
 
+        Lazy<RunTimeline> timeline = PersistedRun.TimelineOf(record, description, loader);
+        if (loadsAhead)
+        {
+            // Whoever needs the timeline gets its failure.
+            _ = Task.Run(() => timeline.Value, cancellation);
+            loader.Prepare(record.Kind);
+        }
+
         string? windows = description.Format < RunDescription.NamesLayout ? null : description.Layout;
         string? ending = EndingData.LayoutOf(record.Ending);
         StoredLayout current = RunLayouts.OfWindows(loader.AssemblyOf(record.Kind));
         FormerLayout? former = await FormerAsync(record, windows, current, cancellation);
         return new PersistedRun(
             record, description, loader, former,
-            ending == windows ? former : await FormerAsync(record, ending, current, cancellation));
+            ending == windows ? former : await FormerAsync(record, ending, current, cancellation), timeline);
     }
 
     /// <summary>The windows of a run that end after one time and begin before another, in order.</summary>
@@ -39,15 +55,29 @@ internal sealed partial class RunArchive
     /// <exception cref="StoreException">The stored data cannot be read.</exception>
     public IAsyncEnumerable<WindowRecord> WindowsAsync(
         PersistedRun run, SimTime from, SimTime to, CancellationToken cancellation = default) =>
-        !run.HasEvents
-            ? throw new RunArchiveException($"{run.Gap} Its windows cannot be shown.")
-            : store.ReadEpochsAsync(run.Record.Id, 1, cancellation)
-                .Where(epoch => epoch.UntilMicros >= from.Micros)
-                .SelectMany(WindowCodec.Split)
-                .Select(bytes => (Bytes: bytes, Window: WindowCodec.ReadBounds(bytes)))
-                .TakeWhile(w => w.Window.Start <= to)
-                .Where(w => w.Window.End > from)
-                .Select(w => run.Read(w.Bytes));
+        EpochsAsync(run, cancellation)
+            .Where(epoch => epoch.UntilMicros >= from.Micros)
+            .SelectMany(WindowCodec.Split)
+            .Select(bytes => (Bytes: bytes, Window: WindowCodec.ReadBounds(bytes)))
+            .TakeWhile(w => w.Window.Start <= to)
+            .Where(w => w.Window.End > from)
+            .Select(w => run.Read(w.Bytes));
+
+    /// <summary>The domain events of a run, in order. Its messages, which are most of it, are not decoded.</summary>
+    /// <inheritdoc cref="WindowsAsync" path="/exception"/>
+    public IEnumerable<EventRecord> Events(PersistedRun run)
+    {
+        foreach (EpochBlock epoch in EpochsAsync(run, default).ToBlockingEnumerable())
+        {
+            foreach (ReadOnlyMemory<byte> window in WindowCodec.Split(epoch))
+            {
+                foreach (EventRecord record in run.Read(window, withMessages: false).Events)
+                {
+                    yield return record;
+                }
+            }
+        }
+    }
 
     /// <summary>A run's result at each of its snapshots, oldest first.</summary>
     /// <exception cref="RunArchiveException">This version cannot read a snapshot.</exception>
@@ -132,6 +162,10 @@ internal sealed partial class RunArchive
 
         return new Verification(mismatch, recorder?.Windows ?? result.Windows, past.From, core.Now, result);
     }
+
+    private IAsyncEnumerable<EpochBlock> EpochsAsync(PersistedRun run, CancellationToken cancellation) => run.HasEvents
+        ? store.ScanEpochsAsync(run.Record.Id, cancellation)
+        : throw new RunArchiveException($"{run.Gap} Its windows cannot be shown.");
 
     private static Mismatch? MismatchAtEnd(PersistedRun run, VerifyRecorder? recorder, RunResult result)
     {

@@ -173,13 +173,17 @@ internal sealed partial class RunArchive(
     /// <summary>Executes a new run from its start, in this version's layout.</summary>
     private Task<RecordedRun> StartAsync(NewRun run, RunPast inputs, RunRequest request)
     {
-        RunDescription description = run.Description with
+        // The run need not wait for its layout, for which all types of its kind are loaded.
+        Task<RunWriter> creating = Task.Run(() =>
         {
-            Layout = RunLayouts.OfWindows(loader.AssemblyOf(run.Timeline.Last.Kind)).Id,
-            Format = RunDescription.NamesLayout,
-        };
-        Task<RunWriter> creating = CreateAsync(run with { Description = description }, request.Spec);
-        return MakeAsync(creating, run.Timeline, description, inputs, request);
+            RunDescription description = run.Description with
+            {
+                Layout = RunLayouts.OfWindows(loader.AssemblyOf(run.Timeline.Last.Kind)).Id,
+                Format = RunDescription.NamesLayout,
+            };
+            return CreateAsync(run with { Description = description }, request.Spec);
+        });
+        return MakeAsync(creating, run.Timeline, run.Description, inputs, request);
     }
 
     /// <summary>The inputs of a run that is repeated from its start.</summary>

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Audits;
+using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
@@ -15,6 +16,9 @@ internal interface IRunHistory
     /// <summary>The windows that overlap an interval of simulated time, its end included, in order; windows without
     /// events may be omitted.</summary>
     IEnumerable<WindowRecord> Windows(SimTime from, SimTime to);
+
+    /// <summary>The domain events of all windows, in order.</summary>
+    IEnumerable<EventRecord> Events() => Windows(SimTime.Zero, SimTime.Never).SelectMany(window => window.Events);
 }
 
 /// <summary>The metadata of a run: everything except its events.</summary>
@@ -102,6 +106,8 @@ internal sealed class StoredHistory(RunArchive archive, PersistedRun run) : IRun
         return archive.WindowsAsync(run, from, to).ToBlockingEnumerable().Select(
             window => window with { BodiesAt = new SimTime(window.Window.End.Micros / period * period) });
     }
+
+    public IEnumerable<EventRecord> Events() => archive.Events(run);
 
     private static RunFork? ForkOf(PersistedRun run)
     {

@@ -9,13 +9,13 @@ namespace TaskSwarm.Scenarios.Format;
 /// <summary>A field of a section, as used by the parser and the JSON Schema; declared by
 /// <see cref="FieldAttribute"/>.</summary>
 internal sealed class Field(
-    string name, string description, Shape shape, bool isRequired, string? defaultText, string? reason)
+    string name, string description, Lazy<Shape> shape, bool isRequired, string? defaultText, string? reason)
 {
     /// <summary>The key in the file, in camelCase.</summary>
     public string Name => name;
 
     /// <summary>The value of a field that is left out; null if it has none.</summary>
-    public SourceNode? Default { get; } = defaultText is null ? null : ReadDefault(name, shape, defaultText);
+    public SourceNode? Default { get; } = defaultText is null ? null : ReadDefault(name, shape.Value, defaultText);
 
     public bool IsRequired => isRequired;
 
@@ -23,12 +23,12 @@ internal sealed class Field(
     public string? FixedAtStart { get; init; }
 
     /// <summary>The expected value, for messages.</summary>
-    public string Expected => shape.Expected;
+    public string Expected => shape.Value.Expected;
 
     public JsonObject Schema()
     {
-        JsonObject schema = shape.Schema();
-        schema["description"] = shape.Note is { } note ? $"{description}: {note}" : description;
+        JsonObject schema = shape.Value.Schema();
+        schema["description"] = shape.Value.Note is { } note ? $"{description}: {note}" : description;
         if (Default is not null)
         {
             schema["default"] = Default.ToJson();
@@ -40,17 +40,17 @@ internal sealed class Field(
     public bool TryRead(SourceNode? node, NodePath path, Problems problems, out object? value)
     {
         value = null;
-        if (node is ScalarNode { Kind: ScalarKind.Null } && shape.Empty(node.Place) is { } empty)
+        if (node is ScalarNode { Kind: ScalarKind.Null } && shape.Value.Empty(node.Place) is { } empty)
         {
             // A key whose lines are all commented out is empty, or counts as omitted if it cannot be.
-            node = IsRequired || shape.TryReadAny(empty, path, new Problems(), out _) ? empty : null;
+            node = IsRequired || shape.Value.TryReadAny(empty, path, new Problems(), out _) ? empty : null;
         }
         if ((node ?? Default) is not { } source)
         {
             return true;
         }
         Problems own = reason is null ? problems : new Problems();
-        bool isGood = shape.TryReadAny(source, path, own, out value);
+        bool isGood = shape.Value.TryReadAny(source, path, own, out value);
         if (reason is not null)
         {
             foreach (Problem problem in own.InOrder())
@@ -62,7 +62,7 @@ internal sealed class Field(
     }
 
     public Field With(Shape other, string? or, string? otherDescription) =>
-        new(name, otherDescription ?? description, other, isRequired && or is null, or, reason)
+        new(name, otherDescription ?? description, new Lazy<Shape>(other), isRequired && or is null, or, reason)
         {
             FixedAtStart = FixedAtStart,
         };
@@ -247,7 +247,10 @@ internal sealed class SectionFields(ConstructorInfo constructor, string what, Se
         string key = field.Key ?? JsonNamingPolicy.CamelCase.ConvertName(name);
         try
         {
-            var read = new Field(key, field.Description, TypeShapes.Of(type, field), isRequired, or, field.Reason)
+            Lazy<Shape> shape = TypeShapes.IsCommon(type)
+                ? new(() => TypeShapes.Of(type, field))
+                : new(TypeShapes.Of(type, field));
+            var read = new Field(key, field.Description, shape, isRequired, or, field.Reason)
             {
                 FixedAtStart = field.FixedAtStart,
             };

@@ -321,6 +321,15 @@ public sealed partial class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, S
             : null;
     }
 
+    /// <summary>Builds the shapes of a kind ahead of their use; on any thread.</summary>
+    internal void Prepare(string kind)
+    {
+        foreach (IScenarioKind known in kinds.Where(known => known.Name == kind))
+        {
+            _ = IScenarioFields.Of(known, known.CatalogFrom(strategies));
+        }
+    }
+
     /// <summary>How long before the day the run of a kind begins, unless the scenario says so.</summary>
     private SimDuration PlanningOf(MapNode map) =>
         KindOf(map) is { } kind

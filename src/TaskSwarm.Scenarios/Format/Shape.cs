@@ -203,6 +203,12 @@ internal static class TypeShapes
         _ => Call(nameof(Of), type),
     };
 
+    /// <summary>Whether a type is a section of all kinds. Scenarios leave most of these out, so their shapes
+    /// are built on first use. Those of a kind are built at once, which shows its author every mistake.</summary>
+    public static bool IsCommon(Type type) => type.IsGenericType
+        ? Array.TrueForAll(type.GetGenericArguments(), IsCommon)
+        : type.Assembly == typeof(Shape).Assembly;
+
     /// <summary>A bound or default as text in a file.</summary>
     public static string TextOf(object value) => value switch
     {
@@ -223,15 +229,25 @@ internal static class TypeShapes
         {
             throw new InvalidOperationException($"No field can be a [{type}]; take an IReadOnlyList.");
         }
-        return item.IsGenericType && item.GetGenericTypeDefinition() == typeof(KeyValuePair<,>)
-            ? Call(nameof(Map), item.GetGenericArguments()[1], Of(item.GetGenericArguments()[1], field, true), field)
-            : Call(nameof(List), item, Of(item, field, true), isItem ? new FieldAttribute("") { MinItems = 1 } : field);
+        if (item.IsGenericType && item.GetGenericTypeDefinition() == typeof(KeyValuePair<,>))
+        {
+            Type value = item.GetGenericArguments()[1];
+            return Call(nameof(Map), value, Of(value, field, isItem: true), field);
+        }
+
+        var ofItem = new Lazy<Shape>(() => Of(item, field, isItem: true));
+        Shape items = IsCommon(item) && !field.OrSingle ? Call(nameof(Deferred), item, ofItem) : ofItem.Value;
+        return Call(nameof(List), item, items, isItem ? new FieldAttribute("") { MinItems = 1 } : field);
     }
 
     private static Shape Call(string method, Type type, params object[] arguments) =>
         (Shape)typeof(TypeShapes).GetMethods(BindingFlags.Static | BindingFlags.Public | BindingFlags.NonPublic)
             .Single(candidate => candidate.Name == method && candidate.IsGenericMethod)
             .MakeGenericMethod(type).Invoke(null, BindingFlags.DoNotWrapExceptions, null, arguments, null)!;
+
+    /// <summary>For the items of a list, which needs no more of them than this.</summary>
+    private static ValueShape<T> Deferred<T>(Lazy<Shape> shape) =>
+        new("", () => shape.Value.Schema(), at => at.As((Shape<T>)shape.Value));
 
     private static Shape<Located<T>> Located<T>(Shape<T> inner) => inner.Located();
 
@@ -244,8 +260,15 @@ internal static class TypeShapes
     private static ValueShape<IReadOnlyList<KeyValuePair<string, T>>> Map<T>(Shape<T> item, FieldAttribute field) =>
         CompositeShapes.Map(item, field.MinItems, field.MaxItems);
 
-    private static Shape<T> Words<T>() where T : struct, Enum =>
-        Shape.Choice([.. Enum.GetValues<T>().Select(value => (WordOf(value), value))]);
+    private static Shape<T> Words<T>() where T : struct, Enum => WordsOf(typeof(T)).Select(value => (T)value);
+
+    /// <summary>Not generic, since .NET would compile it anew for each enumeration.</summary>
+    private static Shape<Enum> WordsOf(Type type)
+    {
+        Enum[] values = [.. Enum.GetValues(type).Cast<Enum>()];
+        string[] words = Array.ConvertAll(values, WordOf);
+        return ScalarShapes.Word(words).Select(word => values[Array.IndexOf(words, word)]);
+    }
 
     private static string WordOf(Enum value)
     {

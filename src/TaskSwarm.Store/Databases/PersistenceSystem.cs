@@ -23,7 +23,6 @@ internal sealed class PersistenceSystem : IEntityServiceInterceptor
     private readonly Lazy<SqlReadJournal> _queries;
     private volatile Database? _database;
     private int _unanswered;
-    private bool _isWarm;
 
     private PersistenceSystem(string provider)
     {
@@ -91,15 +90,6 @@ internal sealed class PersistenceSystem : IEntityServiceInterceptor
         T answer = _database == user ? await request(this) : throw new StoreException($"{user.Address} is closed.");
         Interlocked.Decrement(ref _unanswered);
         return answer;
-    }
-
-    /// <summary>Recovers an id without events, since the first query of a process has much to compile.</summary>
-    public async Task<object?> WarmUpAsync(CancellationToken needless)
-    {
-        await Journal.Ask(new Identify(null), CancellationToken.None);
-        return needless.IsCancellationRequested || Interlocked.Exchange(ref _isWarm, true)
-            ? null
-            : await Journal.Ask<object>(asker => new ReplayMessages(1, 0, 0, ":", asker), null, CancellationToken.None);
     }
 
     public async Task<IReadOnlyList<EventEnvelope>> EventsAsync(string run, long from, long to)

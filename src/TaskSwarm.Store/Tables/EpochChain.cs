@@ -99,6 +99,24 @@ internal static class EpochChain
         }
     }
 
+    /// <summary>All epochs of a stretch, verified, by the catalogue's statements.</summary>
+    public static async IAsyncEnumerable<EpochBlock> ScanAsync(Session session, Stretch stretch)
+    {
+        (RunRow row, long last) = stretch;
+        ChainLink head = await LinkAsync(session, row, row.ForkEpoch);
+        for (long epoch = row.ForkEpoch + 1; epoch <= last; epoch++)
+        {
+            (long sequence, EpochRecord record) = await JournalTable.FindAsync(session, row, epoch, head.Sequence);
+            yield return await OpenAsync(session, row, record, epoch, head);
+            head = record.Link with { Sequence = sequence };
+        }
+
+        if (last == row.Record.Epochs)
+        {
+            row.RequireEnd(session, head);
+        }
+    }
+
     /// <summary>Verifies an epoch against the chain before it, and reads its pieces.</summary>
     public static Task<EpochBlock> OpenAsync(
         Session session, RunRow row, EpochRecord record, long number, ChainLink before) =>

@@ -7,12 +7,12 @@ namespace TaskSwarm.Store.Tables;
 /// run ahead of its epochs by one for each writer that has taken over.</summary>
 internal static class JournalTable
 {
-    /// <summary>One of a run's own epochs, not verified.</summary>
-    public static Task<EpochRow> FindAsync(Session session, RunRow row, long epoch) =>
+    /// <summary>One of a run's own epochs, not verified, after a sequence number.</summary>
+    public static Task<EpochRow> FindAsync(Session session, RunRow row, long epoch, long after = 0) =>
         session.VerifyAsync(row.Id, $" at epoch {epoch}", async () =>
         {
             // It would have this sequence number if the run had had a single writer.
-            EpochRow? found = await FirstEpochFromAsync(session, row.Id, epoch - row.ForkEpoch);
+            EpochRow? found = await FirstEpochFromAsync(session, row.Id, Math.Max(epoch - row.ForkEpoch, after + 1));
             while (found is not null && found.Record.Epoch < epoch)
             {
                 found = await FirstEpochFromAsync(session, row.Id, found.Sequence + 1);

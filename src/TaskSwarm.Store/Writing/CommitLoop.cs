@@ -118,7 +118,6 @@ internal sealed class CommitLoop
         Task first = await Task.WhenAny(writing, leasing);
         await stop.CancelAsync();
         await writing.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        _journal.Dispose();
         StoreException? failure;
         if (writing.IsCompletedSuccessfully)
         {
@@ -169,7 +168,14 @@ internal sealed class CommitLoop
 
     /// <returns>The event's sequence number.</returns>
     private Task<long> AppendAsync(object item, CancellationToken stop) => RetryAsync(
-        highest => highest > _head.Sequence ? Task.CompletedTask : _journal.AppendAsync(_head.Sequence + 1, item, stop),
+        highest => (highest - _head.Sequence) switch
+        {
+            > 0 => Task.CompletedTask,
+            0 => _journal.AppendAsync(highest + 1, item, stop),
+
+            // A replica that has taken over may lag behind. After a gap, the run could not be resumed.
+            _ => throw new IOException("it has lost epochs that were committed"),
+        },
         stop);
 
     private async Task CommitAsync(SnapshotBlock block, byte[] epochSum, CancellationToken stop)

@@ -45,7 +45,7 @@ internal sealed class RunClaim(Owner owner)
     public async Task<ClaimedRun> ContinueAsync(Database database, string id, CancellationToken stop)
     {
         const string During = "while a run was resumed";
-        using var journal = new RunJournal(database, id);
+        var journal = new RunJournal(database, id);
         await database.RetryAsync(During, s => TakeOverAsync(s, id), stop);
         long fence = await database.AttemptAsync(During, async _ =>
         {

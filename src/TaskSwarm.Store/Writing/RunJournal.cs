@@ -5,32 +5,28 @@ using TaskSwarm.Store.Tables;
 
 namespace TaskSwarm.Store.Writing;
 
-/// <summary>Writes the events and snapshots of one run, one attempt at a time. Not thread-safe.</summary>
-internal sealed class RunJournal(Database database, string run) : IDisposable
+/// <summary>Writes the events and snapshots of one run, one attempt at a time.</summary>
+/// <remarks>It speaks the plugin's protocol. A persistent actor would first ask for the sequence number, which the
+/// writer knows, and to compile that query takes a seventh of a short run.</remarks>
+internal sealed class RunJournal(Database database, string run)
 {
     /// <summary>Longer than the databases' own timeouts; exceeded only if an answer is lost.</summary>
     private readonly TimeSpan _answerLimit =
         TimeSpan.FromSeconds(Math.Clamp(database.Options.RetryTimeout.TotalSeconds, 45, 1e6));
 
-    private IActorRef? _actor;
-    private TaskCompletionSource<object> _stopped = new();
-
-    /// <summary>Persists an event; fails unless its sequence number is the next.</summary>
-    public Task AppendAsync(long sequence, object item, CancellationToken stop) => AskAsync(async system =>
+    /// <summary>Persists an event; fails if its sequence number is taken.</summary>
+    public Task AppendAsync(long sequence, object item, CancellationToken stop) => AskAsync(system =>
     {
-        if (_actor is null)
-        {
-            _stopped = new TaskCompletionSource<object>(TaskCreationOptions.RunContinuationsAsynchronously);
-            _actor = system.Actors.ActorOf(Props.Create<JournalActor>(run, _stopped));
-        }
-
-        return await await Task.WhenAny(_actor.Ask(new Append(sequence, item), stop), _stopped.Task);
+        var outcome = new TaskCompletionSource<object>(TaskCreationOptions.RunContinuationsAsynchronously);
+        IActorRef receipt = system.Actors.ActorOf(Props.Create<Receipt>(outcome));
+        var write = new AtomicWrite(new Persistent(item, sequence, run));
+        system.Journal.Tell(new WriteMessages([write], receipt, actorInstanceId: 0));
+        return outcome.Task.WaitAsync(stop);
     }, stop);
 
     /// <summary>Saves a snapshot, and then deletes the surplus ones.</summary>
     public async Task SaveAsync(long sequence, SnapshotRecord record, List<long> surplus, CancellationToken stop)
     {
-        // Not by the actor, which would take its last sequence number: a resumed run repeats earlier epochs.
         var anyTime = DateTime.SpecifyKind(DateTime.MinValue, DateTimeKind.Utc);
         await AskAsync(s => s.Snapshots.Ask(new SaveSnapshot(new(run, sequence, anyTime), record), stop), stop);
         foreach (long old in surplus)
@@ -39,8 +35,6 @@ internal sealed class RunJournal(Database database, string run) : IDisposable
             await AskAsync(s => s.Snapshots.Ask(new DeleteSnapshot(new(run, old, anyTime)), stop), stop);
         }
     }
-
-    public void Dispose() => Interlocked.Exchange(ref _actor, null)?.Tell(PoisonPill.Instance);
 
     private Task<object> AskAsync(Func<PersistenceSystem, Task<object>> ask, CancellationToken stop) =>
         database.AskAsync(Database.WhileWriting(run), async system =>
@@ -53,46 +47,32 @@ internal sealed class RunJournal(Database database, string run) : IDisposable
                 : throw database.Translate(new TimeoutException(), Database.WhileWriting(run));
             if ((answer as Exception ?? (answer as SaveSnapshotFailure)?.Cause) is Exception failure)
             {
-                // The write may have been committed; a new actor recovers the sequence number.
-                Dispose();
                 throw new IOException(failure.Message, failure);
             }
 
             return answer;
         }, stop);
 
-    private sealed record Append(long Sequence, object Event);
-
-    /// <summary>The persistent actor of a run. Its only state is its sequence number.</summary>
-    private sealed class JournalActor(string run, TaskCompletionSource<object> stopped) : UntypedPersistentActor
+    /// <summary>Awaits the journal's verdict on one event.</summary>
+    private sealed class Receipt(TaskCompletionSource<object> outcome) : UntypedActor
     {
-        public override string PersistenceId => run;
-
-        public override Recovery Recovery => Recovery.None;
-
-        protected override void OnRecover(object message)
+        protected override void OnReceive(object message)
         {
-        }
-
-        protected override void OnCommand(object message)
-        {
-            if (message is Append append && append.Sequence == LastSequenceNr + 1)
+            object? verdict = message switch
             {
-                Persist(append.Event, _ => Sender.Tell(Akka.Done.Instance));
-                return;
+                WriteMessageSuccess => message,
+                WriteMessageRejected rejected => rejected.Cause,
+                WriteMessageFailure failed => failed.Cause,
+                _ => null,
+            };
+            if (verdict is not null)
+            {
+                outcome.TrySetResult(verdict);
+                Context.Stop(Self);
             }
-
-            Fail(new InvalidOperationException("another writer was first"));
         }
 
-        protected override void OnPersistFailure(Exception cause, object @event, long sequenceNr) => Fail(cause);
-
-        protected override void OnPersistRejected(Exception cause, object @event, long sequenceNr) => Fail(cause);
-
-        protected override void OnRecoveryFailure(Exception reason, object? message = null) => Fail(reason);
-
-        protected override void PostStop() => Fail(new InvalidOperationException("the journal stopped"));
-
-        private void Fail(Exception cause) => stopped.TrySetResult(cause);
+        protected override void PostStop() =>
+            outcome.TrySetResult(new InvalidOperationException("the journal stopped"));
     }
 }

@@ -104,7 +104,8 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
     ];
 
     /// <inheritdoc/>
-    public IReadOnlyList<TableLayout> Tables { get; } = [OrderTables.Orders, OrderTables.Vehicles, HistoryTable.Layout];
+    public IReadOnlyList<TableLayout> Tables =>
+        field ??= [OrderTables.Orders, OrderTables.Vehicles, HistoryTable.Layout];
 
     /// <inheritdoc/>
     public string Template => """

@@ -108,6 +108,7 @@ internal sealed class LayoutBuilder(Assembly root, Predicate<Type>? isAbsent = n
             ? Enum.GetNames(type).Select(n => new FieldLayout(n, new(Enum.Format(type, Enum.Parse(type, n), "d"))))
             : members.Select(static m => new FieldLayout(ObjectLayout.NameOf(m), FieldShape.Of(FieldCodecs.TypeOf(m))));
         _types.Add(type, new TypeShape(KindOf(type), FieldShape.NameOf(type), [.. fields]) { Type = type });
+        RecordTypes.Expect(type);
         Add(members.Select(FieldCodecs.TypeOf));
     }
 

@@ -22,6 +22,7 @@ public static class RecordTypes
     private static readonly ConcurrentDictionary<Assembly, bool> Users = new();
     private static readonly ConcurrentDictionary<Type, Codec> Codecs = new();
     private static readonly ConcurrentDictionary<uint, Codec> Numbers = new();
+    private static readonly ConcurrentDictionary<uint, Type> Expected = new();
 
     /// <summary>Writes an object: its type's number, then its fields.</summary>
     public static void Write(StateWriter writer, object record)
@@ -68,6 +69,9 @@ public static class RecordTypes
 
     internal static uint NumberOf(string fullName) => (uint)StableHash.Of(fullName);
 
+    /// <summary>Spares reading a type the search for its number, which loads every type of every kind.</summary>
+    internal static void Expect(Type type) => Expected.TryAdd(NumberOf(type), type);
+
     internal static Codec CodecOf(Type type) => Codecs.GetOrAdd(type, static t =>
     {
         var codec = (Codec)Activator.CreateInstance(typeof(Codec<>).MakeGenericType(t), NumberOf(t.FullName!))!;
@@ -86,7 +90,7 @@ public static class RecordTypes
 
     private static Codec Find(uint number)
     {
-        Type? type = ConcreteTypes(AppDomain.CurrentDomain.GetAssemblies())
+        Type? type = Expected.GetValueOrDefault(number) ?? ConcreteTypes(AppDomain.CurrentDomain.GetAssemblies())
             .FirstOrDefault(t => (t.IsClass || typeof(IMessage).IsAssignableFrom(t)) && NumberOf(t) == number);
         return type is not null
             ? CodecOf(type)

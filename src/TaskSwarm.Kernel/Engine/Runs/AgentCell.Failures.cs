@@ -74,7 +74,7 @@ public sealed partial class AgentCell
     {
         DrawNextCrash(region, now);
         AgentCrash? crash = Guarded(region, now, "Start", static (agent, context) => agent.OnStart(context));
-        if (Checkpoints && crash is null)
+        if (NeedsCheckpoint(region.OnError) && crash is null)
         {
             SaveCheckpoint(now);
         }
@@ -327,9 +327,9 @@ public sealed partial class AgentCell
 
     /// <summary>An agent that could not crash before a fork has no checkpoint, and would get its first only with its
     /// next reaction. The time of the last checkpoint stays, so that those which follow fall where they did.</summary>
-    internal void EnsureCheckpoint()
+    internal void EnsureCheckpoint(ErrorPolicy onError)
     {
-        if (Checkpoints && Status == AgentStatus.Up && !Agent.KeepsJournal && Rare.Checkpoint is null)
+        if (Status == AgentStatus.Up && NeedsCheckpoint(onError) && Rare.Checkpoint is null)
         {
             SaveCheckpoint(Rare.CheckpointAt);
         }
@@ -343,6 +343,11 @@ public sealed partial class AgentCell
             SaveCheckpoint(_rare.CheckpointAt);
         }
     }
+
+    /// <summary>A journal is written when it is needed, unless a bug can spoil the state: see
+    /// <see cref="KeepJournal"/>.</summary>
+    private bool NeedsCheckpoint(ErrorPolicy onError) =>
+        Checkpoints && (!Agent.KeepsJournal || onError == ErrorPolicy.Restart);
 
     private void SaveCheckpoint(SimTime now)
     {

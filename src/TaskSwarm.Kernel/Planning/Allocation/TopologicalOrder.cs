@@ -16,13 +16,23 @@ public static class TopologicalOrder
     public static List<int> Of<TKey>(int count, Func<int, IEnumerable<int>> successors, Func<int, TKey> key)
     {
         int[] inDegrees = new int[count];
-        foreach (int successor in Enumerable.Range(0, count).SelectMany(successors))
+        for (int vertex = 0; vertex < count; vertex++)
         {
-            inDegrees[successor]++;
+            foreach (int successor in successors(vertex))
+            {
+                inDegrees[successor]++;
+            }
         }
 
-        var ready = new PriorityQueue<int, (TKey, int)>(
-            Enumerable.Range(0, count).Where(v => inDegrees[v] == 0).Select(v => (v, (key(v), v))));
+        var ready = new PriorityQueue<int, (TKey, int)>();
+        for (int vertex = 0; vertex < count; vertex++)
+        {
+            if (inDegrees[vertex] == 0)
+            {
+                ready.Enqueue(vertex, (key(vertex), vertex));
+            }
+        }
+
         var order = new List<int>(count);
         while (ready.TryDequeue(out int vertex, out _))
         {

@@ -2,7 +2,6 @@ using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Reports.Explain;
 
@@ -36,7 +35,7 @@ internal sealed record RouteSheet(
                 "Route sheets require a run with vehicles and orders; "
                 + $"{run.Facts.Name} is of kind {simulation.Kind}.");
         HashSet<TaskId> settled = [];
-        foreach (EventRecord record in run.Windows(SimTime.Zero, SimTime.Never).SelectMany(w => w.Events))
+        foreach (EventRecord record in run.Events())
         {
             reader.OnEvent(record);
             if (record.Event is TaskEvent end and (TaskCompleted or TaskCancelled))

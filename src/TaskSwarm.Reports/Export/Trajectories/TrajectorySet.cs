@@ -42,7 +42,7 @@ internal sealed record TrajectorySet(IReadOnlyList<FlightPath> Agents, Trajector
     public static TrajectorySet Of(IRunHistory run, TrajectoryRequest request, CancellationToken cancellation = default)
     {
         var agents = new SortedDictionary<int, FlightPath>();
-        foreach (EventRecord record in run.Windows(SimTime.Zero, SimTime.Never).SelectMany(window => window.Events))
+        foreach (EventRecord record in run.Events())
         {
             cancellation.ThrowIfCancellationRequested();
             if (record.Event is ITrajectoryEvent { Body: var body })
