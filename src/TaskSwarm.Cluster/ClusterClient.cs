@@ -202,7 +202,30 @@ public sealed class ClusterClient : IAsyncDisposable
 
         return new ClusterStatus(
             [.. list.Members.Select(static member => member.Shown)], status.RunId, status.Progress,
-            [.. list.Nodes().Select(StatusOf)]);
+            [.. list.Nodes().Select(StatusOf)])
+        {
+            Coordinator = status.Node,
+        };
+    }
+
+    /// <summary>The store of the cluster's jobs, as the node with their queue has last found it.</summary>
+    internal async Task<StoreStatus> StoreStatusAsync()
+    {
+        if (LostStore is string lost)
+        {
+            return StoreStatus.Down(lost, "no node with that store is up; start one with --store");
+        }
+
+        if (VersionObjection() is not null)
+        {
+            return StoreStatus.Unknown("the cluster runs another version");
+        }
+
+        StoreStatus? status = null;
+        await AskAsync(
+            self => _contact.Send(JobQueue.Name, new AskStore(), self),
+            answer => (status ??= answer as StoreStatus) is not null, static silence => silence > AnswerTimeout);
+        return status ?? StoreStatus.Unknown("the queue of jobs does not answer");
     }
 
     /// <summary>The status reports of the nodes that answer before the timeout.</summary>

@@ -127,6 +127,12 @@ public sealed class ClusterNode : IAsyncDisposable
             Props.Create(() => new NodeActor(current, trials, nodes, proxy, leave, settings)), "node");
         Action<string> warn = problem => log.Warning("{Problem:l}", problem);
         system.ActorOf(Props.Create(() => new FateActor(settings.Version, settings.StoreName, fate, warn)));
+        // A command reports the loss of its local nodes itself, on the same console.
+        if (!settings.EndsWithClients)
+        {
+            system.ActorOf(Props.Create(() => new PeerLog(warn)));
+        }
+
         // Before the node counts as ended, so that the exporter still receives its last spans.
         system.RegisterOnTermination(current.Observation.Dispose);
         Join(system, settings, other =>
@@ -156,6 +162,7 @@ public sealed class ClusterNode : IAsyncDisposable
             : new(settings.Store, nodes.HasKnown, ClusterMember.At(cluster.SelfAddress), life);
         Func<Task<LeaseState>> check =
             () => lease?.RenewAsync() ?? Task.FromResult(new LeaseState(IsHeld: !nodes.HaveStore, null));
+        string? address = settings.StoreName?.Address;
         Action ended = () => lease?.Release();
         Action<string> refuse = objection =>
         {
@@ -164,7 +171,7 @@ public sealed class ClusterNode : IAsyncDisposable
         };
         StartSingleton(
             system, JobQueue.Name, lease is null ? MemberRoles.WithoutStore : MemberRoles.WithStore,
-            Props.Create(() => new QueueKeeper(queue, check, ended, refuse, log)));
+            Props.Create(() => new QueueKeeper(queue, address, check, ended, refuse, log)));
         IActorRef stored = ProxyOf(system, JobQueue.Name, MemberRoles.WithStore);
         IActorRef unstored = ProxyOf(system, JobQueue.Name, MemberRoles.WithoutStore);
         return () => nodes.HaveStore ? stored : unstored;

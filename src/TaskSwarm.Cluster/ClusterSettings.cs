@@ -43,6 +43,9 @@ public sealed record ClusterSettings
     /// <summary>Starts this program again, for a node's trials; null to make them on threads.</summary>
     internal Func<ProcessStartInfo>? Worker { get; init; }
 
+    /// <summary>How long this program has taken to reach the point at which a worker is ready.</summary>
+    internal TimeSpan StartupTime { get; init; }
+
     /// <summary>The port of a node's direct connections; 0 for any free port.</summary>
     internal int ExchangePort { get; init; }
 

@@ -9,7 +9,11 @@ namespace TaskSwarm.Cluster;
 /// <param name="Nodes">The members that carry regions, by address.</param>
 public sealed record ClusterStatus(
     IReadOnlyList<ClusterMember> Members, string? RunId, ClusterProgress Progress,
-    IReadOnlyList<NodeStatus> Nodes);
+    IReadOnlyList<NodeStatus> Nodes)
+{
+    /// <summary>The coordinator's node: <c>HOST:PORT</c>.</summary>
+    internal string Coordinator { get; init; } = "";
+}
 
 /// <summary>The progress of a run on a cluster.</summary>
 /// <param name="Now">Simulated time up to which the run is committed.</param>

@@ -184,18 +184,89 @@ public sealed class JobQueueTests : TestKit
         (row.State, row.Ended, row.Failed, row.Retries).ShouldBe(("completed", 2, 0, 1));
     }
 
+    [Fact]
+    public void No_time_left_is_given_when_the_last_trial_has_outlasted_the_others()
+    {
+        Submit(Job, seeds: 2);
+        Member node = Join("a", cores: 2, new HeldTrial(77, Job, Trial: 1, Seconds: 11));
+
+        node.Say(Made(node.Hear<MakeTrial>(), seconds: 10));
+
+        NewsOf(Job).Rows[0].ShouldBe(new JobRow(Job, "compare", "tasks", "running", Trials: 2, Ended: 1));
+    }
+
+    [Fact]
+    public void The_trial_of_a_frozen_worker_is_made_again_and_the_job_says_so()
+    {
+        Submit(Job, seeds: 1);
+        Member node = Join("a", cores: 1);
+
+        node.Say(new TrialEnded(node.Hear<MakeTrial>().Number, null, TrialTrouble.Frozen));
+        node.Say(Made(node.Hear<MakeTrial>()));
+
+        RowOf(Job).State.ShouldBe("completed");
+        NewsOf(Job).Notes.ShouldHaveSingleItem().ShouldEndWith("froze in trial 0, and is replaced.");
+    }
+
+    [Fact]
+    public void A_node_that_starts_no_worker_is_left_out_until_it_recovers_and_costs_no_attempt()
+    {
+        Submit(Job, seeds: 2);
+        Member sick = Join("a", cores: 1);
+        Join("b", cores: 1).Hear<MakeTrial>();
+
+        sick.Say(Unstarted(sick.Hear<MakeTrial>()));
+        NewsOf(Job).UnderWay.ShouldHaveSingleItem().Node.ShouldEndWith("b");
+        NewsOf(Job).Notes.ShouldHaveSingleItem().ShouldEndWith("a is left out: its workers hang.");
+        sick.Say(new TrialsKept(sick.Address, 'a', 1, 1 << 30, [Job], [], []));
+
+        NewsOf(Job).UnderWay.Select(trial => trial.Attempt).ShouldBe([1, 1]);
+    }
+
+    [Fact]
+    public void A_job_fails_at_the_second_failed_start_of_its_only_node_and_not_at_the_first()
+    {
+        Submit(Job, seeds: 1);
+        Member node = Join("a", cores: 1);
+
+        node.Say(Unstarted(node.Hear<MakeTrial>()));
+        RowOf(Job).State.ShouldBe("running");
+        node.Say(Unstarted(node.Hear<MakeTrial>()));
+
+        (RowOf(Job).State, RowOf(Job).Failed).ShouldBe(("failed", 0));
+        RowOf(Job).Detail.ShouldMatch("^No node can start workers.*: its workers hang.$");
+    }
+
+    [Theory]
+    [InlineData("0.2.0 (source 0badc0de), workflow 1", "older than the cluster: version 0.2.0 (source 0badc0de) ")]
+    [InlineData("99.0.0 (source 0badc0de), workflow 1", "newer than the cluster")]
+    public void A_job_of_another_version_says_so_and_how_to_keep_its_results(string version, string relation)
+    {
+        Submit(Job, seeds: 1, version);
+        Member node = Join("a", cores: 1);
+
+        node.Say(new TrialEnded(node.Hear<MakeTrial>().Number, null, Objection: "it runs another version"));
+
+        RowOf(Job).Detail.ShouldStartWith($"The job is {relation}");
+        RowOf(Job).Detail.ShouldContain("'jobs attach k7f2m9 --results FILE'");
+    }
+
+    private static TrialEnded Unstarted(MakeTrial order) =>
+        new(order.Number, null, Objection: "its workers hang") { IsNodeSick = true };
+
     private static TrialEnded Made(MakeTrial order, double seconds = 10) =>
         new(order.Number, (order.Trial.Failure("") with { Outcome = "completed", Digest = "cafe" }).ToJson())
         {
             Seconds = seconds,
         };
 
-    private JobRow Submit(string job, int seeds)
+    private JobRow Submit(string job, int seeds, string version = "")
     {
         var plan = new ComparisonPlan(
             "tasks.yaml", "tasks", "workflow", "strategy", [new ComparisonColumn("own", ScenarioOverrides.None)],
             [.. Enumerable.Range(1, seeds).Select(seed => (ulong)seed)], []);
-        var first = new JobChange(new JobRow(job, "compare", "tasks", Trials: seeds), [], new JobOrder(plan, null));
+        var first = new JobChange(
+            new JobRow(job, "compare", "tasks", Trials: seeds), [], new JobOrder(plan, null, version));
         _client.Say(_queue, new SubmitJob(first.ToBytes()));
         return _client.Hear<JobNews>().Rows[0];
     }

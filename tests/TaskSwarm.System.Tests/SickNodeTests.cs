@@ -28,13 +28,15 @@ public sealed class SickNodeTests : JobCluster
         TaskSwarmProcess.Ended ended = OnCluster(sweep);
 
         ended.Output.ShouldBe(InProcess.Run(sweep).Output, ended.Error);
-        ended.Error.ShouldContain($"Node {names[1]} is left out: 3 trials in a row failed there");
+        ended.Error.ShouldContain($"Node {names[1]} is left out: its workers exit with code ");
         ended.Error.ShouldContain($"Node {names[2]} is left out: its files were replaced by those of another build");
         JsonObject listed = List("last");
         listed["trials"]!.AsArray().Select(trial => $"{trial!["node"]}").Distinct().ShouldBe([names[0]]);
         $"{listed["trials"]![0]!["build"]}".ShouldContain(", build ");
+        listed["trials"]!.AsArray().ShouldAllBe(trial => (int)trial!["attempts"]! == 1);
         listed["notes"]!.AsArray().Count.ShouldBe(2);
         Until(() => OnCluster("cluster", "status").Output.Split("  left out of jobs: ").Length == 3);
+        OnCluster("cluster", "status").Output.ShouldMatch(@"\ncoordinator 127\.0\.0\.1:\d+\s+no store\s");
     }
 
     [Fact]

@@ -3,28 +3,67 @@ using System.Globalization;
 using TaskSwarm.App.Output;
 using TaskSwarm.App.Runs;
 using TaskSwarm.Cluster;
+using TaskSwarm.Cluster.Jobs;
 using TaskSwarm.Hosting;
 
 namespace TaskSwarm.App.Clusters;
 
-/// <summary><c>cluster status</c>: the members of a cluster and its current run.</summary>
+/// <summary><c>cluster status</c>: the members of a cluster, its coordinator, store and current run.</summary>
 internal sealed class ClusterCommand(Terminal terminal)
 {
     private readonly ClusterOptions _cluster = ClusterOptions.ToAsk();
+    private readonly Option<string?> _format = Options.Format("text");
 
     public Command Build() => new DocumentedCommand(
         "cluster", "Inspect a cluster", "cluster status --seed-nodes 10.0.0.1:4053")
     {
-        new DocumentedCommand("status", "Show the members of a cluster, its current run and its throughput")
+        new DocumentedCommand("status", "Show a cluster's members, coordinator, store, current run and throughput")
         {
-            _cluster.SeedNodes, _cluster.Config,
-        }.Does(parsed => Show(_cluster.AskAsync(parsed).GetAwaiter().GetResult())),
+            _cluster.SeedNodes, _cluster.Config, _format,
+        }.Does(Show),
     };
 
-    private int Show(ClusterStatus status)
+    public static string Json(ClusterStatus status, StoreStatus store) => RunJson.Text(new
     {
+        members = status.Members.Select(member => new
+        {
+            address = member.Address,
+            state = member.State,
+            roles = member.Roles.Split(','),
+            leftOut = NodeOf(status, member)?.LeftOut ?? "",
+        }),
+        coordinator = status.Coordinator,
+        store = new { address = store.Address, state = store.State, reason = store.Reason },
+        run = status.RunId,
+    });
+
+    public static string Line(StoreStatus store) => store switch
+    {
+        { Address: null, Reason: null } => "no store",
+        { Address: null } => $"store {store.State}: {store.Reason}",
+        { Reason: null } => $"store {store.Address} is {store.State}",
+        _ => $"store {store.Address} is {store.State}, so jobs wait: {store.Reason}",
+    };
+
+    private static NodeStatus? NodeOf(ClusterStatus status, ClusterMember member) =>
+        status.Nodes.FirstOrDefault(node => node.Member == member);
+
+    private static async Task<(ClusterStatus, StoreStatus)> AskAsync(ClusterClient client) =>
+        (await client.StatusAsync(), await client.StoreStatusAsync());
+
+    private int Show(ParseResult parsed)
+    {
+        (ClusterStatus status, StoreStatus store) = _cluster.AskAsync(parsed, AskAsync).GetAwaiter().GetResult();
+        if (parsed.GetValue(_format) == "json")
+        {
+            terminal.Out.WriteLine(Json(status, store));
+            return ExitCode.Done;
+        }
+
         terminal.Out.WriteLines(status.Members.Select(member => $"{member.Address}  {member.State}  {member.Roles}"
-            + NodeStatusText.LeftOut(status.Nodes.FirstOrDefault(node => node.Member == member))));
+            + NodeStatusText.LeftOut(NodeOf(status, member))));
+        terminal.Out.WriteLine($"coordinator {status.Coordinator}");
+        terminal.Out.WriteLine(Line(store));
         ClusterProgress progress = status.Progress;
         terminal.Out.WriteLine(status.RunId is null
             ? "no run"
@@ -62,7 +101,7 @@ internal sealed class NodeStatusCommand(Terminal terminal)
 
     private int Show(ParseResult parsed)
     {
-        ClusterStatus status = _cluster.AskAsync(parsed).GetAwaiter().GetResult();
+        ClusterStatus status = _cluster.AskAsync(parsed, client => client.StatusAsync()).GetAwaiter().GetResult();
         string? only = parsed.GetValue(_node);
         NodeStatus[] nodes = [.. status.Nodes.Where(n => only is null || n.Member.Address == only)];
         if (only is not null && nodes.Length == 0)

@@ -46,13 +46,13 @@ internal sealed class ClusterOptions(string seeds)
     }
 
     /// <exception cref="ClusterException">The cluster does not answer.</exception>
-    public async Task<ClusterStatus> AskAsync(ParseResult parsed)
+    public async Task<T> AskAsync<T>(ParseResult parsed, Func<ClusterClient, Task<T>> ask)
     {
         ClusterSettings settings = Read(parsed);
         await using var client = ClusterClient.Start(settings);
         try
         {
-            return await client.StatusAsync().WaitAsync(WaitLimit);
+            return await ask(client).WaitAsync(WaitLimit);
         }
         catch (TimeoutException)
         {

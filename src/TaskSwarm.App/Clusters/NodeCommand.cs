@@ -85,12 +85,14 @@ internal sealed class NodeCommand(Terminal terminal, ScenarioCatalog catalog)
             return ExitCode.Done;
         }
 
+        using var process = Process.GetCurrentProcess();
         ClusterSettings settings = _cluster.Read(parsed) with
         {
             Host = parsed.GetValue(_host) ?? "127.0.0.1",
             Port = parsed.GetValue(_port) ?? 0,
             ExchangePort = parsed.GetValue(_exchange) ?? 0,
             Worker = () => WorkerOf(build),
+            StartupTime = DateTime.UtcNow - process.StartTime.ToUniversalTime(),
             BuildOf = kind => builds[kind],
             Roles = ClusterOptions.Words(parsed.GetValue(_roles)),
             EndsWithClients = parsed.GetValue(_once),

@@ -30,6 +30,22 @@ internal sealed record JobNews(
     public string? Objection { get; init; }
 }
 
+/// <summary>To the queue's keeper, which answers even while the store is down: how is the store?</summary>
+internal sealed record AskStore : ClusterMessage;
+
+/// <summary>The store of a cluster's jobs.</summary>
+/// <param name="Address">Its address, without a password; null if there is none, or if it is unknown.</param>
+/// <param name="State">One of <c>up</c>, <c>down</c>, <c>none</c> and <c>unknown</c>.</param>
+/// <param name="Reason">Why it is down or unknown, for users; else null.</param>
+internal sealed record StoreStatus(string? Address, string State, string? Reason = null) : ClusterMessage
+{
+    public static StoreStatus Up(string? address) => new(address, address is null ? "none" : "up");
+
+    public static StoreStatus Down(string? address, string reason) => new(address, "down", reason);
+
+    public static StoreStatus Unknown(string reason) => new(null, "unknown", reason);
+}
+
 /// <summary>A trial that a node, <c>HOST:PORT</c>, has been making for some seconds.</summary>
 internal sealed record TrialUnderWay(
     string Job, int Trial, string Setting, ulong Seed, string Node, double Seconds, int Attempt);

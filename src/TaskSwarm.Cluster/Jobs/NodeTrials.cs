@@ -20,10 +20,17 @@ internal sealed class NodeTrials(ScenarioLoader loader, ClusterSettings settings
     /// <summary>A trial that has waited so long for a core is better off on another node.</summary>
     private static readonly TimeSpan LongestWait = TimeSpan.FromSeconds(5);
 
-    private readonly WorkerPool? _workers = settings.Worker is null ? null : new(settings.Worker, CoresOf(settings));
+    private readonly WorkerPool? _workers = settings.Worker is null
+        ? null
+        : new(settings.Worker, CoresOf(settings)) { StartupTime = settings.StartupTime };
+
+    private readonly WorkerRecovery _recovery = new(TimeProvider.System);
     private readonly Dictionary<string, JobInput> _inputs = [];
     private readonly OrderedDictionary<long, Held> _held = [];
     private int _busy;
+
+    /// <summary>Null unless a worker is being started only to see whether it can be.</summary>
+    private Action? _stopProbe;
 
     public int Cores { get; } = CoresOf(settings);
 
@@ -31,6 +38,9 @@ internal sealed class NodeTrials(ScenarioLoader loader, ClusterSettings settings
 
     /// <inheritdoc cref="KeepTrials.LeftOut"/>
     public string? LeftOut { get; private set; }
+
+    /// <inheritdoc cref="WorkerPool.Fault"/>
+    public string? Fault => _workers?.Fault;
 
     /// <summary>Sends a message to the queue that has spoken last.</summary>
     public Action<ClusterMessage> ToQueue { get; set; } = static _ => { };
@@ -86,6 +96,10 @@ internal sealed class NodeTrials(ScenarioLoader loader, ClusterSettings settings
         {
             log.Warning("This node gets no trials: {Reason:l}", keep.LeftOut);
         }
+        else if (keep.LeftOut is null && LeftOut is not null)
+        {
+            log.Warning("This node gets trials again.");
+        }
 
         LeftOut = keep.LeftOut;
         Drop(held => held.ToClient is null
@@ -105,7 +119,28 @@ internal sealed class NodeTrials(ScenarioLoader loader, ClusterSettings settings
 
     public void DropAbandoned() => Drop(static held => held.ToClient is not null && held.Asked.Elapsed > AbandonAfter);
 
-    public void DropAll() => Drop(static _ => true);
+    public void DropAll()
+    {
+        Drop(static _ => true);
+        _stopProbe?.Invoke();
+    }
+
+    /// <summary>Finds out now and then whether a <see cref="Fault"/> is over, so that no trial has to.</summary>
+    public void ProbeIfDue()
+    {
+        if (_stopProbe is not null || !_recovery.IsDue(Fault is not null))
+        {
+            return;
+        }
+
+        var stop = new CancellationTokenSource();
+        _stopProbe = stop.Cancel;
+        ComparisonService.Start(() =>
+        {
+            _workers!.Probe(stop.Token);
+            post(() => _stopProbe = null);
+        });
+    }
 
     /// <inheritdoc cref="WorkerPool.Release"/>
     public void Release() => _workers?.Release();
@@ -134,9 +169,9 @@ internal sealed class NodeTrials(ScenarioLoader loader, ClusterSettings settings
             ComparisonService.Start(() =>
             {
                 TrialEnded ended = Attempt(next.Input, next.Order, stop);
-                if (isOfClient && ended.Trouble is TrialTrouble trouble && !stop.IsCancellationRequested)
+                if (isOfClient && (ended.Trouble is not null || ended.IsNodeSick) && !stop.IsCancellationRequested)
                 {
-                    ended = Attempt(next.Input, next.Order with { StarvedAt = trouble.StarvedAt }, stop);
+                    ended = Attempt(next.Input, next.Order with { StarvedAt = ended.Trouble?.StarvedAt ?? 0 }, stop);
                 }
 
                 post(() => Finish(next, ended));
@@ -192,6 +227,13 @@ internal sealed class NodeTrials(ScenarioLoader loader, ClusterSettings settings
             {
                 TrialLimit = order.LimitSeconds is double limit ? TimeSpan.FromSeconds(limit) : null,
             }.MakeInTime(trial, stop).ToJson());
+        if (ended.Trouble == TrialTrouble.Frozen)
+        {
+            log.Warning(
+                "The worker with trial {Trial} of job {Job:l} gave no sign of life for {Seconds} s, and is replaced.",
+                trial.Number, order.Job, WorkerWatch.SilentChecksOfTrial * WorkerWatch.Interval.TotalSeconds);
+        }
+
         return ended with { Seconds = clock.Elapsed.TotalSeconds, Build = settings.BuildOf(input.Kind) };
     }
 

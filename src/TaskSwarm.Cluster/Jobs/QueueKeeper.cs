@@ -8,22 +8,30 @@ namespace TaskSwarm.Cluster.Jobs;
 /// <summary>The singleton that runs the <see cref="JobQueue"/> for as long as this node may, and restarts it when its
 /// store has failed.</summary>
 /// <param name="queue">Creates the queue.</param>
+/// <param name="store">The address of its store, without a password; null for none.</param>
 /// <param name="check">Finds out whether this node may have the queue.</param>
 /// <param name="ended">Called at the end of the singleton.</param>
 /// <param name="refuse">Receives the objection of a cluster that has never had the queue.</param>
 /// <param name="log">Receives why there is no queue.</param>
 internal sealed class QueueKeeper(
-    Props queue, Func<Task<LeaseState>> check, Action ended, Action<string> refuse, ILogger log)
+    Props queue, string? store, Func<Task<LeaseState>> check, Action ended, Action<string> refuse, ILogger log)
     : UntypedActor, IWithTimers
 {
     private const string Check = "check";
+    private const string Overdue = "overdue";
 
     private static readonly TimeSpan CheckTime = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan AnswerTime = TimeSpan.FromSeconds(10);
+
+    /// <summary>Recognised by its bytes, so that the queue's messages are not read twice.</summary>
+    private static readonly byte[] StoreQuestion = new AskStore().ToBytes();
 
     private IActorRef? _queue;
     private string? _objection;
-    private bool _isStoreDown;
     private bool _hasHeld;
+
+    /// <summary>Null until the first check has ended or is overdue.</summary>
+    private StoreStatus? _status;
 
     public ITimerScheduler Timers { get; set; } = null!;
 
@@ -36,7 +44,12 @@ internal sealed class QueueKeeper(
         switch (message)
         {
             case Check:
+                // The timer of the next check replaces this one.
+                Timers.StartSingleTimer(Check, Overdue, AnswerTime);
                 _ = Task.Run(check).PipeTo(Self);
+                break;
+            case Overdue when store is not null:
+                NoteFailure(_status?.Reason ?? $"it has not answered for {AnswerTime.TotalSeconds} s");
                 break;
             case LeaseState state:
                 Follow(state);
@@ -45,6 +58,13 @@ internal sealed class QueueKeeper(
             case Status.Failure failure:
                 NoteFailure(failure.Cause.GetBaseException().Message);
                 Timers.StartSingleTimer(Check, Check, CheckTime);
+                break;
+            case MessageFragment fragment when fragment.Bytes.Span.SequenceEqual(StoreQuestion):
+                if (_status is not null)
+                {
+                    MessageFragment.Send(Sender, _status, Self);
+                }
+
                 break;
             case MessageFragment when _objection is not null:
                 MessageFragment.Send(Sender, new JobNews(null, [], default, [], []) { Objection = _objection }, Self);
@@ -57,12 +77,12 @@ internal sealed class QueueKeeper(
 
     private void NoteFailure(string reason)
     {
-        if (!_isStoreDown)
+        if (_status?.Reason is null)
         {
             log.Warning("Jobs wait for the store: {Reason:l}", reason);
         }
 
-        _isStoreDown = true;
+        _status = StoreStatus.Down(store, reason);
     }
 
     private void Follow(LeaseState state)
@@ -72,7 +92,7 @@ internal sealed class QueueKeeper(
             (_hasHeld ? objection => log.Warning("{Objection:l}", objection) : refuse)(state.Objection);
         }
 
-        _isStoreDown = false;
+        _status = state.Objection is null ? StoreStatus.Up(store) : StoreStatus.Down(store, state.Objection);
         _objection = state.Objection;
         _hasHeld |= state.IsHeld;
         if (state.IsHeld)

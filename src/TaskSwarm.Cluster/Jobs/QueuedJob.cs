@@ -7,6 +7,10 @@ namespace TaskSwarm.Cluster.Jobs;
 /// <summary>A job in the queue's memory, with the sequence numbers between which the journal has its changes.</summary>
 internal sealed class QueuedJob(JobRow row, long first)
 {
+    /// <summary>A trial is late after so many times the mean, plus the seconds that a worker's start may take.
+    /// </summary>
+    private const double LateFactor = 3, LateSeconds = 5;
+
     private JobInput? _input;
     private double _seconds;
     private int _timed;
@@ -56,17 +60,19 @@ internal sealed class QueuedJob(JobRow row, long first)
     /// <summary>One object, so that a node fetches it once however often it is offered.</summary>
     public JobInput Input => _input ??= new JobInput(Row.Job, Order!.Plan!.Scenarios, Order.Plan.Kind, Order.Version);
 
-    /// <summary>The real time that its trials will take at the present pace; null before the first has ended.</summary>
+    /// <summary>The real time that its trials will take at the present pace. Null before the first has ended, and
+    /// if those under way have outlasted what the others let expect.</summary>
     /// <param name="ages">For how many seconds each of its trials under way has been made.</param>
     public double? SecondsLeft(double[] ages)
     {
-        if (MeanSeconds is not double mean)
+        if (MeanSeconds is not double mean || ages.Min() > (LateFactor * mean) + LateSeconds)
         {
             return null;
         }
 
         int later = Math.Max(0, Row.Trials - Row.Ended - Unsaved.Count - ages.Length);
-        return ((later * mean) + ages.Sum(age => Math.Max(0, mean - age))) / ages.Length;
+        double left = ((later * mean) + ages.Sum(age => Math.Max(0, mean - age))) / ages.Length;
+        return left > 0 ? left : null;
     }
 
     /// <summary>The change that stores the unsaved results.</summary>

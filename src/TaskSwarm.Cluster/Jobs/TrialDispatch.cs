@@ -51,6 +51,12 @@ internal sealed class TrialDispatch(
             }
         }
 
+        // The last node that could make a job's trials is gone. The others try again, so that it goes on or fails.
+        foreach (QueuedJob job in open().Where(IsHopeless))
+        {
+            job.Objectors.Clear();
+        }
+
         string[] jobs = [.. open().Select(static job => job.Row.Job)];
         foreach (string address in members.With(null))
         {
@@ -85,6 +91,11 @@ internal sealed class TrialDispatch(
     {
         if (_nodes.TryGetValue(said.Node, out TrialNode? node) && node.Said.Life == said.Life)
         {
+            if (node.Said.Fault is not null && said.Fault is null)
+            {
+                Readmit(node);
+            }
+
             node.Said = said;
             TakeBack(node, attempt => said.Missing.Contains(attempt.Number));
             return;
@@ -113,12 +124,13 @@ internal sealed class TrialDispatch(
             return null;
         }
 
-        (_, QueuedJob job, TriedTrial trial, _) = Remove(node, node.Attempts.Find(a => a.Number == ended.Number)!);
+        Attempt attempt = Remove(node, node.Attempts.Find(a => a.Number == ended.Number)!);
         if (ended.Objection is string why)
         {
-            return Object(node, job, trial, why, ended.IsNodeSick);
+            return ended.IsNodeSick ? LeaveOut(node, attempt, why) : Object(node, attempt, why);
         }
 
+        (_, QueuedJob job, TriedTrial trial, _) = attempt;
         var origin = new TrialOrigin(node.Name, ended.Build, Math.Round(ended.Seconds, 3), trial.Failures.Count + 1);
         if (ended.Trouble is null)
         {
@@ -138,6 +150,11 @@ internal sealed class TrialDispatch(
             }
 
             return null;
+        }
+
+        if (ended.Trouble == TrialTrouble.Frozen)
+        {
+            job.Note($"A worker of node {node.Name} froze in trial {trial.Planned.Number}, and is replaced.");
         }
 
         node.HasJustFailed = true;
@@ -181,7 +198,7 @@ internal sealed class TrialDispatch(
                 if (isAllowed && node.Said.Jobs.Contains(job.Row.Job) && TakeNext(job, node, nodes) is TriedTrial trial)
                 {
                     var attempt = new Attempt(RunOrder.UniqueNumber(), job, trial, Stopwatch.GetTimestamp());
-                    Add(node, attempt);
+                    Add(node, attempt with { IsLastResort = node.Said.Fault is not null });
                     send(node.Said.Node, new MakeTrial(
                         attempt.Number, job.Row.Job, trial.Planned, job.Row.TrialSeconds, trial.StarvedAt));
                     break;
@@ -251,20 +268,47 @@ internal sealed class TrialDispatch(
         }
     }
 
-    private JobChange? Object(TrialNode node, QueuedJob job, TriedTrial trial, string why, bool isSick)
+    private bool IsHopeless(QueuedJob job) => members.With(null).All(
+        address => _nodes.TryGetValue(address, out TrialNode? node) && job.Objectors.Contains(node.Said.Life));
+
+    private JobChange? Object(TrialNode node, Attempt attempt, string why)
     {
-        PutBack(job, trial);
-        job.Objectors.Add(node.Said.Life);
-        if (isSick)
+        QueuedJob job = attempt.Job;
+        PutBack(job, attempt.Trial);
+        if (JobVersion.Objection(job.Row, job.Order!, ProgramVersion.Own) is string outdated)
         {
-            node.LeaveOut(why);
+            return job.Change("failed", outdated);
         }
 
-        job.Note(isSick ? Sentence(node) : $"Node {node.Name} gets no runs: {why}");
-        bool isHopeless = members.With(null).All(
-            address => _nodes.TryGetValue(address, out TrialNode? other) && job.Objectors.Contains(other.Said.Life));
-        string remedy = isSick ? "" : $" {ProgramVersion.Remedy}";
-        return isHopeless ? job.Change("failed", $"No node can make the runs: {why}.{remedy}") : null;
+        job.Note($"Node {node.Name} gets no runs: {why}");
+        return Exclude(node, job, $"No node can make the runs: {why}. {ProgramVersion.Remedy}");
+    }
+
+    /// <summary>One failed start leaves a node out. It may be an accident, so only a second can fail a job.</summary>
+    private JobChange? LeaveOut(TrialNode node, Attempt attempt, string fault)
+    {
+        QueuedJob job = attempt.Job;
+        PutBack(job, attempt.Trial);
+        node.Said = node.Said with { Fault = fault };
+        job.Note(Sentence(node));
+        string reason = $"No node can start workers. Mend the nodes, and retry the job. Node {node.Name}: {fault}.";
+        return attempt.IsLastResort ? Exclude(node, job, reason) : null;
+    }
+
+    /// <returns>The change that fails the job for a reason, if this was its last node; else null.</returns>
+    private JobChange? Exclude(TrialNode node, QueuedJob job, string reason)
+    {
+        job.Objectors.Add(node.Said.Life);
+        return IsHopeless(job) ? job.Change("failed", reason) : null;
+    }
+
+    private void Readmit(TrialNode node)
+    {
+        foreach (QueuedJob job in open())
+        {
+            job.Objectors.Remove(node.Said.Life);
+            job.Note($"Node {node.Name} has started a worker again.");
+        }
     }
 
     /// <summary>Goes on with a trial that a former queue has given out, unless it has a result or another node.

@@ -34,7 +34,7 @@ internal sealed record TrialEnded(long Number, string? Result, TrialTrouble? Tro
     /// <inheritdoc cref="TrialOrigin.Build"/>
     public string Build { get; init; } = "";
 
-    /// <summary>Whether the objection holds for all jobs.</summary>
+    /// <summary>Whether the objection is that no worker has started, which holds for all jobs.</summary>
     public bool IsNodeSick { get; init; }
 }
 
@@ -43,7 +43,10 @@ internal sealed record TrialEnded(long Number, string? Result, TrialTrouble? Tro
 /// <param name="Remedy">The end of the sentence that reports a last attempt; may be empty.</param>
 /// <param name="StarvedAt">Its heap in bytes, if that was too small; else 0.</param>
 /// <param name="IsOverdue">Whether it exceeded the time limit.</param>
-internal sealed record TrialTrouble(string Reason, string Remedy = "", long StarvedAt = 0, bool IsOverdue = false);
+internal sealed record TrialTrouble(string Reason, string Remedy = "", long StarvedAt = 0, bool IsOverdue = false)
+{
+    public static TrialTrouble Frozen { get; } = new("froze", "; find out what suspends the worker processes");
+}
 
 /// <summary>A queue that has just started to a node: which trials do you hold?</summary>
 internal sealed record AskTrials : ClusterMessage;
@@ -65,6 +68,10 @@ internal sealed record KeepTrials(IReadOnlyList<long> Numbers, IReadOnlyList<str
 /// <param name="Missing">The attempts that it was asked to keep, but does not hold.</param>
 internal sealed record TrialsKept(
     string Node, long Life, int Cores, long Heap, IReadOnlyList<string> Jobs, IReadOnlyList<HeldTrial> Held,
-    IReadOnlyList<long> Missing) : ClusterMessage;
+    IReadOnlyList<long> Missing) : ClusterMessage
+{
+    /// <inheritdoc cref="WorkerPool.Fault"/>
+    public string? Fault { get; init; }
+}
 
 internal sealed record HeldTrial(long Number, string Job, int Trial, double Seconds);

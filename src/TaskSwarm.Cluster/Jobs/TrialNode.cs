@@ -29,20 +29,15 @@ internal sealed class TrialNode(TrialsKept said)
     public bool HasJustFailed { get; set; }
 
     /// <summary>Why it gets no trials while other nodes can take them; null if it does.</summary>
-    public string? LeftOut => Stopwatch.GetElapsedTime(_since) < Rest ? _fault : null;
-
-    public void LeaveOut(string fault)
-    {
-        _fault = fault;
-        _since = Stopwatch.GetTimestamp();
-    }
+    public string? LeftOut => Said.Fault ?? (Stopwatch.GetElapsedTime(_since) < Rest ? _fault : null);
 
     /// <summary>Notes that another node has made a trial that has failed on this one.</summary>
     public void Blame(TrialTrouble trouble)
     {
         if (++_blames >= MaxBlames && LeftOut is null)
         {
-            LeaveOut($"{_blames} trials in a row failed there and succeeded elsewhere ({trouble.Reason})");
+            _fault = $"{_blames} trials in a row failed there and succeeded elsewhere ({trouble.Reason})";
+            _since = Stopwatch.GetTimestamp();
         }
     }
 
@@ -55,7 +50,11 @@ internal sealed class TrialNode(TrialsKept said)
 }
 
 /// <summary>A trial that a node has got at a timestamp of the <see cref="Stopwatch"/>.</summary>
-internal sealed record Attempt(long Number, QueuedJob Job, TriedTrial Trial, long Given);
+internal sealed record Attempt(long Number, QueuedJob Job, TriedTrial Trial, long Given)
+{
+    /// <summary>Whether the node had already failed to start a worker, and got the trial for lack of others.</summary>
+    public bool IsLastResort { get; init; }
+}
 
 /// <summary>A trial with the attempts that have given no result.</summary>
 internal sealed record TriedTrial(PlannedTrial Planned, IReadOnlyList<(TrialNode Node, TrialTrouble Trouble)> Failures)

@@ -16,6 +16,16 @@ internal sealed class WorkerPool(Func<ProcessStartInfo> program, int cores)
     private static readonly ReaderWriterLockSlim Memory = new();
 
     private readonly List<WorkerProcess> _idle = [];
+    private volatile string? _fault;
+
+    /// <summary>Why the last start of a worker has failed, as a clause about the node; null if it has not.</summary>
+    public string? Fault => _fault;
+
+    /// <inheritdoc cref="ClusterSettings.StartupTime"/>
+    public TimeSpan StartupTime { get; init; }
+
+    /// <summary>The time between two checks of a worker.</summary>
+    public TimeSpan CheckTime { get; init; } = WorkerWatch.Interval;
 
     /// <summary>In bytes.</summary>
     public static long HeapLimit => GC.GetGCMemoryInfo().TotalAvailableMemoryBytes;
@@ -35,15 +45,14 @@ internal sealed class WorkerPool(Func<ProcessStartInfo> program, int cores)
         {
             return Attempt(input, order, isAlone, stop) with { WasAlone = isAlone };
         }
-        catch (Win32Exception e)
-        {
-            return Sick(order, $"it cannot start a worker process ({e.Message})");
-        }
         finally
         {
             (isAlone ? Memory.ExitWriteLock : (Action)Memory.ExitReadLock)();
         }
     }
+
+    /// <summary>Starts and ends a worker to update <see cref="Fault"/>, without repeating its errors. Blocks.</summary>
+    public void Probe(CancellationToken stop) => Start(Share, TextWriter.Null, out _, stop)?.End();
 
     /// <summary>Ends idle workers, for their memory.</summary>
     public void Release()
@@ -62,7 +71,12 @@ internal sealed class WorkerPool(Func<ProcessStartInfo> program, int cores)
         }
 
         long heap = isAlone ? HeapLimit : Share;
-        WorkerProcess worker = TakeIdle(input.Job) ?? new WorkerProcess(program(), heap);
+        string? fault = null;
+        if ((TakeIdle(input.Job) ?? Start(heap, Console.Error, out fault, stop)) is not WorkerProcess worker)
+        {
+            return new TrialEnded(order.Number, null, Objection: fault) { IsNodeSick = true };
+        }
+
         using var over = CancellationTokenSource.CreateLinkedTokenSource(stop);
         TimeSpan limit = order.LimitSeconds is double most ? TimeSpan.FromSeconds(most) : Timeout.InfiniteTimeSpan;
         over.CancelAfter(limit);
@@ -86,9 +100,9 @@ internal sealed class WorkerPool(Func<ProcessStartInfo> program, int cores)
             return new TrialEnded(order.Number, result);
         }
 
-        if (code == WorkerProcess.OtherBuild)
+        if (worker.IsFrozen)
         {
-            return Sick(order, "its files were replaced by those of another build, so it must be restarted");
+            return new TrialEnded(order.Number, null, TrialTrouble.Frozen);
         }
 
         return new TrialEnded(order.Number, null, over.IsCancellationRequested
@@ -106,8 +120,42 @@ internal sealed class WorkerPool(Func<ProcessStartInfo> program, int cores)
         _ => new($"crashed with exit code {code}", "; see the logs of the nodes"),
     };
 
-    private static TrialEnded Sick(MakeTrial order, string why) =>
-        new(order.Number, null, Objection: why) { IsNodeSick = true };
+    /// <summary>Ends a worker that has not started, and says why it has not.</summary>
+    private static string EndUnstarted(WorkerProcess worker)
+    {
+        int code = worker.End();
+        if (code == WorkerProcess.OtherBuild)
+        {
+            return "its files were replaced by those of another build, so it must be restarted";
+        }
+
+        string how = worker.IsFrozen ? "hang" : $"exit with code {code}";
+        string said = worker.FirstError is string error ? $" ({error})" : "";
+        return $"its workers {how} at their start{said}";
+    }
+
+    /// <summary>A worker gets no input before it has started, so a failure until then is not that of a trial.</summary>
+    /// <returns>Null if there is a fault.</returns>
+    private WorkerProcess? Start(long heap, TextWriter errors, out string? fault, CancellationToken stop)
+    {
+        WorkerProcess? worker = null;
+        try
+        {
+            worker = new WorkerProcess(program(), heap, CheckTime, errors);
+            fault = worker.AwaitStart(WorkerWatch.OfStart(StartupTime), stop) ? null : EndUnstarted(worker);
+        }
+        catch (Win32Exception e)
+        {
+            fault = $"it cannot start a worker process ({e.Message})";
+        }
+
+        if (!stop.IsCancellationRequested)
+        {
+            _fault = fault;
+        }
+
+        return fault is null ? worker : null;
+    }
 
     /// <summary>Prefers a worker that has the input of a job.</summary>
     private WorkerProcess? TakeIdle(string? job)

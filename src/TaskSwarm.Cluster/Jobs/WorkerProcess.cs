@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Diagnostics;
 using TaskSwarm.Cluster.Messages;
 using TaskSwarm.Experiments.Comparison;
@@ -6,7 +7,8 @@ using TaskSwarm.Scenarios.Format;
 namespace TaskSwarm.Cluster.Jobs;
 
 /// <summary>A process that makes one trial at a time for its node, and keeps the input of the last job. It reads
-/// messages from standard input, one to a line, and prints results as JSON.</summary>
+/// messages from standard input, one to a line, and prints results as JSON. An empty answer is a heartbeat, and the
+/// first says that it has started.</summary>
 internal sealed class WorkerProcess
 {
     /// <summary>Exit codes: ENOMEM, EX_CONFIG of sysexits.h, and SIGKILL.</summary>
@@ -18,13 +20,27 @@ internal sealed class WorkerProcess
     /// <summary>Precedes a worker's answer, since agents may print too.</summary>
     private const char Mark = '\u001e';
 
+    /// <summary>A process that is stuck in the system outlasts a kill, and a child of it may keep its pipes open.
+    /// </summary>
+    private static readonly TimeSpan ExitTimeout = TimeSpan.FromSeconds(10);
+
     private readonly Process _process;
+    private readonly TimeSpan _checkTime;
+    private readonly Task _errors;
+    private long _lines;
+
+    /// <summary>How many threads pass its output on. While the node's console blocks, so does the worker.</summary>
+    private int _relaying;
 
     /// <summary>Whether the runtime has given up with no more than a line of text, and the code of any crash.</summary>
     private volatile bool _isStarved;
 
-    /// <exception cref="System.ComponentModel.Win32Exception">The process cannot be started.</exception>
-    public WorkerProcess(ProcessStartInfo start, long heap)
+    /// <param name="start">The program.</param>
+    /// <param name="heap">Its memory in bytes.</param>
+    /// <param name="checkTime">The time between two checks of a <see cref="WorkerWatch"/>.</param>
+    /// <param name="errors">Receives its standard error.</param>
+    /// <exception cref="Win32Exception">The process cannot be started.</exception>
+    public WorkerProcess(ProcessStartInfo start, long heap, TimeSpan checkTime, TextWriter errors)
     {
         start.Environment["DOTNET_GCHeapHardLimit"] = $"{heap:x}";
 
@@ -32,12 +48,9 @@ internal sealed class WorkerProcess
         start.Environment["DOTNET_GCRegionRange"] = $"{Math.Max(5 * heap, 4L << 30):x}";
         start.RedirectStandardError = true;
         _process = Process.Start(start)!;
-        _process.ErrorDataReceived += (_, line) =>
-        {
-            Console.Error.Write(line.Data is null ? "" : line.Data + Environment.NewLine);
-            _isStarved |= line.Data == "Out of memory.";
-        };
-        _process.BeginErrorReadLine();
+        _checkTime = checkTime;
+        StreamReader reader = _process.StandardError;
+        _errors = OnOwnThread(() => ReadErrors(reader, errors));
     }
 
     /// <summary>The build of the node that has started this process; null if it is no worker.</summary>
@@ -48,15 +61,23 @@ internal sealed class WorkerProcess
 
     public bool HasEnded => _process.HasExited;
 
+    /// <summary>Whether its watch has given it up.</summary>
+    public bool IsFrozen { get; private set; }
+
+    /// <summary>The first line of its standard error, for use after <see cref="End"/>; null for none.</summary>
+    public string? FirstError { get; private set; }
+
     /// <summary>Makes the trials that a node writes to this process, until the node is gone.</summary>
     public static void Serve(ScenarioLoader loader)
     {
         ComparisonService? service = null;
+        int underWay = 0;
         void Make(PlannedTrial trial)
         {
             try
             {
                 Console.WriteLine(Mark + service!.Make(trial, default).ToJson());
+                Interlocked.Decrement(ref underWay);
             }
             catch (OutOfMemoryException)
             {
@@ -64,6 +85,22 @@ internal sealed class WorkerProcess
             }
         }
 
+        void Beat()
+        {
+            while (true)
+            {
+                Thread.Sleep(WorkerWatch.Interval);
+
+                // Nobody reads what an idle worker prints.
+                if (Volatile.Read(ref underWay) > 0)
+                {
+                    Console.WriteLine(Mark);
+                }
+            }
+        }
+
+        _ = OnOwnThread(Beat);
+        Console.WriteLine(Mark);
         while (Console.ReadLine() is string line)
         {
             switch (ClusterMessage.Read(Convert.FromBase64String(line)))
@@ -72,16 +109,74 @@ internal sealed class WorkerProcess
                     service = new ComparisonService(loader, input.Scenarios);
                     break;
                 case MakeTrial order:
+                    Interlocked.Increment(ref underWay);
                     ComparisonService.Start(() => Make(order.Trial));
                     break;
             }
         }
     }
 
-    /// <returns>The result; null if the process has ended, or was stopped.</returns>
-    public string? Make(JobInput input, MakeTrial order, CancellationToken stop)
+    /// <returns>False if the process has ended, is frozen, or was stopped.</returns>
+    public bool AwaitStart(WorkerWatch watch, CancellationToken stop) => Await(ReadAnswer, watch, stop) is not null;
+
+    /// <returns>The result; null if the process has ended, is frozen, or was stopped.</returns>
+    public string? Make(JobInput input, MakeTrial order, CancellationToken stop) =>
+        Await(() => Exchange(input, order), WorkerWatch.OfTrial(), stop);
+
+    /// <returns>The exit code.</returns>
+    public int End()
+    {
+        using (_process)
+        {
+            _process.Kill();
+            if (!_process.WaitForExit(ExitTimeout))
+            {
+                return Killed;
+            }
+
+            Task.WaitAny([_errors], ExitTimeout);
+            return _isStarved ? NoMemory : _process.ExitCode;
+        }
+    }
+
+    /// <summary>Pipes block, on Windows even if they are read asynchronously, so they stay off the thread pool.
+    /// </summary>
+    private static Task OnOwnThread(Action action) =>
+        Task.Factory.StartNew(action, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+
+    private string? Await(Func<string?> read, WorkerWatch watch, CancellationToken stop)
     {
         using CancellationTokenRegistration kill = stop.Register(_process.Kill);
+        string? answer = null;
+        Task reading = OnOwnThread(() => answer = read());
+        while (!reading.Wait(_checkTime, CancellationToken.None))
+        {
+            if (Volatile.Read(ref _relaying) == 0 && watch.GivesUp(Volatile.Read(ref _lines), ProcessorTime()))
+            {
+                IsFrozen = !HasEnded;
+                return null;
+            }
+        }
+
+        return answer;
+    }
+
+    /// <returns>Zero if the system does not tell, as for a process that has just ended.</returns>
+    private TimeSpan ProcessorTime()
+    {
+        try
+        {
+            _process.Refresh();
+            return _process.TotalProcessorTime;
+        }
+        catch (Exception e) when (e is InvalidOperationException or Win32Exception)
+        {
+            return TimeSpan.Zero;
+        }
+    }
+
+    private string? Exchange(JobInput input, MakeTrial order)
+    {
         try
         {
             foreach (ClusterMessage message in Job == input.Job ? [order] : (ClusterMessage[])[input, order])
@@ -95,23 +190,62 @@ internal sealed class WorkerProcess
         }
 
         Job = input.Job;
-        string? line;
-        while ((line = _process.StandardOutput.ReadLine())?.Contains(Mark, StringComparison.Ordinal) == false)
+        string? answer;
+        do
         {
-            Console.WriteLine(line);
+            answer = ReadAnswer();
         }
+        while (answer is "");
 
-        return line?.EndsWith('}') == true ? line.Split(Mark)[^1] : null;
+        return answer?.EndsWith('}') == true ? answer : null;
     }
 
-    /// <returns>The exit code.</returns>
-    public int End()
+    /// <returns>Empty for a heartbeat; null if the process has ended.</returns>
+    private string? ReadAnswer()
     {
-        using (_process)
+        StreamReader output = _process.StandardOutput;
+        while (output.ReadLine() is string line)
         {
-            _process.Kill();
-            _process.WaitForExit();
-            return _isStarved ? NoMemory : _process.ExitCode;
+            Interlocked.Increment(ref _lines);
+            int mark = line.LastIndexOf(Mark);
+            Relay(Console.Out, mark < 0 ? line + Environment.NewLine : line[..mark]);
+            if (mark >= 0)
+            {
+                return line[(mark + 1)..];
+            }
+        }
+
+        return null;
+    }
+
+    private void ReadErrors(StreamReader reader, TextWriter errors)
+    {
+        using (reader)
+        {
+            while (reader.ReadLine() is string line)
+            {
+                FirstError ??= string.IsNullOrWhiteSpace(line) ? null : line.Trim();
+                _isStarved |= line == "Out of memory.";
+                Relay(errors, line + Environment.NewLine);
+            }
+        }
+    }
+
+    private void Relay(TextWriter to, string text)
+    {
+        if (text.Length == 0)
+        {
+            return;
+        }
+
+        Interlocked.Increment(ref _relaying);
+        try
+        {
+            to.Write(text);
+        }
+        finally
+        {
+            Interlocked.Decrement(ref _relaying);
         }
     }
 }

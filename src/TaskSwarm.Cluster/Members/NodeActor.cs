@@ -143,7 +143,10 @@ internal sealed class NodeActor : ClusterActor
         long[] missing = keep is null ? [] : _trials.Keep(keep);
         Answer(new TrialsKept(
             Address, _cluster.SelfUniqueAddress.Uid, _departing ? 0 : _trials.Cores, WorkerPool.HeapLimit, _trials.Jobs,
-            _trials.OfQueue, missing));
+            _trials.OfQueue, missing)
+        {
+            Fault = _trials.Fault,
+        });
     }
 
     private NodeReport Report()
@@ -272,6 +275,7 @@ internal sealed class NodeActor : ClusterActor
     private void Remind()
     {
         _trials.DropAbandoned();
+        _trials.ProbeIfDue();
         if (Unfinished is RunOrder order)
         {
             Send(_coordinator, new AskRun(order.RunId));

@@ -21,6 +21,9 @@ internal sealed record ProgramVersion(string Name, string? Source)
     /// <summary>The value for <c>akka.cluster.app-version</c>.</summary>
     public string Announcement => $"{Mark} {Name.Replace('.', '_')} {Source}";
 
+    /// <summary>The version as jobs store it.</summary>
+    public string WithoutCommit => $"{Name.Split('+')[0]} (source {Source})";
+
     /// <summary>The version that a member has announced.</summary>
     public static ProgramVersion Of(Member member) => Read(member.AppVersion.Version);
 

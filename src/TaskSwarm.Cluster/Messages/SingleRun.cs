@@ -22,8 +22,7 @@ public sealed record SingleRun(
     public static string VersionOf(ScenarioLoader loader, string kind)
     {
         ArgumentNullException.ThrowIfNull(loader);
-        return $"{ProgramVersion.Own.Name.Split('+')[0]} (source {ProgramVersion.Own.Source}), "
-            + $"{kind} {loader.LayoutOf(kind)}";
+        return $"{ProgramVersion.Own.WithoutCommit}, {kind} {loader.LayoutOf(kind)}";
     }
 }
 

@@ -1,0 +1,34 @@
+using TaskSwarm.Cluster.Members;
+
+namespace TaskSwarm.Cluster.Jobs;
+
+/// <summary>Explains a job that was stored before the cluster's program was replaced.</summary>
+internal static class JobVersion
+{
+    /// <summary>Why a job with trials cannot go on, and what to do; null if it is of the cluster's program.</summary>
+    public static string? Objection(JobRow row, JobOrder order, ProgramVersion cluster)
+    {
+        // The layout of the kind follows the comma.
+        string program = order.Version.Split(',')[0];
+        if (program == cluster.WithoutCommit || NumberOf(program) is not Version number)
+        {
+            return null;
+        }
+
+        string relation = number.CompareTo(NumberOf(cluster.Name)) switch
+        {
+            < 0 => "older than",
+            > 0 => "newer than",
+            _ => "of another build than",
+        };
+        string remedy = row.Command is "sweep" or "compare"
+            ? $"Save its trials with 'jobs attach {row.Job} --results FILE', then repeat the {row.Command} command "
+                + "with --results FILE and without --detach."
+            : "Submit it again.";
+        return $"The job is {relation} the cluster: version {program} submitted it, and the nodes run "
+            + $"{cluster.WithoutCommit}. {remedy}";
+    }
+
+    private static Version? NumberOf(string name) =>
+        Version.TryParse(name.Split(' ', '+', '-')[0], out Version? number) ? number : null;
+}

@@ -1,0 +1,32 @@
+namespace TaskSwarm.Cluster.Jobs;
+
+/// <summary>When a node that cannot start workers tries again: soon at first, and then once a minute.</summary>
+internal sealed class WorkerRecovery(TimeProvider clock)
+{
+    private const int FirstSeconds = 4;
+    private const int MaxSeconds = 60;
+
+    private long? _since;
+    private int _seconds = FirstSeconds;
+
+    /// <summary>Whether to try now. To be asked repeatedly, but not during a try.</summary>
+    public bool IsDue(bool hasFault)
+    {
+        if (!hasFault)
+        {
+            _since = null;
+            _seconds = FirstSeconds;
+            return false;
+        }
+
+        _since ??= clock.GetTimestamp();
+        if (clock.GetElapsedTime(_since.Value).TotalSeconds < _seconds)
+        {
+            return false;
+        }
+
+        _since = null;
+        _seconds = Math.Min(2 * _seconds, MaxSeconds);
+        return true;
+    }
+}

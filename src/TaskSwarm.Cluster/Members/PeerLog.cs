@@ -1,0 +1,44 @@
+using Akka.Actor;
+using Akka.Cluster;
+
+namespace TaskSwarm.Cluster.Members;
+
+/// <summary>Warns of other nodes that become unreachable, return or are lost, but not of those that leave.</summary>
+internal sealed class PeerLog(Action<string> warn) : UntypedActor
+{
+    private readonly Akka.Cluster.Cluster _cluster = Akka.Cluster.Cluster.Get(Context.System);
+    private readonly HashSet<UniqueAddress> _unreachable = [];
+
+    protected override void PreStart() => _cluster.Subscribe(
+        Self, ClusterEvent.InitialStateAsEvents, typeof(ClusterEvent.ReachabilityEvent),
+        typeof(ClusterEvent.MemberRemoved));
+
+    protected override void PostStop() => _cluster.Unsubscribe(Self);
+
+    protected override void OnReceive(object message)
+    {
+        switch (message)
+        {
+            case ClusterEvent.UnreachableMember e when IsPeer(e.Member) && e.Member.Status != MemberStatus.Exiting:
+                _unreachable.Add(e.Member.UniqueAddress);
+                Warn(e.Member, "is unreachable");
+                break;
+            case ClusterEvent.ReachableMember e when _unreachable.Contains(e.Member.UniqueAddress):
+                _unreachable.Remove(e.Member.UniqueAddress);
+                Warn(e.Member, "is reachable again");
+                break;
+            case ClusterEvent.MemberRemoved e when IsPeer(e.Member):
+                if (_unreachable.Remove(e.Member.UniqueAddress) || e.PreviousStatus == MemberStatus.Down)
+                {
+                    Warn(e.Member, "is lost; check its process and the network");
+                }
+
+                break;
+        }
+    }
+
+    private bool IsPeer(Member member) =>
+        member.HasRole(ClusterNode.Role) && member.UniqueAddress != _cluster.SelfUniqueAddress;
+
+    private void Warn(Member peer, string what) => warn($"Node {ClusterMember.At(peer.Address)} {what}.");
+}
