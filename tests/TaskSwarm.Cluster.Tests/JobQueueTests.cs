@@ -237,6 +237,25 @@ public sealed class JobQueueTests : TestKit
         RowOf(Job).Detail.ShouldMatch("^No node can start workers.*: its workers hang.$");
     }
 
+    [Fact]
+    [Trait("Category", "Long")]
+    public void A_job_fails_when_it_has_lost_the_last_node_that_starts_workers()
+    {
+        Submit(Job, seeds: 1);
+        Member sick = Join("a", cores: 1);
+        sick.Say(Unstarted(sick.Hear<MakeTrial>()));
+        Member sound = Join("b", cores: 1);
+        sick.Say(Unstarted(sick.Hear<MakeTrial>()));
+        sound.Hear<MakeTrial>();
+
+        _nodes.Remove(sound.Address);
+        sick.Hear<KeepTrials>(_ => NewsOf(Job).UnderWay is []);
+        sick.Say(new TrialsKept(sick.Address, 'a', 1, 1 << 30, [Job], [], []) { Fault = "its workers hang" });
+        sick.Say(Unstarted(sick.Hear<MakeTrial>()));
+
+        RowOf(Job).Detail.ShouldStartWith("No node can start workers.");
+    }
+
     [Theory]
     [InlineData("0.2.0 (source 0badc0de), workflow 1", "older than the cluster: version 0.2.0 (source 0badc0de) ")]
     [InlineData("99.0.0 (source 0badc0de), workflow 1", "newer than the cluster")]

@@ -19,6 +19,7 @@ internal sealed class JobClient : IDisposable
     private readonly ClusterRunSettings _settings;
     private readonly ClusterClient _client;
     private readonly LocalNodes? _local;
+    private readonly HashSet<string> _saidNotes = [];
 
     public JobClient(Terminal terminal, ClusterRunSettings settings)
     {
@@ -154,7 +155,6 @@ internal sealed class JobClient : IDisposable
     public JobChange Follow(JobChange job, Action<JobChange, int>? heard = null, CancellationToken stop = default)
     {
         var results = new OrderedDictionary<int, ResultsLine>(job.Results);
-        var said = new HashSet<string>();
         JobRow row = job.Row;
         JobOrder? input = job.Job;
         for (bool isFirst = true; ; isFirst = false)
@@ -182,7 +182,7 @@ internal sealed class JobClient : IDisposable
             input = input ?? page.Job;
             foreach (string note in news.Notes)
             {
-                if (said.Add(note))
+                if (_saidNotes.Add(note))
                 {
                     _terminal.Error.WriteLine(note);
                 }

@@ -71,13 +71,14 @@ internal sealed class WorkerProcess
     public static void Serve(ScenarioLoader loader)
     {
         ComparisonService? service = null;
-        int underWay = 0;
         void Make(PlannedTrial trial)
         {
             try
             {
+                var made = new TaskCompletionSource();
+                _ = OnOwnThread(() => BeatUntil(made.Task));
                 Console.WriteLine(Mark + service!.Make(trial, default).ToJson());
-                Interlocked.Decrement(ref underWay);
+                made.SetResult();
             }
             catch (OutOfMemoryException)
             {
@@ -85,21 +86,6 @@ internal sealed class WorkerProcess
             }
         }
 
-        void Beat()
-        {
-            while (true)
-            {
-                Thread.Sleep(WorkerWatch.Interval);
-
-                // Nobody reads what an idle worker prints.
-                if (Volatile.Read(ref underWay) > 0)
-                {
-                    Console.WriteLine(Mark);
-                }
-            }
-        }
-
-        _ = OnOwnThread(Beat);
         Console.WriteLine(Mark);
         while (Console.ReadLine() is string line)
         {
@@ -109,7 +95,6 @@ internal sealed class WorkerProcess
                     service = new ComparisonService(loader, input.Scenarios);
                     break;
                 case MakeTrial order:
-                    Interlocked.Increment(ref underWay);
                     ComparisonService.Start(() => Make(order.Trial));
                     break;
             }
@@ -136,6 +121,14 @@ internal sealed class WorkerProcess
 
             Task.WaitAny([_errors], ExitTimeout);
             return _isStarved ? NoMemory : _process.ExitCode;
+        }
+    }
+
+    private static void BeatUntil(Task made)
+    {
+        while (!made.Wait(WorkerWatch.Interval))
+        {
+            Console.WriteLine(Mark);
         }
     }
 
