@@ -5,11 +5,13 @@ using Akka.Persistence;
 using Akka.Persistence.Query;
 using Akka.Persistence.Sql;
 using Akka.Persistence.Sql.Config;
+using Akka.Persistence.Sql.Journal.Types;
 using Akka.Persistence.Sql.Query;
 using Akka.Persistence.Sql.Snapshot;
 using Akka.Streams.Dsl;
 using LinqToDB;
 using LinqToDB.Interceptors;
+using TaskSwarm.Store.Tables;
 
 namespace TaskSwarm.Store.Databases;
 
@@ -100,9 +102,17 @@ internal sealed class PersistenceSystem : IEntityServiceInterceptor
             .RunWith(Sink.Seq<EventEnvelope>(), Actors);
     }
 
-    /// <summary>Verifies the constant that stands for a snapshot's time, which is too large for a date.</summary>
+    /// <summary>Verifies a row's serializer, and the constant that stands for a snapshot's time, which is too large for
+    /// a date.</summary>
     public object EntityCreated(EntityCreatedEventData eventData, object entity)
     {
+        // Akka's own serializer would create any type that a row names, so a store could run code.
+        if (entity is JournalRow { Identifier: not StoreSerializer.Id }
+            or LongSnapshotRow { SerializerId: not StoreSerializer.Id })
+        {
+            throw new InvalidDataException(Columns.Differ);
+        }
+
         if (entity is LongSnapshotRow row)
         {
             row.Created = row.Created == Database.Created ? 0 : throw new InvalidDataException(Columns.Differ);
