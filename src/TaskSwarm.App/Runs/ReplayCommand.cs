@@ -172,6 +172,9 @@ internal sealed class ReplayCommand(Terminal terminal, ScenarioCatalog catalog)
                 $"  at      {mismatch.At}",
                 .. mismatch.Agent is null ? Array.Empty<string>() : [$"  agent   {mismatch.Agent}"],
                 $"  what    {mismatch.What}",
+                .. mismatch.Field is { } field
+                    ? [$"  field   {field.Name}: stored {field.Stored}, made {field.Made}"]
+                    : Array.Empty<string>(),
                 $"  stored  {mismatch.Stored}",
                 $"  made    {mismatch.Made}",
             ];
@@ -212,6 +215,7 @@ internal sealed class ReplayCommand(Terminal terminal, ScenarioCatalog catalog)
                 what = mismatch.What,
                 stored = mismatch.Stored,
                 made = mismatch.Made,
+                field = mismatch.Field is var (name, before, now) ? new { name, stored = before, made = now } : null,
             };
         }
 

@@ -13,15 +13,21 @@ internal sealed record Verification(Mismatch? Mismatch, long Windows, SimTime Fr
 /// The agent is null if it does not belong to a single one.</summary>
 internal sealed record Mismatch(long Window, SimTime At, string? Agent, string What, string Stored, string Made)
 {
+    /// <summary>Where two events, messages or positions of one type differ; null for any other difference.</summary>
+    public FieldMismatch? Field { get; init; }
+
     /// <summary>The first difference between a stored window and its repetition, whose bytes differ. With the same
     /// layout, other bytes mean another content.</summary>
     /// <returns>The difference; null if only the layout differs.</returns>
     public static Mismatch? Find(
         WindowRecord stored, WindowRecord made, Func<AgentId, string> nameOf, bool hasSameLayout)
     {
-        Mismatch Of(SimTime at, AgentId agent, string what, string? one, string? other) => new(
-            made.Window.Number, at, agent == AgentId.None ? null : nameOf(agent), what, one ?? "nothing",
-            other ?? "nothing");
+        Mismatch Of(SimTime at, AgentId agent, string what, string? one, string? other, FieldMismatch? field) =>
+            new(made.Window.Number, at, agent == AgentId.None ? null : nameOf(agent), what, one ?? "nothing",
+                other ?? "nothing")
+            {
+                Field = field,
+            };
         string Event(EventRecord e) => $"{nameOf(e.Agent)} at {e.Time}: {AsStored(e.Event)}";
         string Message(MessageRecord m) =>
             $"{nameOf(m.Agent)} at {m.Time} {(m.IsSent ? "to" : "from")} {nameOf(m.Peer)}: {AsStored(m.Message)}";
@@ -30,7 +36,7 @@ internal sealed record Mismatch(long Window, SimTime At, string? Agent, string W
         {
             return Of(
                 SimTime.Min(stored.Window.Start, made.Window.Start), AgentId.None, "window", stored.Window.ToString(),
-                made.Window.ToString());
+                made.Window.ToString(), field: null);
         }
 
         if (First(
@@ -41,7 +47,7 @@ internal sealed record Mismatch(long Window, SimTime At, string? Agent, string W
                 .MinBy(e => (e.Time, e.Agent.Index));
             return Of(
                 first.Time, first.Agent, first.Event.Name, oneEvent is { } a ? Event(a) : null,
-                otherEvent is { } b ? Event(b) : null);
+                otherEvent is { } b ? Event(b) : null, FieldOf(oneEvent, otherEvent));
         }
 
         if (First(
@@ -52,14 +58,15 @@ internal sealed record Mismatch(long Window, SimTime At, string? Agent, string W
             MessageRecord first = oneMessage ?? otherMessage!.Value;
             return Of(
                 first.Time, first.Agent, FormerRecord.NameOf(first.Message), oneMessage is { } a ? Message(a) : null,
-                otherMessage is { } b ? Message(b) : null);
+                otherMessage is { } b ? Message(b) : null,
+                FieldMismatch.Between(oneMessage?.Message, otherMessage?.Message));
         }
 
         if (First(stored.Bodies, made.Bodies, (a, b) => a == b) is var (oneBody, otherBody))
         {
             return Of(
                 made.Window.End, (oneBody ?? otherBody!.Value).Agent, "position", oneBody?.Position.ToString(),
-                otherBody?.Position.ToString());
+                otherBody?.Position.ToString(), FieldMismatch.Between(oneBody, otherBody));
         }
 
         if (!hasSameLayout)
@@ -69,12 +76,18 @@ internal sealed record Mismatch(long Window, SimTime At, string? Agent, string W
 
         return Of(
             made.Window.Start, AgentId.None, "state of the agents (no event shows it)",
-            EpochPacker.TextOf(stored.Chain), EpochPacker.TextOf(made.Chain));
+            EpochPacker.TextOf(stored.Chain), EpochPacker.TextOf(made.Chain), field: null);
     }
 
     /// <summary>Whether an event or a message is the stored one, in the fields that both versions have.</summary>
     public static bool HaveSameContent(object stored, object made) =>
         FormerRecord.Of(stored)?.Matches(made) ?? FormerRecord.Of(made)?.Matches(stored) ?? HaveSameBytes(stored, made);
+
+    /// <summary>Events with the same content differ in their time, their agent or their ordinal.</summary>
+    private static FieldMismatch? FieldOf(EventRecord? stored, EventRecord? made) =>
+        stored is { } one && made is { } other && HaveSameContent(one.Event, other.Event)
+            ? FieldMismatch.Between(one, other)
+            : FieldMismatch.Between(stored?.Event, made?.Event);
 
     /// <summary>An event or a message with the fields that it was stored with.</summary>
     private static object AsStored(object record) => FormerRecord.Of(record) ?? record;
