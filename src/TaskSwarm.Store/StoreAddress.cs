@@ -54,9 +54,13 @@ public sealed class StoreAddress
     /// </summary>
     /// <exception cref="StoreException">The text is a malformed address.</exception>
     internal static string WithoutPassword(string text) =>
-        !File.Exists(text) && PostgresText.Split(text.Trim()) is { } options && options.Exists(PostgresOptions.IsSecret)
-            ? new PostgresOptions(options).WithoutPassword()
+        !File.Exists(text) && HasPassword(text)
+            ? new PostgresOptions(PostgresText.Split(text.Trim())!).WithoutPassword()
             : text;
+
+    /// <exception cref="StoreException">The text is a malformed address.</exception>
+    internal static bool HasPassword(string text) =>
+        PostgresText.Split(text.Trim())?.Exists(PostgresOptions.IsSecret) == true;
 
     private const string Forms = "give a path such as runs.db, sqlite:PATH, "
         + "postgresql://USER:PASSWORD@HOST:PORT/DATABASE, a list such as host=HOST dbname=DATABASE, "

@@ -43,6 +43,8 @@ public sealed class ReadOnlyTests : IDisposable
             (await store.ListAsync()).Runs.Single().Id.ShouldBe("kept");
             (await Some.CountAsync(store, "kept")).ShouldBe(5);
             await store.CheckAsync("kept");
+            using var other = new TempFolder();
+            (await new Copying.RunCopy(store, "kept", other.Address).MakeAsync()).Last.ShouldBe("kept");
             (await Should.ThrowAsync<StoreUnavailableException>(() => store.DeleteAsync("kept"))).Message
                 .ShouldContain("read-only");
         }

@@ -12,7 +12,7 @@ using TaskSwarm.Store;
 
 namespace TaskSwarm.App.Runs;
 
-/// <summary><c>runs</c>: lists, shows and deletes the stored runs.</summary>
+/// <summary><c>runs</c>: lists, shows, copies and deletes the stored runs.</summary>
 internal sealed class RunsCommand(Terminal terminal, ScenarioCatalog catalog)
 {
     private readonly StoreOption _store = new(terminal, catalog);
@@ -31,7 +31,10 @@ internal sealed class RunsCommand(Terminal terminal, ScenarioCatalog catalog)
 
     public Command Build() => new DocumentedCommand(
         "runs", "Manage stored runs",
-        ["runs list --kind logistics --since 2d", "runs show k7f2", .. ExportCommand.Examples, "runs delete k7f2"])
+        [
+            "runs list --kind logistics --since 2d", "runs show k7f2", .. ExportCommand.Examples, CopyCommand.Example,
+            "runs delete k7f2",
+        ])
     {
         new DocumentedCommand("list", "List stored runs, oldest first")
         {
@@ -43,6 +46,7 @@ internal sealed class RunsCommand(Terminal terminal, ScenarioCatalog catalog)
             _run, _format, _all, _store,
         }.Does(parsed => _store.Use(parsed, _run, (_, run) => Show(run, parsed))),
         new ExportCommand(terminal, catalog).Build(),
+        new CopyCommand(terminal, catalog).Build(),
         new DocumentedCommand("delete", "Delete stored runs") { _runs, _store }
             .Does(parsed => _store.Use(parsed, archive => Delete(archive.Store, parsed.GetRequiredValue(_runs)))),
     };

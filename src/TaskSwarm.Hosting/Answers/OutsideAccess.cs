@@ -16,6 +16,9 @@ internal sealed record OutsideAccess
     /// <summary>Most US dollars that they may cost.</summary>
     public double MaxUsd { get; init; } = UsualMaxUsd;
 
+    /// <summary>False for a copied run, until the user allows it: its scenario decides which key goes where.</summary>
+    public bool MayAskModels { get; init; } = true;
+
     /// <summary>The program that makes bids and awards; null for none.</summary>
     public IResponder? Rules { get; init; }
 

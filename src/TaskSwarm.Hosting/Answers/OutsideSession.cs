@@ -13,6 +13,10 @@ internal sealed class OutsideSession(OutsideAccess? access, AnswerShelf shelf) :
     /// <summary>Why runs have stopped for want of an answer.</summary>
     public IEnumerable<string> Troubles => _doors.Select(static open => open.Door.Trouble).OfType<string>().Distinct();
 
+    /// <summary>Why a copied run does not ask, with all that the user would allow.</summary>
+    public static string WhyNotAsked(Simulation simulation) => "a run from another store needs --ask-live to ask "
+        + string.Join(", and ", simulation.ChatEndpoints.Select(TextOf));
+
     /// <summary>The door for a simulation. Without an access it has only the answers on the shelf.</summary>
     public AnswerDoor DoorFor(Simulation simulation)
     {
@@ -64,6 +68,12 @@ internal sealed class OutsideSession(OutsideAccess? access, AnswerShelf shelf) :
         }
     }
 
+    private static string TextOf(ChatEndpoint endpoint)
+    {
+        string key = endpoint.KeyFrom is null ? "" : $", with the key in {endpoint.KeyFrom}";
+        return endpoint.Url is null ? endpoint.Name : $"{endpoint.Name} at {endpoint.Url}{key}";
+    }
+
     private static IEnumerable<string> RulesOf(Simulation simulation)
     {
         if (simulation.HasOutsideBids)
@@ -82,7 +92,7 @@ internal sealed class OutsideSession(OutsideAccess? access, AnswerShelf shelf) :
         Dictionary<string, IResponder> responders = FunctionResponder.AllOf(simulation);
         foreach (ChatEndpoint endpoint in simulation.ChatEndpoints)
         {
-            var connection = new Lazy<ChatConnection>(() => Connect(endpoint));
+            var connection = new Lazy<ChatConnection>(() => Connect(endpoint, simulation));
             _models.Add(new ChatResponder(endpoint, connection, _limit, access!.Notice));
             responders[endpoint.Name] = _models[^1];
         }
@@ -97,17 +107,21 @@ internal sealed class OutsideSession(OutsideAccess? access, AnswerShelf shelf) :
         return responders;
     }
 
-    private ChatConnection Connect(ChatEndpoint endpoint)
+    private ChatConnection Connect(ChatEndpoint endpoint, Simulation simulation)
     {
+        if (!access!.MayAskModels)
+        {
+            throw new UnansweredException(WhyNotAsked(simulation));
+        }
+
         if (endpoint.Url is null)
         {
-            return access!.Clients.GetValueOrDefault(endpoint.Name)?.Invoke() ?? throw new UnansweredException(
+            return access.Clients.GetValueOrDefault(endpoint.Name)?.Invoke() ?? throw new UnansweredException(
                 $"{endpoint.Name} has no url, and this program has added no client of that name");
         }
 
         var connection = new ChatConnection(endpoint);
-        string key = endpoint.KeyFrom is null ? "" : $", with the key in {endpoint.KeyFrom}";
-        access!.Notice($"Asking {endpoint.Name} at {endpoint.Url}{key}.");
+        access.Notice($"Asking {TextOf(endpoint)}.");
         return connection;
     }
 

@@ -21,7 +21,7 @@ internal sealed class PersistedRun
         FormerLayout? formerEnding = null, Lazy<RunTimeline>? timeline = null)
     {
         Record = record;
-        Description = description;
+        Description = record.IsCopy ? description with { IsFromCopy = true } : description;
         Former = former;
         _isForeign = !loader.Knows(record.Kind);
         _timeline = timeline ?? TimelineOf(record, description, loader);

@@ -20,6 +20,11 @@ internal sealed record RunDescription(
     /// <summary>The format of the run; the first version named none.</summary>
     public int Format { get; init; } = 1;
 
+    /// <summary>Whether its scenario has come from another store, and so perhaps from somebody else. The store marks a
+    /// copy; this hands the mark on to the runs that are made from it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsFromCopy { get; init; }
+
     /// <summary>When positions are stored.</summary>
     [JsonIgnore]
     public Sampling Sampling => new(new SimDuration(SampleMicros));

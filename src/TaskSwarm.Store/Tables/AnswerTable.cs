@@ -28,14 +28,14 @@ internal static class AnswerTable
         return added == 1 ? true : throw await RunTable.LossAsync(session, run);
     }
 
+    public static Task<List<string>> NamesAsync(Session session, string run) => session
+        .Sql($"SELECT name FROM taskswarm_blobs WHERE run = @run AND name LIKE '{Prefix}%'", ("run", run)).TextsAsync();
+
     /// <summary>The batches of a run, verified, in no particular order.</summary>
     public static async IAsyncEnumerable<ReadOnlyMemory<byte>> ReadAsync(
         Session session, string run, [EnumeratorCancellation] CancellationToken cancellation)
     {
-        List<string> names = await session
-            .Sql($"SELECT name FROM taskswarm_blobs WHERE run = @run AND name LIKE '{Prefix}%'", ("run", run))
-            .TextsAsync();
-        foreach (string name in names)
+        foreach (string name in await NamesAsync(session, run))
         {
             cancellation.ThrowIfCancellationRequested();
             yield return await RunTable.BlobAsync(session, run, name);

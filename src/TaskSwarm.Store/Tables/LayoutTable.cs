@@ -24,6 +24,11 @@ internal static class LayoutTable
             ("id", id), ("sum", Sum(id, packed)), ("content", packed)).RunAsync();
     }
 
+    public static async Task<List<string>> IdsAsync(Session session) =>
+        await session.Database.VersionAsync(session) < FirstVersion
+            ? []
+            : await session.Sql("SELECT id FROM taskswarm_layouts").TextsAsync();
+
     /// <summary>A layout, verified; empty if there is none.</summary>
     public static async Task<ReadOnlyMemory<byte>> FindAsync(Session session, string id)
     {

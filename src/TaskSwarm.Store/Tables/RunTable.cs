@@ -11,13 +11,17 @@ internal static partial class RunTable
     public const string Description = "description";
     public const string Ending = "ending";
 
+    /// <summary>An empty blob of each run that has come from another store.</summary>
+    public const string CopyMark = "copied";
+
     private const string AllColumns = """
         r.id, r.scenario, r.kind, r.strategy, r.seed, r.scenario_hash, r.version, r.keep, r.parent, r.fork_epoch,
         r.parent_sum, r.started_at, r.genesis, r.state, r.epochs, r.bytes, r.owner, r.owner_machine, r.owner_process,
         r.lease_until, r.ended_at, r.digest, r.events, r.simulated, r.head_sum, r.seal,
         (SELECT coalesce(sum(length(s.snapshot)), 0) FROM taskswarm_snapshots s WHERE s.persistence_id = r.id),
         (SELECT b.sum FROM taskswarm_blobs b WHERE b.run = r.id AND b.name = 'description'),
-        (SELECT b.sum FROM taskswarm_blobs b WHERE b.run = r.id AND b.name = 'ending')
+        (SELECT b.sum FROM taskswarm_blobs b WHERE b.run = r.id AND b.name = 'ending'),
+        (SELECT b.sum FROM taskswarm_blobs b WHERE b.run = r.id AND b.name = 'copied')
         """;
 
     private const string PieceBytes =
@@ -106,12 +110,25 @@ internal static partial class RunTable
     /// <summary>A run's blob, verified; empty if there is none.</summary>
     public static async Task<ReadOnlyMemory<byte>> BlobAsync(Session session, string id, string name)
     {
+        if (await PackedBlobAsync(session, id, name) is not byte[] content)
+        {
+            return default;
+        }
+
+        return await session.VerifyAsync(id, $" in its {name}", async () => PieceList.In(content) is PieceList pieces
+            ? (await PieceTable.ReadAsync(session, id, pieces)).ToArray()
+            : Packing.Unpack(content));
+    }
+
+    /// <summary>A run's blob as its row holds it, verified; null if there is none.</summary>
+    public static async Task<byte[]?> PackedBlobAsync(Session session, string id, string name)
+    {
         List<(byte[] Sum, byte[]? Content)> rows = await session.Sql(
             "SELECT sum, content FROM taskswarm_blobs WHERE run = @id AND name = @name", ("id", id), ("name", name))
             .RowsAsync(static r => (r.Bytes(0), r.GetValue(1) as byte[]));
         if (rows is not [var (sum, content)])
         {
-            return default;
+            return null;
         }
 
         if (content is null || !Checksum.Equal(BlobSum(content), sum))
@@ -119,9 +136,7 @@ internal static partial class RunTable
             throw session.Damaged(id, $"its {name} differs from what was written");
         }
 
-        return await session.VerifyAsync(id, $" in its {name}", async () => PieceList.In(content) is PieceList pieces
-            ? (await PieceTable.ReadAsync(session, id, pieces)).ToArray()
-            : Packing.Unpack(content));
+        return content;
     }
 
     public static byte[] BlobSum(byte[] content) => new Checksum("blob-1").Add(content).Finish();
@@ -169,11 +184,12 @@ internal static partial class RunTable
             StartedAt = Time(reader.GetInt64(11)),
             State = stored == RunState.Running && !alive ? RunState.Interrupted : stored,
             Epochs = reader.GetInt64(14),
-            Bytes = bytes + reader.Number(26) + reader.Number(29),
+            Bytes = bytes + reader.Number(26) + reader.Number(30),
             EndedAt = reader.IsDBNull(20) ? null : Time(reader.GetInt64(20)),
             Digest = reader.GetString(21),
             Events = reader.GetInt64(22),
             SimulatedMicros = reader.GetInt64(23),
+            IsCopy = !reader.IsDBNull(29),
         };
         return new RunRow(
             record, reader.BytesOrNull(10) ?? [], reader.BytesOrNull(12) ?? [], reader.BytesOrNull(24) ?? [],

@@ -145,9 +145,11 @@ internal sealed class StoreSerializer(ExtendedActorSystem system) : SerializerWi
 {
     public const int Id = 174_001;
 
-    private const string State = "state-1";
+    public const string State = "state-1";
 
     public override int Identifier => Id;
+
+    public static bool IsState(byte[] message) => message.Length == 1;
 
     public override string Manifest(object o) => (o as StoredRecord)?.Format.Manifest ?? State;
 

@@ -193,6 +193,8 @@ public sealed class RoadTimeTests : DispatcherTest
         Run(OnRoads);
         Said.ShouldContain("too large to be stored");
         Do("replay", "last", "--verify");
+        Do("runs", "copy", "last", "--to", Path.Combine(_folder, "copy.db"));
+        Said.ShouldContain("the copy lacks a file");
 
         SaveAll(",6");
 

@@ -1,0 +1,92 @@
+using TaskSwarm.Store.Databases;
+using TaskSwarm.Store.Tables;
+
+namespace TaskSwarm.Store.Copying;
+
+/// <summary>Decides what a copy does with each run. It never discards what only the target has.</summary>
+internal static class CopyPlan
+{
+    /// <summary>One entry for each run of a lineage, in its order.</summary>
+    /// <exception cref="StoreException">The target holds a different run under one of the ids.</exception>
+    public static async Task<List<CopiedRun>> MakeAsync(List<VerifiedRun> lineage, Session to)
+    {
+        var plan = new List<CopiedRun>();
+        foreach ((int index, VerifiedRun run) in lineage.Index())
+        {
+            RunRow? fork = lineage.ElementAtOrDefault(index + 1)?.Row;
+            plan.Add(new CopiedRun(run.Row.Record, await DecideAsync(run, fork, to)));
+        }
+
+        return plan;
+    }
+
+    private static async Task<CopyOutcome> DecideAsync(VerifiedRun run, RunRow? fork, Session to)
+    {
+        RunRow row = run.Row;
+        if (await RunTable.GetAsync(to, row.Id) is not RunRow held)
+        {
+            return CopyOutcome.Copied;
+        }
+
+        if (!Checksum.Equal(held.Genesis, row.Genesis))
+        {
+            throw Conflict($"{to.Database.Address} has another run with the id {row.Id}, of {held.Record.Scenario}");
+        }
+
+        long common = Math.Min(row.Record.Epochs, held.Record.Epochs);
+        ChainLink link = await run.ReadAsync(from => EpochChain.LinkAsync(from, row, common));
+        bool haveParted = !await HasLinkAsync(to, held, common, link.Sum);
+        List<string> answers = await AnswerTable.NamesAsync(to, row.Id);
+        bool sourceHasMore = haveParted || IsFurther(row, held) || run.Answers.Except(answers).Any();
+        bool targetHasMore = haveParted || IsFurther(held, row) || answers.Except(run.Answers).Any();
+        if (!sourceHasMore)
+        {
+            return targetHasMore ? CopyOutcome.Kept : CopyOutcome.Unchanged;
+        }
+
+        if (!targetHasMore && held.LiveOwner is null)
+        {
+            return CopyOutcome.Updated;
+        }
+
+        // Of its parent, a fork needs only the epochs that they share.
+        if (fork is not null && await HasLinkAsync(to, held, fork.ForkEpoch, fork.ParentSum))
+        {
+            return CopyOutcome.Kept;
+        }
+
+        held.RequireUnowned(to.Database.Address);
+        throw Conflict($"Run {row.Id} has gone on separately in its own store and in {to.Database.Address}");
+    }
+
+    private static bool IsFurther(RunRow one, RunRow other) => one.Record.Epochs > other.Record.Epochs
+        || (one.StoredState is RunState.Completed or RunState.Failed
+            && (one.StoredState != other.StoredState || one.Record.Digest != other.Record.Digest));
+
+    private static async Task<bool> HasLinkAsync(Session session, RunRow row, long epoch, byte[] sum) =>
+        epoch <= row.Record.Epochs && Checksum.Equal((await EpochChain.LinkAsync(session, row, epoch)).Sum, sum);
+
+    private static StoreException Conflict(string cause) =>
+        new($"{cause}. Nothing was copied; delete that run there, or copy into another store.");
+}
+
+/// <summary>A run as the source has it, and what a copy does with it.</summary>
+internal sealed record CopiedRun(RunRecord Run, CopyOutcome Outcome)
+{
+    public bool IsWritten => Outcome is CopyOutcome.Copied or CopyOutcome.Updated;
+}
+
+internal enum CopyOutcome
+{
+    /// <summary>The target lacked the run.</summary>
+    Copied,
+
+    /// <summary>The target had its beginning.</summary>
+    Updated,
+
+    /// <summary>The target had all of it.</summary>
+    Unchanged,
+
+    /// <summary>It has gone on in the target, and stays as it is there.</summary>
+    Kept,
+}

@@ -1,0 +1,139 @@
+using System.Data;
+using System.Data.Common;
+using Microsoft.Data.Sqlite;
+using TaskSwarm.Store.Databases;
+using TaskSwarm.Store.Tables;
+
+namespace TaskSwarm.Store.Copying;
+
+/// <summary>Copies a run and its ancestors into another store, with their ids and checksums.</summary>
+/// <remarks>The source is read in one transaction, so a run may be written meanwhile. The target is written in one, so
+/// it gets all runs or none.</remarks>
+internal sealed class RunCopy(RunStore source, string runId, StoreAddress target)
+{
+    public const string During = "while a run was copied";
+
+    /// <summary>Receives the bytes that are written so far, and about how many there will be.</summary>
+    public Action<long, long> Progress { get; init; } = static (_, _) => { };
+
+    /// <summary>Overwrites in a run's ending what must not leave its store, and says whether there was any.</summary>
+    public Func<byte[], bool> Redact { get; init; } = static _ => false;
+
+    /// <exception cref="StoreCorruptException">One of the runs is damaged.</exception>
+    /// <exception cref="StoreException">The target holds a different run under one of the ids, or a store has failed.
+    /// </exception>
+    public async Task<CopyResult> MakeAsync(CancellationToken cancellation = default)
+    {
+        if (PlaceOf(source.Address) == PlaceOf(target))
+        {
+            throw new StoreException($"Run {runId} cannot be copied from {target} into itself; name another store.");
+        }
+
+        return await source.Database.ReadAsync(During, () => source.Database.UseAsync(async from =>
+        {
+            await using DbTransaction reading = BeginReading(from);
+
+            // Before the target is opened, so that a damaged run does not even create it.
+            List<VerifiedRun> lineage = await VerifiedRun.LineageAsync(from, runId);
+            foreach (VerifiedRun run in lineage)
+            {
+                await run.RedactEndingAsync(Redact);
+            }
+
+            return await IntoTargetAsync(lineage, cancellation);
+        }, cancellation));
+    }
+
+    /// <summary>A transaction that sees one state of a store, and lets its writers go on.</summary>
+    private static DbTransaction BeginReading(Session session) => session.Connection is SqliteConnection file
+        ? file.BeginTransaction(deferred: true)
+        : session.Connection!.BeginTransaction(IsolationLevel.RepeatableRead);
+
+    private static string PlaceOf(StoreAddress address) => File.Exists(address.SqlitePath)
+        ? File.ResolveLinkTarget(address.SqlitePath, returnFinalTarget: true)?.FullName ?? address.SqlitePath
+        : address.ToString();
+
+    private async Task<CopyResult> IntoTargetAsync(List<VerifiedRun> lineage, CancellationToken stop)
+    {
+        // Not a RunStore, which would start the plugin for nothing.
+        await using var database = Database.For(target, source.Database.Options with { CreateIfMissing = true });
+        await database.ReadAsync("while it was opened", async () =>
+        {
+            await database.PrepareAsync(stop);
+            return true;
+        });
+        return await database.AttemptAsync(During, _ => database.UseAsync(to => CopyAsync(lineage, to), stop), stop);
+    }
+
+    private async Task<CopyResult> CopyAsync(List<VerifiedRun> lineage, Session to)
+    {
+        // A copy that is refused or needless neither locks nor migrates the target.
+        List<CopiedRun> plan = await CopyPlan.MakeAsync(lineage, to);
+        if (plan.Exists(static run => run.IsWritten))
+        {
+            await to.Database.MigrateAsync(to);
+            plan = await WriteAsync(lineage, to);
+        }
+        else
+        {
+            // A damaged run in the target must not pass for a copy.
+            await using DbTransaction reading = BeginReading(to);
+            await VerifiedRun.LineageAsync(to, runId);
+        }
+
+        // The copy is made, so it must not be reported as interrupted.
+        to = to with { Cancellation = CancellationToken.None };
+        return new CopyResult(plan, await RunTable.ResolveAsync(to, RunStore.Last), !await TryEmptyLogAsync(to));
+    }
+
+    private async Task<List<CopiedRun>> WriteAsync(List<VerifiedRun> lineage, Session to)
+    {
+        await to.Database.MakeDurableAsync(to);
+        await using DbTransaction transaction = await to.BeginAsync();
+        foreach (VerifiedRun run in lineage)
+        {
+            // Locks the row, so that no writer makes the plan untrue.
+            await to.Sql("UPDATE taskswarm_runs SET state = state WHERE id = @id", ("id", run.Row.Id)).RunAsync();
+        }
+
+        List<CopiedRun> plan = await CopyPlan.MakeAsync(lineage, to);
+        long total = plan.Where(static run => run.IsWritten).Sum(static run => run.Run.Bytes);
+        long written = 0;
+        foreach ((VerifiedRun run, CopiedRun step) in lineage.Zip(plan))
+        {
+            if (!step.IsWritten)
+            {
+                continue;
+            }
+
+            var rows = new RowCopy(run, to, bytes => Progress(written += bytes, Math.Max(total, written)));
+            await (step.Outcome == CopyOutcome.Copied ? rows.AddAsync() : rows.ReplaceAsync());
+        }
+
+        // Reading the runs back verifies them, also the ancestors that the target had before.
+        await VerifiedRun.LineageAsync(to, runId);
+        await transaction.CommitAsync(CancellationToken.None);
+        return plan;
+    }
+
+    /// <summary>Moves SQLite's write-ahead log into the file, also if other programs have that open.</summary>
+    private static async Task<bool> TryEmptyLogAsync(Session to)
+    {
+        try
+        {
+            return to.Connection is not SqliteConnection
+                || await to.Sql("PRAGMA wal_checkpoint(TRUNCATE)").NumberAsync() == 0;
+        }
+        catch (SqliteException)
+        {
+            return false;
+        }
+    }
+}
+
+/// <summary>What a copy has done.</summary>
+/// <param name="Runs">The ancestors, oldest first, and then the run.</param>
+/// <param name="Last">The run that <see cref="RunStore.Last"/> now names in the target.</param>
+/// <param name="NeedsLog">Whether the target is an SQLite file that may be incomplete without its write-ahead log.
+/// </param>
+internal sealed record CopyResult(IReadOnlyList<CopiedRun> Runs, string Last, bool NeedsLog);
