@@ -54,6 +54,7 @@ internal sealed class RouteColumns
 /// <summary>
 /// Estimates the cost of a single stop at all positions of a tour, eight at a time, and sorts out those that are too
 /// late. It never refuses what segments accept. Each lane is computed by itself, so all processors find the same.
+/// Their minima differ only for NaN, which does not occur, and in the sign of zero, which no comparison sees.
 /// </summary>
 internal sealed class PositionSieve
 {
@@ -94,7 +95,7 @@ internal sealed class PositionSieve
             var latest = Vector256.LoadUnsafe(ref columns.Latest[first + k]);
             Vector256<float> fits = Vector256.LessThan(Vector256<int>.Indices, Vector256.Create(_count - k)).AsSingle()
                 & Vector256.LessThanOrEqual(leave, due)
-                & Vector256.LessThanOrEqual(Vector256.Max(leave, ready) + service, latest);
+                & Vector256.LessThanOrEqual(Vector256.MaxNative(leave, ready) + service, latest);
             if (fits.ExtractMostSignificantBits() == 0)
             {
                 none.StoreUnsafe(ref _costs[k]);
@@ -103,19 +104,19 @@ internal sealed class PositionSieve
 
             ref int before = ref columns.Places[first + k];
             ref int after = ref Unsafe.Add(ref before, 1);
-            Vector256<float> timeIn = Gather(ref trips.TimeIn, ref before);
-            Vector256<float> timeOut = Gather(ref trips.TimeOut, ref after);
-            Vector256<float> way = Gather(ref trips.WayIn, ref before) + Gather(ref trips.WayOut, ref after);
+            Gather(ref trips.WayIn, ref before, out Vector256<float> wayIn, out Vector256<float> timeIn);
+            Gather(ref trips.WayOut, ref after, out Vector256<float> wayOut, out Vector256<float> timeOut);
+            Vector256<float> way = wayIn + wayOut;
             Vector256<float> cost =
                 (perWay * way) + (perTime * (timeIn + timeOut)) - Vector256.LoadUnsafe(ref columns.Cost[first + k]);
 
             Vector256<float> arrival = leave + (micros * timeIn);
-            Vector256<float> atNext = Vector256.Max(arrival, ready) + service + (micros * timeOut);
+            Vector256<float> atNext = Vector256.MaxNative(arrival, ready) + service + (micros * timeOut);
             fits &= Vector256.LessThanOrEqual(arrival, due) & Vector256.LessThanOrEqual(atNext, latest);
 
             cost = Vector256.ConditionalSelect(fits, cost, none);
             cost.StoreUnsafe(ref _costs[k]);
-            lowest = Vector256.Min(lowest, cost);
+            lowest = Vector256.MinNative(lowest, cost);
         }
 
         return Vector256.LessThanAny(lowest, Vector256.Create((float)limit));
@@ -129,12 +130,12 @@ internal sealed class PositionSieve
         var lowest = Vector256.Create((float)limit);
         for (int k = 0; k < _count; k += Lanes)
         {
-            lowest = Vector256.Min(lowest, Vector256.LoadUnsafe(ref _costs[k]));
+            lowest = Vector256.MinNative(lowest, Vector256.LoadUnsafe(ref _costs[k]));
         }
 
-        var half = Vector128.Min(lowest.GetLower(), lowest.GetUpper());
-        half = Vector128.Min(half, Vector128.Shuffle(half, Vector128.Create(2, 3, 0, 1)));
-        float cost = float.Min(half[0], half[1]);
+        var half = Vector128.MinNative(lowest.GetLower(), lowest.GetUpper());
+        half = Vector128.MinNative(half, Vector128.Shuffle(half, Vector128.Create(2, 3, 0, 1)));
+        float cost = float.MinNative(half[0], half[1]);
         halt = _first;
         if (cost >= (float)limit)
         {
@@ -150,15 +151,23 @@ internal sealed class PositionSieve
         return true;
     }
 
-    /// <summary>A field of the round trips to eight places. Single loads are as fast as x86's instruction for this.
-    /// </summary>
+    /// <summary>A way of the round trips to eight places, and the time that follows it in memory. Single loads are as
+    /// fast as x86's instruction for this.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static Vector256<float> Gather(ref float field, ref int places) => Vector256.Create(
-        At(ref field, ref places, 0), At(ref field, ref places, 1), At(ref field, ref places, 2),
-        At(ref field, ref places, 3), At(ref field, ref places, 4), At(ref field, ref places, 5),
-        At(ref field, ref places, 6), At(ref field, ref places, 7));
+    private static void Gather(ref float way, ref int places, out Vector256<float> ways, out Vector256<float> times)
+    {
+        Vector256<ulong> lower = FourPairs(ref way, ref places);
+        Vector256<ulong> upper = FourPairs(ref way, ref Unsafe.Add(ref places, Lanes / 2));
+        ways = Vector256.Narrow(lower, upper).AsSingle();
+        times = Vector256.Narrow(lower >> 32, upper >> 32).AsSingle();
+    }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static float At(ref float field, ref int places, int lane) =>
-        Unsafe.Add(ref field, (nuint)(uint)Unsafe.Add(ref places, lane) * RoundTrip.Fields);
+    private static Vector256<ulong> FourPairs(ref float way, ref int places) => Vector256.Create(
+        Pair(ref way, ref places, 0), Pair(ref way, ref places, 1),
+        Pair(ref way, ref places, 2), Pair(ref way, ref places, 3));
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static ulong Pair(ref float way, ref int places, int lane) =>
+        Unsafe.As<float, ulong>(ref Unsafe.Add(ref way, (nuint)(uint)Unsafe.Add(ref places, lane) * RoundTrip.Fields));
 }
