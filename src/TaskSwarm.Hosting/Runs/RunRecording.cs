@@ -10,6 +10,12 @@ namespace TaskSwarm.Hosting.Runs;
 /// <summary>Executes one run while it is written to a store, and then stores its ending.</summary>
 internal sealed class RunRecording(RunService service, StorageSettings settings, Assembly kind, RunRequest request)
 {
+    /// <summary>The first snapshot of a process compiles for about a second, which a run of seconds is spared. Not so
+    /// where a lost node is expected, or where snapshots are all that is kept.</summary>
+    private StorageSettings Storage => request is { Host.Carrier: null, Spec.Keep: RunKeep.Events }
+        ? settings with { FirstSnapshotFactor = 5 }
+        : settings;
+
     /// <summary>Starts the run without waiting for its writer, which is disposed at the end.</summary>
     /// <exception cref="StoreException">The store could not create the run.</exception>
     /// <exception cref="RunDiffersException">The run differs from its stored past.</exception>
@@ -19,7 +25,7 @@ internal sealed class RunRecording(RunService service, StorageSettings settings,
         await past.LeaveStack();
         long begun = Stopwatch.GetTimestamp();
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(request.Cancellation);
-        var recorder = new StoreRecorder(creating, kind, request.Spec.Keep, sampling, settings, past, stop.Cancel)
+        var recorder = new StoreRecorder(creating, kind, request.Spec.Keep, sampling, Storage, past, stop.Cancel)
         {
             Version = request.Spec.Version,
             Notice = request.Notice,

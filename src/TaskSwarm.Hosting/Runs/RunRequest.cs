@@ -64,6 +64,9 @@ internal sealed record StorageSettings
     /// <summary>Minimum real time between two snapshots.</summary>
     public TimeSpan SnapshotTime { get; init; } = TimeSpan.FromSeconds(2);
 
+    /// <summary>The first snapshot of a new run comes after this many times <see cref="SnapshotTime"/>.</summary>
+    public double FirstSnapshotFactor { get; init; } = 1;
+
     /// <summary>Snapshots take at most one part in this many of a run's real time.</summary>
     public double SnapshotShare { get; init; } = 40;
 

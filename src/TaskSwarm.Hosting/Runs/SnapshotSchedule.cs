@@ -8,7 +8,7 @@ namespace TaskSwarm.Hosting.Runs;
 /// half of the work.</remarks>
 internal sealed class SnapshotSchedule(StorageSettings settings, bool isResumed)
 {
-    private double _fraction = isResumed ? 1.0 / 16 : 1;
+    private double _fraction = isResumed ? 1.0 / 16 : settings.FirstSnapshotFactor;
     private long _last = Stopwatch.GetTimestamp();
     private TimeSpan _cost;
 
