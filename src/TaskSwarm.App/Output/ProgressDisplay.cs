@@ -168,8 +168,8 @@ internal static class StatusLine
     {
         int judged = trials.Judged;
         int failed = trials.Groups.Where(static group => group.Example.Finding.IsBreach).Sum(group => group.Count);
-        double left = Math.Round(elapsed.TotalSeconds / Math.Max(1, judged) * (trials.Storms - judged));
-        string outlook = judged == trials.Storms ? "shrinking" : $"about {Readable.Time(left)} left";
+        double left = elapsed.TotalSeconds / Math.Max(1, judged) * (trials.Storms - judged);
+        string outlook = judged == trials.Storms ? "shrinking" : Left(left);
         return Fit(
             width, ", ", $"{name}: {judged}/{trials.Storms} storms",
             failed == 0 ? "" : $"{Readable.Count(failed)} failed", judged == 0 ? "" : outlook);
@@ -178,10 +178,11 @@ internal static class StatusLine
     public static string Of(string name, ComparisonProgress progress, TimeSpan elapsed, int width) => Fit(
         width, ", ", $"{name}: {progress.Ended}/{progress.Total} runs", $"{progress.UnderWay} running",
         progress.Failed == 0 ? "" : $"{Readable.Count(progress.Failed)} failed",
-        progress.Made == 0
-            ? ""
-            : $"about {Readable.Time(Math.Round(
-                elapsed.TotalSeconds / progress.Made * (progress.Total - progress.Ended)))} left");
+        progress.Made == 0 ? "" : Left(elapsed.TotalSeconds / progress.Made * (progress.Total - progress.Ended)));
+
+    /// <summary>Nothing instead of "0 s", which would stay on the screen while the last run takes its time.</summary>
+    private static string Left(double seconds) =>
+        Math.Round(seconds) == 0 ? "" : $"about {Readable.Time(Math.Round(seconds))} left";
 }
 
 /// <summary>Turns the first Ctrl-C (or SIGTERM) into a request to stop. The system handles the second one and ends

@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using System.Diagnostics;
+using System.Text;
 using TaskSwarm.Cluster.Messages;
 using TaskSwarm.Experiments.Comparison;
 using TaskSwarm.Scenarios.Format;
@@ -47,6 +48,7 @@ internal sealed class WorkerProcess
         // With the address space that it reserves for a small heap, .NET 10 may crash where it should throw.
         start.Environment["DOTNET_GCRegionRange"] = $"{Math.Max(5 * heap, 4L << 30):x}";
         start.RedirectStandardError = true;
+        start.StandardErrorEncoding = Encoding.UTF8;
         _process = Process.Start(start)!;
         _checkTime = checkTime;
         StreamReader reader = _process.StandardError;
