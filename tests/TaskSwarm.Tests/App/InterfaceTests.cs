@@ -113,6 +113,10 @@ public sealed partial class InterfaceTests : CommandLineTest
                 .. Fields("runs list", JsonNode.Parse(RunListText.Json(
                     new RunListing([], [new DamagedRun("k7f2", "checksum")])))),
                 .. Fields("replay --verify", Json("replay", Drill, other, "--verify")),
+                .. Fields("runs copy", Json("runs copy", Drill, fork, "--to", Path.Combine(_folder, "copy.db"))),
+                .. Fields("cluster status", JsonNode.Parse(ClusterCommand.Json(
+                    new ClusterStatus([new ClusterMember("a:1", "up", "worker")], run, default!, []),
+                    StoreStatus.Down("runs.db", "the disk is full")))),
                 .. Fields("node status", JsonNode.Parse(NodeStatusText.Json(
                 [
                     new NodeStatus(new ClusterMember("a:1", "up", "worker"), "idle") { RunId = run, Regions = [0] },
