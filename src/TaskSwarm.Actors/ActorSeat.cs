@@ -8,7 +8,7 @@ namespace TaskSwarm.Actors;
 internal readonly struct ActorSeat(ActorBase actor, IActorContext context)
 {
     /// <summary>Bytes; a wrong guess only costs time.</summary>
-    private const int AddressSize = 64, ContextSize = 176;
+    private const int AddressSize = 64, ContextSize = 160, ActorSize = 32;
 
     private readonly object? _mailbox = (context as ActorCell)?.Mailbox;
     private readonly object? _queue = (context as ActorCell)?.Mailbox.MessageQueue;
@@ -23,6 +23,6 @@ internal readonly struct ActorSeat(ActorBase actor, IActorContext context)
         ProcessorCache.ReadObject(_context, ContextSize);
         ProcessorCache.ReadObject(_mailbox);
         ProcessorCache.ReadObject(_queue);
-        ProcessorCache.ReadObject(actor);
+        ProcessorCache.ReadObject(actor, ActorSize);
     }
 }

@@ -44,6 +44,12 @@ internal sealed class ActorTree : ITurnCaller, IDisposable
         // A run that adapts its regions has at most one for each worker; its agents keep their addresses.
         _regions = options.AdaptsRegions ? options.Workers : run.Regions.Count;
         _turns = new RegionTurns[Math.Max(_regions, run.Regions.Count)];
+        foreach (RegionCore region in run.Regions)
+        {
+            // Older than the actors, so that the garbage collector need not note each one that is told a turn.
+            _ = TurnsOf(region);
+        }
+
         run.Outlet = SendOut;
         try
         {
@@ -116,12 +122,11 @@ internal sealed class ActorTree : ITurnCaller, IDisposable
         ? TurnsOf(region).Begin.Pass(actor)
         : agent.TakeTurn(region); // It has stopped; the kernel counts what still arrives.
 
+    /// <summary>Each agent is the last once, and later the first: first its seat, then what that refers to.</summary>
     public void ReadAhead(ReadOnlySpan<int> agents)
     {
-        foreach (int agent in agents)
-        {
-            _actors[agent].ReadAhead();
-        }
+        ProcessorCache.ReadValue(in _actors[agents[^1]]);
+        _actors[agents[0]].ReadAhead();
     }
 
     /// <summary>Has the supervisors act on an agent's crash; then the agent handles the rest of its window.</summary>

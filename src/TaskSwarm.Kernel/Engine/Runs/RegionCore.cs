@@ -19,7 +19,7 @@ public sealed partial class RegionCore
     private const int Ample = 64;
 
     /// <summary>Prefetch distance, in turns.</summary>
-    private const int Ahead = 2;
+    private const int Ahead = 4;
 
     /// <summary>Number of agents whose cells stay in the processor's cache.</summary>
     private const int CachedCells = 400;
@@ -107,7 +107,7 @@ public sealed partial class RegionCore
                 // First a cell, later what it refers to. A little in each turn: prefetches in bursts stall.
                 ProcessorCache.ReadObject(cells[agents[turn + (2 * Ahead)]], 120);
                 cells[agents[turn + Ahead]].ReadAhead();
-                caller?.ReadAhead(agents.Slice(turn + Ahead, 1));
+                caller?.ReadAhead(agents.Slice(turn + Ahead, Ahead));
             }
 
             AgentCell cell = cells[agents[turn]];
