@@ -13,7 +13,7 @@ namespace TaskSwarm.System.Tests;
 public sealed class ProcessorTests
 {
     /// <summary>The models are tiny, because fused multiply-add is slow in software.</summary>
-    private static readonly string[] Runs =
+    internal static readonly string[] Runs =
     [
         "assignment/bundles.yaml --strategy annealing --set allocation.effort=0.1",
         "content-delivery/edge-caches.yaml --duration 1min",

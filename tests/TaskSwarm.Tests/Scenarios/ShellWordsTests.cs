@@ -1,0 +1,40 @@
+using TaskSwarm.Scenarios;
+
+namespace TaskSwarm.Tests.Scenarios;
+
+public sealed class ShellWordsTests
+{
+    [Theory]
+    [InlineData("network.loss=1%", "network.loss=1%", "network.loss=1%", "network.loss=1%")]
+    [InlineData("a,b", "a,b", "\"a,b\"", "\"a,b\"")]
+    [InlineData(@"C:\runs.db", @"'C:\runs.db'", @"C:\runs.db", @"C:\runs.db")]
+    [InlineData("Tom's day", @"'Tom'\''s day'", "\"Tom's day\"", "\"Tom's day\"")]
+    [InlineData("Tom's $", @"'Tom'\''s $'", "\"Tom's $\"", "'Tom''s $'")]
+    [InlineData("a=\"b\"", "'a=\"b\"'", "\"a=\"\"b\"\"\"", "'a=\"b\"'")]
+    [InlineData(@"my runs\", @"'my runs\'", "\"my runs\\\\\"", @"'my runs\'")]
+    [InlineData("", "''", "\"\"", "\"\"")]
+    public void A_word_is_quoted_as_each_shell_takes_it(string word, string posix, string cmd, string powerShell)
+    {
+        ShellWords.Quote(word, Shell.Posix).ShouldBe(posix);
+        ShellWords.Quote(word, Shell.Cmd).ShouldBe(cmd);
+        ShellWords.Quote(word, Shell.PowerShell).ShouldBe(powerShell);
+    }
+
+    [Fact]
+    public void PowerShell_calls_a_program_whose_path_has_a_space()
+    {
+        ShellWords.Call([@"C:\My Tools\ts.exe"], Shell.PowerShell).ShouldBe("& \"C:\\My Tools\\ts.exe\"");
+        ShellWords.Call([@"C:\My Tools\ts.exe"], Shell.Cmd).ShouldBe("\"C:\\My Tools\\ts.exe\"");
+    }
+
+    [Fact]
+    public void Examples_have_double_quotes_in_cmd() =>
+        ShellWords.Requote("run a --set 'faults[0].at=2s'", Shell.Cmd).ShouldBe("run a --set \"faults[0].at=2s\"");
+
+    [Theory]
+    [InlineData("MSYSTEM", "Posix")]
+    [InlineData("PROMPT", "Cmd")]
+    [InlineData("PSModulePath", "PowerShell")]
+    public void A_shell_on_Windows_is_known_by_its_variables(string variable, string shell) =>
+        ShellWords.OnWindows(name => name == variable ? "set" : null).ToString().ShouldBe(shell);
+}
