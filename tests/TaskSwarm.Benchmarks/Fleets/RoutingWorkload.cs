@@ -104,9 +104,12 @@ internal sealed class RoutingWorkload(Func<string, string?> option, string bench
         double[] gaps = [.. pairs.Select(pair => (pair.Ours.Cost / pair.Peer.Cost) - 1)];
         double seconds = pairs.Average(pair => pair.Peer.Seconds);
         string method = BidsOnly is null ? "" : ", bids only";
+
+        // A time from another machine says nothing beside ours.
+        string time = option("--vroom") is null ? "" : Invariant($", which takes {seconds:0.0} s");
         return new Row(
             Invariant($"{gaps.Length} {title}{method}"),
-            Invariant($"{Gaps(gaps)} to VROOM, which takes {seconds:0.0} s"),
+            $"{Gaps(gaps)} to VROOM{time}",
             [.. pairs.Select(pair => pair.Ours)],
             gaps.Average() < 0 && gaps.Max() <= 0.02 && pairs.Average(pair => pair.Ours.Seconds) <= seconds / 2
             && pairs.All(pair => pair.Ours.Unserved <= pair.Peer.Unserved));

@@ -18,8 +18,8 @@ internal static class StartWorkload
         "--help",
         "run scenarios/workflow/three-tasks.yaml --store none",
         "run scenarios/workflow/three-tasks.yaml --store {0}",
-        "run scenarios/logistics/city-couriers.yaml --store none",
-        "run scenarios/logistics/city-couriers.yaml --store none --host sequential",
+        "run scenarios/logistics/city-couriers.yaml --store {0}",
+        "export last --format routes --out {0}.csv --force --store {0}",
     ];
 
     /// <summary>Prints a table of medians.</summary>
@@ -56,7 +56,8 @@ internal static class StartWorkload
         double least = Median(seconds[0]);
         foreach ((string command, List<double> taken) in Commands.Prepend("an empty program").Zip(seconds))
         {
-            string shown = command.Replace(" --store {0}", "", StringComparison.Ordinal);
+            string shown = command.Replace(" --store {0}", "", StringComparison.Ordinal)
+                .Replace("{0}", "routes", StringComparison.Ordinal);
             Console.WriteLine(string.Create(
                 CultureInfo.InvariantCulture,
                 $"| `{shown}` | {Median(taken):0.00} s | {taken.Min():0.00} s | {Median(taken) / least:0.0} |"));

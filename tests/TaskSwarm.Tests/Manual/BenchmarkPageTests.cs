@@ -16,17 +16,22 @@ public sealed class BenchmarkPageTests
     [
         ("regret", Regret),
         ("storms", Without()),
-        ("survival", Without()),
-        ("routing", Without("goal")),
-        ("waves", Without()),
+        ("routing", Without("goal", "seconds", "MB")),
+        ("waves", Without("seconds", "longest wave")),
         ("hindsight", Without()),
-        ("same-day", Without()),
-        ("on-time", Without()),
+        ("same-day", Without("seconds")),
+        ("on-time", Without("planning", "1,000 days")),
         ("li-lim", Without()),
         ("bidding", Without()),
         ("quality", Quality),
         ("traffic", Traffic),
         ("directory", Without("km", "processor, s")),
+    ];
+
+    /// <summary>The parts whose figures depend on the machine. Each is one result, and so from one sitting.</summary>
+    private static readonly (string Name, Func<JsonObject[], string> Show)[] Timings =
+    [
+        ("planning", Without("goal")),
         ("throughput", Without()),
         ("persistence", Without("pairs", "stored, s", "events")),
         ("start", Without("fastest", "times an empty program")),
@@ -34,26 +39,24 @@ public sealed class BenchmarkPageTests
         ("addresses", Without()),
         ("barrier", Without("of it waiting", "processor time", "bytes")),
         ("scaling", Without()),
-        ("weak-scaling", Without()),
-        ("trials", Without()),
         ("idle", Without("events", "seconds", "ms")),
-        ("growth", Without("usual size", "time ratio", "MB ratio", "messages")),
-        ("strategy-growth", Without("10 x 10", "100 x 100", "1,000 x 1,000")),
     ];
 
     [Fact]
     public void The_benchmark_tables_show_the_saved_results()
     {
-        foreach ((string part, Func<JsonObject[], string> show) in Parts)
+        foreach ((string part, Func<JsonObject[], string> show) in Parts.Concat(Timings))
         {
             BenchmarkResult[] results = [.. Results.Where(file => Starts(file.Key, part)).Select(file => file.Value)];
             string commands = string.Concat(
                 results.Select(result =>
                     $"    {result.Command.Replace("--workload", "bench", StringComparison.Ordinal)}\n"));
             results.ShouldNotBeEmpty($"No result of {part} has been saved.");
-            string processors = string.Join(" and on ", results.Select(ProcessorOf).Distinct());
+            string machine = Timings.Any(timing => timing.Name == part)
+                ? $"Measured on {ProcessorOf(results.ShouldHaveSingleItem())}.\n\n"
+                : "";
             string table = show([.. results.SelectMany(result => result.Rows)]);
-            string text = $"{commands}\nMeasured on {processors}.\n\n{table}";
+            string text = $"{commands}\n{machine}{table}";
             ManualPage.ShouldHave(Page, part, text);
         }
     }
@@ -64,7 +67,7 @@ public sealed class BenchmarkPageTests
 
     [Fact]
     public void Every_saved_result_is_shown_in_exactly_one_table() =>
-        Results.Keys.Where(file => Parts.Count(part => Starts(file, part.Name)) != 1).ShouldBeEmpty();
+        Results.Keys.Where(file => Parts.Concat(Timings).Count(part => Starts(file, part.Name)) != 1).ShouldBeEmpty();
 
     private static string ProcessorOf(BenchmarkResult result) =>
         result.Machine.Split(", ", 2)[0].Replace("1 cores", "1 core", StringComparison.Ordinal);
