@@ -139,10 +139,15 @@ internal static class Options
 
     private static string? ReadChoice(ArgumentResult result, string name, IReadOnlyList<string> words)
     {
-        string? suggestion = Suggestion.DidYouMean(result.Tokens[0].Value, words);
-        return Read(
-            result, name, text => words.Contains(text) ? text : null,
-            string.Join(" or ", words) + (suggestion is null ? "" : "; " + suggestion));
+        string text = result.Tokens[0].Value;
+        if (words.Contains(text))
+        {
+            return text;
+        }
+
+        string guess = Suggestion.DidYouMean(text, words) is { } meant ? $" ({meant})" : "";
+        result.AddError($"{name}: found \"{text}\"{guess}; expected {string.Join(" or ", words)}");
+        return null;
     }
 
     private static int? ReadNumber(string text, int min, int max) =>

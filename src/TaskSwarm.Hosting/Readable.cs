@@ -74,9 +74,41 @@ internal static class Readable
         _ => Pair(seconds, Day, "d", Hour, "h"),
     };
 
-    /// <summary>A duration as the page writes it (<c>format.ts</c>): as by <see cref="Time"/>, but with minutes and
-    /// hours from the first on, <c>1 min 16 s</c>. Summaries of stored runs keep the form that they were released with.
+    /// <summary>A duration to the precision that matters to a reader: <c>49 ms</c>, <c>97.8 s</c>, <c>3 min 20 s</c>.
     /// </summary>
+    public static string RoundedTime(double seconds) => Time(Math.Abs(seconds) switch
+    {
+        < 1e-3 => Math.Round(seconds, 6),
+        < 0.01 => Math.Round(seconds, 4),
+        < 1 => Math.Round(seconds, 3),
+        < 2 * Minute => Math.Round(seconds, 1),
+        _ => Math.Round(seconds),
+    });
+
+    /// <summary>The time since the start of a run: as by <see cref="RoundedTime"/>, but always to the second.</summary>
+    public static string Instant(double seconds)
+    {
+        long whole = (long)Math.Round(seconds);
+        if (whole < 2 * Hour)
+        {
+            return RoundedTime(seconds);
+        }
+
+        string head = string.Create(CultureInfo.InvariantCulture, $"{whole / 3600} h {whole / 60 % 60:00} min");
+        return whole % 60 == 0 ? head : string.Create(CultureInfo.InvariantCulture, $"{head} {whole % 60:00} s");
+    }
+
+    /// <summary>A number with at most so many significant digits, and without an exponent.</summary>
+    public static string Significant(double value, int digits)
+    {
+        const int MaxDecimals = 15;
+        int decimals = value == 0 ? 0 : digits - 1 - (int)Math.Floor(Math.Log10(Math.Abs(value)));
+        return Math.Round(value, Math.Clamp(decimals, 0, MaxDecimals))
+            .ToString("0.###############", CultureInfo.InvariantCulture);
+    }
+
+    /// <summary>A duration as the page writes it (<c>format.ts</c>): as by <see cref="Time"/>, but with minutes and
+    /// hours from the first on, <c>1 min 16 s</c>.</summary>
     public static string Span(double seconds) => Math.Abs(seconds) switch
     {
         >= Minute - 0.005 and < Hour - 0.5 => Pair(seconds, Minute, "min", 1, "s"),

@@ -20,15 +20,20 @@ internal static class KeyFigureRules
             && (due.Length > 0 || figure.Metric is not null || figure.Role == FigureRole.Faults);
         return
         [
-            .. run.KeyFigures.Select((f, i) => (f.Label, Shown: Applies(f) ? show(f, i) : default))
+            .. run.KeyFigures.Select((f, i) => (Label: f.Title(), Shown: Applies(f) ? show(f, i) : default))
                 .Where(one => one.Shown is not null).DistinctBy(one => one.Label).Select(one => one.Shown!)
                 .Take(MaxFigures),
         ];
     }
 
+    /// <summary>The figure's label; where that is the name of a metric, the label of the metric.</summary>
+    public static string Title(this KeyFigure figure) => figure.Label == figure.Metric
+        ? MetricLabel.Of(figure.Label).Title
+        : MetricLabel.Find(figure.Label)?.Title ?? figure.Label;
+
     /// <summary>The figure's unit, as of a metric; empty for a count.</summary>
     public static string Unit(this KeyFigure figure) =>
-        figure.IsShare ? MetricUnit.ShareOfOne : MetricUnit.Of(figure.Metric ?? "") ?? "";
+        figure.IsShare ? MetricUnit.ShareOfOne : MetricLabel.Of(figure.Metric ?? "").Unit;
 
     /// <summary>The direction of improvement, <c>lower</c> or <c>higher</c>; null if it is unknown.</summary>
     public static string? Better(this KeyFigure figure, MetricCatalog goals) => figure.Role switch

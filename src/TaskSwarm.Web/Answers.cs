@@ -21,14 +21,16 @@ internal sealed record ScenarioAnswer(JsonElement Document, IEnumerable<string> 
 internal sealed record ForkRequest(double At, IReadOnlyList<string> Set);
 
 /// <summary>The history of an agent or a task.</summary>
-internal sealed record Story(string Subject, IEnumerable<StoryLine> Lines, string Outcome, string Conclusion)
+internal sealed record Story(
+    string Subject, IEnumerable<StoryLine> Lines, string Outcome, string Conclusion, IEnumerable<TimePart> Parts)
 {
     public static Story Of(RunFacts facts, Explanation explanation) => new(
         explanation.Subject,
         explanation.Lines.Select(line => new StoryLine(
             line.At.Seconds, Word(line.Kind), line.Agent == AgentId.None ? null : facts.NameOf(line.Agent),
             line.Sentence.ToText(isPlain: true))),
-        Word(explanation.Conclusion.Outcome), explanation.Conclusion.Sentence.ToText(isPlain: true));
+        Word(explanation.Conclusion.Outcome), explanation.Conclusion.Sentence.ToText(isPlain: true),
+        explanation.Conclusion.Parts);
 
     /// <summary>An enumeration's value as the page writes it, such as <c>not-done</c>.</summary>
     private static string Word(Enum value) => JsonNamingPolicy.KebabCaseLower.ConvertName(value.ToString());
@@ -50,7 +52,8 @@ internal sealed record Difference(FirstDifference? Event, IEnumerable<MetricPair
                     e.Second?.Sentence)
                 : null,
             difference.AllMetrics.Select(m => new MetricPair(
-                m.Name, MetricUnit.Of(m.Name) ?? "", Finite(m.First), Finite(m.Second), goals.Better(m.Name))));
+                m.Name, MetricLabel.Of(m.Name).Title, MetricLabel.Of(m.Name).Unit, Finite(m.First), Finite(m.Second),
+                goals.Better(m.Name))));
     }
 }
 
@@ -60,4 +63,5 @@ internal sealed record FirstDifference(
 
 /// <summary>A metric of two runs; null where a run has none. <c>Better</c> is the direction of improvement, if it is
 /// known: <c>lower</c> or <c>higher</c>.</summary>
-internal sealed record MetricPair(string Name, string Unit, double? First, double? Second, string? Better);
+internal sealed record MetricPair(
+    string Name, string Label, string Unit, double? First, double? Second, string? Better);

@@ -22,7 +22,7 @@ internal sealed class ComparisonOptions
         "distinct seeds, such as 1..10 or 3 or 1,4,9");
 
     private readonly Option<string[]> _metric = Options.Repeated(
-        "--metric", "NAME", "Metric to show (repeatable; default: the main metrics)");
+        "--metric", "NAME", "Key or label of a metric, as 'run --all' lists them (repeatable; default: the main ones)");
 
     private readonly Option<int?> _nodes = Options.WholeNumber(
         "--nodes", ClusterRunOptions.MaxLocalNodes, "Distribute the runs over N local node processes");

@@ -1,5 +1,4 @@
 using System.Globalization;
-using TaskSwarm.App.Output;
 using TaskSwarm.Experiments.Comparison;
 using TaskSwarm.Experiments.Sweeps;
 using TaskSwarm.Hosting;
@@ -13,7 +12,7 @@ namespace TaskSwarm.App.Comparisons;
 internal static class ComparisonSummary
 {
     public const string LeftMoreUndoneTitle =
-        "Completed fewer tasks than another run with the same seed (makespan and costs are not compared)";
+        "Completed less work than another run with the same seed (times and costs are not compared)";
 
     public const string MissedPurposeTitle = "Failed, but ran to the end (counted in the means)";
 
@@ -27,7 +26,7 @@ internal static class ComparisonSummary
     /// 2 (columns - 1) / 2^n.</summary>
     public static int FewestPairs(int columns) => (int)Math.Log2(2 * Math.Max(1, columns - 1) / Estimate.Error) + 1;
 
-    public static string NameOf(string metric) => MetricFormat.Of(metric).Title(" ");
+    public static string NameOf(string metric) => MetricLabel.Of(metric).Title;
 
     /// <summary>One cell: the mean and a mark: * best, = no significant difference from it.</summary>
     public static string Cell(MetricComparison metric, int column) => Mean(metric, column) + Mark(metric, column);
@@ -36,7 +35,7 @@ internal static class ComparisonSummary
     public static string Mean(MetricComparison metric, int column)
     {
         Estimate estimate = metric.Estimates[column];
-        Func<double, string> write = MetricFormat.Of(metric.Metric).Write;
+        Func<double, string> write = MetricLabel.Of(metric.Metric).Write;
         string half = double.IsNaN(estimate.HalfWidth) ? "" : $" ± {write(estimate.HalfWidth)}";
         string runs = estimate.Count < metric.Values[column].Count ? $" (n={estimate.Count})" : "";
         return estimate.Count == 0 ? "-" : write(estimate.Mean) + half + runs;
@@ -52,7 +51,7 @@ internal static class ComparisonSummary
     /// <summary>Explains the n of <see cref="Mean"/>; empty if no mean has one.</summary>
     public static string FewerRuns(ComparisonResult result) =>
         result.Metrics.SelectMany(m => m.Estimates).Any(e => e.Count > 0 && e.Count < result.Seeds.Count)
-            ? " n: mean of only n runs; the others lack the metric, were cut short, or completed fewer tasks."
+            ? " n: mean of only n runs; the others lack the metric, were cut short, or completed less work."
             : "";
 
     /// <summary>The metrics in display order: as requested by the user, or else significant differences first, equal
@@ -130,7 +129,7 @@ internal static class ComparisonSummary
         string there = result.Columns[divergence.Reference].Name;
         if (divergence.Task is null)
         {
-            return $"{here} first assigns every task to the same agent as {there}";
+            return $"{here} first assigns every {KindWords.Task(result.Plan.Kind)} to the same agent as {there}";
         }
 
         MetricComparison? lead = result.Metrics.FirstOrDefault(m => m.Best is not null);
@@ -158,7 +157,7 @@ internal static class ComparisonSummary
         string sign = difference.Mean > 0 ? "+" : "";
         return Math.Abs(reference) > 1e-9
             ? $"{sign}{Readable.Digits(100 * difference.Mean / Math.Abs(reference))} %"
-            : sign + MetricFormat.Of(metric.Metric).Write(difference.Mean);
+            : sign + MetricLabel.Of(metric.Metric).Write(difference.Mean);
     }
 
     private static string Chance(PairedDifference difference)
@@ -184,7 +183,7 @@ internal static class ComparisonSummary
 
     private static string Final(ComparisonResult result, int column, string metric) =>
         result.Runs[column][0].Metrics.TryGetValue(metric, out double value)
-            ? MetricFormat.Of(metric).Write(value)
+            ? MetricLabel.Of(metric).Write(value)
             : "-";
 
     private static string Moment(SimTime time) => Readable.Time(time.Seconds);
@@ -219,7 +218,7 @@ internal static class EffectSummary
         .Where(m => !IsAffected(m)).Select(m => ComparisonSummary.NameWithRuns(result, m.Key))];
 
     private static string Write(ParameterEffect effect, double value) =>
-        double.IsNaN(value) ? "-" : MetricFormat.Of(effect.Metric).Write(value);
+        double.IsNaN(value) ? "-" : MetricLabel.Of(effect.Metric).Write(value);
 }
 
 /// <summary>Comparisons in formats for other programs.</summary>

@@ -371,7 +371,12 @@ internal sealed class ComparisonSession(
         var found = new List<string>();
         foreach (string metric in result.Plan.Metrics)
         {
-            string[] names = [.. known.Where(n => n == metric || ComparisonSummary.NameOf(n) == metric)];
+            string[] names = [.. known.Where(key => key == metric || MetricLabel.WordsOf(key) == metric)];
+            if (names.Length == 0)
+            {
+                names = [.. known.Where(key => MetricLabel.Of(key).Title == metric)];
+            }
+
             found.AddRange(names);
             if (names.Length == 0)
             {

@@ -160,9 +160,18 @@ internal static class ComparisonText
 
     private static int WidthOf(ComparisonResult result, MetricComparison metric)
     {
-        var format = MetricFormat.Of(metric.Metric);
         int cells = Enumerable.Range(0, result.Columns.Count).Max(c => ComparisonSummary.Cell(metric, c).Length);
-        return Math.Max(cells, Math.Max(format.Group.Length, format.Label.Length));
+        return Math.Max(cells, HeadOf(metric).Split('\n').Max(line => line.Length));
+    }
+
+    /// <summary>A metric's label; a long one in two lines of about the same length.</summary>
+    private static string HeadOf(MetricComparison metric)
+    {
+        const int LongestLine = 15;
+        string label = ComparisonSummary.NameOf(metric.Metric);
+        int blank = Enumerable.Range(0, label.Length).Where(i => label[i] == ' ')
+            .OrderBy(i => Math.Abs((2 * i) - label.Length)).FirstOrDefault();
+        return label.Length <= LongestLine || blank == 0 ? label : $"{label[..blank]}\n{label[(blank + 1)..]}";
     }
 
     private static Table TableOf(
@@ -172,7 +181,7 @@ internal static class ComparisonText
         table.AddColumn(new TableColumn($"[grey]{result.Plan.ColumnWord}[/]").NoWrap().PadLeft(0).PadRight(Gap));
         foreach (MetricComparison metric in page)
         {
-            string head = MetricFormat.Of(metric.Metric).Title("\n");
+            string head = HeadOf(metric);
             table.AddColumn(new TableColumn($"[grey]{Markup.Escape(head)}[/]")
                 .RightAligned().PadLeft(0).PadRight(Gap).Width(Math.Min(WidthOf(result, metric), room)));
         }

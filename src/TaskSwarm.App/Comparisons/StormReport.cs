@@ -14,6 +14,8 @@ internal sealed class StormReport(ComparisonPlan plan, StressFacts calm, StormTr
 {
     private readonly StormGroup[] _groups = trials.Groups;
 
+    private string Noun => KindWords.Task(plan.Kind);
+
     public bool IsComplete => trials.Judged == trials.Storms && trials.Error is null;
 
     public int Failed => CountOf(StormVerdict.Safety) + CountOf(StormVerdict.Liveness);
@@ -72,8 +74,8 @@ internal sealed class StormReport(ComparisonPlan plan, StressFacts calm, StormTr
         }
 
         yield return calm.Achievement.Done == 0
-            ? "  without a storm no task is done, so only safety is judged"
-            : $"  without a storm: {Readable.Count(calm.Achievement.Done)} of {Readable.Of(calm.Tasks, "task")} done "
+            ? $"  without a storm no {Noun} is done, so only safety is judged"
+            : $"  without a storm: {Readable.Count(calm.Achievement.Done)} of {Readable.Of(calm.Tasks, Noun)} done "
                 + $"in {Readable.Time(calm.Achievement.Seconds)}";
         yield return $"  {Readable.Count(Passed)} passed";
         foreach (StormGroup group in _groups.Where(static group => !group.Example.Finding.IsBreach))

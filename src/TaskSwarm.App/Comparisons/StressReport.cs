@@ -12,7 +12,9 @@ namespace TaskSwarm.App.Comparisons;
 /// <summary>The result of <c>stress</c> as text, JSON and plot.</summary>
 internal sealed class StressReport(ComparisonPlan plan, StressFacts calm, StressResult result)
 {
-    private string LateThing => calm.HasStops ? "stop" : "task";
+    private string Noun => KindWords.Task(plan.Kind);
+
+    private string LateThing => calm.HasStops ? "stop" : Noun;
 
     private LimitReport? Limits =>
         calm.Safeguard is { } safeguard ? new LimitReport(safeguard, result, CommandOf) : null;
@@ -38,7 +40,7 @@ internal sealed class StressReport(ComparisonPlan plan, StressFacts calm, Stress
         int harmful = result.Tried.Count(static trial => trial.Harm != default);
         int losing = result.Tried.Count(static trial => trial.Harm is { Undone: > 0 } or { Fails: true });
         yield return $"{name}: of {Readable.Of(result.Tried.Count, "trouble")}, {Readable.Count(losing)} "
-            + $"cost tasks and {Readable.Count(harmful - losing)} only time";
+            + $"cost {Noun}s and {Readable.Count(harmful - losing)} only time";
         if (result.Untried > 0)
         {
             yield return $"  {Readable.Count(result.Untried)} more were not tried; raise --runs for them";
@@ -50,7 +52,7 @@ internal sealed class StressReport(ComparisonPlan plan, StressFacts calm, Stress
         }
 
         yield return $"  without trouble: {Readable.Count(result.Calm.Done)} of "
-            + $"{Readable.Of(calm.Tasks, "task")} done in {Readable.Time(result.Calm.Seconds)}"
+            + $"{Readable.Of(calm.Tasks, Noun)} done in {Readable.Time(result.Calm.Seconds)}"
             + (result.Calm.Late > 0 ? $", {Readable.Of(result.Calm.Late, LateThing)} late" : "");
         foreach (Trial trial in result.Worst)
         {
@@ -117,9 +119,9 @@ internal sealed class StressReport(ComparisonPlan plan, StressFacts calm, Stress
         return new[]
         {
             harm.Fails ? $"the run fails: {trial.Achievement.Failure}" : null,
-            harm.Undone > 0 ? $"{Readable.Of(harm.Undone, "more task")} not done" : null,
+            harm.Undone > 0 ? $"{Readable.Of(harm.Undone, "more " + Noun)} not done" : null,
             harm.Late > 0 ? $"{Readable.Of(harm.Late, "more " + LateThing)} late" : null,
-            harm.Delay > 0 ? $"the last task ends {Readable.Count((long)Math.Round(100 * harm.Delay))} % later" : null,
+            harm.Delay > 0 ? $"the last {Noun} ends {Readable.Digits(Math.Round(100 * harm.Delay))} % later" : null,
         }.OfType<string>();
     }
 }

@@ -22,6 +22,9 @@ internal sealed record SweepPlot(string File, int Over)
     private const int MaxBins = 10;
     private const int LeastInBin = 8;
 
+    /// <summary>In a table, scripts find a metric by the words of its key.</summary>
+    private bool IsTable => File.EndsWith(".csv", StringComparison.OrdinalIgnoreCase);
+
     /// <summary>The plot: one panel for each metric.</summary>
     internal RunPlot Of(ComparisonResult result)
     {
@@ -74,9 +77,11 @@ internal sealed record SweepPlot(string File, int Over)
             return [];
         }
 
-        string gain = ComparisonSummary.NameOf(goals[0].Pattern);
-        string price = ComparisonSummary.NameOf(goals[0].TradedAgainst!);
-        return [new BandPanel($"{gain} over {price}", price, gain, bands)];
+        string gain = LabelOf(goals[0].Pattern);
+        string price = LabelOf(goals[0].TradedAgainst!);
+        string across = IsTable ? price : price + UnitOf(goals[0].TradedAgainst!);
+        string up = IsTable ? gain : gain + UnitOf(goals[0].Pattern);
+        return [new BandPanel($"{gain} over {price}", across, up, bands)];
     }
 
     /// <summary>The words by which a metric differs from the first: <c>best</c>.</summary>
@@ -84,7 +89,7 @@ internal sealed record SweepPlot(string File, int Over)
         goal == first ? "swept" : string.Join(' ', goal.Pattern.Split('.').Except(first.Pattern.Split('.')));
 
     /// <summary>The means of a column's runs; nothing if they lack a metric.</summary>
-    private static BandPoint[] TradeOf(ComparisonResult result, int column, MetricGoal goal)
+    private BandPoint[] TradeOf(ComparisonResult result, int column, MetricGoal goal)
     {
         ComparedRun[] runs = [.. result.Runs[column].Where(run => run.Counts
             && run.Metrics.ContainsKey(goal.Pattern) && run.Metrics.ContainsKey(goal.TradedAgainst!))];
@@ -93,8 +98,8 @@ internal sealed record SweepPlot(string File, int Over)
             return [];
         }
 
-        double price = runs.Average(run => run.Metrics[goal.TradedAgainst!]);
-        return [PointOf(price, Estimate.Of([.. runs.Select(run => run.Metrics[goal.Pattern])]))];
+        double price = runs.Average(run => run.Metrics[goal.TradedAgainst!]) * ScaleOf(goal.TradedAgainst!);
+        return [PointOf(price, Estimate.Of([.. runs.Select(run => run.Metrics[goal.Pattern])]), ScaleOf(goal.Pattern))];
     }
 
     /// <summary>Mu* and sigma of each parameter: what lies right matters; what lies high is not linear or depends on
@@ -103,22 +108,30 @@ internal sealed record SweepPlot(string File, int Over)
     {
         SweepDesign design = result.Plan.Design!;
         string unit = UnitOf(effects.Key);
+        double scale = ScaleOf(effects.Key);
         return new BandPanel(
             TitleOf(result, effects.Key), "mu*" + unit, "sigma" + unit,
             [
                 // In the same order, and so with the same colours, for every metric.
                 .. design.Parameters.Join(effects.Where(e => e.Count > 1), p => p.Path, e => e.Parameter, (_, e) => e)
-                    .Select(e => new Band(e.Parameter, [new BandPoint(e.MeanSize, e.Deviation, 0)])),
+                    .Select(e => new Band(e.Parameter, [new BandPoint(scale * e.MeanSize, scale * e.Deviation, 0)])),
             ]);
     }
 
-    /// <summary>In a table, scripts find a metric by its title.</summary>
     private string TitleOf(ComparisonResult result, string metric) =>
-        File.EndsWith(".csv", StringComparison.OrdinalIgnoreCase)
-            ? ComparisonSummary.NameOf(metric)
-            : ComparisonSummary.NameWithRuns(result, metric);
+        IsTable ? LabelOf(metric) : ComparisonSummary.NameWithRuns(result, metric);
 
-    private static string UnitOf(string metric) => MetricUnit.Of(metric) is string unit and not "1" ? $" ({unit})" : "";
+    private string LabelOf(string metric) => IsTable ? MetricLabel.WordsOf(metric) : MetricLabel.Of(metric).Title;
+
+    private string UnitOf(string metric) => (IsTable ? MetricUnit.Of(metric) : MetricLabel.Of(metric).Unit) switch
+    {
+        null or "" => "",
+        MetricUnit.ShareOfOne => IsTable ? "" : " (%)",
+        string unit => $" ({unit})",
+    };
+
+    /// <summary>Pictures show shares in percent.</summary>
+    private double ScaleOf(string metric) => !IsTable && MetricLabel.Of(metric).Unit == MetricUnit.ShareOfOne ? 100 : 1;
 
     private BandPanel Panel(ComparisonResult result, SweepAxis axis, MetricComparison metric)
     {
@@ -126,13 +139,14 @@ internal sealed record SweepPlot(string File, int Over)
         int[] known = [.. Enumerable.Range(0, design.Points.Count).Where(c => metric.Estimates[c].Count > 0)
             .OrderBy(c => axis.Places[c])];
         IGrouping<string, int>[] groups = [.. known.GroupBy(c => OthersOf(design, c))];
-        string label = ComparisonSummary.NameOf(metric.Metric) + UnitOf(metric.Metric);
+        string label = LabelOf(metric.Metric) + UnitOf(metric.Metric);
+        double scale = ScaleOf(metric.Metric);
         BandPanel PanelOf(params IEnumerable<Band> bands) =>
             new(TitleOf(result, metric.Metric), axis.Label, label, [.. bands]) { Categories = axis.Categories };
         if (groups.Length == 1 || (design.Method == DesignMethod.Grid && groups.Length <= MaxCurves))
         {
             return PanelOf(groups.Select(g => new Band(
-                g.Key, [.. g.Select(c => PointOf(axis.Places[c], metric.Estimates[c]))])
+                g.Key, [.. g.Select(c => PointOf(axis.Places[c], metric.Estimates[c], scale))])
             {
                 ShortName = Others(design).Length > 1 || g.Key.Length > MaxLegend
                     ? OthersOf(design, g.First(), withNames: false)
@@ -147,12 +161,12 @@ internal sealed record SweepPlot(string File, int Over)
             ? dots.GroupBy(d => d.X).Select(g => g.ToArray())
             : dots.Index().GroupBy(d => d.Index * max / dots.Length, d => d.Item).Select(g => g.ToArray());
         var trend = new Band("mean of settings", [.. bins.Select(bin => PointOf(
-            bin.Average(d => d.X), Estimate.Of([.. bin.Select(d => d.Mean)])))]);
-        return PanelOf(trend) with { Dots = [.. dots.Select(d => new BandPoint(d.X, d.Mean, 0))] };
+            bin.Average(d => d.X), Estimate.Of([.. bin.Select(d => d.Mean)]), scale))]);
+        return PanelOf(trend) with { Dots = [.. dots.Select(d => new BandPoint(d.X, scale * d.Mean, 0))] };
     }
 
-    private static BandPoint PointOf(double x, Estimate estimate) =>
-        new(x, estimate.Mean, double.IsNaN(estimate.HalfWidth) ? 0 : estimate.HalfWidth);
+    private static BandPoint PointOf(double x, Estimate estimate, double scale) =>
+        new(x, scale * estimate.Mean, double.IsNaN(estimate.HalfWidth) ? 0 : scale * estimate.HalfWidth);
 
     /// <summary>The parameters that distinguish the curves.</summary>
     private int[] Others(SweepDesign design) =>

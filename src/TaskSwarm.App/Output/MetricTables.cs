@@ -1,126 +1,99 @@
-using Spectre.Console;
 using TaskSwarm.Hosting;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Serving.Teams;
 
 namespace TaskSwarm.App.Output;
 
-/// <summary>Lays out metrics for the width of the screen.</summary>
+/// <summary>Lists all metrics of a run, each with the key that options and scripts know it by.</summary>
 internal static class MetricTables
 {
     private const int MaxAgents = 20;
-    private const int FigureWidth = 11;
+    private const int Gap = ScreenText.Gap;
 
-    private static readonly string[] FigureNames = ["mean", "median", "95 %", "max"];
+    /// <summary>The columns of labels and values fit most metrics; a longer one moves the rest of its line.</summary>
+    private const int LabelWidth = 30;
+    private const int ValueWidth = 11;
 
-    /// <summary>Metrics with a single value: one or two lines per group.</summary>
-    public static void WriteFigures(IAnsiConsole console, IReadOnlyList<MetricRow> rows)
+    /// <summary>The models of a team are listed in the order in which they are asked.</summary>
+    private const string Place = "team.NAME.place";
+
+    // Metrics common to all runs are the least interesting.
+    private static readonly string[] LastGroups = ["tasks", "negotiation", "failures", "network", "kernel"];
+
+    public static void Write(ScreenText screen, RunResult result)
     {
-        IGrouping<string, MetricRow>[] groups =
-            [.. rows.Where(r => r.Figures.Count == 1).GroupBy(r => r.Format.Group)];
-        int indent = groups.Max(g => g.Key.Length) + 4;
-        foreach (IGrouping<string, MetricRow> group in groups)
+        // The names of agents cannot hold all characters of a model's name.
+        string NameOf(string agent) => (result.Simulation.Facts as TeamFacts)?.TitleOf(agent) ?? agent;
+        ILookup<string, AgentMetric> byAgent = AgentMetric.Of(result.Metrics.Values, result.AgentNames);
+        if (byAgent.Count > 0)
         {
-            WritePairs(console, group.Key, indent, group.Select(row => (
-                row.Format.Label == row.Format.Group ? "" : row.Format.Label + " ",
-                row.Format.Write(row.Figures[0]))));
+            WriteAgents(screen, byAgent, NameOf);
+        }
+
+        screen.Paragraph();
+        WriteMetric(screen, "metric", "value", "key for --metric and JSON", Ink.Faint);
+        foreach (string key in result.Metrics.Values.Keys.Except(byAgent.SelectMany(own => own).Select(m => m.Key))
+            .OrderBy(key => Array.IndexOf(LastGroups, key.Split('.')[0])).ThenBy(key => key, StringComparer.Ordinal))
+        {
+            var label = MetricLabel.Of(key);
+            string title = (label with { Part = NameOf(label.Part) }).Title;
+            WriteMetric(screen, title, label.Write(result.Metrics.Values[key]), key, Ink.Plain);
         }
     }
 
-    /// <summary>Labels and values after a heading. Wrapped here, because a label and its value, which differ in colour,
-    /// must stay on one line.</summary>
-    public static void WritePairs(
-        IAnsiConsole console, string name, int indent, IEnumerable<(string Label, string Value)> pairs)
+    private static void WriteMetric(ScreenText screen, string label, string value, string key, Ink ink)
     {
-        string head = $"  [grey]{Markup.Escape(name.PadRight(indent - 2))}[/]";
-        string line = "";
-        int used = indent;
-        foreach ((string label, string value) in pairs)
+        string figure = $"{label}  {value.PadLeft(Math.Max(0, LabelWidth + ValueWidth - label.Length))}";
+        if (Gap + figure.Length + Gap + key.Length <= screen.Width)
         {
-            int width = label.Length + value.Length + 2;
-            if (used + width > console.Profile.Width && line.Length > 0)
-            {
-                console.MarkupLine($"{head}{line},");
-                head = new string(' ', indent);
-                line = "";
-                used = indent;
-            }
-
-            line += $"{(line.Length == 0 ? "" : ", ")}[grey]{Markup.Escape(label)}[/]{Markup.Escape(value)}";
-            used += width;
-        }
-
-        if (line.Length > 0)
-        {
-            console.MarkupLine(head + line);
-        }
-    }
-
-    /// <summary>Distributions, after an empty line: mean, median, 95th percentile and maximum.</summary>
-    public static void WriteDistributions(IAnsiConsole console, IReadOnlyList<MetricRow> rows) =>
-        WriteTable(console, FigureNames, [.. rows.Where(r => r.Figures.Count > 1).Select(row => new TableLine(
-            row.Format.Group, row.Format.Label == row.Format.Group ? "" : row.Format.Label,
-            [.. row.Figures.Select(row.Format.Write)]))]);
-
-    /// <summary>Metrics of single agents, after an empty line.</summary>
-    public static void WriteAgents(IAnsiConsole console, ILookup<string, AgentMetric> byAgent)
-    {
-        // Agents that have a place, as the models of a team do, are listed by it.
-        const string Place = "place";
-        string[] labels =
-            [.. byAgent.SelectMany(a => a.Select(m => m.Format.Label)).Distinct().OrderBy(label => label != Place)];
-        IEnumerable<IGrouping<string, AgentMetric>> agents =
-            byAgent.OrderBy(agent => agent.FirstOrDefault(m => m.Format.Label == Place)?.Value);
-        WriteTable(console, labels, [.. agents.Take(MaxAgents).Select(agent => new TableLine(
-            agent.Key, "", [.. labels.Select(label => Cell(agent, label))]))]);
-        WriteRest(console, byAgent.Count - MaxAgents);
-
-        static string Cell(IEnumerable<AgentMetric> agent, string label) =>
-            agent.FirstOrDefault(m => m.Format.Label == label) is { } metric ? metric.Format.Write(metric.Value) : "";
-    }
-
-    /// <summary>Counts what a list has left out, if anything.</summary>
-    public static void WriteRest(IAnsiConsole console, int count, string what = "more")
-    {
-        if (count > 0)
-        {
-            console.MarkupLine($"  [grey]and {Readable.Count(count)} {what}[/]");
-        }
-    }
-
-    /// <summary>One line each, or one paragraph each on a narrow screen.</summary>
-    private static void WriteTable(
-        IAnsiConsole console, IReadOnlyList<string> headers, IReadOnlyList<TableLine> lines)
-    {
-        const int Padding = 2;
-        if (lines.Count == 0)
-        {
+            screen.Line($"{figure}  {key}", ink, Gap);
             return;
         }
 
-        console.WriteLine();
-        int nameWidth = lines.Max(l => l.Name.Length + l.Label.Length + 1) + 2;
-        int[] widths = [.. headers.Select(h => Math.Max(FigureWidth, h.Length))];
-        if (nameWidth + Padding + widths.Sum(w => w + Padding) > console.Profile.Width)
+        screen.Line(Gap + figure.Length <= screen.Width ? figure : $"{label}  {value}", ink, Gap);
+        screen.Line(key, ink, Math.Clamp(screen.Width - key.Length, Gap, LabelWidth + ValueWidth + (3 * Gap)));
+    }
+
+    private static void WriteAgents(ScreenText screen, ILookup<string, AgentMetric> byAgent, Func<string, string> name)
+    {
+        AgentMetric[] columns =
+            [.. byAgent.SelectMany(own => own).DistinctBy(m => m.Pattern).OrderBy(m => m.Pattern != Place)];
+        List<string[]> rows = [["", .. columns.Select(column => column.Label.Text)]];
+        foreach (IGrouping<string, AgentMetric> own in
+            byAgent.OrderBy(own => own.FirstOrDefault(m => m.Pattern == Place)?.Value).Take(MaxAgents))
         {
-            foreach (TableLine line in lines)
+            string Cell(AgentMetric column) =>
+                own.FirstOrDefault(m => m.Pattern == column.Pattern) is { } one ? one.Label.Write(one.Value) : "";
+            rows.Add([name(own.Key), .. columns.Select(Cell)]);
+        }
+
+        screen.Paragraph();
+        WriteTable(screen, rows);
+        screen.Rest(byAgent.Count - MaxAgents);
+        screen.Line("keys: " + string.Join(", ", columns.Select(column => column.Pattern)), Ink.Faint, Gap);
+    }
+
+    /// <summary>Rows below a row of titles: one line each, or one paragraph each on a narrow screen.</summary>
+    private static void WriteTable(ScreenText screen, List<string[]> rows)
+    {
+        string[] titles = rows[0];
+        int[] widths = [.. titles.Select((_, column) => rows.Max(row => row[column].Length))];
+        if (widths.Sum(width => Gap + width) > screen.Width)
+        {
+            foreach (string[] row in rows.Skip(1))
             {
-                console.MarkupLine($"  [grey]{Markup.Escape($"{line.Name} {line.Label}".TrimEnd())}[/]");
-                WritePairs(console, "", 4, headers.Zip(line.Cells, (header, cell) => (header + " ", cell)));
+                screen.Line(row[0], Ink.Bold, Gap);
+                screen.Facts([.. titles.Zip(row, (title, cell) => new Fact("  " + title, cell)).Skip(1)]);
             }
 
             return;
         }
 
-        Table table = new Table().Border(TableBorder.None);
-        table.AddColumn(new TableColumn("").Width(nameWidth));
-        foreach ((string header, int width) in headers.Zip(widths))
+        foreach (string[] row in rows)
         {
-            table.AddColumn(new TableColumn($"[grey]{Markup.Escape(header)}[/]").RightAligned().Width(width).NoWrap());
+            IEnumerable<string> cells = row.Select(
+                (cell, column) => column == 0 ? cell.PadRight(widths[0]) : cell.PadLeft(widths[column]));
+            screen.Line(string.Join("  ", cells), row == titles ? Ink.Faint : Ink.Plain, Gap);
         }
-
-        console.Write(table.AddRows(lines.Select(line => line.Cells.Select(Markup.Escape)
-            .Prepend($"  {Markup.Escape(line.Name)} [grey]{Markup.Escape(line.Label)}[/]"))));
     }
-
-    /// <summary>A line of a table: a name with a label in grey, and a cell for each column.</summary>
-    private sealed record TableLine(string Name, string Label, IReadOnlyList<string> Cells);
 }

@@ -44,7 +44,7 @@ internal sealed class ProgressDisplay : IDisposable
         {
             return make(signals.Token, progress =>
             {
-                var meter = new RunProgressLine(simulation.Name, simulation.End);
+                var meter = new RunProgressLine(simulation.Name, simulation.End, KindWords.Task(simulation.Kind));
                 display = new ProgressDisplay(
                     terminal, line ?? ((elapsed, width) => meter.Of(progress, elapsed, width)));
             });
@@ -85,7 +85,7 @@ internal sealed class ProgressDisplay : IDisposable
 
 /// <summary>A run's progress as one line of text. Speeds are averages over the last seconds, so that a slowdown is
 /// visible.</summary>
-internal sealed class RunProgressLine(string name, SimTime end)
+internal sealed class RunProgressLine(string name, SimTime end, string task = "task")
 {
     private const int BarWidth = 10;
 
@@ -119,7 +119,7 @@ internal sealed class RunProgressLine(string name, SimTime end)
         string[] state =
         [
             $"{Round(speed)}x", $"{Round(rate)} events/s",
-            $"{Readable.Count(progress.TasksDone)}/{Readable.Count(progress.Tasks)} tasks",
+            $"{Readable.Count(progress.TasksDone)}/{Readable.Of(progress.Tasks, task)}",
             progress.Failures == 0 ? "" : Readable.Of(progress.Failures, "failure"),
         ];
         double share = end.Micros == 0 ? 1 : now.Simulated.Micros / (double)end.Micros;

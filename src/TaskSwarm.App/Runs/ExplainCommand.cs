@@ -14,7 +14,7 @@ namespace TaskSwarm.App.Runs;
 internal sealed class ExplainCommand(Terminal terminal, ScenarioCatalog catalog)
 {
     private readonly Argument<string> _run = StoreOption.Run();
-    private readonly Argument<string?> _task = Options.Optional("TASK", "Name of the task");
+    private readonly Argument<string?> _task = Options.Optional("TASK", "Name of the task, order or agent");
     private readonly Option<string?> _agent = Options.Text("--agent", "ID", "Explain an agent instead of a task");
     private readonly StoreOption _store = new(terminal, catalog);
 
@@ -24,13 +24,16 @@ internal sealed class ExplainCommand(Terminal terminal, ScenarioCatalog catalog)
     {
         _run, _task, _agent, _store,
     }.Does(parsed => parsed.GetValue(_task) is null == parsed.GetValue(_agent) is null
-        ? throw new UsageException("explain: expected either a task or --agent ID")
-        : _store.Use(
-            parsed, _run, (archive, run) => Explain(archive, run, parsed.GetValue(_task), parsed.GetValue(_agent))));
+        ? throw new UsageException(
+            "explain: expected either a task or --agent ID, after the run; such as: explain last order-12")
+        : _store.UseRun(
+            terminal, parsed, _run,
+            (archive, run) => Explain(archive, run, parsed.GetValue(_task), parsed.GetValue(_agent))));
 
     private int Explain(RunArchive archive, PersistedRun run, string? task, string? agent)
     {
-        Explanation explanation;
+        string name = task ?? agent!;
+        Func<bool, Explanation> explain;
         RunFacts facts;
         if (run.Gap is string gap)
         {
@@ -38,15 +41,23 @@ internal sealed class ExplainCommand(Terminal terminal, ScenarioCatalog catalog)
                 ?? throw new RunArchiveException($"{gap} It was interrupted; resume it first.");
             ReplayCommand.WriteGap(terminal, run);
             facts = RunFacts.Of(run.Record.Id, result);
-            explanation = agent is not null
-                ? LedgerExplainer.Agent(facts, result.Ledger, agent)
-                : LedgerExplainer.Task(facts, result.Ledger, task!);
+            explain = isAgent => isAgent
+                ? LedgerExplainer.Agent(facts, result.Ledger, name)
+                : LedgerExplainer.Task(facts, result.Ledger, name);
         }
         else
         {
             var history = new StoredHistory(archive, run);
             facts = history.Facts;
-            explanation = agent is not null ? Explainer.Agent(history, agent) : Explainer.Task(history, task!);
+            explain = isAgent => isAgent ? Explainer.Agent(history, name) : Explainer.Task(history, name);
+        }
+
+        // An agent may have been given for a task, or a task for an agent.
+        Explanation explanation = explain(agent is not null);
+        if (explanation.Conclusion.Outcome == ExplanationOutcome.Unknown
+            && explain(agent is null) is { Conclusion.Outcome: not ExplanationOutcome.Unknown } meant)
+        {
+            explanation = meant;
         }
 
         terminal.Out.WriteLine(explanation.ToText(RunClock.Of(facts.Simulation)).TrimEnd());
@@ -71,7 +82,8 @@ internal sealed class DiffCommand(Terminal terminal, ScenarioCatalog catalog)
         ? throw new UsageException(
             $"{file}: diff compares stored runs, since a plan's times and costs depend on a scenario FILE. Run it:",
             "  " + ShellCommand.AsStarted(terminal, ShellCommand.Of(["run", "FILE", "--from-plan", file, "--as-is"])))
-        : _store.Use(parsed, _first, (archive, first) => Show(parsed, archive, first)));
+        : _store.UseRun(terminal, parsed, _first, (archive, first) =>
+            FileForRun.Guard(terminal, parsed.GetValue(_second), () => Show(parsed, archive, first))));
 
     private int Show(ParseResult parsed, RunArchive archive, PersistedRun first)
     {

@@ -8,6 +8,7 @@ using TaskSwarm.Reports.Export;
 using TaskSwarm.Reports.Export.Routes;
 using TaskSwarm.Reports.Export.Trajectories;
 using TaskSwarm.Scenarios;
+using TaskSwarm.Serving.Teams;
 
 namespace TaskSwarm.App.Runs;
 
@@ -21,7 +22,7 @@ internal sealed class ExportCommand(Terminal terminal, ScenarioCatalog catalog)
     public static readonly string[] Examples =
     [
         "export k7f2 --out k7f2", "export k7f2 --out k7f2 --format csv --from 1h --to 2h",
-        "export k7f2 --out k7f2.json.gz --format perfetto", "export k7f2 --out routes.xlsx --format routes",
+        "export k7f2 --out k7f2.json.gz --format perfetto", "export k7f2 --out routes.xlsx",
         "export k7f2 --out show.zip --format skybrush --rate 25", "export k7f2 --out rule.json --format rule",
     ];
 
@@ -29,7 +30,8 @@ internal sealed class ExportCommand(Terminal terminal, ScenarioCatalog catalog)
 
     private readonly Option<string?> _format = Options.Choice(
         "--format",
-        "Tables, a trace (perfetto), route sheets, a team's rule, or flight trajectories (default: parquet)",
+        "Tables, a trace (perfetto), route sheets, a team's rule, or flight trajectories (default: by the ending of "
+        + "--out, or else parquet)",
         ["parquet", "csv", "jsonl", Perfetto, Routes, Rule, .. TrajectoryFormat.All.Select(format => format.Name)]);
 
     private readonly Option<string> _out = Options.Required(
@@ -57,11 +59,11 @@ internal sealed class ExportCommand(Terminal terminal, ScenarioCatalog catalog)
         "export", "Export a stored run for pandas, DuckDB, Excel and other tools", Examples)
     {
         _run, _format, _out, _force, _from, _to, _rate, _origin, _store,
-    }.Does(parsed => _store.Use(parsed, _run, (archive, run) => Export(archive, run, parsed)));
+    }.Does(parsed => _store.UseRun(terminal, parsed, _run, (archive, run) => Export(archive, run, parsed)));
 
     private int Export(RunArchive archive, PersistedRun run, ParseResult parsed)
     {
-        string? name = parsed.GetValue(_format);
+        string? name = parsed.GetValue(_format) ?? FormatOf(parsed.GetRequiredValue(_out), run);
         var export = new StoredExport(terminal, archive, run, parsed.GetRequiredValue(_out), parsed.GetValue(_force));
         (SimTime from, SimTime to) = WrittenInstant.Between(parsed.GetValue(_from), parsed.GetValue(_to), run);
         var request = new TrajectoryRequest(from, to, parsed.GetValue(_rate), parsed.GetValue(_origin));
@@ -79,6 +81,40 @@ internal sealed class ExportCommand(Terminal terminal, ScenarioCatalog catalog)
             "csv" => export.Tables(ExportFormat.Csv, request.From, request.To),
             "jsonl" => export.Tables(ExportFormat.JsonLines, request.From, request.To),
             _ => export.Tables(ExportFormat.Parquet, request.From, request.To),
+        };
+    }
+
+    /// <summary>The format that the ending of a path stands for in a run; null for a folder of Parquet files.</summary>
+    /// <exception cref="UsageException">The ending is that of a file which no one format makes.</exception>
+    private static string? FormatOf(string path, PersistedRun run)
+    {
+        if (Directory.Exists(path))
+        {
+            return null;
+        }
+
+        bool isFleet = run.Record.Kind == "logistics";
+        string id = run.Record.Id;
+        string file = ShellCommand.Quote(path);
+        UsageException Instead(string remedy) =>
+            new($"{path}: {remedy}. For a folder of tables, add --format parquet.");
+        return Path.GetExtension(path).ToLowerInvariant() switch
+        {
+            _ when isFleet && RouteFile.IsSupported(path) => Routes,
+            ".csv" => "csv",
+            ".jsonl" or ".ndjson" => "jsonl",
+            ".json" => run.Simulation.Facts is TeamFacts ? Rule : Perfetto,
+            ".gz" when path.EndsWith(".json.gz", StringComparison.OrdinalIgnoreCase) => Perfetto,
+            ".geojson" => "geojson",
+            ".plan" => "qgc",
+            ".zip" => throw Instead("choose the trajectories with --format skybrush, crazyswarm, qgc or ulog-csv"),
+            ".xlsx" or ".gpx" => throw Instead("only a fleet has route sheets; --format csv writes tables for Excel"),
+            ".html" => throw Instead($"a page is made by 'report {id} --out {file}'"),
+            ".png" or ".svg" => throw Instead($"a plot is made by 'run FILE --plot {file}'"),
+            ".mp4" or ".webm" or ".gif" => throw Instead($"a video is made by 'report {id} --video {file}'"),
+            ".xls" or ".ods" or ".pdf" or ".kml" =>
+                throw Instead($"no format has this ending; route sheets end in {RouteFile.Endings}"),
+            _ => null,
         };
     }
 

@@ -51,7 +51,7 @@ internal static class Rehearsal
             Out = TextWriter.Null,
             Error = new StatusWriter(TextWriter.Null, watched: false),
         };
-        terminal.DrawOut(console => RunSummary.Write(console, RunReport.Of(new RecordedRun(null, ending), default)));
+        RunSummary.Write(terminal, RunReport.Of(new RecordedRun(null, ending), default));
     }
 
     /// <summary>Packs windows as for a store, and discards them.</summary>

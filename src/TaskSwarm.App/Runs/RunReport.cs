@@ -8,7 +8,6 @@ using TaskSwarm.Cluster;
 using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Reports;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
 using TaskSwarm.Store;
@@ -60,19 +59,10 @@ internal sealed record RunReport(string Run, StoredEnding Ending)
 
     public Shortfall Shortfall => Shortfall.Of(Result);
 
-    /// <summary>What was late, a line each.</summary>
-    public IEnumerable<string> Lateness
-    {
-        get
-        {
-            // A stop can be late although its task was not done, or not counted by the version that stored the run.
-            (double late, string what) = LateTasks.CountOf(Result) is > 0 and int tasks
-                ? (tasks, "task")
-                : (Result.Metrics.Find("stops.late") ?? 0, "stop");
-            string[] delays = Shortfall.Sentences(Result.Audit?.Delays, RunClock.Of(Result.Simulation));
-            return late > 0 ? delays.Prepend($"{Readable.Of((long)late, what)} late") : delays;
-        }
-    }
+    /// <summary>What the audit found to be late, a sentence each.</summary>
+    public string[] Delays => Shortfall.Sentences(Result.Audit?.Delays, RunClock.Of(Result.Simulation));
+
+    public bool IsLate => SummaryFacts.Late(Result).Length > 0 || Delays.Length > 0;
 
     /// <summary>The exit code, which depends on the outcome and on the store's failure. A run that has stopped for
     /// want of an answer is lost without a store.</summary>
@@ -180,11 +170,11 @@ internal sealed class RunOutput(Terminal terminal, bool json, bool all, string? 
         }
         else if (all)
         {
-            terminal.DrawOut(console => RunSummary.WriteAll(console, report));
+            RunSummary.Write(terminal, report, all: true);
         }
         else
         {
-            terminal.DrawOut(console => RunSummary.Write(console, report));
+            RunSummary.Write(terminal, report);
 
             // An interrupted run has one next step, which follows below.
             NextSteps.Write(
@@ -216,7 +206,7 @@ internal sealed class RunOutput(Terminal terminal, bool json, bool all, string? 
             terminal.Error.WriteLines(PlanAdvice(file));
         }
 
-        return IsStrict && report.ExitCode == ExitCode.Done && (!report.Shortfall.IsNone || report.Lateness.Any())
+        return IsStrict && report.ExitCode == ExitCode.Done && (!report.Shortfall.IsNone || report.IsLate)
             ? ExitCode.Failed
             : report.ExitCode;
     }

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
 using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Store;
 
 namespace TaskSwarm.App.Scenarios;
 
@@ -65,6 +66,12 @@ internal static class ShippedScenarios
 
         string[] files = Files();
         string? found = files.FirstOrDefault(file => NameOf(file) == word);
+
+        if (found is null && word == RunStore.Last && !Directory.Exists(word))
+        {
+            result.AddError($"{word}: no such file or shipped scenario; a stored run is shown by 'runs show {word}', "
+                + $"continued by 'resume {word}' and changed by 'fork {word}'");
+        }
 
         // Any other word is a missing file, which the command reports as it does for a path.
         if (found is null && !Directory.Exists(word) && Suggestion.DidYouMean(word, files.Select(NameOf)) is { } meant)

@@ -42,7 +42,7 @@ internal sealed class ReportCommand(Terminal terminal, ScenarioCatalog catalog)
         }
 
         OutputFile.Require(page, mayReplace, "--out");
-        return _store.Use(parsed, archive =>
+        return FileForRun.Guard(terminal, parsed.GetValue(_run), () => _store.Use(parsed, archive =>
         {
             PersistedRun Find(string id) => ViewCommand.Watchable(archive.FindAsync(id).GetAwaiter().GetResult());
             string?[] ids = [parsed.GetRequiredValue(_run), parsed.GetValue(_second)];
@@ -53,6 +53,6 @@ internal sealed class ReportCommand(Terminal terminal, ScenarioCatalog catalog)
             return code == ExitCode.Done && wantsVideo
                 ? _video.Write(terminal, archive, parsed.GetRequiredValue(_run), parsed)
                 : code;
-        });
+        }));
     }
 }

@@ -64,7 +64,8 @@ internal sealed class ViewCommand(Terminal terminal, ScenarioCatalog catalog)
             return _store.Use(parsed, Show);
         }
 
-        return _store.Use(parsed, Show, runs.Length == 0 ? InNewStore : null);
+        return FileForRun.Guard(
+            terminal, parsed.GetValue(_run), () => _store.Use(parsed, Show, runs is [] ? InNewStore : null), "--view");
     }
 
     /// <summary>A run whose events are stored.</summary>

@@ -94,7 +94,7 @@ internal sealed record PlanMade(string Choice, int Tasks, int Placed, long Effor
     : DomainEvent, IExplainedEvent
 {
     public EventExplanation Explain() => new(ExplanationKind.Plan, null,
-        Invariant($"plans with {Choice}: {Placed} of {Tasks} tasks have a place ({Thinking} of thinking)"));
+        Invariant($"plans with {Choice}: {Placed} of {TaskCount.Of(Tasks)} placed ({Thinking} of thinking)"));
 }
 
 /// <summary>A strategy has proved a lower bound of the objective; the plan's own value if that is optimal.</summary>
@@ -104,8 +104,8 @@ internal sealed record PlanBounded(int Tasks, double Objective, double Bound) : 
     public double GapPercent => Objective == Bound ? 0 : 100 * (Objective - Bound) / Math.Abs(Objective);
 
     public EventExplanation Explain() => new(ExplanationKind.Plan, null, Objective == Bound
-        ? Invariant($"proves that no plan of these {Tasks} tasks is better")
-        : Invariant($"proves that no plan of these {Tasks} tasks is better by more than {GapPercent:0.##}%"));
+        ? Invariant($"proves that no plan of the {TaskCount.Of(Tasks)} is better")
+        : Invariant($"proves that no plan of the {TaskCount.Of(Tasks)} is better by more than {GapPercent:0.##}%"));
 }
 
 /// <summary>A straggler was taken back from the agent with an index, since another agent is idle.</summary>
@@ -180,7 +180,7 @@ internal sealed record ReauctionDecided(
 
     EventNote? INotableEvent.Note => Moved == 0 ? null : new(Text);
 
-    private string Text => Invariant($"re-auctions {Tasks} tasks, of which {Moved} move");
+    private string Text => Invariant($"re-auctions {TaskCount.Of(Tasks)}, of which {Moved} move");
 }
 
 /// <summary>The result of a re-auction was discarded, since later events had made it invalid.</summary>

@@ -55,6 +55,13 @@ internal sealed class RunClock(RunCalendar? calendar, SimTime day)
         };
     }
 
+    /// <summary>As <see cref="TextOf"/>, but without seconds, as a clock on the wall shows it.</summary>
+    public string MinuteOf(SimTime time)
+    {
+        long seconds = DateOf(time)?.Second ?? (((SecondsOf(time) % 60) + 60) % 60);
+        return TextOf(new SimTime(Math.Max(0, time.Micros - (seconds * SecondMicros))));
+    }
+
     /// <summary>As <see cref="TextOf"/>, but to the microsecond, and as wide as its neighbours in a list, whose order
     /// shows what lies before the first midnight.</summary>
     public string ExactTextOf(SimTime time)

@@ -24,9 +24,12 @@ internal sealed record Shortfall(int Tasks, IReadOnlyList<UndoneTasks> Undone, I
     public bool IsNone => Undone.Count + Troubles.Count + FindingCount == 0;
 
     /// <summary>The shortfall in a few words; empty without one.</summary>
-    public string Text => string.Join("; ", Troubles
+    public string Text => TextWith("task");
+
+    /// <summary>As <see cref="Text"/>, with a kind's own word for a task.</summary>
+    public string TextWith(string task) => string.Join("; ", Troubles
         .Prepend(FindingCount == 0 ? "" : Readable.Of(FindingCount, "audit finding"))
-        .Append(Count == 0 ? "" : $"{Readable.Count(Count)} of {Readable.Of(Tasks, "task")} not done")
+        .Append(Count == 0 ? "" : $"{Readable.Count(Count)} of {Readable.Of(Tasks, task)} not done")
         .Where(t => t != ""));
 
     /// <summary>The shortfall of a run. Tasks that are open in an interrupted run are not part of it: it can go on.

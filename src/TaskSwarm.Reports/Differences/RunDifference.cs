@@ -1,4 +1,5 @@
 using System.Globalization;
+using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Time;
@@ -109,12 +110,12 @@ internal sealed record RunDifference(
 
     private Sentence MetricLine(MetricDifference metric)
     {
-        // All digits, so that different values never look equal.
-        static string Write(double? value) => value?.ToString(CultureInfo.InvariantCulture) ?? "none";
-        string by = metric.Second - metric.First is double d
-            ? string.Create(CultureInfo.InvariantCulture, $" ({(d > 0 ? "+" : "")}{d:G6})")
-            : "";
-        return $"metric {metric.Name}: {First.Name} {Write(metric.First)}, {Second.Name} {Write(metric.Second)}{by}";
+        var label = MetricLabel.Of(metric.Name);
+        string Write(double? value) => value is double known ? label.Write(known) : "none";
+
+        // The change tells values apart that are rounded to the same text.
+        string by = metric.Second - metric.First is double d ? $" ({(d > 0 ? "+" : "")}{label.Write(d)})" : "";
+        return $"{label.Title}: {First.Name} {Write(metric.First)}, {Second.Name} {Write(metric.Second)}{by}";
     }
 }
 

@@ -63,8 +63,9 @@ internal sealed class AgentHistory(RunFacts facts, RunTimes times, AgentId agent
         int counted = _tasks.Values.Count(IsCountedFor);
         int unheard = _tasks.Values.Count(task => !IsCountedFor(task) && task.Awards.Exists(IsDoneUnheard));
         string unknown = unheard == 0 ? "" : $" ({Readable.Of(unheard, "report")} never arrived)";
+        string noun = KindWords.Task(facts.Simulation.Kind);
         Sentence text =
-            $"{facts.NameOf(agent)} was asked about {Readable.Of(parts.Count(p => p.IsAsked), "task")}, bid for "
+            $"{facts.NameOf(agent)} was asked about {Readable.Of(parts.Count(p => p.IsAsked), noun)}, bid for "
             + $"{parts.Count(p => p.HasBid):N0}, won {parts.Count(p => p.HasWon):N0} and did "
             + $"{counted + unheard:N0}{unknown}; it worked {busy:P0} of the time and was idle "
             + $"{idle:P0}{If(down.Micros > 0, $", down {down.Micros / span:P0}")}";

@@ -7,6 +7,7 @@ using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Scenarios.Format;
 using static TaskSwarm.Reports.Explain.ExplanationText;
 
 namespace TaskSwarm.Reports.Explain;
@@ -72,14 +73,14 @@ internal sealed class Explainer
             return Unknown(run.Facts, "explains a job by its tasks, such as", task + "/1");
         }
 
-        return Unknown(run.Facts, "has no announced task", task);
+        return NoTask(run.Facts, task, explainer._account.Lives.Values.Select(life => life.Name).OfType<string>());
     }
 
     public static Explanation Agent(IRunHistory run, string agent)
     {
         int index = run.Facts.AgentNames.ToList().IndexOf(agent);
         return index < 0
-            ? Unknown(run.Facts, "has no agent", agent)
+            ? NoAgent(run.Facts, agent)
             : new Explainer(run, [], [new AgentId(index)]).Explain(new AgentId(index));
     }
 
@@ -184,9 +185,18 @@ internal sealed class Explainer
         return agent is not null || _tasks.Contains(task) ? _account.Of(task) : null;
     }
 
-    internal static Explanation Unknown(RunFacts facts, string has, string subject) => new(
+    internal static Explanation NoTask(RunFacts facts, string task, IEnumerable<string> known) => Unknown(
+        facts, $"has no announced {KindWords.Task(facts.Simulation.Kind)}", task,
+        Suggestion.DidYouMean(task, known.Concat(facts.AgentNames).Where(name => name != task)));
+
+    internal static Explanation NoAgent(RunFacts facts, string agent) =>
+        Unknown(facts, "has no agent", agent, Suggestion.DidYouMean(agent, facts.AgentNames));
+
+    private static Explanation Unknown(RunFacts facts, string has, string subject, string? hint = null) => new(
         subject, [],
-        new Conclusion(ExplanationOutcome.Unknown, Cause.None, $"Run {facts.Name} {has} {subject}."));
+        new Conclusion(
+            ExplanationOutcome.Unknown, Cause.None,
+            $"Run {facts.Name} {has} {subject}{(hint is null ? "." : "; " + hint)}"));
 
     private Conclusion Unannounced(string task, int parts) => parts > 0
         ? new Conclusion(
@@ -209,7 +219,7 @@ internal static class LedgerExplainer
     {
         if (ledger.Tasks.FirstOrDefault(t => t.Name == task && t.AnnouncedAt < SimTime.Never) is not TaskRecord record)
         {
-            return Explainer.Unknown(facts, "has no announced task", task);
+            return Explainer.NoTask(facts, task, ledger.Tasks.Select(t => t.Name));
         }
 
         var timeline = new Timeline();
@@ -231,7 +241,7 @@ internal static class LedgerExplainer
     {
         if (!facts.AgentNames.Contains(agent))
         {
-            return Explainer.Unknown(facts, "has no agent", agent);
+            return Explainer.NoAgent(facts, agent);
         }
 
         var timeline = new Timeline();
@@ -249,7 +259,8 @@ internal static class LedgerExplainer
         int done = tasks.Count(t => t.State == TaskState.Done);
         return new Explanation(agent, timeline.Entries, new Conclusion(
             ExplanationOutcome.Agent, Cause.None,
-            $"{agent} reported {Readable.Of(done, "task")} done and held {tasks.Length - done} more at the end."));
+            $"{agent} reported {Readable.Of(done, KindWords.Task(facts.Simulation.Kind))} done "
+            + $"and held {tasks.Length - done} more at the end."));
     }
 
     private static Sentence End(RunFacts facts, TaskRecord task, string? holder) => task.State switch
@@ -258,7 +269,7 @@ internal static class LedgerExplainer
         TaskState.Failed => $"not done: {Plainly(task.Reason ?? "", holder)}",
         TaskState.Expired => $"not done: {PlainWords.Expired}",
         TaskState.Cancelled => $"cancelled: {Plainly(task.Reason ?? "", holder)}",
-        _ => $"not done yet ({new Quote(facts.EndReason)})",
+        _ => $"not done yet ({EndOf(facts)})",
     };
 
     private static Conclusion Conclude(RunFacts facts, TaskRecord task)
@@ -275,7 +286,7 @@ internal static class LedgerExplainer
         }
 
         bool isLate = task.EndedAt > task.Due;
-        string time;
+        Sentence time;
         if (isLate)
         {
             time = $"{task.EndedAt - task.Due} late";
@@ -283,7 +294,7 @@ internal static class LedgerExplainer
         else if (facts.Metrics.GetValueOrDefault(LateTasks.Metric) > 0)
         {
             time = $"{task.EndedAt - task.Release} after its release; "
-                + "only events tell if it kept its limits on the way";
+                + $"only events tell if it kept its limits on the way";
         }
         else
         {

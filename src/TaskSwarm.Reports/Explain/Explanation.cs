@@ -9,18 +9,25 @@ namespace TaskSwarm.Reports.Explain;
 /// <summary>The history of one task or agent in simulated time, and a conclusion that names the cause.</summary>
 internal sealed record Explanation(string Subject, IReadOnlyList<HistoryEntry> Lines, Conclusion Conclusion)
 {
-    /// <summary>The explanation as text: a line for each entry or row of equal ones, then the conclusion.</summary>
-    /// <param name="clock">Shows instants; null for seconds since the start of the run.</param>
+    /// <summary>The explanation as text: the conclusion, where the time went, and a line for each entry or row of
+    /// equal ones.</summary>
+    /// <param name="clock">Shows instants; null for the time since the start of the run.</param>
     public string ToText(RunClock? clock = null)
     {
-        string TimeOf(HistoryEntry line) => clock?.TextOf(line.At) ?? line.At.ToString();
-        StringBuilder text = new StringBuilder(Subject).Append('\n');
+        string TimeOf(HistoryEntry line) => clock?.TextOf(line.At) ?? Readable.Instant(line.At.Seconds);
+        StringBuilder text = new StringBuilder(Conclusion.Sentence.ToRoundedText(clock)).Append('\n');
+        AppendParts(text);
+        if (Lines.Count > 0)
+        {
+            text.Append("\nHistory of ").Append(Subject).Append(":\n");
+        }
+
         int width = Lines.Select(l => TimeOf(l).Length).DefaultIfEmpty(0).Max();
         for (int first = 0, repeats; first < Lines.Count; first += repeats)
         {
             HistoryEntry line = Lines[first];
             string time = clock is null ? TimeOf(line).PadLeft(width) : TimeOf(line).PadRight(width);
-            text.Append("  ").Append(time).Append("  ").Append(line.Sentence.ToText(clock));
+            text.Append("  ").Append(time).Append("  ").Append(line.Sentence.ToRoundedText(clock));
             repeats = RepeatsFrom(first);
             if (repeats > 1)
             {
@@ -31,7 +38,23 @@ internal sealed record Explanation(string Subject, IReadOnlyList<HistoryEntry> L
             text.Append('\n');
         }
 
-        return text.Append(Conclusion.Sentence.ToText(clock)).Append('\n').ToString();
+        return text.ToString();
+    }
+
+    private void AppendParts(StringBuilder text)
+    {
+        if (Conclusion.Parts.Count == 0)
+        {
+            return;
+        }
+
+        text.Append("\nWhere the time went:\n");
+        int width = Conclusion.Parts.Max(part => part.Use.Length);
+        foreach (TimePart part in Conclusion.Parts)
+        {
+            text.Append("  ").Append(part.Use.PadRight(width)).Append("  ");
+            text.Append(Readable.RoundedTime(part.Seconds)).Append('\n');
+        }
     }
 
     /// <summary>How many entries in a row say the same, as those of a task that waits for a long time.</summary>
@@ -77,7 +100,14 @@ internal enum EntryKind
 }
 
 /// <summary>Why a task was late or not completed, or a summary of an agent's work.</summary>
-internal sealed record Conclusion(ExplanationOutcome Outcome, Cause Cause, Sentence Sentence);
+internal sealed record Conclusion(ExplanationOutcome Outcome, Cause Cause, Sentence Sentence)
+{
+    /// <summary>Where the time of a late task went, from its announcement on; empty for other outcomes.</summary>
+    public IReadOnlyList<TimePart> Parts { get; init; } = [];
+}
+
+/// <summary>What a part of a task's time was spent on, in words, and how long it was.</summary>
+internal sealed record TimePart(string Use, double Seconds);
 
 internal enum ExplanationOutcome
 {

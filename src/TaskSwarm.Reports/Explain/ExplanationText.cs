@@ -1,4 +1,5 @@
 using System.Globalization;
+using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Tasks;
@@ -40,11 +41,14 @@ internal static class ExplanationText
     /// <summary>A reason in plain words for every reader.</summary>
     public static Quote Plainly(Reason reason, string? holder) => new(PlainWords.Of(reason, holder));
 
+    /// <summary>Why the run has ended.</summary>
+    public static Quote EndOf(RunFacts facts) => new(KindWords.EndReason(facts.Simulation.Kind, facts.EndReason));
+
     public static Sentence TooLate(CallRound round) => $"comes too late: answers counted until {round.ReplyBy}";
 
     /// <summary>The slack before the deadline, or the time since the release if there is no deadline.</summary>
-    public static string InTime(SimTime ended, SimTime release, SimTime due) => due < SimTime.Never
-        ? $"in time ({due - ended} to spare)"
+    public static Sentence InTime(SimTime ended, SimTime release, SimTime due) => due < SimTime.Never
+        ? (Sentence)$"in time ({due - ended} to spare)"
         : $"{ended - release} after its release";
 
     /// <summary>A list of agents' names, shortened if there are many.</summary>
@@ -95,7 +99,7 @@ internal static class ExplanationText
 
         if (answer.Together > 1)
         {
-            yield return $"for {answer.Together} tasks together";
+            yield return $"for {answer.Together} together";
         }
     }
 }

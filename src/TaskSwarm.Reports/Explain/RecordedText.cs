@@ -13,10 +13,10 @@ namespace TaskSwarm.Reports.Explain;
 /// </summary>
 internal static partial class RecordedText
 {
-    private static readonly Dictionary<string, Reason> Reasons = PlainWords.Known.ToDictionary(r => r.Text);
+    private static Dictionary<string, Reason> Reasons => field ??= PlainWords.Known.ToDictionary(r => r.Text);
 
     /// <summary>A known reason as a clause of its own.</summary>
-    private static readonly Regex Clause = new(
+    private static Regex Clause => field ??= new Regex(
         $@"(?<=^|[:,] |\(|because )(?:{string.Join('|', Reasons.Keys.Select(Regex.Escape))})(?=$|[.,:;)]| \()");
 
     public static string InPlainWords(string text, string? holder = null) => Clause.Replace(
@@ -27,7 +27,13 @@ internal static partial class RecordedText
         clock is null ? text : Replace(Instant(), text, seconds => clock.TextOf(SimTime.FromSeconds(seconds)));
 
     /// <summary><c>at 200s</c> becomes <c>at 3 min 20 s</c>.</summary>
-    public static string Times(string text) => Replace(Seconds(), text, Readable.Time);
+    public static string Times(string text) =>
+        MayHaveSeconds(text) ? Replace(Seconds(), text, Readable.RoundedTime) : text;
+
+    /// <summary>With instants as in a history, and rounded durations.</summary>
+    public static string Rounded(string text, RunClock? clock) => Replace(
+        Duration(), Times(clock is null ? Replace(Instant(), text, Readable.Instant) : WithClock(text, clock)),
+        Readable.RoundedTime);
 
     /// <summary>As <see cref="Times"/>, in the form of the page.</summary>
     public static string Spans(string text) => Replace(Seconds(), text, Readable.Span);
@@ -36,12 +42,29 @@ internal static partial class RecordedText
     public static string? Naming(string note, string task) =>
         It().IsMatch(note) ? It().Replace(note, _ => task, 1) : null;
 
+    /// <summary>Most summaries quote no time, and start faster without a regular expression.</summary>
+    private static bool MayHaveSeconds(string text)
+    {
+        for (int i = 1; i < text.Length; i++)
+        {
+            if (text[i] == 's' && char.IsAsciiDigit(text[i - 1]))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
     private static string Replace(Regex pattern, string text, Func<double, string> write) => pattern.Replace(
         text, seconds => write(double.Parse(seconds.ValueSpan[..^1], CultureInfo.InvariantCulture)));
 
     // Only after a preposition: a task or an agent may be named like a time.
     [GeneratedRegex(@"(?<=\b(?:at|after|by|for|from|in|since|to|until|within) )[0-9]{1,12}(?:\.[0-9]+)?s\b")]
     private static partial Regex Seconds();
+
+    [GeneratedRegex(@"(?<=^|[ (])[0-9]{1,12}(?:\.[0-9]+s\b|s(?= (?:after|before|late|more|of|too)\b))")]
+    private static partial Regex Duration();
 
     [GeneratedRegex(@"(?<=\b(?:at|until|since|from|from [0-9.]+s to) )[0-9]{1,9}(?:\.[0-9]+)?s\b")]
     private static partial Regex Instant();

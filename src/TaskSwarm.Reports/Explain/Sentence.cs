@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Runtime.CompilerServices;
+using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
@@ -34,6 +35,19 @@ internal sealed record Sentence(int LiteralLength, int FormattedCount)
             _ => Convert.ToString(part, CultureInfo.InvariantCulture),
         }));
 
+    /// <summary>For the terminal: in plain words, and with rounded times.</summary>
+    public string ToRoundedText(RunClock? clock) => string.Concat(_parts.Select(
+        part => part switch
+        {
+            Sentence clause => clause.ToRoundedText(clock),
+            SimTime time when RunClock.HasDate(time) => clock?.TextOf(time) ?? Readable.Instant(time.Seconds),
+            SimDuration span => Readable.RoundedTime(span.Seconds),
+            Reason reason => RecordedText.Rounded(PlainWords.Clause(reason), clock),
+            Quote quote => RecordedText.Rounded(quote.Text, clock),
+            Term term => term.Plain,
+            _ => Convert.ToString(part, CultureInfo.InvariantCulture),
+        }));
+
     public override string ToString() => ToText();
 
     public bool Equals(Sentence? other) => other is not null && _parts.SequenceEqual(other._parts);
@@ -51,6 +65,5 @@ internal sealed record Term(string Technical, string Plain)
     public static readonly Term Award = new("award", "assignment");
     public static readonly Term Awarded = new("awarded", "assigned");
     public static readonly Term Heartbeats = new("heartbeats", "messages");
-    public static readonly Term Holder = new("a holder", "an agent");
     public static readonly Term TakenForLost = new("was taken for lost", "seemed to have failed");
 }

@@ -47,11 +47,14 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
             Diagnosis diagnosis = Delayed(task, division);
             Sentence how = task.Missed is { } missed ? (Sentence)$"but {new Quote(missed.Text)}" : $"{late} late";
             return new Conclusion(
-                ExplanationOutcome.Late, diagnosis.Cause, $"Why so late: {by}, {how}, because {diagnosis.Clause}. "
-                + $"{Paused(task, division)}In all {task.EndedAt - task.AnnouncedAt}: {division.Describe()}.");
+                ExplanationOutcome.Late, diagnosis.Cause,
+                $"{by}, {how}, because {diagnosis.Clause}.{Paused(task, division)}")
+            {
+                Parts = division.Describe(),
+            };
         }
 
-        string time = InTime(task.EndedAt, task.Release, SimTime.Min(task.Due, task.Spec?.Deadline ?? task.Due));
+        Sentence time = InTime(task.EndedAt, task.Release, SimTime.Min(task.Due, task.Spec?.Deadline ?? task.Due));
         if (task.Reannouncements.Count == 0)
         {
             return new Conclusion(ExplanationOutcome.Done, Cause.None, $"{by}, {time}.");
@@ -67,9 +70,9 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
     private Sentence Paused(TaskLife task, TimeDivision time) => facts.Simulation.Facts is IPausingWork
         && time.Counted.Where(p => p.Use == TimeUse.Work && p.From >= task.LastAward?.StartedAt).ToArray() is var work
         && work.SkipWhile((part, i) => i == 0 || part.From == work[i - 1].Until).ToArray() is [_, ..] rest
-            ? (Sentence)($"The work paused at {work[^(rest.Length + 1)].Until} with "
+            ? (Sentence)($" The work paused at {work[^(rest.Length + 1)].Until} with "
                 + $"{new SimDuration(rest.Sum(p => (p.Until - p.From).Micros))} left; "
-                + $"lengthen the shift, or set pause: false. ")
+                + $"lengthen the shift, or set pause: false.")
             : $"";
 
     private Diagnosis NotDone(TaskLife task)

@@ -246,7 +246,7 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
             TaskFailed failed => $"not done: {Plainly(failed.Reason, holder)}",
             TaskExpired => $"not done: {PlainWords.Expired}",
             TaskCancelled cancelled => $"cancelled: {Plainly(cancelled.Reason, holder)}",
-            _ => facts.IsRunning ? (Sentence)$"the run goes on" : $"the run ends ({new Quote(facts.EndReason)})",
+            _ => facts.IsRunning ? (Sentence)$"the run goes on" : $"the run ends ({EndOf(facts)})",
         };
         _timeline.Add(task.End is null ? facts.SimulatedTime : task.EndedAt, EntryKind.End, by, how);
     }

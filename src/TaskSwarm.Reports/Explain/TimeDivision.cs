@@ -9,6 +9,9 @@ namespace TaskSwarm.Reports.Explain;
 /// </summary>
 internal sealed class TimeDivision
 {
+    /// <summary>A part below this share of the whole time is not worth a line.</summary>
+    private const double LeastShare = 0.001;
+
     private readonly List<TimeSpent> _spans = [];
     private readonly List<TimeSpent> _counted = [];
     private readonly SortedDictionary<TimeUse, SimDuration> _took = [];
@@ -75,29 +78,32 @@ internal sealed class TimeDivision
     /// <summary>The parts in order of time; they do not overlap.</summary>
     public IReadOnlyList<TimeSpent> Counted => _counted;
 
-    /// <summary>The parts as text, such as <c>data under way 100s, work 5s</c>.</summary>
-    public Sentence Describe() => Parts.Select(Sentence (p) => $"{WordsFor(p.Use)} {p.Took}")
-        .DefaultIfEmpty<Sentence>($"").Aggregate((list, part) => $"{list}, {part}");
+    /// <summary>The parts that matter, in words, the longest first.</summary>
+    public TimePart[] Describe() =>
+    [
+        .. Parts.Where(part => part.Took.Micros >= LeastShare * (Until - From).Micros)
+            .Select(part => new TimePart(WordsFor(part.Use), part.Took.Seconds)),
+    ];
 
-    private Sentence WordsFor(TimeUse use) => use switch
+    private string WordsFor(TimeUse use) => use switch
     {
-        TimeUse.Lost => $"lost with {Term.Holder} that did not finish",
-        TimeUse.Release => $"not released yet",
-        TimeUse.Window => $"window not open yet",
-        TimeUse.Work => $"work",
-        TimeUse.Input => $"input not made yet",
-        TimeUse.Repair => $"in repair",
-        TimeUse.Busy => $"its agent busy with others",
-        TimeUse.Traffic => $"held up",
-        TimeUse.Travel => $"on the way",
-        TimeUse.Break => $"break",
-        TimeUse.Charging => $"charging",
-        TimeUse.SetUp => $"set-up",
-        TimeUse.Transfer => $"data under way",
-        TimeUse.Shift => $"shift closed",
-        TimeUse.Unplaced => $"nobody free",
-        _ when PlannedIncludesTravel => $"on the way or waiting to begin",
-        _ => $"waiting to begin as planned",
+        TimeUse.Lost => "lost in a failed attempt",
+        TimeUse.Release => "waiting for its release",
+        TimeUse.Window => "waiting for its window",
+        TimeUse.Work => "work",
+        TimeUse.Input => "waiting for its input",
+        TimeUse.Repair => "waiting for a repair",
+        TimeUse.Busy => "waiting behind other work",
+        TimeUse.Traffic => "held up",
+        TimeUse.Travel => "on the way",
+        TimeUse.Break => "break",
+        TimeUse.Charging => "charging",
+        TimeUse.SetUp => "set-up",
+        TimeUse.Transfer => "input on its way",
+        TimeUse.Shift => "waiting for a shift",
+        TimeUse.Unplaced => "waiting to be assigned",
+        _ when PlannedIncludesTravel => "on the way or waiting to begin",
+        _ => "waiting to begin as planned",
     };
 
     /// <summary>What the holder of an award did until it finished the task or lost it.</summary>

@@ -33,7 +33,7 @@ internal static class FigureColumns
         PlaybackFigure? Of(KeyFigure figure, int number)
         {
             PlaybackFigure In(string times, string values, int? total = null) =>
-                new(figure.Label, figure.Role.Word(), figure.Unit(), times, values, figure.Better(goals), total);
+                new(figure.Title(), figure.Role.Word(), figure.Unit(), times, values, figure.Better(goals), total);
             if (figure.Metric is string name)
             {
                 return Array.Find(metrics, metric => metric.Name == name) is { } curve

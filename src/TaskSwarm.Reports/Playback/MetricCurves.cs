@@ -100,7 +100,8 @@ internal sealed class MetricCurves(Simulation simulation)
         {
             string column = FormattableString.Invariant($"curve.{i}");
             file.Add(column, points.Select(p => (float)p.Metrics.GetValueOrDefault(name, double.NaN)));
-            yield return new PlaybackMetric(name, MetricUnit.Of(name) ?? "", column);
+            var label = MetricLabel.Of(name);
+            yield return new PlaybackMetric(name, label.Title, label.Unit, column);
         }
     }
 }

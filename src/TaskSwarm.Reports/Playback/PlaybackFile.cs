@@ -3,6 +3,7 @@ using System.IO.Compression;
 using System.Runtime.InteropServices;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Time;
 
@@ -140,7 +141,11 @@ internal sealed record PlaybackHeader(
 internal sealed record PlaybackRun(
     string Id, string Name, string Kind, string Strategy, string Seed, string State, string EndReason, string Reproduce,
     PlaybackFork? Fork, string Description, string Shortfall, IReadOnlyList<string> Findings,
-    IReadOnlyList<PlaybackUndone> Undone);
+    IReadOnlyList<PlaybackUndone> Undone)
+{
+    /// <summary>What people call a task of this kind.</summary>
+    public string Noun => KindWords.Task(Kind);
+}
 
 /// <summary>A number of tasks that are not done for the same reason.</summary>
 internal sealed record PlaybackUndone(string Reason, int Count);
@@ -162,7 +167,7 @@ internal sealed record PlaybackArea(
     public bool HoldsAt(double seconds) => During is not [var from, var until] || (from <= seconds && seconds < until);
 }
 
-internal sealed record PlaybackMetric(string Name, string Unit, string Column);
+internal sealed record PlaybackMetric(string Name, string Label, string Unit, string Column);
 
 internal sealed record PlaybackDensity(int Width, int Height, int Most);
 

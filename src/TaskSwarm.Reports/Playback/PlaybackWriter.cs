@@ -84,9 +84,10 @@ internal sealed class PlaybackWriter(PlaybackBuilder run, RunFacts facts, Playba
 
     private PlaybackRun RunOf(Simulation simulation, PlaybackState state) => new(
         facts.Name, simulation.Name, simulation.Kind, simulation.Strategy,
-        FormattableString.Invariant($"{simulation.Seed}"), state.Word, state.EndReason, state.Reproduce,
+        FormattableString.Invariant($"{simulation.Seed}"), state.Word,
+        KindWords.EndReason(simulation.Kind, state.EndReason), state.Reproduce,
         facts.Fork is RunFork fork ? new PlaybackFork(fork.Parent, fork.At.Seconds, fork.Changes) : null,
-        simulation.Description, RecordedText.Spans(state.Shortfall?.Text ?? ""),
+        simulation.Description, RecordedText.Spans(state.Shortfall?.TextWith(KindWords.Task(simulation.Kind)) ?? ""),
         [.. (state.Shortfall?.Findings ?? []).Take(MaxFindings).Select(RecordedText.Spans)],
         [.. (state.Shortfall?.Undone ?? []).Select(u => new PlaybackUndone(PlainWords.Undone(u.Why), u.Tasks.Count))]);
 

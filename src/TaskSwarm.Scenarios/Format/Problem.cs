@@ -13,10 +13,16 @@ public sealed record Problem(SourcePlace Place, string Path, string Found, strin
     /// <summary>The missing data set, if it is one that can be downloaded; otherwise null.</summary>
     public string? MissingDataSet { get; init; }
 
-    /// <summary>The message for users: <c>file:line:column: path: found ...; expected ...; hint</c>.</summary>
+    /// <summary>The message for users: <c>file:line:column: path: found ...; expected ...; hint</c>. A guess at
+    /// what was meant comes before what is expected, which may be a long list.</summary>
     public override string ToString()
     {
         string path = Path.Length == 0 ? "" : Path + ": ";
+        if (Hint is [.., '?'] && Hint.StartsWith(Suggestion.Question, StringComparison.Ordinal))
+        {
+            return $"{Place}: {path}found {Found} ({Hint}); expected {Expected}";
+        }
+
         string hint = Hint is null ? "" : "; " + Hint;
         return $"{Place}: {path}found {Found}; expected {Expected}{hint}";
     }
@@ -139,12 +145,14 @@ public readonly record struct Located<T>(T Value, SourcePlace Place, string Path
 /// <summary>Finds the intended name for a misspelt one.</summary>
 public static class Suggestion
 {
+    internal const string Question = "did you mean";
+
     // Longer names are not compared: the cost is quadratic, and such long names are rarely typed.
     private const int LongestCompared = 64;
 
     /// <summary>"did you mean ...?" for the closest candidate, or null if none is close.</summary>
     public static string? DidYouMean(string name, IEnumerable<string> candidates) =>
-        Closest(name, candidates) is { } closest ? $"did you mean \"{closest}\"?" : null;
+        Closest(name, candidates) is { } closest ? $"{Question} \"{closest}\"?" : null;
 
     /// <summary>The candidate with the smallest edit distance; ties go to the first in ordinal order, null if none is
     /// close. Case, hyphens and underscores are ignored.</summary>

@@ -66,8 +66,9 @@ internal sealed partial class TableAccount(TableReading table, string file, Json
 
     private IEnumerable<string> Meanings()
     {
-        yield return Invariant(
-            $"{file}: {values.Length} {(values.Length == 1 ? "row" : "rows")} of {table.Layout.Section}");
+        // Scenario files list the orders of a fleet under "requests".
+        string items = table.Layout.Section == "requests" ? "orders" : table.Layout.Section;
+        yield return Invariant($"{file}: {values.Length} {(values.Length == 1 ? "row" : "rows")} of {items}");
         int width = table.Readers.Select(reader => reader.Title.Length).DefaultIfEmpty().Max();
         foreach (ColumnReader reader in table.Readers.OrderBy(reader => reader.Place))
         {

@@ -52,10 +52,10 @@ internal sealed class RunOutcomes(RunArchive archive)
             _ => tasks.Count(task => task.State == TaskState.Done),
         };
         FinalFigure? Final(KeyFigure figure) => ValueOf(figure) is double value && double.IsFinite(value)
-            ? new FinalFigure(figure.Label, figure.Role.Word(), figure.Unit(), value, figure.Better(goals))
+            ? new FinalFigure(figure.Title(), figure.Role.Word(), figure.Unit(), value, figure.Better(goals))
             : null;
         return new FinalOutcome(
-            shortfall.Text, shortfall.Count,
+            shortfall.TextWith(KindWords.Task(result.Simulation.Kind)), shortfall.Count,
             KeyFigureRules.Shown(result.Simulation, [.. tasks.Select(t => t.Due)], late, (f, _) => Final(f)));
     }
 }

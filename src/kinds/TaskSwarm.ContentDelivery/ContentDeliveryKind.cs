@@ -30,9 +30,8 @@ public sealed class ContentDeliveryKind : IScenarioKind
     /// <inheritdoc/>
     public IReadOnlyList<KeyFigure> KeyFigures { get; } =
     [
-        new("cache hits", "delivery.hit.ratio") { IsShare = true },
-        new("requests answered", "delivery.requests.answered"), new("mean latency", "delivery.latency.mean.seconds"),
-        new("data from the origin", "delivery.origin.bytes"), KeyFigure.Faults,
+        KeyFigure.Of("delivery.hit.ratio"), KeyFigure.Of("delivery.requests.answered"),
+        KeyFigure.Of("delivery.latency.mean.seconds"), KeyFigure.Of("delivery.origin.bytes"), KeyFigure.Faults,
     ];
 
     /// <inheritdoc/>

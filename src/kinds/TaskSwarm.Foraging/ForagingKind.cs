@@ -52,8 +52,8 @@ public sealed class ForagingKind : IScenarioKind<ForagingSections>
     /// <inheritdoc/>
     public IReadOnlyList<KeyFigure> KeyFigures { get; } =
     [
-        new("episodes", "foraging.episodes"), new("loads collected", "foraging.loads.collected.share"),
-        new("mean return", "foraging.return.mean"), new("steps per episode", "foraging.steps.mean"), KeyFigure.Faults,
+        KeyFigure.Of("foraging.episodes"), KeyFigure.Of("foraging.loads.collected.share"),
+        KeyFigure.Of("foraging.return.mean"), KeyFigure.Of("foraging.steps.mean"), KeyFigure.Faults,
     ];
 
     /// <inheritdoc/>

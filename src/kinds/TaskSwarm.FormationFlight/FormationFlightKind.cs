@@ -46,12 +46,10 @@ public sealed class FormationFlightKind : IScenarioKind<FormationFlightSections>
     /// <inheritdoc/>
     public IReadOnlyList<KeyFigure> KeyFigures { get; } =
     [
-        new("targets found", "search.targets.found"), new("area searched", "search.coverage") { IsShare = true },
-        new("field seen", "formation.coverage") { IsShare = true },
-        new("mean formation error", "formation.rmse.m.mean"), new("collisions", "collisions"),
-        new("alignment", "order.phi.corr.final") { IsShare = true }, new("least separation", "separation.smallest.m"),
-        KeyFigure.Faults, new("battery swaps", "battery.swaps"), new("waited on pads", "pads.waiting.seconds"),
-        new("flown", "distance.km"),
+        KeyFigure.Of("search.targets.found"), KeyFigure.Of("search.coverage"), KeyFigure.Of("formation.coverage"),
+        KeyFigure.Of("formation.rmse.m.mean"), KeyFigure.Of("collisions"), KeyFigure.Of("order.phi.corr.final"),
+        KeyFigure.Of("separation.smallest.m"), KeyFigure.Faults, KeyFigure.Of("battery.swaps"),
+        KeyFigure.Of("pads.waiting.seconds"), KeyFigure.Of("distance.km"),
     ];
 
     /// <inheritdoc/>

@@ -34,7 +34,7 @@ internal sealed record FleetObjective(double Response, double Makespan, bool Cou
         scenario.WarnIfGiven("the distance is a part of the vehicles' cost", "allocation.objective.distance");
         scenario.WarnIfGiven("vehicles even out their hours by balance", "allocation.objective.imbalance");
         scenario.WarnIfGiven(
-            "vehicles serve all requests that they can, by priority", "allocation.objective.worth",
+            "vehicles serve all orders that they can, by priority", "allocation.objective.worth",
             "allocation.objective.unplaced");
         const long Second = 1_000_000;
         double driving = fleet.Max(van => van.CostOf(0, 1_000_000_000 / van.PaceNanos, Second, Second));

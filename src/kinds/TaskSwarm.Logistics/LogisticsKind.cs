@@ -71,8 +71,8 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
     /// <inheritdoc/>
     public IReadOnlyList<KeyFigure> KeyFigures { get; } =
     [
-        KeyFigure.Done("orders"), KeyFigure.Late("orders"), KeyFigure.Delay, new("cost", "cost.total"),
-        KeyFigure.Faults, new("driven", "distance.km"),
+        KeyFigure.Done("orders"), KeyFigure.Late("orders"), KeyFigure.Delay, KeyFigure.Of("cost.total"),
+        KeyFigure.Faults, KeyFigure.Of("distance.km"),
     ];
 
     /// <inheritdoc/>
@@ -170,7 +170,7 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
             Fleet = objective.ApplyTo(found.Fleet),
             Requests = found.Requests,
             Cancelled = ForkEdits.Find(
-                scenario, scenario.Sections.Cancelled, found.Requests.Select(r => r.Name), "a request"),
+                scenario, scenario.Sections.Cancelled, found.Requests.Select(r => r.Name), "an order"),
             Retired = ForkEdits.Find(scenario, scenario.Sections.Retired, found.Fleet.Select(v => v.Name), "a vehicle"),
             Strategy = settings.Strategy.Name,
             ContractNet = settings.ContractNet with { RetryAfter = settings.ContractNet.ReplyWithin * 10 },

@@ -16,7 +16,7 @@ namespace TaskSwarm.Logistics;
 internal sealed record LogisticsSections(
     [Field("planning time before the day starts; all times of the day count from its end", Default = "10min")]
     SimDuration Planning,
-    [Field("Li-Lim or Solomon file with vehicles and requests, plain or compressed (.gz)")] string? Instance,
+    [Field("Li-Lim or Solomon file with vehicles and orders, plain or compressed (.gz)")] string? Instance,
     [Field(
         "cost of using a vehicle of the instance, in its units of length", Min = 0, Max = 1_000_000, Default = 1000)]
     double InstanceFixedCost,
@@ -26,7 +26,7 @@ internal sealed record LogisticsSections(
     IReadOnlyList<KeyValuePair<string, Vec3>>? Depots,
     [Field("groups of identical vehicles", MinItems = 1, MaxItems = 10_000)]
     IReadOnlyList<VehicleGroup>? Vehicles,
-    [Field("transport requests", MinItems = 1)] IReadOnlyList<RequestDeclaration>? Requests,
+    [Field("transport orders", MinItems = 1)] IReadOnlyList<RequestDeclaration>? Requests,
     [Field("where and when vehicles are slower", MaxItems = 1000, Default = "[]")]
     IReadOnlyList<JamDeclaration> Traffic,
     [Field("re-auction of loads that have not been picked up yet", Default = "{}")] ReauctionSection Reauction,
@@ -39,14 +39,14 @@ internal sealed record LogisticsSections(
         Max = "20000km", Dimensions = 2)]
     IReadOnlyList<KeyValuePair<string, Vec3>>? Chargers,
     [Field("number of consecutive days on which vehicles work their shift", Min = 1, Max = 366, Default = 1)] int Days,
-    [Field("false: a request that cannot be served in its window stays unserved", Default = true)] bool LateService,
+    [Field("false: an order that cannot be served in its window stays unserved", Default = true)] bool LateService,
     [Field("picture or GeoJSON shown below the map of a run; does not affect results")]
     BackgroundSection? Background,
     [Field(
         "evens out hours: the price of a day one hour above the fleet's mean; two hours cost four times as much",
         Min = 0, Max = 1_000_000, Default = 0)]
     double Balance,
-    [Field("names of requests that are no longer wanted", MaxItems = 100_000, Default = "[]")]
+    [Field("names of orders that are no longer wanted", MaxItems = 100_000, Default = "[]")]
     IReadOnlyList<Located<string>> Cancelled,
     [Field("names of vehicles that take no further work", MaxItems = 100_000, Default = "[]")]
     IReadOnlyList<Located<string>> Retired,
@@ -64,8 +64,8 @@ internal sealed record LogisticsSections(
         FixedAtStart = "the dispatcher has its history from the start")]
     IReadOnlyList<PastOrder>? History,
     [Field(
-        "further requests, which come in at random during the day",
-        FixedAtStart = "the requests are drawn at the start")]
+        "further orders, which come in at random during the day",
+        FixedAtStart = "the orders are drawn at the start")]
     RequestArrivals? Arrivals)
     : ICheckedSection
 {
@@ -123,9 +123,9 @@ internal sealed record LogisticsSections(
     }
 }
 
-[Section("a request")]
+[Section("an order")]
 internal sealed record RequestDeclaration(
-    [Name("name of the request")] Located<string> Name,
+    [Name("name of the order")] Located<string> Name,
     [Field(
         "size of the load in each dimension (default: none)", Min = 0, Max = 1_000_000_000, MinItems = 1,
         MaxItems = LoadVector.MaxDimensions)]
@@ -139,7 +139,7 @@ internal sealed record RequestDeclaration(
     Located<string>? Depot,
     [Name("skills that its vehicle must all have", OrSingle = true, MaxItems = 100)]
     IReadOnlyList<Located<string>>? Requires,
-    [Field("priority; less important requests give way if not all fit", Default = "normal")]
+    [Field("priority; less important orders give way if not all fit", Default = "normal")]
     RequestPriority Priority,
     [Field(
         "load that is taken aboard at the delivery, until the tour ends", Min = 0, Max = 1_000_000_000, MinItems = 1,
@@ -178,7 +178,7 @@ internal sealed record RequestPriority(int Level) : IShaped<RequestPriority>
         .Select(level => new RequestPriority((int)level));
 }
 
-[Section("a place of a request")]
+[Section("a place of an order")]
 internal sealed record SiteDeclaration(
     [Field("location: east and north", Min = "-20000km", Max = "20000km", Dimensions = 2)] Vec3 At,
     [Field("time window for the start of service, as times of day")] DayWindow? Window,

@@ -29,7 +29,7 @@ internal sealed record VehicleGroup(
     [Field("time between two tours", Default = "0s")] SimDuration Turnaround,
     [Field("cost per kilometre", Min = 0.001, Max = 1_000_000, Default = 1)] double CostPerKm,
     [Field("cost of leaving the depot", Min = 0, Max = 1_000_000, Default = 0)] double FixedCost,
-    [Name("equipment and driver skills that requests can require", OrSingle = true, MaxItems = 1000)]
+    [Name("equipment and driver skills that orders can require", OrSingle = true, MaxItems = 1000)]
     IReadOnlyList<Located<string>>? Skills,
     [Field("end of the last tour: the name of a depot, a place, or last-stop (default: their depot)")]
     Located<VehiclePlace>? End,

@@ -30,8 +30,8 @@ public sealed class ManufacturingKind : IScenarioKind<ManufacturingSections>
     public IReadOnlyList<KeyFigure> KeyFigures { get; } =
     [
         KeyFigure.Done("jobs") with { Metric = "jobs.done" }, KeyFigure.Late("jobs"),
-        new("mean flow time", "jobs.flow.seconds.mean"), new("machine use", "machines.busy.share"), KeyFigure.Faults,
-        new("makespan", "tasks.makespan.seconds"),
+        KeyFigure.Of("jobs.flow.seconds.mean"), KeyFigure.Of("machines.busy.share"), KeyFigure.Faults,
+        KeyFigure.Of("tasks.makespan.seconds"),
     ];
 
     /// <inheritdoc/>

@@ -32,15 +32,12 @@ public sealed class ModelCollaborationKind : IScenarioKind<CollaborationSections
     /// <inheritdoc/>
     public IReadOnlyList<KeyFigure> KeyFigures { get; } =
     [
-        new("accuracy", "model.accuracy") { IsShare = true },
-        new("mean accuracy", "model.accuracy.mean") { IsShare = true },
-        new("mean accuracy alone", "model.accuracy.alone.mean") { IsShare = true },
-        new("right answers", "serving.accuracy") { IsShare = true },
-        new("cases decided", "serving.cases.decided"), new("mean latency", "serving.latency.seconds.mean"),
-        new("loss", "model.loss"),
-        new("rounds", "learning.rounds"), new("rounds", "fusion.rounds"), new("exchanges", "gossip.exchanges"),
-        new("steps", "consensus.steps"), new("records copied", "sharing.taken"), KeyFigure.Faults,
-        new("dropouts", "learning.dropouts"), new("cases offloaded", "serving.offloaded.ratio") { IsShare = true },
+        KeyFigure.Of("model.accuracy"), KeyFigure.Of("model.accuracy.mean"), KeyFigure.Of("model.accuracy.alone.mean"),
+        KeyFigure.Of("serving.accuracy"), KeyFigure.Of("serving.cases.decided"),
+        KeyFigure.Of("serving.latency.seconds.mean"), KeyFigure.Of("model.loss"), KeyFigure.Of("learning.rounds"),
+        KeyFigure.Of("fusion.rounds"), KeyFigure.Of("gossip.exchanges"), KeyFigure.Of("consensus.steps"),
+        KeyFigure.Of("sharing.taken"), KeyFigure.Faults, KeyFigure.Of("learning.dropouts"),
+        KeyFigure.Of("serving.offloaded.ratio"),
     ];
 
     /// <inheritdoc/>

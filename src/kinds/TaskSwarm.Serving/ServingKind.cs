@@ -42,13 +42,13 @@ public sealed class ServingKind : IScenarioKind<ServingSections>
     /// <inheritdoc/>
     public IReadOnlyList<KeyFigure> KeyFigures { get; } =
     [
-        KeyFigure.Done("requests"), KeyFigure.Late("requests"), new("mean time to first token", "ttft.seconds.mean"),
-        new("USD of cost", "cost.usd"), new("right answers", "outcomes.answered.correct.share"),
-        new("USD a task", "outcomes.answered.cost.per.task.usd"),
+        KeyFigure.Done("requests"), KeyFigure.Late("requests"), KeyFigure.Of("ttft.seconds.mean"),
+        KeyFigure.Of("cost.usd"),
 
-        // The endings of older runs have only these.
-        new("right answers", "outcomes.correct.share"), new("USD a task", "outcomes.cost.per.task.usd"),
-        KeyFigure.Faults,
+        // While a run plays, they count the tasks that are closed. The endings of older runs have only the totals.
+        KeyFigure.Of("outcomes.correct.share") with { Metric = "outcomes.answered.correct.share" },
+        KeyFigure.Of("outcomes.cost.per.task.usd") with { Metric = "outcomes.answered.cost.per.task.usd" },
+        KeyFigure.Of("outcomes.correct.share"), KeyFigure.Of("outcomes.cost.per.task.usd"), KeyFigure.Faults,
     ];
 
     /// <inheritdoc/>

@@ -49,9 +49,8 @@ public sealed class TrafficKind : IScenarioKind<TrafficSections>
     /// <inheritdoc/>
     public IReadOnlyList<KeyFigure> KeyFigures { get; } =
     [
-        KeyFigure.Done("trips"), new("mean travel time", "traffic.travel.seconds.mean"),
-        new("mean delay", "traffic.delay.seconds.mean"), new("stops per trip", "traffic.stops.mean"),
-        new("kg of CO₂", "traffic.co2.kg"),
+        KeyFigure.Done("trips"), KeyFigure.Of("traffic.travel.seconds.mean"),
+        KeyFigure.Of("traffic.delay.seconds.mean"), KeyFigure.Of("traffic.stops.mean"), KeyFigure.Of("traffic.co2.kg"),
     ];
 
     /// <inheritdoc/>

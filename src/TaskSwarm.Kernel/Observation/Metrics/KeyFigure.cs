@@ -16,8 +16,7 @@ public sealed record KeyFigure(string Label, string? Metric)
     /// <summary>The figures of a kind that names none.</summary>
     public static IReadOnlyList<KeyFigure> Usual { get; } =
     [
-        Done("tasks"), Late("tasks"), new("makespan", "tasks.makespan.seconds"),
-        new("mean response time", "tasks.response.seconds.mean"), Faults,
+        Done("tasks"), Late("tasks"), Of("tasks.makespan.seconds"), Of("tasks.response.seconds.mean"), Faults,
     ];
 
     /// <summary>What the figure means for the verdict.</summary>
@@ -25,6 +24,10 @@ public sealed record KeyFigure(string Label, string? Metric)
 
     /// <summary>Whether the metric is a share from 0 to 1, although its name does not say so.</summary>
     public bool IsShare { get; init; }
+
+    /// <summary>A metric that is shown with the label and unit that it has in summaries.</summary>
+    /// <param name="metric">The metric's name, which also stands in for <see cref="Label"/>.</param>
+    public static KeyFigure Of(string metric) => new(metric, metric);
 
     /// <summary>Completed tasks.</summary>
     /// <param name="tasks">What the kind calls its tasks, such as <c>orders</c>.</param>

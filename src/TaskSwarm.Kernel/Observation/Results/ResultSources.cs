@@ -40,7 +40,7 @@ public sealed record RunFile(string? Agent, ReadOnlyMemory<byte> Content);
 public interface IAdviceSource
 {
     /// <summary>What the user should know and can change, one paragraph each; shown below the summary of the
-    /// run.</summary>
+    /// run. What follows a line <c>In detail:</c> is shown only with <c>--all</c>.</summary>
     IReadOnlyList<string> Advice { get; }
 }
 

@@ -1,5 +1,6 @@
 using System.Globalization;
 using SkiaSharp;
+using TaskSwarm.Hosting;
 using TaskSwarm.Reports.Playback;
 using static TaskSwarm.Reports.Pictures.Frames.Frame;
 
@@ -107,7 +108,7 @@ internal sealed class FrameDrawing(PlaybackReader run, double length)
         {
             int done = Enumerable.Range(0, tasks).Count(t => run.ChangeOf(t, frame.Tick) == "completed");
             frame.Text(
-                string.Create(CultureInfo.InvariantCulture, $"{done:N0} of {tasks:N0} tasks done"),
+                $"{Readable.Count(done)} of {Readable.Of(tasks, _header.Run.Noun)} done",
                 VideoFile.Width - Margin, 70, Normal, Faint, SKTextAlign.Right);
         }
 

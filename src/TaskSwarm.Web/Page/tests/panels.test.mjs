@@ -128,9 +128,8 @@ test('Changes of metrics are relative, and infinite from nothing', () => {
   assert.equal(change(0.1 + 0.2, 0.3), 0);
 });
 
-test('Metrics have titles without their unit, and values with it', () => {
-  assert.equal(page.metricTitle('tasks.response.seconds.p95'), 'tasks response, 95 %');
-  assert.equal(page.metricTitle('distance.km'), 'distance');
+test('Values of metrics have their unit', () => {
+  assert.equal(page.formatValue(0.01972, 'USD'), '0.0197 USD');
   assert.equal(page.formatValue(0.25, '1'), '25 %');
   assert.equal(page.formatValue(2_500_000, 'B'), '2.5 MB');
   assert.equal(page.formatValue(Number.NaN, 's'), '–');

@@ -15,7 +15,7 @@ internal sealed record PastOrder(
     Located<Amounts>? Load,
     [Field("pickup stop; omit it if the load was in a depot")] SiteDeclaration? Pickup,
     [Field("delivery stop; omit it if the load went to a depot")] SiteDeclaration? Delivery,
-    [Name("the depot of its load, as for a request")] Located<string>? Depot,
+    [Name("the depot of its load, as for an order")] Located<string>? Depot,
     [Name("skills that its vehicle had to have", OrSingle = true, MaxItems = 100)]
     IReadOnlyList<Located<string>>? Requires) : ICheckedSection
 {

@@ -8,9 +8,9 @@ using Amounts = System.Collections.Generic.IReadOnlyList<System.Collections.Gene
 
 namespace TaskSwarm.Logistics.Futures;
 
-[Section("arrivals of requests")]
+[Section("arrivals of orders")]
 internal sealed record RequestArrivals(
-    [Field("mean time between two requests (a Poisson process)", Min = "1s", Max = "1d")] SimDuration Every,
+    [Field("mean time between two orders (a Poisson process)", Min = "1s", Max = "1d")] SimDuration Every,
     [Field("when they come in, as times of day")] Located<DayWindow> During,
     [Field("where their stops lie, spread evenly")] JamArea Area,
     [Field(
@@ -19,8 +19,8 @@ internal sealed record RequestArrivals(
     [Field("time from the release until the delivery must begin (default: no limit)", Above = "0s", Max = "10d")]
     SimDuration? Within,
     [Field("service time of each stop", Max = "1d", Default = "0s")] SimDuration Service,
-    [Field("share of the requests with a pickup; the others' loads lie in the depot", Default = "0%")] double Pickups,
-    [Field("seed of the day's requests", Min = 0, Max = int.MaxValue, Default = 1)] int Day,
+    [Field("share of the orders with a pickup; the others' loads lie in the depot", Default = "0%")] double Pickups,
+    [Field("seed of the day's orders", Min = 0, Max = int.MaxValue, Default = 1)] int Day,
     [Field("whether the dispatcher knows this process, and draws futures from it", Default = true)] bool Expected)
     : ICheckedSection
 {
@@ -51,7 +51,7 @@ internal sealed record RequestArrivals(
         During.Value.Check(problems, nameof(During));
         if (IsTooDense)
         {
-            problems.Add(nameof(Every), $"one every {Every}", Invariant($"at most {MaxExpectedRequests} requests"));
+            problems.Add(nameof(Every), $"one every {Every}", Invariant($"at most {MaxExpectedRequests} orders"));
         }
     }
 

@@ -117,7 +117,7 @@ internal static partial class SolomonReader
             && demand.Text.Trim('0', '.').Length == 0 ? 1 : 0;
         if (first == 1)
         {
-            notes.Add("node 1 is taken for the depot; requests and plans number the nodes from 0");
+            notes.Add("node 1 is taken for the depot; orders and plans number the nodes from 0");
         }
 
         return NodeColumns.ReadNodes(

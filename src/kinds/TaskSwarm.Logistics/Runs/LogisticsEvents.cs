@@ -121,7 +121,8 @@ internal sealed record RoutesPlanned(int Requests, int Unplaced, long Effort, lo
 {
     EventNote? INotableEvent.Note => new(Text);
 
-    private string Text => Invariant($"plans routes for {Requests} requests, of which {Unplaced} fit into none");
+    private string Text => Invariant($"plans routes for {Requests} {(Requests == 1 ? "order" : "orders")}")
+        + (Unplaced > 0 ? Invariant($", with no room for {Unplaced}") : "");
 
     public EventExplanation Explain() => new(ExplanationKind.Plan, null, Text);
 }

@@ -10,7 +10,7 @@ internal sealed class MatrixPlaces
     /// <summary>How far a place may be from where a router has put it, beyond what the router says, metres.</summary>
     private const double Tolerance = 250;
 
-    private const string Order = "depots, stops of requests, starts and ends of vehicles, chargers";
+    private const string Order = "depots, stops of orders, starts and ends of vehicles, chargers";
 
     private readonly ScenarioReading<LogisticsSections> _scenario;
     private readonly (string Name, Vec3 At)[] _places;

@@ -184,8 +184,9 @@ internal sealed class OutcomeColumns
         IEnumerable<string> read =
             from part in Cells[""].Parts
             orderby part.Meaning.Part
-            select $"{PartFields[(int)part.Meaning.Part].Replace('_', ' ')} from {_table.Names[part.Column]}";
-        return string.Join("; ", Remarks().Prepend(string.Join(", ", read)));
+            let meaning = PartFields[(int)part.Meaning.Part].Replace('_', ' ')
+            select $"\"{_table.Names[part.Column]}\" as {(meaning == "right" ? "right or wrong" : meaning)}";
+        return string.Join("; ", Remarks().Prepend("read the column " + string.Join(", ", read)));
     }
 
     /// <summary>Names of models mostly have digits, so beside those, another title may be a flag of the tasks.

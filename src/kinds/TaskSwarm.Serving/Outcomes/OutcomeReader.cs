@@ -110,13 +110,13 @@ internal sealed class OutcomeReader(ScenarioReading scenario, OutcomesSection se
                 [.. missing.Select(pair => $"{table.Models[pair / tasks]} on {table.Tasks[pair % tasks]}")];
             throw new InputException(
                 File, $"no outcome for {pairs} ({Some(named)})", "every model on every task",
-                Invariant($"--set outcomes.missing=skip keeps the {whole.Length} tasks that all models have, and ")
+                $"--set outcomes.missing=skip keeps the {Counted.Of(whole.Length, "task")} that all models have, and "
                 + "--set outcomes.missing=wrong counts the others as wrong");
         }
 
         if (section.Missing == MissingPairs.Skip)
         {
-            scenario.Note(Invariant($"{File}: left out {tasks - whole.Length} tasks that not all models have"));
+            scenario.Note($"{File}: left out {Counted.Of(tasks - whole.Length, "task")} that not all models have");
             return table.With(whole);
         }
 

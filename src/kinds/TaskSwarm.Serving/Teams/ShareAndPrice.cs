@@ -60,6 +60,10 @@ internal sealed class ShareAndPrice(IReadOnlyList<Prospect> tasks)
         }
     }
 
+    /// <summary>As <see cref="Text"/>, without intervals.</summary>
+    public string Brief(bool hasPrices) =>
+        Invariant($"{100 * Share:0.0} %") + (hasPrices ? $" at {Dollars(Price)} USD" : "");
+
     public string Text(bool hasPrices)
     {
         (double low, double high) = ShareInterval;

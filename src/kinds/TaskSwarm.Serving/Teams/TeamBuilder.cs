@@ -120,14 +120,15 @@ internal sealed partial class TeamBuilder(ScenarioReading scenario, OutcomesSect
         if (tasks <= least)
         {
             scenario.Problem(section.Table.Problem(
-                Invariant($"{tasks} tasks that all models have"), "some to learn from, and some to count"));
+                $"{Counted.Of(tasks, "task")} that all models have", "some to learn from, and some to count"));
             return null;
         }
 
         if (learnt < least || learnt >= tasks)
         {
             scenario.Problem(section.LearnFrom!.Value.Problem(
-                Invariant($"{learnt}"), Invariant($"{least} to {tasks - 1}, since {File} has {tasks} tasks")));
+                Invariant($"{learnt}"), Invariant($"{least} to {tasks - 1}, since {File} has ")
+                + Counted.Of(tasks, "task")));
             return null;
         }
 
@@ -209,8 +210,8 @@ internal sealed partial class TeamBuilder(ScenarioReading scenario, OutcomesSect
     private void Tell(TeamPlan plan)
     {
         string traits = plan.Traits.Titles.Any() ? $", described by {string.Join(", ", plan.Traits.Titles)}" : "";
-        string models = plan.Members.Count == 1 ? "1 model" : Invariant($"{plan.Members.Count} models");
-        scenario.Note(Invariant($"{File}: {models} and {plan.Table.Tasks.Length} tasks{traits}; ")
+        string models = Counted.Of(plan.Members.Count, "model");
+        scenario.Note($"{File}: {models} and {Counted.Of(plan.Table.Tasks.Length, "task")}{traits}; "
             + Invariant($"they learn from {plan.Learnt.Length}"));
         TellOfHindsight(plan);
         if (plan.Table.Models.Length > 0 && plan.Learnt.Length < FewLearnt)

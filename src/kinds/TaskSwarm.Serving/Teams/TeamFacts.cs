@@ -13,6 +13,10 @@ internal sealed class TeamFacts(TeamPlan plan, TeamBaselines baselines) : IScena
 
     public IReadOnlyList<AgentId> Workers => plan.Models;
 
+    /// <summary>The name of an agent's model as the user wrote it; null if the agent is no model.</summary>
+    public string? TitleOf(string agent) => Enumerable.Range(0, plan.Members.Count)
+        .Where(model => plan.Members[model].Name == agent).Select(plan.TitleOf).FirstOrDefault();
+
     public TaskId? Find(string taskName) =>
         Array.FindIndex(plan.Tasks, row => plan.Table.Tasks[row] == taskName) is int task and >= 0
             ? new TaskId(task)

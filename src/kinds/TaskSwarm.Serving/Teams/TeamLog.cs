@@ -47,18 +47,19 @@ internal sealed class TeamLog(TeamPlan plan, TeamBaselines baselines) : IRunRead
     {
         get
         {
-            List<string> lines = [.. new TeamComparison(plan, baselines, Team).Lines()];
+            var comparison = new TeamComparison(plan, baselines, Team);
+            List<string> lines = [.. comparison.Verdict()];
             if (_closed < plan.Tasks.Length)
             {
-                lines.Insert(0, Invariant($"{plan.Tasks.Length - _closed} tasks are still open, and count as wrong."));
+                lines.Insert(0, $"Counted as wrong: {Counted.Of(plan.Tasks.Length - _closed, "task")} still open.");
             }
 
             if (plan.Options.Checker is { FalseAccept: > 0 })
             {
-                lines.Add(Invariant($"The checker has passed {_done - Right} wrong answers."));
+                lines.Add($"The checker has passed {Counted.Of(_done - Right, "wrong answer")}.");
             }
 
-            return [string.Join('\n', lines)];
+            return [$"{string.Join('\n', lines)}\nIn detail:\n{string.Join('\n', comparison.Details())}"];
         }
     }
 
@@ -79,7 +80,7 @@ internal sealed class TeamLog(TeamPlan plan, TeamBaselines baselines) : IRunRead
                     new Given(record.Agent.Index, answer.IsRight, answer.Ballot, answer.Result));
                 break;
             case ModelRefused refused:
-                string cause = $"{refused.Cause} from {plan.Members[record.Agent.Index].Name}";
+                string cause = $"{refused.Cause} from {plan.TitleOf(record.Agent.Index)}";
                 _refusals[cause] = _refusals.GetValueOrDefault(cause) + 1;
                 break;
             case TaskCompleted completed:

@@ -76,6 +76,11 @@ internal sealed record TeamPlan(
 
     private double FalseAccept => Options.Checker?.FalseAccept ?? 0;
 
+    /// <summary>A model's name as the user wrote it, which that of its agent may only resemble.</summary>
+    public string TitleOf(int model) => model < Table.Models.Length
+        ? Table.Models[model]
+        : Options.Models.Where(listed => listed.Live is not null).ElementAt(model - Table.Models.Length).Name.Value;
+
     public string NameOf(TaskId task) => Table.Tasks[Tasks[task.Number]];
 
     /// <summary>What a recorded model does on a task of the table. Agents may look only at the tasks that they learn

@@ -1,5 +1,4 @@
 import type { Playback } from '../run/playback';
-import { metricTitle } from '../common/values';
 
 const FIRST_CHARTS = 4;
 
@@ -44,9 +43,9 @@ export function seriesOf(run: Playback): Map<string, Series> {
       });
     }
 
-    for (const { name, unit, column } of metrics) {
+    for (const { name, label, unit, column } of metrics) {
       all.set(name, all.get(name) ?? {
-        name, title: metricTitle(name), unit, times: run.column('curve.time'), values: run.column(column),
+        name, title: label, unit, times: run.column('curve.time'), values: run.column(column),
         isFigure: false, isCount: false,
       });
     }

@@ -1,28 +1,5 @@
 import { formatNumber, formatSpan, formatTime } from './format';
 
-/** Words at the end of a metric's name that only repeat its unit. */
-const UNIT_WORDS = new Set(['seconds', 'bytes', 'percent', 'km', 'metres', 'm', 'joules', 'kj', 'wh', 'hours']);
-
-const STATISTICS: Record<string, string> = {
-  p50: 'median', p95: '95 %', p99: '99 %', max: 'max', min: 'min', mean: 'mean',
-};
-
-/** A metric's name for people: `tasks.response.seconds.p95` becomes `tasks response, 95 %`. */
-export function metricTitle(name: string): string {
-  const words = name.split('.');
-  const statistic = words.length > 1 ? STATISTICS[words.at(-1)!] : undefined;
-  if (statistic !== undefined) {
-    words.pop();
-  }
-
-  if (words.length > 1 && UNIT_WORDS.has(words.at(-1)!)) {
-    words.pop();
-  }
-
-  const title = words.join(' ').replace(/ per second$/, '');
-  return statistic === undefined ? title : `${title}, ${statistic}`;
-}
-
 /** A value of a metric with its unit; a dash if there is none. */
 export function formatValue(value: number | null | undefined, unit: string | null): string {
   if (value === null || value === undefined || !Number.isFinite(value)) {
@@ -36,6 +13,9 @@ export function formatValue(value: number | null | undefined, unit: string | nul
       return formatSpan(3600 * value);
     case '1':
       return `${formatNumber(100 * value)} %`;
+    case 'USD':
+      return `${Math.abs(value) < 1 ? value.toLocaleString('en-US', { maximumSignificantDigits: 3 })
+        : formatNumber(value)} USD`;
     case 'B':
       return formatScaled(value, ['B', 'kB', 'MB', 'GB', 'TB']);
     case null:

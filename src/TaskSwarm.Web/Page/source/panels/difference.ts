@@ -6,7 +6,7 @@ import { linkedText, timeLink } from './links';
 import { messagesOf } from '../run/loader';
 import type { Change, Panel, Session } from '../run/session';
 import { LETTERS } from '../run/subjects';
-import { formatValue, metricTitle } from '../common/values';
+import { formatValue } from '../common/values';
 
 type Metric = Difference['metrics'][number];
 
@@ -154,8 +154,8 @@ export class DifferencePanel implements Panel {
       create('th', { scope: 'col' }, 'change'), create('th', { scope: 'col' }, '')));
     const details = create(
       'details', { open: isOpen }, create('summary', {}, formatCount(equal.length, 'equal metric')),
-      create('ul', { class: 'equal' }, ...equal.map(({ name, unit, first: value }) => create(
-        'li', { title: name }, `${metricTitle(name)} `, create('span', {}, formatValue(value, unit))))));
+      create('ul', { class: 'equal' }, ...equal.map(({ name, label, unit, first: value }) => create(
+        'li', { title: name }, `${label} `, create('span', {}, formatValue(value, unit))))));
     return create(
       'div', { class: 'metrics' },
       ...(differing.length === 0 ? [create('p', {}, 'All metrics are equal.')]
@@ -186,7 +186,7 @@ function formatChange(change: number, first: number): string {
 }
 
 function metricRow(metric: Metric): HTMLElement {
-  const { name, unit, first, second, better } = metric;
+  const { name, label, unit, first, second, better } = metric;
   const change = changeOf(metric);
   const isHigher = change > 0;
   const verdict = better == null || first === null || second === null ? ''
@@ -194,7 +194,7 @@ function metricRow(metric: Metric): HTMLElement {
   const share = Number.isFinite(change) ? formatChange(change, first ?? 0)
     : first === null ? 'new' : second === null ? 'gone' : `from 0`;
   return create(
-    'tr', { class: verdict }, create('th', { scope: 'row', title: name }, metricTitle(name)),
+    'tr', { class: verdict }, create('th', { scope: 'row', title: name }, label),
     create('td', {}, formatValue(first, unit)), create('td', {}, formatValue(second, unit)),
     create('td', {}, share), create('td', { class: 'verdict' }, verdict));
 }

@@ -1,6 +1,6 @@
 import type { Story } from '../run/backend';
 import { button, create } from '../common/dom';
-import { formatCount, formatNumber } from '../common/format';
+import { formatCount, formatNumber, formatSpan } from '../common/format';
 import { fitTimes, formatInstant, linkedText, runChoice, subjectLink } from './links';
 import { messagesOf } from '../run/loader';
 import { Status, type Playback } from '../run/playback';
@@ -152,13 +152,20 @@ export class StoryPanel implements Panel {
       return;
     }
 
-    const { run, story: { subject, lines, outcome, conclusion } } = this.story;
+    const { run, story: { subject, lines, outcome, conclusion, parts = [] } } = this.story;
     const link = (text: string) => linkedText(this.session, run, text, subject);
     const isInTime = outcome === 'done' && hasDueTime(this.session.runs[run], subject);
     const word = isInTime ? 'done in time' : OUTCOMES[outcome] ?? outcome;
     this.top.replaceChildren(create(
       'p', { class: `conclusion ${outcome}` }, ...(word === '' ? [] : [create('strong', {}, word)]),
       create('span', {}, ...link(conclusion))));
+    if (parts.length > 0) {
+      this.top.append(create(
+        'table', { class: 'parts', 'aria-label': 'Where the time went' },
+        create('tbody', {}, ...parts.map(({ use, seconds }) => create(
+          'tr', {}, create('th', { scope: 'row' }, use), create('td', {}, formatSpan(seconds)))))));
+    }
+
     const shown = lines.filter(({ kind }) => !this.isBrief || !BIDDING.has(kind));
     this.timeline.show(
       `History of ${subject}`, shown.map(({ at, kind, text }) => ({ at, kind, describe: () => link(text) })));
@@ -232,7 +239,7 @@ function agentState(run: Playback, agent: number, time: number): string {
   const { status, held } = run.statusAt(agent, time);
   const word = run.isAbsent(agent, time) ? 'not in the world'
     : status === Status.Idle && !hasWork(run) ? 'up' : AGENT_WORDS[status];
-  return `now ${word}${held === 0 ? '' : `, with ${formatCount(held, 'task')}`}`;
+  return `now ${word}${held === 0 ? '' : `, with ${formatCount(held, run.header.run.noun)}`}`;
 }
 
 function taskState(run: Playback, task: number, session: Session): string {

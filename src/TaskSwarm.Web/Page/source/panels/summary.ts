@@ -5,7 +5,7 @@ import { formatNumber, formatSpan, formatTime } from '../common/format';
 import type { Header, Playback } from '../run/playback';
 import type { Change, Panel, Session } from '../run/session';
 import { LETTERS } from '../run/subjects';
-import { formatValue, metricTitle } from '../common/values';
+import { formatValue } from '../common/values';
 
 /** Groups of metrics that every run has; they come last. */
 const COMMON = ['failures', 'kernel', 'negotiation', 'network'];
@@ -57,7 +57,8 @@ function listMetrics(run: Playback): HTMLElement[] {
 
   const place = (group: string) => group === 'tasks' ? -2 : COMMON.indexOf(group);
   return [...groups].sort(([a], [b]) => place(a) - place(b) || a.localeCompare(b)).map(([group, metrics]) => create(
-    'table', {}, create('caption', {}, group), create('tbody', {}, ...metrics.map(({ name, unit, column }) => create(
-      'tr', {}, create('th', { scope: 'row', title: name }, metricTitle(name).replace(`${group} `, '')),
+    'table', {}, create('caption', {}, group),
+    create('tbody', {}, ...metrics.map(({ name, label, unit, column }) => create(
+      'tr', {}, create('th', { scope: 'row', title: name }, label),
       create('td', {}, formatValue(run.column(column).at(-1), unit)))))));
 }

@@ -2,6 +2,7 @@ import { button, create } from '../common/dom';
 import { formatNumber } from '../common/format';
 import { formatInstant, runChoice } from './links';
 import { download } from '../shell/saving';
+import { capital } from '../run/figures';
 import type { Change, Panel, Session } from '../run/session';
 import { agentSheet, taskSheet, toCsv, type Cell, type Sheet } from './sheets';
 import { formatValue } from '../common/values';
@@ -57,7 +58,7 @@ export class TablePanel implements Panel {
     }
 
     this.kinds.replaceChildren(...(['task', 'agent'] as const).map((kind) => button(
-      kind === 'task' ? 'Tasks' : 'Agents', () => {
+      kind === 'task' ? capital(`${runs[this.run]!.header.run.noun}s`) : 'Agents', () => {
         [this.chosen, this.order] = [kind, { column: -1, sign: 1 }];
         this.read();
       }, { 'aria-pressed': String(kind === this.kind) })));

@@ -19,6 +19,8 @@ export interface Story {
   /** `done`, `late`, `not-done`, `unknown` or `agent`. */
   outcome: string;
   conclusion: string;
+  /** Where the time of a late task went, the longest part first. */
+  parts?: { use: string; seconds: number }[];
 }
 
 /** How two runs differ, as `taskswarm diff` tells it. */
@@ -27,7 +29,8 @@ export interface Difference {
   event: { at: number; agent: string; first: string | null; second: string | null } | null;
   /** `better` says which direction is an improvement, if the program knows it. */
   metrics: {
-    name: string; unit: string; first: number | null; second: number | null; better?: 'lower' | 'higher' | null;
+    name: string; label: string; unit: string; first: number | null; second: number | null;
+    better?: 'lower' | 'higher' | null;
   }[];
 }
 

@@ -29,8 +29,8 @@ export function labelFor({ label, unit }: Figure, value: number): string {
 }
 
 /** What the audit of a run has found, and why tasks are not done. */
-export function shortfallLines({ findings, undone }: Header['run']): string[] {
-  return [...findings, ...undone.map(({ reason, count }) => `${formatCount(count, 'task')}: ${reason}`)];
+export function shortfallLines({ findings, undone, noun }: Header['run']): string[] {
+  return [...findings, ...undone.map(({ reason, count }) => `${formatCount(count, noun)}: ${reason}`)];
 }
 
 /** How a run went, in one sentence that begins with what it did not achieve; null while it goes on. */
@@ -113,6 +113,6 @@ function listOf(parts: string[]): string {
   return parts.length < 2 ? parts.join('') : `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}`;
 }
 
-function capital(text: string): string {
+export function capital(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }

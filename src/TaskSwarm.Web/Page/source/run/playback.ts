@@ -45,6 +45,8 @@ export interface Header {
     state: 'running' | 'completed' | 'failed' | 'interrupted';
     /** Why it ended; empty while it runs. */
     endReason: string;
+    /** What a task of this kind is called, such as `order`. */
+    noun: string;
     /** What it did not achieve, such as `17 of 45 tasks not done`; empty if it did everything, or still runs. */
     shortfall: string;
     /** The first findings of the audit, a sentence each; `shortfall` counts them all. */
@@ -112,7 +114,7 @@ export interface Header {
   texts: string[];
   /** Messages of the run; the columns hold at most a part of them. */
   messageTotal: number;
-  metrics: { name: string; unit: string; column: string }[];
+  metrics: { name: string; label: string; unit: string; column: string }[];
   figures: Figure[];
   mechanics?: Mechanics | null;
   /** Grids that show how many agents are where, if they are too many to show singly. */

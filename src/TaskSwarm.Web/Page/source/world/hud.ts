@@ -164,7 +164,7 @@ function describe({ run, world }: Picture, { kind, index }: Item): string {
     header.agents[index] ?? `agent ${index + 1}`,
     header.squads.length > 1 ? squad : '',
     world.isWork || status !== 'idle' ? status : '',
-    held > 0 ? formatCount(held, 'task') : '',
+    held > 0 ? formatCount(held, header.run.noun) : '',
   ].filter((part) => part).join(' · ');
 }
 

@@ -94,7 +94,7 @@ internal sealed class Rivals(TeamPlan plan)
     private Rival RivalOf(string key, string title, Mix mix)
     {
         (Cascade cheap, Cascade dear) = (mix.Cheap.Cascade, mix.Dear.Cascade);
-        string Names(IEnumerable<int> models) => string.Join(", ", models.Select(model => plan.Members[model].Name));
+        string Names(IEnumerable<int> models) => string.Join(", ", models.Select(plan.TitleOf));
         string others = Invariant($"; for {100 * mix.Share:0.#} % of the tasks {(cheap.IsChecked ? "also " : "")}")
             + Names(dear.Models.Except(cheap.Models));
         return new Rival(

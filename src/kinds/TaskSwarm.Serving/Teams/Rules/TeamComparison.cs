@@ -29,7 +29,8 @@ internal sealed class TeamComparison(TeamPlan plan, TeamBaselines baselines, Sha
         }
     }
 
-    public IEnumerable<string> Lines()
+    /// <summary>Whether the team was worth it: against its best rival, and the best model at any price.</summary>
+    public IEnumerable<string> Verdict()
     {
         // One that is as good for no more money says most.
         Rival? strongest = baselines.Rivals.MaxBy(rival => (
@@ -37,14 +38,28 @@ internal sealed class TeamComparison(TeamPlan plan, TeamBaselines baselines, Sha
         if (strongest is not null)
         {
             yield return VerdictOn(strongest);
+            yield return $"  that rival  {strongest.Result.Brief(plan.HasPrices)}: {strongest.Models}";
         }
 
+        if (baselines.Alone is not [])
+        {
+            ShareAndPrice best = baselines.Alone[baselines.Best];
+            yield return $"  best model  {best.Brief(plan.HasPrices)}: {plan.TitleOf(baselines.Best)}";
+            if (plan.Table.Models.Length < plan.Members.Count || plan.Options.Deadline is not null)
+            {
+                yield return "All but the team leave out live models and deadlines.";
+            }
+        }
+    }
+
+    public IEnumerable<string> Details()
+    {
         if (baselines.LackOfRule is null && Cheaper * baselines.OfRule.Price > plan.Options.Budget?.Value)
         {
             yield return "Its rule exceeds the budget, since a rule keeps no account of what is spent.";
         }
 
-        yield return Invariant($"Right answers to the {team.Tasks} tasks that were not learnt from (95 % intervals):");
+        yield return $"Accuracy on the {Counted.Of(team.Tasks, "task")} not learnt from (95 % intervals):";
         foreach ((_, string title, ShareAndPrice result) in Results())
         {
             yield return $"  {title,-10} {result.Text(plan.HasPrices)}";
@@ -61,11 +76,7 @@ internal sealed class TeamComparison(TeamPlan plan, TeamBaselines baselines, Sha
             yield return $"  {rival.Title,-10} {rival.Models}";
         }
 
-        yield return $"  best alone {plan.Members[baselines.Best].Name}";
-        if (plan.Table.Models.Length < plan.Members.Count || plan.Options.Deadline is not null)
-        {
-            yield return "All but the team leave out live models and deadlines.";
-        }
+        yield return $"  best alone {plan.TitleOf(baselines.Best)}";
     }
 
     private double AnswersAhead(Rival rival) => Math.Round((rival.Result.Share - team.Share) * team.Tasks);

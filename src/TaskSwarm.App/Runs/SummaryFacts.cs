@@ -1,0 +1,285 @@
+using TaskSwarm.App.Output;
+using TaskSwarm.Cluster;
+using TaskSwarm.Hosting;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Reports;
+
+namespace TaskSwarm.App.Runs;
+
+/// <summary>The lines of a summary that have a name and a value.</summary>
+internal static class SummaryFacts
+{
+    /// <summary>A mean wait for the network that slows negotiations down: a fifth of the usual time for bids.</summary>
+    private const double LongWaitSeconds = 0.1;
+
+    /// <summary>What was done, how well, and what went wrong on the way.</summary>
+    public static List<Fact> Results(RunResult result, bool all)
+    {
+        var facts = new List<Fact>();
+        string task = TaskWord(result);
+        AddTasks(facts, result.Ledger, task);
+        MainFigures.AddTo(facts, result);
+        if (result.Metrics.Find("plan.moved") is double moved)
+        {
+            facts.Add(new Fact("plan", $"{Readable.Of((long)moved, "order")} moved to another vehicle"));
+        }
+
+        AddEnd(facts, result);
+        AddCrashes(facts, result.Metrics);
+        AddMistakes(facts, result.Metrics, task);
+        AddCongestion(facts, result, all);
+        return facts;
+    }
+
+    /// <summary>How the run was made, ending with its digest and its id.</summary>
+    public static List<Fact> Identity(RunReport report, bool all)
+    {
+        RunResult result = report.Result;
+        Simulation run = result.Simulation;
+        string planning = report.RoutePlanning is string method ? $"; planning: {method}" : "";
+        List<Fact> facts = [new("kind", $"{run.Kind}, strategy {run.Strategy}, seed {run.Seed}{planning}")];
+        double simulated = result.SimulatedTime.Seconds;
+        string time = $"{Readable.RoundedTime(simulated)} simulated in {Readable.RoundedTime(report.WallSeconds)}";
+        if (all)
+        {
+            AddSettings(facts, result);
+            AddEffort(facts, report);
+            time += $", {Speed(simulated / Math.Max(report.WallSeconds, 1e-6))} times real time";
+        }
+
+        facts.Add(new Fact("time", time));
+        if (report.Cluster is ClusterCost cost)
+        {
+            facts.Add(new Fact("cluster", Nodes(cost) + (all ? Exchange(cost, result.Messages) : "")));
+        }
+
+        facts.Add(new Fact("digest", result.Digest, Ink.Bold));
+        facts.Add(new Fact("run", report.Run));
+        return facts;
+    }
+
+    /// <summary>Servers have requests, although a team of models, which is of their kind, has tasks.</summary>
+    public static string TaskWord(RunResult result) =>
+        result.Metrics.Find("requests.within.level.share") is null ? KindWords.Task(result.Simulation.Kind) : "request";
+
+    /// <summary>How much was late, such as <c>2 orders late</c>; empty if nothing was.</summary>
+    public static string Late(RunResult result)
+    {
+        // In a shop, only the last operation of a job is due.
+        if (LateTasks.CountOf(result) is > 0 and int tasks)
+        {
+            return $"{Readable.Of(tasks, result.Metrics.Find("jobs.late") >= tasks ? "job" : TaskWord(result))} late";
+        }
+
+        // A stop can be late although its task was not done, or not counted by the version that stored the run.
+        return Whole(result.Metrics, "stops.late") is > 0 and long stops ? $"{Readable.Of(stops, "stop")} late" : "";
+    }
+
+    /// <summary>By the run's own metric: the simulation of a stored run is loaded with today's defaults.</summary>
+    public static string Lookahead(RunResult result) => Readable.Time(
+        result.Metrics.Find("kernel.lookahead.seconds") ?? result.Simulation.Network.Lookahead.Seconds);
+
+    public static double EventsPerWindow(RunResult result) =>
+        result.Windows == 0 ? 0 : (double)result.Events / result.Windows;
+
+    private static void AddTasks(List<Fact> facts, TaskLedger ledger, string task)
+    {
+        if (ledger.Count == 0)
+        {
+            return;
+        }
+
+        string text = $"{Readable.Count(ledger.Done)} of {Readable.Count(ledger.Count)} done";
+        facts.Add(ledger.Done == ledger.Count
+            ? new Fact(task + "s", text, Ink.Good)
+            : new Fact(task + "s", text + OtherStates(ledger), Ink.Warning));
+    }
+
+    private static string OtherStates(TaskLedger ledger)
+    {
+        string text = "";
+        foreach (TaskState state in Enum.GetValues<TaskState>())
+        {
+            int count = ledger.CountOf(state);
+            text += count == 0 || state == TaskState.Done ? "" : $", {Readable.Count(count)} {Word(state)}";
+        }
+
+        return text;
+    }
+
+    private static string Word(TaskState state) => state switch
+    {
+        TaskState.Announced => "not assigned",
+        TaskState.Awarded => "assigned but not begun",
+        TaskState.Started => "under way",
+        _ => state.Word(),
+    };
+
+    /// <summary>A fleet's day ends with its last vehicle, even if the run goes on for orders that stay open.</summary>
+    private static void AddEnd(List<Fact> facts, RunResult result)
+    {
+        if (RunClock.Of(result.Simulation) is not { } clock)
+        {
+            return;
+        }
+
+        double? back = result.Outcome == RunOutcome.Completed ? result.Metrics.Find("vehicles.back.seconds") : null;
+        SimTime end = back is double seconds ? SimTime.FromSeconds(seconds) : result.SimulatedTime;
+        facts.Add(new Fact("ended", clock.MinuteOf(end)));
+    }
+
+    private static void AddCrashes(List<Fact> facts, MetricSet metrics)
+    {
+        long total = Whole(metrics, "failures.total");
+        if (total == 0)
+        {
+            return;
+        }
+
+        long unnoticed = total - Whole(metrics, "failures.detected");
+        long open = total - Whole(metrics, "failures.recovered");
+        var remarks = new List<string>();
+        if (unnoticed > 0)
+        {
+            remarks.Add($"{Readable.Count(unnoticed)} unnoticed");
+        }
+
+        if (open > 0)
+        {
+            remarks.Add($"{Readable.Count(open)} without recovery");
+        }
+        else if (metrics.Find("failures.recovery.seconds.mean") is double seconds)
+        {
+            remarks.Add($"recovery took {Readable.RoundedTime(seconds)}{(total > 1 ? " on average" : "")}");
+        }
+
+        string text = Readable.Count(total) + (remarks is [] ? "" : $" ({string.Join("; ", remarks)})");
+        facts.Add(new Fact(MetricLabel.Of("failures.total").Title, text, open > 0 ? Ink.Warning : Ink.Plain));
+    }
+
+    /// <summary>What the agents did about crashes, or about agents that only seemed to have crashed.</summary>
+    private static void AddMistakes(List<Fact> facts, MetricSet metrics, string task)
+    {
+        void Add(string key, string remark, Ink ink)
+        {
+            if (Whole(metrics, key) is > 0 and long count)
+            {
+                facts.Add(new Fact(MetricLabel.Of(key).Title, Readable.Count(count) + remark, ink));
+            }
+        }
+
+        // A run that was stored before leaders were elected has no elections either.
+        Add("failures.successions", Whole(metrics, "failures.elections") > 0 ? " (elected)" : " (ideal)", Ink.Plain);
+        Add("failures.interim.leaders", " (for agents that were cut off)", Ink.Warning);
+
+        // A false alarm costs time only if a task is taken back.
+        if (Whole(metrics, "tasks.reannouncements") > 0)
+        {
+            Add("failures.false.alarms", " (silence was taken for a crash)", Ink.Warning);
+        }
+
+        Add("tasks.redundant", Whole(metrics, "tasks.redundant") == 1 ? $" {task}" : $" {task}s", Ink.Warning);
+    }
+
+    /// <summary>Names a lack of bandwidth where it holds messages up for longer than their links do. Models take that
+    /// long to send on any network, so for them it is a detail.</summary>
+    private static void AddCongestion(List<Fact> facts, RunResult result, bool all)
+    {
+        double waited = result.Metrics.Find("network.waiting.seconds.mean") ?? 0;
+        if (waited < Math.Max(LongWaitSeconds, result.Simulation.Network.Link(0, 0).Latency.Seconds)
+            || (!all && result.Simulation.Kind == "model-collaboration"))
+        {
+            return;
+        }
+
+        string medium = result.Simulation.Channel is null ? "their sender's link" : "the shared channel";
+        string text = $"full: messages waited {Readable.RoundedTime(waited)} on average for {medium}";
+        facts.Add(new Fact("network", text + " (network.bandwidth)", Ink.Warning));
+    }
+
+    /// <summary>What the run aimed at, how soon it notices a failure, and whom it calls for bids: unless stated, they
+    /// follow from the tasks.</summary>
+    private static void AddSettings(List<Fact> facts, RunResult result)
+    {
+        Simulation simulation = result.Simulation;
+        MetricSet metrics = result.Metrics;
+        bool hasDirectory = metrics.Find("negotiation.directory.first") is not null;
+        var settings = new List<string>();
+        if (simulation.Objective is string objective)
+        {
+            settings.Add($"objective {objective}");
+        }
+
+        if (simulation.FailureNoticedWithin is { } within)
+        {
+            // With a directory, idle agents are not watched.
+            string failure = hasDirectory ? $"the failure of an agent with {TaskWord(result)}s" : "a failure";
+            bool mayBeLater = simulation.HasAccrualDetector && Whole(metrics, "network.lost") > 0;
+            settings.Add($"{failure} is noticed within {Readable.Time(within.Seconds)}"
+                + (mayBeLater ? ", later after lost heartbeats" : ""));
+        }
+
+        if (simulation.Roles.Values.Any(static role => role.Protocol is null))
+        {
+            settings.Add("ideal succession");
+        }
+
+        if (settings.Count > 0)
+        {
+            facts.Add(new Fact("settings", string.Join("; ", settings)));
+        }
+
+        if (hasDirectory)
+        {
+            double each = (double)Whole(metrics, "negotiation.called") / Whole(metrics, "negotiation.rounds");
+            facts.Add(new Fact("asked", $"{Readable.Digits(each)} agents per call, chosen by a directory "
+                + "(all: --set allocation.directory=none)"));
+        }
+    }
+
+    private static void AddEffort(List<Fact> facts, RunReport report)
+    {
+        RunResult result = report.Result;
+        if (result.Agents > 0)
+        {
+            facts.Add(new Fact("agents", Agents(report)));
+        }
+
+        double perSecond = result.Events / Math.Max(report.WallSeconds, 1e-6);
+        facts.Add(new Fact("work", $"{Readable.Of(result.Events, "event")} ({Readable.Short(perSecond)}/s), "
+            + Readable.Of(result.Messages, "message")));
+        facts.Add(new Fact("windows", $"{Readable.Count(result.Windows)} of {Lookahead(result)}, "
+            + $"{Readable.Digits(EventsPerWindow(result))} events each on average"));
+    }
+
+    /// <summary>What the agents were in this run: actors, or objects called by threads.</summary>
+    private static string Agents(RunReport report)
+    {
+        HostSettings host = report.Settings;
+        int agents = report.Result.Agents;
+        return host.Host switch
+        {
+            HostKind.Actors => Readable.Of(agents, "Akka actor") + " below "
+                + Readable.Of(Supervisors.Count(report.Result.Simulation, host.Regions), "supervisor"),
+            HostKind.FormerActors => $"{Readable.Count(agents)} as actors in {Readable.Of(host.Regions, "region")} on "
+                + Readable.Of(host.Workers, "worker"),
+            HostKind.Threads => $"{Readable.Of(agents, "agent")} on {Readable.Of(host.Workers, "thread")}",
+            _ => $"{Readable.Of(agents, "agent")} in one loop",
+        };
+    }
+
+    private static string Nodes(ClusterCost cost) => Readable.Of(cost.Nodes, "node")
+        + (cost.Divisions > 1 ? $", divided {Readable.Of(cost.Divisions, "time")}" : "");
+
+    private static string Exchange(ClusterCost cost, long messages) =>
+        $"; reports of {Readable.Short(cost.BytesSent)} bytes, {Readable.Digits(cost.BytesPerMessage(messages))} "
+        + $"per message; {Readable.Time(cost.WaitedMilliseconds / 1000)} of waiting per window";
+
+    private static string Speed(double speed) => Readable.Short(speed >= 10 ? Math.Round(speed) : speed);
+
+    private static long Whole(MetricSet metrics, string name) => (long)(metrics.Find(name) ?? 0);
+}

@@ -1,0 +1,9 @@
+using static System.FormattableString;
+
+namespace TaskSwarm.Crews;
+
+internal static class TaskCount
+{
+    /// <summary><c>1 task</c>, <c>2 tasks</c>.</summary>
+    public static string Of(long count) => count == 1 ? "1 task" : Invariant($"{count} tasks");
+}

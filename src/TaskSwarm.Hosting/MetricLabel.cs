@@ -1,0 +1,134 @@
+using System.Globalization;
+
+namespace TaskSwarm.Hosting;
+
+/// <summary>How a metric is shown to people: by its row in <see cref="MetricLabels"/>, or else by the words of its key.
+/// </summary>
+/// <param name="Text">Such as <c>max altitude</c>.</param>
+/// <param name="Unit">As in <see cref="MetricUnit"/>; empty for counts and for the scenario's own units.</param>
+/// <param name="Part">The agent or other part of the run that is measured; empty for the whole run.</param>
+internal sealed record MetricLabel(string Text, string Unit, string Part = "")
+{
+    private const double HourSeconds = 3600;
+
+    /// <summary>The label with its part, such as <c>van-2: distance</c>.</summary>
+    public string Title => Part.Length == 0 ? Text : $"{Part}: {Text}";
+
+    public static MetricLabel Of(string key) => Find(key) ?? new MetricLabel(WordsOf(key), MetricUnit.Of(key) ?? "");
+
+    /// <summary>The written label; null if there is none, as for most metrics of a user's own kind.</summary>
+    public static MetricLabel? Find(string key)
+    {
+        if (OfRun(key) is { } own)
+        {
+            return own;
+        }
+
+        int dot = key.LastIndexOf('.');
+        string statistic = key[(dot + 1)..];
+        if (dot < 0 || WordFor(statistic) is not { } word || (OfRun(key[..dot]) ?? OfPart(key[..dot])) is not { } whole)
+        {
+            return OfPart(key);
+        }
+
+        bool isPercentile = statistic is "p95" or "p99";
+        return whole with
+        {
+            Text = isPercentile ? $"{whole.Text}, {statistic[1..]}th percentile" : $"{word} {whole.Text}",
+        };
+    }
+
+    /// <summary>A key as words, without its unit. These must not change: <c>--metric</c> accepts them, and they are the
+    /// titles in the table of a sweep's curves.</summary>
+    public static string WordsOf(string key)
+    {
+        int last = key.LastIndexOf('.');
+        if (last < 0)
+        {
+            return key;
+        }
+
+        if (WordFor(key[(last + 1)..]) is { } statistic)
+        {
+            return $"{WordsOf(key[..last])} {statistic}";
+        }
+
+        string group = key[..key.IndexOf('.', StringComparison.Ordinal)];
+        string rest = key[group.Length..];
+        (string ending, string? unit) = MetricUnit.Find(rest);
+
+        // If the last words also name the measured quantity, not only the unit, they stay.
+        bool stays = unit is null or "B" or MetricUnit.ShareOfOne or "h" or "%";
+        string words = (stays ? rest : rest[..^ending.Length]).Replace('.', ' ').Trim();
+        return words.Length == 0 || words == group ? group : $"{group} {words}";
+    }
+
+    /// <summary>A value with its unit, to about four digits.</summary>
+    public string Write(double value) => Unit switch
+    {
+        "" => Readable.Digits(value),
+        "s" => Readable.Time(value),
+        "h" => Readable.Time(value * HourSeconds),
+        "1/s" when Math.Abs(value) is > 0 and < 0.01 => Readable.Digits(value * HourSeconds) + "/h",
+        "1/s" => Readable.Digits(value) + "/s",
+        "B" => Readable.Prefixed(value, "B"),
+        "J" => Readable.Prefixed(value, "J", hasGiga: false),
+        "kJ" => Readable.Prefixed(value * 1000, "J", hasGiga: false),
+        "USD" when Math.Abs(value) < 1 => Readable.Significant(value, 3) + " USD",
+        MetricUnit.ShareOfOne => Readable.Digits(value * 100) + " %",
+        _ => $"{Readable.Digits(value)} {Unit}",
+    };
+
+    /// <summary>A value for a summary: as by <see cref="Write"/>, but times, shares and lengths with fewer digits.
+    /// </summary>
+    public string WriteRounded(double value) => Unit switch
+    {
+        "s" => Readable.RoundedTime(value),
+
+        // Nearly all must not read as all.
+        MetricUnit.ShareOfOne when value is > 0.999 and < 1 => "99.9 %",
+        MetricUnit.ShareOfOne when value >= 0.01 => (value * 100).ToString("0.#", CultureInfo.InvariantCulture) + " %",
+        "km" when value is > 0 and < 1 => Readable.Significant(value * 1000, 3) + " m",
+        "km" or "m" or "m/s" or "%" when Math.Abs(value) is >= 1 and < 100 =>
+            $"{Readable.Significant(value, 3)} {Unit}",
+        _ => Write(value),
+    };
+
+    private static string? WordFor(string statistic) => statistic switch
+    {
+        "mean" or "max" or "min" => statistic,
+        "p50" => "median",
+        "p95" => "95 %",
+        "p99" => "99 %",
+        _ => null,
+    };
+
+    private static MetricLabel? OfRun(string key)
+    {
+        const string Rows = MetricLabels.OfRuns;
+        int start = Rows.IndexOf("\n" + key + " ", StringComparison.Ordinal);
+        return start < 0 ? null : OfRow(Rows[start..Rows.IndexOf('\n', start + 1)], "");
+    }
+
+    private static MetricLabel? OfPart(string key)
+    {
+        foreach (ReadOnlySpan<char> row in MetricLabels.OfParts.AsSpan().EnumerateLines())
+        {
+            ReadOnlySpan<char> before = row[..row.IndexOf('*')];
+            ReadOnlySpan<char> after = row[(before.Length + 1)..row.IndexOf(' ')];
+            if (key.Length > before.Length + after.Length
+                && key.AsSpan().StartsWith(before) && key.AsSpan().EndsWith(after))
+            {
+                return OfRow(row.ToString(), key[before.Length..^after.Length]);
+            }
+        }
+
+        return null;
+    }
+
+    private static MetricLabel OfRow(string row, string part)
+    {
+        string[] cells = row.Split('|', StringSplitOptions.TrimEntries);
+        return new MetricLabel(cells[1], cells[2], part);
+    }
+}
