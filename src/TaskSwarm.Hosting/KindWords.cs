@@ -15,6 +15,7 @@ internal static class KindWords
     /// <summary>Why a run has ended, from the text that was recorded.</summary>
     public static string EndReason(string kind, string recorded) => kind switch
     {
+        _ when recorded == "no events left" => "the agents have nothing more to do",
         "logistics" => recorded.Replace("every request ", "every order ", StringComparison.Ordinal),
         "manufacturing" => recorded.Replace("every task ", "every operation ", StringComparison.Ordinal),
         _ => recorded,

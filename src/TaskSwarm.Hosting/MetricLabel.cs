@@ -31,11 +31,8 @@ internal sealed record MetricLabel(string Text, string Unit, string Part = "")
             return OfPart(key);
         }
 
-        bool isPercentile = statistic is "p95" or "p99";
-        return whole with
-        {
-            Text = isPercentile ? $"{whole.Text}, {statistic[1..]}th percentile" : $"{word} {whole.Text}",
-        };
+        string prefix = statistic is "p95" or "p99" ? $"{statistic[1..]}th-percentile" : word;
+        return whole with { Text = $"{prefix} {whole.Text}" };
     }
 
     /// <summary>A key as words, without its unit. These must not change: <c>--metric</c> accepts them, and they are the
@@ -68,7 +65,7 @@ internal sealed record MetricLabel(string Text, string Unit, string Part = "")
     {
         "" => Readable.Digits(value),
         "s" => Readable.Time(value),
-        "h" => Readable.Time(value * HourSeconds),
+        "h" => Readable.Span(value * HourSeconds),
         "1/s" when Math.Abs(value) is > 0 and < 0.01 => Readable.Digits(value * HourSeconds) + "/h",
         "1/s" => Readable.Digits(value) + "/s",
         "B" => Readable.Prefixed(value, "B"),

@@ -143,7 +143,7 @@ internal static class MetricLabels
         reauction.rounds.missed              | re-auction rounds missed         |
         reauction.swaps                      | orders swapped                   |
         requests.late                        | done late                        |
-        requests.passed.on                   | orders passed between districts  |
+        requests.passed.on                   | orders passed on                 |
         requests.served                      | orders served                    |
         requests.total                       | orders                           |
         stops.late                           | late stops                       |
@@ -196,7 +196,7 @@ internal static class MetricLabels
         order.phi.coll                       | collision risk                   |
         order.phi.corr                       | settled alignment                | 1
         order.phi.corr.final                 | alignment                        | 1
-        order.phi.vel                        | settled speed                    | m/s
+        order.phi.vel                        | share of the preferred speed     | 1
         order.phi.wall.m                     | distance beyond the walls        | m
         order.union.final                    | final cohesion (0 to 1)          |
         pads.waiting.seconds                 | wait for pads                    | s
@@ -212,7 +212,7 @@ internal static class MetricLabels
         delivery.evictions                   | evictions                        |
         delivery.hit.ratio                   | cache hits                       | 1
         delivery.latency.mean.seconds        | mean latency                     | s
-        delivery.latency.p95.seconds         | latency, 95th percentile         | s
+        delivery.latency.p95.seconds         | 95th-percentile latency          | s
         delivery.neighbour.bytes             | data from neighbours             | B
         delivery.neighbour.ratio             | served by neighbours             | 1
         delivery.origin.bytes                | data from the origin             | B
@@ -314,11 +314,11 @@ internal static class MetricLabels
         outcomes.answered.correct.share      | accuracy so far                  | 1
         outcomes.answered.cost.per.task.usd  | cost per task so far             | USD
         outcomes.calls.per.task              | model calls per task             |
-        outcomes.correct.high.share          | accuracy, upper bound            | 1
-        outcomes.correct.low.share           | accuracy, lower bound            | 1
+        outcomes.correct.high.share          | accuracy (upper bound)           | 1
+        outcomes.correct.low.share           | accuracy (lower bound)           | 1
         outcomes.correct.share               | accuracy                         | 1
-        outcomes.cost.high.usd               | cost, upper bound                | USD
-        outcomes.cost.low.usd                | cost, lower bound                | USD
+        outcomes.cost.high.usd               | cost (upper bound)               | USD
+        outcomes.cost.low.usd                | cost (lower bound)               | USD
         outcomes.cost.per.task.usd           | cost per task                    | USD
         outcomes.learnt                      | tasks learnt from                |
         outcomes.refusals                    | calls refused                    |
@@ -357,11 +357,11 @@ internal static class MetricLabels
         team.*.usd                           | spent                            | USD
         outcomes.alone.*.correct.share       | accuracy alone                   | 1
         outcomes.alone.*.cost.per.task.usd   | cost per task alone              | USD
-        outcomes.*.correct.high.share        | accuracy, upper bound            | 1
-        outcomes.*.correct.low.share         | accuracy, lower bound            | 1
+        outcomes.*.correct.high.share        | accuracy (upper bound)           | 1
+        outcomes.*.correct.low.share         | accuracy (lower bound)           | 1
         outcomes.*.correct.share             | accuracy                         | 1
-        outcomes.*.cost.high.usd             | cost, upper bound                | USD
-        outcomes.*.cost.low.usd              | cost, lower bound                | USD
+        outcomes.*.cost.high.usd             | cost (upper bound)               | USD
+        outcomes.*.cost.low.usd              | cost (lower bound)               | USD
         outcomes.*.cost.per.task.usd         | cost per task                    | USD
         requests.share.*                     | share of requests                | 1
         traffic.travel.seconds.mean.*        | mean travel time                 | s

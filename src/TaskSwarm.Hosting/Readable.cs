@@ -76,20 +76,20 @@ internal static class Readable
 
     /// <summary>A duration to the precision that matters to a reader: <c>49 ms</c>, <c>97.8 s</c>, <c>3 min 20 s</c>.
     /// </summary>
-    public static string RoundedTime(double seconds) => Time(Math.Abs(seconds) switch
+    public static string RoundedTime(double seconds) => Math.Abs(seconds) switch
     {
-        < 1e-3 => Math.Round(seconds, 6),
-        < 0.01 => Math.Round(seconds, 4),
-        < 1 => Math.Round(seconds, 3),
-        < 2 * Minute => Math.Round(seconds, 1),
-        _ => Math.Round(seconds),
-    });
+        < 1e-3 => Time(Math.Round(seconds, 6)),
+        < 0.01 => Time(Math.Round(seconds, 4)),
+        < 1 => Time(Math.Round(seconds, 3)),
+        < 2 * Minute => Time(Math.Round(seconds, 1)),
+        _ => Span(seconds),
+    };
 
     /// <summary>The time since the start of a run: as by <see cref="RoundedTime"/>, but always to the second.</summary>
     public static string Instant(double seconds)
     {
         long whole = (long)Math.Round(seconds);
-        if (whole < 2 * Hour)
+        if (whole < Hour)
         {
             return RoundedTime(seconds);
         }

@@ -20,10 +20,14 @@ public sealed class ReleasedProgramTests
         {
             TaskSwarmProcess.Ended ended = UserProgram.Run(program, folder, Released.Arguments(run[0]));
             ended.Code.ShouldBe(0, ended.Error);
-            run[1..].Where(part => !ended.Output.Contains(part, StringComparison.Ordinal))
+            run[1..].Where(part => !ended.Output.Contains(Reworded(part), StringComparison.Ordinal))
                 .ShouldBeEmpty(ended.Output + ended.Error);
         }
     }
+
+    /// <summary>The wording of messages is not promised: a fleet's requests are called orders now.</summary>
+    private static string Reworded(string part) =>
+        part.Replace("every request is closed", "every order is closed", StringComparison.Ordinal);
 
     private static string Compile(string source)
     {

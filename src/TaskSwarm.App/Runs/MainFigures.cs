@@ -12,7 +12,7 @@ internal static class MainFigures
 
     public static void AddTo(List<Fact> facts, RunResult result)
     {
-        List<string> keys = OfKind(result.Simulation.Kind) ?? Ranked(result);
+        List<string> keys = OfKind(result) ?? Ranked(result);
         foreach (MetricGoal goal in result.Simulation.MetricGoals)
         {
             if (goal.IsSummarised && !keys.Contains(goal.Pattern))
@@ -32,7 +32,7 @@ internal static class MainFigures
     }
 
     /// <summary>A run has only some of its kind's metrics. Null for a user's own kind.</summary>
-    private static List<string>? OfKind(string kind) => kind switch
+    private static List<string>? OfKind(RunResult result) => result.Simulation.Kind switch
     {
         "logistics" =>
         [
@@ -51,7 +51,8 @@ internal static class MainFigures
         "formation-flight" =>
         [
             "search.targets.found", "search.coverage", "formation.coverage", "formation.rmse.final.m",
-            "order.phi.corr.final", "distance.km", "battery.charges", "battery.swaps",
+            "order.phi.corr.final", "consensus.rate.measured.per.second", "consensus.rate.theory.per.second",
+            "distance.km", "battery.charges", "battery.swaps",
         ],
         "serving" =>
         [
@@ -61,8 +62,8 @@ internal static class MainFigures
         ],
         "traffic" =>
         [
-            "traffic.travel.seconds.mean", "traffic.delay.seconds.mean", "traffic.stops.mean",
-            "traffic.queue.vehicles.mean", "learning.return.mean",
+            "traffic.travel.seconds.mean", .. TravelTimesByType(result), "traffic.delay.seconds.mean",
+            "traffic.stops.mean", "traffic.queue.vehicles.mean", "learning.return.mean",
         ],
         "foraging" =>
         [
@@ -74,18 +75,27 @@ internal static class MainFigures
             "model.accuracy", "model.accuracy.mean", "model.accuracy.alone.mean", "serving.accuracy",
             "member.accuracy.best", "model.loss", "serving.latency.seconds.mean", "serving.offloaded.ratio",
             "learning.rounds", "learning.bytes.up", "fusion.rounds", "gossip.exchanges", "consensus.steps",
-            "sharing.records", "sharing.taken", "sharing.missing", "delivery.requests.answered", "delivery.hit.ratio",
-            "delivery.latency.mean.seconds", "delivery.origin.bytes",
+            "consensus.disagreement", "sharing.records", "sharing.taken", "sharing.missing",
+            "delivery.requests.answered", "delivery.hit.ratio", "delivery.latency.mean.seconds",
+            "delivery.origin.bytes",
         ],
         _ => null,
     };
+
+    /// <summary>They show what an ambulance or a bus gains; with one type they would repeat the mean.</summary>
+    private static string[] TravelTimesByType(RunResult result)
+    {
+        const string Start = "traffic.travel.seconds.mean.";
+        string[] keys = [.. result.Metrics.Values.Keys.Where(key => key.StartsWith(Start, StringComparison.Ordinal))];
+        return keys.Length > 1 ? keys : [];
+    }
 
     /// <summary>Leaves out what a scenario does not use, such as costs where nothing has a price.</summary>
     private static bool Matters(string key, double value, MetricSet metrics) => key switch
     {
         "crew.cost" => value != 0 && metrics.Find("assignment.profit") is null,
         "crew.worth" => value != metrics.Find("crew.tasks.done"),
-        "outcomes.calls.per.task" => value != 1,
+        "outcomes.calls.per.task" or "requests.right.share" => value != 1,
         "crew.tardiness.seconds" or "jobs.tardiness.seconds" or "gap.vehicles" or "battery.charges" or "battery.swaps"
             or "serving.offloaded.ratio" => value != 0,
         _ => true,

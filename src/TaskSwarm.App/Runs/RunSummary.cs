@@ -38,7 +38,7 @@ internal static class RunSummary
         WriteVerdict(screen, report);
         WriteViolations(screen, result);
         screen.Paragraph();
-        screen.Facts(SummaryFacts.Results(result, all), NameWidth);
+        screen.Facts(SummaryFacts.Results(result), NameWidth);
         screen.Paragraph();
         WriteAdvice(screen, report, all);
         screen.Paragraph();

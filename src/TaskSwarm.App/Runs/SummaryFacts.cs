@@ -17,7 +17,7 @@ internal static class SummaryFacts
     private const double LongWaitSeconds = 0.1;
 
     /// <summary>What was done, how well, and what went wrong on the way.</summary>
-    public static List<Fact> Results(RunResult result, bool all)
+    public static List<Fact> Results(RunResult result)
     {
         var facts = new List<Fact>();
         string task = TaskWord(result);
@@ -31,7 +31,7 @@ internal static class SummaryFacts
         AddEnd(facts, result);
         AddCrashes(facts, result.Metrics);
         AddMistakes(facts, result.Metrics, task);
-        AddCongestion(facts, result, all);
+        AddCongestion(facts, result);
         return facts;
     }
 
@@ -185,13 +185,11 @@ internal static class SummaryFacts
         Add("tasks.redundant", Whole(metrics, "tasks.redundant") == 1 ? $" {task}" : $" {task}s", Ink.Warning);
     }
 
-    /// <summary>Names a lack of bandwidth where it holds messages up for longer than their links do. Models take that
-    /// long to send on any network, so for them it is a detail.</summary>
-    private static void AddCongestion(List<Fact> facts, RunResult result, bool all)
+    /// <summary>Names a lack of bandwidth where it holds messages up for longer than their links do.</summary>
+    private static void AddCongestion(List<Fact> facts, RunResult result)
     {
         double waited = result.Metrics.Find("network.waiting.seconds.mean") ?? 0;
-        if (waited < Math.Max(LongWaitSeconds, result.Simulation.Network.Link(0, 0).Latency.Seconds)
-            || (!all && result.Simulation.Kind == "model-collaboration"))
+        if (waited < Math.Max(LongWaitSeconds, result.Simulation.Network.Link(0, 0).Latency.Seconds))
         {
             return;
         }

@@ -225,7 +225,7 @@ internal sealed class AgentHistory(RunFacts facts, RunTimes times, AgentId agent
 
         if (history.End is TaskCompleted completed && completed.By == agent && completed.Attempt == award.Attempt)
         {
-            string late = history.Late.Micros > 0 ? $", {history.Late} late" : "";
+            Sentence? late = If(history.Late.Micros > 0, $", {history.Late} late");
             _timeline.Add(completed.CompletedAt, EntryKind.End, agent, $"has done {name}{late}");
         }
         else if (IsDoneUnheard(award))

@@ -31,9 +31,14 @@ internal static partial class RecordedText
         MayHaveSeconds(text) ? Replace(Seconds(), text, Readable.RoundedTime) : text;
 
     /// <summary>With instants as in a history, and rounded durations.</summary>
-    public static string Rounded(string text, RunClock? clock) => Replace(
-        Duration(), Times(clock is null ? Replace(Instant(), text, Readable.Instant) : WithClock(text, clock)),
-        Readable.RoundedTime);
+    public static string Rounded(string text, RunClock? clock)
+    {
+        // A time that has just missed its limit must not look equal to it.
+        Func<double, string> write =
+            text.Contains("(limit ", StringComparison.Ordinal) ? Readable.Time : Readable.RoundedTime;
+        string dated = clock is null ? Replace(Instant(), text, Readable.Instant) : WithClock(text, clock);
+        return Replace(Duration(), Replace(Seconds(), dated, write), write);
+    }
 
     /// <summary>As <see cref="Times"/>, in the form of the page.</summary>
     public static string Spans(string text) => Replace(Seconds(), text, Readable.Span);
@@ -63,7 +68,7 @@ internal static partial class RecordedText
     [GeneratedRegex(@"(?<=\b(?:at|after|by|for|from|in|since|to|until|within) )[0-9]{1,12}(?:\.[0-9]+)?s\b")]
     private static partial Regex Seconds();
 
-    [GeneratedRegex(@"(?<=^|[ (])[0-9]{1,12}(?:\.[0-9]+s\b|s(?= (?:after|before|late|more|of|too)\b))")]
+    [GeneratedRegex(@"(?<=^|[ (])[0-9]{1,12}(?:\.[0-9]+s\b|s(?=\)| (?:after|before|late|more|of|per|too)\b))")]
     private static partial Regex Duration();
 
     [GeneratedRegex(@"(?<=\b(?:at|until|since|from|from [0-9.]+s to) )[0-9]{1,9}(?:\.[0-9]+)?s\b")]

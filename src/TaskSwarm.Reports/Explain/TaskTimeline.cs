@@ -237,7 +237,7 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
 
     private void AddEnd()
     {
-        string late = task.Late.Micros > 0 ? $", {task.Late} late" : "";
+        Sentence? late = If(task.Late.Micros > 0, $", {task.Late} late");
         string? holder = NameOf(task.LostBy(task.EndedAt, null));
         AgentId by = (task.End as TaskCompleted)?.By ?? AgentId.None;
         Sentence how = task.End switch

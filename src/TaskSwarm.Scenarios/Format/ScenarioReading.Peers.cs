@@ -96,7 +96,9 @@ public abstract partial class ScenarioReading
     {
         Simulation simulation = Combine(agents);
         Fault[] faults = [.. simulation.Faults.Where(fault => VictimOf(fault) != world)];
-        if (faults.Length < simulation.Faults.Count)
+
+        // Peers are without the leader anyway, so its loss for good is no fault that is ignored.
+        if (simulation.Faults.Any(fault => VictimOf(fault) == world && fault is not Fault.Crash { Permanent: true }))
         {
             this.Note($"peers have no {agents[world.Index].Name}, so its faults have no effect");
         }

@@ -16,7 +16,7 @@ public sealed class TableListTests : DispatcherTest
         RunKind("workflow", "units: [{ name: n, count: 3 }]\ntasks: { table: dag.csv }");
         File.Delete(table);
 
-        _out.ToString().ShouldMatch(@"makespan\s+45");
+        _out.ToString().ShouldMatch(@"\(makespan\)\s+45");
         Do("replay", "last", "--verify");
     }
 

@@ -73,7 +73,7 @@ public sealed class CompareTests : CommandLineTest
         Compare("--seeds", "1..2", "--format", "markdown", "--metric", "tasks.success.rate", "--out", file)
             .ShouldBe(ExitCode.Done);
         _out.ToString().ShouldBeEmpty();
-        File.ReadAllLines(file)[0].ShouldBe("| strategy | tasks success rate |");
+        File.ReadAllLines(file)[0].ShouldBe("| strategy | completion rate |");
         File.ReadAllLines(file).Count(l => l.StartsWith('|')).ShouldBe(4);
     }
 
@@ -202,7 +202,7 @@ public sealed class CompareTests : CommandLineTest
 
         lines.Length.ShouldBe(2);
         lines[0].ShouldStartWith("distance: best a; significantly worse: b (+100 %");
-        lines[1].ShouldBe("no difference: tasks success rate, collisions, cost total");
+        lines[1].ShouldBe("no difference: completion rate, collisions, cost");
         ComparisonSummary.InOrder(result)[0].Metric.ShouldBe("distance.km");
     }
 

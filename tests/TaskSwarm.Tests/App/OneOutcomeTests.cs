@@ -93,14 +93,15 @@ public sealed class OneOutcomeTests : CommandLineTest
 
     [Fact]
     public void The_summary_of_a_fleet_has_its_total_cost() =>
-        Text(ExitCode.Done, "run", Write(Delivery), "--store", "none").ShouldContain("cost total 47,");
+        Text(ExitCode.Done, "run", Write(Delivery), "--store", "none").ShouldMatch(@"\n  cost +47\r?\n");
 
     [Fact]
     public void A_stored_run_is_shown_with_its_own_objective()
     {
         Text(ExitCode.Done, "run", Write(Delivery), "--store", Store);
 
-        Text(ExitCode.Done, "runs", "show", "last", "--store", Store).ShouldContain("objective cost; a failure is");
+        Text(ExitCode.Done, "runs", "show", "last", "--store", Store, "--all")
+            .ShouldContain("objective cost; a failure is");
     }
 
     [Fact]
@@ -108,7 +109,7 @@ public sealed class OneOutcomeTests : CommandLineTest
     {
         File.Copy(WorkingCopy.PathOf("tests", "Released", "edeebfbd", "runs.db"), Store);
 
-        string summary = Text(ExitCode.Done, "runs", "show", "g26d9t", "--store", Store);
+        string summary = Text(ExitCode.Done, "runs", "show", "g26d9t", "--store", Store, "--all");
         JsonNode json = Json(ExitCode.Done, "resume", "g26d9t", "--store", Store);
 
         summary.ShouldNotContain("objective");

@@ -15,8 +15,8 @@ public sealed class ProgramTests : CommandLineTest
     {
         Run("run", Scenario(), "--host", "sequential").ShouldBe(ExitCode.Done);
 
-        _out.ToString().ShouldContain("monday completed: no events left");
-        _out.ToString().ShouldContain("tasks     1 of 1 done");
+        _out.ToString().ShouldContain("monday completed: the agents have nothing more to do");
+        _out.ToString().ShouldMatch("tasks +1 of 1 done");
         _error.ToString().ShouldBeEmpty();
     }
 
@@ -133,7 +133,7 @@ public sealed class ProgramTests : CommandLineTest
     [InlineData("Required argument 'FILE' missing for command: 'run'", "run")]
     [InlineData("--workers: found \"0\"; expected a whole number from 1 to 1024", "run", "x.yaml", "--workers", "0")]
     [InlineData("--regions: found \"-1\"; expected a whole number from 1 to 4096", "run", "x.yaml", "--regions", "-1")]
-    [InlineData("--host: found \"actor\"; expected actors or threads or sequential; did you mean \"actors\"?",
+    [InlineData("--host: found \"actor\" (did you mean \"actors\"?); expected actors or threads or sequential",
         "run", "x.yaml", "--host", "actor")]
     [InlineData("--format: found \"xml\"; expected text or json", "run", "x.yaml", "--format", "xml")]
     [InlineData("--plot a.jpg: expected a file that ends in .png, .svg or .csv", "run", "x.yaml", "--plot", "a.jpg")]
@@ -141,7 +141,7 @@ public sealed class ProgramTests : CommandLineTest
     [InlineData("x.yaml: found no such file; expected the path of a scenario file", "run", "x.yaml")]
     [InlineData("--plan: scenarios of kind drill have no plan to write",
         "run", "SCENARIO", "--plan", "p.json")]
-    [InlineData("KIND: found \"dril\"; expected drill; did you mean \"drill\"?", "new", "dril", "x.yaml")]
+    [InlineData("KIND: found \"dril\" (did you mean \"drill\"?); expected drill", "new", "dril", "x.yaml")]
     public void Bad_command_lines_end_with_2_and_say_what_would_be_right(string message, params string[] args)
     {
         Run([.. args.Select(a => a == "SCENARIO" ? Scenario() : a)]).ShouldBe(ExitCode.Usage);

@@ -1,5 +1,4 @@
 using Shouldly;
-using TaskSwarm.App.Output;
 using TaskSwarm.Hosting;
 using Xunit;
 
@@ -47,42 +46,14 @@ public class ReadableTests
     public void Nouns_follow_their_number(long n, string text) => Readable.Of(n, "task").ShouldBe(text);
 
     [Theory]
-    [InlineData("tasks.response.seconds", 0.25, "tasks", "response", "250 ms")]
-    [InlineData("tasks.success.rate", 0.5, "tasks", "success rate", "50 %")]
-    [InlineData("distance.km", 12, "distance", "distance", "12 km")]
-    [InlineData("formation.rmse.m", 1.5, "formation", "rmse", "1.5 m")]
-    [InlineData("speed.metres.per.second", 4, "speed", "speed", "4 m/s")]
-    [InlineData("tasks.throughput.per.second", 4, "tasks", "throughput", "4/s")]
-    [InlineData("network.bytes", 2_500_000, "network", "bytes", "2.5 MB")]
-    [InlineData("energy.kj", 2500, "energy", "energy", "2.5 MJ")]
-    [InlineData("collisions", 3, "collisions", "collisions", "3")]
-    [InlineData("latency.seconds.p99", 0.25, "latency", "99 %", "250 ms")]
-    public void Names_of_metrics_tell_their_unit(string name, double value, string group, string label, string text)
+    [InlineData(0.04895, "49 ms", "49 ms")]
+    [InlineData(0.9999, "1 s", "1 s")]
+    [InlineData(97.79, "97.8 s", "97.8 s")]
+    [InlineData(2156.17753, "35 min 56 s", "35 min 56 s")]
+    [InlineData(11_405.02, "3 h 10 min", "3 h 10 min 05 s")]
+    public void Times_are_rounded_but_instants_keep_their_seconds(double seconds, string duration, string instant)
     {
-        var format = MetricFormat.Of(name);
-
-        format.Group.ShouldBe(group);
-        format.Label.ShouldBe(label);
-        format.Write(value).ShouldBe(text);
-    }
-
-    [Fact]
-    public void The_figures_of_a_distribution_share_a_row()
-    {
-        var metrics = new Dictionary<string, double>
-        {
-            ["network.bytes"] = 1,
-            ["alone.max"] = 2,
-            ["wait.seconds.mean"] = 3,
-            ["wait.seconds.p50"] = 4,
-            ["wait.seconds.p95"] = 5,
-            ["wait.seconds.max"] = 6,
-            ["hidden"] = 7,
-        };
-
-        IReadOnlyList<MetricRow> rows = MetricRow.Of(metrics, without: ["hidden"]);
-
-        rows.Select(r => r.Format.Group).ShouldBe(["alone", "wait", "network"]);
-        rows[1].Figures.ShouldBe([3, 4, 5, 6]);
+        Readable.RoundedTime(seconds).ShouldBe(duration);
+        Readable.Instant(seconds).ShouldBe(instant);
     }
 }

@@ -45,7 +45,9 @@ public sealed partial class ReleasedStoreTests : CommandLineTest
             Run("replay", run, "--all").ShouldBe(ExitCode.Done, _error.ToString());
             using var lines = new StreamReader(new GZipStream(
                 File.OpenRead(Path.Combine(expected, run + ".replay.txt.gz")), CompressionMode.Decompress));
-            Missing(lines.ReadToEnd(), _out.ToString()).ShouldBeEmpty($"replay {run}");
+            string replayed = lines.ReadToEnd();
+            Lines(EventLine(), _out.ToString()).ShouldBe(Lines(EventLine(), replayed), $"replay {run}");
+            Lines(IdentityLine(), replayed).ShouldBeSubsetOf(Lines(IdentityLine(), _out.ToString()));
         }
     }
 
@@ -96,42 +98,15 @@ public sealed partial class ReleasedStoreTests : CommandLineTest
         _error.ToString().ShouldContain("use the program that stored it");
     }
 
-    /// <summary>Lines that a replay had then and lacks now. The summary may have new lines, and one line was wrong: a
-    /// run with open tasks "completed".</summary>
-    private static IEnumerable<string> Missing(string then, string now)
-    {
-        var found = new Queue<string>(now.Split('\n'));
-        foreach (string line in Reworded().Replace(then, "").Split('\n').Where(l => !WrongHead().IsMatch(l)))
-        {
-            bool isEvent = EventLine().IsMatch(line);
-            while (found.Count > 0 && found.Peek() != line && !isEvent && !EventLine().IsMatch(found.Peek()))
-            {
-                found.Dequeue();
-            }
-
-            if (!found.TryDequeue(out string? next) || next != line)
-            {
-                yield return line;
-                yield break;
-            }
-        }
-
-        if (found.Any(EventLine().IsMatch))
-        {
-            yield return "no more events";
-        }
-    }
+    private static string[] Lines(Regex pattern, string text) => [.. text.Split('\n').Where(l => pattern.IsMatch(l))];
 
     [GeneratedRegex(@"^ +\d+\.\d{6}  ")]
     private static partial Regex EventLine();
 
-    /// <summary>Advice that has other words now.</summary>
-    [GeneratedRegex(@"(?m)^Windows are nearly empty.*\n.*\n.*\n")]
-    private static partial Regex Reworded();
-
-    /// <summary>The head of the one released summary with open tasks.</summary>
-    [GeneratedRegex("^my-city completed: end of the simulated time$")]
-    private static partial Regex WrongHead();
+    /// <summary>The lines of a summary that say which run it is. Its verdict and metrics have other words now, so
+    /// those are compared in its JSON.</summary>
+    [GeneratedRegex("^  (kind      |agents    |work      |windows   |digest    |run       )")]
+    private static partial Regex IdentityLine();
 
     /// <summary>Fields that were there then and are gone or have another value; new ones are free.</summary>
     private static IEnumerable<string> Differences(JsonNode? then, JsonNode? now, string path) => (then, now) switch

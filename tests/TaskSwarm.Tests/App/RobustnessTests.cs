@@ -157,7 +157,7 @@ public sealed class RobustnessTests : CommandLineTest
     [Fact]
     public void A_long_service_that_begins_in_time_is_not_late() =>
         Output(["run", PathOf("day.yaml"), .. Set("variation.day=1;variation.serviceFactor=1.9"), "--strict"])
-            .ShouldNotContain("task late");
+            .ShouldNotContain("order late");
 
     [Fact]
     [Trait("Category", "Long")]

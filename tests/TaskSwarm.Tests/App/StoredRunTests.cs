@@ -28,7 +28,8 @@ public sealed class StoredRunTests : CommandLineTest
         _out.GetStringBuilder().Clear();
 
         string[] added = ["--set", "tasks[]={ name: a }", "--set", "tasks[]={ name: b }"];
-        Call(Shipped.Catalog, ["fork", "last", "--at", "1h", "--store", Store, .. added]).ShouldBe(ExitCode.Done);
+        Call(Shipped.Catalog, ["fork", "last", "--at", "1h", "--store", Store, "--all", .. added])
+            .ShouldBe(ExitCode.Done);
 
         _out.ToString().ShouldContain("a failure is noticed within 20 min");
         _out.ToString().ShouldContain("3 of 3 done");
@@ -133,7 +134,7 @@ public sealed class StoredRunTests : CommandLineTest
         _out.ToString().ShouldBe("the runs are identical" + Environment.NewLine);
         Run("diff", Make("--set", "does=fail"), run).ShouldBe(ExitCode.Done);
         _out.ToString().ShouldContain($"first difference unknown: {run} was stored without events");
-        _out.ToString().ShouldContain("metric tasks.success.rate");
+        _out.ToString().ShouldContain("completion rate: ");
     }
 
     [Fact]

@@ -18,22 +18,22 @@ public sealed class SummaryTests : CommandLineTest
 
     [Fact]
     [Trait("Category", "Long")]
-    public void A_summary_has_the_main_figures_of_its_kind_and_the_table_of_vehicles()
+    public void A_summary_has_the_main_figures_of_its_kind_and_no_table()
     {
         string summary = RunTown("--store", "none");
 
-        summary.ShouldContain("  results   cost total ");
-        summary.ShouldContain(", requests served 3, vehicles used ");
+        summary.ShouldContain("\n  cost  ");
+        summary.ShouldContain("\n  orders         3 of 3 done\n");
         summary.ShouldContain("; planning: central");
-        summary.ShouldContain("\n  drone ");
+        summary.ShouldNotContain("\n  drone ");
         summary.ShouldNotContain("median");
         summary.Split("\n\n")[1].Split('\n').Length.ShouldBeLessThanOrEqualTo(10);
     }
 
     [Fact]
     public void An_agent_may_be_named_like_the_beginning_of_a_figure() => AgentMetric
-        .Of(new Dictionary<string, double> { ["machine.s.setup.share"] = 0.5 }, ["s"])["s"].Single().Format.Label
-        .ShouldBe("setup share");
+        .Of(new Dictionary<string, double> { ["machine.s.setup.share"] = 0.5 }, ["s"])["s"].Single().Label.Text
+        .ShouldBe("in set-up");
 
     [Fact]
     [Trait("Category", "Long")]

@@ -280,6 +280,7 @@ public sealed partial class SweepTests : CommandLineTest
         string whole = Sweep(), makespan = Sweep("--metric", "crew.makespan.seconds");
 
         Sweep("--metric", "crew makespan").ShouldBe(makespan);
+        Sweep("--metric", "total time (makespan)").ShouldBe(makespan);
         Sweep("--metric", "crew.make").ShouldBe(whole);
 
         _error.ToString().ShouldContain(

@@ -33,14 +33,14 @@ public sealed class VehicleTableTests : CommandLineTest
 
     /// <summary>Each of 23 loads must be at another place at the same time.</summary>
     [Fact]
-    public void The_summary_shows_the_first_twenty_vehicles_that_drove()
+    public void The_full_summary_shows_the_first_twenty_vehicles_that_drove()
     {
         string requests = string.Join('\n', Enumerable.Range(1, 23).Select(
             i => $"  - {{ name: load-{i}, load: {{ kg: 1 }}, delivery: {{ at: [{i}km, 9km], window: [1h, 1h] }} }}"));
         string file = Path.Combine(_folder, "town.yaml");
         File.WriteAllText(file, SomeTown.With(requests).Replace("count: 2", "count: 30", StringComparison.Ordinal));
 
-        Call(Shipped.Catalog, "run", file, "--store", "none").ShouldBe(ExitCode.Done, _error.ToString());
+        Call(Shipped.Catalog, "run", file, "--store", "none", "--all").ShouldBe(ExitCode.Done, _error.ToString());
 
         string summary = _out.ToString();
         int[] vans = [.. Regex.Matches(summary, @"^  van-(\d+) ", RegexOptions.Multiline)

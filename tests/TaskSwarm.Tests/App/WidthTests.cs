@@ -34,10 +34,10 @@ public class WidthTests
 
         foreach (int width in Widths)
         {
-            string text = Drawn(width, console => RunSummary.WriteAll(console, report));
-            Drawn(width, console => RunSummary.Write(console, report)).ShouldContain("served 3");
+            string text = Written(width, terminal => RunSummary.Write(terminal, report, all: true));
+            Written(width, terminal => RunSummary.Write(terminal, report)).ShouldContain("3 of 3 done");
 
-            foreach (string name in (string[])["tasks response", "tasks waiting", "median", "95 %", "digest"])
+            foreach (string name in (string[])["median response time", "tasks.waiting.seconds.p95", "drone", "digest"])
             {
                 text.ShouldContain(name, Case.Sensitive, $"at {width} columns");
             }
@@ -67,7 +67,7 @@ public class WidthTests
         {
             string text = Drawn(width, console => ComparisonText.Write(console, result));
 
-            text.ShouldContain("makespan", Case.Sensitive, $"at {width} columns");
+            text.ShouldContain("time to finish", Case.Sensitive, $"at {width} columns");
             text.ShouldContain("2 h 30 min", Case.Sensitive, $"at {width} columns");
             text.ShouldContain("3 h 26 min", Case.Sensitive, $"at {width} columns");
             foreach (string word in $"{first} {second}".Split(' '))
@@ -119,10 +119,13 @@ public class WidthTests
         }
     }
 
-    private static string Drawn(int width, Action<Spectre.Console.IAnsiConsole> draw)
+    private static string Drawn(int width, Action<Spectre.Console.IAnsiConsole> draw) =>
+        Written(width, terminal => terminal.DrawOut(draw));
+
+    private static string Written(int width, Action<Terminal> write)
     {
         var screen = new StringWriter();
-        new Terminal { Out = screen, Error = new StatusWriter(screen, watched: false), Width = width }.DrawOut(draw);
+        write(new Terminal { Out = screen, Error = new StatusWriter(screen, watched: false), Width = width });
         string text = screen.ToString();
         text.Split('\n').Max(line => line.TrimEnd().Length).ShouldBeLessThanOrEqualTo(Math.Max(width, LeastWidth));
         return text;

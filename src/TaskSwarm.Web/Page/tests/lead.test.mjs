@@ -77,5 +77,6 @@ test('findings of the audit come before all else', () => {
   const run = { shortfall: '2 findings', findings: ['van has no break', 'a is served twice'] };
   assert.equal(verdict({ done: 5, late: 0 }, run), 'van has no break. 2 findings; 5 orders done.');
   assert.deepEqual(
-    page.shortfallLines({ ...run, undone: [{ reason: 'too far', count: 1 }] }), [...run.findings, '1 task: too far']);
+    page.shortfallLines({ ...run, noun: 'order', undone: [{ reason: 'too far', count: 1 }] }),
+    [...run.findings, '1 order: too far']);
 });

@@ -49,6 +49,11 @@ internal sealed class TeamLog(TeamPlan plan, TeamBaselines baselines) : IRunRead
         {
             var comparison = new TeamComparison(plan, baselines, Team);
             List<string> lines = [.. comparison.Verdict()];
+            if (MostAsked is { Length: > 0 } asked)
+            {
+                lines.Add($"The team asked: {asked}");
+            }
+
             if (_closed < plan.Tasks.Length)
             {
                 lines.Insert(0, $"Counted as wrong: {Counted.Of(plan.Tasks.Length - _closed, "task")} still open.");
@@ -60,6 +65,20 @@ internal sealed class TeamLog(TeamPlan plan, TeamBaselines baselines) : IRunRead
             }
 
             return [$"{string.Join('\n', lines)}\nIn detail:\n{string.Join('\n', comparison.Details())}"];
+        }
+    }
+
+    /// <summary>The models that were asked most, each with its share of the tasks.</summary>
+    private string MostAsked
+    {
+        get
+        {
+            const int MaxNamed = 4;
+            int[] asked = [.. Enumerable.Range(0, _parts.Length).Where(model => _parts[model].Calls > 0)];
+            IEnumerable<string> named = asked.OrderByDescending(model => _parts[model].Calls).Take(MaxNamed)
+                .Select(model => Invariant($"{plan.TitleOf(model)} {100 * AskedShare(model):0.#} %"));
+            string more = asked.Length > MaxNamed ? Invariant($" and {asked.Length - MaxNamed} more") : "";
+            return string.Join(", ", named) + more;
         }
     }
 
@@ -123,11 +142,13 @@ internal sealed class TeamLog(TeamPlan plan, TeamBaselines baselines) : IRunRead
         {
             string name = $"team.{plan.Members[model].Name}";
             metrics.Set($"{name}.place", place + 1);
-            metrics.Set($"{name}.asked.share", Math.Min(1, _parts[model].Calls / tasks));
+            metrics.Set($"{name}.asked.share", AskedShare(model));
             metrics.Set($"{name}.right.share", _parts[model].Right / tasks);
             metrics.Set($"{name}.usd", plan.HasPrices ? _parts[model].Usd : double.NaN);
         }
     }
+
+    private double AskedShare(int model) => Math.Min(1, (double)_parts[model].Calls / plan.Tasks.Length);
 
     private void ReportPoint(MetricSet metrics, string name, double share, double usd)
     {

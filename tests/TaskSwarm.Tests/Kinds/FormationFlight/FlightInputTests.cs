@@ -33,10 +33,10 @@ public sealed class FlightInputTests
         + "1.5kg or 2t; write the unit")]
     [InlineData(
         "drones: { count: 4, maxspeed: 3m/s }",
-        "test.yaml:5:21: drones.maxspeed: found the unknown field \"maxspeed\"; expected only count, "
-        + "slots, dynamics, mass, drag, maxSpeed, maxAcceleration, maxClimb, maxDescent, maxTilt, "
-        + "thrustToWeight, battery, reserve, rotorArea, efficiency, avionics, timeConstant, maker, payload, "
-        + "maxTakeOffMass, gps, sensor, start, paths; did you mean \"maxSpeed\"?")]
+        "test.yaml:5:21: drones.maxspeed: found the unknown field \"maxspeed\" (did you mean \"maxSpeed\"?); "
+        + "expected only count, slots, dynamics, mass, drag, maxSpeed, maxAcceleration, maxClimb, maxDescent, "
+        + "maxTilt, thrustToWeight, battery, reserve, rotorArea, efficiency, avionics, timeConstant, maker, "
+        + "payload, maxTakeOffMass, gps, sensor, start, paths")]
     [InlineData(
         "drones: { count: 400, start: { scatter: 20m } }\n"
         + "control: { law: flocking }",
@@ -55,8 +55,8 @@ public sealed class FlightInputTests
         "drones: { count: 4 }\n"
         + "formations: { vee: { shape: vee } }\n"
         + "mission: { at: [0, 0, 9], legs: [{ formation: veee }] }",
-        "test.yaml:7:47: mission.legs[0].formation: found \"veee\", which is no formation; expected the "
-        + "name of an entry of formations; did you mean \"vee\"?")]
+        "test.yaml:7:47: mission.legs[0].formation: found \"veee\", which is no formation (did you mean \"vee\"?); "
+        + "expected the name of an entry of formations")]
     [InlineData(
         "drones: { count: 4 }\n"
         + "formations: { vee: { shape: vee, spacing: 1m } }\n"

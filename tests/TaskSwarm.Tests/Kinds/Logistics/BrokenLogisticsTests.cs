@@ -11,8 +11,8 @@ public sealed class BrokenLogisticsTests
     {
         {
             "depot: home", "depot: hom",
-            "town.yaml:10:35: vehicles[0].depot: found \"hom\", which is no depot; expected the name of a depot; "
-            + "did you mean \"home\"?"
+            "town.yaml:10:35: vehicles[0].depot: found \"hom\", which is no depot (did you mean \"home\"?); "
+            + "expected the name of a depot"
         },
         {
             "load: { kg: 5 }", "load: { lb: 5 }",
@@ -21,8 +21,8 @@ public sealed class BrokenLogisticsTests
         },
         {
             "pickup: { at: [30km, 0km], service: 2min }", "depot: hom",
-            "town.yaml:12:45: requests[0].depot: found \"hom\", which is no depot; expected the name of a depot; "
-            + "did you mean \"home\"?"
+            "town.yaml:12:45: requests[0].depot: found \"hom\", which is no depot (did you mean \"home\"?); "
+            + "expected the name of a depot"
         },
         {
             "- { name: parcel,", "- { name: nothing, load: { kg: 5 } }\n  - { name: parcel,",
@@ -31,8 +31,8 @@ public sealed class BrokenLogisticsTests
         },
         {
             "depot: home", "depot: home, end: hom",
-            "town.yaml:10:46: vehicles[0].end: found \"hom\", which is no depot; expected the name of a depot; "
-            + "did you mean \"home\"?"
+            "town.yaml:10:46: vehicles[0].end: found \"hom\", which is no depot (did you mean \"home\"?); expected "
+            + "the name of a depot"
         },
         {
             "delivery: {", "delivery: { windows: [[1h, 3h], [2h, 4h]],",

@@ -48,7 +48,7 @@ public sealed class CompanyRuleTests : DispatcherTest
             """);
 
         Sheet("order arrival").ShouldBe(["", "a 08:20", "b 08:30", "12:00", "c 14:00", "14:30"]);
-        _out.ToString().Split('\n')[1].ShouldContain("2 tasks late");
+        _out.ToString().Split('\n')[0].ShouldContain("2 orders late");
     }
 
     /// <summary>400 km, of which 300 are charged in 150 minutes.</summary>
@@ -117,6 +117,7 @@ public sealed class CompanyRuleTests : DispatcherTest
         Sheet("what arrival departure x_m").ShouldBe(
             ["start 08:00 0.0", "visit 09:00 09:00 60000.0", "break 09:00 09:30 60000.0", "end 10:00 90000.0"]);
         ((int)JsonNode.Parse(Export("plan.json"))!["summary"]!["cost"]!).ShouldBe(150);
+        Do("runs", "show", "last", "--all");
         _out.ToString().ShouldMatch(@"\n  van +150 ");
     }
 

@@ -145,7 +145,7 @@ public sealed class DistrictTests : DispatcherTest
         Try("fork", "last", "--at", "30min", "--set", "districts=1").ShouldNotBe(ExitCode.Done);
         Said.ShouldContain("vehicles get their districts at the start");
         Try("fork", "last", "--at", "30min", "--set", "cancelled[]=b").ShouldNotBe(ExitCode.Done);
-        Said.ShouldContain("with districts it can add requests, but not change");
+        Said.ShouldContain("with districts it can add orders, but not change");
     }
 
     [Theory]

@@ -84,7 +84,7 @@ public sealed class KeptPlanTests : DispatcherTest
         Keep(Detour, AsIs, "requests[0].delivery.service=10min", "requests[2].delivery.window=08:00-08:15");
 
         Do("explain", "last", "c");
-        _out.ToString().ShouldMatch(@"was at a first: that took 600s, and the way, with any detour, 1800(\.\d+)?s");
+        _out.ToString().ShouldMatch(@"was at a first: that took 10 min, and the way, with any detour, 30 min\.");
     }
 
     [Fact]

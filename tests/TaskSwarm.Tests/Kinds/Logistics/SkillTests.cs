@@ -61,6 +61,6 @@ public sealed class SkillTests
     public void A_misspelt_skill_is_refused_with_its_place() =>
         SomeTown.ProblemsOf(SomeTown.With("  - { name: x, requires: frigde, delivery: { at: [1km, 0km] } }").Replace(
             "capacity: { kg: 10 } }", "skills: fridge }", StringComparison.Ordinal))
-            .ShouldBe(["town.yaml:12:26: requests[0].requires: found \"frigde\", which no vehicle has; expected a "
-                + "skill of a vehicle; did you mean \"fridge\"?"]);
+            .ShouldBe(["town.yaml:12:26: requests[0].requires: found \"frigde\", which no vehicle has (did you "
+                + "mean \"fridge\"?); expected a skill of a vehicle"]);
 }

@@ -142,7 +142,8 @@ public sealed class ServingInputTests
 
     [Theory]
     [InlineData("model: small", "model: smal", "did you mean")]
-    [InlineData("accelerator: H100", "accelerator: H200", "found \"H200\"; expected an accelerator: H100")]
+    [InlineData("accelerator: H100", "accelerator: H200",
+        "found \"H200\" (did you mean \"H100\"?); expected an accelerator: H100")]
     [InlineData("Qwen2.5-3B", "Llama-3.1-70B", "more accelerators can share it")]
     [InlineData("{ name: one,", "{ name: router,", "two agents called \"router\"")]
     [InlineData("accelerator: H100", "accelerator: H100, standby: true", "expected the section scaling")]

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Shouldly;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Reports.Pictures.Frames;
@@ -18,7 +19,7 @@ public sealed class LatenessTests : DispatcherTest
     {
         Serve(8, "firstToken: 100ms, perToken: 1s");
 
-        Explain("q-8").ShouldMatch(@"first token came after \S+ \(limit 0.1s\), because g was at q-1, .* first");
+        Explain("q-8").ShouldMatch(@"first token came after \S+ s \(limit 100 ms\), because g was at q-1, .* first");
         await ShouldCountAsync(8);
     }
 
@@ -29,7 +30,7 @@ public sealed class LatenessTests : DispatcherTest
     {
         Serve(requests, "firstToken: 1min, perToken: 1ms");
 
-        Explain("q-1").ShouldContain($"per token (limit 0.001s), {cause}");
+        Explain("q-1").ShouldContain($"per token (limit 1 ms), {cause}");
         await ShouldCountAsync(requests);
     }
 
@@ -58,8 +59,8 @@ public sealed class LatenessTests : DispatcherTest
               - { name: urgent, release: 10min, due: 5h, operations: [{ on: paint, takes: 30min }] }
             """);
 
-        Explain("urgent/1").ShouldContain("stood behind a/1 and b/1 in the queue of paint, which was open for 6600s "
-            + "meanwhile and busy for 6600s: that took 85800s");
+        Explain("urgent/1").ShouldContain("stood behind a/1 and b/1 in the queue of paint, which was open for "
+            + "1 h 50 min meanwhile and busy for 1 h 50 min: that took 23 h 50 min");
         await ShouldCountAsync(1);
     }
 
@@ -74,8 +75,8 @@ public sealed class LatenessTests : DispatcherTest
             faults: [{ at: '08:10', crash: van, repair: 1h }]
             """, "--set", "allocation.heartbeat=1min");
 
-        Explain("a").ShouldContain("that took 3600");
-        Explain("a").ShouldContain("on the way 1800");
+        Explain("a").ShouldContain("that took 1 h.");
+        Explain("a").ShouldMatch(@"on the way +30 min\n");
     }
 
     /// <summary>The van stands from 08:10 to 09:10, and there is no other to call.</summary>
@@ -111,8 +112,8 @@ public sealed class LatenessTests : DispatcherTest
             products: [{ name: p, at: [4h], due: 6h, operations: [{ on: m, takes: 4h }] }]
             """);
 
-        Explain("p-1/1").ShouldContain("the shift of m was closed until 2026-03-03 06:00: that took 57600s. "
-            + "The work paused at 2026-03-02 14:00 with 0.03s left; lengthen the shift, or set pause: false.");
+        Explain("p-1/1").ShouldContain("the shift of m was closed until 2026-03-03 06:00: that took 16 h. "
+            + "The work paused at 2026-03-02 14:00 with 30 ms left; lengthen the shift, or set pause: false.");
         Explain("--agent=m").ShouldContain("worked 17 %");
     }
 
@@ -129,7 +130,7 @@ public sealed class LatenessTests : DispatcherTest
               - { name: j, release: 20h, due: 40h, operations: [{ on: saw, takes: 5h }, { on: drill, takes: 4h }] }
             """);
 
-        Explain("j/2").ShouldContain("the shift of drill was closed until 46:00: that took 57600s.");
+        Explain("j/2").ShouldContain("the shift of drill was closed until 46:00: that took 16 h.");
     }
 
     [Theory]
@@ -161,9 +162,9 @@ public sealed class LatenessTests : DispatcherTest
             faults: [{ at: 20s, slow: r, factor: 0.5, for: 80s }]
             """);
 
-        Explain("t").ShouldContain("30s late, because a fault slowed r to 50 % of its speed from 20s on");
-        Explain("t").ShouldContain("that cost 40s");
-        Explain("t").ShouldContain("work 100s, on the way or waiting to begin 90s");
+        Explain("t").ShouldContain("30 s late, because a fault slowed r to 50 % of its speed from 20 s on");
+        Explain("t").ShouldContain("that cost 40 s");
+        Explain("t").ShouldMatch(@"work +100 s\n  on the way or waiting to begin  90 s");
     }
 
     [Fact]
@@ -176,7 +177,7 @@ public sealed class LatenessTests : DispatcherTest
             tasks: [{ name: t, at: [100m, 0m], duration: 20s, due: 60s }]
             """);
 
-        Explain("t").ShouldContain("60s late, because r was on its way or waiting until 110s: that took 100s");
+        Explain("t").ShouldContain("60 s late, because r was on its way or waiting until 110 s: that took 100 s");
     }
 
     [Theory]
@@ -280,8 +281,9 @@ public sealed class LatenessTests : DispatcherTest
 
     private string Explain(string task)
     {
+        int start = _out.ToString().Length;
         Do("explain", "last", task);
-        return _out.ToString().TrimEnd().Split('\n')[^1];
+        return _out.ToString()[start..].Split("\nHistory of ")[0];
     }
 
     private async Task ShouldCountAsync(int late)
@@ -294,7 +296,7 @@ public sealed class LatenessTests : DispatcherTest
         var page = new PlaybackReader(await playback.ReadAsync(new PlaybackLimits()));
         FinalOutcome start = await new RunOutcomes(archive).OfAsync(id, CancellationToken.None);
 
-        _out.ToString().Contains($" {late} task{(late == 1 ? "" : "s")} late", StringComparison.Ordinal)
+        Regex.IsMatch(_out.ToString(), $" {late} (order|job|request){(late == 1 ? "" : "s")} late")
             .ShouldBe(late > 0);
         start.Figures.Single(figure => figure.Role == "late").Value.ShouldBe(late);
         page.Column<uint>(page.Header.Figures.Single(figure => figure.Role == "late").Values)[^1].ShouldBe((uint)late);

@@ -21,8 +21,8 @@ public class RecordShapeTests
     public void All_problems_of_a_section_are_reported_at_once() =>
         Refusals<Drones>("mess: 3\nmass: 5\nrange: 0m\ncolour: matt").ShouldBe([
             "f:1:1: count: found nothing; expected a whole number from 1 to 10",
-            "f:1:1: mess: found the unknown field \"mess\"; expected only count, mass, range, colour; did you mean "
-                + "\"mass\"?",
+            "f:1:1: mess: found the unknown field \"mess\" (did you mean \"mass\"?); expected only count, mass, "
+                + "range, colour",
             "f:2:7: mass: found 5; expected a mass of at least 0kg, such as 250g, 1.5kg or 2t; write the unit",
             "f:3:8: range: found \"0m\"; expected a length above 0m, such as 20m, 1.5km or 250mm; drones have a size",
             "f:4:9: colour: found \"matt\"; expected one of matt-black, red",
@@ -70,8 +70,8 @@ public class RecordShapeTests
         (swarm.Drones.Count, swarm.Seed, swarm.Squad).ShouldBe((4, 7, "alpha"));
         Refusals<Swarm>("{count: 7}").ShouldBe(["f:1:9: count: found 7; expected a number that is not unlucky"]);
         Refusals<Swarm>("{counts: 4}").ShouldContain(
-            "f:1:2: counts: found the unknown field \"counts\"; expected only count, mass, range, colour, seed, squad; "
-                + "did you mean \"count\"?");
+            "f:1:2: counts: found the unknown field \"counts\" (did you mean \"count\"?); expected only count, "
+                + "mass, range, colour, seed, squad");
     }
 
     [Fact]
@@ -80,7 +80,8 @@ public class RecordShapeTests
         Read<Failure>("{at: 1s, crash: d-1}").ShouldBe(new Crash(new SimDuration(1_000_000), "d-1"));
         Read<Failure>("{at: 1s, cut: true}").ShouldBeOfType<Cut>();
         Refusals<Failure>("crsh: d-1").ShouldBe([
-            "f:1:1: found a map with crsh; expected a failure: a map with one of crash, cut; did you mean \"crash\"?"]);
+            "f:1:1: found a map with crsh (did you mean \"crash\"?); "
+                + "expected a failure: a map with one of crash, cut"]);
         Refusals<Failure>("{at: 0, crash: d, cut: true}").ShouldHaveSingleItem().ShouldContain("unknown field \"cut\"");
     }
 
@@ -90,7 +91,7 @@ public class RecordShapeTests
         Read<Form>("{type: circle, radius: 3}").ShouldBe(new Circle(3));
         Read<Form>("{type: line}").ShouldBe(new Line());
         Refusals<Form>("{type: cirle}").ShouldBe(
-            ["f:1:8: type: found \"cirle\"; expected one of circle, line; did you mean \"circle\"?"]);
+            ["f:1:8: type: found \"cirle\" (did you mean \"circle\"?); expected one of circle, line"]);
         Refusals<Form>("{radius: 3}").ShouldBe(["f:1:1: type: found nothing; expected one of circle, line"]);
         Refusals<Form>("{type: line, radius: 3}").ShouldHaveSingleItem().ShouldContain("expected no fields");
     }

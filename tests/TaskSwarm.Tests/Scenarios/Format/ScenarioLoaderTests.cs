@@ -235,15 +235,15 @@ public class ScenarioLoaderTests
     [Theory]
     [InlineData("guards.count=twelve",
         "--set guards.count=twelve: guards.count: found \"twelve\"; expected a whole number from 1 to 1000")]
-    [InlineData("guards.cuont=3", "--set guards.cuont=3: guards.cuont: found the unknown field \"cuont\"; expected "
-        + "only count, mass, speed, battery, squad; did you mean \"count\"?")]
+    [InlineData("guards.cuont=3", "--set guards.cuont=3: guards.cuont: found the unknown field \"cuont\" (did you "
+        + "mean \"count\"?); expected only count, mass, speed, battery, squad")]
     [InlineData("guards", "--set guards: found \"guards\"; expected path=value, such as network.loss=1% or "
         + "faults[0].at=20s, or path[]=value to add to a list")]
     [InlineData("faults[0].at=2s", "--set faults[0].at=2s: faults: found nothing; "
         + "expected a list with an item [0]; the first is [0]")]
-    [InlineData("faults[]={at: 1s, crush: guard-1}", "--set faults[]={at: 1s, crush: guard-1}: faults[0]: found "
-        + "a map with at, crush; expected a fault: a map with one of crash, cut, partition, slow, silence, lie, mtbf; "
-        + "did you mean \"crash\"?")]
+    [InlineData("faults[]={at: 1s, crush: guard-1}", "--set faults[]={at: 1s, crush: guard-1}: faults[0]: found a "
+        + "map with at, crush (did you mean \"crash\"?); expected a fault: a map with one of crash, cut, "
+        + "partition, slow, silence, lie, mtbf")]
     [InlineData("name[]=x", "--set name[]=x: name: found \"by-night\" at s.yaml:3:7; expected a list to add to")]
     [InlineData("faults[].at=2s", "--set faults[].at=2s: found \"faults[].at=2s\"; expected path=value, such as "
         + "network.loss=1% or faults[0].at=20s, or path[]=value to add to a list")]

@@ -213,7 +213,7 @@ internal sealed class MissionRoutes(FlightFile file, MapSite site, Vec3 home, do
                 _isFlying = false;
                 break;
             case MavCommand.ReturnToLaunch when _isFlying:
-                file.Note("returns to launch at 80 % of drones.maxSpeed, whatever the autopilot's settings");
+                file.Note("the plan has no speed for the way home, which is flown at 80 % of the top speed");
                 EndRoute(0, RouteEnd.LandHome);
                 _at = _home;
                 _isFlying = false;

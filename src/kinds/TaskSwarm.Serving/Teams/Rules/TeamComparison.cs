@@ -38,13 +38,13 @@ internal sealed class TeamComparison(TeamPlan plan, TeamBaselines baselines, Sha
         if (strongest is not null)
         {
             yield return VerdictOn(strongest);
-            yield return $"  that rival  {strongest.Result.Brief(plan.HasPrices)}: {strongest.Models}";
+            yield return $"  that rival  {strongest.Result.Brief(plan.HasPrices)}, by {strongest.Models}";
         }
 
         if (baselines.Alone is not [])
         {
             ShareAndPrice best = baselines.Alone[baselines.Best];
-            yield return $"  best model  {best.Brief(plan.HasPrices)}: {plan.TitleOf(baselines.Best)}";
+            yield return $"  best model  {best.Brief(plan.HasPrices)}, by {plan.TitleOf(baselines.Best)}";
             if (plan.Table.Models.Length < plan.Members.Count || plan.Options.Deadline is not null)
             {
                 yield return "All but the team leave out live models and deadlines.";

@@ -23,7 +23,7 @@ public sealed class MapFileTests
         map.Waypoints.ShouldBeAt(0, 0, 10, East / 5, 0, 12, East / 5, North / 5, 12);
         _notes.ShouldBe(
         [
-            "a.plan: returns to launch at 80 % of drones.maxSpeed, whatever the autopilot's settings",
+            "a.plan: the plan has no speed for the way home, which is flown at 80 % of the top speed",
             "a.plan: left out commands that move no drone: MAV_CMD 206",
         ]);
     }

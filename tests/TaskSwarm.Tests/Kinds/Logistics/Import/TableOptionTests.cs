@@ -206,7 +206,7 @@ public sealed partial class TableOptionTests : DispatcherTest
             """), "--vehicles", Save("vehicles.csv", Van));
 
         Said.ShouldStartWith("""
-            orders.csv: 2 rows of requests
+            orders.csv: 2 rows of orders
               id      name: a
               lat     lat (deg): 48.1
               lon     lon (deg): 11.5

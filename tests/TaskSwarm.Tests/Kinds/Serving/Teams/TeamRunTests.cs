@@ -200,7 +200,7 @@ public sealed class TeamRunTests : TeamTest
 
         JsonNode price = sweep["metrics"]!.AsArray().Single(m => (string)m!["name"]! == "outcomes.cost.per.task.usd")!;
         ((double)price["results"]![0]!["mean"]!).ShouldBe(0.01, tolerance: 1e-9);
-        File.ReadAllText(plot).ShouldContain("outcomes correct share over outcomes cost per task usd");
+        File.ReadAllText(plot).ShouldContain("accuracy over cost per task");
     }
 
     [Fact]

@@ -1,0 +1,52 @@
+using Shouldly;
+using TaskSwarm.Hosting;
+using Xunit;
+
+namespace TaskSwarm.Tests.App;
+
+public sealed class MetricLabelTests : CommandLineTest
+{
+    /// <summary>Other tests hold that <c>interface</c> lists every metric that the sources set.</summary>
+    [Fact]
+    public void Every_shipped_metric_has_a_written_label_that_no_other_of_its_kind_has()
+    {
+        Call(Shipped.Catalog, "interface");
+        ILookup<string, string> keys = _out.ToString().Split(Environment.NewLine).Select(line => line.Split(' '))
+            .Where(words => words[0] == "metric").ToLookup(words => words[1], words => words[2].Replace('*', 'x'));
+
+        keys["logistics"].ShouldNotBeEmpty();
+        keys.SelectMany(kind => kind).Where(key => MetricLabel.Find(key) is null)
+            .ShouldBeEmpty("has no label: add it to src/TaskSwarm.Hosting/MetricLabels.cs");
+        keys.SelectMany(kind => kind.Union(keys["any"]).CountBy(key => MetricLabel.Of(key).Title))
+            .Where(label => label.Value > 1).ShouldBeEmpty();
+    }
+
+    [Theory]
+    [InlineData("height.highest.m", 40.08, "max altitude", "40.1 m")]
+    [InlineData("requests.within.level.share", 0.8067, "on time", "80.7 %")]
+    [InlineData("stops.on.time.share", 0.99996, "stops on time", "99.9 %")]
+    [InlineData("model.accuracy", 0.854, "accuracy", "85.4 %")]
+    [InlineData("outcomes.cost.per.task.usd", 0.019713, "cost per task", "0.0197 USD")]
+    [InlineData("latency.seconds.p50", 0.25, "median latency", "250 ms")]
+    [InlineData("latency.seconds.p99", 0.25, "99th-percentile latency", "250 ms")]
+    [InlineData("vehicle.van.2.hours", 1.5, "van.2: time in use", "1 h 30 min")]
+    [InlineData("network.bytes", 2_500_000, "data sent", "2.5 MB")]
+    [InlineData("energy.kj", 2500, "energy used", "2.5 MJ")]
+    public void A_metric_is_shown_with_its_label_and_unit(string key, double value, string label, string text)
+    {
+        MetricLabel.Of(key).Title.ShouldBe(label);
+        MetricLabel.Of(key).WriteRounded(value).ShouldBe(text);
+    }
+
+    [Theory]
+    [InlineData("picks.wait.seconds.p95", 0.25, "picks wait 95 %", "250 ms")]
+    [InlineData("picks.success.rate", 0.5, "picks success rate", "50 %")]
+    [InlineData("picks.per.second", 4, "picks", "4/s")]
+    [InlineData("speed.metres.per.second", 4, "speed", "4 m/s")]
+    [InlineData("bumps", 3, "bumps", "3")]
+    public void A_metric_of_a_user_is_shown_by_the_words_of_its_key(string key, double value, string label, string text)
+    {
+        MetricLabel.Of(key).Title.ShouldBe(label);
+        MetricLabel.Of(key).Write(value).ShouldBe(text);
+    }
+}
