@@ -1,4 +1,3 @@
-using System.Globalization;
 using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Agents;

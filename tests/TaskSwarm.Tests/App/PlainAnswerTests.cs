@@ -37,12 +37,25 @@ public sealed class PlainAnswerTests : CommandLineTest
     [Fact]
     public void An_explanation_begins_with_the_cause_and_a_table_of_rounded_times()
     {
-        RunDay();
+        // Work opens 10 s after the start of the run, and due times count from then.
+        File.WriteAllText(DayFile, """
+            taskswarm: 1
+            kind: assignment
+            name: day
+            duration: 1h
+            agents: [{ name: ann }]
+            tasks: [{ name: cake, duration: 600.123s, due: 4min }]
+            """);
+        Do(ExitCode.Done, "run", DayFile, "--host", "sequential");
 
         string[] paragraphs = Do(ExitCode.Done, "explain", "last", "cake").Split("\n\n");
 
-        paragraphs[0].ShouldStartWith("cake was done by van at 10 min, 6 min late, because ");
-        paragraphs[1].ShouldBe("Where the time went:\n  on the way  10 min");
+        paragraphs[0].ShouldStartWith("cake was done by ann at 10 min 10 s, 6 min late, because the work itself");
+        paragraphs[1].ShouldBe("""
+            Where the time went:
+              work                     10 min
+              waiting for its release  10 s
+            """);
         paragraphs[2].ShouldNotMatch(@"\ds\b");
     }
 
