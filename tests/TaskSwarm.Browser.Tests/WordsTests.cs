@@ -104,7 +104,7 @@ public sealed class WordsTests(WatchedStore store) : PageTest(store)
 
         await OpenTabAsync(page, "Story");
         ILocator troubles = page.GetByRole(AriaRole.List, new() { Name = "What went wrong" });
-        string sentence = $"{taken.Distinct().Count()} tasks taken back: van-1 stopped answering";
+        string sentence = $"{taken.Distinct().Count()} orders taken back: van-1 stopped answering";
         await troubles.GetByRole(AriaRole.Listitem).Filter(new() { HasText = sentence }).Locator(".time").ClickAsync();
         await Expect(page.Locator(".lines")).ToContainTextAsync(sentence);
         (await troubles.InnerTextAsync()).ShouldNotMatch(Jargon);

@@ -10,6 +10,7 @@ function troublesWith(moments) {
   const columns = ['time', 'kind', 'agent', 'task', 'text'].map((name) => `moment.${name}`);
   const run = {
     header: {
+      run: { noun: 'order' },
       end: 10_000, agents: ['van', 'bike', 'car'], tasks: [...'abcdef'],
       momentKinds: moments.map((moment) => moment[1]), texts: moments.map((moment) => moment[4]),
     },
@@ -25,7 +26,7 @@ test('Tasks are told together only for one reason and one agent, and each is cou
     silent(0), silent(1), silent(2), silent(0), silent(3, 1), [101, 'return', 0, 4, 'no room'],
     [101, 'loss', -1, 5, 'no room'],
   ]), [
-    '3 tasks taken back: van stopped answering (a, b, c)', 'd taken back: bike stopped answering',
+    '3 orders taken back: van stopped answering (a, b, c)', 'd taken back: bike stopped answering',
     'e taken back: no room', 'f not done: no room',
   ]);
 });
@@ -39,7 +40,7 @@ test('A task that goes on waiting is told once, and details that differ are left
 test('One name is never left out for "and 1 more"', () => {
   const late = (count) => troublesWith(Array.from({ length: count }, (_, task) => [task, 'late', -1, task, '5 s']));
   assert.deepEqual(
-    [1, 4, 5].flatMap(late), ['a late by 5 s', '4 tasks late (a, b, c, d)', '5 tasks late (a, b, c and 2 more)']);
+    [1, 4, 5].flatMap(late), ['a late by 5 s', '4 orders late (a, b, c, d)', '5 orders late (a, b, c and 2 more)']);
 });
 
 test('The faults of a kind are among what went wrong, and recoveries are not', () => {

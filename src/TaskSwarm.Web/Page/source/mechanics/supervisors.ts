@@ -71,7 +71,8 @@ export class SupervisorsPanel implements Panel {
     const crashes = mechanicsOf(run).crashes.filter((crash) => crash.agent === agent && crash.at <= time);
     const isOver = ({ until }: Crash): boolean => until !== null && until <= time;
     const counts: [number, string][] = [
-      [held, 'open task'], [crashes.filter((crash) => isOver(crash) && crash.successor === null).length, 'restart'],
+      [held, `open ${run.header.run.noun}`],
+      [crashes.filter((crash) => isOver(crash) && crash.successor === null).length, 'restart'],
       [crashes.filter(({ directive }) => directive === 'escalate').length, 'escalation'],
     ];
     const endOf = ({ successor }: Crash): string =>

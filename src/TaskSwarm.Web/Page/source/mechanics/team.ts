@@ -58,7 +58,7 @@ export class TeamPanel implements Panel {
       flows, `From model to model${inRun(session)}: ${tasks} so far${right}`,
       drawFlows(ways, flows.clientWidth, HEIGHT));
     show(
-      rivals, 'Right answers over USD a task: the team so far, and each model alone on all tasks',
+      rivals, 'Accuracy over cost per task (USD): the team so far, and each model alone on all tasks',
       drawRivals(all, rivals.clientWidth));
   }
 }

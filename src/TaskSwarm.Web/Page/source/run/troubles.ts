@@ -14,6 +14,8 @@ export interface Trouble {
   reason: string;
   /** The tasks that a kind's own fault concerns. */
   tasks: string[];
+  /** What the run calls a task, if the names are those of tasks. */
+  noun?: string;
 }
 
 /** What is said of one and of several; a kind's own faults bring their words. */
@@ -81,7 +83,7 @@ export function troubleOf(run: Playback, group: Moment[]): Trouble {
   const agents = [...new Set(group.map(({ agent }) => agentName(run, agent)))];
   const isAlike = group.every((mark) => mark.text === text);
   const reason = kind === 'late' ? (group.length > 1 ? '' : text) : isAlike ? text : text.replace(DETAILS, '');
-  return OF_TASKS.has(kind) ? { at, kind, reason, names: tasks, tasks: [] }
+  return OF_TASKS.has(kind) ? { at, kind, reason, names: tasks, tasks: [], noun: run.header.run.noun }
     : { at, kind, reason, names: agents, tasks };
 }
 
@@ -89,13 +91,15 @@ export function troubleOf(run: Playback, group: Moment[]): Trouble {
  * The sentence of a trouble in three parts: `9 tasks`, ` taken back`, `: van-1 stopped answering (order-05, …)`.
  * @param isBrief leaves out the names of more than two
  */
-export function partsOf({ kind, names, reason, tasks }: Trouble, isBrief = false): [string, string, string] {
+export function partsOf(
+  { kind, names, reason, tasks, noun = 'task' }: Trouble, isBrief = false,
+): [string, string, string] {
   if (kind === 'cut') {
     return ['', '', reason];
   }
 
   const isCounted = names.length > 2;
-  const who = isCounted ? `${formatNumber(names.length)} ${OF_TASKS.has(kind) ? 'tasks' : 'agents'}`
+  const who = isCounted ? `${formatNumber(names.length)} ${OF_TASKS.has(kind) ? `${noun}s` : 'agents'}`
     : names.join(' and ') || 'A task';
   const named = isCounted ? (isBrief ? [] : names) : tasks;
   const more = named.length > MOST_NAMES + 1 ? ` and ${formatNumber(named.length - MOST_NAMES)} more` : '';

@@ -88,7 +88,7 @@ function listTroubles(session: Session, run: Playback): HTMLElement[] {
   const found = findings.slice(0, most / 2);
   const shown = troubles.slice(0, most - reasons.length - found.length);
   const left = troubles.length - shown.length;
-  return troubles.length === 0 && shortfall === '' ? [create('p', {}, 'No fault, and no task late or taken back.')] : [
+  return troubles.length === 0 && shortfall === '' ? [create('p', {}, 'No fault, and nothing late or taken back.')] : [
     create('p', {}, create('strong', {}, shortfall)),
     create(
       'ul', {}, ...found.map((finding) => create('li', {}, create('time', {}, 'audit'), finding)),
