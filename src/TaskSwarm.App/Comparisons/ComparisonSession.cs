@@ -195,7 +195,7 @@ internal sealed class ComparisonSession(
         StressResult result = StressSearch.Of(plan, results) ?? throw new UsageException(
             $"{plan.File}: " + (calm.Facts is { Error: null }
                 ? $"does no task, so there is no work to lose; '{CommandLine.Program} sweep' compares any metric"
-                : $"fails without any trouble: {calm.Facts?.Error ?? calm.Reason}"));
+                : $"fails without any further fault: {calm.Facts?.Error ?? calm.Reason}"));
         var report = new StressReport(plan, calm.Facts!, result);
         terminal.Out.WriteLines(parsed.GetValue(options.Format) == "json" ? [report.Json()] : report.Lines());
         string? plot = parsed.GetValue(options.Plot);

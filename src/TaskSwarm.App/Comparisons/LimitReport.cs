@@ -14,7 +14,7 @@ internal sealed class LimitReport(Safeguard safeguard, StressResult result, Func
         string rule = Invariant($"the {safeguard.Name} of {safeguard.Asked:0.##} m");
         if (result.Limits.Count == 0)
         {
-            yield return Invariant($"{rule} fails without any trouble: {result.Calm.Distance:0.##} m");
+            yield return Invariant($"{rule} fails without any further fault: {result.Calm.Distance:0.##} m");
             yield break;
         }
 

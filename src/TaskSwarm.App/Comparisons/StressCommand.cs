@@ -36,7 +36,7 @@ internal sealed class StressCommand(Terminal terminal, ScenarioCatalog catalog)
     };
 
     public Command Build() => new DocumentedCommand(
-        "stress", "Find the crashes and network troubles that cost a scenario most",
+        "stress", "Find the crashes and network faults that cost a scenario most",
         "stress city-couriers", "stress scenario.yaml --runs 200 --plot loss.png",
         "stress scenario.yaml --storms 1000",
         "stress scenario.yaml --set supervision.succession=none --strict")

@@ -34,12 +34,12 @@ internal sealed class StressReport(ComparisonPlan plan, StressFacts calm, Stress
         string name = plan.Scenario;
         if (result.Calm.Failure is string failure)
         {
-            yield return $"{name} fails without any trouble: {failure}";
+            yield return $"{name} fails without any further fault: {failure}";
         }
 
         int harmful = result.Tried.Count(static trial => trial.Harm != default);
         int losing = result.Tried.Count(static trial => trial.Harm is { Undone: > 0 } or { Fails: true });
-        yield return $"{name}: of {Readable.Of(result.Tried.Count, "trouble")}, {Readable.Count(losing)} "
+        yield return $"{name}: of {Readable.Of(result.Tried.Count, "fault")}, {Readable.Count(losing)} "
             + $"cost {Noun}s and {Readable.Count(harmful - losing)} only time";
         if (result.Untried > 0)
         {
@@ -51,7 +51,7 @@ internal sealed class StressReport(ComparisonPlan plan, StressFacts calm, Stress
             yield return "  links that state their own loss or jitter have kept it";
         }
 
-        yield return $"  without trouble: {Readable.Count(result.Calm.Done)} of "
+        yield return $"  without them: {Readable.Count(result.Calm.Done)} of "
             + $"{Readable.Of(calm.Tasks, Noun)} done in {Readable.Time(result.Calm.Seconds)}"
             + (result.Calm.Late > 0 ? $", {Readable.Of(result.Calm.Late, LateThing)} late" : "");
         foreach (Trial trial in result.Worst)
@@ -89,7 +89,7 @@ internal sealed class StressReport(ComparisonPlan plan, StressFacts calm, Stress
             $"{plan.Scenario}, seed {plan.Seeds[0]}",
             [
                 new BandPanel(
-                    "Work done on a lossy network", "messages lost (%)", "tasks done (%)",
+                    "Work done on a lossy network", "messages lost (%)", $"{Noun}s done (%)",
                     [new Band("", [.. points.OrderBy(static point => point.X)])]),
             ]);
     }

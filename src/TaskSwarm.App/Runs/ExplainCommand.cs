@@ -26,8 +26,8 @@ internal sealed class ExplainCommand(Terminal terminal, ScenarioCatalog catalog)
     }.Does(parsed => parsed.GetValue(_task) is null == parsed.GetValue(_agent) is null
         ? throw new UsageException(
             "explain: expected either a task or --agent ID, after the run; such as: explain last order-12")
-        : _store.UseRun(
-            terminal, parsed, _run,
+        : _store.Use(
+            parsed, _run,
             (archive, run) => Explain(archive, run, parsed.GetValue(_task), parsed.GetValue(_agent))));
 
     private int Explain(RunArchive archive, PersistedRun run, string? task, string? agent)
@@ -82,7 +82,7 @@ internal sealed class DiffCommand(Terminal terminal, ScenarioCatalog catalog)
         ? throw new UsageException(
             $"{file}: diff compares stored runs, since a plan's times and costs depend on a scenario FILE. Run it:",
             "  " + ShellCommand.AsStarted(terminal, ShellCommand.Of(["run", "FILE", "--from-plan", file, "--as-is"])))
-        : _store.UseRun(terminal, parsed, _first, (archive, first) =>
+        : _store.Use(parsed, _first, (archive, first) =>
             FileForRun.Guard(terminal, parsed.GetValue(_second), () => Show(parsed, archive, first))));
 
     private int Show(ParseResult parsed, RunArchive archive, PersistedRun first)

@@ -59,7 +59,7 @@ internal sealed class ExportCommand(Terminal terminal, ScenarioCatalog catalog)
         "export", "Export a stored run for pandas, DuckDB, Excel and other tools", Examples)
     {
         _run, _format, _out, _force, _from, _to, _rate, _origin, _store,
-    }.Does(parsed => _store.UseRun(terminal, parsed, _run, (archive, run) => Export(archive, run, parsed)));
+    }.Does(parsed => _store.Use(parsed, _run, (archive, run) => Export(archive, run, parsed)));
 
     private int Export(RunArchive archive, PersistedRun run, ParseResult parsed)
     {

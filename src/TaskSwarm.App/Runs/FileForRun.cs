@@ -1,7 +1,5 @@
-using System.CommandLine;
 using TaskSwarm.App.Output;
 using TaskSwarm.App.Scenarios;
-using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Store;
 
 namespace TaskSwarm.App.Runs;
@@ -36,10 +34,4 @@ internal static class FileForRun
                 "  " + ShellCommand.AsStarted(terminal, ShellCommand.Of(["run", run, .. options])));
         }
     }
-
-    /// <summary>As <c>StoreOption.Use</c>, with <see cref="Guard"/>.</summary>
-    public static int UseRun(
-        this StoreOption store, Terminal terminal, ParseResult parsed, Argument<string> run,
-        Func<RunArchive, PersistedRun, int> use) =>
-        Guard(terminal, parsed.GetValue(run), () => store.Use(parsed, run, use));
 }

@@ -114,8 +114,8 @@ internal sealed class ContinuationOptions(Terminal terminal, ScenarioCatalog cat
     public int Use(ParseResult parsed, Func<Continuation, int> use)
     {
         ClusterRunSettings? nodes = _nodes.Read(parsed, _host);
-        return _store.UseRun(
-            terminal, parsed, Run, (archive, run) => use(new Continuation(parsed, archive, run, nodes)));
+        return _store.Use(
+            parsed, Run, (archive, run) => use(new Continuation(parsed, archive, run, nodes)));
     }
 
     public RunOutput Output(Continuation from) => new(

@@ -77,9 +77,9 @@ internal sealed class RunsCommand(Terminal terminal, ScenarioCatalog catalog)
             return ExitCode.Done;
         }
 
-        terminal.DrawOut(console => console.Write(RunListText.Details(run)));
-        terminal.Out.WriteLine();
         new RunOutput(terminal, json: false, parsed.GetValue(_all), parsed.GetValue(_store)).Show(run);
+        terminal.Out.WriteLine();
+        terminal.DrawOut(console => console.Write(RunListText.Details(run)));
         return ExitCode.Done;
     }
 

@@ -68,6 +68,10 @@ internal sealed class StoreOption : Option<string?>
         }
     }
 
-    public int Use(ParseResult parsed, Argument<string> run, Func<RunArchive, PersistedRun, int> use) => Use(
-        parsed, archive => use(archive, archive.OpenAsync(parsed.GetRequiredValue(run)).GetAwaiter().GetResult()));
+    public int Use(ParseResult parsed, Argument<string> run, Func<RunArchive, PersistedRun, int> use)
+    {
+        string id = parsed.GetRequiredValue(run);
+        return FileForRun.Guard(
+            _terminal, id, () => Use(parsed, archive => use(archive, archive.OpenAsync(id).GetAwaiter().GetResult())));
+    }
 }

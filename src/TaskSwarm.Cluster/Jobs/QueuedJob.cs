@@ -98,7 +98,7 @@ internal sealed class QueuedJob(JobRow row, long first)
         bool lacksStorms = Order!.Plan!.Storms is int storms && new StormTrials(storms, Results).Error is not null;
         bool hasFailed = Order.Plan.StressRuns is null ? Row.Failed > 0 : Row.Ended == 1 || lacksStorms;
         string reason = Results.Where(static r => !r.Value.IsComplete).OrderBy(static r => r.Key)
-            .Select(static r => $"trial {r.Key}: {r.Value.Reason}").FirstOrDefault("no trouble to try");
+            .Select(static r => $"trial {r.Key}: {r.Value.Reason}").FirstOrDefault("no fault to try");
         JobRow ended = Row with { State = "completed", Trials = Row.Ended, Detail = "" };
         return new JobChange(hasFailed ? ended with { State = "failed", Detail = reason } : ended, []);
     }

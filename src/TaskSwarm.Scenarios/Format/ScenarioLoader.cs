@@ -288,7 +288,7 @@ public sealed partial class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, S
         {
             problems.Add(
                 new SourcePlace("fork", 0, 0), path, $"a change at {at}", $"none, because {reason}",
-                "run the scenario anew with --set");
+                "run the scenario again with --set");
         }
     }
 

@@ -111,7 +111,7 @@ internal sealed class StateTransfer(RunCore parent, RunCore branch)
         if (down is not null)
         {
             throw new InvalidOperationException(
-                $"{down.Name} is down then, so nobody could plan anew; fork before its crash or after its return");
+                $"{down.Name} is down then, so nobody could plan again; fork before its crash or after its return");
         }
 
         branch.RemovePending(e => e.Payload switch

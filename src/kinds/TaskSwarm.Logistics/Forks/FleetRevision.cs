@@ -25,7 +25,7 @@ internal sealed class FleetRevision(FleetPlan before, FleetPlan after, ForkPoint
         if (after.Districts is not null && requests.Count > 0)
         {
             throw new InvalidOperationException(
-                "with districts it can add orders, but not change or cancel them; run the scenario anew with --set");
+                "with districts it can add orders, but not change or cancel them; run the scenario again with --set");
         }
 
         foreach (int vehicle in vehicles.Where(vehicle => vehicle < _vehicles.Length))

@@ -12,7 +12,7 @@ internal sealed record PlanSection(
     [Agents("names or patterns of orders that keep their vehicle, and of vehicles that keep their routes")]
     IReadOnlyList<Located<string>>? Pinned,
     [Field("true: tours begin and breaks are taken as the file says, and drivers wait at the door; false: they are "
-        + "planned anew (default: as the file says for vehicles whose stops are unchanged)")]
+        + "planned again (default: as the file says for vehicles whose stops are unchanged)")]
     bool? Timed,
     [Field("titles of the sheet's columns by their meaning, as in { vehicle: Truck, order: Ref }")]
     IReadOnlyList<KeyValuePair<string, string>>? Columns,

@@ -31,7 +31,7 @@ internal sealed class PlanTimes(ScenarioReading<LogisticsSections> scenario, Fle
             if (own.FirstOrDefault(s => s.Row.Timing.Departure is not null && DelayOf(van, s) is null) is { } off)
             {
                 warnings.Add(
-                    off.Row, $"this tour of {van.Name} begins outside its shift; its departure is planned anew");
+                    off.Row, $"this tour of {van.Name} begins outside its shift; its departure is planned again");
             }
 
             if (own.FirstOrDefault(s => s.Row is { IsEdited: true, Timing.Departure: not null }) is { } edited)
@@ -60,7 +60,7 @@ internal sealed class PlanTimes(ScenarioReading<LogisticsSections> scenario, Fle
             Route route = routes[own.Key];
             if (WhyStale(route, [.. own], written[own.First().Row.Vehicle]) is { } reason)
             {
-                scenario.Note($"{_section.File.Value}: the times of {route.Vehicle.Name} are planned anew: {reason}");
+                scenario.Note($"{_section.File.Value}: the times of {route.Vehicle.Name} are planned again: {reason}");
                 continue;
             }
 
@@ -77,7 +77,7 @@ internal sealed class PlanTimes(ScenarioReading<LogisticsSections> scenario, Fle
         ];
         if (unstarted.Length > 0)
         {
-            scenario.Note($"{_section.File.Value}: the times of {TableReading.Some(unstarted)} are planned anew: "
+            scenario.Note($"{_section.File.Value}: the times of {TableReading.Some(unstarted)} are planned again: "
                 + "no start row gives a departure");
         }
 

@@ -9,7 +9,7 @@ internal sealed class PlanWarnings(bool isAsIs)
     private readonly List<(SourcePlace Place, string Text)> _warnings = [];
 
     /// <summary>What becomes of an order that is not taken over.</summary>
-    public string Fate => isAsIs ? "left unserved" : "planned anew";
+    public string Fate => isAsIs ? "left unserved" : "planned again";
 
     public int Count => _warnings.Distinct().Count();
 

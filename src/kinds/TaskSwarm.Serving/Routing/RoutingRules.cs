@@ -17,7 +17,7 @@ internal abstract class RoutingRule(string name) : IAllocator
         Of("least-loaded", "the instance with the fewest requests", name => new LeastLoaded(name)),
         Of("two-choices", "the less loaded of two random instances", name => new TwoChoices(name)),
         Of(Cheapest, "the cheapest model that is good enough", name => new LeastCost(name)),
-        Of(Cascade, "the cheapest model first, a dearer one if its answer is doubtful", name => new LeastCost(name)),
+        Of(Cascade, "the cheapest model first, the next one if its answer is doubtful", name => new LeastCost(name)),
     ];
 
     public const string Cheapest = "cheapest";

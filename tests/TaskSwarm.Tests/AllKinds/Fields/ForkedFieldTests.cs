@@ -37,7 +37,7 @@ public sealed class ForkedFieldTests
     [InlineData(Chat, "requests[0].arrivals.count=29", "it moves or removes chat-30,")]
     [InlineData(Chat, "requests[0].arrivals.every=2s", "it moves or removes chat-1,")]
     [InlineData(Car, "vehicles[0].at=5s", "it moves the departure of car from or into the past")]
-    [InlineData(Caches, "delivery.contents.count=5", "since the start; run the scenario anew with --set")]
+    [InlineData(Caches, "delivery.contents.count=5", "since the start; run the scenario again with --set")]
     public void A_new_fork_is_refused_with_the_reason_and_a_stored_one_loads(string text, string set, string reason)
     {
         Load(text, set, At).Problems.ShouldHaveSingleItem().ToString().ShouldContain(reason);

@@ -108,8 +108,8 @@ public sealed class KeptPlanTests : DispatcherTest
         Said.ShouldContain("plan.csv:3:1: warning: order 'gone' is unknown; skipped");
         Said.ShouldContain("plan.csv:4:1: warning: order 'a' is cancelled; skipped");
         Said.ShouldContain("plan.csv:5:1: warning: b is also in line 2; skipped");
-        Said.ShouldContain("plan.csv:6:1: warning: vehicle 'lorry' is unknown; its orders are planned anew");
-        Said.ShouldContain("not in the plan, and planned anew: d");
+        Said.ShouldContain("plan.csv:6:1: warning: vehicle 'lorry' is unknown; its orders are planned again");
+        Said.ShouldContain("not in the plan, and planned again: d");
         $"{_metrics["requests.served"]} {_metrics["plan.moved"]}".ShouldBe("3 1");
     }
 

@@ -36,7 +36,7 @@ export const CHANGES: { title: string; make: Make; isPossible: (choices: Choices
   { title: 'Crash', make: crash, isPossible: ({ agentCount }) => agentCount > 0 },
   { title: 'Cut link', make: cut, isPossible: ({ agentCount }) => agentCount > 1 },
   { title: 'Slow down', make: slow, isPossible: ({ agentCount }) => agentCount > 0 },
-  { title: 'Add tasks', make: addTasks, isPossible: ({ tasks }) => tasks.length > 0 },
+  { title: 'Add work', make: addTasks, isPossible: ({ tasks }) => tasks.length > 0 },
   { title: 'Strategy', make: strategy, isPossible: ({ strategies }) => strategies.length > 1 },
   { title: 'Setting', make: setting, isPossible: ({ settings }) => settings.length > 0 },
 ];
@@ -108,7 +108,7 @@ function addTasks(choices: Choices): Change {
   like.addEventListener('change', copy);
   copy();
   return {
-    title: 'Add tasks',
+    title: 'Add work',
     element: fields(count, 'like', like, text),
     summary: () => `${count.value} more in ${chosen().list.path}, like ${String(chosen().entry['name'])}`,
     lines: () => {

@@ -24,7 +24,7 @@ const OUTCOMES: Record<string, string> = {
 export class StoryPanel implements Panel {
   readonly element: HTMLElement;
   private readonly search = create('input', {
-    type: 'search', placeholder: 'Find an agent or a task', 'aria-label': 'Find an agent or a task',
+    type: 'search', placeholder: 'Find by name', 'aria-label': 'Find by name',
   });
   private readonly found = create('ul', { class: 'found', 'aria-label': 'Found' });
   private readonly head = create('header', { class: 'story-head' });
@@ -75,7 +75,7 @@ export class StoryPanel implements Panel {
       : [...run.header.agents, ...run.header.tasks].filter((name) => name.toLowerCase().includes(wanted));
     names.sort((a, b) => Number(b.toLowerCase().startsWith(wanted)) - Number(a.toLowerCase().startsWith(wanted)));
     const note = names.length > MOST_FOUND ? `and ${formatNumber(names.length - MOST_FOUND)} more`
-      : wanted !== '' && names.length === 0 ? 'No agent or task has this name.' : null;
+      : wanted !== '' && names.length === 0 ? 'Nothing has this name.' : null;
     this.found.replaceChildren(
       ...names.slice(0, MOST_FOUND).map((name) => create('li', {}, subjectLink(this.session, 0, name))),
       ...(note === null ? [] : [create('li', { class: 'faint' }, note)]));
@@ -198,7 +198,7 @@ export class StoryPanel implements Panel {
     this.top.replaceChildren(
       ...(findings.length === 0 ? []
         : [create('h3', {}, 'What the audit found'), create('ul', { class: 'findings', tabindex: 0 }, ...findings)]),
-      create('p', { class: 'empty' }, 'Select an agent or a task in the world or the chart to read its story.'),
+      create('p', { class: 'empty' }, 'Select anything in the world or the chart to read its story.'),
       ...(troubles.length === 0 ? [] : [create('h3', {}, title)]));
     this.timeline.show(title, troubles.map((trouble) => ({
       at: trouble.at, kind: trouble.kind, describe: () => this.describeTrouble(trouble),

@@ -109,7 +109,7 @@ internal static class PlanFile
     /// </summary>
     private static IEnumerable<MissionItem> LayersOf(FlightFile file, JsonPart scan)
     {
-        file.Note("the rounds of a structure scan are worked out anew, and may differ from QGroundControl's");
+        file.Note("the rounds of a structure scan are worked out again, and may differ from QGroundControl's");
         GeoPoint[] outline = [.. scan["polygon"].Items.Select(PointOf)];
         var plane = new MapProjection(outline.FirstOrDefault());
         var zone = new MapZone("", ZoneRole.Area, MapZone.CornersOf(outline.Select(plane.ToPlane)));

@@ -57,14 +57,14 @@ public sealed class EditedSheetTests : DispatcherTest
     {
         Keep(sheet, "--as-is", "--set", change);
 
-        Said.ShouldContain("the times of van-1 are planned anew: " + reason);
+        Said.ShouldContain("the times of van-1 are planned again: " + reason);
         Sheet("what departure")[0].ShouldBe("start " + departure);
     }
 
     [Theory]
     [InlineData("vehicle,order,departure|van-1,,08:20|van-1,a,08:30|van-1,b,11:00", "--column what=COLUMN keeps them")]
     [InlineData("vehicle,what,order,Out|van-1,start,,08:20|van-1,,a,|van-1,,b,", "--column departure=Out keeps")]
-    [InlineData(Titles + A + B + C + End, "the times of van-1 are planned anew: no start row gives a departure")]
+    [InlineData(Titles + A + B + C + End, "the times of van-1 are planned again: no start row gives a departure")]
     public void Times_that_the_columns_cannot_keep_are_named(string sheet, string note)
     {
         Run(Town, "--from-plan", Save("plan.csv", sheet.Replace('|', '\n')), "--as-is");
