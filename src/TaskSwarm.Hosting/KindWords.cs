@@ -16,6 +16,7 @@ internal static class KindWords
     public static string EndReason(string kind, string recorded) => kind switch
     {
         _ when recorded == "no events left" => "the agents have nothing more to do",
+        "model-collaboration" => recorded.Replace("they get", "the models get", StringComparison.Ordinal),
         "logistics" => recorded.Replace("every request ", "every order ", StringComparison.Ordinal),
         "manufacturing" => recorded.Replace("every task ", "every operation ", StringComparison.Ordinal),
         _ => recorded,

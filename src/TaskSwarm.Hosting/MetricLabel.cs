@@ -85,6 +85,9 @@ internal sealed record MetricLabel(string Text, string Unit, string Part = "")
         // Nearly all must not read as all.
         MetricUnit.ShareOfOne when value is > 0.999 and < 1 => "99.9 %",
         MetricUnit.ShareOfOne when value >= 0.01 => (value * 100).ToString("0.#", CultureInfo.InvariantCulture) + " %",
+
+        // Best known results are published rounded.
+        "%" when Math.Abs(value) < 0.005 => "0 %",
         "km" when value is > 0 and < 1 => Readable.Significant(value * 1000, 3) + " m",
         "km" or "m" or "m/s" or "%" when Math.Abs(value) is >= 1 and < 100 =>
             $"{Readable.Significant(value, 3)} {Unit}",

@@ -1,4 +1,6 @@
+using Shouldly;
 using TaskSwarm.Scenarios;
+using Xunit;
 
 namespace TaskSwarm.Tests.Scenarios;
 
