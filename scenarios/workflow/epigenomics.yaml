@@ -9,7 +9,7 @@ seed: 1
 duration: 1h
 
 network: { latency: 1ms, jitter: 1ms }
-allocation: { strategy: heft, heartbeat: 1s }   # for mip, genetic and other searches, add --effort 0.05
+allocation: { strategy: heft, heartbeat: 1s, effort: 0.05 }   # effort: of mip, genetic and other searches
 
 planning: 10s                                 # all times of tasks count from its end
 units:

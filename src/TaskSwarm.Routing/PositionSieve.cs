@@ -54,7 +54,6 @@ internal sealed class RouteColumns
 /// <summary>
 /// Estimates the cost of a single stop at all positions of a tour, eight at a time, and sorts out those that are too
 /// late. It never refuses what segments accept. Each lane is computed by itself, so all processors find the same.
-/// Their minima differ only for NaN, which does not occur, and in the sign of zero, which no comparison sees.
 /// </summary>
 internal sealed class PositionSieve
 {
@@ -95,7 +94,7 @@ internal sealed class PositionSieve
             var latest = Vector256.LoadUnsafe(ref columns.Latest[first + k]);
             Vector256<float> fits = Vector256.LessThan(Vector256<int>.Indices, Vector256.Create(_count - k)).AsSingle()
                 & Vector256.LessThanOrEqual(leave, due)
-                & Vector256.LessThanOrEqual(Vector256.MaxNative(leave, ready) + service, latest);
+                & Vector256.LessThanOrEqual(Vector256.Max(leave, ready) + service, latest);
             if (fits.ExtractMostSignificantBits() == 0)
             {
                 none.StoreUnsafe(ref _costs[k]);
@@ -111,12 +110,12 @@ internal sealed class PositionSieve
                 (perWay * way) + (perTime * (timeIn + timeOut)) - Vector256.LoadUnsafe(ref columns.Cost[first + k]);
 
             Vector256<float> arrival = leave + (micros * timeIn);
-            Vector256<float> atNext = Vector256.MaxNative(arrival, ready) + service + (micros * timeOut);
+            Vector256<float> atNext = Vector256.Max(arrival, ready) + service + (micros * timeOut);
             fits &= Vector256.LessThanOrEqual(arrival, due) & Vector256.LessThanOrEqual(atNext, latest);
 
             cost = Vector256.ConditionalSelect(fits, cost, none);
             cost.StoreUnsafe(ref _costs[k]);
-            lowest = Vector256.MinNative(lowest, cost);
+            lowest = Vector256.Min(lowest, cost);
         }
 
         return Vector256.LessThanAny(lowest, Vector256.Create((float)limit));
@@ -130,12 +129,12 @@ internal sealed class PositionSieve
         var lowest = Vector256.Create((float)limit);
         for (int k = 0; k < _count; k += Lanes)
         {
-            lowest = Vector256.MinNative(lowest, Vector256.LoadUnsafe(ref _costs[k]));
+            lowest = Vector256.Min(lowest, Vector256.LoadUnsafe(ref _costs[k]));
         }
 
-        var half = Vector128.MinNative(lowest.GetLower(), lowest.GetUpper());
-        half = Vector128.MinNative(half, Vector128.Shuffle(half, Vector128.Create(2, 3, 0, 1)));
-        float cost = float.MinNative(half[0], half[1]);
+        var half = Vector128.Min(lowest.GetLower(), lowest.GetUpper());
+        half = Vector128.Min(half, Vector128.Shuffle(half, Vector128.Create(2, 3, 0, 1)));
+        float cost = float.Min(half[0], half[1]);
         halt = _first;
         if (cost >= (float)limit)
         {
