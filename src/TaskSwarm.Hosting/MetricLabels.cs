@@ -18,7 +18,7 @@ internal static class MetricLabels
         failures.elections                   | elections                        |
         failures.false.alarms                | false alarms                     |
         failures.interim.leaders             | interim leaders                  |
-        failures.lost.work.seconds           | work lost to failures            | s
+        failures.lost.work.seconds           | time lost since checkpoints      | s
         failures.recovered                   | crashes recovered from           |
         failures.recovery.seconds            | time to recover                  | s
         failures.successions                 | changes of leader                |

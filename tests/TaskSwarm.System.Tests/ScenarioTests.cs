@@ -32,6 +32,7 @@ public sealed class ScenarioTests(ScenarioTests.Databases databases) : IClassFix
         TaskSwarmProcess.Ended actors = databases.AsActors(scenario);
 
         ShouldHaveGoneWell(actors);
+        actors.Error.ShouldNotContain("warning");
         actors.Json["audit"]!["findings"]!.ToJsonString().ShouldBe("[]");
         actors.Digest.ShouldBe(PinnedDigests.Of(scenario) ?? databases.Oracle(scenario).Digest, PinnedDigests.Remedy);
     }

@@ -237,7 +237,14 @@ public abstract partial class ScenarioReading
     /// <param name="readByKind">Those of these fields that the kind reads itself, under every strategy.</param>
     public void WarnOfOtherStrategies(params IReadOnlyList<string> readByKind)
     {
+        const string Effort = "allocation.effort";
         Strategy strategy = Allocation.Strategy;
+        if (Allocation.Options.Effort < 1 && _context.Unused.IsInFile(Effort))
+        {
+            // It shortens the searches with which the file's own strategy is compared.
+            _context.Unused.Exempt([Effort]);
+        }
+
         if (strategy.Fields is { } read)
         {
             IEnumerable<string> unread = UnusedFields.OfStrategies.Except(read).Except(readByKind);

@@ -107,17 +107,6 @@ public sealed class PlainAnswerTests : CommandLineTest
         all.ShouldNotContain(" org-m");
     }
 
-    [Theory]
-    [InlineData("assignment", "two-valleys.yaml")]
-    [InlineData("formation-flight", "search-and-rescue.yaml")]
-    public void A_shipped_scenario_does_not_warn_about_itself(string kind, string file)
-    {
-        Call(Shipped.Catalog, "validate", WorkingCopy.PathOf("scenarios", kind, file)).ShouldBe(ExitCode.Done);
-
-        _out.ToString().ShouldNotContain("warning");
-        _error.ToString().ShouldBeEmpty();
-    }
-
     private string RunDay()
     {
         File.WriteAllText(DayFile, Day);

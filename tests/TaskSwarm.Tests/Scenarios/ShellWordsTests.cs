@@ -9,7 +9,7 @@ public sealed class ShellWordsTests
     [Theory]
     [InlineData("network.loss=1%", "network.loss=1%", "network.loss=1%", "network.loss=1%")]
     [InlineData("a,b", "a,b", "\"a,b\"", "\"a,b\"")]
-    [InlineData(@"C:\runs.db", @"'C:\runs.db'", @"C:\runs.db", @"C:\runs.db")]
+    [InlineData(@".\runs.db", @"'.\runs.db'", @".\runs.db", @".\runs.db")]
     [InlineData("Tom's day", @"'Tom'\''s day'", "\"Tom's day\"", "\"Tom's day\"")]
     [InlineData("Tom's $", @"'Tom'\''s $'", "\"Tom's $\"", "'Tom''s $'")]
     [InlineData("a=\"b\"", "'a=\"b\"'", "\"a=\"\"b\"\"\"", "'a=\"b\"'")]
@@ -25,8 +25,8 @@ public sealed class ShellWordsTests
     [Fact]
     public void PowerShell_calls_a_program_whose_path_has_a_space()
     {
-        ShellWords.Call([@"C:\My Tools\ts.exe"], Shell.PowerShell).ShouldBe("& \"C:\\My Tools\\ts.exe\"");
-        ShellWords.Call([@"C:\My Tools\ts.exe"], Shell.Cmd).ShouldBe("\"C:\\My Tools\\ts.exe\"");
+        ShellWords.Call([@".\My Tools\ts.exe"], Shell.PowerShell).ShouldBe("& \".\\My Tools\\ts.exe\"");
+        ShellWords.Call([@".\My Tools\ts.exe"], Shell.Cmd).ShouldBe("\".\\My Tools\\ts.exe\"");
     }
 
     [Fact]
