@@ -151,7 +151,8 @@ internal sealed record PlanDifference(
             facts.Metrics.GetValueOrDefault("cost.total", sheet.Routes.Tours.Sum(tour => tour.Cost)),
             facts.Metrics.GetValueOrDefault("distance.km", stops.Sum(s => s.Stop.Metres) / 1000),
             sheet.Vehicles.Sum(tours => facts.Metrics.GetValueOrDefault(
-                $"vehicle.{tours.Key}.hours", tours.Sum(t => (t.Stops[^1].Began - t.Stops[0].Began).Seconds) / 3600)));
+                $"vehicle.{tours.Key}.hours",
+                tours.Sum(t => (t.Stops[^1].Served - t.Stops[0].Began).Seconds) / 3600)));
         JsonArray retired = JsonNode.Parse(run.Description.Scenarios[^1].Document)?["retired"] as JsonArray ?? [];
         return new(totals, orders, new(
             from name in facts.Simulation.Facts?.Workers.Select(facts.NameOf) ?? used
