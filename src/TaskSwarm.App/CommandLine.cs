@@ -36,6 +36,17 @@ internal static class CommandLine
     /// <returns>The exit code.</returns>
     public static int Run(IReadOnlyList<string> args, Terminal terminal, ScenarioCatalog catalog)
     {
+        int code = Execute(args, terminal, catalog);
+        if (code is ExitCode.Usage or ExitCode.Failed && ShellWords.AdviceOn(args, ShellWords.Current) is string advice)
+        {
+            terminal.Error.WriteLine(advice);
+        }
+
+        return code;
+    }
+
+    private static int Execute(IReadOnlyList<string> args, Terminal terminal, ScenarioCatalog catalog)
+    {
         string command = Program;
         try
         {

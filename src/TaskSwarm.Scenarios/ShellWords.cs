@@ -58,6 +58,16 @@ internal static partial class ShellWords
     public static string Requote(string example, Shell shell) =>
         shell == Shell.Posix ? example : Quoted().Replace(example, word => Quote(word.Value[1..^1], shell));
 
+    /// <summary>What to type instead of arguments whose quotes a shell of Windows has left in; null if there are none.
+    /// </summary>
+    public static string? AdviceOn(IReadOnlyList<string> args, Shell shell) => shell switch
+    {
+        Shell.Cmd when args.Any(word => word.StartsWith('\'')) => "In cmd, write double quotes for single ones.",
+        not Shell.Posix when args.Any(word => word.AsSpan().Count('"') == 1) =>
+            "On Windows, a backslash before the closing quote hides it; leave that backslash out.",
+        _ => null,
+    };
+
     /// <summary>PowerShell also takes the typographic ones for quotes.</summary>
     [GeneratedRegex("['‘’‚‛]")]
     private static partial Regex Apostrophe();

@@ -127,14 +127,23 @@ internal sealed class CompanionFiles(string scenario, IDictionary<string, string
         }
 
         _resolved.Add(path);
-        return Path.Combine(ScenarioFile.FolderOf(scenario), path);
+        return Beside(path);
     }
 
     /// <summary>The path of a file that is read before overrides count, such as a table.</summary>
     /// <exception cref="FileRefusedException">It lies outside a drop.</exception>
     public string Locate(string path) => OutsideOfDrop(path) is { } objection
         ? throw new FileRefusedException(objection)
-        : Path.Combine(ScenarioFile.FolderOf(scenario), path);
+        : Beside(path);
+
+    /// <summary>A scenario from Windows may have backslashes, which elsewhere are part of a name.</summary>
+    private string Beside(string path)
+    {
+        string folder = ScenarioFile.FolderOf(scenario);
+        string written = Path.Combine(folder, path);
+        string portable = Path.Combine(folder, path.Replace('\\', Path.DirectorySeparatorChar));
+        return portable != written && !Path.Exists(written) && Path.Exists(portable) ? portable : written;
+    }
 
     private Problem? ObjectionTo(string path) =>
         OutsideOfDrop(path) ?? (Admits?.Invoke(path) == false ? Refusal(path) : null);

@@ -7,6 +7,8 @@ namespace TaskSwarm.Scenarios.Format;
 /// <summary>Recognises common typos in YAML, and says what to type instead.</summary>
 internal static partial class YamlMistakes
 {
+    public const string QuotePath = @"put a path in single quotes: 'data\orders.csv'";
+
     private const string SpaceAfterColon = "a space after the colon";
 
     /// <summary>Advice by a phrase of the parser's message.</summary>
@@ -14,7 +16,8 @@ internal static partial class YamlMistakes
     [
         ("flow sequence", "close the [ with ], and put commas between its items"),
         ("flow mapping", "close the { with }, put commas between its fields, and texts with a colon in quotes"),
-        ("escape", @"put a path in single quotes: 'data\orders.csv'"),
+        ("escape", QuotePath),
+        ("hexadecimal", QuotePath),
         ("quoted scalar", "close the quotes"),
         ("block mapping", "indent the fields of one section alike"),
         ("block collection", "indent the items of one list alike, each with its dash"),

@@ -85,7 +85,9 @@ public static class InstanceFile
             };
         }
 
-        error = new Problem(new SourcePlace(path, 0, 0), "file", found, expected);
+        // In double quotes, YAML reads the \t of data\tasks.csv as a tab.
+        string? hint = path.Any(char.IsControl) ? YamlMistakes.QuotePath : null;
+        error = new Problem(new SourcePlace(path, 0, 0), "file", found, expected, hint);
         return null;
     }
 

@@ -34,6 +34,15 @@ public sealed class ShellWordsTests
         ShellWords.Requote("run a --set 'faults[0].at=2s'", Shell.Cmd).ShouldBe("run a --set \"faults[0].at=2s\"");
 
     [Theory]
+    [InlineData("'faults[0].at=2s'", "double quotes")]
+    [InlineData("my runs\"", "backslash")]
+    public void Quotes_that_cmd_has_left_in_get_advice(string argument, string advice)
+    {
+        ShellWords.AdviceOn(["run", argument], Shell.Cmd).ShouldNotBeNull().ShouldContain(advice);
+        ShellWords.AdviceOn(["run", argument], Shell.Posix).ShouldBeNull();
+    }
+
+    [Theory]
     [InlineData("MSYSTEM", "Posix")]
     [InlineData("PROMPT", "Cmd")]
     [InlineData("PSModulePath", "PowerShell")]

@@ -51,6 +51,31 @@ public sealed class CrewTableTests : DispatcherTest
         Said.ShouldNotContain("found no job");
     }
 
+    [Theory]
+    [InlineData(@".\tasks.csv", ExitCode.Done, "1 row of jobs")]
+    [InlineData("\".\\tasks.csv\"", ExitCode.Usage, "put a path in single quotes")]
+    [InlineData("\"\\Users\\tasks.csv\"", ExitCode.Usage, "put a path in single quotes")]
+    public void A_path_from_Windows_is_read_or_gets_advice(string path, int code, string said)
+    {
+        Save("tasks.csv", "order,machine,minutes\nA,SAW,5");
+
+        Try("validate", Save("shop.yaml", Shop($"{{ table: {path} }}"))).ShouldBe(code);
+
+        Said.ShouldContain(said);
+    }
+
+    [Fact]
+    public void The_hours_of_a_crew_include_its_last_task()
+    {
+        string day = Start + "kind: assignment\nagents: [{ name: ann, at: [0, 0], speed: 1m/s }]\n"
+            + "tasks: [{ name: pump, at: [0, 0], duration: 15min }]";
+        Do("run", Save("day.yaml", day), "--host", "sequential");
+
+        Do("diff", "last", "last", "--format", "json");
+
+        _out.ToString().ShouldContain("\"hours\": 0.25");
+    }
+
     /// <summary>The day starts at 06:00. Four hours are left of the shift, which begins again 16 hours later.</summary>
     [Fact]
     public void A_shift_that_is_under_way_at_the_start_is_worked_to_its_end() =>
