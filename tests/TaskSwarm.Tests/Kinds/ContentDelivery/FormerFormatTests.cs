@@ -69,7 +69,7 @@ public sealed class FormerFormatTests : CommandLineTest
             WorkingCopy.PathOf("tests", "TaskSwarm.Tests", "Kinds", "ContentDelivery", "former-runs.db"),
             Path.Combine(_folder, "runs.db"));
 
-        Output("runs", "show", Interrupted, "--all").ShouldContain("auctions 1, awards 4");
+        Output("runs", "show", Interrupted, "--all").ShouldMatch(@"auctions +1 .*\s+copies awarded +4 ");
 
         // In that version, the origin declared the recovery from the crash at 9 s in an event.
         Call(Shipped.Catalog, "replay", Completed, "--verify", "--store", Path.Combine(_folder, "runs.db"))
