@@ -17,6 +17,7 @@ using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Hosting.Telemetry;
 using TaskSwarm.Scenarios;
 using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import;
 using TaskSwarm.Store;
 using TaskSwarm.Web;
 
@@ -197,6 +198,11 @@ internal static class CommandLine
         }
 
         string hint = Suggestion.DidYouMean(token, known) is string suggestion ? "; " + suggestion : "";
+        if (!option && TableImport.IsTable(token) && command.Options.Any(o => o.Name == "--vehicles"))
+        {
+            hint = $"; if it lists the vehicles, write --vehicles {ShellCommand.Quote(token)}";
+        }
+
         return $"{what} \"{token}\"{hint}";
     }
 

@@ -223,8 +223,10 @@ public static class CrewAgents
 }
 
 /// <summary>Which agents can do which tasks, according to a crew's plan.</summary>
-internal sealed class CrewFacts(CrewPlan plan) : IScenarioFacts, IPausingWork, IUntoldTravel
+internal sealed class CrewFacts(CrewPlan plan) : IScenarioFacts, IPausingWork, IUntoldTravel, IPlanningTime
 {
+    public SimDuration Planning => plan.Opening - SimTime.Zero;
+
     /// <summary>Travel by the plan's own times is a set-up, which has an event.</summary>
     public bool HasUntoldTravel => Tasks.HasTravel && plan.Whole.Travel is null;
 

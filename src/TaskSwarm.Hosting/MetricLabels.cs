@@ -12,17 +12,17 @@ internal static class MetricLabels
     public const string OfRuns = """
 
         failures.agents.stopped              | agents stopped for good          |
-        failures.detected                    | crashes noticed                  |
-        failures.detection.seconds           | time to notice a crash           | s
+        failures.detected                    | failures noticed                 |
+        failures.detection.seconds           | time to notice a failure         | s
         failures.downtime.seconds            | downtime                         | s
         failures.elections                   | elections                        |
         failures.false.alarms                | false alarms                     |
         failures.interim.leaders             | interim leaders                  |
         failures.lost.work.seconds           | time lost since checkpoints      | s
-        failures.recovered                   | crashes recovered from           |
-        failures.recovery.seconds            | time to recover                  | s
+        failures.recovered                   | failures dealt with              |
+        failures.recovery.seconds            | time to reassign or finish work  | s
         failures.successions                 | changes of leader                |
-        failures.total                       | crashes                          |
+        failures.total                       | failures                         |
         kernel.events.per.window             | events per window                |
         kernel.lookahead.seconds             | length of a window               | s
         monitors.contract.net.unwatched      | negotiations not monitored       |
@@ -89,13 +89,13 @@ internal static class MetricLabels
         crew.transfers.seconds               | time in transfers                | s
         crew.utilisation                     | utilisation                      | 1
         crew.worth                           | value of the work done           |
-        lost.in.crashes                      | tasks cut off by crashes         |
-        lost.in.crashes.seconds              | work cut off by crashes          | s
+        lost.in.crashes                      | tasks cut off by failures        |
+        lost.in.crashes.seconds              | work cut off by failures         | s
         lost.taken.back                      | begun tasks taken back           |
         lost.taken.back.seconds              | work lost by taking back         | s
-        optimum.excess                       | excess over the optimum          |
-        optimum.objective                    | optimum                          |
-        optimum.ratio                        | ratio to the optimum             |
+        optimum.excess                       | objective above its optimum      |
+        optimum.objective                    | best possible objective value    |
+        optimum.ratio                        | objective value / best possible  |
         optimum.tasks.missed                 | tasks short of the optimum       |
         plan.bound                           | proven bound on the objective    |
         plan.gap.percent                     | gap to the proven bound          | %
@@ -171,7 +171,7 @@ internal static class MetricLabels
         drones.fallen                        | drones fallen                    |
         drones.landed                        | drones landed                    |
         drones.retired                       | drones retired                   |
-        energy.kj                            | energy used                      | kJ
+        energy.kj                            | energy of all drones             | kJ
         fence.breaches                       | geofence breaches                |
         formation.coverage                   | field seen                       | 1
         formation.fallbacks                  | fallbacks of the formation       |
@@ -270,8 +270,8 @@ internal static class MetricLabels
         member.accuracy.best                 | accuracy of the best member      | 1
         member.accuracy                      | accuracy of members              | 1
         model.accuracy                       | accuracy                         | 1
-        model.accuracy.alone.best            | best accuracy alone              | 1
-        model.accuracy.alone                 | accuracy alone                   | 1
+        model.accuracy.alone.best            | best accuracy without sharing    | 1
+        model.accuracy.alone                 | accuracy without sharing         | 1
         model.accuracy.best                  | best accuracy                    | 1
         model.loss                           | test loss                        |
         serving.accuracy                     | accuracy of answers              | 1
@@ -282,7 +282,7 @@ internal static class MetricLabels
         serving.gain.points                  | gain over the best member        | points
         serving.latency.seconds              | time to answer                   | s
         serving.members.distrusted           | members distrusted               |
-        serving.offloaded.ratio              | cases offloaded                  | 1
+        serving.offloaded.ratio              | cases sent to other members      | 1
         serving.opinions.mean                | opinions per case                |
         shards.moved                         | shards moved                     |
         shards.moved.bytes                   | data moved with shards           | B

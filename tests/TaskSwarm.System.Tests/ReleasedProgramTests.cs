@@ -25,9 +25,9 @@ public sealed class ReleasedProgramTests
         }
     }
 
-    /// <summary>The wording of messages is not promised: a fleet's requests are called orders now.</summary>
+    /// <summary>The wording of messages is not promised: requests are now orders, and said to be done.</summary>
     private static string Reworded(string part) =>
-        part.Replace("every request is closed", "every order is closed", StringComparison.Ordinal);
+        part.Replace("every request is closed", "every order is done", StringComparison.Ordinal);
 
     private static string Compile(string source)
     {

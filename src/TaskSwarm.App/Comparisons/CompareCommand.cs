@@ -38,6 +38,7 @@ internal sealed class CompareCommand(Terminal terminal, ScenarioCatalog catalog)
 
     private int Compare(ParseResult parsed)
     {
+        RefuseSeveralFiles(parsed.GetRequiredValue(_subjects));
         var session = new ComparisonSession(terminal, catalog, _common, parsed);
         string[] subjects = Options.Words(parsed, _subjects);
 
@@ -67,6 +68,25 @@ internal sealed class CompareCommand(Terminal terminal, ScenarioCatalog catalog)
                select new ComparisonColumn(
                    $"{initiator} {strategy}".Trim(),
                    new ScenarioOverrides { Set = [.. set, .. SettingsOf(initiator)], Strategy = strategy }),
+        ]);
+    }
+
+    /// <summary>The id of a run has no ending, so a file that is called like one is not meant.</summary>
+    private void RefuseSeveralFiles(string[] words)
+    {
+        string[] files = [.. words.TakeWhile(word => Path.HasExtension(word) && File.Exists(word))];
+        if (files.Length < 2)
+        {
+            return;
+        }
+
+        string[] options = [.. words.SkipWhile(word => !word.StartsWith("--", StringComparison.Ordinal))];
+        string Line(string[] command) => "  " + ShellCommand.AsStarted(terminal, ShellCommand.Of(command));
+        throw new UsageException(
+        [
+            "compare: expected one scenario, or stored runs. Run each file, then compare the ids of the runs:",
+            .. files.Select(file => Line(["run", file, .. options])),
+            Line(["compare", "RUN1", "RUN2"]),
         ]);
     }
 

@@ -20,6 +20,8 @@ internal static class ComparisonSummary
 
     public const string Tests = "paired t-test and signed-rank test, Holm-corrected, both p < 0.05";
 
+    private const string CompletionRate = "tasks.success.rate";
+
     private const int MaxNames = 8;
 
     /// <summary>Minimum number of pairs n for significance: no corrected signed-rank test gives less than
@@ -59,6 +61,46 @@ internal static class ComparisonSummary
     public static IReadOnlyList<MetricComparison> InOrder(ComparisonResult result) => result.Plan.Metrics.Count > 0
         ? result.Metrics
         : [.. result.Metrics.OrderBy(m => !HasClearDifference(m)).ThenBy(m => m.Best is null)];
+
+    /// <summary>One sentence on the main metric, or on the completion rate if that differs; null if no metric can be
+    /// compared.</summary>
+    public static string? Headline(ComparisonResult result)
+    {
+        MetricComparison[] ranked = [.. result.Metrics.Where(
+            m => m.Direction != MetricDirection.Unknown && m.Estimates.Count(e => e.Count > 0) > 1)];
+        if (ranked is [] || result.Effects.Count > 0)
+        {
+            return null;
+        }
+
+        MetricComparison main = Array.Find(ranked, m => m is { Metric: CompletionRate, Best: not null })
+            ?? ranked.FirstOrDefault(m => m.Metric != CompletionRate, ranked[0]);
+        var label = MetricLabel.Of(main.Metric);
+        string MeanOf(int column) => label.Write(main.Estimates[column].Mean);
+        int[] known = [.. Enumerable.Range(0, result.Columns.Count).Where(c => main.Estimates[c].Count > 0)];
+        if (main.Best is not int best)
+        {
+            return $"There is no difference in {label.Title}: {MeanOf(known[0])}.";
+        }
+
+        double Gap(int column) => Math.Abs(main.Estimates[column].Mean - main.Estimates[best].Mean);
+        int next = known.Where(column => column != best).MinBy(Gap);
+        string winner = result.Columns[best].Name;
+        if (Gap(next) == 0)
+        {
+            string equals = string.Join(", ", First(known.Where(c => Gap(c) == 0).Select(c => result.Columns[c].Name)));
+            return $"Equally best in {label.Title}, with {MeanOf(best)}: {equals}.";
+        }
+
+        string chance = main.DifferenceOf(next) switch
+        {
+            { IsClear: true } => "is unlikely to be chance",
+            var difference when IsTie(main, difference) => "may be chance",
+            _ => "may be chance (too few seeds to test)",
+        };
+        return $"{winner} is best in {label.Title}: {MeanOf(best)} against {MeanOf(next)} for "
+            + $"{result.Columns[next].Name}, which {chance}.";
+    }
 
     /// <summary>The test results: one line per metric with a significant difference, and one for all others.</summary>
     public static IReadOnlyList<string> Differences(ComparisonResult result)

@@ -27,6 +27,12 @@ internal static class ComparisonText
         WriteList(console, ComparisonSummary.MissedPurposeTitle, ComparisonSummary.MissedPurpose(result));
         WriteList(console, ComparisonSummary.WithFindingsTitle, ComparisonSummary.WithFindings(result));
         WriteList(console, ComparisonSummary.LeftMoreUndoneTitle, ComparisonSummary.LeftMoreUndone(result));
+        if (ComparisonSummary.Headline(result) is string headline)
+        {
+            console.WriteLine();
+            console.MarkupLine($"[bold]{Markup.Escape(headline)}[/]");
+        }
+
         if (result.Effects.Count > 0)
         {
             WriteEffects(console, result);

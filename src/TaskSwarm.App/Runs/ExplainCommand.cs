@@ -100,7 +100,11 @@ internal sealed class DiffCommand(Terminal terminal, ScenarioCatalog catalog)
         Simulation one = first.Simulation;
         Simulation other = second.Simulation;
         RunClock? clock = (one.Calendar, one.Midnight) == (other.Calendar, other.Midnight) ? RunClock.Of(one) : null;
-        terminal.Out.WriteLines(plan is null || difference.AreEqual ? [] : plan.Lines().Append(""));
+        if (!difference.AreEqual)
+        {
+            terminal.Out.WriteLines(plan is null ? [difference.Headline(), ""] : plan.Lines().Append(""));
+        }
+
         terminal.Out.WriteLine(difference.ToText(clock).TrimEnd());
         return ExitCode.Done;
     }

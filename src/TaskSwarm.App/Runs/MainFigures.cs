@@ -26,10 +26,15 @@ internal static class MainFigures
             if (result.Metrics.Find(key) is double value && Matters(key, value, result.Metrics))
             {
                 var label = MetricLabel.Of(key);
-                facts.Add(new Fact(label.Title, label.WriteRounded(value)));
+                string text = label.WriteRounded(value);
+                facts.Add(key is "crew.makespan.seconds" or "tasks.makespan.seconds" && IsUnfinished(result.Metrics)
+                    ? new Fact(label.Title, $"unfinished ({text} for what was done)", Ink.Warning)
+                    : new Fact(label.Title, text));
             }
         }
     }
+
+    private static bool IsUnfinished(MetricSet metrics) => metrics.Find("tasks.success.rate") < 1;
 
     /// <summary>A run has only some of its kind's metrics. Null for a user's own kind.</summary>
     private static List<string>? OfKind(RunResult result) => result.Simulation.Kind switch

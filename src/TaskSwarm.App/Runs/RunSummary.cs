@@ -2,6 +2,7 @@ using TaskSwarm.App.Output;
 using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Reports.Explain;
 
 namespace TaskSwarm.App.Runs;
@@ -82,7 +83,9 @@ internal static class RunSummary
         Shortfall shortfall = report.Shortfall;
         string outcome = report.Outcome;
         string task = SummaryFacts.TaskWord(report.Result);
-        string reason = KindWords.EndReason(simulation.Kind, report.Result.EndReason);
+        TaskLedger ledger = report.Result.Ledger;
+        string reason = KindWords.EndReason(simulation.Kind, report.Result.EndReason, ledger.Done == ledger.Count);
+        bool isOutOfTime = KindWords.IsOutOfTime(report.Result.EndReason);
         string late = SummaryFacts.Late(report.Result);
         string lack = shortfall.IsNone ? "" : RecordedText.Times(shortfall.TextWith(task));
         bool hasFailed = Shortfall.IsFailure(report.Result);
@@ -102,7 +105,7 @@ internal static class RunSummary
         WriteWarnings(screen, shortfall.Findings, shortfall.FindingCount, "other findings");
         foreach (UndoneTasks undone in shortfall.Undone.Take(MaxListed))
         {
-            screen.Line(LineOf(undone, task), Ink.Plain, Indent);
+            screen.Line(LineOf(undone, task, isOutOfTime), Ink.Plain, Indent);
         }
 
         screen.Rest(shortfall.Undone.Count - MaxListed, "other reasons");
@@ -110,7 +113,9 @@ internal static class RunSummary
         WriteWarnings(screen, delays, delays.Length, "other delays");
         if (isShort || (late.Length > 0 && outcome == "completed"))
         {
-            screen.Line($"The run ended: {reason}", Ink.Faint, Indent);
+            bool isCutOff = isOutOfTime && shortfall.Undone.Any(u => u.Why.State == TaskState.Started);
+            string remedy = isCutOff ? " (--set duration=TIME allows more)" : "";
+            screen.Line($"The run ended: {reason}{remedy}", Ink.Faint, Indent);
         }
     }
 
@@ -124,9 +129,11 @@ internal static class RunSummary
         screen.Rest(count - MaxListed, rest);
     }
 
-    private static string LineOf(UndoneTasks undone, string task)
+    private static string LineOf(UndoneTasks undone, string task, bool isOutOfTime)
     {
-        string reason = RecordedText.Times(undone.Reason);
+        string reason = isOutOfTime && PlainWords.OutOfTime(undone.Why) is string cutOff
+            ? cutOff
+            : RecordedText.Times(undone.Reason);
         int more = undone.Tasks.Count - MaxNamed;
         string names = string.Join(", ", undone.Tasks.Take(MaxNamed).Select(t => t.Name));
         string others = more > 0 ? $" and {Readable.Count(more)} more" : "";

@@ -154,7 +154,11 @@ internal static class SummaryFacts
         }
         else if (metrics.Find("failures.recovery.seconds.mean") is double seconds)
         {
-            remarks.Add($"recovery took {Readable.RoundedTime(seconds)}{(total > 1 ? " on average" : "")}");
+            // This is no time of repair. For an agent that held no work, it ends when the failure is noticed.
+            string what = seconds == metrics.Find("failures.detection.seconds.mean")
+                ? "noticed"
+                : "work reassigned or done";
+            remarks.Add($"{what} after {Readable.RoundedTime(seconds)}{(total > 1 ? " on average" : "")}");
         }
 
         string text = Readable.Count(total) + (remarks is [] ? "" : $" ({string.Join("; ", remarks)})");
@@ -179,7 +183,7 @@ internal static class SummaryFacts
         // A false alarm costs time only if a task is taken back.
         if (Whole(metrics, "tasks.reannouncements") > 0)
         {
-            Add("failures.false.alarms", " (silence was taken for a crash)", Ink.Warning);
+            Add("failures.false.alarms", " (silence was taken for a failure)", Ink.Warning);
         }
 
         Add("tasks.redundant", Whole(metrics, "tasks.redundant") == 1 ? $" {task}" : $" {task}s", Ink.Warning);

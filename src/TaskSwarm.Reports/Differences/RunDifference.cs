@@ -68,6 +68,32 @@ internal sealed record RunDifference(
 
     private static double? ValueOf(RunFacts run, string name) => run.Metrics.TryGetValue(name, out double v) ? v : null;
 
+    /// <summary>One sentence on how the results differ: in what was done, and in the kind's first goals.</summary>
+    public string Headline()
+    {
+        const int MaxNamed = 2;
+        if (Array.Find(Runs, run => run.Metrics.Count == 0) is { } open)
+        {
+            return $"{open.Name} has no result to compare yet.";
+        }
+
+        string Change(string key)
+        {
+            var label = MetricLabel.Of(key);
+            string before = label.Write(First.Metrics[key]);
+            string after = label.Write(Second.Metrics[key]);
+            string moves = Second.Metrics[key] > First.Metrics[key] ? "rises" : "falls";
+            return $"{label.Title} {moves} {(before == after ? "slightly" : $"from {before} to {after}")}";
+        }
+
+        IEnumerable<string> changed =
+            Metrics.Where(m => m is { First: not null, Second: not null }).Select(m => m.Name);
+        string[] main = [.. new MetricCatalog(First.Simulation.MetricGoals).Rank(changed)
+            .OrderBy(key => key != "tasks.success.rate").Take(MaxNamed).Select(Change)];
+        return $"From {First.Name} to {Second.Name}, "
+            + (main is [] ? "no main figure that both have changes." : $"{string.Join(", and ", main)}.");
+    }
+
     /// <summary>The differences as text, in order of time, with a final line break.</summary>
     public string ToText(RunClock? clock = null) => string.Concat(Lines().Select(line => line.ToText(clock) + "\n"));
 

@@ -57,7 +57,9 @@ internal sealed class AgentHistory(RunFacts facts, RunTimes times, AgentId agent
     {
         SimDuration down = new(times.Outages.Find(agent).Sum(
             o => (SimTime.Min(o.Until, facts.SimulatedTime) - o.From).Micros));
-        double span = Math.Max(1, facts.SimulatedTime.Micros);
+        long offDuty = times.OffDuty(agent).Micros;
+        string time = offDuty > 0 ? "its time on duty during the run" : "the time";
+        double span = Math.Max(1, facts.SimulatedTime.Micros - offDuty);
         double busy = (times.BusyOrDown(agent) - down).Micros / span;
         double idle = Math.Max(0, 1 - busy - (down.Micros / span));
         int counted = _tasks.Values.Count(IsCountedFor);
@@ -67,7 +69,7 @@ internal sealed class AgentHistory(RunFacts facts, RunTimes times, AgentId agent
         Sentence text =
             $"{facts.NameOf(agent)} was asked about {Readable.Of(parts.Count(p => p.IsAsked), noun)}, bid for "
             + $"{parts.Count(p => p.HasBid):N0}, won {parts.Count(p => p.HasWon):N0} and did "
-            + $"{counted + unheard:N0}{unknown}; it worked {busy:P0} of the time and was idle "
+            + $"{counted + unheard:N0}{unknown}; it worked {busy:P0} of {time} and was idle "
             + $"{idle:P0}{If(down.Micros > 0, $", down {down.Micros / span:P0}")}";
         KeyValuePair<Cause, int>[] lost =
         [

@@ -68,13 +68,21 @@ internal sealed class Explainer
             return explainer.Explain(explainer._tasks.First(), task);
         }
 
-        if (run.Facts.Simulation.Facts?.Find(task + "/1") is not null)
+        TaskLife[] lives = [.. explainer._account.Lives.Values.Where(life => life.Name is not null)];
+        if (LastOfJob(task, lives.Select(life => (life.Name!, life.EndedAt))) is string last)
         {
-            return Unknown(run.Facts, "explains a job by its tasks, such as", task + "/1");
+            return Task(run, last);
         }
 
-        return NoTask(run.Facts, task, explainer._account.Lives.Values.Select(life => life.Name).OfType<string>());
+        return run.Facts.Simulation.Facts?.Find(task + "/1") is null
+            ? NoTask(run.Facts, task, lives.Select(life => life.Name!))
+            : Task(run, task + "/1");
     }
+
+    /// <summary>The task that ends a job, whose tasks are called JOB/NAME; null if there is no such job.</summary>
+    internal static string? LastOfJob(string job, IEnumerable<(string Name, SimTime EndedAt)> tasks) => tasks
+        .Where(task => task.Name.StartsWith(job + "/", StringComparison.Ordinal))
+        .OrderBy(task => task.EndedAt).Select(task => task.Name).LastOrDefault();
 
     public static Explanation Agent(IRunHistory run, string agent)
     {
@@ -192,7 +200,7 @@ internal sealed class Explainer
     internal static Explanation NoAgent(RunFacts facts, string agent) =>
         Unknown(facts, "has no agent", agent, Suggestion.DidYouMean(agent, facts.AgentNames));
 
-    private static Explanation Unknown(RunFacts facts, string has, string subject, string? hint = null) => new(
+    private static Explanation Unknown(RunFacts facts, string has, string subject, string? hint) => new(
         subject, [],
         new Conclusion(
             ExplanationOutcome.Unknown, Cause.None,
@@ -219,12 +227,14 @@ internal static class LedgerExplainer
     {
         if (ledger.Tasks.FirstOrDefault(t => t.Name == task && t.AnnouncedAt < SimTime.Never) is not TaskRecord record)
         {
-            return Explainer.NoTask(facts, task, ledger.Tasks.Select(t => t.Name));
+            return Explainer.LastOfJob(task, ledger.Tasks.Select(t => (t.Name, t.EndedAt))) is string last
+                ? Task(facts, ledger, last)
+                : Explainer.NoTask(facts, task, ledger.Tasks.Select(t => t.Name));
         }
 
         var timeline = new Timeline();
         timeline.Add(record.AnnouncedAt, EntryKind.Release, AgentId.None,
-            $"announced{Times(record.AnnouncedAt, record.Release, record.Due)}");
+            $"announced{Times(facts, record.Id, record.AnnouncedAt, record.Release, record.Due)}");
         string? holder = record.Holder == AgentId.None ? null : facts.NameOf(record.Holder);
         timeline.AddIfReached(
             record.FirstAwardAt, EntryKind.Award, AgentId.None,

@@ -2,6 +2,7 @@ using System.Globalization;
 using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 
@@ -36,13 +37,18 @@ internal static class ExplanationText
     public static Sentence Times(SimTime announced, SimTime release, SimTime due) =>
         $"{If(release != announced, $", released at {release}")}{If(due < SimTime.Never, $", due at {due}")}";
 
+    /// <summary>The same, with the deadline in the terms of the scenario.</summary>
+    public static Sentence Times(RunFacts facts, TaskId task, SimTime announced, SimTime release, SimTime due) =>
+        $"{Times(announced, release, SimTime.Never)}{If(due < SimTime.Never, Due(facts, task, due))}";
+
     public static Sentence? If(bool applies, Sentence clause) => applies ? clause : null;
 
     /// <summary>A reason in plain words for every reader.</summary>
     public static Quote Plainly(Reason reason, string? holder) => new(PlainWords.Of(reason, holder));
 
-    /// <summary>Why the run has ended.</summary>
-    public static Quote EndOf(RunFacts facts) => new(KindWords.EndReason(facts.Simulation.Kind, facts.EndReason));
+    /// <summary>Why the run has ended, for a task that is not done.</summary>
+    public static Quote EndOf(RunFacts facts) =>
+        new(KindWords.EndReason(facts.Simulation.Kind, facts.EndReason, isAllDone: false));
 
     public static Sentence TooLate(CallRound round) => $"comes too late: answers counted until {round.ReplyBy}";
 
@@ -74,6 +80,18 @@ internal static class ExplanationText
     /// <summary>The reason for a refusal, with details if available.</summary>
     public static Quote Refusal(Reply answer) =>
         new(answer.UnmetConstraint is { } unmet ? $"{answer.Refusal}: {unmet.Detail}" : answer.Refusal ?? "");
+
+    /// <summary>The due time as the user wrote it: the recorded one includes a stop's service, or the planning.
+    /// </summary>
+    private static Sentence Due(RunFacts facts, TaskId task, SimTime due) => facts.Simulation.Facts switch
+    {
+        IRoutingFacts routes when routes.RequestOf(task) is { } order =>
+            $", its window closes at {new SimTime(order.Delivery.Window.Due)}",
+        IPlanningTime { Planning: { Micros: > 0 } planning }
+            when due.Micros >= planning.Micros && RunClock.Of(facts.Simulation) is null =>
+            $", due at {due} ({due - SimTime.Zero - planning} after the {planning} of planning)",
+        _ => $", due at {due}",
+    };
 
     private static IEnumerable<Sentence> PartsOf(Reply answer)
     {

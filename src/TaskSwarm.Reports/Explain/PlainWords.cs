@@ -85,6 +85,15 @@ internal static class PlainWords
         };
     }
 
+    /// <summary>Why a task that an agent held is not done when the run's time is over; null for other tasks.</summary>
+    public static string? OutOfTime(UndoneReason reason) => reason switch
+    {
+        { State: TaskState.Started } => "begun, but time ran out before it was reported done",
+        { State: TaskState.Awarded, Detail: UndoneReason.HolderBusy } => "time ran out while waiting behind other work",
+        { State: TaskState.Awarded } => "assigned, but not begun when time ran out",
+        _ => null,
+    };
+
     public static bool ConcernsHolder(Reason reason) => Find(reason) is { IsOfHolder: true };
 
     /// <summary>Why an agent crashed or left; empty if only because the scenario says so.</summary>

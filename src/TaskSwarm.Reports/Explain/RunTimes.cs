@@ -2,6 +2,7 @@ using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 
@@ -68,7 +69,20 @@ internal sealed class RunTimes(RunFacts facts, RunAccount account)
         : [time];
 
     /// <summary>How long an agent worked, was on its way or was down; times that overlap count once.</summary>
-    public SimDuration BusyOrDown(AgentId agent)
+    public SimDuration BusyOrDown(AgentId agent) => BusyOrDown(agent, []);
+
+    /// <summary>How long an agent was out of its shifts, and neither busy nor down.</summary>
+    public SimDuration OffDuty(AgentId agent)
+    {
+        TimeSpent[] closed =
+            [.. TimesOf(agent, SimTime.Zero, facts.SimulatedTime).Where(t => t.Use == TimeUse.Shift)];
+
+        // A vehicle's absences leave out the planning, which also lies before its shift.
+        long ready = (facts.Simulation.Facts as IRoutingFacts)?.VehicleOf(agent)?.Shift.Ready ?? 0;
+        return BusyOrDown(agent, [.. closed, new(TimeUse.Shift, SimTime.Zero, new(ready))]) - BusyOrDown(agent);
+    }
+
+    private SimDuration BusyOrDown(AgentId agent, TimeSpent[] besides)
     {
         long micros = 0;
         SimTime until = SimTime.Zero;
@@ -77,7 +91,7 @@ internal sealed class RunTimes(RunFacts facts, RunAccount account)
             .. TimesOf(agent, SimTime.Zero, facts.SimulatedTime)
                 .Where(t => t.Use is TimeUse.Work or TimeUse.Travel or TimeUse.Traffic),
         ];
-        foreach (TimeSpent time in busy.Concat(BrokenOff(agent, busy))
+        foreach (TimeSpent time in busy.Concat(BrokenOff(agent, busy)).Concat(besides.Where(t => t.Until > t.From))
             .Concat(Outages.Find(agent).Select(o => new TimeSpent(TimeUse.Repair, o.From, o.Until)))
             .OrderBy(t => t.From))
         {

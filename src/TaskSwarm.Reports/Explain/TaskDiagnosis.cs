@@ -2,6 +2,7 @@ using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using static TaskSwarm.Reports.Explain.ExplanationText;
@@ -140,7 +141,30 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
             return BelowLevel(task, last, missed);
         }
 
-        return Blame(task, last, time, MainUse(task, last, time));
+        TimeUse main = MainUse(task, last, time);
+        return OutOfReach(task, last, time, main) ?? Blame(task, last, time, main);
+    }
+
+    /// <summary>The distance as the cause, if more than half of the lateness would remain on the direct way.</summary>
+    private Diagnosis? OutOfReach(TaskLife task, AwardRecord last, TimeDivision time, TimeUse main)
+    {
+        if (DirectTrip.TooLong(facts.Simulation.Facts as IRoutingFacts, task.Id, last.Winner) is not { } trip)
+        {
+            return null;
+        }
+
+        // A shift that begins late in the window may be what leaves too little time for the way.
+        SimDuration least = trip.Arrival - trip.Closing;
+        if (least * 2 <= task.Late || (main == TimeUse.Shift && time.Of(main) >= least))
+        {
+            return null;
+        }
+
+        bool isHeldUp = least < task.Late && main is TimeUse.Busy or TimeUse.Traffic or TimeUse.Repair;
+        Sentence? besides = isHeldUp ? (Sentence)$"; besides, {Why(task, last, time, main).Clause}" : null;
+        return new Diagnosis(
+            Cause.Travel, $"{facts.NameOf(last.Winner)} cannot arrive before the window closes at {trip.Closing}: even "
+            + $"going straight there at {trip.Departure}, it would be {least} late{besides}");
     }
 
     /// <summary>Why a service level was missed: by the longest part of the time that its limit covers.</summary>

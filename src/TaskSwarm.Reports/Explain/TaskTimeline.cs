@@ -20,7 +20,7 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
     {
         SimTime deadline = task.Spec?.Deadline ?? SimTime.Never;
         _timeline.AddIfReached(task.AnnouncedAt, EntryKind.Release, AgentId.None,
-            $"announced{Times(task.AnnouncedAt, task.Release, task.Due)}"
+            $"announced{Times(facts, task.Id, task.AnnouncedAt, task.Release, task.Due)}"
             + $"{If(deadline < SimTime.Never, $", worthless after {deadline}")}");
 
         foreach (HistoryEntry note in task.Notes.Where(n => n.Kind is EntryKind.Plan or EntryKind.Release))

@@ -89,7 +89,16 @@ internal sealed class AssignmentPlans(ScenarioReading<AssignmentSections> scenar
             own.Name,
             (own.Team ? together : alone).Any(skills => (task.Skills & ~skills) == 0)
                 ? null
-                : $"fits no agent: none has the skill {string.Join(" and ", own.Skills.Value)}")));
+                : $"fits no agent: none has {Lacking(own.Skills.Value, together[0])}")));
+    }
+
+    /// <summary>The skills that no agent has, or else all, since none has them together.</summary>
+    private string Lacking(IReadOnlyList<string> needed, ulong ofAnyAgent)
+    {
+        string[] missing = [.. needed.Except(_skills.Names.Where((_, bit) => (ofAnyAgent & (1UL << bit)) != 0))];
+        return missing is []
+            ? $"the skills {string.Join(" and ", needed)} together"
+            : $"the skill {string.Join(" or ", missing)}";
     }
 
     private AllocationAgent AgentOf(AgentDeclaration agent, int index) => new(new AgentId(index + 1), agent.Name.Value)

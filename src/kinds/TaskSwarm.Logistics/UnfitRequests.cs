@@ -27,16 +27,34 @@ internal static class UnfitRequests
 
     private static bool Fits(RequestDeclaration request, VehicleGroup group) =>
         (request.Load?.Value ?? []).All(load => load.Value <= Room(group, load.Key))
-        && (request.Requires ?? []).All(skill => group.Skills?.Any(own => own.Value == skill.Value) == true);
+        && (request.Requires ?? []).All(skill => Has(group, skill.Value));
+
+    private static bool Has(VehicleGroup group, string skill) => group.Skills?.Any(own => own.Value == skill) == true;
 
     private static double Room(VehicleGroup group, string dimension) =>
         group.Capacity?.Value.FirstOrDefault(c => c.Key == dimension).Value ?? double.MaxValue;
 
-    private static string Misfit(RequestDeclaration request, VehicleGroup[] groups) =>
-        "fits no vehicle: none has " + string.Join(" and ", (request.Load?.Value ?? [])
-            .Select(load => Invariant($"room for {load.Value:0.###} {load.Key}")
-                + (groups.Max(g => Room(g, load.Key)) is var max && max < load.Value
-                    ? Invariant($" (the largest takes {max:0.###})")
-                    : ""))
-            .Concat(request.Requires?.Select(skill => $"the skill {skill.Value}") ?? []));
+    /// <summary>Names the needs that no vehicle meets, or else those that none meets together.</summary>
+    private static string Misfit(RequestDeclaration request, VehicleGroup[] groups)
+    {
+        List<(string Text, int Groups)> needs = [];
+        foreach ((string unit, double amount) in request.Load?.Value ?? [])
+        {
+            double max = groups.Max(g => Room(g, unit));
+            string largest = max < amount ? Invariant($" (the largest takes {max:0.###})") : "";
+            needs.Add((
+                Invariant($"room for {amount:0.###} {unit}{largest}"),
+                groups.Count(g => amount <= Room(g, unit))));
+        }
+
+        foreach (string skill in (request.Requires ?? []).Select(skill => skill.Value))
+        {
+            needs.Add(($"the skill {skill}", groups.Count(g => Has(g, skill))));
+        }
+
+        string[] unmet = [.. needs.Where(need => need.Groups == 0).Select(need => need.Text)];
+        IEnumerable<string> scarce = needs.Where(need => need.Groups < groups.Length).Select(need => need.Text);
+        return "fits no vehicle: none has "
+            + (unmet is [] ? string.Join(" and ", scarce) + " together" : string.Join(" or ", unmet));
+    }
 }

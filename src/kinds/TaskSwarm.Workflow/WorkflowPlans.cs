@@ -121,13 +121,33 @@ internal sealed class WorkflowPlans(ScenarioReading<WorkflowSections> scenario)
             if (seen.Add(_tasks[t].Declared) && !examples.Any(unit => whole.CanDo(unit, t)))
             {
                 scenario.Problem(name.Problem(
-                    $"\"{name.Value}\", which no unit can do",
-                    "a unit with its skills, cores and storage among those that may do it"));
+                    $"\"{name.Value}\", which no unit can do", MissingUnit(_tasks[t].Declared)));
                 isSound = false;
             }
         }
 
         return isSound;
+    }
+
+    /// <summary>Names the needs that no unit meets, or else those that none meets together.</summary>
+    private string MissingUnit(WorkDeclaration task)
+    {
+        UnitGroup[] allowed = [.. _units.All.Where(unit => task.MayRunOn(unit.Name)).Select(unit => unit.Group)];
+        if (allowed is [])
+        {
+            return "a unit that may do it";
+        }
+
+        (string Text, int Units)[] needs =
+        [
+            .. (task.Skills.Value ?? []).Select(
+                skill => ($"the skill {skill}", allowed.Count(unit => unit.Skills.Value?.Contains(skill) == true))),
+            (FormattableString.Invariant($"{task.Cores} cores"), allowed.Count(unit => unit.Cores >= task.Cores)),
+            ("enough storage", allowed.Length - allowed.Count(unit => task.Storage > unit.Storage)),
+        ];
+        int mostUnits = needs.Any(need => need.Units == 0) ? 0 : allowed.Length - 1;
+        string lack = string.Join(" and ", needs.Where(need => need.Units <= mostUnits).Select(need => need.Text));
+        return $"a unit with {lack}{(allowed.Length < _units.All.Count ? " among those that may do it" : "")}";
     }
 
     private double DurationOf(int unit, int task)

@@ -31,7 +31,7 @@ public sealed class MetricLabelTests : CommandLineTest
     [InlineData("latency.seconds.p99", 0.25, "99th-percentile latency", "250 ms")]
     [InlineData("vehicle.van.2.hours", 1.5, "van.2: time in use", "1 h 30 min")]
     [InlineData("network.bytes", 2_500_000, "data sent", "2.5 MB")]
-    [InlineData("energy.kj", 2500, "energy used", "2.5 MJ")]
+    [InlineData("energy.kj", 900, "energy of all drones", "250 Wh")]
     public void A_metric_is_shown_with_its_label_and_unit(string key, double value, string label, string text)
     {
         MetricLabel.Of(key).Title.ShouldBe(label);

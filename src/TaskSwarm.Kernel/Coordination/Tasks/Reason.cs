@@ -151,6 +151,8 @@ public readonly record struct Reason(ReasonCode Code, string? Detail = null) : I
 /// <summary>Why a task is not done: how far it got, and the details. Without a state, they say it all.</summary>
 internal readonly record struct UndoneReason(TaskState? State, string? Detail)
 {
+    public const string HolderBusy = "but its agent had not reported an earlier task done";
+
     public string Text => State switch
     {
         null => Detail ?? "",

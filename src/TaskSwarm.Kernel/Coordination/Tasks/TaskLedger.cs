@@ -118,7 +118,7 @@ public sealed class TaskLedger : IRunMonitor, IRunLedger
         TaskState.Announced => new(task.State, task.Reason),
 
         // The ledger cannot tell an agent that still works from one whose report was lost.
-        TaskState.Awarded when isHolderBusy => new(task.State, "but its agent had not reported an earlier task done"),
+        TaskState.Awarded when isHolderBusy => new(task.State, UndoneReason.HolderBusy),
         TaskState.Awarded => new(task.State, "but not begun when the run ended"),
         TaskState.Started => new(task.State, "but not reported done when the run ended"),
         _ => new(task.State, task.Reason ?? "no reason given"),

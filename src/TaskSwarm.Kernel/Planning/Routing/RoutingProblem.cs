@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
+using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Random;
@@ -204,6 +205,9 @@ public interface IRoutingFacts
 
     /// <summary>The request of a task; null if there is none.</summary>
     TransportRequest? RequestOf(TaskId task);
+
+    /// <summary>The vehicle of an agent; null if it has none, or if that is not known.</summary>
+    VehicleSpec? VehicleOf(AgentId agent) => null;
 }
 
 /// <summary>The plan of a router.</summary>

@@ -75,7 +75,7 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb)
         double highest = others.Select(layer => layer.Height).Append(asked).Max();
         double? ceiling = plan.Airspace.Fence?.Ceiling ?? (plan.Show is null ? null : ShowCheck.UsualCeiling);
         double givingWay = Math.Min(highest + layers.GivingWay, plan.Airspace.Ceiling);
-        string limit = ceiling is null ? "no ceiling" : Invariant($"limit {ceiling:0.#}");
+        string limit = ceiling is null ? "no ceiling" : Invariant($"limit {ceiling:0.#} m");
         string more = givingWay > highest ? Invariant($"; up to about {givingWay:0} where drones give way") : "";
         Add("height", $"{highest:0.#} m ({limit}{more})");
         if (others.Length > 0)
@@ -137,7 +137,7 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb)
         foreach ((string topic, double value, double limit) in rates.Where(rate => rate.Value >= 0.05))
         {
             string transit = topic == "speed" && plan.Show is null ? "; up to that in transit and on detours" : "";
-            Add(topic, $"{value:0.#} m/s (limit {limit:0.#}{transit})");
+            Add(topic, $"{value:0.#} m/s (limit {limit:0.#} m/s{transit})");
         }
     }
 
@@ -150,7 +150,7 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb)
         if (double.IsFinite(least) && !plan.Ideal)
         {
             double safe = plan.Show is null ? Margins.SafeSpacing(plan) : Margins.Separation(plan);
-            Add("spacing", $"{least:0.##} m (limit {plan.Control.Separation:0.##}, safe from {safe:0.##})");
+            Add("spacing", $"{least:0.##} m (limit {plan.Control.Separation:0.##} m, safe from {safe:0.##} m)");
         }
     }
 

@@ -77,5 +77,5 @@ internal sealed class FleetFacts(FleetPlan plan) : IScenarioFacts, IRoutingFacts
 
     public TransportRequest? RequestOf(TaskId task) => plan.Requests.ElementAtOrDefault(task.Number);
 
-    private VehicleSpec? VehicleOf(AgentId agent) => plan.Fleet.ElementAtOrDefault(FleetDirectory.IndexOf(agent));
+    public VehicleSpec? VehicleOf(AgentId agent) => plan.Fleet.ElementAtOrDefault(FleetDirectory.IndexOf(agent));
 }

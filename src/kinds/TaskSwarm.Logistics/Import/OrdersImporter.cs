@@ -11,6 +11,13 @@ internal sealed class OrdersImporter : ITableImporter
     /// <summary>The largest capacity that a scenario can have.</summary>
     private const double Unlimited = 1_000_000_000;
 
+    // Titles that are typical of only one of the two tables.
+    private static readonly string[] VehicleTitles =
+        ["vehicle", "vehicle_id", "plate", "shift", "shift_start", "max_kg", "fahrzeug", "kennzeichen", "nutzlast"];
+
+    private static readonly string[] OrderTitles =
+        ["order", "order_id", "order_no", "customer", "opening_hours", "service_min", "auftrag", "kunde"];
+
     public string Name => "orders";
 
     public string Description => "a table of orders (CSV, Excel, JSON), with --vehicles for the fleet";
@@ -38,6 +45,13 @@ internal sealed class OrdersImporter : ITableImporter
         TableReading? vehicleTable = other is not null || TableFile.IsWorkbook(path)
             ? Open(other ?? path, OrderTables.Vehicles, ofVehicles)
             : null;
+        if (other is not null && HasAny(orderTable, VehicleTitles) && HasAny(vehicleTable, OrderTitles)
+            && !(HasAny(orderTable, OrderTitles) && HasAny(vehicleTable, VehicleTitles)))
+        {
+            notes.Add($"warning: are the tables swapped? {Path.GetFileName(path)} looks like vehicles and "
+                + $"{Path.GetFileName(other)} like orders; the table of vehicles belongs after --vehicles");
+        }
+
         List<TableItem> orders = Read(path, orderTable, ofOrders);
         if (orderTable is not null && vehicleTable is not null)
         {
@@ -126,6 +140,9 @@ internal sealed class OrdersImporter : ITableImporter
             }
         }
     }
+
+    private static bool HasAny(TableReading? table, string[] titles) =>
+        table is not null && table.Table.Names.Any(name => titles.Contains(TableColumn.Fold(name)));
 
     private static void NoteDefaults(FleetScenario scenario, bool haveSpeeds, TableMapper mapper)
     {

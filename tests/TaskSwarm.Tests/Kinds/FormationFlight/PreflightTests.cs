@@ -62,10 +62,10 @@ public sealed class PreflightTests
 
         report[1..^1].ShouldBe(
         [
-            "  height    90 m (limit 120)", "  layers    work 90 m, transit 30 m, way home 30 m",
-            "  speed     10 m/s (limit 12; up to that in transit and on detours)",
-            "  climb     6 m/s (limit 10)",
-            "  descent   4 m/s (limit 4)", "  slower    to item 7: wind, climb or descent allow 6.7 of 10 m/s",
+            "  height    90 m (limit 120 m)", "  layers    work 90 m, transit 30 m, way home 30 m",
+            "  speed     10 m/s (limit 12 m/s; up to that in transit and on detours)",
+            "  climb     6 m/s (limit 10 m/s)",
+            "  descent   4 m/s (limit 4 m/s)", "  slower    to item 7: wind, climb or descent allow 6.7 of 10 m/s",
         ]);
     }
 

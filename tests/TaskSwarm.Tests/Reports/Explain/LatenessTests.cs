@@ -114,7 +114,7 @@ public sealed class LatenessTests : DispatcherTest
 
         Explain("p-1/1").ShouldContain("the shift of m was closed until 2026-03-03 06:00: that took 16 h. "
             + "The work paused at 2026-03-02 14:00 with 30 ms left; lengthen the shift, or set pause: false.");
-        Explain("--agent=m").ShouldContain("worked 17 %");
+        Explain("--agent=m").ShouldContain("worked 50 % of its time on duty");
     }
 
     /// <summary>The saw works from 22:00 to 27:00, and the drill from 27:00 to 30:00 and from 46:00 to 47:00.</summary>

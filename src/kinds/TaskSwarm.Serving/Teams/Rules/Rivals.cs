@@ -95,8 +95,10 @@ internal sealed class Rivals(TeamPlan plan)
     {
         (Cascade cheap, Cascade dear) = (mix.Cheap.Cascade, mix.Dear.Cascade);
         string Names(IEnumerable<int> models) => string.Join(", ", models.Select(plan.TitleOf));
-        string others = $", {(cheap.IsChecked ? "and also" : "but")} {Names(dear.Models.Except(cheap.Models))}"
-            + Invariant($" for {100 * mix.Share:0.#} % of the tasks");
+        string added = Names(dear.Models.Except(cheap.Models));
+        string others = cheap.IsChecked
+            ? Invariant($", and also {added} for {100 * mix.Share:0.#} % of the tasks")
+            : Invariant($" for {100 * (1 - mix.Share):0.#} % of the tasks and {added} for the rest");
         return new Rival(
             key, title, Names(cheap.Models) + (mix.Share > 0 ? others : ""),
             new ShareAndPrice([.. plan.Tasks.Select(row => mix.Of(cheap.On(plan, row), dear.On(plan, row)))]));

@@ -38,13 +38,13 @@ internal sealed class TeamComparison(TeamPlan plan, TeamBaselines baselines, Sha
         if (strongest is not null)
         {
             yield return VerdictOn(strongest);
-            yield return $"  that rival  {strongest.Result.Brief(plan.HasPrices)}, by {strongest.Models}";
+            yield return $"  alternative  {strongest.Result.Brief(plan.HasPrices)}, by {strongest.Models}";
         }
 
         if (baselines.Alone is not [])
         {
             ShareAndPrice best = baselines.Alone[baselines.Best];
-            yield return $"  best model  {best.Brief(plan.HasPrices)}, by {plan.TitleOf(baselines.Best)}";
+            yield return $"  best model   {best.Brief(plan.HasPrices)}, by {plan.TitleOf(baselines.Best)}";
             if (plan.Table.Models.Length < plan.Members.Count || plan.Options.Deadline is not null)
             {
                 yield return "All but the team leave out live models and deadlines.";
@@ -86,7 +86,8 @@ internal sealed class TeamComparison(TeamPlan plan, TeamBaselines baselines, Sha
     private string VerdictOn(Rival rival)
     {
         (double lead, double margin) = team.LeadOver(rival.Result);
-        string other = $"its best rival ({rival.Title})";
+        string budget = plan.Options.Budget is null ? "" : " at this budget";
+        string other = $"the best alternative{budget} ({rival.Title})";
         string points = Invariant($"{100 * Math.Abs(lead):0.0} points");
         return (AnswersAhead(rival), IsCheaperThan(rival)) switch
         {

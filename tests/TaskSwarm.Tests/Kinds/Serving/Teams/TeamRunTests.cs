@@ -119,11 +119,11 @@ public sealed class TeamRunTests : TeamTest
         "outcomes.cascade.cost.per.task.usd").ShouldBe(0.01, tolerance: 1e-9);
 
     [Theory]
-    [InlineData("0.01", "The team is not better than its best rival (one model).")]
-    [InlineData("0.6", "points ahead of its best rival (mix of two).")]
+    [InlineData("0.01", "The team is not better than the best alternative at this budget (one model).")]
+    [InlineData("0.6", "points ahead of the best alternative at this budget (mix of two).")]
     public void The_summary_says_whether_the_team_is_better_than_its_rivals(string budget, string verdict) =>
         Say(ExitCode.Done, "run", Write("ladder.csv", Ladder(isDescribed: true)), "--store", "none", "--budget", budget)
-            .ShouldContain(verdict);
+            .ReplaceLineEndings(" ").ShouldContain(verdict);
 
     /// <summary>On each task one of three models errs, so each is right twice in three times, and the majority always.
     /// </summary>
