@@ -38,7 +38,11 @@ internal sealed class CompareCommand(Terminal terminal, ScenarioCatalog catalog)
 
     private int Compare(ParseResult parsed)
     {
-        RefuseSeveralFiles(parsed.GetRequiredValue(_subjects));
+        if (parsed.GetValue(_strategies) is null && parsed.GetValue(_initiators) is null)
+        {
+            RefuseSeveralFiles(parsed.GetRequiredValue(_subjects));
+        }
+
         var session = new ComparisonSession(terminal, catalog, _common, parsed);
         string[] subjects = Options.Words(parsed, _subjects);
 

@@ -320,7 +320,7 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb)
 
         string end = plan.Legs[^1] is LandingLeg ? " until landing" : " with a way home";
         string way = Length(need.Metres) + (plan.Show is null ? end : "");
-        Add("energy", $"{who}about {need.Joules / WattHour:0.0} Wh for {way} (usable {usable / WattHour:0.#})");
+        Add("energy", $"{who}about {need.Joules / WattHour:0.0} Wh for {way} (usable {usable / WattHour:0.#} Wh)");
         if (need.Joules > usable && plan.HasPads)
         {
             double swaps =
