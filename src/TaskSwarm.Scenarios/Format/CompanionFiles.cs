@@ -127,23 +127,14 @@ internal sealed class CompanionFiles(string scenario, IDictionary<string, string
         }
 
         _resolved.Add(path);
-        return Beside(path);
+        return WindowsPath.Find(ScenarioFile.FolderOf(scenario), path);
     }
 
     /// <summary>The path of a file that is read before overrides count, such as a table.</summary>
     /// <exception cref="FileRefusedException">It lies outside a drop.</exception>
     public string Locate(string path) => OutsideOfDrop(path) is { } objection
         ? throw new FileRefusedException(objection)
-        : Beside(path);
-
-    /// <summary>A scenario from Windows may have backslashes, which elsewhere are part of a name.</summary>
-    private string Beside(string path)
-    {
-        string folder = ScenarioFile.FolderOf(scenario);
-        string written = Path.Combine(folder, path);
-        string portable = Path.Combine(folder, path.Replace('\\', Path.DirectorySeparatorChar));
-        return portable != written && !Path.Exists(written) && Path.Exists(portable) ? portable : written;
-    }
+        : WindowsPath.Find(ScenarioFile.FolderOf(scenario), path);
 
     private Problem? ObjectionTo(string path) =>
         OutsideOfDrop(path) ?? (Admits?.Invoke(path) == false ? Refusal(path) : null);
