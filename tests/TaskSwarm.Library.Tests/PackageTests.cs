@@ -36,11 +36,11 @@ public sealed class PackageTests : IDisposable
         (told.Split("three-tasks completed").Length - 1).ShouldBe(2, told);
         (await _stranger.TypeAsync(Stranger.CommandsUnder("Update and remove"))).ShouldContain("0.3.0+");
         await TryTemplatesAsync();
-        await TryProtocolAsync();
 
         // Each of these builds a program, and starts it without native code. The system tests run the same sources.
         if (TestExtent.IsAll)
         {
+            await TryProtocolAsync();
             await TryOtherTemplatesAsync();
             await TryTutorialAsync();
             await TryAllCommandsAsync();

@@ -63,6 +63,7 @@ public sealed class JobTests : JobCluster
     }
 
     [Fact]
+    [Trait("Category", "Exhaustive")]
     public void Jobs_share_a_node_and_are_reported_and_replayed_after_its_restart()
     {
         string[] store = ["--store", Path.Combine(_folder, "runs.db")], json = ["--format", "json"];

@@ -43,6 +43,7 @@ public sealed class OwnProtocolTests : IClassFixture<CommandHost>, IDisposable
     }
 
     [Fact]
+    [Trait("Category", "Exhaustive")]
     public void It_is_the_same_run_on_two_nodes_and_when_it_is_forked_without_a_change()
     {
         JsonNode alone = _shell.Run(Run).Json;

@@ -21,7 +21,7 @@ public sealed class StormLaws
     [MemberData(nameof(Families))]
     public void No_storm_breaches_safety_or_liveness(string family)
     {
-        for (int seed = 1; seed <= TestExtent.Of(5, 40); seed++)
+        for (int seed = 1; seed <= TestExtent.Of(3, 40); seed++)
         {
             ShouldWeather(new StormScenarios(family, seed).Draw(), StormsPerScenario);
         }

@@ -8,7 +8,7 @@ namespace TaskSwarm.Tests.AllKinds.Protocols;
 /// <summary>What the papers prove of the shipped protocols holds in whole runs, by messages.</summary>
 public sealed class BaselineLaws
 {
-    private const int Problems = 200;
+    private static readonly int Problems = TestExtent.Of(50, 200);
     private const string Centre = "initiator: centre";
     private const string Peers = "initiator: peers, knownTo: all";
 

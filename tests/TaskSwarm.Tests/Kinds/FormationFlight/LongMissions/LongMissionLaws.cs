@@ -13,9 +13,9 @@ public sealed class LongMissionLaws(ITestOutputHelper output)
 
     [Theory]
     [Trait("Category", "Long")]
-    [InlineData(0)]
-    [InlineData(25)]
-    [InlineData(10)]
+    [MoreData(0)]
+    [MoreData(25)]
+    [MoreData(10)]
     [InlineData(21)]
     [InlineData(32)]
     public void A_mission_is_completed_safely_or_refused_with_its_reason(int seed) => Judge(seed);

@@ -18,7 +18,7 @@ public sealed class TeamRuleTests : TeamTest
 
     [Theory]
     [InlineData(1, "outcomes.budget=0.1")]
-    [InlineData(2, "outcomes.checked=true")]
+    [MoreData(2, "outcomes.checked=true")]
     [InlineData(3, "outcomes.checked=true", "outcomes.budget=0.15")]
     public void Following_the_exported_rule_gives_the_reported_score_and_price(int seed, params string[] set)
     {
