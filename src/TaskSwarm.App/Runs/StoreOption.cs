@@ -4,6 +4,7 @@ using TaskSwarm.App.Output;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Hosting.Telemetry;
 using TaskSwarm.Scenarios;
+using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Store;
 
 namespace TaskSwarm.App.Runs;
@@ -70,6 +71,7 @@ internal sealed class StoreOption : Option<string?>
 
     public int Use(ParseResult parsed, Argument<string> run, Func<RunArchive, PersistedRun, int> use)
     {
+        _ = Task.Run(ScenarioLoader.PrepareCommon);
         string id = parsed.GetRequiredValue(run);
         return FileForRun.Guard(
             _terminal, id, () => Use(parsed, archive => use(archive, archive.OpenAsync(id).GetAwaiter().GetResult())));

@@ -321,6 +321,9 @@ public sealed partial class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, S
             : null;
     }
 
+    /// <summary>Builds the shapes that all kinds share ahead of their use; on any thread.</summary>
+    internal static void PrepareCommon() => SectionFields.Of(typeof(CommonSections));
+
     /// <summary>Builds the shapes of a kind ahead of their use; on any thread.</summary>
     internal void Prepare(string kind)
     {

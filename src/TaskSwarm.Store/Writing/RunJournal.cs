@@ -7,7 +7,7 @@ namespace TaskSwarm.Store.Writing;
 
 /// <summary>Writes the events and snapshots of one run, one attempt at a time.</summary>
 /// <remarks>It speaks the plugin's protocol. A persistent actor would first ask for the sequence number, which the
-/// writer knows, and to compile that query takes a seventh of a short run.</remarks>
+/// writer knows, and to compile that query takes a twentieth of a short run.</remarks>
 internal sealed class RunJournal(Database database, string run)
 {
     /// <summary>Longer than the databases' own timeouts; exceeded only if an answer is lost.</summary>
