@@ -9,6 +9,9 @@ namespace TaskSwarm.Hosting;
 /// <param name="Part">The agent or other part of the run that is measured; empty for the whole run.</param>
 internal sealed record MetricLabel(string Text, string Unit, string Part = "")
 {
+    /// <summary>Values that differ by less than this share differ only in how their sums were rounded.</summary>
+    public const double Noise = 1e-12;
+
     private const double HourSeconds = 3600;
 
     /// <summary>The label with its part, such as <c>van-2: distance</c>.</summary>
@@ -83,7 +86,7 @@ internal sealed record MetricLabel(string Text, string Unit, string Part = "")
         "s" => Readable.RoundedTime(value),
 
         // Nearly all must not read as all.
-        MetricUnit.ShareOfOne when value is > 0.999 and < 1 => "99.9 %",
+        MetricUnit.ShareOfOne when value is > 0.999 and < 1 - Noise => "99.9 %",
         MetricUnit.ShareOfOne when value >= 0.01 => (value * 100).ToString("0.#", CultureInfo.InvariantCulture) + " %",
 
         // Best known results are published rounded.

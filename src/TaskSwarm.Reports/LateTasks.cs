@@ -14,8 +14,10 @@ internal static class LateTasks
     /// <summary>The count by kinds with limits on the way, of which the ledger knows nothing.</summary>
     public const string Metric = "requests.late";
 
-    public static int CountOf(RunResult result) => (int?)result.Metrics.Find(Metric)
-        ?? result.Ledger.Tasks.Count(static task => task.State == TaskState.Done && task.EndedAt > task.Due);
+    public static int CountOf(RunResult result) => (int?)result.Metrics.Find(Metric) ?? PastDue(result).Count();
+
+    public static IEnumerable<TaskRecord> PastDue(RunResult result) =>
+        result.Ledger.Tasks.Where(static task => task.State == TaskState.Done && task.EndedAt > task.Due);
 
     /// <summary>By how much a task is late. In a run that has ended without the metric, as those of older versions
     /// have, only due times count, so that its events agree with its ending. A running one has no metrics.</summary>

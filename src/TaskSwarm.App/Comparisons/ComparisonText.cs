@@ -70,7 +70,7 @@ internal static class ComparisonText
         int fewest = ComparisonSummary.FewestPairs(result.Columns.Count);
         if (result.Seeds.Count < fewest)
         {
-            console.MarkupLine($"[yellow]Significance needs at least {fewest} seeds.[/]");
+            console.MarkupLine($"[yellow]Significance needs at least {fewest} seeds. Use --seeds 1..{fewest}.[/]");
         }
 
         WriteList(console, "Differences", ComparisonSummary.Differences(result));

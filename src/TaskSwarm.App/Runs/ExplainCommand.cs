@@ -25,7 +25,7 @@ internal sealed class ExplainCommand(Terminal terminal, ScenarioCatalog catalog)
         _run, _task, _agent, _store,
     }.Does(parsed => parsed.GetValue(_task) is null == parsed.GetValue(_agent) is null
         ? throw new UsageException(
-            "explain: expected either a task or --agent ID, after the run; such as: explain last order-12")
+            "explain: expected a run, and then either a task or --agent ID; such as: explain last order-12")
         : _store.Use(
             parsed, _run,
             (archive, run) => Explain(archive, run, parsed.GetValue(_task), parsed.GetValue(_agent))));

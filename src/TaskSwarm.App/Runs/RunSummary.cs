@@ -3,6 +3,7 @@ using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Reports;
 using TaskSwarm.Reports.Explain;
 
 namespace TaskSwarm.App.Runs;
@@ -109,6 +110,7 @@ internal static class RunSummary
         }
 
         screen.Rest(shortfall.Undone.Count - MaxListed, "other reasons");
+        WriteLate(screen, report.Result);
         string[] delays = report.Delays;
         WriteWarnings(screen, delays, delays.Length, "other delays");
         if (isShort || (late.Length > 0 && outcome == "completed"))
@@ -118,6 +120,19 @@ internal static class RunSummary
             screen.Line($"The run ended: {reason}{remedy}", Ink.Faint, Indent);
         }
     }
+
+    /// <summary>Names the late tasks, unless some have missed a limit that the ledger does not know.</summary>
+    private static void WriteLate(ScreenText screen, RunResult result)
+    {
+        string[] names = [.. LateTasks.PastDue(result).Select(task => task.Name)];
+        if (names.Length > 0 && names.Length == LateTasks.CountOf(result))
+        {
+            screen.Line("Late: " + Some(names), Ink.Plain, Indent);
+        }
+    }
+
+    private static string Some(string[] names) => string.Join(", ", names.Take(MaxNamed))
+        + (names.Length > MaxNamed ? $" and {Readable.Count(names.Length - MaxNamed)} more" : "");
 
     private static void WriteWarnings(ScreenText screen, IReadOnlyList<string> lines, int count, string rest)
     {
@@ -134,12 +149,10 @@ internal static class RunSummary
         string reason = isOutOfTime && PlainWords.OutOfTime(undone.Why) is string cutOff
             ? cutOff
             : RecordedText.Times(undone.Reason);
-        int more = undone.Tasks.Count - MaxNamed;
-        string names = string.Join(", ", undone.Tasks.Take(MaxNamed).Select(t => t.Name));
-        string others = more > 0 ? $" and {Readable.Count(more)} more" : "";
+        string names = Some([.. undone.Tasks.Select(t => t.Name)]);
         return undone.Tasks.Count == 1
             ? $"{names}: {reason}"
-            : $"{Readable.Of(undone.Tasks.Count, task)}: {reason} ({names}{others})";
+            : $"{Readable.Of(undone.Tasks.Count, task)}: {reason} ({names})";
     }
 
     private static void WriteViolations(ScreenText screen, RunResult result)

@@ -152,13 +152,10 @@ internal static class SummaryFacts
         {
             remarks.Add($"{Readable.Count(open)} without recovery");
         }
-        else if (metrics.Find("failures.recovery.seconds.mean") is double seconds)
+        else if (unnoticed == 0 && metrics.Find("failures.detection.seconds.mean") is double seconds)
         {
-            // This is no time of repair. For an agent that held no work, it ends when the failure is noticed.
-            string what = seconds == metrics.Find("failures.detection.seconds.mean")
-                ? "noticed"
-                : "work reassigned or done";
-            remarks.Add($"{what} after {Readable.RoundedTime(seconds)}{(total > 1 ? " on average" : "")}");
+            // Not the time of recovery, which readers take for that of the repair, or for a delay.
+            remarks.Add($"noticed after {Readable.RoundedTime(seconds)}{(total > 1 ? " on average" : "")}");
         }
 
         string text = Readable.Count(total) + (remarks is [] ? "" : $" ({string.Join("; ", remarks)})");

@@ -87,7 +87,7 @@ internal sealed record RunDifference(
         }
 
         IEnumerable<string> changed =
-            Metrics.Where(m => m is { First: not null, Second: not null }).Select(m => m.Name);
+            Shown.Where(m => m is { First: not null, Second: not null }).Select(m => m.Name);
         string[] main = [.. new MetricCatalog(First.Simulation.MetricGoals).Rank(changed)
             .OrderBy(key => key != "tasks.success.rate").Take(MaxNamed).Select(Change)];
         return $"From {First.Name} to {Second.Name}, "
@@ -97,9 +97,11 @@ internal sealed record RunDifference(
     /// <summary>The differences as text, in order of time, with a final line break.</summary>
     public string ToText(RunClock? clock = null) => string.Concat(Lines().Select(line => line.ToText(clock) + "\n"));
 
+    private IEnumerable<MetricDifference> Shown => Metrics.Where(metric => !metric.IsNoise);
+
     private IEnumerable<Sentence> Lines() => AreEqual
         ? [.. ForkLines(), $"the runs are identical"]
-        : [.. ForkLines(), .. EventLines(), .. Trajectories.Select(t => t.Describe()), .. Metrics.Select(MetricLine)];
+        : [.. ForkLines(), .. EventLines(), .. Trajectories.Select(t => t.Describe()), .. Shown.Select(MetricLine)];
 
     private IEnumerable<Sentence> ForkLines()
     {
@@ -170,4 +172,8 @@ internal sealed record TrajectoryDifference(
 }
 
 /// <summary>A metric with its value in each run; null for a run without it.</summary>
-internal sealed record MetricDifference(string Name, double? First, double? Second);
+internal sealed record MetricDifference(string Name, double? First, double? Second)
+{
+    internal bool IsNoise =>
+        First is double one && Second is double other && Math.Abs(other - one) < MetricLabel.Noise * Math.Abs(one);
+}

@@ -23,6 +23,7 @@ public sealed class PlainAnswerTests : CommandLineTest
     [Fact]
     public void A_summary_begins_with_what_is_late_and_has_one_figure_to_a_line() => RunDay().ShouldStartWith("""
         day completed, with 1 order late
+          Late: cake
           The run ended: every order is done and the vehicles are back
 
           orders         1 of 1 done

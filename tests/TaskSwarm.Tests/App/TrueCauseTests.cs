@@ -53,7 +53,7 @@ public sealed class TrueCauseTests : CommandLineTest
     [Fact]
     public void The_time_after_a_failure_says_what_it_measures() =>
         Simulate(Chain, "--set", "faults=[{ at: 15s, crash: fast }]")
-            .ShouldContain("failures 1 (work reassigned or done after ");
+            .ShouldContain("failures 1 (noticed after ");
 
     [Fact]
     public void A_warning_names_only_the_need_that_no_vehicle_meets() =>

@@ -86,7 +86,7 @@ internal sealed class TeamComparison(TeamPlan plan, TeamBaselines baselines, Sha
     private string VerdictOn(Rival rival)
     {
         (double lead, double margin) = team.LeadOver(rival.Result);
-        string budget = plan.Options.Budget is null ? "" : " at this budget";
+        string budget = Cheaper * rival.Result.Price <= plan.Options.Budget?.Value ? " at this budget" : "";
         string other = $"the best alternative{budget} ({rival.Title})";
         string points = Invariant($"{100 * Math.Abs(lead):0.0} points");
         return (AnswersAhead(rival), IsCheaperThan(rival)) switch
