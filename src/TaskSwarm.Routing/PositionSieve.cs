@@ -103,9 +103,9 @@ internal sealed class PositionSieve
 
             ref int before = ref columns.Places[first + k];
             ref int after = ref Unsafe.Add(ref before, 1);
-            Gather(ref trips.WayIn, ref before, out Vector256<float> wayIn, out Vector256<float> timeIn);
-            Gather(ref trips.WayOut, ref after, out Vector256<float> wayOut, out Vector256<float> timeOut);
-            Vector256<float> way = wayIn + wayOut;
+            Vector256<float> timeIn = Gather(ref trips.TimeIn, ref before);
+            Vector256<float> timeOut = Gather(ref trips.TimeOut, ref after);
+            Vector256<float> way = Gather(ref trips.WayIn, ref before) + Gather(ref trips.WayOut, ref after);
             Vector256<float> cost =
                 (perWay * way) + (perTime * (timeIn + timeOut)) - Vector256.LoadUnsafe(ref columns.Cost[first + k]);
 
@@ -150,23 +150,15 @@ internal sealed class PositionSieve
         return true;
     }
 
-    /// <summary>A way of the round trips to eight places, and the time that follows it in memory. Single loads are as
-    /// fast as x86's instruction for this.</summary>
+    /// <summary>A field of the round trips to eight places. Single loads are as fast as x86's instruction for this.
+    /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static void Gather(ref float way, ref int places, out Vector256<float> ways, out Vector256<float> times)
-    {
-        Vector256<ulong> lower = FourPairs(ref way, ref places);
-        Vector256<ulong> upper = FourPairs(ref way, ref Unsafe.Add(ref places, Lanes / 2));
-        ways = Vector256.Narrow(lower, upper).AsSingle();
-        times = Vector256.Narrow(lower >> 32, upper >> 32).AsSingle();
-    }
+    private static Vector256<float> Gather(ref float field, ref int places) => Vector256.Create(
+        At(ref field, ref places, 0), At(ref field, ref places, 1), At(ref field, ref places, 2),
+        At(ref field, ref places, 3), At(ref field, ref places, 4), At(ref field, ref places, 5),
+        At(ref field, ref places, 6), At(ref field, ref places, 7));
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static Vector256<ulong> FourPairs(ref float way, ref int places) => Vector256.Create(
-        Pair(ref way, ref places, 0), Pair(ref way, ref places, 1),
-        Pair(ref way, ref places, 2), Pair(ref way, ref places, 3));
-
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static ulong Pair(ref float way, ref int places, int lane) =>
-        Unsafe.As<float, ulong>(ref Unsafe.Add(ref way, (nuint)(uint)Unsafe.Add(ref places, lane) * RoundTrip.Fields));
+    private static float At(ref float field, ref int places, int lane) =>
+        Unsafe.Add(ref field, (nuint)(uint)Unsafe.Add(ref places, lane) * RoundTrip.Fields);
 }
