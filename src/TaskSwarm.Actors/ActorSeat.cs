@@ -11,7 +11,7 @@ internal readonly struct ActorSeat(ActorBase actor, IActorContext context)
     private const int AddressSize = 64, ContextSize = 160, ActorSize = 32;
 
     private readonly object? _mailbox = (context as ActorCell)?.Mailbox;
-    private readonly object? _queue = (context as ActorCell)?.Mailbox.MessageQueue;
+    private readonly object? _queue = (context as ActorCell)?.Mailbox?.MessageQueue;
     private readonly object _context = context;
 
     /// <summary>Null if the seat is empty.</summary>

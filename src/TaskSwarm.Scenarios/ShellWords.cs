@@ -33,7 +33,7 @@ internal static partial class ShellWords
     {
         // In PowerShell, a comma makes a list, and @ begins a variable.
         string harmless = shell == Shell.Posix ? "-_./=:,+@%" : @"-_./=:+%\";
-        if (word.Length > 0 && word.All(c => char.IsAsciiLetterOrDigit(c) || harmless.Contains(c)))
+        if (word.Length > 0 && word.All(c => char.IsAsciiLetterOrDigit(c) || harmless.AsSpan().Contains(c)))
         {
             return word;
         }
@@ -41,8 +41,7 @@ internal static partial class ShellWords
         return shell switch
         {
             Shell.Posix => $"'{word.Replace("'", @"'\''", StringComparison.Ordinal)}'",
-            Shell.PowerShell when word.AsSpan().ContainsAny("$`\"“”„") || word.EndsWith('\\') =>
-                $"'{Apostrophe().Replace(word, "$0$0")}'",
+            Shell.PowerShell when NeedsSingleQuotes().IsMatch(word) => $"'{Apostrophe().Replace(word, "$0$0")}'",
             _ => $"\"{LastBackslashes().Replace(word, "$0$0").Replace("\"", "\"\"", StringComparison.Ordinal)}\"",
         };
     }
@@ -67,6 +66,9 @@ internal static partial class ShellWords
             "On Windows, a backslash before the closing quote hides it; leave that backslash out.",
         _ => null,
     };
+
+    [GeneratedRegex(@"[$`""“”„]|\\\z")]
+    private static partial Regex NeedsSingleQuotes();
 
     /// <summary>PowerShell also takes the typographic ones for quotes.</summary>
     [GeneratedRegex("['‘’‚‛]")]
