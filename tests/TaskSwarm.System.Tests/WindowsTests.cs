@@ -46,7 +46,8 @@ public sealed class WindowsTests : IDisposable
     {
         TaskSwarmProcess.Ended run = await WineAsync(
             "taskswarm", "run", "three-tasks", "--set", "name=Łódź", "--store", Store, "--plot", "my plot.png");
-        string suggestion = run.Output.Split("\r\n").Single(line => line.Contains("taskswarm runs show"));
+        string suggestion = run.Output.Split("\r\n")
+            .Single(line => line.Contains("taskswarm runs show", StringComparison.Ordinal));
 
         TaskSwarmProcess.Ended shown =
             await CmdAsync(suggestion[suggestion.IndexOf("taskswarm", StringComparison.Ordinal)..]);
