@@ -9,7 +9,9 @@ namespace TaskSwarm.Hosting;
 /// </summary>
 internal sealed class MetricCatalog(IEnumerable<MetricGoal> ofKind)
 {
-    private static readonly MetricGoal TasksDone = new("tasks.success.rate", MetricDirection.Higher);
+    public const string CompletionRate = "tasks.success.rate";
+
+    private static readonly MetricGoal TasksDone = new(CompletionRate, MetricDirection.Higher);
 
     private static readonly MetricGoal[] OfAllKinds =
     [

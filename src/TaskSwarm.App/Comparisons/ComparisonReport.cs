@@ -20,8 +20,6 @@ internal static class ComparisonSummary
 
     public const string Tests = "paired t-test and signed-rank test, Holm-corrected, both p < 0.05";
 
-    private const string CompletionRate = "tasks.success.rate";
-
     private const int MaxNames = 8;
 
     /// <summary>Minimum number of pairs n for significance: no corrected signed-rank test gives less than
@@ -73,8 +71,8 @@ internal static class ComparisonSummary
             return null;
         }
 
-        MetricComparison main = Array.Find(ranked, m => m is { Metric: CompletionRate, Best: not null })
-            ?? ranked.FirstOrDefault(m => m.Metric != CompletionRate, ranked[0]);
+        MetricComparison main = Array.Find(ranked, m => m is { Metric: MetricCatalog.CompletionRate, Best: not null })
+            ?? ranked.FirstOrDefault(m => m.Metric != MetricCatalog.CompletionRate, ranked[0]);
         var label = MetricLabel.Of(main.Metric);
         string MeanOf(int column) => label.Write(main.Estimates[column].Mean);
         int[] known = [.. Enumerable.Range(0, result.Columns.Count).Where(c => main.Estimates[c].Count > 0)];

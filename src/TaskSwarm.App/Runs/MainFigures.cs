@@ -34,7 +34,7 @@ internal static class MainFigures
         }
     }
 
-    private static bool IsUnfinished(MetricSet metrics) => metrics.Find("tasks.success.rate") < 1;
+    private static bool IsUnfinished(MetricSet metrics) => metrics.Find(MetricCatalog.CompletionRate) < 1;
 
     /// <summary>A run has only some of its kind's metrics. Null for a user's own kind.</summary>
     private static List<string>? OfKind(RunResult result) => result.Simulation.Kind switch
@@ -110,7 +110,7 @@ internal static class MainFigures
     private static List<string> Ranked(RunResult result) =>
     [
         .. new MetricCatalog(result.Simulation.MetricGoals).Rank(result.Metrics.Values.Keys)
-            .Where(key => key is not ("tasks.success.rate" or "network.messages"))
+            .Where(key => key is not (MetricCatalog.CompletionRate or "network.messages"))
             .DistinctBy(key => string.Join('.', key.Split('.').Take(2)))
             .Take(MaxRanked).Union(["cost.total"]),
     ];

@@ -89,7 +89,7 @@ internal sealed record RunDifference(
         IEnumerable<string> changed =
             Shown.Where(m => m is { First: not null, Second: not null }).Select(m => m.Name);
         string[] main = [.. new MetricCatalog(First.Simulation.MetricGoals).Rank(changed)
-            .OrderBy(key => key != "tasks.success.rate").Take(MaxNamed).Select(Change)];
+            .OrderBy(key => key != MetricCatalog.CompletionRate).Take(MaxNamed).Select(Change)];
         return $"From {First.Name} to {Second.Name}, "
             + (main is [] ? "no main figure that both have changes." : $"{string.Join(", and ", main)}.");
     }
