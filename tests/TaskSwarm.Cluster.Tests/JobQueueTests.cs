@@ -244,8 +244,9 @@ public sealed class JobQueueTests : TestKit
         Submit(Job, seeds: 1);
         Member sick = Join("a", cores: 1);
         sick.Say(Unstarted(sick.Hear<MakeTrial>()));
+        MakeTrial lastResort = sick.Hear<MakeTrial>();
         Member sound = Join("b", cores: 1);
-        sick.Say(Unstarted(sick.Hear<MakeTrial>()));
+        sick.Say(Unstarted(lastResort));
         sound.Hear<MakeTrial>();
 
         _nodes.Remove(sound.Address);
