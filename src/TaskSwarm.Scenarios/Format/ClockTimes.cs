@@ -82,6 +82,11 @@ internal sealed partial class ClockTimes(
                 ["to convert them, run with --set timeZone=Europe/Berlin or the like"], []));
         }
 
+        if (day.IsValueCreated)
+        {
+            warnings.AddRange(ReversedWindows.In(read, NodePath.Root));
+        }
+
         problems.Warn(warnings);
         return new ClockTimes(day, start is not null, LocalOf, warnings).IntoNights(read);
     }
@@ -167,7 +172,7 @@ internal sealed partial class ClockTimes(
             : null;
     });
 
-    private static IReadOnlyList<SourceNode>? EndsOf(SourceNode? period) =>
+    internal static IReadOnlyList<SourceNode>? EndsOf(SourceNode? period) =>
         (period as ListNode ?? (period as ScalarNode)?.Period)?.Items;
 
     private SourceNode Read(SourceNode node) => node.Rewrite(value => value switch

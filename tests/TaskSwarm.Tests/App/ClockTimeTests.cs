@@ -28,6 +28,31 @@ public sealed class ClockTimeTests : DispatcherTest
     private static readonly RunCalendar Spring =
         new(new DateTime(2026, 3, 28, 22, 50, 0), TimeZoneInfo.FindSystemTimeZoneById("Europe/Berlin"));
 
+    [Theory]
+    [InlineData("11:00-09:00", "requests[0]: warning: 11:00-09:00 is read as 22 hours, until 09:00 on the next day")]
+    [InlineData("['9:00', '5:30']", "9:00-5:30 is read as 20.5 hours")]
+    [InlineData("17:00-09:00", null)]
+    [InlineData("06:00-00:00", null)]
+    [InlineData("05:00-23:00", null)]
+    public void A_window_past_midnight_that_is_too_long_for_a_night_gets_a_warning(string window, string? warning)
+    {
+        string day = Day.Replace("[10000, 0]", $"[10000, 0], window: {window}", StringComparison.Ordinal);
+
+        Do("validate", Save("day.yaml", Head + day));
+
+        Said.Contains(warning ?? "is read as", StringComparison.Ordinal).ShouldBe(warning is not null, Said);
+    }
+
+    [Fact]
+    public void Swapped_times_in_a_table_get_a_warning_with_their_row()
+    {
+        string orders = Save("orders.csv", "name,x,y,from,to\na,1000,0,08:00,12:00\nb,2000,0,11:00,09:00\n");
+
+        Do("validate", orders, "--vehicles", Save("vans.csv", "name,x,y,speed\nvan,0,0,60km/h\n"));
+
+        Said.ShouldMatch("orders.csv:3.*11:00-09:00 is read as 22 hours");
+    }
+
     [Fact]
     public void A_replay_of_a_day_with_a_start_is_in_clock_times()
     {
