@@ -9,8 +9,8 @@ export type Cell = string | number | null;
 
 /** The agents or the tasks of a run as they are at its end. The first column has the names. */
 export interface Sheet {
-  /** Instants and spans are in seconds, shares from 0 to 1. */
-  columns: { title: string; type: 'text' | 'count' | 'share' | 'span' | 'instant' }[];
+  /** Instants and spans are in seconds, shares from 0 to 1. Files have the title, the page prefers the label. */
+  columns: { title: string; label?: string; type: 'text' | 'count' | 'share' | 'span' | 'instant' }[];
   /** In the order of their numbers in the run. */
   rows: Cell[][];
 }
@@ -36,7 +36,8 @@ export function taskSheet(run: Playback): Sheet {
   });
   return {
     columns: [
-      { title: 'task', type: 'text' }, { title: 'state', type: 'text' }, { title: 'agent', type: 'text' },
+      { title: 'task', label: run.header.run.noun, type: 'text' },
+      { title: 'state', type: 'text' }, { title: 'agent', type: 'text' },
       { title: 'announced', type: 'instant' }, { title: 'started', type: 'instant' },
       { title: 'done', type: 'instant' }, { title: 'due', type: 'instant' }, { title: 'late by', type: 'span' },
       { title: 'taken back', type: 'count' }, { title: 'reason', type: 'text' },
@@ -73,9 +74,10 @@ export function agentSheet(run: Playback): Sheet {
   });
   return {
     columns: [
-      { title: 'agent', type: 'text' }, { title: 'squad', type: 'text' }, { title: 'tasks done', type: 'count' },
-      { title: 'busy', type: 'span' }, { title: 'busy share', type: 'share' }, { title: 'faults', type: 'count' },
-      { title: 'down', type: 'span' },
+      { title: 'agent', type: 'text' }, { title: 'squad', type: 'text' },
+      { title: 'tasks done', label: `${run.header.run.noun}s done`, type: 'count' },
+      { title: 'busy', type: 'span' }, { title: 'busy share', type: 'share' },
+      { title: 'faults', label: 'failures', type: 'count' }, { title: 'down', type: 'span' },
     ],
     rows,
   };

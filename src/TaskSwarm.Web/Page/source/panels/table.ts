@@ -98,13 +98,14 @@ export class TablePanel implements Panel {
           { class: 'link' })),
         ...used.slice(1).map((column) => create(
           'td', { class: columns[column]!.type }, this.format(rows[index]![column] ?? null, column)))))));
-    this.note.textContent = found.length === 0 ? `No ${this.kind} ${rows.length === 0 ? 'to list' : 'matches'}.`
+    const noun = this.kind === 'task' ? this.session.runs[this.run]?.header.run.noun : this.kind;
+    this.note.textContent = found.length === 0 ? `No ${noun} ${rows.length === 0 ? 'to list' : 'matches'}.`
       : found.length <= MOST_ROWS ? ''
       : `${formatNumber(found.length - MOST_ROWS)} more rows: filter, sort or save them.`;
   }
 
   private makeTitle(column: number): HTMLElement {
-    const { title, type } = this.sheet.columns[column]!;
+    const { title, label, type } = this.sheet.columns[column]!;
     const isChosen = this.order.column === column;
     const sort = () => {
       this.order = { column, sign: isChosen ? -this.order.sign : type === 'text' || type === 'instant' ? 1 : -1 };
@@ -113,7 +114,7 @@ export class TablePanel implements Panel {
     };
     return create(
       'th', { scope: 'col', class: type, 'aria-sort': isChosen && (this.order.sign > 0 ? 'ascending' : 'descending') },
-      button(title, sort, { class: 'link quiet' }));
+      button(label ?? title, sort, { class: 'link quiet' }));
   }
 
   private format(cell: Cell, column: number): string {
