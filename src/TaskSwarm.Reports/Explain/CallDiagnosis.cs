@@ -33,8 +33,34 @@ internal sealed class CallDiagnosis(RunFacts facts, Outages outages)
             return new Diagnosis(Cause.Other, $"the bids of {Names(facts, heard)} did not suffice");
         }
 
-        return Lost(furthest) ?? Refused(furthest)
+        Diagnosis others = Lost(furthest) ?? Refused(furthest)
             ?? new Diagnosis(Cause.Other, reason is null ? (Sentence)$"nobody answered" : $"{reason}");
+
+        // Former holders are named with their award.
+        IEnumerable<AgentId> uncalled = (facts.Simulation.Facts?.Workers ?? []).Except(furthest.Select(e => e.Agent))
+            .Except(task.Awards.Where(award => award.At <= rounds[0].At).Select(award => award.Winner));
+        return Absent(task, uncalled, [.. rounds.Select(round => round.At)]) is Diagnosis absent
+            ? absent with { Clause = $"{absent.Clause}, and {others.Clause}" }
+            : others;
+    }
+
+    /// <summary>Names the agents that could do a task, but were down or cut off at all given instants.</summary>
+    private Diagnosis? Absent(TaskLife task, IEnumerable<AgentId> agents, SimTime[] instants)
+    {
+        Diagnosis? Those(Cause cause, string state, Func<AgentId, SimTime, bool> isSo)
+        {
+            AgentId[] found = [.. agents.Where(agent => instants.All(at => isSo(agent, at))
+                && facts.Simulation.Facts?.WhyUnable(agent, task.Id) is null)];
+            string were = found.Length == 1 ? "was" : "were";
+            return found is [] ? null : new Diagnosis(cause, $"{Names(facts, found)} {were} {state}");
+        }
+
+        bool IsCutOff(AgentId agent, SimTime at) =>
+            facts.Simulation.Network.Cuts.Any(cut => cut.Stops(agent, task.Announcer, at));
+        bool IsSilent(AgentId agent, SimTime at) => Outages.IsSilent(facts, agent, at);
+        return Those(Cause.Crash, "down", (agent, at) => outages.Within(agent, at, at) is not null)
+            ?? Those(Cause.MessageLost, $"cut off from {facts.NameOf(task.Announcer)}", IsCutOff)
+            ?? Those(Cause.MessageLost, "silent", IsSilent);
     }
 
     /// <summary>Ranks exchanges: bid in time, late bid, lost bid, refusal, lost refusal, no reply.</summary>
@@ -134,6 +160,12 @@ internal sealed class CallDiagnosis(RunFacts facts, Outages outages)
             Outage outage = outages.Within(able[0], task.AnnouncedAt, until)!;
             return new Diagnosis(
                 Cause.Crash, $"all that can do it were down: {Names(facts, able)}{outage.Aside}");
+        }
+
+        if (reason?.Code is ReasonCode.NobodyToCall or ReasonCode.NobodyUp
+            && task.Reannouncements is [var first, ..] && Absent(task, able, [first.At]) is Diagnosis absent)
+        {
+            return absent;
         }
 
         return reason is not Reason given

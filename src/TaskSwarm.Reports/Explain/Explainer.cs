@@ -170,6 +170,11 @@ internal sealed class Explainer
         {
             AgentId participant = record.Agent == message.Conversation.Initiator ? record.Peer : record.Agent;
             Find(message.Conversation.Task, participant)?.OnMessage(record, message, participant);
+            if (message is AcceptProposal { Task.After.Count: > 0 } award)
+            {
+                // Any task may lie on the critical path to one that is explained.
+                _account.Find(award.Task.Id)?.Spec = award.Task;
+            }
         }
         else if (record.Message is IAuctionMessage auction)
         {

@@ -9,35 +9,13 @@ namespace TaskSwarm.Reports.Explain;
 /// <summary>The history of one task or agent in simulated time, and a conclusion that names the cause.</summary>
 internal sealed record Explanation(string Subject, IReadOnlyList<HistoryEntry> Lines, Conclusion Conclusion)
 {
-    /// <summary>The explanation as text: the conclusion, where the time went, and a line for each entry or row of
-    /// equal ones.</summary>
+    /// <summary>The explanation as text: the conclusion, where the time went, and the history.</summary>
     /// <param name="clock">Shows instants; null for the time since the start of the run.</param>
     public string ToText(RunClock? clock = null)
     {
-        string TimeOf(HistoryEntry line) => clock?.TextOf(line.At) ?? Readable.Instant(line.At.Seconds);
         StringBuilder text = new StringBuilder(Conclusion.Sentence.ToRoundedText(clock)).Append('\n');
         AppendParts(text);
-        if (Lines.Count > 0)
-        {
-            text.Append("\nHistory of ").Append(Subject).Append(":\n");
-        }
-
-        int width = Lines.Select(l => TimeOf(l).Length).DefaultIfEmpty(0).Max();
-        for (int first = 0, repeats; first < Lines.Count; first += repeats)
-        {
-            HistoryEntry line = Lines[first];
-            string time = clock is null ? TimeOf(line).PadLeft(width) : TimeOf(line).PadRight(width);
-            text.Append("  ").Append(time).Append("  ").Append(line.Sentence.ToRoundedText(clock));
-            repeats = RepeatsFrom(first);
-            if (repeats > 1)
-            {
-                string last = TimeOf(Lines[first + repeats - 1]);
-                text.Append(" (").Append(Readable.Count(repeats)).Append(" times, until ").Append(last).Append(')');
-            }
-
-            text.Append('\n');
-        }
-
+        AppendHistory(text, clock);
         return text.ToString();
     }
 
@@ -57,16 +35,36 @@ internal sealed record Explanation(string Subject, IReadOnlyList<HistoryEntry> L
         }
     }
 
-    /// <summary>How many entries in a row say the same, as those of a task that waits for a long time.</summary>
-    private int RepeatsFrom(int first)
+    private void AppendHistory(StringBuilder text, RunClock? clock)
     {
-        int next = first + 1;
-        while (next < Lines.Count && Lines[next].Sentence.Equals(Lines[first].Sentence))
+        if (Lines.Count == 0)
         {
-            next++;
+            return;
         }
 
-        return next - first;
+        string TimeOf(HistoryEntry line) => clock?.TextOf(line.At) ?? Readable.Instant(line.At.Seconds);
+        int width = Lines.Max(line => TimeOf(line).Length);
+        text.Append("\nHistory of ").Append(Subject).Append(':');
+        int next = 0;
+        while (next < Lines.Count)
+        {
+            (int length, int times) = Repetition.At(Lines, next);
+            foreach (HistoryEntry line in Lines.Skip(next).Take(length))
+            {
+                string time = clock is null ? TimeOf(line).PadLeft(width) : TimeOf(line).PadRight(width);
+                text.Append("\n  ").Append(time).Append("  ").Append(line.Sentence.ToRoundedText(clock));
+            }
+
+            next += length * times;
+            if (times > 1)
+            {
+                string often = $"{Readable.Count(times)} times, until {TimeOf(Lines[next - 1])}";
+                string indent = new(' ', width);
+                text.Append(length == 1 ? $" ({often})" : $"\n  {indent}  (these {length} steps {often})");
+            }
+        }
+
+        text.Append('\n');
     }
 }
 

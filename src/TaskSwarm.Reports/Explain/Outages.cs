@@ -105,8 +105,7 @@ internal sealed class Outages
     /// <summary>Why a message was never received, as a clause that continues <c>was</c>.</summary>
     public Diagnosis FateOf(RunFacts facts, AgentId from, AgentId to, SimTime sentAt)
     {
-        if (facts.Simulation.Faults.OfType<Fault.Silence>().Any(
-            s => s.Agent == from && s.At <= sentAt && sentAt < s.Until))
+        if (IsSilent(facts, from, sentAt))
         {
             return new Diagnosis(Cause.MessageLost, $"lost, since {facts.NameOf(from)} was silent");
         }
@@ -127,6 +126,9 @@ internal sealed class Outages
             ? new Diagnosis(Cause.RunEnded, $"on its way when the run ended")
             : new Diagnosis(Cause.MessageLost, $"lost on the way");
     }
+
+    public static bool IsSilent(RunFacts facts, AgentId agent, SimTime at) =>
+        facts.Simulation.Faults.OfType<Fault.Silence>().Any(s => s.Agent == agent && s.At <= at && at < s.Until);
 
     private static int GroupOf(RunFacts facts, AgentId agent) =>
         facts.Simulation.Agents.ElementAtOrDefault(agent.Index)?.NetworkGroup ?? 0;

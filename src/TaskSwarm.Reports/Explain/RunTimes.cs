@@ -110,6 +110,8 @@ internal sealed class RunTimes(RunFacts facts, RunAccount account)
     public IEnumerable<TaskId> UnderWay(AgentId agent, SimTime from, SimTime until) => Begun[agent]
         .Where(t => t.From < until && t.Until > from).OrderBy(t => t.From).Select(t => t.Task!.Value).Distinct();
 
+    public TaskLife? LifeOf(TaskId task) => account.Find(task);
+
     public SimTime DueOf(TaskId task) => account.Find(task)?.Due ?? SimTime.Never;
 
     public string NameOf(TaskId task) => account.Find(task)?.Name ?? facts.NameOf(task);

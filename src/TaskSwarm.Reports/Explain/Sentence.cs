@@ -52,6 +52,14 @@ internal sealed record Sentence(int LiteralLength, int FormattedCount)
 
     public bool Equals(Sentence? other) => other is not null && _parts.SequenceEqual(other._parts);
 
+    public bool EqualsButForInstants(Sentence other) =>
+        _parts.Count == other._parts.Count && _parts.Zip(other._parts).All(pair => pair switch
+        {
+            (SimTime, SimTime) => true,
+            (Sentence mine, Sentence theirs) => mine.EqualsButForInstants(theirs),
+            _ => Equals(pair.First, pair.Second),
+        });
+
     public override int GetHashCode() => _parts.Count;
 }
 

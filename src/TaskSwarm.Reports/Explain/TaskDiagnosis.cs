@@ -56,6 +56,12 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
         }
 
         Sentence time = InTime(task.EndedAt, task.Release, SimTime.Min(task.Due, task.Spec?.Deadline ?? task.Due));
+        if (task.Notes is [.., { Kind: EntryKind.Failure } flaw] && flaw.Agent == completed.By
+            && flaw.At == task.EndedAt)
+        {
+            time = $"{time}, but {facts.NameOf(flaw.Agent)} {flaw.Sentence}";
+        }
+
         if (task.Reannouncements.Count == 0)
         {
             return new Conclusion(ExplanationOutcome.Done, Cause.None, $"{by}, {time}.");
@@ -142,7 +148,26 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
         }
 
         TimeUse main = MainUse(task, last, time);
-        return OutOfReach(task, last, time, main) ?? Blame(task, last, time, main);
+        return OutOfReach(task, last, time, main) ?? Disrupted(task, main) ?? Blame(task, last, time, main);
+    }
+
+    /// <summary>What is behind a wait for an input, if one disruption accounts for half of the lateness.</summary>
+    private Diagnosis? Disrupted(TaskLife task, TimeUse main)
+    {
+        if (main != TimeUse.Input)
+        {
+            return null;
+        }
+
+        var root = Disruption.LongestBefore(task, times, step => Divide(step));
+        if (root.Took * 2 < task.Late || root.Task.LastAward is not AwardRecord award)
+        {
+            return null;
+        }
+
+        Diagnosis why = Why(root.Task, award, root.Time, root.Use);
+        string held = root.Task == task ? "it" : $"{root.Task.Name}, which comes before it,";
+        return why with { Clause = $"{why.Clause}: that delayed {held} by {root.Took}" };
     }
 
     /// <summary>The distance as the cause, if more than half of the lateness would remain on the direct way.</summary>
@@ -198,6 +223,12 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
         }
 
         Diagnosis diagnosis = Why(task, last, time, use);
+        if (use == TimeUse.Window)
+        {
+            // Most of that wait is the night before.
+            return diagnosis;
+        }
+
         string ahead = use == TimeUse.Shift && queue is not null ? $"{List(queue.Ahead)} came first, and " : "";
         SimDuration travel = time.Of(TimeUse.Travel);
         Sentence? way = If(use == TimeUse.Busy && travel.Micros > 0, $", and the way, with any detour, {travel}");
@@ -211,7 +242,21 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
     {
         TimeDivision time = Divide(task);
         TimeUse use = time.Parts.Select(p => p.Use).FirstOrDefault(TimeUse.Planned);
-        return use is TimeUse.Planned or TimeUse.Work ? (Sentence)$"" : $"; {Blame(task, last, time, use).Clause}";
+
+        // The end of such a wait is that of the run, and says nothing of what it waited for.
+        TimeSpent wait = LongestOf(time, use);
+        bool goesOn = wait.Until >= time.Until;
+        string name = facts.NameOf(last.Winner);
+        return use switch
+        {
+            TimeUse.Planned or TimeUse.Work => $"",
+            TimeUse.Release when goesOn => $"; it is released only at {task.Release}",
+            TimeUse.Window when goesOn => $"; its window had not opened yet",
+            TimeUse.Input when goesOn => $"; it still needed the output of {times.NameOf(wait.Task!.Value)}",
+            TimeUse.Shift when goesOn => $"; {name} was out of its shift from {wait.From} on",
+            TimeUse.Break or TimeUse.Charging when goesOn => $"; {name} had paused since {wait.From}",
+            _ => $"; {Blame(task, last, time, use).Clause}",
+        };
     }
 
     /// <summary>Why a completed task was announced more than once.</summary>
@@ -279,11 +324,11 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
         {
             TimeUse.Lost => Failed(task).MaxBy(failed => failed.Took).Why,
             TimeUse.Release => new(Cause.Window, $"it was released only at {longest.Until}"),
-            TimeUse.Window => new(Cause.Window, $"its window opened only at {longest.Until}"),
+            TimeUse.Window => new(Cause.Window, $"its {WindowOf(task, longest)} opened only at {longest.Until}"),
             TimeUse.Work => new(Cause.Work, $"the work itself, begun by {name} at {last.StartedAt}, is so long"),
             TimeUse.Input => new(Cause.Input, $"it needs the output of {other}, which was there at {longest.Until}"),
             TimeUse.Repair => new(Cause.Crash, times.Outages.Within(holder, longest.From, longest.Until) is
-                Outage outage ? (Sentence)$"{name} was down{outage.Aside}" : $"{name} was maintained"),
+                Outage outage ? (Sentence)$"{name} was down{outage.Aside}" : $"{name} was in maintenance"),
             TimeUse.Busy => new(Cause.Queue, $"{name} was at {List(time.Spans(use).SelectMany(
                 s => s.Task is TaskId own ? [own] : times.UnderWay(holder, s.From, s.Until)))} first"),
             TimeUse.Travel => new(Cause.Travel, $"the way of {name} is so long"),
@@ -298,6 +343,11 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
             _ => new(Cause.Plan, $"{name} was to begin it only at {begun}"),
         };
     }
+
+    private string WindowOf(TaskLife task, TimeSpent wait) =>
+        (facts.Simulation.Facts as IRoutingFacts)?.RequestOf(task.Id)?.Pickup?.Window.Ready == wait.Until.Micros
+            ? "pickup window"
+            : "window";
 
     /// <summary>The slow-down that has cost at least half of a hold-up; at work or on an untold way, at least half of
     /// the lateness.</summary>

@@ -12,7 +12,7 @@ internal sealed partial class TaskLife
     private SortedDictionary<(int Announcement, int Number, string Market, int Initiator), CallRound>? _rounds;
 
     /// <summary>The task's latest specification from a call or an award; null if there is none.</summary>
-    public TaskSpec? Spec { get; private set; }
+    public TaskSpec? Spec { get; set; }
 
     /// <summary>The rounds of calls, in the order of their announcements.</summary>
     public IReadOnlyList<CallRound> Rounds =>

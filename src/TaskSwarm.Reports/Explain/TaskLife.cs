@@ -32,6 +32,7 @@ internal sealed partial class TaskLife(TaskId id, IScenarioFacts? scenario)
     /// <summary>Its name; null until it is announced.</summary>
     public string? Name { get; private set; }
 
+    public AgentId Announcer { get; private set; } = AgentId.None;
     public SimTime AnnouncedAt { get; private set; } = SimTime.Never;
     public SimTime Release { get; private set; }
     public SimTime Due { get; private set; } = SimTime.Never;
@@ -97,6 +98,7 @@ internal sealed partial class TaskLife(TaskId id, IScenarioFacts? scenario)
                 Release = announced.Release;
                 Due = announced.Due;
                 AnnouncedAt = record.Time;
+                Announcer = record.Agent;
                 Change(record.Time, TaskChangeKind.Announced);
                 break;
             case TaskAwarded or TaskReannounced when End is not null:

@@ -92,7 +92,7 @@ internal sealed class TimeDivision
         TimeUse.Window => "waiting for its window",
         TimeUse.Work => "work",
         TimeUse.Input => "waiting for its input",
-        TimeUse.Repair => "waiting for a repair",
+        TimeUse.Repair => "repair or maintenance",
         TimeUse.Busy => "waiting behind other work",
         TimeUse.Traffic => "held up",
         TimeUse.Travel => "on the way",

@@ -54,8 +54,10 @@ internal sealed record ModelRefused(TaskId Task, string Cause) : DomainEvent, IE
 internal sealed record AnswerGiven(TaskId Task, SimTime Since, bool IsRight, string Ballot, string? Result)
     : DomainEvent, IExplainedEvent
 {
-    public EventExplanation? Explain() =>
-        new(ExplanationKind.Work, Task, IsRight ? "has answered it rightly" : "has answered it wrongly");
+    /// <summary>A wrong ballot is no failure, since it may be outvoted.</summary>
+    public EventExplanation? Explain() => new(
+        IsRight || Ballot.Length > 0 ? ExplanationKind.Work : ExplanationKind.Failure, Task,
+        IsRight ? "has answered it rightly" : "has answered it wrongly");
 
     public WorkInterval? Work() => new(Since, Task: Task) { Activity = "answer" };
 }

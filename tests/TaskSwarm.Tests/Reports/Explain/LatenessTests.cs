@@ -99,6 +99,27 @@ public sealed class LatenessTests : DispatcherTest
         plot.ShouldMatch(@">\s*flour\s*<");
     }
 
+    /// <summary>The van stands from 08:10 to 09:10, 30 minutes from the customer; the bike would need three hours.
+    /// </summary>
+    [Fact]
+    public void A_van_that_is_down_is_named_before_the_refusals_of_a_bike_which_are_told_once()
+    {
+        Run("""
+            depots: { hub: [0, 0] }
+            vehicles:
+              - { name: van, depot: hub, speed: 60km/h, shift: 08:00-18:00 }
+              - { name: bike, depot: hub, speed: 10km/h, shift: 08:00-10:00 }
+            requests: [{ name: a, release: '08:20', delivery: { at: [30km, 0km], window: 08:00-09:30 } }]
+            faults: [{ at: '08:10', crash: van, repair: 1h }]
+            """, "--set", "allocation.heartbeat=1min");
+
+        Do("explain", "last", "a");
+
+        _out.ToString().ShouldContain("because van was down, and the only one called refused");
+        _out.ToString().ShouldMatch(
+            @"still waiting.*\n.*calls bike.*\n.*bike refuses.*\n +\(these 3 steps \d+ times, until 09:0");
+    }
+
     /// <summary>The job is announced with exactly its four hours left in the shift; negotiation takes 30 ms.</summary>
     [Fact]
     public void The_night_in_which_work_pauses_is_no_work()

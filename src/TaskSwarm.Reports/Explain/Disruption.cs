@@ -1,0 +1,43 @@
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
+namespace TaskSwarm.Reports.Explain;
+
+/// <summary>
+/// Time that a task has lost to a failed attempt, a repair or maintenance. The last step of a job spends most of its
+/// time waiting for its input even if all goes well, so the cause of its delay may lie in any step before it.
+/// </summary>
+/// <param name="Task">The task that was disrupted.</param>
+/// <param name="Time">The division of its time.</param>
+internal sealed record Disruption(TaskLife Task, TimeDivision Time)
+{
+    /// <summary>Bounds the work of explaining every task of a long chain.</summary>
+    private const int MaxSteps = 100;
+
+    public SimDuration Took => Time.Of(TimeUse.Lost) + Time.Of(TimeUse.Repair);
+
+    public TimeUse Use => Time.Of(TimeUse.Lost) > Time.Of(TimeUse.Repair) ? TimeUse.Lost : TimeUse.Repair;
+
+    /// <summary>The longest on the critical path to a completed task, which leads through each last input.</summary>
+    public static Disruption LongestBefore(TaskLife task, RunTimes times, Func<TaskLife, TimeDivision> divide)
+    {
+        List<Disruption> path = [new(task, divide(task))];
+        while (path.Count < MaxSteps && CriticalInput(path[^1].Time) is TaskId input
+            && times.LifeOf(input) is { End: TaskCompleted } before)
+        {
+            path.Add(new Disruption(before, divide(before)));
+        }
+
+        return path.MaxBy(step => step.Took)!;
+    }
+
+    /// <summary>The input that came last; null if there is none, or if the agent was not free for the task by then.
+    /// </summary>
+    private static TaskId? CriticalInput(TimeDivision time)
+    {
+        TimeSpent last = time.Spans(TimeUse.Input).OrderBy(input => input.Until).LastOrDefault();
+        TimeUse[] obstacles = [TimeUse.Repair, TimeUse.Busy];
+        bool isHeldAnyway = obstacles.SelectMany(time.Spans).Any(s => s.From < last.Until && last.Until < s.Until);
+        return isHeldAnyway ? null : last.Task;
+    }
+}
