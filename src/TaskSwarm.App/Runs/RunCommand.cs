@@ -390,7 +390,8 @@ internal sealed class ScenarioRun(
             isWritten &= file is null || OutputFile.Report(terminal, file, write(file), written: null) == ExitCode.Done;
 
         Try(options.Plot, file => OutputFile.Write(file, draft => PlotFile.Save(
-            Plot(report), draft, LocalClock.Of(report.Result.Simulation, report.Result.SimulatedTime))));
+            Plot(report), draft, LocalClock.Of(report.Result.Simulation, report.Result.SimulatedTime),
+            report.Result.Simulation.Kind)));
         Try(options.TrainedPolicy, file => TrainedPolicies.Write(terminal, report.Result, file));
         Try(options.Plan, file => report.Result.Reader<IPlanSource>() is IPlanSource plans
             ? OutputFile.WriteText(file, plans.PlanJson())
@@ -447,9 +448,10 @@ internal sealed class ScenarioRun(
         RunPlot picture = report.Result.Reader<IPlotSource>()?.Plot(report.Result.AgentNames)
             ?? TaskChart.Of(report.Result);
         string head = picture.Title == simulation.Name ? "" : picture.Title + ": ";
-        return picture with
-        {
-            Title = string.Create(CultureInfo.InvariantCulture, $"{head}{simulation.Name}, seed {simulation.Seed}"),
-        };
+        string title = string.Create(CultureInfo.InvariantCulture, $"{head}{simulation.Name}, seed {simulation.Seed}");
+        int undone = report.Shortfall.Count;
+        string lack = undone == 0 ? "" : $"{Readable.Of(undone, SummaryFacts.TaskWord(report.Result))} not done";
+        string[] parts = [title, lack, SummaryFacts.Late(report.Result)];
+        return picture with { Title = string.Join("; ", parts.Where(part => part.Length > 0)) };
     }
 }

@@ -71,7 +71,7 @@ internal static class MapDrawing
 
         string name = unit == Kilometre ? "km" : "m";
         plot.XLabel($"{map.SideAxis ?? "east"} ({name})");
-        plot.YLabel($"{(map.SideAxis is null ? "north" : "height")} ({name})");
+        plot.YLabel($"{(map.SideAxis is null ? "north" : "altitude")} ({name})");
         int most = map.SideAxis is null ? MaxHeight : LeastHeight;
         int height = Fit(plot, (low + high) / 2, high - low + (new Vec3(size, size, 0) * 0.1), unit, most);
         ShowLegend(plot, Legend(map, height));

@@ -20,8 +20,8 @@ internal static class PlotFile
     public static bool IsSupported(string path) => Array.Exists([".png", ".csv", ".svg"], path.EndsWithIgnoringCase);
 
     /// <summary>Draws a plot to a file; the extension selects the format. Without a clock, times count from the start
-    /// of the run.</summary>
-    public static void Save(RunPlot picture, string path, LocalClock? clock = null)
+    /// of the run. <paramref name="kind"/> is that of the run's scenario.</summary>
+    public static void Save(RunPlot picture, string path, LocalClock? clock = null, string? kind = null)
     {
         if (path.EndsWithIgnoringCase(".csv"))
         {
@@ -34,7 +34,8 @@ internal static class PlotFile
         IEnumerable<double> seconds = picture.Panels.OfType<SeriesPanel>()
             .SelectMany(p => p.Series.SelectMany(s => s.Seconds).Concat(p.Moments.Select(m => m.Seconds)));
         var time = TimeAxis.Of(seconds, clock);
-        (Plot Plot, int Height)[] panels = [.. picture.Panels.Select(p => PanelDrawing.Of(p, colours, time, clock))];
+        (Plot Plot, int Height)[] panels =
+            [.. picture.Panels.Select(p => PanelDrawing.Of(CurveLabels.Apply(kind, p), colours, time, clock))];
         int height = TitleHeight + panels.Sum(p => p.Height);
         // Skia writes from native code, which cannot propagate exceptions: a full disk would end the process.
         using var memory = new MemoryStream();
