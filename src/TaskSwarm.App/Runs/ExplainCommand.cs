@@ -102,10 +102,24 @@ internal sealed class DiffCommand(Terminal terminal, ScenarioCatalog catalog)
         RunClock? clock = (one.Calendar, one.Midnight) == (other.Calendar, other.Midnight) ? RunClock.Of(one) : null;
         if (!difference.AreEqual)
         {
-            terminal.Out.WriteLines(plan is null ? [difference.Headline(), ""] : plan.Lines().Append(""));
+            terminal.Out.WriteLines(Lead(difference, plan).Append(""));
         }
 
         terminal.Out.WriteLine(difference.ToText(clock).TrimEnd());
         return ExitCode.Done;
+    }
+
+    /// <summary>A fleet is judged by its routes. A crew is judged by its goals, and has routes only if it travels.
+    /// </summary>
+    private static IEnumerable<string> Lead(RunDifference difference, PlanDifference? plan)
+    {
+        if (plan is not null && difference.First.Simulation.Kind != "assignment")
+        {
+            return plan.Lines();
+        }
+
+        return plan is null or { First.Km: 0, Second.Km: 0 }
+            ? [difference.Headline()]
+            : [difference.Headline(), "", .. plan.Lines()];
     }
 }

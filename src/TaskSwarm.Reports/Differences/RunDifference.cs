@@ -125,13 +125,16 @@ internal sealed record RunDifference(
                 : [$"first difference unknown: {string.Join(" and ", without)} {were} stored without events"];
         }
 
+        // Two events may differ only in what their sentences leave out or round.
+        bool readAlike = Event.First?.Sentence == Event.Second?.Sentence;
+        IEnumerable<FieldDifference> fields = readAlike ? Event.Fields : [];
         return
         [
             $"first different event at {Event.At}, agent {(Event.First ?? Event.Second)!.Agent}",
-            .. Runs.Zip([Event.First, Event.Second], (run, e) => e is null
-                ? (Sentence)$"  {run.Name}: nothing"
-                : $"  {run.Name}: {new Quote(e.Text)} (window {e.Window})"),
-            .. Event.Fields.Select(Sentence (f) => $"  {f.Name}: {new Quote(f.First)} and {new Quote(f.Second)}"),
+            $"  {First.Name}: {new Quote(Event.First?.Sentence ?? "nothing")}",
+            $"  {Second.Name}: {new Quote(Event.Second?.Sentence ?? "nothing")}",
+            .. fields.Select(
+                Sentence (f) => $"  {Readable.Words(f.Name)}: {new Quote(f.First)} and {new Quote(f.Second)}"),
         ];
     }
 

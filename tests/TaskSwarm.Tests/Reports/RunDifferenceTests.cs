@@ -63,6 +63,8 @@ public sealed class RunDifferenceTests
         string[] lines = difference.ToText().Split('\n');
         lines[0].ShouldBe("fork was forked from parent at 2s with faults[0].crash=unset -> worker-1");
         lines[1].ShouldBe("first different event at 2.25s, agent worker-1");
+        lines[2].ShouldBe("  parent: nothing");
+        lines[3].ShouldMatch("^  fork: worker-1 [^=]*burnt out[^=]*$");
         difference.Metrics.ShouldContain(m => m.Name == "failures.total" && m.First == 0 && m.Second == 1);
     }
 
