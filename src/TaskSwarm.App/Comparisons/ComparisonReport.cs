@@ -60,6 +60,14 @@ internal static class ComparisonSummary
         ? result.Metrics
         : [.. result.Metrics.OrderBy(m => !HasClearDifference(m)).ThenBy(m => m.Best is null)];
 
+    /// <summary>Says so if every run left work undone, since even the best of them is then no success.</summary>
+    public static string? AllUnfinished(ComparisonResult result)
+    {
+        double best = result.All.Where(run => run.IsComplete).Select(run => run.ShareDone).DefaultIfEmpty(1).Max();
+        string share = MetricLabel.Of(MetricCatalog.CompletionRate).Write(best);
+        return best < 1 ? $"No run completes all its work: the best does {share}." : null;
+    }
+
     /// <summary>One sentence on the main metric, or on the completion rate if that differs; null if no metric can be
     /// compared.</summary>
     public static string? Headline(ComparisonResult result)

@@ -19,7 +19,7 @@ internal static class ComparisonText
         console.MarkupLine($"[bold]{Markup.Escape(result.Plan.Scenario)}[/] ({result.Plan.Kind}): "
             + $"{Readable.Count(result.Columns.Count)} {Columns(result.Plan.ColumnWord, result.Columns.Count)} "
             + $"with {Readable.Of(result.Seeds.Count, "seed")} each, {runs}");
-        if (result.Note is string note)
+        foreach (string note in new[] { result.Note, ComparisonSummary.AllUnfinished(result) }.OfType<string>())
         {
             console.MarkupLine($"[yellow]{Markup.Escape(note)}[/]");
         }

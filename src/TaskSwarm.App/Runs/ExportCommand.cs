@@ -108,15 +108,23 @@ internal sealed class ExportCommand(Terminal terminal, ScenarioCatalog catalog)
             ".geojson" => "geojson",
             ".plan" => "qgc",
             ".zip" => throw Instead("choose the trajectories with --format skybrush, crazyswarm, qgc or ulog-csv"),
-            ".xlsx" or ".gpx" => throw Instead("only a fleet has route sheets; --format csv writes tables for Excel"),
+            ".xlsx" or ".gpx" when run.Record.Kind == "assignment" => Routes,
             ".html" => throw Instead($"a page is made by 'report {id} --out {file}'"),
             ".png" or ".svg" => throw Instead($"a plot is made by 'run FILE --plot {file}'"),
             ".mp4" or ".webm" or ".gif" => throw Instead($"a video is made by 'report {id} --video {file}'"),
-            ".xls" or ".ods" or ".pdf" or ".kml" =>
-                throw Instead($"no format has this ending; route sheets end in {RouteFile.Endings}"),
+            ".xlsx" or ".gpx" or ".xls" or ".ods" or ".pdf" or ".kml" =>
+                throw Instead($"no format of this run has that ending; {EndingsOf(run.Record.Kind)}"),
             _ => null,
         };
     }
+
+    private static string EndingsOf(string kind) => kind switch
+    {
+        "logistics" => $"route sheets end in {RouteFile.Endings}",
+        "assignment" => "route sheets end in .xlsx or .gpx",
+        "formation-flight" => "flights end in .geojson or .plan, and --format csv writes tables for Excel",
+        _ => "--format csv writes tables for Excel",
+    };
 
     private static MapProjection? ReadOrigin(string text) => text.Split(',').Select(
         part => double.TryParse(part, NumberStyles.Float, CultureInfo.InvariantCulture, out double n) ? n : double.NaN)

@@ -91,12 +91,7 @@ internal static class RunSummary
         string lack = shortfall.IsNone ? "" : RecordedText.Times(shortfall.TextWith(task));
         bool hasFailed = Shortfall.IsFailure(report.Result);
         bool isShort = hasFailed || (outcome == "completed" && lack.Length > 0);
-        string verdict = (isShort, late.Length > 0) switch
-        {
-            (true, _) => $"{(hasFailed ? " failed" : "")}: {lack}{(late.Length > 0 ? "; " + late : "")}",
-            (_, true) when outcome == "completed" => $" completed, with {late}",
-            _ => $" {outcome}{(reason == outcome ? "" : ": " + reason)}{(late.Length > 0 ? "; " + late : "")}",
-        };
+        string verdict = VerdictOf(hasFailed ? "failed" : outcome, isShort ? lack : null, reason, late);
         screen.Line(simulation.Name + verdict, report.ExitCode switch
         {
             ExitCode.Done => isShort || late.Length > 0 ? Ink.Warning : Ink.Good,
@@ -115,10 +110,29 @@ internal static class RunSummary
         WriteWarnings(screen, delays, delays.Length, "other delays");
         if (isShort || (late.Length > 0 && outcome == "completed"))
         {
-            bool isCutOff = isOutOfTime && shortfall.Undone.Any(u => u.Why.State == TaskState.Started);
+            bool isCutOff =
+                isOutOfTime && shortfall.Undone.Any(u => u.Why.State is TaskState.Awarded or TaskState.Started);
             string remedy = isCutOff ? " (--set duration=TIME allows more)" : "";
             screen.Line($"The run ended: {reason}{remedy}", Ink.Faint, Indent);
         }
+    }
+
+    /// <summary>What follows the scenario's name. <paramref name="lack"/> is null unless the run fell short.</summary>
+    private static string VerdictOf(string outcome, string? lack, string reason, string late)
+    {
+        bool isCompleted = outcome == "completed";
+        string andLate = late.Length > 0 ? "; " + late : "";
+        if (lack is not null)
+        {
+            return isCompleted ? $": {lack}{andLate}" : $" {outcome}: {lack}{andLate}";
+        }
+
+        if (isCompleted && late.Length > 0)
+        {
+            return $" completed, with {late}";
+        }
+
+        return reason == outcome ? $" {outcome}{andLate}" : $" {outcome}: {reason}{andLate}";
     }
 
     /// <summary>Names the late tasks, unless some have missed a limit that the ledger does not know.</summary>

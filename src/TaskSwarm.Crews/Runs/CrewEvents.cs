@@ -180,7 +180,7 @@ internal sealed record ReauctionDecided(
 
     EventNote? INotableEvent.Note => Moved == 0 ? null : new(Text);
 
-    private string Text => Invariant($"re-auctions {TaskCount.Of(Tasks)}, of which {Moved} move");
+    private string Text => Invariant($"re-auctions {TaskCount.Of(Tasks)}, and moves {Moved}");
 }
 
 /// <summary>The result of a re-auction was discarded, since later events had made it invalid.</summary>

@@ -17,11 +17,17 @@ internal static class UnfitRequests
         var days = new WorkingDays(scenario);
         bool IsOffDuty(SiteDeclaration? site) => site?.ToSite(days, 0) is { } stop
             && !(stop.Windows ?? [stop.Window]).Any(w => shifts.Any(s => s.Ready <= w.Due && w.Ready <= s.Due));
+        bool IsPickedUpTooLate(RequestDeclaration request) =>
+            request.Pickup?.ToSite(days, 0) is { } pickup && request.Delivery?.ToSite(days, 0) is { } delivery
+            && pickup.Window.Ready > delivery.Window.Due;
 
         IReadOnlyList<RequestDeclaration> requests = scenario.Sections.Requests ?? [];
         scenario.Warn(requests.Select(r => (r.Name, groups.Any(g => Fits(r, g)) ? null : Misfit(r, groups))));
         scenario.Warn(requests.Select(r => (r.Name, IsOffDuty(r.Pickup) || IsOffDuty(r.Delivery)
             ? "has its window outside all shifts; check its times and date"
+            : null)));
+        scenario.Warn(requests.Select(r => (r.Name, IsPickedUpTooLate(r)
+            ? "cannot be on time: its pickup opens after its delivery window has closed"
             : null)));
     }
 

@@ -46,9 +46,9 @@ public sealed class ClockTimeTests : DispatcherTest
     [Fact]
     public void Swapped_times_in_a_table_get_a_warning_with_their_row()
     {
-        string orders = Save("orders.csv", "name,x,y,from,to\na,1000,0,08:00,12:00\nb,2000,0,11:00,09:00\n");
+        string orders = Save("orders.csv", "name,x_km,y_km,from,to\na,1,0,08:00,12:00\nb,2,0,11:00,09:00\n");
 
-        Do("validate", orders, "--vehicles", Save("vans.csv", "name,x,y,speed\nvan,0,0,60km/h\n"));
+        Do("validate", orders, "--vehicles", Save("vans.csv", "name,x_km,y_km,speed\nvan,0,0,60km/h\n"));
 
         Said.ShouldMatch("orders.csv:3.*11:00-09:00 is read as 22 hours");
     }

@@ -21,6 +21,15 @@ public sealed class TrueCauseTests : CommandLineTest
           - { name: c, work: 20, after: [b], due: 30s }
         """);
 
+    private string Plumber => Save("plumber.yaml", """
+        taskswarm: 1
+        kind: assignment
+        name: plumber
+        duration: 2h
+        agents: [{ name: anna, at: [0m, 0m], speed: 1m/s }]
+        tasks: [{ name: leak, at: [9m, 0m], duration: 5min, known: 10min, release: 10min, due: 20min }]
+        """);
+
     private string Vans => Save("vans.csv", "vehicle,x_km,y_km,max_kg,shift\nvan,0,0,400,08:00-17:00\n");
 
     /// <summary>The mill is 26 km of street away, which take 39 minutes.</summary>
@@ -125,6 +134,69 @@ public sealed class TrueCauseTests : CommandLineTest
             """));
 
         Do(ExitCode.Done, "explain", "last", "door").ShouldStartWith("door/2 was done by paint");
+    }
+
+    [Fact]
+    public void An_agent_that_is_cut_off_is_named_as_the_cause()
+    {
+        Simulate(Plumber, "--set", "faults=[{ at: 5min, cut: { between: [anna] }, for: 25min }]");
+
+        Do(ExitCode.Done, "explain", "last", "leak").ShouldContain("late, because anna was cut off from dispatcher");
+    }
+
+    [Fact]
+    public void The_end_of_a_run_is_not_taken_for_the_opening_of_a_window()
+    {
+        Simulate(Orders, "--vehicles", Vans, "--set", "duration=7h").ShouldContain("--set duration=TIME allows more");
+
+        Do(ExitCode.Done, "explain", "last", "Bakery").ShouldContain("its window had not opened yet.");
+    }
+
+    [Fact]
+    public void A_pickup_after_the_delivery_window_is_warned_of_and_named()
+    {
+        Simulate(Orders, "--vehicles", Vans, "--set", "requests[0].pickup={ at: [1km, 0km], window: 11:00-12:00 }")
+            .ShouldContain("Bakery cannot be on time: its pickup opens after its delivery window has closed");
+
+        Do(ExitCode.Done, "explain", "last", "Bakery").ShouldContain("its pickup window opened only at 11:00.");
+    }
+
+    [Fact]
+    public void A_comparison_says_first_that_no_strategy_finishes() =>
+        Do(ExitCode.Done, "compare", Chain, "--strategies", "heft,static", "--seeds", "1..2", "--set", "duration=35s")
+            .ShouldContain("4 runs No run completes all its work: the best does 33.33 %.");
+
+    [Fact]
+    [Trait("Category", "Long")]
+    public void The_title_of_a_plot_says_what_is_not_done()
+    {
+        string plot = Path.Combine(_folder, "chain.svg");
+
+        Simulate(Chain, "--set", "duration=30s", "--plot", plot);
+
+        File.ReadAllText(plot).ShouldContain("; 2 tasks not done");
+    }
+
+    [Fact]
+    public void A_crew_gets_its_route_sheet_by_the_ending()
+    {
+        Simulate(Plumber);
+
+        Do(ExitCode.Done, "export", "last", "--out", Path.Combine(_folder, "day.xlsx")).ShouldContain("the stops of 1");
+    }
+
+    [Fact]
+    public void A_model_that_is_written_in_two_ways_is_named() =>
+        Do(ExitCode.Usage, "run", Save("team.csv", "task,model,correct,usd\na,big,1,1\nb,Big,1,1\n"))
+            .ShouldContain("count as different models; write the name in one way");
+
+    [Fact]
+    public void A_wrong_answer_is_said_in_the_first_sentence()
+    {
+        string rows = string.Concat(Enumerable.Range(0, 20).Select(task => $"q{task},big,0,1\n"));
+        Simulate(Save("team.csv", "task,model,correct,usd\n" + rows));
+
+        Do(ExitCode.Done, "explain", "last", "q11").ShouldContain(", but big has answered it wrongly. History");
     }
 
     private string Save(string name, string text)

@@ -16,7 +16,7 @@ internal sealed class MissionVerdict(FlightPlan plan)
     /// <summary>Drones may come this much nearer than the separation: gusts are not known in advance.</summary>
     public const double Allowance = 0.95;
 
-    private const string Remedy = "to swap batteries and go on, add pads: [{ swap: 60s }]";
+    private const string Remedy = "raise drones.battery, or add pads: [{ swap: 60s }] within reach";
 
     /// <summary>How many drones fell, and left the mission, by cause.</summary>
     private readonly SortedDictionary<string, int> _fallen = new(StringComparer.Ordinal);

@@ -51,7 +51,7 @@ internal sealed class RemedySearch(FleetPlan plan, LoadUnits units)
             .Select(van => new Route(van, Route.StartInDepot(van, order.ReleaseMicros), []))];
         return Array.Find(spare, route => Fits(route, order)) is { } another
             ? $"prevented by several limits together: fits with another vehicle like {another.Vehicle.Name}"
-            : $"prevented by several limits together: even without other orders, {spare[0].Vehicle.Name} "
+            : $"even without other orders, {spare[0].Vehicle.Name} "
                 + RouteShortfall.Of(spare[0], order, plan.Skills)?.Detail;
     }
 

@@ -87,6 +87,11 @@ internal sealed class OutcomeReader(ScenarioReading scenario, OutcomesSection se
 
     private static string Tidy(string path) => path.StartsWith("./", StringComparison.Ordinal) ? path[2..] : path;
 
+    private static string RemedyForGaps(int wholeTasks) => wholeTasks == 0
+        ? "no task has all models; --set outcomes.missing=wrong counts what is missing as wrong"
+        : $"--set outcomes.missing=skip keeps the {Counted.Of(wholeTasks, "task")} that all models have, and "
+            + "--set outcomes.missing=wrong counts the others as wrong";
+
     private OutcomeTable Complete(OutcomeTable table)
     {
         int[] missing = [.. Enumerable.Range(0, table.Outcomes.Length).Where(i => table.Outcomes[i].IsMissing)];
@@ -98,10 +103,12 @@ internal sealed class OutcomeReader(ScenarioReading scenario, OutcomesSection se
         int tasks = table.Tasks.Length;
         int[] whole = [.. Enumerable.Range(0, tasks).Except(missing.Select(pair => pair % tasks))];
         string pairs = Invariant($"{missing.Length} of {table.Outcomes.Length} pairs of a model and a task");
-        if (table.Models.GroupBy(name => name, StringComparer.OrdinalIgnoreCase).FirstOrDefault(g => g.Count() > 1)
-            is { } alike)
+        IEnumerable<string>? alike =
+            table.Models.GroupBy(name => name, StringComparer.OrdinalIgnoreCase).FirstOrDefault(g => g.Count() > 1);
+        string? twins = alike is null ? null : $"{string.Join(" and ", alike)} count as different models";
+        if (twins is not null)
         {
-            scenario.Note($"{File}: warning: {string.Join(" and ", alike)} count as different models");
+            scenario.Note($"{File}: warning: {twins}");
         }
 
         if (section.Missing == MissingPairs.Refuse)
@@ -110,8 +117,7 @@ internal sealed class OutcomeReader(ScenarioReading scenario, OutcomesSection se
                 [.. missing.Select(pair => $"{table.Models[pair / tasks]} on {table.Tasks[pair % tasks]}")];
             throw new InputException(
                 File, $"no outcome for {pairs} ({Some(named)})", "every model on every task",
-                $"--set outcomes.missing=skip keeps the {Counted.Of(whole.Length, "task")} that all models have, and "
-                + "--set outcomes.missing=wrong counts the others as wrong");
+                twins is null ? RemedyForGaps(whole.Length) : $"{twins}; write the name in one way");
         }
 
         if (section.Missing == MissingPairs.Skip)

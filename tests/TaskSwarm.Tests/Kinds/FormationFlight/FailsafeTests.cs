@@ -30,7 +30,8 @@ public sealed class FailsafeTests
         var flown = FlownMission.Of(OutAndBack, "drones.battery=9Wh");
 
         flown.Troubles.ShouldBe(
-            ["mission given up in leg 3 of 3: battery low (to swap batteries and go on, add pads: [{ swap: 60s }])"]);
+            ["mission given up in leg 3 of 3: battery low "
+                + "(raise drones.battery, or add pads: [{ swap: 60s }] within reach)"]);
         flown.Result.Ledger.Tasks.Where(task => task.State == TaskState.Failed).Select(task => task.Attempts)
             .ShouldBe([0, 0, 0]);
         flown.Of<DroneLanded>().Select(landing => landing.Event.FromHome < 0.5).ShouldBe([true, true, true]);
