@@ -67,6 +67,7 @@ public sealed class ChartTests(WatchedStore store) : PageTest(store)
     }
 
     [SkippableFact]
+    [Trait("Category", "Exhaustive")]
     public async Task Instances_share_one_scale()
     {
         IPage page = await ShowAsync(await Store.RunOfAsync("serving/burst-and-failure"));

@@ -49,6 +49,7 @@ public sealed class ClusterTests : IDisposable
     }
 
     [SkippableFact]
+    [Trait("Category", "Exhaustive")]
     public void Without_a_store_a_lost_node_ends_the_run_with_the_reason()
     {
         Skip.IfNot(OperatingSystem.IsLinux(), "processes are found in /proc");

@@ -35,6 +35,7 @@ public sealed partial class JobStoreTests : JobCluster
     }
 
     [Fact]
+    [Trait("Category", "Exhaustive")]
     public void A_node_with_another_store_and_a_second_cluster_on_this_one_are_refused_with_the_cause()
     {
         (string store, string other) = (Path.Combine(_folder, "runs.db"), Path.Combine(_folder, "other.db"));

@@ -50,6 +50,7 @@ public sealed class KillTests : IDisposable
     }
 
     [Fact]
+    [Trait("Category", "Exhaustive")]
     public void A_sweep_that_is_killed_half_way_makes_each_run_once_and_tells_the_same()
     {
         string whole = Path.Combine(_folder, "whole.jsonl"), killed = Path.Combine(_folder, "killed.jsonl");

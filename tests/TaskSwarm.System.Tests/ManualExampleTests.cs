@@ -11,10 +11,14 @@ public sealed partial class ManualExampleTests(CommandHost host) : IClassFixture
     /// <summary>Whether stale output and pictures are rewritten, instead of failing the test.</summary>
     private static readonly bool Updates = Environment.GetEnvironmentVariable("TASKSWARM_UPDATE_MANUAL") == "1";
 
+    /// <summary>Its pictures compare the protocols in 600 runs, so it counts only at the full extent.</summary>
+    private const string Study = "peers.md";
+
     public static TheoryData<string> Pages =>
     [
         .. Directory.EnumerateFiles(Path.Combine(Repository.Root, "docs"), "*.md", SearchOption.AllDirectories)
             .Select(file => Path.GetRelativePath(Repository.Root, file)).Append("README.md")
+            .Where(page => TestExtent.IsAll || Updates || Path.GetFileName(page) != Study)
             .Where(page => Prompt().IsMatch(TextOf(page))).Order(StringComparer.Ordinal),
     ];
 

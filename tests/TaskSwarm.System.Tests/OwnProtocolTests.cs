@@ -30,6 +30,7 @@ public sealed class OwnProtocolTests : IClassFixture<CommandHost>, IDisposable
         File.ReadAllLines(_shell.PathOf(file)).Length.ShouldBeLessThan(60);
 
     [SkippableFact]
+    [Trait("Category", "Exhaustive")]
     public void It_makes_the_same_awards_at_the_same_instants_in_both_languages()
     {
         string TasksAfter(string command, string folder)

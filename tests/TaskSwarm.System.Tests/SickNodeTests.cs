@@ -12,6 +12,7 @@ public sealed class SickNodeTests : JobCluster
     private const long SmallHeap = 100 << 20;
 
     [Fact]
+    [Trait("Category", "Exhaustive")]
     public void Nodes_whose_workers_crash_or_are_of_another_build_fail_no_trial_and_are_shown_as_left_out()
     {
         _ports = [Ports.Free(), Ports.Free(), Ports.Free()];

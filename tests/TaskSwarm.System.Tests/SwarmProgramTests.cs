@@ -54,6 +54,7 @@ public sealed class SwarmProgramTests
     }
 
     [Fact]
+    [Trait("Category", "Exhaustive")]
     public void A_swarm_program_supports_explain_fork_compare_and_sweep()
     {
         TaskSwarmProcess.Ended run = Run("run", "--format", "json");

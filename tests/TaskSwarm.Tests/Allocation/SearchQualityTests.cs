@@ -88,6 +88,7 @@ public sealed class SearchQualityTests(ITestOutputHelper output)
     [InlineData("longest-path", 0.02, 1)]
     [InlineData("heft", 0.02, 1)]
     [InlineData("quantum-annealing", 0.15, 20)]
+    [Trait("Category", "Exhaustive")]
     public void List_scheduling_and_annealing_stay_within_their_known_gaps_on_task_graphs(
         string name, double maxGap, int every)
     {

@@ -33,6 +33,7 @@ public sealed class FileOrderLaws
     [Theory]
     [Trait("Category", "Long")]
     [MemberData(nameof(Allocations))]
+    [Trait("Category", "Exhaustive")]
     public void The_order_of_places_in_a_file_does_not_change_the_mean_makespan(string allocation) =>
         AssertSameMeans(allocation, random =>
         {

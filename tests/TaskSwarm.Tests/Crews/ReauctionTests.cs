@@ -38,6 +38,7 @@ public sealed class ReauctionTests
 
     [Fact]
     [Trait("Category", "Long")]
+    [Trait("Category", "Exhaustive")]
     public void Where_budgets_bind_it_leaves_no_more_tasks_and_costs_no_more() => LawCases.ForSeeds(40, seed =>
     {
         CrewPlan plan = SomeCrews.RandomCosts("contract-net", (ulong)seed, 2 + (seed % 4), 6 + (seed / 4 % 15));

@@ -26,6 +26,7 @@ public sealed class RunDifferenceTests
     [Theory]
     [Trait("Category", "Long")]
     [MemberData(nameof(Kinds))]
+    [Trait("Category", "Exhaustive")]
     public void A_run_does_not_differ_from_its_repetition(string kind)
     {
         Simulation simulation = Template(kind);

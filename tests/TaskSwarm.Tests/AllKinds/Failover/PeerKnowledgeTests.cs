@@ -81,6 +81,7 @@ public sealed class PeerKnowledgeTests
     [Theory]
     [Trait("Category", "Long")]
     [MemberData(nameof(Strategies))]
+    [Trait("Category", "Exhaustive")]
     public void Double_visits_fall_as_the_loss_falls(string strategy)
     {
         double TwiceAt(int loss) =>

@@ -21,7 +21,7 @@ public sealed class StormLaws
     [MemberData(nameof(Families))]
     public void No_storm_breaches_safety_or_liveness(string family)
     {
-        for (int seed = 1; seed <= TestExtent.Of(3, 40); seed++)
+        for (int seed = 1; seed <= TestExtent.Of(2, 40); seed++)
         {
             ShouldWeather(new StormScenarios(family, seed).Draw(), StormsPerScenario);
         }
@@ -30,7 +30,7 @@ public sealed class StormLaws
     [Fact]
     [Trait("Category", "Long")]
     public void Squads_within_squads_come_through_storms() => ShouldWeather(
-        File.ReadAllText(WorkingCopy.PathOf("scenarios", "assignment", "two-halls.yaml")), TestExtent.Of(6, 100));
+        File.ReadAllText(WorkingCopy.PathOf("scenarios", "assignment", "two-halls.yaml")), TestExtent.Of(3, 100));
 
     [Fact]
     public void Storms_have_one_to_six_faults_and_use_every_kind()

@@ -71,6 +71,7 @@ public sealed class GossipTests
     [InlineData("1")]
     [MoreData("2")]
     [MoreData("3")]
+    [Trait("Category", "Exhaustive")]
     public void Mean_square_disagreement_shrinks_as_the_expected_matrix_promises(string seed)
     {
         var run = CollaborationRun.RunShipped(Ring, NoFaults, $"seed={seed}");

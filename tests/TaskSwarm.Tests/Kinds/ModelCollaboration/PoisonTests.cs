@@ -34,6 +34,7 @@ public sealed class PoisonTests
 
     [Fact]
     [Trait("Category", "Long")]
+    [Trait("Category", "Exhaustive")]
     public void False_labels_make_a_model_worse() =>
         Accuracy("[{ name: hospital, count: 5 }, { name: liar, count: 5, poison: { labels: 1 } }]", "average")
             .ShouldBeLessThan(Clean.Value - 0.02);

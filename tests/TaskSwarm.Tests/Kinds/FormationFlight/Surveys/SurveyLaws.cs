@@ -9,6 +9,7 @@ namespace TaskSwarm.Tests.Kinds.FormationFlight.Surveys;
 public sealed class SurveyLaws(ITestOutputHelper output)
 {
     [Fact]
+    [Trait("Category", "Exhaustive")]
     public void A_survey_takes_little_longer_than_a_central_optimum_however_its_field_is_drawn()
     {
         List<(double Gap, double Extra, double Turned)> changes = [];
