@@ -9,23 +9,24 @@ namespace TaskSwarm.Reports.Explain;
 /// </summary>
 /// <param name="Task">The task that was disrupted.</param>
 /// <param name="Time">The division of its time.</param>
-internal sealed record Disruption(TaskLife Task, TimeDivision Time)
+/// <param name="Outages">Those of the run, which tell a crash from maintenance.</param>
+internal sealed record Disruption(TaskLife Task, TimeDivision Time, Outages Outages)
 {
     /// <summary>Bounds the work of explaining every task of a long chain.</summary>
     private const int MaxSteps = 100;
 
-    public SimDuration Took => Time.Of(TimeUse.Lost) + Time.Of(TimeUse.Repair);
+    public SimDuration Took => Time.Of(TimeUse.Lost) + Time.Of(TimeUse.Repair) + IdleBeforeMaintenance();
 
     public TimeUse Use => Time.Of(TimeUse.Lost) > Time.Of(TimeUse.Repair) ? TimeUse.Lost : TimeUse.Repair;
 
     /// <summary>The longest on the critical path to a completed task, which leads through each last input.</summary>
     public static Disruption LongestBefore(TaskLife task, RunTimes times, Func<TaskLife, TimeDivision> divide)
     {
-        List<Disruption> path = [new(task, divide(task))];
+        List<Disruption> path = [new(task, divide(task), times.Outages)];
         while (path.Count < MaxSteps && CriticalInput(path[^1].Time) is TaskId input
             && times.LifeOf(input) is { End: TaskCompleted } before)
         {
-            path.Add(new Disruption(before, divide(before)));
+            path.Add(new Disruption(before, divide(before), times.Outages));
         }
 
         return path.MaxBy(step => step.Took)!;
@@ -39,5 +40,16 @@ internal sealed record Disruption(TaskLife Task, TimeDivision Time)
         TimeUse[] obstacles = [TimeUse.Repair, TimeUse.Busy];
         bool isHeldAnyway = obstacles.SelectMany(time.Spans).Any(s => s.From < last.Until && last.Until < s.Until);
         return isHeldAnyway ? null : last.Task;
+    }
+
+    /// <summary>Work is not begun if it would not end before the maintenance.</summary>
+    private SimDuration IdleBeforeMaintenance()
+    {
+        IEnumerable<long> gaps =
+            from pair in Time.Counted.Zip(Time.Counted.Skip(1))
+            where pair is ({ Use: TimeUse.Planned }, { Use: TimeUse.Repair })
+            where Outages.Within(Task.LastAward!.Winner, pair.Second.From, pair.Second.From) is null
+            select Math.Min((pair.First.Until - pair.First.From).Micros, Time.Of(TimeUse.Work).Micros);
+        return new SimDuration(gaps.Sum());
     }
 }

@@ -8,7 +8,11 @@ namespace TaskSwarm.Tests.Reports.Explain;
 /// it. So the cause of the delay is known beforehand.</summary>
 public sealed class RootCauseLaws : DispatcherTest
 {
-    public static TheoryData<int> Seeds => [.. Enumerable.Range(1, TestExtent.Of(12, 200))];
+    /// <summary>Most of its delay is a wait before the maintenance, since the work does not fit in.</summary>
+    private const int ShortMaintenance = 67;
+
+    public static TheoryData<int> Seeds =>
+        [.. Enumerable.Range(1, TestExtent.Of(12, 200)).Union([ShortMaintenance])];
 
     [Theory]
     [MemberData(nameof(Seeds))]
