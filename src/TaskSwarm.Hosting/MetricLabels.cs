@@ -48,7 +48,7 @@ internal static class MetricLabels
         tasks.reannouncements                | repeated offers                  |
         tasks.redundant                      | done twice                       |
         tasks.response.seconds               | response time                    | s
-        tasks.satisfaction                   | done in time                     | 1
+        tasks.satisfaction                   | deadlines kept                   | 1
         tasks.starts.overtaken               | starts after a take-back         |
         tasks.starts.repeated                | repeated starts                  |
         tasks.success.rate                   | completion rate                  | 1

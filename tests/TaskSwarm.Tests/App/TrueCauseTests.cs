@@ -162,6 +162,11 @@ public sealed class TrueCauseTests : CommandLineTest
     }
 
     [Fact]
+    public void A_released_label_still_chooses_its_metric() =>
+        Do(ExitCode.Done, "compare", Chain, "--strategies", "heft,static", "--metric", "deadlines kept")
+            .ShouldContain("in deadlines kept: 66.67 %");
+
+    [Fact]
     public void A_comparison_says_first_that_no_strategy_finishes() =>
         Do(ExitCode.Done, "compare", Chain, "--strategies", "heft,static", "--seeds", "1..2", "--set", "duration=35s")
             .ShouldContain("4 runs No run completes all its work: the best does 33.33 %.");
