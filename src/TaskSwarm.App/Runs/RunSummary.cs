@@ -91,7 +91,7 @@ internal static class RunSummary
         string lack = shortfall.IsNone ? "" : RecordedText.Times(shortfall.TextWith(task));
         bool hasFailed = Shortfall.IsFailure(report.Result);
         bool isShort = hasFailed || (outcome == "completed" && lack.Length > 0);
-        string verdict = VerdictOf(hasFailed ? "failed" : outcome, isShort ? lack : null, reason, late);
+        string verdict = VerdictOf(outcome, hasFailed, lack, reason, late);
         screen.Line(simulation.Name + verdict, report.ExitCode switch
         {
             ExitCode.Done => isShort || late.Length > 0 ? Ink.Warning : Ink.Good,
@@ -117,14 +117,19 @@ internal static class RunSummary
         }
     }
 
-    /// <summary>What follows the scenario's name. <paramref name="lack"/> is null unless the run fell short.</summary>
-    private static string VerdictOf(string outcome, string? lack, string reason, string late)
+    /// <summary>What follows the scenario's name. <paramref name="lack"/> is empty if nothing is undone.</summary>
+    private static string VerdictOf(string outcome, bool hasFailed, string lack, string reason, string late)
     {
         bool isCompleted = outcome == "completed";
         string andLate = late.Length > 0 ? "; " + late : "";
-        if (lack is not null)
+        if (hasFailed)
         {
-            return isCompleted ? $": {lack}{andLate}" : $" {outcome}: {lack}{andLate}";
+            return $" failed: {lack}{andLate}";
+        }
+
+        if (isCompleted && lack.Length > 0)
+        {
+            return $": {lack}{andLate}";
         }
 
         if (isCompleted && late.Length > 0)

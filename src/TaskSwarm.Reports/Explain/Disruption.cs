@@ -20,9 +20,10 @@ internal sealed record Disruption(TaskLife Task, TimeDivision Time, Outages Outa
     public TimeUse Use => Time.Of(TimeUse.Lost) > Time.Of(TimeUse.Repair) ? TimeUse.Lost : TimeUse.Repair;
 
     /// <summary>The longest on the critical path to a completed task, which leads through each last input.</summary>
-    public static Disruption LongestBefore(TaskLife task, RunTimes times, Func<TaskLife, TimeDivision> divide)
+    public static Disruption LongestBefore(
+        TaskLife task, TimeDivision time, RunTimes times, Func<TaskLife, TimeDivision> divide)
     {
-        List<Disruption> path = [new(task, divide(task), times.Outages)];
+        List<Disruption> path = [new(task, time, times.Outages)];
         while (path.Count < MaxSteps && CriticalInput(path[^1].Time) is TaskId input
             && times.LifeOf(input) is { End: TaskCompleted } before)
         {

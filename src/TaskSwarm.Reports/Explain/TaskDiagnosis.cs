@@ -148,18 +148,18 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
         }
 
         TimeUse main = MainUse(task, last, time);
-        return OutOfReach(task, last, time, main) ?? Disrupted(task, main) ?? Blame(task, last, time, main);
+        return OutOfReach(task, last, time, main) ?? Disrupted(task, time, main) ?? Blame(task, last, time, main);
     }
 
     /// <summary>What is behind a wait for an input, if one disruption accounts for half of the lateness.</summary>
-    private Diagnosis? Disrupted(TaskLife task, TimeUse main)
+    private Diagnosis? Disrupted(TaskLife task, TimeDivision time, TimeUse main)
     {
         if (main != TimeUse.Input)
         {
             return null;
         }
 
-        var root = Disruption.LongestBefore(task, times, step => Divide(step));
+        var root = Disruption.LongestBefore(task, time, times, step => Divide(step));
         if (root.Took * 2 < task.Late || root.Task.LastAward is not AwardRecord award)
         {
             return null;
