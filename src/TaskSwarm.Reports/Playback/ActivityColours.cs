@@ -51,7 +51,7 @@ internal sealed class ActivityColours
         new("late service", Wine), new("charging", Green), new("break", Sky, ActivityRole.Pause),
         new("set-up", Slate, ActivityRole.Pause), new("loading", Slate, ActivityRole.Pause),
         new("blocked", Slate, ActivityRole.Pause, ActivityPattern.Dotted),
-        new("standing", Silver, ActivityRole.Pause), new("starved", Silver, ActivityRole.Pause),
+        new("standing", Silver, ActivityRole.Pause), new("idle", Silver, ActivityRole.Pause),
         new("not done", Red, ActivityRole.Waste), new("lost", Red, ActivityRole.Waste),
         new("failed check", Red, ActivityRole.Waste, ActivityPattern.Dotted),
         new("maintenance", Slate, ActivityRole.Pause, ActivityPattern.Hatched),

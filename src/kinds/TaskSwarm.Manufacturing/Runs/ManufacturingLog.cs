@@ -14,8 +14,9 @@ namespace TaskSwarm.Manufacturing.Runs;
 internal sealed class ManufacturingLog(CrewLog crew, IReadOnlyList<ShopJob> jobs, double? best)
     : IRunReader, IPlanSource, IPlotSource, IActivitySource
 {
-    /// <summary>The states of a machine, in the order of its bar.</summary>
-    private static readonly string[] States = ["busy", "setup", "blocked", "starved", "down"];
+    /// <summary>The states of a machine in the order of its bar, with their keys in metrics.</summary>
+    private static readonly (string Key, string Label)[] States =
+        [("busy", "busy"), ("setup", "set-up"), ("blocked", "blocked"), ("starved", "idle"), ("down", "down")];
 
     private readonly MachineHistory _machines = new(crew.Plan, () => crew.Periods);
     private SimTime _now;
@@ -131,10 +132,10 @@ internal sealed class ManufacturingLog(CrewLog crew, IReadOnlyList<ShopJob> jobs
         foreach ((int machine, SortedDictionary<string, double> shares) in _machines.Shares(end).Index())
         {
             double from = 0;
-            foreach (string state in States.Where(state => shares[state] > 0))
+            foreach ((string state, string label) in States.Where(state => shares[state.Key] > 0))
             {
                 bars.Add(new GanttBar(
-                    machine, from, from + (shares[state] * length), state == "setup" ? "set-up" : state,
+                    machine, from, from + (shares[state] * length), label,
                     shares[state].ToString("0 %", CultureInfo.InvariantCulture)));
                 from += shares[state] * length;
             }
