@@ -68,8 +68,8 @@ internal static class ComparisonSummary
         return best < 1 ? $"No run completes all its work: the best does {share}." : null;
     }
 
-    /// <summary>One sentence on the main metric, or on the completion rate if that differs; null if no metric can be
-    /// compared.</summary>
+    /// <summary>One sentence on the main metric, or on the completion rate if that differs. If all are equal in it,
+    /// a second names the first metric that tells them apart. Null if no metric can be compared.</summary>
     public static string? Headline(ComparisonResult result)
     {
         MetricComparison[] ranked = [.. result.Metrics.Where(
@@ -81,15 +81,22 @@ internal static class ComparisonSummary
 
         MetricComparison main = Array.Find(ranked, m => m is { Metric: MetricCatalog.CompletionRate, Best: not null })
             ?? ranked.FirstOrDefault(m => m.Metric != MetricCatalog.CompletionRate, ranked[0]);
-        var label = MetricLabel.Of(main.Metric);
-        string MeanOf(int column) => label.Write(main.Estimates[column].Mean);
-        int[] known = [.. Enumerable.Range(0, result.Columns.Count).Where(c => main.Estimates[c].Count > 0)];
-        if (main.Best is not int best)
+        return main.Best is null && Array.Find(ranked, m => m.Best is not null) is { } differing
+            ? $"{VerdictOn(result, main)} {VerdictOn(result, differing)}"
+            : VerdictOn(result, main);
+    }
+
+    private static string VerdictOn(ComparisonResult result, MetricComparison metric)
+    {
+        var label = MetricLabel.Of(metric.Metric);
+        string MeanOf(int column) => label.Write(metric.Estimates[column].Mean);
+        int[] known = [.. Enumerable.Range(0, result.Columns.Count).Where(c => metric.Estimates[c].Count > 0)];
+        if (metric.Best is not int best)
         {
             return $"There is no difference in {label.Title}: {MeanOf(known[0])}.";
         }
 
-        double Gap(int column) => Math.Abs(main.Estimates[column].Mean - main.Estimates[best].Mean);
+        double Gap(int column) => Math.Abs(metric.Estimates[column].Mean - metric.Estimates[best].Mean);
         int next = known.Where(column => column != best).MinBy(Gap);
         string winner = result.Columns[best].Name;
         if (Gap(next) == 0)
@@ -98,10 +105,10 @@ internal static class ComparisonSummary
             return $"Equally best in {label.Title}, with {MeanOf(best)}: {equals}.";
         }
 
-        string chance = main.DifferenceOf(next) switch
+        string chance = metric.DifferenceOf(next) switch
         {
             { IsClear: true } => "is unlikely to be chance",
-            var difference when IsTie(main, difference) => "may be chance",
+            var difference when IsTie(metric, difference) => "may be chance",
             _ => "may be chance (too few seeds to test)",
         };
         return $"{winner} is best in {label.Title}: {MeanOf(best)} against {MeanOf(next)} for "

@@ -207,6 +207,17 @@ public sealed class CompareTests : CommandLineTest
     }
 
     [Fact]
+    public void A_headline_without_a_difference_goes_on_to_a_metric_that_has_one()
+    {
+        ComparisonResult result = SomeComparison.Of(
+            ["a", "b"], [[("distance.km", 10), ("collisions", 3)], [("distance.km", 10), ("collisions", 1)]], seeds: 8);
+
+        ComparisonSummary.Headline(result).ShouldBe(
+            "There is no difference in distance: 10 km. "
+            + "b is best in collisions: 1 against 3 for a, which is unlikely to be chance.");
+    }
+
+    [Fact]
     public void Strategies_part_where_the_first_task_goes_to_another_agent()
     {
         FirstAward[] here = [Award("a", 1, "x"), Award("b", 2, "y"), Award("c", 3, "z")];
