@@ -129,7 +129,7 @@ internal static class SummaryFacts
 
         double? back = result.Outcome == RunOutcome.Completed ? result.Metrics.Find("vehicles.back.seconds") : null;
         SimTime end = back is double seconds ? SimTime.FromSeconds(seconds) : result.SimulatedTime;
-        facts.Add(new Fact("ended", clock.MinuteOf(end)));
+        facts.Add(new Fact("ended", clock.MinuteAndDayOf(end)));
     }
 
     private static void AddCrashes(List<Fact> facts, MetricSet metrics)

@@ -62,6 +62,21 @@ internal sealed class RunClock(RunCalendar? calendar, SimTime day)
         return TextOf(new SimTime(Math.Max(0, time.Micros - (seconds * SecondMicros))));
     }
 
+    /// <summary>As <see cref="MinuteOf"/>, but <c>07:00 the next day</c> for <c>31:00</c>.</summary>
+    public string MinuteAndDayOf(SimTime time)
+    {
+        long daysAfter = HasDates ? 0 : SecondsOf(time) / DaySeconds;
+        if (daysAfter <= 0)
+        {
+            return MinuteOf(time);
+        }
+
+        string minute = MinuteOf(time - new SimDuration(daysAfter * DaySeconds * SecondMicros));
+        return daysAfter == 1
+            ? minute + " the next day"
+            : string.Create(CultureInfo.InvariantCulture, $"{minute} {daysAfter} days later");
+    }
+
     /// <summary>As <see cref="TextOf"/>, but to the microsecond, and as wide as its neighbours in a list, whose order
     /// shows what lies before the first midnight.</summary>
     public string ExactTextOf(SimTime time)

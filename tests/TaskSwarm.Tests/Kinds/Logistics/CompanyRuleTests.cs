@@ -143,6 +143,16 @@ public sealed class CompanyRuleTests : DispatcherTest
         _out.ToString().ShouldMatch("ended +10:00");
     }
 
+    /// <summary>The van leaves at 22:00, and needs three hours each way.</summary>
+    [Fact]
+    public void A_night_ends_on_the_next_day()
+    {
+        Run(Van("count: 1").Replace("08:00-18:00", "22:00-06:00", StringComparison.Ordinal)
+            + "requests: [{ name: a, delivery: { at: [180km, 0km] } }]");
+
+        _out.ToString().ShouldMatch("ended +04:00 the next day");
+    }
+
     /// <summary>From row 0 to row 3 by 2 and 1 takes 100 + 200 + 300 seconds, by 1 and 2 it takes 2,700. The third job
     /// would need a second tour.</summary>
     [Fact]
