@@ -11,7 +11,7 @@ namespace TaskSwarm.Reports.Differences;
 /// <summary>Finds the first event that differs between two runs.</summary>
 internal sealed class EventComparison(RunFacts first, RunFacts second)
 {
-    private readonly Queue<(long Window, EventRecord Record)>[] _events = [new(), new()];
+    private readonly Queue<EventRecord>[] _events = [new(), new()];
 
     /// <summary>The first difference; null while all events are equal.</summary>
     public EventDifference? Difference { get; private set; }
@@ -26,7 +26,7 @@ internal sealed class EventComparison(RunFacts first, RunFacts second)
 
         foreach (EventRecord record in window.Events)
         {
-            _events[run].Enqueue((window.Window.Number, record));
+            _events[run].Enqueue(record);
         }
     }
 
@@ -36,12 +36,12 @@ internal sealed class EventComparison(RunFacts first, RunFacts second)
     {
         while (Difference is null && _events[0].Count > 0 && _events[1].Count > 0)
         {
-            (long Window, EventRecord Record) one = _events[0].Dequeue();
-            (long Window, EventRecord Record) other = _events[1].Dequeue();
-            Difference = AreEqual(one.Record, other.Record) ? null : Differ(one, other);
+            EventRecord one = _events[0].Dequeue();
+            EventRecord other = _events[1].Dequeue();
+            Difference = AreEqual(one, other) ? null : Differ(one, other);
         }
 
-        bool IsUnmatched(int run) => _events[run].Count > 0 && _events[run].Peek().Record.Time < next[1 - run];
+        bool IsUnmatched(int run) => _events[run].Count > 0 && _events[run].Peek().Time < next[1 - run];
 
         if (IsUnmatched(0))
         {
@@ -53,7 +53,7 @@ internal sealed class EventComparison(RunFacts first, RunFacts second)
         }
     }
 
-    private EventDifference Differ((long Window, EventRecord Record)? one, (long Window, EventRecord Record)? other)
+    private EventDifference Differ(EventRecord? one, EventRecord? other)
     {
         // 0 for two events of the same agent at the same time: they are compared with each other.
         int order;
@@ -67,15 +67,14 @@ internal sealed class EventComparison(RunFacts first, RunFacts second)
         }
         else
         {
-            order = (one.Value.Record.Time, one.Value.Record.Agent).CompareTo(
-                (other.Value.Record.Time, other.Value.Record.Agent));
+            order = (one.Value.Time, one.Value.Agent).CompareTo((other.Value.Time, other.Value.Agent));
         }
 
-        EventRecord earlier = order <= 0 ? one!.Value.Record : other!.Value.Record;
+        EventRecord earlier = order <= 0 ? one!.Value : other!.Value;
         return new EventDifference(
             earlier.Time, earlier.Agent,
             order <= 0 ? Describe(first, one!.Value) : null, order >= 0 ? Describe(second, other!.Value) : null,
-            order == 0 ? [.. Fields(one!.Value.Record.Event, other!.Value.Record.Event)] : []);
+            order == 0 ? [.. Fields(one!.Value.Event, other!.Value.Event)] : []);
     }
 
     private IEnumerable<FieldDifference> Fields(DomainEvent one, DomainEvent other)
@@ -88,9 +87,8 @@ internal sealed class EventComparison(RunFacts first, RunFacts second)
             .Where(f => f.First != f.Second);
     }
 
-    private static CommittedEvent Describe(RunFacts facts, (long Window, EventRecord Record) found) => new(
-        found.Window, found.Record.Time, facts.NameOf(found.Record.Agent),
-        new EventText(facts).Exactly(found.Record.Event), new EventSentences(facts).Of(found.Record));
+    private static CommittedEvent Describe(RunFacts facts, EventRecord record) => new(
+        facts.NameOf(record.Agent), new EventText(facts).Exactly(record.Event), new EventSentences(facts).Of(record));
 
     private static bool AreEqual(in EventRecord a, in EventRecord b) =>
         a.Time == b.Time && a.Agent == b.Agent && a.Ordinal == b.Ordinal

@@ -154,8 +154,8 @@ internal sealed record RunDifference(
 internal sealed record EventDifference(
     SimTime At, AgentId Agent, CommittedEvent? First, CommittedEvent? Second, IReadOnlyList<FieldDifference> Fields);
 
-/// <summary>An event with all its fields and as a sentence, and the window in which it was committed.</summary>
-internal sealed record CommittedEvent(long Window, SimTime At, string Agent, string Text, string Sentence);
+/// <summary>An event with all its fields and as a sentence.</summary>
+internal sealed record CommittedEvent(string Agent, string Text, string Sentence);
 
 internal sealed record FieldDifference(string Name, string First, string Second);
 

@@ -91,7 +91,7 @@ public sealed class RunDifferenceTests
             .Between(new Fixed("long", windows), new Fixed("short", windows[..1])).Event
             .ShouldNotBeNull();
         parting.At.ShouldBe(Stage.At(2));
-        parting.First.ShouldNotBeNull().Window.ShouldBe(2);
+        parting.First.ShouldNotBeNull().Text.ShouldStartWith("TaskExpired Task=task 1");
         parting.Second.ShouldBeNull();
     }
 
