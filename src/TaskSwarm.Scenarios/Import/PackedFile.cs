@@ -56,11 +56,13 @@ public static class PackedFile
 
     /// <summary>The first bytes of the uncompressed content of a regular file, up to a number.</summary>
     /// <inheritdoc cref="Read" path="/exception"/>
-    public static byte[] Head(string path, int length)
+    public static byte[] Head(string path, int length) => Read(path, content =>
     {
-        byte[] head = new byte[length];
-        return head[..Read(path, content => content.ReadAtLeast(head, length, throwOnEndOfStream: false))];
-    }
+        // The length is often a limit of megabytes, and the file a page of text.
+        long known = content is FileStream { CanSeek: true, Length: > 0 } ? content.Length : length;
+        byte[] head = new byte[Math.Min(length, known)];
+        return head[..content.ReadAtLeast(head, head.Length, throwOnEndOfStream: false)];
+    });
 
     /// <summary>The same as <see cref="Head"/>; empty for a pipe, and for a file that cannot be read.</summary>
     public static byte[] HeadOrNothing(string path, int length)

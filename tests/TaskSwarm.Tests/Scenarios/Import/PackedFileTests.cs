@@ -24,6 +24,21 @@ public sealed class PackedFileTests : IDisposable
     }
 
     [Fact]
+    public void The_head_of_a_short_file_takes_no_more_memory_for_a_high_limit()
+    {
+        const int Limit = 8_000_000;
+        string file = Path.Combine(_folder, "short.txt");
+        File.WriteAllText(file, "kind");
+
+        long before = GC.GetAllocatedBytesForCurrentThread();
+        byte[] head = PackedFile.Head(file, Limit);
+
+        (GC.GetAllocatedBytesForCurrentThread() - before).ShouldBeLessThan(Limit / 10);
+        head.ShouldBe("kind"u8.ToArray());
+        PackedFile.Head(file, 2).ShouldBe("ki"u8.ToArray());
+    }
+
+    [Fact]
     public void A_zip_of_several_files_is_refused_with_their_names()
     {
         string zip = Zip("c101.txt", "c102.txt", "c103.txt", "c104.txt");
