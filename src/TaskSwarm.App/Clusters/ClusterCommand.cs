@@ -45,6 +45,15 @@ internal sealed class ClusterCommand(Terminal terminal)
         _ => $"store {store.Address} is {store.State}, so jobs wait: {store.Reason}",
     };
 
+    /// <summary>The trials of jobs are no run of the cluster, but keep it busy.</summary>
+    public static string WithoutRun(IEnumerable<NodeStatus> nodes)
+    {
+        int busy = nodes.Count(node => node.Doing == "sweeping");
+        return busy == 0
+            ? "no run"
+            : $"no run, but trials on {Readable.Of(busy, "node")}; see '{CommandLine.Program} jobs list'";
+    }
+
     private static NodeStatus? NodeOf(ClusterStatus status, ClusterMember member) =>
         status.Nodes.FirstOrDefault(node => node.Member == member);
 
@@ -66,7 +75,7 @@ internal sealed class ClusterCommand(Terminal terminal)
         terminal.Out.WriteLine(Line(store));
         ClusterProgress progress = status.Progress;
         terminal.Out.WriteLine(status.RunId is null
-            ? "no run"
+            ? WithoutRun(status.Nodes)
             : $"run {status.RunId} at {progress.Now} of simulated time: window {progress.Windows}, "
                 + $"{progress.Events} events, {progress.TasksDone} of {progress.Tasks} tasks done, "
                 + $"divided {progress.Divisions} times");

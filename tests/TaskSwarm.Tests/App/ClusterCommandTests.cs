@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Shouldly;
 using TaskSwarm.App;
+using TaskSwarm.App.Clusters;
 using TaskSwarm.App.Output;
 using TaskSwarm.Cluster;
 using TaskSwarm.Hosting.Runs;
@@ -22,6 +23,17 @@ public sealed class ClusterCommandTests : IDisposable
     private string Store => Path.Combine(_folder, "runs.db");
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);
+
+    [Theory]
+    [InlineData("idle", "no run")]
+    [InlineData("sweeping", "no run, but trials on 1 node; see 'taskswarm jobs list'")]
+    public void A_cluster_that_makes_trials_does_not_look_idle(string doing, string line)
+    {
+        var member = new ClusterMember("127.0.0.1:4053", "node", "up");
+
+        ClusterCommand.WithoutRun([new NodeStatus(member, "idle"), new NodeStatus(member, doing)])
+            .ShouldBe(line.Replace("taskswarm", CommandLine.Program, StringComparison.Ordinal));
+    }
 
     [Fact]
     public void A_node_that_nobody_lets_in_is_not_up_and_gives_up()
