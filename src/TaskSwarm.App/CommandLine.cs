@@ -38,7 +38,8 @@ internal static class CommandLine
     public static int Run(IReadOnlyList<string> args, Terminal terminal, ScenarioCatalog catalog)
     {
         int code = Execute(args, terminal, catalog);
-        if (code is ExitCode.Usage or ExitCode.Failed && ShellWords.AdviceOn(args, ShellWords.Current) is string advice)
+        if (code is ExitCode.Usage or ExitCode.Failed
+            && (ShellWords.AdviceOn(args, ShellWords.Current) ?? PathArguments.AdviceOn(args)) is string advice)
         {
             terminal.Error.WriteLine(advice);
         }
@@ -52,7 +53,7 @@ internal static class CommandLine
         try
         {
             ParseResult parsed = Root(terminal, catalog).Parse(
-                ScenarioCommands.WithFormat(args, catalog), Parsing);
+                ScenarioCommands.WithFormat(PathArguments.WithSlashes(args), catalog), Parsing);
             command = NameOf(parsed.CommandResult);
             return parsed.Action is ParseErrorAction
                 ? Refuse(terminal, args, ExitCode.Usage, Mistakes(parsed, command), $"See '{command} --help'.")

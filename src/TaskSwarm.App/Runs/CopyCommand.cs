@@ -41,6 +41,7 @@ internal sealed class CopyCommand(Terminal terminal, ScenarioCatalog catalog)
         }
 
         var target = StoreAddress.Parse(to);
+        StoreOption.WarnOfBackslash(terminal, target);
         terminal.Error.WriteLines(FilesLeftOut(run.Description));
         CopyResult result = Make(source, id, target);
         terminal.Error.WriteLines(Remarks(result, target));

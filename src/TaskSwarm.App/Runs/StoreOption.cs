@@ -37,8 +37,28 @@ internal sealed class StoreOption : Option<string?>
 
     /// <summary>Opens a store, the user's default one for null, and reports its troubles on the terminal.</summary>
     /// <exception cref="StoreException">The store cannot be opened.</exception>
-    public static Task<RunStore> OpenAsync(Terminal terminal, string? uri, bool create) => RunStore.OpenAsync(
-        AddressOf(uri), new StoreOptions { CreateIfMissing = create, OnTrouble = terminal.Error.WriteLine });
+    public static Task<RunStore> OpenAsync(Terminal terminal, string? uri, bool create)
+    {
+        StoreAddress address = AddressOf(uri);
+        if (create)
+        {
+            WarnOfBackslash(terminal, address);
+        }
+
+        return RunStore.OpenAsync(
+            address, new StoreOptions { CreateIfMissing = create, OnTrouble = terminal.Error.WriteLine });
+    }
+
+    /// <summary>Warns before a store is created whose path from Windows has become one name, as a file of settings can
+    /// have it.</summary>
+    public static void WarnOfBackslash(Terminal terminal, StoreAddress address)
+    {
+        string name = Path.GetFileName(address.SqlitePath) ?? "";
+        if (name.Contains('\\', StringComparison.Ordinal) && !File.Exists(address.SqlitePath))
+        {
+            terminal.Error.WriteLine($"warning: the new store is a file named {name}; write / between folders");
+        }
+    }
 
     public int Use(ParseResult parsed, Func<RunArchive, int> use, Func<int>? missing = null) =>
         Use(parsed.GetValue(this), use, missing);

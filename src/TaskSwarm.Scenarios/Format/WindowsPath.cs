@@ -1,8 +1,15 @@
+using System.Text.RegularExpressions;
+
 namespace TaskSwarm.Scenarios.Format;
 
-/// <summary>Finds the files of a scenario from Windows, where a backslash separates and case does not matter.</summary>
-internal static class WindowsPath
+/// <summary>Finds files by paths from Windows, where a backslash separates and case does not matter.</summary>
+internal static partial class WindowsPath
 {
+    /// <summary>Within double quotes, YAML reads a backslash and the letter at the same index as one of these.
+    /// </summary>
+    private const string Escaped = "\0\a\b\t\n\v\f\r\e\u0085\u00A0\u2028\u2029";
+    private const string EscapeLetters = "0abtnvfreN_LP";
+
     private static readonly EnumerationOptions Readable = new() { IgnoreInaccessible = true, AttributesToSkip = 0 };
 
     /// <summary>A path from a folder as it is written, unless that is missing and Windows would find just one file.
@@ -15,18 +22,46 @@ internal static class WindowsPath
             return written;
         }
 
-        string found = folder;
+        return Existing(folder, path) ?? Existing(folder, WithoutEscapes(path)) ?? written;
+    }
+
+    /// <summary>What Windows would find by a path from a folder; null unless that is just one file or folder.</summary>
+    public static string? Existing(string folder, string path)
+    {
+        string? found = folder;
         foreach (string name in path.Split('/', '\\'))
         {
-            if (EntryOf(found, name) is not string entry)
+            found = EntryOf(found, name);
+            if (found is null)
             {
-                return written;
+                return null;
             }
-
-            found = entry;
         }
 
         return found;
+    }
+
+    /// <summary>Advice on a path that names no file; null if nothing in it comes from Windows.</summary>
+    public static string? HintOn(string path)
+    {
+        if (path.Any(char.IsControl))
+        {
+            return YamlMistakes.QuotePath;
+        }
+
+        return !OperatingSystem.IsWindows() && Drive().IsMatch(path)
+            ? "this system has no drive letters: write the path from the scenario's folder"
+            : null;
+    }
+
+    private static string WithoutEscapes(string path)
+    {
+        foreach ((char escaped, char letter) in Escaped.Zip(EscapeLetters))
+        {
+            path = path.Replace($"{escaped}", $@"\{letter}", StringComparison.Ordinal);
+        }
+
+        return path;
     }
 
     private static string? EntryOf(string folder, string name)
@@ -42,4 +77,7 @@ internal static class WindowsPath
             ? only
             : null;
     }
+
+    [GeneratedRegex(@"(?:\A|/)[A-Za-z]:[\\/]")]
+    private static partial Regex Drive();
 }

@@ -85,9 +85,7 @@ public static class InstanceFile
             };
         }
 
-        // In double quotes, YAML reads the \t of data\tasks.csv as a tab.
-        string? hint = path.Any(char.IsControl) ? YamlMistakes.QuotePath : null;
-        error = new Problem(new SourcePlace(path, 0, 0), "file", found, expected, hint);
+        error = new Problem(new SourcePlace(path, 0, 0), "file", found, expected, WindowsPath.HintOn(path));
         return null;
     }
 

@@ -1,4 +1,5 @@
 using Shouldly;
+using TaskSwarm.App;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Scenarios.Format;
 using Xunit;
@@ -35,7 +36,23 @@ public sealed class WindowsPathLaws : IDisposable
             }
 
             File.ReadAllText(WindowsPath.Find(_folder, typed)).ShouldBe(path);
+            File.ReadAllText(PathArguments.WithSlashes([$@"{_folder}\{typed}"])[0]).ShouldBe(path);
         }
+    }
+
+    /// <summary>Each second value is what YAML makes of <c>"data\NAME"</c>.</summary>
+    [Theory]
+    [InlineData("times.csv", "data\times.csv")]
+    [InlineData("routes.csv", "data\routes.csv")]
+    [InlineData("addresses.csv", "data\addresses.csv")]
+    [InlineData("03.csv", "data\u00003.csv")]
+    [InlineData("Plan.csv", "data\u2029lan.csv")]
+    public void A_file_is_found_although_double_quotes_have_made_an_escape_of_its_backslash(string name, string read)
+    {
+        string file = Path.Combine(Directory.CreateDirectory(Path.Combine(_folder, "data")).FullName, name);
+        File.WriteAllText(file, "");
+
+        WindowsPath.Find(_folder, read).ShouldBe(file);
     }
 
     [Fact]

@@ -53,7 +53,8 @@ public sealed class CrewTableTests : DispatcherTest
 
     [Theory]
     [InlineData(@".\tasks.csv", ExitCode.Done, "1 row of jobs")]
-    [InlineData("\".\\tasks.csv\"", ExitCode.Usage, "put a path in single quotes")]
+    [InlineData("\".\\tasks.csv\"", ExitCode.Done, "1 row of jobs")]
+    [InlineData("\".\\tools.csv\"", ExitCode.Usage, "put a path in single quotes")]
     [InlineData("\"\\Users\\tasks.csv\"", ExitCode.Usage, "put a path in single quotes")]
     public void A_path_from_Windows_is_read_or_gets_advice(string path, int code, string said)
     {
@@ -62,6 +63,16 @@ public sealed class CrewTableTests : DispatcherTest
         Try("validate", Save("shop.yaml", Shop($"{{ table: {path} }}"))).ShouldBe(code);
 
         Said.ShouldContain(said);
+    }
+
+    [SkippableFact]
+    public void A_path_with_a_drive_letter_gets_advice()
+    {
+        Skip.If(OperatingSystem.IsWindows(), "this system has drives");
+
+        Try("validate", Save("shop.yaml", Shop(@"{ table: D:\shop\tasks.csv }"))).ShouldBe(ExitCode.Usage);
+
+        Said.ShouldContain("write the path from the scenario's folder");
     }
 
     [Fact]
