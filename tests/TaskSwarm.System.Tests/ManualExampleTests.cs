@@ -11,14 +11,15 @@ public sealed partial class ManualExampleTests(CommandHost host) : IClassFixture
     /// <summary>Whether stale output and pictures are rewritten, instead of failing the test.</summary>
     private static readonly bool Updates = Environment.GetEnvironmentVariable("TASKSWARM_UPDATE_MANUAL") == "1";
 
-    /// <summary>Its pictures compare the protocols in 600 runs, so it counts only at the full extent.</summary>
-    private const string Study = "peers.md";
+    /// <summary>These take as long as all other pages, so they count only at the full extent. Other pages also start
+    /// a C# program, Python and nodes.</summary>
+    private static readonly string[] SlowPages = ["peers.md", "own-protocol.md", "python-agent.md", "cluster.md"];
 
     public static TheoryData<string> Pages =>
     [
         .. Directory.EnumerateFiles(Path.Combine(Repository.Root, "docs"), "*.md", SearchOption.AllDirectories)
             .Select(file => Path.GetRelativePath(Repository.Root, file)).Append("README.md")
-            .Where(page => TestExtent.IsAll || Updates || Path.GetFileName(page) != Study)
+            .Where(page => TestExtent.IsAll || Updates || !SlowPages.Contains(Path.GetFileName(page)))
             .Where(page => Prompt().IsMatch(TextOf(page))).Order(StringComparer.Ordinal),
     ];
 

@@ -83,6 +83,7 @@ public sealed class ScenarioTests(ScenarioTests.Databases databases) : IClassFix
     }
 
     [Theory]
+    [Trait("Category", "Exhaustive")]
     [MemberData(nameof(Few))]
     public void Another_seed_makes_another_run(string scenario) =>
         Make(scenario, "none", "--seed", "987654", "--host", "sequential").Digest

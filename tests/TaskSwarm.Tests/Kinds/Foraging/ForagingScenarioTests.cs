@@ -21,7 +21,7 @@ public sealed class ForagingScenarioTests
     [MoreData("contract-net", "{ size: 10, players: 3, foods: 3 }", 0.99, 30)]
     [InlineData("greedy", "coop: true", 1, 16)]
     [MoreData("greedy", "{ size: 10, players: 3, foods: 3, sight: 3 }", 0.5, 50)]
-    [InlineData("optimal", "coop: true", 1, 11)]
+    [MoreData("optimal", "coop: true", 1, 11)]
     [InlineData("random", "coop: true", 0, 50)]
     public void Players_collect_all_that_their_strategy_lets_them(
         string strategy, string field, double atLeast, double longest)

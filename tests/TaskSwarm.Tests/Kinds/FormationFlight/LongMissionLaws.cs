@@ -10,12 +10,12 @@ namespace TaskSwarm.Tests.Kinds.FormationFlight;
 [Trait("Category", "Long")]
 public sealed class LongMissionLaws
 {
-    public static TheoryData<int> Many => [.. Enumerable.Range(0, 6)];
+    public static TheoryData<int> Few => [.. Enumerable.Range(0, 3)];
 
-    public static TheoryData<int> More => [.. Enumerable.Range(6, 194)];
+    public static TheoryData<int> More => [.. Enumerable.Range(3, 197)];
 
     [Theory]
-    [MemberData(nameof(Many))]
+    [MemberData(nameof(Few))]
     public void A_mission_with_pads_is_flown_or_refused(int seed) => Judge(seed);
 
     [Theory]
