@@ -33,7 +33,7 @@ public sealed class OptimumReader : IRunMonitor, IBaselineReader
     [Obsolete("Use MaxPairs.")]
     public const int MostPairs = MaxPairs;
 
-    // Deterministic seconds of CP-SAT: a fraction of a second of processor time.
+    // Deterministic seconds of CP-SAT, which can be several seconds of processor time.
     private const double Effort = 0.5;
 
     private readonly CrewLog _log;
