@@ -118,16 +118,16 @@ public sealed class ActorHostTests
         .Message.ShouldStartWith("Workers must be from 1 to 1024.");
 
     [Fact]
-    public void Nothing_of_a_run_stays_when_it_is_over()
+    public async Task Nothing_of_a_run_stays_when_it_is_over()
     {
         (WeakReference run, ExtendedActorSystem system) = RunAndForget();
 
-        // The parent of all runs lets go of this one on a thread of the pool. A collection stops all threads, so on a
-        // busy machine that thread would never get its turn between one collection and the next.
-        SpinWait.SpinUntil(HasLeftItsParent, TimeSpan.FromSeconds(30)).ShouldBeTrue();
-        SpinWait.SpinUntil(IsCollected, TimeSpan.FromSeconds(30)).ShouldBeTrue();
+        // The parent of all runs lets go of this one on a thread of the pool, before it answers a later question.
+        await system.Guardian.GetChild(["runs"]).Ask<ActorIdentity>(new Identify(1), TimeSpan.FromSeconds(30));
+        system.Guardian.GetChild(["runs", "forgotten"]).IsNobody().ShouldBeTrue();
 
-        bool HasLeftItsParent() => system.Guardian.GetChild(["runs", "forgotten"]).IsNobody();
+        // The run's worker threads may not have left their last method yet.
+        SpinWait.SpinUntil(IsCollected, TimeSpan.FromSeconds(30)).ShouldBeTrue();
 
         bool IsCollected()
         {

@@ -11,8 +11,8 @@ internal static class ClusterProbes
     public static void Say(this TestProbe from, Akka.Actor.IActorRef to, ClusterMessage message) =>
         MessageFragment.Send(to, message, from.Ref);
 
-    /// <summary>The next message of a type that meets a condition; others are passed over.</summary>
-    public static T Hear<T>(this TestProbe probe, Predicate<T>? isWanted = null)
+    /// <summary>The next message of a type; others are passed over.</summary>
+    public static T Hear<T>(this TestProbe probe)
         where T : ClusterMessage
     {
         var fragments = new FragmentAssembler();
@@ -21,7 +21,7 @@ internal static class ClusterProbes
             message =>
             {
                 heard = message is MessageFragment fragment ? fragments.Add(fragment) as T : null;
-                return heard is not null && isWanted?.Invoke(heard) != false;
+                return heard is not null;
             },
             Patience);
         return heard!;

@@ -11,7 +11,8 @@ using Xunit;
 
 namespace TaskSwarm.Cluster.Tests;
 
-/// <summary>The queue of a cluster without a store; probes play its client, its coordinator and its nodes.</summary>
+/// <summary>The queue of a cluster without a store; probes play its client, its coordinator and its nodes, and the
+/// test fires its timer.</summary>
 public sealed class JobQueueTests : TestKit
 {
     private const string Job = "k7f2m9";
@@ -20,15 +21,17 @@ public sealed class JobQueueTests : TestKit
     private readonly TestProbe _client;
     private readonly TestProbe _coordinator;
     private readonly IActorRef _queue;
+    private readonly ManualTimer _tick;
 
     public JobQueueTests()
-        : base("akka.loglevel = OFF")
+        : base($"akka.loglevel = OFF\n{ManualScheduler.Setting}")
     {
         _client = CreateTestProbe();
         _coordinator = CreateTestProbe();
         _queue = Sys.ActorOf(Props.Create(() => new JobQueue(
             null, "akka.persistence.journal.inmem", _nodes, _coordinator, Shipped.Loader, 1,
             Serilog.Core.Logger.None)));
+        _tick = ManualScheduler.NextTimer(Sys, _queue, seconds: 1);
     }
 
     [Fact]
@@ -109,7 +112,6 @@ public sealed class JobQueueTests : TestKit
     }
 
     [Fact]
-    [Trait("Category", "Long")]
     public void A_cancelled_job_loses_its_trials_and_stays_cancelled_when_it_is_submitted_again()
     {
         Submit(Job, seeds: 1);
@@ -120,7 +122,9 @@ public sealed class JobQueueTests : TestKit
         _client.Hear<JobNews>();
 
         _coordinator.Hear<StopRun>().RunId.ShouldBe(Job);
-        node.Hear<KeepTrials>(keep => keep.Jobs is []).Numbers.ShouldBeEmpty();
+        KeepTrials keep = Remind(node);
+        keep.Jobs.ShouldBeEmpty();
+        keep.Numbers.ShouldBeEmpty();
         Submit(Job, seeds: 1).State.ShouldBe("cancelled");
     }
 
@@ -131,13 +135,12 @@ public sealed class JobQueueTests : TestKit
 
         Member node = Join("a", cores: 1, new HeldTrial(77, Job, Trial: 1, Seconds: 30));
 
-        node.Hear<KeepTrials>().Numbers.ShouldBe([77]);
+        Remind(node).Numbers.ShouldBe([77]);
         TrialUnderWay adopted = NewsOf(Job).UnderWay.ShouldHaveSingleItem();
         (adopted.Seed, adopted.Seconds >= 30).ShouldBe((2UL, true));
     }
 
     [Fact]
-    [Trait("Category", "Long")]
     public void A_core_has_its_next_trial_waiting_only_if_trials_are_short()
     {
         Submit(Job, seeds: 9);
@@ -149,7 +152,7 @@ public sealed class JobQueueTests : TestKit
         node.Say(Made(both[1], seconds: 60));
 
         MakeTrial last = node.Hear<MakeTrial>();
-        node.Hear<KeepTrials>().Numbers.ShouldBe([last.Number]);
+        Remind(node).Numbers.ShouldBe([last.Number]);
     }
 
     [Fact]
@@ -238,7 +241,6 @@ public sealed class JobQueueTests : TestKit
     }
 
     [Fact]
-    [Trait("Category", "Long")]
     public void A_job_fails_when_it_has_lost_the_last_node_that_starts_workers()
     {
         Submit(Job, seeds: 1);
@@ -250,7 +252,8 @@ public sealed class JobQueueTests : TestKit
         sound.Hear<MakeTrial>();
 
         _nodes.Remove(sound.Address);
-        sick.Hear<KeepTrials>(_ => NewsOf(Job).UnderWay is []);
+        Remind(sick);
+        NewsOf(Job).UnderWay.ShouldBeEmpty();
         sick.Say(new TrialsKept(sick.Address, 'a', 1, 1 << 30, [Job], [], []) { Fault = "its workers hang" });
         sick.Say(Unstarted(sick.Hear<MakeTrial>()));
 
@@ -299,14 +302,22 @@ public sealed class JobQueueTests : TestKit
 
     private JobRow RowOf(string job) => NewsOf(job).Rows[0] with { SecondsLeft = null };
 
+    private KeepTrials Remind(Member node)
+    {
+        _tick.Fire();
+        return node.Hear<KeepTrials>();
+    }
+
     /// <summary>The queue writes to <c>ADDRESS/user/node</c>, so the address of a node is a path in this system.
     /// </summary>
     private Member Join(string name, int cores, params HeldTrial[] held)
     {
         TestProbe probe = CreateTestProbe();
         IActorRef top = Sys.ActorOf(Props.Create(() => new Relay("user/node", probe)), name);
+        probe.ExpectMsg(Relay.Ready, TimeSpan.FromMinutes(1));
         var node = new Member(top.Path.ToString(), probe, _queue);
         _nodes.Add(node.Address, new HashSet<string>());
+        _tick.Fire();
         node.Hear<AskTrials>();
         node.Say(new TrialsKept(node.Address, name[0], cores, 1 << 30, [Job, "second"], held, []));
         return node;
@@ -316,16 +327,23 @@ public sealed class JobQueueTests : TestKit
     {
         public void Say(ClusterMessage message) => Probe.Say(Queue, message);
 
-        public T Hear<T>(Predicate<T>? isWanted = null)
-            where T : ClusterMessage => Probe.Hear(isWanted);
+        public T Hear<T>()
+            where T : ClusterMessage => Probe.Hear<T>();
     }
 
     /// <summary>Has descendants along a path, the last of which forwards to a probe.</summary>
     private sealed class Relay : ReceiveActor
     {
+        /// <summary>Tells the probe that the whole path exists.</summary>
+        public const string Ready = "ready";
+
         public Relay(string path, IActorRef probe)
         {
-            if (path != "")
+            if (path == "")
+            {
+                probe.Tell(Ready);
+            }
+            else
             {
                 string[] parts = path.Split('/', 2);
                 string rest = parts.Length > 1 ? parts[1] : "";

@@ -75,8 +75,10 @@ public sealed class WaitingTests
 
         ClusterRunOutcome outcome = await client.RunAsync(
             Order, static _ => { }, static _ => { }, new CancellationToken(canceled: true))
-            .WaitAsync(TimeSpan.FromSeconds(4));
+            .WaitAsync(WaitLimit);
 
+        // After waiting for an answer, it would say that the coordinator gives none.
+        outcome.Reason.ShouldBe("The run was stopped before it had started.");
         outcome.Failure.ShouldBe(RunFailureKind.Stopped);
     }
 

@@ -17,8 +17,13 @@ public sealed class SupervisionTests : TestKit
 {
     private static readonly SupervisionPolicy Quick = new() { Backoff = SimDuration.FromMillis(10) };
 
+    /// <summary>The parent of all runs reacts on the thread that tells it, as their other actors do. So no test has to
+    /// wait for another thread.</summary>
     public SupervisionTests()
-        : base("akka { loglevel = DEBUG, loggers = [], stdout-loglevel = OFF }")
+        : base("""
+            akka { loglevel = DEBUG, loggers = [], stdout-loglevel = OFF }
+            akka.actor.deployment { /runs { dispatcher = akka.test.calling-thread-dispatcher } }
+            """)
     {
     }
 
@@ -33,58 +38,48 @@ public sealed class SupervisionTests : TestKit
     }
 
     [Fact]
-    public async Task The_actor_system_finds_one_actor_for_each_agent_in_mid_run()
+    public void The_actor_system_finds_one_actor_for_each_agent_in_mid_run()
     {
-        using var asked = new ManualResetEventSlim();
-        Simulation simulation = SomeSwarm.Of(1, agents: 60, faults: false) with
-        {
-            CreateReaders = () => [new Journal(window =>
-            {
-                // Mailboxes are processed between windows, so the run goes on, but slowly.
-                if (window.Number >= 20)
-                {
-                    asked.Wait(1);
-                }
-            })],
-        };
-        Task<RunResult> run = Task.Run(() => ActorHost.Run(
-            new RunCore(simulation, 3), new ActorHostOptions { Workers = 2, System = Sys, RunName = "busy" }));
-        AwaitCondition(() => Has("busy"));
-        Sys.ActorSelection("/user/runs/busy/**").Tell(new Identify(1), TestActor);
+        Simulation simulation = SomeSwarm.Of(1, agents: 60, faults: false);
+        Simulation searched = WithAction(
+            simulation, atWindow: 20, () => Sys.ActorSelection("/user/runs/busy/**").Tell(new Identify(1), TestActor));
+
+        RunResult run = ActorHost.Run(
+            new RunCore(searched, 3), new ActorHostOptions { Workers = 2, System = Sys, RunName = "busy" });
+
         var found = new List<string>();
-        while (found.Distinct().Count(name => name.StartsWith("agent-", StringComparison.Ordinal)) < 60)
+        while (HasMessages)
         {
-            found.Add(ExpectMsg<ActorIdentity>(TimeSpan.FromSeconds(20)).Subject.Path.Name);
+            found.Add(ExpectMsg<ActorIdentity>().Subject.Path.Name);
         }
 
-        asked.Set();
-        (await run).Digest.ShouldBe(SequentialHost.Run(simulation).Digest);
-        found.Count(name => name.StartsWith("agent-", StringComparison.Ordinal)).ShouldBe(60);
+        found.Intersect(simulation.Agents.Select(agent => agent.Name)).Count().ShouldBe(60);
+        found.Where(name => name.StartsWith("agent-", StringComparison.Ordinal)).ShouldBeUnique();
+        run.Digest.ShouldBe(SequentialHost.Run(simulation).Digest);
         Has("busy").ShouldBeFalse();
     }
 
     [Fact]
     public void A_run_ends_with_the_actor_system_in_which_it_lives()
     {
-        using var patience = new ManualResetEventSlim();
-        Simulation simulation = SomeSwarm.Of(1, faults: false) with
-        {
-            CreateReaders = () => [new Journal(window =>
-            {
-                if (window.Number == 5)
-                {
-                    IActorRef runs = ((ExtendedActorSystem)Sys).Guardian.GetChild(["runs"]);
-                    Sys.Stop(runs);
-                }
-                else if (window.Number > 5)
-                {
-                    patience.Wait(5);
-                }
-            })],
-        };
+        Simulation simulation = WithAction(
+            SomeSwarm.Of(1, faults: false), atWindow: 5,
+            () => ((ExtendedActorSystem)Sys).Guardian.GetChild(["runs"]).Tell(PoisonPill.Instance));
+
         Should.Throw<ActorRuntimeException>(() => ActorHost.Run(
             new RunCore(simulation, 1), new ActorHostOptions { System = Sys })).Message.ShouldContain("terminated");
     }
+
+    private static Simulation WithAction(Simulation simulation, int atWindow, Action act) => simulation with
+    {
+        CreateReaders = () => [new Journal(window =>
+        {
+            if (window.Number == atWindow)
+            {
+                act();
+            }
+        })],
+    };
 
     private bool Has(string run) => !((ExtendedActorSystem)Sys).Guardian.GetChild(["runs", run]).IsNobody();
 

@@ -21,7 +21,7 @@ public sealed class QueuedRunTests : CommandLineTest, IAsyncLifetime
     private static readonly ScenarioLoader Loader = Shipped.With([new DrillKind()]).Loader;
 
     private readonly ActorSystem _system = ActorSystem.Create("queue", "akka.loglevel = OFF");
-    private ConcurrentQueue<ClusterMessage> _heard = [];
+    private BlockingCollection<ClusterMessage> _heard = [];
     private RunStore _store = null!;
     private string _journal = "";
     private IActorRef? _queue, _peer;
@@ -77,14 +77,28 @@ public sealed class QueuedRunTests : CommandLineTest, IAsyncLifetime
         foreach (long life in lives)
         {
             await RestartAsync(life);
-            Ask<EnsureRun>(new RunStatus(null, ClusterProgress.None), repeats: true).Order.RunId.ShouldBe(run);
+            NextOrder().RunId.ShouldBe(run);
         }
+    }
+
+    /// <summary>Answers as an idle coordinator, until it gets a run.</summary>
+    private RunOrder NextOrder()
+    {
+        using var limit = new CancellationTokenSource(Limit);
+        ClusterMessage heard = _heard.Take(limit.Token);
+        while (heard is AskStatus)
+        {
+            _queue!.Tell(new RunStatus(null, ClusterProgress.None), _peer);
+            heard = _heard.Take(limit.Token);
+        }
+
+        return heard.ShouldBeOfType<EnsureRun>().Order;
     }
 
     private async Task RestartAsync(long life)
     {
         await (_queue?.GracefulStop(Limit) ?? Task.CompletedTask);
-        Action<ClusterMessage> hear = (_heard = []).Enqueue;
+        Action<ClusterMessage> hear = (_heard = []).Add;
         Action<IActorRef> silent = static _ => { };
         Action<TimeSpan> waits = static _ => { };
         _peer = _system.ActorOf(Props.Create(() => new QueryActor(Limit, silent, hear, waits)));
@@ -92,15 +106,11 @@ public sealed class QueuedRunTests : CommandLineTest, IAsyncLifetime
             () => new JobQueue(_store, _journal, new(), _peer, Loader, life, Serilog.Core.Logger.None)));
     }
 
-    private T Ask<T>(ClusterMessage message, bool repeats = false)
+    /// <summary>Other messages than the answer are passed over.</summary>
+    private T Ask<T>(ClusterMessage message)
     {
-        _heard.Clear();
-        for (int tries = repeats ? 1000 : 1; tries > 0 && !_heard.OfType<T>().Any(); tries--)
-        {
-            _queue!.Tell(message, _peer);
-            SpinWait.SpinUntil(() => _heard.OfType<T>().Any(), repeats ? Limit / 1000 : Limit);
-        }
-
-        return _heard.OfType<T>().First();
+        _queue!.Tell(message, _peer);
+        using var limit = new CancellationTokenSource(Limit);
+        return _heard.GetConsumingEnumerable(limit.Token).OfType<T>().First();
     }
 }
