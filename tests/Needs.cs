@@ -6,6 +6,13 @@ namespace TaskSwarm;
 /// <summary>Skips a test, with the reason, if <see cref="PublicFiles"/> that it needs are missing.</summary>
 internal static class Needs
 {
+    /// <summary>The folder of the public benchmarks.</summary>
+    public static string Benchmarks()
+    {
+        Skip.IfNot(Directory.Exists(PublicFiles.Benchmarks), "../shared/benchmarks is not beside the working copy");
+        return PublicFiles.Benchmarks;
+    }
+
     /// <summary>The path of a file of the public benchmarks, which may be compressed.</summary>
     public static string Benchmark(string file)
     {
@@ -41,5 +48,12 @@ internal static class Needs
         }
 
         return file;
+    }
+
+    /// <summary>For a test of many scenarios, after it has checked those whose data sets are there.</summary>
+    public static void Scenarios(IEnumerable<string> files)
+    {
+        string[] missing = [.. files.Select(file => PublicFiles.MissingFor(file)?.Name).OfType<string>().Distinct()];
+        Skip.If(missing.Length > 0, $"passed without the scenarios of these data sets: {string.Join(", ", missing)}");
     }
 }

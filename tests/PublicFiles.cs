@@ -11,26 +11,31 @@ internal static class PublicFiles
     /// <summary>The folder of the public benchmarks, which may not exist.</summary>
     public static string Benchmarks { get; } = Path.GetFullPath(WorkingCopy.PathOf("..", "shared", "benchmarks"));
 
-    /// <summary>The shipped scenarios that can be loaded, in order; without those that need all of MNIST, which have
-    /// their own tests.</summary>
+    /// <summary>The shipped scenarios from the root of the working copy, in order, whether their data are there or not;
+    /// without those that need all of MNIST, which have their own tests.</summary>
     public static IEnumerable<string> Scenarios => Directory
         .EnumerateFiles(WorkingCopy.PathOf("scenarios"), "*.yaml", SearchOption.AllDirectories)
-        .Where(HasItsData).Order(StringComparer.Ordinal);
+        .Where(file => !NeedsMnist(file))
+        .Select(file => Path.GetRelativePath(WorkingCopy.Root, file).Replace('\\', '/')).Order(StringComparer.Ordinal);
 
     /// <summary>A short scenario of each kind, most with faults, from the root of the working copy. These run in every
-    /// layout.</summary>
+    /// layout, and need no data set.</summary>
     public static IEnumerable<string> OneOfEachKind =>
     [
         "scenarios/assignment/bundles.yaml", "scenarios/content-delivery/edge-caches.yaml",
         "scenarios/foraging/two-players.yaml", "scenarios/formation-flight/v-formation.yaml",
-        "scenarios/logistics/city-couriers.yaml", "scenarios/manufacturing/ft06.yaml",
+        "scenarios/logistics/city-couriers.yaml", "scenarios/manufacturing/factory-day.yaml",
         "scenarios/model-collaboration/shared-data.yaml", "scenarios/serving/burst-and-failure.yaml",
         "scenarios/traffic/crossing.yaml", "scenarios/workflow/map-reduce-stragglers.yaml",
     ];
 
-    /// <summary>Whether a scenario's file needs no data that would have to be downloaded.</summary>
-    public static bool HasItsData(string scenario) => MissingFor(scenario) is null
-        && !File.ReadAllText(WorkingCopy.PathOf(scenario)).Contains("source: mnist\n", StringComparison.Ordinal);
+    /// <summary>Whether a scenario's file learns from all of MNIST.</summary>
+    public static bool NeedsMnist(string scenario) =>
+        File.ReadLines(WorkingCopy.PathOf(scenario)).Any(l => l.EndsWith("source: mnist", StringComparison.Ordinal));
+
+    /// <summary>Whether the data sets that a scenario's file names are there. A test that leaves a scenario out for
+    /// that reason ends with <c>Needs.Scenarios</c>, so that it counts as skipped.</summary>
+    public static bool HasItsData(string scenario) => MissingFor(scenario) is null;
 
     /// <summary>A data set that a scenario's file names and that is not there; null for none.</summary>
     public static PublicData? MissingFor(string scenario) =>

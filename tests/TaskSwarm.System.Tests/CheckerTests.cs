@@ -20,9 +20,8 @@ public sealed class CheckerTests : IDisposable
     {
         string? python = FindPython();
         Skip.If(python is null, "there is no python3");
-        Skip.If(Repository.Benchmarks is null, "the public benchmarks are not beside the working copy");
         string? instance = Directory.EnumerateFiles(
-            Path.Combine(Repository.Benchmarks!, set), name + ".txt*", SearchOption.AllDirectories).FirstOrDefault();
+            Path.Combine(Needs.Benchmarks(), set), name + ".txt*", SearchOption.AllDirectories).FirstOrDefault();
         Skip.If(instance is null, $"the benchmarks have no {name}");
         string plan = Path.Combine(_folder, "plan.json");
 
@@ -51,9 +50,8 @@ public sealed class CheckerTests : IDisposable
     {
         string? python = FindPython();
         Skip.If(python is null, "there is no python3");
-        Skip.If(Repository.Benchmarks is null, "the public benchmarks are not beside the working copy");
         string? instance = Directory.EnumerateFiles(
-            Path.Combine(Repository.Benchmarks!, set), name + ".*", SearchOption.AllDirectories).FirstOrDefault();
+            Path.Combine(Needs.Benchmarks(), set), name + ".*", SearchOption.AllDirectories).FirstOrDefault();
         Skip.If(instance is null, $"the benchmarks have no {name}");
         string scenario = Path.Combine(_folder, "imported.yaml"), plan = Path.Combine(_folder, "plan.json");
 
@@ -78,13 +76,12 @@ public sealed class CheckerTests : IDisposable
     {
         string? python = FindPython();
         Skip.If(python is null, "there is no python3");
-        Skip.If(Repository.Benchmarks is null, "the public benchmarks are not beside the working copy");
         string plan = Path.Combine(_folder, "plan.json");
 
         InProcess.Run("run", "scenarios/assignment/coalition.yaml", "--strategy", strategy, "--plan", plan)
             .Code.ShouldBe(0);
 
-        string instance = Path.Combine(Repository.Benchmarks!, "mrta", "instances", "1p_000000.json");
+        string instance = Path.Combine(Needs.Benchmarks(), "mrta", "instances", "1p_000000.json");
         Judge(python!, "check_mrta.py", instance, plan);
     }
 
@@ -92,7 +89,7 @@ public sealed class CheckerTests : IDisposable
         string python, string program, string instance, string plan, params string[] options)
     {
         using Process checker = Process.Start(new ProcessStartInfo(
-            python, [Path.Combine(Repository.Benchmarks!, "checkers", program), instance, plan, .. options])
+            python, [Path.Combine(Needs.Benchmarks(), "checkers", program), instance, plan, .. options])
         {
             RedirectStandardOutput = true,
         })!;

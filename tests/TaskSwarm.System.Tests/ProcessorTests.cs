@@ -20,7 +20,7 @@ public sealed class ProcessorTests
         "foraging/learning.yaml --set learning.episodes=32 --set learning.hidden=[8]",
         "formation-flight/v-formation.yaml",
         "logistics/city-couriers.yaml --duration 3h --set reauction.rounds=20",
-        "manufacturing/mk01.yaml",
+        "manufacturing/factory-day.yaml --duration 3h",
         "model-collaboration/poisoned.yaml --set model.hidden=[4] --set collaboration.rounds=1"
             + " --set collaboration.epochs=1",
         "serving/burst-and-failure.yaml --duration 2min",

@@ -26,7 +26,7 @@ public sealed partial class ReleasedFileTests : IDisposable
         [.. Released.Files("", "commands.txt").Except(Released.Files("tables", "commands.txt"))];
 
     private static IEnumerable<string> ScenarioFiles => Released.Files("scenarios", "*.yaml")
-        .Concat(Released.Files("new", "*.yaml")).Where(file => PublicFiles.HasItsData(Released.PathOf(file)));
+        .Concat(Released.Files("new", "*.yaml")).Where(file => !PublicFiles.NeedsMnist(Released.PathOf(file)));
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
@@ -39,24 +39,25 @@ public sealed partial class ReleasedFileTests : IDisposable
             + $"tests/Released/{file.ReleasedName}, and delete its line in unchanged.sha256").ShouldBeEmpty();
     }
 
-    [Fact]
+    [SkippableFact]
     public void Every_released_scenario_is_valid()
     {
-        IEnumerable<string> files = ScenarioFiles.Where(file => !IsShippedAlike(file)).Select(Released.PathOf);
+        string[] files = [.. ScenarioFiles.Where(file => !IsShippedAlike(file)).Select(Released.PathOf)];
 
-        TaskSwarmProcess.Ended ended = InProcess.Run(["validate", .. files]);
+        TaskSwarmProcess.Ended ended = InProcess.Run(["validate", .. files.Where(PublicFiles.HasItsData)]);
 
         ended.Code.ShouldBe(0, ended.Error);
+        Needs.Scenarios(files);
     }
 
     /// <summary>Usually one of each kind and release. Those that are still shipped as they were are run by
     /// <see cref="ScenarioTests"/>.</summary>
-    [Theory]
+    [SkippableTheory]
     [MemberData(nameof(Scenarios))]
     public void A_released_scenario_runs_to_its_end(string scenario)
     {
         TaskSwarmProcess.Ended run = InProcess.Run(
-            "run", Released.PathOf(scenario), "--store", "none", "--format", "json");
+            "run", Needs.Scenario(Released.PathOf(scenario)), "--store", "none", "--format", "json");
 
         run.Code.ShouldBe(0, run.Error);
         run.Json["outcome"]!.GetValue<string>().ShouldBe("completed");
@@ -116,8 +117,9 @@ public sealed partial class ReleasedFileTests : IDisposable
     private static bool IsShippedAlike(string released)
     {
         string text = File.ReadAllText(Released.PathOf(released));
-        return !NamedFile().IsMatch(text) && PublicFiles.Scenarios.Any(
-            file => Path.GetFileName(file) == Path.GetFileName(released) && File.ReadAllText(file) == text);
+        return !NamedFile().IsMatch(text) && PublicFiles.Scenarios.Any(file =>
+            Path.GetFileName(file) == Path.GetFileName(released)
+            && File.ReadAllText(Path.Combine(Repository.Root, file)) == text);
     }
 
     /// <summary>The arguments with which a release wrote or read a file, which they name last.</summary>

@@ -1,5 +1,4 @@
 using TaskSwarm.Tests;
-using Xunit;
 
 namespace TaskSwarm.System.Tests;
 
@@ -12,12 +11,6 @@ internal static class Repository
     /// <summary>The program that was built with the same configuration as these tests.</summary>
     public static string Program { get; } = Path.Combine(
         Root, "src", "TaskSwarm.Cli", "bin", Configuration, "net10.0", "TaskSwarm.Cli.dll");
-
-    /// <summary>The shipped scenarios whose data are there, relative to the root, sorted.</summary>
-    public static TheoryData<string> Scenarios => [.. PublicFiles.Scenarios.Select(f => Path.GetRelativePath(Root, f))];
-
-    /// <summary>The public benchmarks beside the working copy; null if they are missing.</summary>
-    public static string? Benchmarks => Directory.Exists(PublicFiles.Benchmarks) ? PublicFiles.Benchmarks : null;
 
     /// <summary>The build configuration of these tests: Release or Debug.</summary>
     public static string Configuration =>

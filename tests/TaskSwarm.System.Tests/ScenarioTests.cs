@@ -9,7 +9,7 @@ namespace TaskSwarm.System.Tests;
 /// <summary>Every shipped scenario has one digest per seed, on every host and with every store.</summary>
 public sealed class ScenarioTests(ScenarioTests.Databases databases) : IClassFixture<ScenarioTests.Databases>
 {
-    public static TheoryData<string> Scenarios => Repository.Scenarios;
+    public static TheoryData<string> Scenarios => [.. PublicFiles.Scenarios];
 
     public static TheoryData<string> Few => [.. PublicFiles.OneOfEachKind];
 
@@ -20,7 +20,7 @@ public sealed class ScenarioTests(ScenarioTests.Databases databases) : IClassFix
         .ShouldBe(Shipped.Kinds.Select(kind => kind.Name), ignoreOrder: true);
 
     /// <summary>The table has the digests of one loop, so each scenario need only be run in another layout.</summary>
-    [Theory]
+    [SkippableTheory]
     [MemberData(nameof(Scenarios))]
     public void A_shipped_scenario_loses_no_task_as_actors_and_has_its_pinned_digest(string scenario)
     {
@@ -37,7 +37,7 @@ public sealed class ScenarioTests(ScenarioTests.Databases databases) : IClassFix
         actors.Digest.ShouldBe(PinnedDigests.Of(scenario) ?? databases.Oracle(scenario).Digest, PinnedDigests.Remedy);
     }
 
-    [Theory]
+    [SkippableTheory]
     [MemberData(nameof(Stored))]
     public void A_shipped_scenario_has_the_same_events_and_metrics_in_one_loop(string scenario)
     {
@@ -50,39 +50,44 @@ public sealed class ScenarioTests(ScenarioTests.Databases databases) : IClassFix
     }
 
     /// <summary>Takes hardly any time of its own: the tests above need the same runs.</summary>
-    [Fact]
+    [SkippableFact]
     public void The_metrics_of_shipped_scenarios_are_listed_in_the_interface()
     {
         string[] listed = [.. InProcess.Run("interface").Output.Split(Environment.NewLine)
             .Select(line => line.Replace("metric any ", "metric * ", StringComparison.Ordinal))
             .Where(line => line.StartsWith("metric ", StringComparison.Ordinal))];
         IEnumerable<string> found =
-            from row in Repository.Scenarios.Cast<object[]>()
-            let run = databases.AsActors((string)row[0]).Json
+            from scenario in PublicFiles.Scenarios.Where(PublicFiles.HasItsData)
+            let run = databases.AsActors(scenario).Json
             from metric in run["metrics"]!.AsObject()
             select $"metric {run["kind"]} {metric.Key}";
 
         found.Distinct()
             .Where(metric => !listed.Any(l => FileSystemName.MatchesSimpleExpression(l, metric, ignoreCase: false)))
             .ShouldBeEmpty("is new: add it to src/TaskSwarm.App/Interface/declared.txt");
+        Needs.Scenarios(PublicFiles.Scenarios);
     }
 
-    [Theory]
+    [SkippableTheory]
     [MemberData(nameof(Stored))]
-    public void A_shipped_scenario_is_replayed_from_both_databases_and_verified(string scenario)
-    {
-        TaskSwarmProcess.Ended run = databases.AsActors(scenario);
+    public void A_shipped_scenario_is_replayed_from_SQLite(string scenario) =>
         ShouldBeReplayed(databases.Oracle(scenario), databases.Sqlite);
-        ShouldBeReplayed(run, databases.Postgres);
 
-        TaskSwarmProcess.Ended verified = InProcess.Run(
-            "replay", run.Run, "--store", databases.Postgres, "--verify");
+    [SkippableTheory]
+    [MemberData(nameof(Stored))]
+    public void A_shipped_scenario_is_replayed_from_PostgreSQL_and_verified(string scenario)
+    {
+        string store = databases.NeedPostgres();
+        TaskSwarmProcess.Ended run = databases.AsActors(scenario);
+        ShouldBeReplayed(run, store);
+
+        TaskSwarmProcess.Ended verified = InProcess.Run("replay", run.Run, "--store", store, "--verify");
 
         verified.Code.ShouldBe(0, verified.Output + verified.Error);
         verified.Output.ShouldContain("is genuine");
     }
 
-    [Theory]
+    [SkippableTheory]
     [Trait("Category", "Exhaustive")]
     [MemberData(nameof(Few))]
     public void Another_seed_makes_another_run(string scenario) =>
@@ -90,17 +95,17 @@ public sealed class ScenarioTests(ScenarioTests.Databases databases) : IClassFix
             .ShouldNotBe(databases.Oracle(scenario).Digest);
 
     /// <summary><see cref="ProcessorTests"/> make a run of each kind in one other process.</summary>
-    [Theory]
+    [SkippableTheory]
     [Trait("Category", "Exhaustive")]
     [MemberData(nameof(Few))]
     public void A_process_of_its_own_makes_the_same_run(string scenario) =>
-        TaskSwarmProcess.Run("run", scenario, "--store", "none", "--format", "json").Digest
+        TaskSwarmProcess.Run("run", Needs.Scenario(scenario), "--store", "none", "--format", "json").Digest
             .ShouldBe(databases.Oracle(scenario).Digest);
 
     private static TaskSwarmProcess.Ended Make(string scenario, string store, params string[] options)
     {
         TaskSwarmProcess.Ended run = InProcess.Run(
-            ["run", scenario, "--store", store, "--format", "json", .. options]);
+            ["run", Needs.Scenario(scenario), "--store", store, "--format", "json", .. options]);
         run.Code.ShouldBe(0, run.Error);
         return run;
     }
@@ -121,26 +126,36 @@ public sealed class ScenarioTests(ScenarioTests.Databases databases) : IClassFix
         metrics["failures.recovered"]!.GetValue<double>().ShouldBe(failures);
     }
 
-    /// <summary>One store of each type. Without PostgreSQL, which the store tests report, a second file replaces
-    /// it.</summary>
+    /// <summary>One store of each type, and the runs in them.</summary>
     public sealed class Databases : IDisposable
     {
         private readonly string _folder = Directory.CreateTempSubdirectory("taskswarm-stores-").FullName;
-        private readonly PostgresServer? _server = PostgresServer.TryStart(out _);
+        private readonly PostgresServer? _server;
+        private readonly string _whyNoServer;
+        private readonly string? _postgres;
         private readonly Dictionary<(string Scenario, string Store), TaskSwarmProcess.Ended> _runs = [];
 
-        public Databases() => Postgres = _server?.CreateDatabase() ?? Path.Combine(_folder, "others.db");
+        public Databases()
+        {
+            _server = PostgresServer.TryStart(out _whyNoServer);
+            _postgres = _server?.CreateDatabase();
+        }
 
         public string Sqlite => Path.Combine(_folder, "runs.db");
 
-        public string Postgres { get; }
+        /// <summary>The address of the database; skips the test if there is no PostgreSQL.</summary>
+        public string NeedPostgres()
+        {
+            Skip.If(_postgres is null, _whyNoServer);
+            return _postgres;
+        }
 
         /// <summary>A scenario's run in one loop, stored in the file if a test reads it.</summary>
         internal TaskSwarmProcess.Ended Oracle(string scenario) => Once(scenario, Sqlite, "--host", "sequential");
 
-        /// <summary>A scenario's run on several threads, likewise in the other database.</summary>
+        /// <summary>A scenario's run on several threads, likewise in PostgreSQL if there is one.</summary>
         internal TaskSwarmProcess.Ended AsActors(string scenario) =>
-            Once(scenario, Postgres, "--workers", "4", "--regions", "7");
+            Once(scenario, _postgres ?? "none", "--workers", "4", "--regions", "7");
 
         public void Dispose()
         {

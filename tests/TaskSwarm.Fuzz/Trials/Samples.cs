@@ -11,7 +11,11 @@ internal static class Samples
     private const string InstanceFolder = "instances";
 
     private static readonly string[] Written =
-        [.. Shipped.Kinds.Select(k => k.Template), .. PublicFiles.Scenarios.Select(File.ReadAllText)];
+        [.. Shipped.Kinds.Select(k => k.Template), .. ScenarioFiles.Select(File.ReadAllText)];
+
+    /// <summary>The paths of the shipped scenarios whose data are there.</summary>
+    public static IEnumerable<string> ScenarioFiles =>
+        PublicFiles.Scenarios.Where(PublicFiles.HasItsData).Select(file => Path.GetFullPath(file, WorkingCopy.Root));
 
     /// <summary>Instances with their import formats: a mission of our own, and the public benchmarks if they are
     /// beside the working copy.</summary>

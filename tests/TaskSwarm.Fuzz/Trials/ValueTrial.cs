@@ -14,7 +14,7 @@ internal sealed partial class ValueTrial : ITrial
         "2147483647", "2147483648", "1e15", "999999999999999", "9007199254740991", "9223372036854775807", "1e300",
     ];
 
-    private readonly string[] _files = [.. PublicFiles.Scenarios];
+    private readonly string[] _files = [.. Samples.ScenarioFiles];
     private readonly Dictionary<string, (string Path, string Value)[]> _leaves = new(StringComparer.Ordinal);
 
     public string Name => "values";

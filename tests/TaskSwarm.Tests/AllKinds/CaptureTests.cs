@@ -16,7 +16,7 @@ namespace TaskSwarm.Tests.AllKinds;
 /// fields that are not marked as transient must be equal.</summary>
 public sealed class CaptureTests
 {
-    [Fact]
+    [SkippableFact]
     [Trait("Category", "Long")]
     public void Every_agent_is_restored_whole()
     {
@@ -43,6 +43,7 @@ public sealed class CaptureTests
         }
 
         CheckDistricts(seen);
+        Needs.Scenarios(PublicFiles.Scenarios);
         seen.ShouldBe(
             Shipped.Kinds.Select(k => k.GetType().Assembly).Append(typeof(CrewPlan).Assembly)
                 .Append(typeof(LearningPlan).Assembly)
@@ -54,13 +55,8 @@ public sealed class CaptureTests
     [Theory]
     [Trait("Category", "Long")]
     [MemberData(nameof(StrategyPairs.Rows), MemberType = typeof(StrategyPairs))]
-    public void Every_agent_is_restored_whole_under_every_strategy(string kind, string strategy)
-    {
-        if (Shipped.LoadTemplate(kind, strategy).Simulation is { } simulation)
-        {
-            CaptureCheck.Run(simulation, n => n % 11 == 0, IsScratch).Take(20).ShouldBeEmpty();
-        }
-    }
+    public void Every_agent_is_restored_whole_under_every_strategy(string kind, string strategy) =>
+        CaptureCheck.Run(StrategyPairs.Load(kind, strategy), n => n % 11 == 0, IsScratch).Take(20).ShouldBeEmpty();
 
     private static void CheckDistricts(HashSet<Type> seen)
     {

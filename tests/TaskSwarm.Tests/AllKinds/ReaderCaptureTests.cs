@@ -27,7 +27,7 @@ public sealed class ReaderCaptureTests
     /// <summary>Readers that receive their events from another reader; they are compared as its fields.</summary>
     private static readonly Type[] Parts = [typeof(CrewLog)];
 
-    [Fact]
+    [SkippableFact]
     [Trait("Category", "Long")]
     public void Every_reader_goes_on_from_what_it_captured()
     {
@@ -75,12 +75,14 @@ public sealed class ReaderCaptureTests
 
         foreach (string file in ShippedRuns.ShortOnesFirst)
         {
-            ScenarioResult loaded = Shipped.Loader.LoadFile(file, ScenarioOverrides.None);
+            ScenarioResult loaded = Shipped.Loader.LoadFile(WorkingCopy.PathOf(file), ScenarioOverrides.None);
             if (TestExtent.IsAll || HasUntriedReader(loaded.Simulation.ShouldNotBeNull(), bytes))
             {
                 Check(Path.GetFileName(file), loaded, bytes);
             }
         }
+
+        Needs.Scenarios(PublicFiles.Scenarios);
 
         // The run of a storm is never stored.
         bytes.Keys.ShouldBe(
@@ -93,14 +95,8 @@ public sealed class ReaderCaptureTests
     [Theory]
     [Trait("Category", "Long")]
     [MemberData(nameof(StrategyPairs.Rows), MemberType = typeof(StrategyPairs))]
-    public void Every_reader_goes_on_from_what_it_captured_under_every_strategy(string kind, string strategy)
-    {
-        ScenarioResult loaded = Shipped.LoadTemplate(kind, strategy);
-        if (loaded.Simulation is not null)
-        {
-            Check(strategy, loaded, []);
-        }
-    }
+    public void Every_reader_goes_on_from_what_it_captured_under_every_strategy(string kind, string strategy) =>
+        Check(strategy, Shipped.LoadTemplate(kind, strategy), []);
 
     /// <summary>Whether one of its readers has not gathered anything in the scenarios before it.</summary>
     private static bool HasUntriedReader(Simulation simulation, Dictionary<Type, int> bytes) =>

@@ -10,10 +10,9 @@ namespace TaskSwarm.Tests.AllKinds;
 /// <summary>The pictures of all shipped scenarios are consistent.</summary>
 public sealed class SceneTests
 {
-    public static TheoryData<string> Files =>
-        [.. PublicFiles.Scenarios.Select(path => Path.GetRelativePath(WorkingCopy.Root, path))];
+    public static TheoryData<string> Files => [.. PublicFiles.Scenarios];
 
-    [Theory]
+    [SkippableTheory]
     [Trait("Category", "Long")]
     [MemberData(nameof(Files))]
     public void A_scene_has_finite_places_for_agents_and_tasks_that_exist(string file)

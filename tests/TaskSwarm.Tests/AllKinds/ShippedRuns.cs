@@ -10,9 +10,9 @@ internal static class ShippedRuns
 {
     private static readonly ConcurrentDictionary<string, Lazy<RunResult>> Made = new(StringComparer.Ordinal);
 
-    /// <summary>The full paths of all scenarios, for tests that skip those which show nothing new.</summary>
+    /// <summary>All scenarios whose data are there, for tests that pass over those which show nothing new.</summary>
     public static IEnumerable<string> ShortOnesFirst =>
-        PublicFiles.OneOfEachKind.Select(file => Path.GetFullPath(file, WorkingCopy.Root)).Union(PublicFiles.Scenarios);
+        PublicFiles.OneOfEachKind.Union(PublicFiles.Scenarios).Where(PublicFiles.HasItsData);
 
     /// <summary>The result of a scenario.</summary>
     /// <param name="scenario">Its path from the root of the working copy.</param>
@@ -21,11 +21,11 @@ internal static class ShippedRuns
         string.Join('\n', [scenario, .. set]),
         _ => new Lazy<RunResult>(() => SequentialHost.Run(Load(scenario, set)))).Value;
 
-    /// <summary>Loads a scenario without running it.</summary>
+    /// <summary>Loads a scenario without running it. The test is skipped if a data set is missing.</summary>
     public static Simulation Load(string scenario, params string[] set)
     {
         ScenarioResult loaded = Shipped.Loader.LoadFile(
-            WorkingCopy.PathOf(scenario), ScenarioOverrides.None with { Set = set });
+            WorkingCopy.PathOf(Needs.Scenario(scenario)), ScenarioOverrides.None with { Set = set });
         return loaded.Simulation.ShouldNotBeNull(string.Join('\n', loaded.Problems));
     }
 }

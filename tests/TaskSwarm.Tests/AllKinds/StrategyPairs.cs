@@ -1,3 +1,6 @@
+using Shouldly;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Scenarios.Format;
 using Xunit;
 
 namespace TaskSwarm.Tests.AllKinds;
@@ -19,5 +22,12 @@ public static class StrategyPairs
         }
 
         return rows;
+    }
+
+    /// <summary>The kind's template with the strategy, which must accept it.</summary>
+    internal static Simulation Load(string kind, string strategy)
+    {
+        ScenarioResult loaded = Shipped.LoadTemplate(kind, strategy);
+        return loaded.Simulation.ShouldNotBeNull(string.Join('\n', loaded.Problems));
     }
 }

@@ -13,7 +13,7 @@ namespace TaskSwarm.Tests.Allocation;
 
 public sealed class ContractNetAllocatorTests
 {
-    private static readonly string Benchmarks = Path.Combine(WorkingCopy.Root, "..", "shared", "benchmarks");
+    private static readonly string Benchmarks = PublicFiles.Benchmarks;
 
     private static readonly string[] Separators = [" ", "\t", "\r\n", "\n"];
 
@@ -46,7 +46,7 @@ public sealed class ContractNetAllocatorTests
     [SkippableFact]
     public void Public_generalised_assignments_are_within_three_percent_of_the_best_known()
     {
-        Skip.IfNot(Directory.Exists(Benchmarks), "the public benchmarks are not beside the working copy");
+        Needs.Benchmarks();
         var gaps = new List<double>();
         foreach (string[] row in File.ReadLines(Path.Combine(Benchmarks, "gap", "best_known.csv")).Skip(1)
             .Select(l => l.Split(',')).Where(r => r[0][0] is not ('d' or 'e') && r[0].Length < 8))
@@ -70,7 +70,7 @@ public sealed class ContractNetAllocatorTests
     [Trait("Category", "Exhaustive")]
     public void Public_task_graphs_are_within_five_percent_of_the_best_makespan()
     {
-        Skip.IfNot(Directory.Exists(Benchmarks), "the public benchmarks are not beside the working copy");
+        Needs.Benchmarks();
         var gaps = new List<double>();
         foreach (string[] row in File.ReadLines(Path.Combine(Benchmarks, "dag-stg", "best_known.csv")).Skip(1)
             .Select(l => l.Split(',')).Where((_, at) => at % 5 == 0))

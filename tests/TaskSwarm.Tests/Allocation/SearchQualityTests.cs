@@ -13,7 +13,7 @@ namespace TaskSwarm.Tests.Allocation;
 /// <summary>Compares search results with published optima, if the instances exist beside the repository.</summary>
 public sealed class SearchQualityTests(ITestOutputHelper output)
 {
-    private static readonly string? Benchmarks = Find();
+    private static readonly string Benchmarks = PublicFiles.Benchmarks;
 
     [SkippableTheory]
     [Trait("Category", "Long")]
@@ -23,7 +23,7 @@ public sealed class SearchQualityTests(ITestOutputHelper output)
     [InlineData("quantum-annealing", 0.05, 2)]
     public void Generalised_assignment_comes_close_to_the_optimum(string name, double maxGap, int maxIncomplete)
     {
-        Skip.If(Benchmarks is null, "the public instances are not here");
+        Needs.Benchmarks();
         var gaps = new List<double>();
         int incomplete = 0;
         foreach (string[] row in Rows("gap").Where(r => r[0][0] is not ('d' or 'e')))
@@ -63,7 +63,7 @@ public sealed class SearchQualityTests(ITestOutputHelper output)
 
     private void BeatHeft(string name, double maxGap, int every)
     {
-        Skip.If(Benchmarks is null, "the public instances are not here");
+        Needs.Benchmarks();
         var gaps = new List<double>();
         foreach (string[] row in Rows("dag-stg").Where((_, i) => i % every == 0))
         {
@@ -92,7 +92,7 @@ public sealed class SearchQualityTests(ITestOutputHelper output)
     public void List_scheduling_and_annealing_stay_within_their_known_gaps_on_task_graphs(
         string name, double maxGap, int every)
     {
-        Skip.If(Benchmarks is null, "the public instances are not here");
+        Needs.Benchmarks();
         Report(
             name,
             [
@@ -159,7 +159,7 @@ public sealed class SearchQualityTests(ITestOutputHelper output)
 
     private static double[] Numbers(string set, string name)
     {
-        string file = Path.Combine(Benchmarks!, set, "instances", name);
+        string file = Path.Combine(Benchmarks, set, "instances", name);
         using Stream stream = File.Exists(file)
             ? File.OpenRead(file)
             : new GZipStream(File.OpenRead(file + ".gz"), CompressionMode.Decompress);
@@ -173,20 +173,6 @@ public sealed class SearchQualityTests(ITestOutputHelper output)
     }
 
     private static IEnumerable<string[]> Rows(string set) => File
-        .ReadLines(Path.Combine(Benchmarks!, set, "best_known.csv")).Skip(1).Select(l => l.Split(','))
+        .ReadLines(Path.Combine(Benchmarks, set, "best_known.csv")).Skip(1).Select(l => l.Split(','))
         .Where(r => r[5].Length > 0);
-
-    private static string? Find()
-    {
-        for (DirectoryInfo? at = new(AppContext.BaseDirectory); at is not null; at = at.Parent)
-        {
-            string shared = Path.Combine(at.FullName, "shared", "benchmarks");
-            if (Directory.Exists(shared))
-            {
-                return shared;
-            }
-        }
-
-        return null;
-    }
 }

@@ -102,13 +102,12 @@ public sealed class DataSetTests : CommandLineTest
         Shipped.Loader.LoadText("some.yaml", $"taskswarm: 1\nkind: {kind}\n{line}\n", ScenarioOverrides.None)
             .Problems.ShouldHaveSingleItem().ToString().ShouldContain(message);
 
-    /// <summary>Tests of all shipped scenarios leave out those whose data are missing; this one says which.</summary>
     [SkippableTheory]
     [MemberData(nameof(Names))]
     public void Each_data_set_serves_a_shipped_scenario_whose_run_then_needs_no_file(string name)
     {
         Needs.DataSet(name);
-        string file = PublicFiles.Scenarios.Single(
+        string file = PublicFiles.Scenarios.Select(path => WorkingCopy.PathOf(path)).Single(
             scenario => PublicDataSets.NamedIn(File.ReadAllText(scenario)).Any(set => set.Name == name));
 
         ScenarioResult loaded = Shipped.Loader.LoadFile(file, ScenarioOverrides.None);

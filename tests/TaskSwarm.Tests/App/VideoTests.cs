@@ -20,7 +20,7 @@ public sealed class VideoTests : IDisposable
 {
     private static readonly Lazy<byte[]> Playback = new(static () =>
     {
-        var history = LiveHistory.Of(ShippedRuns.Load(Needs.Scenario("scenarios/workflow/montage.yaml")));
+        var history = LiveHistory.Of(ShippedRuns.Load("scenarios/workflow/montage.yaml"));
         var playback = new PlaybackBuilder(history.Facts.Simulation);
         foreach (WindowRecord window in history.Windows(SimTime.Zero, SimTime.Never))
         {

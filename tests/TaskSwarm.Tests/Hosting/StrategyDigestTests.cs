@@ -22,15 +22,10 @@ public sealed class StrategyDigestTests
     [Trait("Category", "Long")]
     [MemberData(nameof(StrategyPairs.Rows), MemberType = typeof(StrategyPairs))]
     public void A_strategy_makes_one_run_as_actors_and_in_one_loop(string kind, string strategy) =>
-        ShouldBeOneRun(Template(kind, strategy), TestExtent.IsAll ? [Actors, MoreThanNeeded] : [Actors]);
+        ShouldBeOneRun(StrategyPairs.Load(kind, strategy), TestExtent.IsAll ? [Actors, MoreThanNeeded] : [Actors]);
 
-    private static void ShouldBeOneRun(Simulation? simulation, params HostSettings[] layouts)
+    private static void ShouldBeOneRun(Simulation simulation, params HostSettings[] layouts)
     {
-        if (simulation is null)
-        {
-            return;
-        }
-
         RunResult oracle = Run(simulation, Oracle);
         oracle.Failure.ShouldBeNull();
         oracle.Violations.ShouldBeEmpty();
@@ -40,18 +35,6 @@ public sealed class StrategyDigestTests
             run.Digest.ShouldBe(oracle.Digest, layout.ToString());
             run.Metrics.Values.ShouldBe(oracle.Metrics.Values, layout.ToString());
         }
-    }
-
-    /// <summary>The kind's template with a strategy; null if the strategy refuses it, which must be reported.</summary>
-    private static Simulation? Template(string kind, string strategy)
-    {
-        ScenarioResult loaded = Shipped.LoadTemplate(kind, strategy);
-        if (loaded.Simulation is null)
-        {
-            loaded.Problems.ShouldHaveSingleItem().ToString().ShouldContain(strategy);
-        }
-
-        return loaded.Simulation;
     }
 
     private static RunResult Run(Simulation simulation, HostSettings settings) =>

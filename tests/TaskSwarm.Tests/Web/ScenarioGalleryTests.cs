@@ -64,17 +64,19 @@ public sealed class ScenarioGalleryTests
             scenario, new RunChoice(new Dictionary<string, string> { [slider] = step }, strategy)))
             .Message.ShouldStartWith(message);
 
-    [Fact]
+    [SkippableFact]
     [Trait("Category", "Long")]
     [Trait("Category", "Exhaustive")]
     public void Every_scenario_has_its_description_and_loads_at_every_step_of_its_sliders()
     {
+        List<string> missing = [];
         foreach (GalleryScenario scenario in Gallery.Kinds().SelectMany(kind => kind.Scenarios))
         {
             ScenarioResult own = Shipped.Loader.LoadFile(
                 Files.Single(file => Path.GetFileNameWithoutExtension(file) == scenario.Name), ScenarioOverrides.None);
-            if (own.Problems is [{ MissingDataSet: not null }])
+            if (own.Problems is [{ MissingDataSet: string dataSet }])
             {
+                missing.Add(dataSet);
                 continue;
             }
 
@@ -88,6 +90,8 @@ public sealed class ScenarioGalleryTests
                     $"{scenario.Name}: {slider.Name}");
             }
         }
+
+        Skip.If(missing.Count > 0, $"passed without the scenarios of these data sets: {string.Join(", ", missing)}");
     }
 
     [Fact]

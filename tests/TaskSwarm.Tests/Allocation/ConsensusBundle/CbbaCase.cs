@@ -11,7 +11,7 @@ namespace TaskSwarm.Tests.Allocation.ConsensusBundle;
 /// <summary>A public CBBA benchmark case with its published scores.</summary>
 internal sealed record CbbaCase(AllocationProblem Problem, bool HasWindows, double Reference, double Optimum)
 {
-    private static readonly string Folder = Path.Combine(WorkingCopy.Root, "..", "shared", "benchmarks", "cbba");
+    private static readonly string Folder = Path.Combine(PublicFiles.Benchmarks, "cbba");
 
     /// <summary>Whether the benchmark folder exists beside the working copy.</summary>
     public static bool AreThere => Directory.Exists(Folder);

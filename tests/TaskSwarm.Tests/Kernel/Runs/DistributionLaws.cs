@@ -10,12 +10,7 @@ namespace TaskSwarm.Tests.Kernel.Runs;
 
 public sealed class DistributionLaws
 {
-    public static TheoryData<string> Shipped() =>
-    [
-        .. TestExtent.Of(
-            PublicFiles.OneOfEachKind,
-            PublicFiles.Scenarios.Select(path => Path.GetRelativePath(WorkingCopy.Root, path))),
-    ];
+    public static TheoryData<string> Shipped() => [.. TestExtent.Of(PublicFiles.OneOfEachKind, PublicFiles.Scenarios)];
 
     [Law(20)]
     [Trait("Category", "Long")]
@@ -60,7 +55,7 @@ public sealed class DistributionLaws
     }
 
     /// <summary>The run is restored from its captured state seven times.</summary>
-    [Theory]
+    [SkippableTheory]
     [Trait("Category", "Long")]
     [MemberData(nameof(Shipped))]
     public void A_shipped_scenario_divided_among_processes_that_come_and_go_is_the_run_of_one(string scenario)

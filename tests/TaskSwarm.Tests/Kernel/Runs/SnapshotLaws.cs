@@ -32,7 +32,7 @@ public sealed class SnapshotLaws
     [InlineData("scenarios/workflow/map-reduce-stragglers.yaml")]
     public void A_scenario_of_each_kind_restored_from_snapshots_equals_the_uninterrupted_run(string scenario)
     {
-        RunResult whole = ShippedRuns.Of(Needs.Scenario(scenario));
+        RunResult whole = ShippedRuns.Of(scenario);
         int every = (int)Math.Max(1, whole.Windows / 7);
         ShouldBeSame(Snapshots.Run(ShippedRuns.Load(scenario), every, 1, 3), whole);
     }

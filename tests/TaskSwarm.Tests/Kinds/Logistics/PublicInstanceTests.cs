@@ -16,8 +16,7 @@ public sealed class PublicInstanceTests
     [MoreData("lc1_2_4")]
     public void A_public_instance_is_served_whole_and_within_ten_percent_of_the_best_known(string name)
     {
-        string folder = Path.Combine(WorkingCopy.Root, "..", "shared", "benchmarks", "pdptw-lilim");
-        Skip.IfNot(Directory.Exists(folder), "The public benchmark instances do not lie beside the repository.");
+        string folder = Path.Combine(Needs.Benchmarks(), "pdptw-lilim");
         string path = Path.Combine(folder, "instances", name + ".txt");
         string[] best = File.ReadLines(Path.Combine(folder, "best_known.csv"))
             .Select(line => line.Split(',')).First(row => row[0] == name);

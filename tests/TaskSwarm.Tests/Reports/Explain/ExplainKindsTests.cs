@@ -14,12 +14,7 @@ public sealed class ExplainKindsTests
     [MemberData(nameof(StrategyPairs.Rows), MemberType = typeof(StrategyPairs))]
     public void Every_task_has_an_explanation_that_ends_as_the_ledger_says(string kind, string strategy)
     {
-        if (Shipped.LoadTemplate(kind, strategy).Simulation is not { } simulation)
-        {
-            return;
-        }
-
-        var history = LiveHistory.Of(simulation);
+        var history = LiveHistory.Of(StrategyPairs.Load(kind, strategy));
         foreach (TaskRecord task in history.Result.Ledger.Tasks.Take(40))
         {
             Explanation found = Explainer.Task(history, task.Name);

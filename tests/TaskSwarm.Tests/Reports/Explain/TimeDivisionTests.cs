@@ -4,6 +4,7 @@ using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Reports.Explain;
 using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Tests.AllKinds;
 using TaskSwarm.Tests.Hosting;
 using Xunit;
 
@@ -21,18 +22,13 @@ public sealed class TimeDivisionTests
         "traffic/crossing.yaml", "workflow/montage.yaml",
     ];
 
-    public static TheoryData<string> All =>
-        [.. PublicFiles.Scenarios.Select(f => Path.GetRelativePath(WorkingCopy.PathOf("scenarios"), f))];
+    public static TheoryData<string> All => [.. PublicFiles.Scenarios.Select(file => file["scenarios/".Length..])];
 
     [SkippableTheory]
     [MemberData(nameof(Shown))]
-    public void The_parts_add_up_to_the_whole(string scenario)
-    {
-        Needs.Scenario($"scenarios/{scenario}");
-        Check(scenario, SimTime.FromSeconds(4 * 3600));
-    }
+    public void The_parts_add_up_to_the_whole(string scenario) => Check(scenario, SimTime.FromSeconds(4 * 3600));
 
-    [Theory]
+    [SkippableTheory]
     [Trait("Category", "Long")]
     [Trait("Category", "Exhaustive")]
     [MemberData(nameof(All))]
@@ -105,8 +101,7 @@ public sealed class TimeDivisionTests
 
     private static void Check(string scenario, SimTime end)
     {
-        Simulation simulation = Shipped.Loader.LoadFile(
-            WorkingCopy.PathOf("scenarios", scenario), ScenarioOverrides.None).Simulation!;
+        Simulation simulation = ShippedRuns.Load($"scenarios/{scenario}");
         var history = LiveHistory.Of(simulation with { End = SimTime.Min(end, simulation.End) });
         var account = new RunAccount();
         var times = new RunTimes(history.Facts, account);
