@@ -21,7 +21,7 @@ namespace TaskSwarm.Cluster.Tests;
 /// <summary>Agents that move between nodes, bodies that are not sent, and snapshots in parts.</summary>
 public sealed class BorderLaws
 {
-    public static TheoryData<int> Seeds => [.. Enumerable.Range(1, TestExtent.Of(3, 8))];
+    public static TheoryData<int> Seeds => [.. LawSeeds.From(1, TestExtent.Of(3, 8))];
 
     [Theory]
     [Trait("Category", "Long")]

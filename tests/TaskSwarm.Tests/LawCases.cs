@@ -1,23 +1,20 @@
-using System.Globalization;
 using FsCheck;
 using FsCheck.Fluent;
 using Microsoft.FSharp.Core;
 
 namespace TaskSwarm.Tests;
 
-/// <summary>Checks invariants on random cases; <c>TASKSWARM_CASES</c> in the environment sets their number.</summary>
+/// <summary>Checks invariants on random cases, whose seed and number <see cref="LawSeeds"/> can change.</summary>
 internal static class LawCases
 {
-    private static readonly int? Wanted = int.TryParse(
-        Environment.GetEnvironmentVariable("TASKSWARM_CASES"), CultureInfo.InvariantCulture, out int n) ? n : null;
-
-    private static FSharpOption<Replay>? Start => PropertyAttribute.IsSearching
-        ? null
-        : FSharpOption<Replay>.Some(new Replay(new Rnd(PropertyAttribute.Seed, 1), null));
+    private static FSharpOption<Replay> Start => new Replay(new Rnd(PropertyAttribute.Seed, 1), null);
 
     /// <summary>The number of cases, given that of the full <see cref="TestExtent"/>. The usual sample is a quarter.
     /// </summary>
-    public static int Or(int all) => Wanted ?? TestExtent.Of((int)Math.Ceiling(all / 4.0), all);
+    public static int Or(int all) => LawSeeds.Count ?? TestExtent.Of((int)Math.Ceiling(all / 4.0), all);
+
+    /// <summary>Consecutive seeds, given the law's own first seed and their number at the full extent.</summary>
+    public static IEnumerable<int> Seeds(int first, int all) => LawSeeds.From(first, Or(all));
 
     /// <summary>Checks an invariant for random seeds; prints the seed that violates it.</summary>
     public static void ForSeeds(int all, Action<int> law) => For(Gen.Choose(0, 100_000_000), all, law);

@@ -43,7 +43,7 @@ public sealed class CrewTests
     [InlineData("contract-net")]
     public void Under_faults_nothing_is_lost_or_done_twice(string strategy)
     {
-        for (ulong seed = 1; seed <= (ulong)LawCases.Or(6); seed++)
+        foreach (ulong seed in LawCases.Seeds(1, 6).Select(seed => (ulong)seed))
         {
             CrewPlan plan = SomeCrews.RandomGraph(strategy, seed, 4, 20);
             RunResult result = SequentialHost.Run(

@@ -73,7 +73,7 @@ public sealed class SearchRouteLaws
 
     private static IEnumerable<(RoutingModel, RandomStream)> Models(bool hasDepartures)
     {
-        for (int seed = 1; seed <= 400; seed++)
+        foreach (int seed in LawSeeds.From(1, 400))
         {
             RandomStream random = Stream(seed);
             TimeWindow WindowOf(int id) =>

@@ -23,7 +23,7 @@ public sealed class ElectionLaws
     {
         RegretKind kind = RegretKind.All.Single(kind => kind.Name == name);
         double elections = 0;
-        for (int seed = 1; seed <= LawCases.Or(4); seed++)
+        foreach (int seed in LawCases.Seeds(1, 4))
         {
             string text = kind.Draw(seed).Text;
             string[] trouble = [.. TroubleFor(SequentialHost.Run(Load(text, [])), new Random(seed))];
@@ -46,7 +46,7 @@ public sealed class ElectionLaws
     public void Each_task_of_a_parted_run_is_explained_with_the_end_that_the_ledger_has(string name)
     {
         RegretKind kind = RegretKind.All.Single(kind => kind.Name == name);
-        for (int seed = 1; seed <= LawCases.Or(2); seed++)
+        foreach (int seed in LawCases.Seeds(1, 2))
         {
             string text = kind.Draw(seed).Text;
             Simulation troubled = Load(text, [.. TroubleFor(SequentialHost.Run(Load(text, [])), new Random(seed))]);

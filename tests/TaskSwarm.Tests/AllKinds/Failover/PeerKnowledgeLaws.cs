@@ -29,7 +29,7 @@ public sealed class PeerKnowledgeLaws
     public void A_peer_notices_a_crash_only_by_what_reaches_it(string kind)
     {
         int unnoticed = 0;
-        for (int seed = 0; seed < LawCases.Or(12); seed++)
+        foreach (int seed in LawCases.Seeds(0, 12))
         {
             var random = new Random(seed);
             string scenario = Draw(kind, random);
@@ -50,7 +50,7 @@ public sealed class PeerKnowledgeLaws
     [MemberData(nameof(Kinds))]
     public void No_peer_can_tell_a_cut_from_total_loss_on_the_same_links(string kind)
     {
-        for (int seed = 0; seed < LawCases.Or(12); seed++)
+        foreach (int seed in LawCases.Seeds(0, 12))
         {
             string scenario = Draw(kind, new Random(seed));
 

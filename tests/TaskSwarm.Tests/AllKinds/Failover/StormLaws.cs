@@ -21,7 +21,7 @@ public sealed class StormLaws
     [MemberData(nameof(Families))]
     public void No_storm_breaches_safety_or_liveness(string family)
     {
-        for (int seed = 1; seed <= TestExtent.Of(2, 40); seed++)
+        foreach (int seed in LawSeeds.From(1, TestExtent.Of(2, 40)))
         {
             ShouldWeather(new StormScenarios(family, seed).Draw(), StormsPerScenario);
         }
@@ -49,7 +49,7 @@ public sealed class StormLaws
     [MemberData(nameof(Families))]
     public void A_storm_gives_the_same_run_when_it_is_divided_and_restored(string family)
     {
-        for (int seed = 1; seed <= TestExtent.Of(1, 20); seed++)
+        foreach (int seed in LawSeeds.From(1, TestExtent.Of(1, 20)))
         {
             ShouldRestoreAlike(family, seed, storm: seed);
         }

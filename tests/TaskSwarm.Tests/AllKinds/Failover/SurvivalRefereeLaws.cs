@@ -18,7 +18,8 @@ public sealed class SurvivalRefereeLaws
     [InlineData("crew", 15)]
     [InlineData("fleet", 20)]
     [InlineData("flight", 4)]
-    public void No_run_does_more_than_the_bound(string sort, int scenarios) => Check(sort, LawCases.Or(scenarios));
+    public void No_run_does_more_than_the_bound(string sort, int scenarios) =>
+        Check(sort, [.. LawCases.Seeds(1, scenarios)]);
 
     [Theory]
     [Trait("Category", "Long")]
@@ -26,12 +27,13 @@ public sealed class SurvivalRefereeLaws
     [InlineData("crew", 100)]
     [InlineData("fleet", 200)]
     [InlineData("flight", 20)]
-    public void No_run_of_many_does_more_than_the_bound(string sort, int scenarios) => Check(sort, scenarios);
+    public void No_run_of_many_does_more_than_the_bound(string sort, int scenarios) =>
+        Check(sort, [.. LawSeeds.From(1, scenarios)]);
 
-    private static void Check(string sort, int scenarios)
+    private static void Check(string sort, int[] seeds)
     {
         int reached = 0;
-        for (int seed = 1; seed <= scenarios; seed++)
+        foreach (int seed in seeds)
         {
             var random = new RandomStream((ulong)seed, sort, "referee");
             string text = sort switch
@@ -58,7 +60,7 @@ public sealed class SurvivalRefereeLaws
             }
         }
 
-        reached.ShouldBeGreaterThanOrEqualTo(scenarios / 5, "The law says little unless runs reach the bound.");
+        reached.ShouldBeGreaterThanOrEqualTo(seeds.Length / 5, "The law says little unless runs reach the bound.");
     }
 
     private static int Between(RandomStream random, int least, int greatest) =>

@@ -53,7 +53,7 @@ public sealed class RevisionLaws
     public void Whatever_forks_change_every_task_ends_and_the_audit_finds_nothing(string kind)
     {
         List<string> failures = [];
-        for (int seed = 0; seed < LawCases.Or(4); seed++)
+        foreach (int seed in LawCases.Seeds(0, 4))
         {
             List<string> story = [$"case {seed}"];
             if (Record.Exception(() => Check(kind, new Random(seed), story)) is { } failure)

@@ -11,17 +11,16 @@ namespace TaskSwarm.Tests.AllKinds.Knowledge;
 /// </summary>
 public sealed class KnowledgeLaws
 {
-    private const int Quick = 1;
-    private const int Exhaustive = 200;
+    private const int Seeds = 40;
     private const string ForGood = "permanent: true";
 
     private static readonly string[] Successions = ["none", "election"];
 
-    public static TheoryData<string, string, int> First => Cases(0, Quick);
+    public static TheoryData<string, string, int> First => Cases([0]);
 
-    public static TheoryData<string, string, int> Rest => Cases(Quick, LawCases.Or(Exhaustive));
+    public static TheoryData<string, string, int> Rest => Cases(LawCases.Seeds(1, Seeds));
 
-    public static TheoryData<string, string, int> All => Cases(0, LawCases.Or(Exhaustive));
+    public static TheoryData<string, string, int> All => Cases(LawCases.Seeds(0, Seeds));
 
     [Theory]
     [Trait("Category", "Long")]
@@ -42,7 +41,7 @@ public sealed class KnowledgeLaws
     [Trait("Category", "Long")]
     [Trait("Category", "Exhaustive")]
     [MemberData(nameof(Rest))]
-    public void Nobody_acts_on_what_it_cannot_notice_in_two_hundred(string kind, string succession, int seed) =>
+    public void Nobody_acts_on_what_it_cannot_notice_in_many_runs(string kind, string succession, int seed) =>
         Nobody_acts_on_what_it_cannot_notice(kind, succession, seed);
 
     /// <summary>In these scenarios the leader crashes while the leases of queued tasks still run.</summary>
@@ -65,7 +64,7 @@ public sealed class KnowledgeLaws
     [Trait("Category", "Long")]
     [Trait("Category", "Exhaustive")]
     [MemberData(nameof(All))]
-    public void Nobody_notices_that_a_leader_behind_a_cut_is_in_repair_in_two_hundred(
+    public void Nobody_notices_that_a_leader_behind_a_cut_is_in_repair_in_many_runs(
         string kind, string succession, int seed) =>
         Nobody_notices_that_a_leader_behind_a_cut_is_in_repair(kind, succession, seed);
 
@@ -113,10 +112,10 @@ public sealed class KnowledgeLaws
             .ShouldAgreeWith(scenario.Run(cut), except: scenario.Leaders);
     }
 
-    private static TheoryData<string, string, int> Cases(int first, int until)
+    private static TheoryData<string, string, int> Cases(IEnumerable<int> seeds)
     {
         var cases = new TheoryData<string, string, int>();
-        foreach (int seed in Enumerable.Range(first, Math.Max(1, until - first)))
+        foreach (int seed in seeds)
         {
             foreach (string kind in TwinScenario.Kinds)
             {

@@ -8,7 +8,7 @@ namespace TaskSwarm.Tests.AllKinds.Protocols;
 /// <summary>What the papers prove of the shipped protocols holds in whole runs, by messages.</summary>
 public sealed class BaselineLaws
 {
-    private static readonly int Problems = TestExtent.Of(50, 200);
+    private static readonly int Problems = LawSeeds.Count ?? TestExtent.Of(50, 200);
     private const string Centre = "initiator: centre";
     private const string Peers = "initiator: peers, knownTo: all";
 
@@ -24,7 +24,7 @@ public sealed class BaselineLaws
     [InlineData(Peers)]
     public void Cbba_equals_sequential_greedy_at_any_bandwidth(string initiator)
     {
-        IEnumerable<int> seeds = Enumerable.InfiniteSequence(1, 1);
+        IEnumerable<int> seeds = Enumerable.InfiniteSequence(LawSeeds.First ?? 1, 1);
         foreach (int seed in seeds.Where(seed => new Visits(seed).GreedyPaths() is not null).Take(Problems))
         {
             var visits = new Visits(seed);
@@ -41,7 +41,7 @@ public sealed class BaselineLaws
     [InlineData(Peers)]
     public void The_auction_drives_at_most_twice_the_least_distance(string initiator)
     {
-        foreach (int seed in Enumerable.Range(1, Problems))
+        foreach (int seed in LawSeeds.From(1, Problems))
         {
             var visits = new Visits(seed);
             string text = visits.Scenario(
@@ -64,7 +64,7 @@ public sealed class BaselineLaws
     {
         string Five(Func<int, string> item) => string.Join(", ", Enumerable.Range(0, 5).Select(item));
 
-        foreach (int seed in Enumerable.Range(1, 10))
+        foreach (int seed in LawSeeds.From(1, 10))
         {
             TextRuns.Run($$"""
                 taskswarm: 1
@@ -89,7 +89,7 @@ public sealed class BaselineLaws
     [InlineData("response")]
     public void Peers_that_take_tasks_from_each_other_by_their_impact_come_to_an_end(string objective)
     {
-        foreach (int seed in Enumerable.Range(1, 10))
+        foreach (int seed in LawSeeds.From(1, 10))
         {
             RunResult run = TextRuns.Run($$"""
                 taskswarm: 1
@@ -116,7 +116,7 @@ public sealed class BaselineLaws
     [InlineData(Peers, "pi")]
     public void The_order_of_the_file_changes_no_path(string initiator, string strategy)
     {
-        foreach (int seed in Enumerable.Range(1, 10))
+        foreach (int seed in LawSeeds.From(1, 10))
         {
             string[] Paths(bool isReversed) => Visits.PathsIn(TextRuns.RunWithoutOptimum(new Visits(seed).Scenario(
                 $"{initiator}, strategy: {strategy}", "", hasValues: seed % 2 == 0, isReversed)));

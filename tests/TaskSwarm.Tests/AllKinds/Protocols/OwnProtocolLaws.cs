@@ -69,7 +69,7 @@ public sealed class OwnProtocolLaws
         var overrides = new ScenarioOverrides { Set = ["allocation={ strategy: own, heartbeat: 5s }"] };
         Simulation[] simulations =
         [
-            .. Enumerable.Range(1, TestExtent.Of(6, 40)).Select(seed => new StormScenarios(family, seed).Draw())
+            .. LawSeeds.From(1, TestExtent.Of(6, 40)).Select(seed => new StormScenarios(family, seed).Draw())
                 .Select(text => loader.LoadText("own.yaml", text, overrides).Simulation).OfType<Simulation>(),
         ];
 

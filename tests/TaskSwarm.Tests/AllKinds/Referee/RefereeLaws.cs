@@ -32,7 +32,7 @@ public sealed class RefereeLaws
     [InlineData(RandomDays.Crews, Law.GivesUpNothingPossible, 200)]
     internal void A_law_holds_on_every_day(string trial, Law law, int days)
     {
-        for (int number = 0; number < LawCases.Or(days); number++)
+        foreach (int number in LawCases.Seeds(0, days))
         {
             (RandomDay day, IReadOnlyList<Finding> findings) = Judge(trial, number);
             if (findings.FirstOrDefault(f => f.Law == law) is { } broken)

@@ -14,7 +14,7 @@ public sealed class BreakRuleLaws : DispatcherTest
 {
     private const double Rounding = 0.2;
 
-    public static TheoryData<int> Seeds => [.. Enumerable.Range(6, 150)];
+    public static TheoryData<int> Seeds => [.. LawSeeds.From(6, 150)];
 
     public static TheoryData<int> FewSeeds => [.. Enumerable.Range(0, 6)];
 

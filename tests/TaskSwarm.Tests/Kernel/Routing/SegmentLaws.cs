@@ -8,7 +8,7 @@ namespace TaskSwarm.Tests.Kernel.Routing;
 /// <summary>Holds segments against the evaluator, which is what a <see cref="Route"/> is judged by.</summary>
 public sealed class SegmentLaws
 {
-    private static readonly int Seeds = LawCases.Or(3000);
+    private static readonly int[] Seeds = [.. LawCases.Seeds(0, 3000)];
 
     [Fact]
     public void Segments_never_refuse_a_route_that_the_evaluator_accepts()
@@ -16,7 +16,7 @@ public sealed class SegmentLaws
         (int Seed, Route Route)[] feasible =
             [.. RandomRoutes().Where(one => one.Route.IsFeasible && !MayGainByCharger(one.Seed, one.Route))];
 
-        feasible.Length.ShouldBeGreaterThan(Seeds);
+        feasible.Length.ShouldBeGreaterThan(Seeds.Length);
         feasible.Where(one => !SegmentsAccept(one.Route)).Select(one => one.Seed).ShouldBeEmpty();
     }
 
@@ -29,14 +29,14 @@ public sealed class SegmentLaws
                 && VehicleOf(one.Route) is { SegmentsKnowRules: true, HasFixedTrips: true }),
         ];
 
-        infeasible.Length.ShouldBeGreaterThan(Seeds / 3);
+        infeasible.Length.ShouldBeGreaterThan(Seeds.Length / 3);
         infeasible.Where(one => SegmentsAccept(one.Route)).Select(one => one.Seed).ShouldBeEmpty();
     }
 
     [Fact]
     public void The_position_that_segments_find_is_the_cheapest_of_all_that_the_evaluator_accepts()
     {
-        for (int seed = 0; seed < Seeds; seed++)
+        foreach (int seed in Seeds)
         {
             var rules = new RandomRules(seed);
             var route = new Route(rules.Vehicle, rules.Start, []);
@@ -65,7 +65,7 @@ public sealed class SegmentLaws
     /// <summary>Routes that grow by one request at a time, as long as they are feasible, and one beyond.</summary>
     private static IEnumerable<(int Seed, Route Route)> RandomRoutes()
     {
-        for (int seed = 0; seed < Seeds; seed++)
+        foreach (int seed in Seeds)
         {
             var rules = new RandomRules(seed);
             var route = new Route(rules.Vehicle, rules.Start, []);

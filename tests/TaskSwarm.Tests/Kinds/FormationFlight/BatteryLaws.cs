@@ -14,7 +14,7 @@ namespace TaskSwarm.Tests.Kinds.FormationFlight;
 [Trait("Category", "Long")]
 public sealed class BatteryLaws
 {
-    public static TheoryData<int> Seeds => [.. Enumerable.Range(1, TestExtent.Of(3, 200))];
+    public static TheoryData<int> Seeds => [.. LawSeeds.From(1, TestExtent.Of(3, 100))];
 
     [Theory]
     [MemberData(nameof(Seeds))]

@@ -12,7 +12,7 @@ public sealed class LongMissionLaws
 {
     public static TheoryData<int> Few => [.. Enumerable.Range(0, 3)];
 
-    public static TheoryData<int> More => [.. Enumerable.Range(3, 197)];
+    public static TheoryData<int> More => [.. LawSeeds.From(3, 197)];
 
     [Theory]
     [MemberData(nameof(Few))]
@@ -21,7 +21,7 @@ public sealed class LongMissionLaws
     [Theory]
     [Trait("Category", "Exhaustive")]
     [MemberData(nameof(More))]
-    public void So_is_the_rest_of_two_hundred_missions(int seed) => Judge(seed);
+    public void So_are_many_more_missions(int seed) => Judge(seed);
 
     [Fact]
     public void A_drone_that_is_sent_home_as_it_touches_down_on_a_pad_takes_off_again() =>

@@ -54,17 +54,19 @@ public sealed class PathPlannerTests
 
     [Fact]
     [Trait("Category", "Long")]
-    public void A_way_is_found_wherever_a_fine_grid_has_one_and_keeps_the_clearance() => HoldAgainstGrid(0, 25);
+    public void A_way_is_found_wherever_a_fine_grid_has_one_and_keeps_the_clearance() =>
+        HoldAgainstGrid([.. Enumerable.Range(0, 25)]);
 
     [Fact]
     [Trait("Category", "Long")]
     [Trait("Category", "Exhaustive")]
-    public void A_way_is_found_wherever_a_fine_grid_has_one_on_five_hundred_maps() => HoldAgainstGrid(25, 500);
+    public void A_way_is_found_wherever_a_fine_grid_has_one_on_many_maps() =>
+        HoldAgainstGrid([.. LawSeeds.From(25, 500)]);
 
-    private static void HoldAgainstGrid(int first, int maps)
+    private static void HoldAgainstGrid(int[] seeds)
     {
         (int detours, int shut) = (0, 0);
-        foreach (int seed in Enumerable.Range(first, maps))
+        foreach (int seed in seeds)
         {
             var random = new RandomStream((ulong)seed, "test", "map");
             Vec3 Place() => new(random.NextUniform(5, 75), random.NextUniform(5, 75), 0);
@@ -98,7 +100,7 @@ public sealed class PathPlannerTests
             }
         }
 
-        Math.Min(detours, shut).ShouldBeGreaterThan(maps / 2);
+        Math.Min(detours, shut).ShouldBeGreaterThan(seeds.Length / 2);
     }
 
     private static HashSet<int> Unreached(int[] free, int start)

@@ -26,7 +26,7 @@ public sealed class RadioLaws
 
     public static TheoryData<int> Few => [.. Enumerable.Range(0, 6)];
 
-    public static TheoryData<int> Many => [.. Enumerable.Range(6, 194)];
+    public static TheoryData<int> Many => [.. LawSeeds.From(6, 194)];
 
     [Theory]
     [MemberData(nameof(Few))]
@@ -67,7 +67,7 @@ public sealed class RadioLaws
     [Trait("Category", "Long")]
     [Trait("Category", "Exhaustive")]
     [MemberData(nameof(Many))]
-    public void Twins_agree_on_the_rest_of_two_hundred_flights(int seed)
+    public void Twins_agree_on_many_more_flights(int seed)
     {
         A_cut_and_total_loss_on_the_same_links_give_the_same_tracks(seed);
         A_crash_beyond_the_radio_of_a_drone_leaves_its_track_the_same(seed);

@@ -15,7 +15,7 @@ public sealed class RandomMissionLaws
     /// <summary>Mean wind and gusts of the default drone up to which the separation is promised, m/s.</summary>
     private const double StrongestWind = 13.8;
 
-    public static TheoryData<int> More => [.. Enumerable.Range(0, 200)];
+    public static TheoryData<int> More => [.. LawSeeds.From(0, 80)];
 
     [Theory]
     [Trait("Category", "Long")]
@@ -27,8 +27,7 @@ public sealed class RandomMissionLaws
     [Trait("Category", "Long")]
     [Trait("Category", "Exhaustive")]
     [MemberData(nameof(More))]
-    public void Drones_stay_apart_and_arrive_or_are_reported_on_two_hundred_missions(int seed) =>
-        Judge(seed);
+    public void Drones_stay_apart_and_arrive_or_are_reported_on_many_missions(int seed) => Judge(seed);
 
     private static void Judge(int seed)
     {

@@ -14,7 +14,7 @@ public sealed class RegionClusterLaws
     [Fact]
     public void The_clusters_of_any_regions_merge_into_those_that_comparing_all_pairs_gives()
     {
-        for (int seed = 0; seed < 500; seed++)
+        foreach (int seed in LawSeeds.From(0, 500))
         {
             var random = new System.Random(seed);
             int side = random.Next(4, 80);

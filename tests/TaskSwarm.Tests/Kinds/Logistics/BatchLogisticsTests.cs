@@ -19,7 +19,7 @@ public sealed class BatchLogisticsTests
     [MemberData(nameof(Offered))]
     public void No_load_is_lost_or_doubled_under_random_faults(string strategy)
     {
-        for (int seed = 1; seed <= LawCases.Or(4); seed++)
+        foreach (int seed in LawCases.Seeds(1, 4))
         {
             FaultyTown.AssertNothingIsLostOrDoubled(FaultyTown.Of(seed, strategy));
         }
@@ -45,7 +45,7 @@ public sealed class BatchLogisticsTests
     [Trait("Category", "Long")]
     public void The_adaptive_state_of_the_dispatcher_is_captured_and_not_shared_between_runs()
     {
-        for (int seed = 1; seed <= LawCases.Or(4); seed++)
+        foreach (int seed in LawCases.Seeds(1, 4))
         {
             Simulation simulation = SomeTown.Load(FaultyTown.Of(seed, "adaptive"));
             string digest = SequentialHost.Run(simulation).Digest;

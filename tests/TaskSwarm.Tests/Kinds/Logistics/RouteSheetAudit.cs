@@ -20,7 +20,7 @@ public sealed class RouteSheetAudit : DispatcherTest
 
     private int[][] _seconds = [];
 
-    public static TheoryData<int> Seeds => [.. Enumerable.Range(4, 60)];
+    public static TheoryData<int> Seeds => [.. LawSeeds.From(4, 60)];
 
     [Theory]
     [Trait("Category", "Long")]

@@ -92,7 +92,7 @@ public sealed class OutputStoreTests
         RegretKind workflows = RegretKind.All.Single(kind => kind.Name == "workflow");
         string[] strategies = ["contract-net", "heft", "sequential-auction", "cbba", "contract-net"];
         double repeated = 0;
-        for (int n = 0; n < LawCases.Or(24); n++)
+        foreach (int n in LawCases.Seeds(0, 24))
         {
             int seed = 12 + (n % 12) + (n / 12 * 24);
             string text = workflows.Draw(seed).Text

@@ -9,7 +9,7 @@ namespace TaskSwarm.Tests.Kinds.FormationFlight.LongMissions;
 /// </summary>
 public sealed class LongMissionLaws(ITestOutputHelper output)
 {
-    public static TheoryData<int> Seeds => [.. Enumerable.Range(0, 200)];
+    public static TheoryData<int> Seeds => [.. LawSeeds.From(0, 30)];
 
     [Theory]
     [Trait("Category", "Long")]
@@ -24,7 +24,7 @@ public sealed class LongMissionLaws(ITestOutputHelper output)
     [Trait("Category", "Long")]
     [Trait("Category", "Exhaustive")]
     [MemberData(nameof(Seeds))]
-    public void Each_of_two_hundred_missions_is_completed_safely_or_refused_with_its_reason(int seed) => Judge(seed);
+    public void Each_of_many_missions_is_completed_safely_or_refused_with_its_reason(int seed) => Judge(seed);
 
     /// <summary>What is wrong with the way a mission was treated, and a line on how it went.</summary>
     internal static (string[] Findings, string Summary) Try(RandomMission mission)

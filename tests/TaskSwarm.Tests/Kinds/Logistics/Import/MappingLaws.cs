@@ -15,21 +15,22 @@ namespace TaskSwarm.Tests.Kinds.Logistics.Import;
 public sealed class MappingLaws(ITestOutputHelper output) : CommandLineTest
 {
     [Fact]
-    public void What_is_read_is_the_truth_or_each_column_that_differs_is_named() => CheckDays(0, LawCases.Or(300));
+    public void What_is_read_is_the_truth_or_each_column_that_differs_is_named() =>
+        CheckDays([.. LawCases.Seeds(0, 300)]);
 
     [Fact]
     [Trait("Category", "Exhaustive")]
-    public void That_holds_for_twenty_thousand_tables() => CheckDays(1_000_000, 10_000);
+    public void That_holds_for_many_tables() => CheckDays([.. LawSeeds.From(1_000_000, 10_000)]);
 
     [Fact]
-    public void Sheets_that_could_be_the_other_way_round_are_named() => CheckDays(1_000_400, 30);
+    public void Sheets_that_could_be_the_other_way_round_are_named() => CheckDays([.. Enumerable.Range(1_000_400, 30)]);
 
     [Fact]
     public void Tables_with_usual_titles_and_stated_units_hardly_ever_have_an_assumption()
     {
         int days = LawCases.Or(200);
         List<string> doubted = [];
-        for (int seed = 0; seed < days; seed++)
+        foreach (int seed in LawSeeds.From(0, days))
         {
             var mappings = new TableMappings();
             ImportResult read = Import(new WrittenDay(seed, isUsual: true).Save(_folder), mappings);
@@ -89,11 +90,11 @@ public sealed class MappingLaws(ITestOutputHelper output) : CommandLineTest
                   (truth, row) => !(Math.Abs(ValueOf(items[row]!, column.Field!) - truth ?? 1) < 1e-5)).Any() == true
               select column.Title;
 
-    private void CheckDays(int firstSeed, int count)
+    private void CheckDays(int[] seeds)
     {
         List<string> silent = [];
         int asked = 0;
-        foreach (int seed in Enumerable.Range(firstSeed, count))
+        foreach (int seed in seeds)
         {
             var day = new WrittenDay(seed, isUsual: false);
             var mappings = new TableMappings();
@@ -124,6 +125,6 @@ public sealed class MappingLaws(ITestOutputHelper output) : CommandLineTest
         silent.Count.ShouldBe(0, string.Join("\n\n", silent.Take(10)));
 
         // A reader that always asked would keep the law too.
-        asked.ShouldBeLessThan(count / 3);
+        asked.ShouldBeLessThan(seeds.Length / 3);
     }
 }

@@ -17,7 +17,7 @@ public sealed class OutcomeFolderLaws : TeamTest
     [Fact]
     public void A_record_is_the_same_however_it_is_spread_over_folders()
     {
-        for (int seed = 0; seed < 70; seed++)
+        foreach (int seed in LawSeeds.From(0, 70))
         {
             var random = new Random(seed);
             string layout = Layouts[seed % Layouts.Length];
