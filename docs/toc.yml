@@ -48,6 +48,7 @@
 - name: Reference
   items:
     - href: reference/glossary.md
+    - href: reference/topics.md
     - href: reference/commands.md
     - href: reference/scenario-files.md
     - href: reference/fields.md

@@ -115,6 +115,26 @@ public sealed partial class DocumentationTests
         FirstProgram("docs/tutorials/own-agents.md")
             .ShouldBe(File.ReadAllText(Source.At("samples/Couriers/Program.cs")));
 
+    /// <summary>Other tests run each shipped scenario, and each strategy in each kind.</summary>
+    [Fact]
+    public void Every_topic_runs_a_shipped_scenario_with_a_strategy_of_its_kind()
+    {
+        string page = File.ReadAllText(Source.At("docs/reference/topics.md"));
+        MatchCollection commands = TopicCommand().Matches(page);
+
+        commands.Count.ShouldBe(page.Split("`taskswarm ").Length - 1, "a command has a form that is not checked");
+        foreach (Match command in commands)
+        {
+            string file = FilesIn(["scenarios"], $"{command.Groups["scenario"].Value}.yaml")
+                .ShouldHaveSingleItem(command.Value);
+            if (command.Groups["strategy"] is { Success: true } strategy)
+            {
+                string kind = NameOf(file).Split('/')[1];
+                Shipped.StrategiesOf(Shipped.Kind(kind)).ShouldContain(strategy.Value, command.Value);
+            }
+        }
+    }
+
     private static IEnumerable<string> FilesIn(string[] folders, string pattern) =>
         folders.SelectMany(f => Directory.EnumerateFiles(Source.At(f), pattern, SearchOption.AllDirectories));
 
@@ -154,6 +174,9 @@ public sealed partial class DocumentationTests
     /// <summary>A file that a command or a Python program plots, and further down the picture of that name.</summary>
     [GeneratedRegex(@"(?ms)(?:^\$ [^\n]* --plot |plot="")([\w-]+\.png).*<img src=""\.\./images/\1""")]
     private static partial Regex DrawnPicture();
+
+    [GeneratedRegex(@"`taskswarm run (?<scenario>[\w-]+)(?: --strategy (?<strategy>[\w-]+))?`")]
+    private static partial Regex TopicCommand();
 
     [GeneratedRegex("(?m)^#+ (.*)$")]
     private static partial Regex Heading();
