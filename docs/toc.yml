@@ -69,3 +69,4 @@
     - href: explanation/negotiation.md
     - href: explanation/determinism.md
     - href: explanation/performance.md
+    - href: explanation/design.md
