@@ -14,15 +14,16 @@ namespace TaskSwarm.Crews;
 [Section("the condition of some machines")]
 public sealed record ConditionModel(
     [Agents("the machines")] IReadOnlyList<Located<string>> On,
-    [Field(
+    [Duration(
         "mean operating time until a machine is worn out (100% degradation)", Above = "0s", Max = "3650d")]
     SimDuration Life,
-    [Field("mean operating time between failures of a new machine", Above = "0s", Max = "3650d")] SimDuration Mtbf,
-    [Field(
+    [Duration("mean operating time between failures of a new machine", Above = "0s", Max = "3650d")] SimDuration Mtbf,
+    [Duration(
         "mean time to repair, exponentially distributed; at least one heartbeat each", Above = "0s",
         Max = "365d")]
     SimDuration Mttr,
-    [Field("duration of maintenance, which leaves the machine as new", Above = "0s", Max = "365d")] SimDuration Takes,
+    [Duration("duration of maintenance, which leaves the machine as new", Above = "0s", Max = "365d")]
+    SimDuration Takes,
     [Field(
         "measured degradation that triggers maintenance (default: never)", Above = 0,
         Max = "1000%")]
@@ -34,11 +35,11 @@ public sealed record ConditionModel(
     [Field("standard deviation of the degradation after one life", Min = "1%", Max = "300%", Default = "30%")]
     double Spread,
     [Field("standard deviation of a measurement", Max = "100%", Default = "0%")] double Noise,
-    [Field(
+    [Duration(
         "operating time between measurements (default: after each operation)", Max = "3650d",
         Default = "0s")]
     SimDuration Every,
-    [Field("downtime per measurement", Max = "365d", Default = "0s")] SimDuration Inspection)
+    [Duration("downtime per measurement", Max = "365d", Default = "0s")] SimDuration Inspection)
 {
     // The rate doubles again and again beyond the end of a life; a bound keeps times positive.
     private const double MaxDegradation = 10;

@@ -46,7 +46,7 @@ public sealed partial record CrewPlan
 public sealed record OutputBuffer(
     [Field("number of finished parts that can wait at a machine for their next operation", Min = 0, Max = 1_000_000)]
     int Size,
-    [Field(
+    [Duration(
         "waiting time after which a part is set aside, to resolve deadlocks between machines", Above = "0s",
         Max = "3650d", Default = "1h")]
     SimDuration Longest);
@@ -54,5 +54,5 @@ public sealed record OutputBuffer(
 /// <summary>The section <c>wear</c>: an agent that has worked for some time is maintained before it goes on.</summary>
 [Section("the wear")]
 public sealed record WearModel(
-    [Field("operating time between maintenance stops", Above = "0s", Max = "3650d")] SimDuration After,
-    [Field("duration of maintenance", Above = "0s", Max = "365d")] SimDuration Takes);
+    [Duration("operating time between maintenance stops", Above = "0s", Max = "3650d")] SimDuration After,
+    [Duration("duration of maintenance", Above = "0s", Max = "365d")] SimDuration Takes);

@@ -11,7 +11,7 @@ namespace TaskSwarm.Crews;
 /// </summary>
 [Section("the shifts")]
 public sealed record ShiftCalendar(
-    [Field("period with which the shifts repeat", Above = "0s", Max = "3650d", Default = "1d")] SimDuration Every,
+    [Duration("period with which the shifts repeat", Above = "0s", Max = "3650d", Default = "1d")] SimDuration Every,
     [Field("shifts in which work may start, in order", MinItems = 1, MaxItems = 1000)] IReadOnlyList<Shift> Open)
     : ICheckedSection
 {
@@ -115,5 +115,5 @@ public sealed record PlannedAbsence(int Agent, SimTime From, SimTime Until);
 /// <summary>An entry of <c>shifts.open</c>.</summary>
 [Section("a shift")]
 public sealed record Shift(
-    [Field("start of the shift, from the opening", Max = "3650d")] SimDuration From,
-    [Field("length of the shift", Above = "0s", Max = "3650d")] SimDuration For);
+    [Instant("start of the shift, from the opening", Max = "3650d")] SimDuration From,
+    [Duration("length of the shift", Above = "0s", Max = "3650d")] SimDuration For);

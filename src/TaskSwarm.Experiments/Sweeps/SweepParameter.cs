@@ -1,6 +1,8 @@
 using System.Globalization;
 using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
+using TaskSwarm.Scenarios.Format;
+using static System.FormattableString;
 
 namespace TaskSwarm.Experiments.Sweeps;
 
@@ -116,12 +118,23 @@ internal sealed partial record RangeParameter(string Path, decimal Low, decimal 
     /// <summary>Units whose quantities are counted in whole numbers.</summary>
     private static readonly string[] WholeUnits = ["", "us", "B"];
 
+    /// <summary>Stands for the unit of seconds that are written as in <c>0:30..1:15</c>. The values keep that form,
+    /// since only their field knows whether they are durations or clock times.</summary>
+    private const string Clock = ":";
+
     private decimal Span => High - Low;
 
     /// <summary>Parses <c>path=10s..90s</c>. A range between whole numbers without unit, as in <c>count=5..50</c>, has
     /// only whole values; <c>5.0..50</c> has all. Null if the text is invalid.</summary>
     public static RangeParameter? Parse(string assignment)
     {
+        if (assignment.Split('=', 2) is [[_, ..] path, var range]
+            && range.Split("..", StringSplitOptions.TrimEntries) is [var first, var last]
+            && SecondsOf(first) is { } from && SecondsOf(last) is { } to)
+        {
+            return from < to ? new RangeParameter(path, from, to, Clock, IsWhole: true) : null;
+        }
+
         Match match = Pattern().Match(assignment);
         string unit = match.Groups["unit"].Value.Trim();
         string lowUnit = match.Groups["lowUnit"].Value.Trim();
@@ -144,14 +157,27 @@ internal sealed partial record RangeParameter(string Path, decimal Low, decimal 
 
     public override string AtLevel(decimal level) => Write(Low + (level * Span));
 
-    public override double LevelOf(string value) => (double)((decimal.Parse(
-        value[..^Unit.Length], CultureInfo.InvariantCulture) - Low) / Span);
+    public override double LevelOf(string value) => (double)((NumberOf(value) - Low) / Span);
 
     public override IReadOnlyList<string> Grid(int steps) =>
         [.. Enumerable.Range(0, steps).Select(i => AtLevel(i / (steps - 1m))).Distinct()];
 
+    private static decimal? SecondsOf(string clock) => (decimal?)ClockDurations.Parse(clock)?.Seconds;
+
+    private static string ClockOf(int seconds) => seconds % 60 == 0
+        ? Invariant($"{seconds / 3600}:{seconds / 60 % 60:00}")
+        : Invariant($"{seconds / 3600}:{seconds / 60 % 60:00}:{seconds % 60:00}");
+
+    private decimal NumberOf(string value) =>
+        SecondsOf(value) ?? decimal.Parse(value[..^Unit.Length], CultureInfo.InvariantCulture);
+
     private string Write(decimal value)
     {
+        if (Unit == Clock)
+        {
+            return ClockOf((int)decimal.Round(value));
+        }
+
         int decimals = 0;
         int max = IsWhole ? 0 : MaxDecimals.GetValueOrDefault(Unit, 12);
         for (decimal place = 1; place > Span * Resolution && decimals < max; place /= 10)

@@ -18,6 +18,9 @@ internal sealed class RunTimeline(IReadOnlyList<(SimTime From, Simulation Simula
     /// <summary>Whether a program outside has to follow the whole run, so that no snapshot can serve.</summary>
     public bool HasOutsideState => parts.Any(static part => part.Simulation.HasOutsideState);
 
+    /// <inheritdoc cref="ScenarioResult.HasClockDurations"/>
+    public bool HasClockDurations { get; private init; }
+
     private Problem? Lack { get; init; }
 
     /// <summary>Creates the simulations of a stored run.</summary>
@@ -35,6 +38,7 @@ internal sealed class RunTimeline(IReadOnlyList<(SimTime From, Simulation Simula
         return new RunTimeline(all)
         {
             Lack = loaded.SelectMany(result => result.Problems).FirstOrDefault(),
+            HasClockDurations = loaded.Any(result => result.HasClockDurations),
         };
     }
 

@@ -48,6 +48,6 @@ internal static class StandIn
     /// <summary>A duration in the part of a scenario that all kinds have; null if it is not written there.</summary>
     private static SimDuration? TimeAt(JsonElement scenario, string path) =>
         StoredHistory.ValueAt(scenario, path) is { ValueKind: JsonValueKind.String } text
-            ? TimeText.Parse(text.GetString()!)
+            ? TimeText.Parse(text.GetString()!) ?? ClockDurations.Parse(text.GetString()!)
             : null;
 }

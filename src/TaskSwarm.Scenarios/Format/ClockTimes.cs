@@ -8,7 +8,7 @@ namespace TaskSwarm.Scenarios.Format;
 /// <summary>
 /// Clock times and dates: <c>08:30</c>, <c>08:30-12:00</c>, <c>2026-03-02 08:30</c>. Each such text in a scenario
 /// is annotated with its simulated time. Fields for times read the annotation; other fields still read the
-/// text. Without a <c>start</c>, the day begins at midnight.
+/// text. Without a <c>start</c>, the day begins at midnight. What <see cref="ClockDurations"/> has read stays as it is.
 /// </summary>
 internal sealed partial class ClockTimes(
     Lazy<RunCalendar> calendar, bool hasDate, Func<string, DateTime?> dateOf, List<Located<string?>> warnings)
@@ -33,14 +33,10 @@ internal sealed partial class ClockTimes(
     private static readonly TimeSpan OneDay = TimeSpan.FromDays(1);
     private static readonly DateTime AnyDay = DateTime.MinValue.AddYears(1);
 
-    /// <summary>Fields in which <c>0:30</c> is half an hour, whenever the day begins.</summary>
-    private static readonly string[] Lengths =
-        ["duration", "service", "setup", "turnaround", "repair", "maxDuty", "maxDriving", "chargeTime", "hold", "for"];
-
     private long Midnight => SinceStart(OneDay).Micros;
 
     /// <summary>The scenario with its clock times annotated.</summary>
-    /// <param name="root">The scenario.</param>
+    /// <param name="root">The scenario, with its durations annotated.</param>
     /// <param name="planning">Finds how long before the day the run begins if the scenario does not say; called only
     /// if a time depends on it.</param>
     /// <param name="problems">Receives errors in the fields for the date.</param>
@@ -63,7 +59,7 @@ internal sealed partial class ClockTimes(
         var day = new Lazy<RunCalendar>(() => new RunCalendar(start ?? AnyDay, zone));
         var run = new Lazy<RunCalendar>(() =>
         {
-            SimDuration? written = root.Find(PlanningKey)?.Value is ScalarNode own ? TimeText.Parse(own.Text) : null;
+            SimDuration? written = (root.Find(PlanningKey)?.Value as ScalarNode)?.AsTime();
             return new RunCalendar(day.Value.At(SimTime.Zero - (written ?? planning())), zone);
         });
         calendar = start is null ? null : run.Value;
@@ -71,6 +67,9 @@ internal sealed partial class ClockTimes(
         var read = new MapNode(root.Place, [.. root.Entries.Select(entry => entry.Key switch
         {
             StartKey or ZoneKey => entry,
+
+            // Only where an anchor is used does a field say what its times are.
+            var key when ScenarioSchema.IsExtension(key) => entry,
             FaultsKey => new ClockTimes(run, start is not null, LocalOf, warnings).Read(entry),
             _ => new ClockTimes(day, start is not null, LocalOf, warnings).Read(entry),
         })]);
@@ -107,21 +106,17 @@ internal sealed partial class ClockTimes(
     /// <summary>A date, with or without a time, at which a run can take place; null for other text.</summary>
     public static DateTime? StartOf(string text) => InRange(DateOf(text));
 
+    /// <summary>A date as it is written, without its offset; null for other text.</summary>
+    internal static DateTime? WrittenDateOf(string text) => DateOf(text) ?? InstantOf(text)?.DateTime;
+
     private static DateTime? InRange(DateTime? date) => date is { Year: >= 1900 and <= 9000 } ? date : null;
 
     private static TimeZoneInfo? ZoneOf(string id) =>
         TimeZoneInfo.TryFindSystemTimeZoneById(id, out TimeZoneInfo? zone) ? zone : null;
 
-    private static SimDuration? LengthIn(MapEntry entry) =>
-        entry.Value is ScalarNode scalar && scalar.Text.Contains(':', StringComparison.Ordinal)
-        && Lengths.Contains(entry.Key) && ClockOf(scalar.Text) is { } length
-            ? SimDuration.FromSeconds(length.TotalSeconds)
-            : null;
-
     private MapEntry Read(MapEntry entry)
     {
-        SourceNode value =
-            LengthIn(entry) is { } length ? ((ScalarNode)entry.Value).WithTime(length) : Read(entry.Value);
+        SourceNode value = Read(entry.Value);
 
         // An export of open orders has some that were released or due before the scenario starts.
         if (entry.Key is "release" or "due" && value is ScalarNode { Time.Micros: < 0 } past)
@@ -172,15 +167,29 @@ internal sealed partial class ClockTimes(
             : null;
     });
 
-    internal static IReadOnlyList<SourceNode>? EndsOf(SourceNode? period) =>
-        (period as ListNode ?? (period as ScalarNode)?.Period)?.Items;
+    /// <summary>The items of a list or a period; null for other values, and for durations.</summary>
+    internal static IReadOnlyList<SourceNode>? EndsOf(SourceNode? period)
+    {
+        IReadOnlyList<SourceNode>? items = (period as ListNode ?? (period as ScalarNode)?.Period)?.Items;
+        return items is [ScalarNode { IsDuration: true }, ..] ? null : items;
+    }
+
+    /// <summary>The two clock times of a text such as <c>08:30-12:00</c>; null for other text.</summary>
+    internal static (ScalarNode From, ScalarNode To)? EndsIn(ScalarNode period)
+    {
+        Match range = Range().Match(period.Text);
+        ScalarNode Part(int group) => new(period.Place, range.Groups[group].Value, isQuoted: true);
+        return range.Success && ClockOf(range.Groups[1].Value) is not null && ClockOf(range.Groups[2].Value) is not null
+            ? (Part(1), Part(2))
+            : null;
+    }
 
     private SourceNode Read(SourceNode node) => node.Rewrite(value => value switch
     {
-        MapNode map when map.Entries.Any(entry => entry.Key is "release" or "due" || LengthIn(entry) is not null) =>
+        MapNode map when map.Entries.Any(entry => entry.Key is "release" or "due") =>
             new MapNode(map.Place, [.. map.Entries.Select(Read)]),
         ScalarNode scalar => ReadScalar(scalar),
-        ListNode { Items: [ScalarNode from, ScalarNode to] } list
+        ListNode { Items: [ScalarNode { IsDuration: false } from, ScalarNode to] } list
             when ClockOf(from.Text) is { } first && ClockOf(to.Text) is { } last =>
                 Window(list.Place, from, first, to, last),
         ListNode { Items: [ScalarNode from, ScalarNode to] } when ReadScalar(from).Time < SimDuration.Zero =>
@@ -190,7 +199,8 @@ internal sealed partial class ClockTimes(
 
     private ScalarNode ReadScalar(ScalarNode scalar)
     {
-        if (scalar.Kind != ScalarKind.Text || scalar.Text is not [>= '0' and <= '9', ..])
+        bool isRead = scalar.IsDuration || scalar.Period is not null;
+        if (isRead || scalar.Kind != ScalarKind.Text || scalar.Text is not [>= '0' and <= '9', ..])
         {
             return scalar;
         }
@@ -210,11 +220,9 @@ internal sealed partial class ClockTimes(
             return scalar.WithTime(calendar.Value.Until(date) - SimDuration.FromSeconds(repeated.TotalSeconds));
         }
 
-        if (Range().Match(scalar.Text) is { Success: true } range
-            && ClockOf(range.Groups[1].Value) is { } from && ClockOf(range.Groups[2].Value) is { } to)
+        if (EndsIn(scalar) is var (from, to) && ClockOf(from.Text) is { } first && ClockOf(to.Text) is { } last)
         {
-            ScalarNode Part(int group) => new(scalar.Place, range.Groups[group].Value, isQuoted: true);
-            return scalar.WithPeriod(Window(scalar.Place, Part(1), from, Part(2), to));
+            return scalar.WithPeriod(Window(scalar.Place, from, first, to, last));
         }
 
         return scalar;

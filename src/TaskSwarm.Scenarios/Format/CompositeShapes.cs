@@ -58,6 +58,7 @@ internal static class CompositeShapes
     {
         // A list of a fixed length is one value, such as a place.
         Empty = place => min == max ? null : new ListNode(place, []),
+        PartOf = (_, _) => new ShapePart(item),
     };
 
     /// <summary>A map from user-defined names to values of one shape, in file order. Keys are read as if quoted, so
@@ -74,6 +75,7 @@ internal static class CompositeShapes
             : at.Refuse<List<KeyValuePair<string, T>>>())
     {
         Empty = place => new MapNode(place, []),
+        PartOf = (_, _) => new ShapePart(item),
     };
 
     /// <summary>A value that may be a scalar, a list or a map, each with its own shape.</summary>
@@ -88,6 +90,7 @@ internal static class CompositeShapes
                 : at.Refuse<T>())
         {
             Empty = place => (scalar is null ? list?.Empty(place) : null) ?? map?.Empty(place),
+            PartOf = (node, key) => (node is MapNode ? map : list)?.PartOf(node, key),
         };
     }
 

@@ -6,13 +6,14 @@ namespace TaskSwarm.Scenarios.Format;
 /// another record, or a list or map of these. A field is optional if its type is nullable or it has a
 /// <see cref="Default"/>.</summary>
 /// <remarks>Bounds and defaults are numbers, or strings as in a scenario file. If the bounds or the default have a
-/// unit, the field is a quantity: the record receives it in SI units, whatever unit the file uses.</remarks>
+/// unit, the field is a quantity: the record receives it in SI units, whatever unit the file uses. Declare a time with
+/// <see cref="DurationAttribute"/> or <see cref="InstantAttribute"/>, which say what <c>0:30</c> means.</remarks>
 /// <example><code>
 /// [Section("the couriers")]
 /// public sealed record CourierSection(
 ///     [Field("number of couriers", Min = 1, Max = 10_000)] int Count,
 ///     [Field("driving speed", Above = "0m/s", Default = "20km/h")] double Speed,
-///     [Field("end of their shift (default: never)")] SimDuration? Until);
+///     [Instant("end of their shift (default: never)")] SimDuration? Until);
 /// </code></example>
 /// <param name="description">One sentence for users; editors show it.</param>
 [AttributeUsage(AttributeTargets.Parameter | AttributeTargets.Property)]
@@ -57,6 +58,9 @@ public class FieldAttribute(string description) : Attribute
     /// <summary>Why a fork may not change the field, such as "orders are announced at the start"; null if it may. Set
     /// it wherever agents read a value only when they start, since a fork would otherwise ignore the change.</summary>
     public string? FixedAtStart { get; init; }
+
+    /// <summary>What the times within the field are; null if it does not say.</summary>
+    internal virtual TimeMeaning? Meaning => null;
 
     /// <summary>The shape of values of a type, if it does not follow from the type; otherwise null. Called for the
     /// field's type first, then for types within it, such as list items.</summary>

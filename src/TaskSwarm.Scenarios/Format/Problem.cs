@@ -58,6 +58,9 @@ public sealed class Problems
     public IReadOnlyList<Problem> InOrder() =>
         [.. _kept.OrderBy(p => p.Place.Line).ThenBy(p => p.Place.Column).Select(WithDoubt)];
 
+    /// <summary>The durations that are written like clock times, and may be the cause of a problem.</summary>
+    internal ClockDurations Durations => field ??= new ClockDurations();
+
     /// <summary>The doubts and warnings, as notes with their places.</summary>
     internal IEnumerable<string> Doubts => _doubts.Select(d => $"{d.Place}: {d.Sentence}").Concat(_warnings);
 

@@ -222,7 +222,10 @@ internal static class QuantityShape
 
         JsonObject Schema()
         {
-            JsonObject withUnit = ScalarShapes.SchemaOf("string", ("pattern", ScalarShapes.ForSchema(pattern)));
+            bool isTime = quantity == Quantity.Time;
+            JsonObject withUnit = ScalarShapes.SchemaOf(
+                "string", ("title", isTime ? TimeSchema.Undeclared : null),
+                ("pattern", ScalarShapes.ForSchema(isTime ? $"{pattern}|{TimeSchema.ClockOrDate}" : pattern)));
             JsonObject? bare = null;
             if (quantity.AllowsBare)
             {

@@ -22,12 +22,21 @@ internal sealed class Field(
     /// <inheritdoc cref="FieldAttribute.FixedAtStart"/>
     public string? FixedAtStart { get; init; }
 
+    /// <inheritdoc cref="FieldAttribute.Meaning"/>
+    public TimeMeaning? Meaning { get; init; }
+
+    public ShapePart Part => new(shape.Value, Meaning);
+
     /// <summary>The expected value, for messages.</summary>
     public string Expected => shape.Value.Expected;
 
     public JsonObject Schema()
     {
         JsonObject schema = shape.Value.Schema();
+        if (Meaning is { } meaning)
+        {
+            TimeSchema.Declare(schema, meaning);
+        }
         schema["description"] = shape.Value.Note is { } note ? $"{description}: {note}" : description;
         if (Default is not null)
         {
@@ -65,6 +74,7 @@ internal sealed class Field(
         new(name, otherDescription ?? description, new Lazy<Shape>(other), isRequired && or is null, or, reason)
         {
             FixedAtStart = FixedAtStart,
+            Meaning = Meaning,
         };
 
     private static SourceNode? ReadDefault(string name, Shape shape, string defaultText)
@@ -161,8 +171,13 @@ internal sealed class SectionFields(ConstructorInfo constructor, string what, Se
 
     public string KeyOf(string member) => All.First(known => known.Name == member).Field!.Name;
 
-    public Shape<T> ToShape<T>() =>
-        new ValueShape<T>(Expected, Schema, at => Read<T>(at, null)) { Empty = place => new MapNode(place, []) };
+    public Shape<T> ToShape<T>() => new ValueShape<T>(Expected, Schema, at => Read<T>(at, null))
+    {
+        Empty = place => new MapNode(place, []),
+        PartOf = (_, key) => PartOf(key),
+    };
+
+    public ShapePart? PartOf(string? key) => Fields.FirstOrDefault(field => field.Name == key)?.Part;
 
     public T? Read<T>(ShapeInput at, string? ignoredKey)
     {
@@ -253,6 +268,7 @@ internal sealed class SectionFields(ConstructorInfo constructor, string what, Se
             var read = new Field(key, field.Description, shape, isRequired, or, field.Reason)
             {
                 FixedAtStart = field.FixedAtStart,
+                Meaning = field.Meaning,
             };
             return new Member(name, declared as PropertyInfo, read, null);
         }
@@ -286,6 +302,7 @@ internal static class VariantShape
             at => Choose(at) is { } section ? section.Read<T>(at, key) : default)
         {
             Empty = place => new MapNode(place, []),
+            PartOf = (node, name) => Choose(new ShapeInput(node, NodePath.Root, new Problems(), ""))?.PartOf(name),
         };
 
         // A missing word is refused like an empty one.

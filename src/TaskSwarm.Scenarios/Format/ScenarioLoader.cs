@@ -107,10 +107,33 @@ public sealed partial class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, S
             : loaded;
     }
 
+    /// <summary>Older versions read most durations such as <c>8:30</c> as clock times. A scenario that is valid only
+    /// in that way still loads, with a warning, if it is a stored run's or may have been meant so.</summary>
     private ScenarioResult Load(
         SourceText source, ScenarioOverrides overrides, IReadOnlyDictionary<string, string> companions)
     {
         var problems = new Problems { Rows = overrides.Rows };
+        ScenarioResult loaded = Load(source, overrides, companions, problems);
+        ClockDurations durations = problems.Durations;
+        bool isRefused = loaded is { Simulation: null, ForReading: null, Problems.Count: > 0 };
+        bool isStoredRun = overrides is { IsStored: true, IsFork: false };
+        if (!isRefused || !durations.DependOnDeclarations || !(isStoredRun || durations.CouldBeClockTimes))
+        {
+            return loaded;
+        }
+
+        ScenarioResult former = Load(
+            source, overrides with { IgnoresTimeDeclarations = true }, companions,
+            new Problems { Rows = overrides.Rows });
+        return former is { Simulation: null, ForReading: null }
+            ? loaded
+            : former with { Notes = [durations.WarningOf(loaded.Problems[0]), .. former.Notes] };
+    }
+
+    private ScenarioResult Load(
+        SourceText source, ScenarioOverrides overrides, IReadOnlyDictionary<string, string> companions,
+        Problems problems)
+    {
         var files = new SortedDictionary<string, string>(companions.ToDictionary(), StringComparer.Ordinal);
         var added = new List<string>();
 
@@ -135,6 +158,7 @@ public sealed partial class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, S
                 Resolves = named.Resolved,
                 WithTables = inlined,
                 Mappings = named.Mappings,
+                HasClockDurations = problems.Durations.DependOnDeclarations,
             };
         }
         catch (InputException e)
@@ -222,7 +246,9 @@ public sealed partial class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, S
         List<Assumption> ofClocks = [];
         if (root is MapNode written)
         {
-            root = ClockTimes.Read(written, () => PlanningOf(written), problems, out calendar, out midnight, ofClocks);
+            Shape? shape = overrides.IgnoresTimeDeclarations ? null : ShapeOf(written);
+            MapNode timed = problems.Durations.Read(written, shape);
+            root = ClockTimes.Read(timed, () => PlanningOf(written), problems, out calendar, out midnight, ofClocks);
             root = EarthPlaces.ToMetres((MapNode)root, problems, out projection);
         }
 
@@ -241,7 +267,7 @@ public sealed partial class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, S
         built = Build(map, problems, named, setting);
         if (built is not null && problems.Count == 0 && overrides.ForkedAt is { } at && at > SimTime.Zero)
         {
-            CheckFork(before, built, at, named, problems);
+            CheckFork(before, built, at, named, problems, overrides.IgnoresTimeDeclarations);
         }
 
         named.Mappings.Report(added);
@@ -269,10 +295,11 @@ public sealed partial class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, S
     }
 
     private void CheckFork(
-        SourceNode unchanged, BuiltScenario after, SimTime at, CompanionFiles named, Problems problems)
+        SourceNode unchanged, BuiltScenario after, SimTime at, CompanionFiles named, Problems problems,
+        bool ignoresTimeDeclarations)
     {
-        ScenarioResult parent =
-            Load(unchanged, ScenarioOverrides.None, new Problems(), named, [], out BuiltScenario? before);
+        var none = new ScenarioOverrides { IgnoresTimeDeclarations = ignoresTimeDeclarations };
+        ScenarioResult parent = Load(unchanged, none, new Problems(), named, [], out BuiltScenario? before);
         if (before is null || parent.ProblemCount > 0)
         {
             return;
@@ -332,6 +359,11 @@ public sealed partial class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, S
             _ = IScenarioFields.Of(known, known.CatalogFrom(strategies));
         }
     }
+
+    /// <summary>The shape of a whole scenario; without a known kind, that of the common sections.</summary>
+    private Shape<object> ShapeOf(MapNode map) => KindOf(map) is { } kind
+        ? IScenarioFields.Of(kind, kind.CatalogFrom(strategies)).ToShape<object>()
+        : SectionFields.Of(typeof(CommonSections)).ToShape<object>();
 
     /// <summary>How long before the day the run of a kind begins, unless the scenario says so.</summary>
     private SimDuration PlanningOf(MapNode map) =>
@@ -394,6 +426,9 @@ public sealed record ScenarioResult(
     /// <summary>The scenario before its overrides, as JSON with the lists of its tables and data sets, which another
     /// machine can load; null if it has no such lists.</summary>
     internal string? WithTables { get; init; }
+
+    /// <summary>Whether it has durations such as <c>0:30</c> that older versions read as clock times.</summary>
+    internal bool HasClockDurations { get; init; }
 
     /// <summary>How its tables were read; null if loading ended early.</summary>
     internal TableMappings? Mappings { get; init; }

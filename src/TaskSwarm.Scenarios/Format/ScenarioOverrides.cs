@@ -36,6 +36,9 @@ public sealed record ScenarioOverrides
     /// <summary>Whether it continues a stored run, which may be older than plans are.</summary>
     internal bool IsStored { get; init; }
 
+    /// <summary>Whether all times are read as <see cref="UndeclaredTimes"/> are.</summary>
+    internal bool IgnoresTimeDeclarations { get; init; }
+
     /// <summary>For a fork, the lists whose items keep their places; see <see cref="ForkEdits"/>.</summary>
     internal ForkLists? Lists { get; init; }
 

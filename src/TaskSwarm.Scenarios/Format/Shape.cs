@@ -39,6 +39,10 @@ public abstract class Shape
     /// <summary>The empty list or map for which a key without a value stands; null if a value is needed.</summary>
     internal Func<SourcePlace, SourceNode?> Empty { get; init; } = _ => null;
 
+    /// <summary>Finds the part of a map that has a key, or for a null key the items of a list; null if there is no such
+    /// part.</summary>
+    internal Func<SourceNode, string?, ShapePart?> PartOf { get; init; } = (_, _) => null;
+
     /// <summary>Creates the JSON Schema of the shape.</summary>
     internal abstract JsonObject Schema();
 
@@ -124,6 +128,9 @@ public abstract class Shape
         QuantityShape.Of(quantity, QuantityScale.ExactNumber, QuantityScale.Exact, min, above, max);
 }
 
+/// <summary>A value within a map or a list, and what its field declares its times to be.</summary>
+internal readonly record struct ShapePart(Shape Shape, TimeMeaning? Meaning = null);
+
 /// <summary>A shape with a typed value.</summary>
 /// <typeparam name="T">What the value becomes.</typeparam>
 public abstract class Shape<T> : Shape
@@ -162,6 +169,7 @@ public abstract class Shape<T> : Shape
     {
         Note = Note,
         Empty = Empty,
+        PartOf = PartOf,
     };
 }
 
@@ -247,7 +255,10 @@ internal static class TypeShapes
 
     /// <summary>For the items of a list, which needs no more of them than this.</summary>
     private static ValueShape<T> Deferred<T>(Lazy<Shape> shape) =>
-        new("", () => shape.Value.Schema(), at => at.As((Shape<T>)shape.Value));
+        new("", () => shape.Value.Schema(), at => at.As((Shape<T>)shape.Value))
+        {
+            PartOf = (node, key) => shape.Value.PartOf(node, key),
+        };
 
     private static Shape<Located<T>> Located<T>(Shape<T> inner) => inner.Located();
 

@@ -33,22 +33,22 @@ internal abstract class SourceNode(SourcePlace place, long weight, int height)
 
     /// <summary>The same tree with some values replaced. Parts without a change are not copied.</summary>
     /// <param name="change">Returns the replacement of a value, or null to descend into it.</param>
-    public SourceNode Rewrite(Func<SourceNode, SourceNode?> change)
-    {
-        if (change(this) is { } changed)
-        {
-            return changed;
-        }
+    public SourceNode Rewrite(Func<SourceNode, SourceNode?> change) =>
+        change(this) ?? WithChildren((_, child) => child.Rewrite(change));
 
+    /// <summary>The same map or list with its values replaced; not a copy if none changes.</summary>
+    /// <param name="change">Returns the replacement of a value, given its key, which is null in a list.</param>
+    public SourceNode WithChildren(Func<string?, SourceNode, SourceNode> change)
+    {
         switch (this)
         {
             case ListNode list:
-                SourceNode[] items = [.. list.Items.Select(item => item.Rewrite(change))];
+                SourceNode[] items = [.. list.Items.Select(item => change(null, item))];
                 return items.SequenceEqual(list.Items, ReferenceEqualityComparer.Instance)
                     ? list
                     : new ListNode(Place, items);
             case MapNode map:
-                SourceNode[] values = [.. map.Entries.Select(entry => entry.Value.Rewrite(change))];
+                SourceNode[] values = [.. map.Entries.Select(entry => change(entry.Key, entry.Value))];
                 return values.SequenceEqual(map.Entries.Select(e => e.Value), ReferenceEqualityComparer.Instance)
                     ? map
                     : new MapNode(Place, [.. map.Entries.Zip(values, (entry, value) => entry with { Value = value })]);
@@ -72,8 +72,12 @@ internal sealed partial class ScalarNode(SourcePlace place, string text, bool is
     /// <summary>Its type in YAML's core schema.</summary>
     public ScalarKind Kind { get; } = isQuoted ? ScalarKind.Text : Resolve(text);
 
-    /// <summary>The simulated time of a clock time or a date; null if the text is neither.</summary>
+    /// <summary>The simulated time of a clock time or a date, or the length of a duration such as <c>0:30</c>; null for
+    /// other text.</summary>
     public SimDuration? Time { get; private init; }
+
+    /// <summary>Whether <see cref="Time"/> is a length, and not an instant.</summary>
+    public bool IsDuration { get; private init; }
 
     /// <summary><see cref="Time"/>, or else the text as a time with a unit; null if it is no time.</summary>
     public SimDuration? AsTime() => Time ?? TimeText.Parse(Text);
@@ -82,6 +86,9 @@ internal sealed partial class ScalarNode(SourcePlace place, string text, bool is
     public ListNode? Period { get; private init; }
 
     public ScalarNode WithTime(SimDuration time) => new(Place, Text, IsQuoted) { Time = time };
+
+    public ScalarNode WithDuration(SimDuration length) =>
+        new(Place, Text, IsQuoted) { Time = length, IsDuration = true };
 
     public ScalarNode WithPeriod(ListNode period) => new(Place, Text, IsQuoted) { Period = period };
 

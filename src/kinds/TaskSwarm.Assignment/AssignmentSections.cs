@@ -5,7 +5,7 @@ using TaskSwarm.Scenarios.Format;
 namespace TaskSwarm.Assignments;
 
 internal sealed record AssignmentSections(
-    [Field(
+    [Duration(
         "planning time before the opening; all times of tasks count from its end", Above = "0s",
         Max = "3650d", Default = "10s")]
     SimDuration Planning,
@@ -52,7 +52,7 @@ internal sealed record TaskDeclaration(
         "amount of an agent's budget that it uses; one number, or one for each agent", Min = -1e9, Max = 1e9,
         OrSingle = true, MinItems = 1, MaxItems = 10_000, Default = 0)]
     Located<IReadOnlyList<double>> Need,
-    [Field(
+    [Duration(
         "duration; one value, or one for each agent", Above = "0s", Max = "3650d", OrSingle = true,
         MinItems = 1, MaxItems = 10_000, Default = "1s")]
     Located<IReadOnlyList<SimDuration>> Duration,
@@ -66,12 +66,12 @@ internal sealed record TaskDeclaration(
         Max = "20000km", Dimensions = 2, MinItems = 2, MaxItems = 2)]
     Located<IReadOnlyList<Vec3>>? Area,
     [Name("tasks that must be done first", MaxItems = 10_000, Default = "[]")] IReadOnlyList<Located<string>> After,
-    [Field("earliest start", Max = "3650d", Default = "0s")] SimDuration Release,
-    [Field("time at which the dispatcher learns of it (default: during planning)", Max = "3650d")] SimDuration? Known,
-    [Field("due time; later completion is tardy", Max = "3650d")] SimDuration? Due,
-    [Field("end of an arrival window; it is due its longest duration later", Max = "3650d")] SimDuration? ArriveBy,
-    [Field("deadline; later completion has no value", Max = "3650d")] SimDuration? Deadline,
-    [Field("latest start", Max = "3650d")] SimDuration? LatestStart,
+    [Instant("earliest start", Max = "3650d", Default = "0s")] SimDuration Release,
+    [Instant("time at which the dispatcher learns of it (default: during planning)", Max = "3650d")] SimDuration? Known,
+    [Instant("due time; later completion is tardy", Max = "3650d")] SimDuration? Due,
+    [Instant("end of an arrival window; it is due its longest duration later", Max = "3650d")] SimDuration? ArriveBy,
+    [Instant("deadline; later completion has no value", Max = "3650d")] SimDuration? Deadline,
+    [Instant("latest start", Max = "3650d")] SimDuration? LatestStart,
     [Field("higher is more urgent", Min = -1000, Max = 1000, Default = 0)] int Priority,
     [Field("value if it starts at its release", Min = 0, Max = 1e9, Default = 1)] double Value,
     [Field(

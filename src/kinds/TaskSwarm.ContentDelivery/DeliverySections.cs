@@ -31,21 +31,23 @@ internal sealed record DeliverySection(
     PlacementPolicy Placement,
     [Field("which caches are neighbours: a named graph, or pairs of caches, counted from 0", Default = "complete")]
     Located<GraphSection> Graph,
-    [Field("time between auctions", Above = "0s", Max = "3650d", Default = "30s")] SimDuration Every,
+    [Duration("time between auctions", Above = "0s", Max = "3650d", Default = "30s")] SimDuration Every,
     [Field("contents offered in an auction: those that clients wait for longest", Min = 1, Max = 10_000, Default = 50)]
     int Lots,
     [Field("maximum number of rounds in an auction; each awards one content", Min = 1, Max = 100_000, Default = 500)]
     int Rounds,
-    [Field("how long a round waits for bids", Above = "0s", Max = "1d", Default = "1s")] Located<SimDuration> Bidding,
-    [Field(
+    [Duration("how long a round waits for bids", Above = "0s", Max = "1d", Default = "1s")]
+    Located<SimDuration> Bidding,
+    [Duration(
         "a fetch is retried after this plus twice its expected time; the wait doubles with each retry, up to eightfold",
         Above = "0s", Max = "1d", Default = "2s")]
     SimDuration Timeout,
-    [Field(
+    [Duration(
         "how often a cache reports its contents and demand; after three missed reports it counts as failed",
         Above = "0s", Max = "3650d", Default = "2s")]
     SimDuration Heartbeat,
-    [Field("time constant with which past requests fade from the demand", Above = "0s", Max = "3650d", Default = "60s")]
+    [Duration(
+        "time constant with which past requests fade from the demand", Above = "0s", Max = "3650d", Default = "60s")]
     Located<SimDuration> Memory);
 
 /// <summary>The field <c>contents</c>: the catalogue and its popularity.</summary>
@@ -89,7 +91,7 @@ internal sealed record ContentSize(
 /// <summary>The field <c>drift</c>: changes of popularity over time.</summary>
 [Section("the drift")]
 internal sealed record DriftSection(
-    [Field("time between changes", Above = "0s", Max = "3650d")] SimDuration Every,
+    [Duration("time between changes", Above = "0s", Max = "3650d")] SimDuration Every,
     [Field("share of contents that exchange their ranks among each other", Default = "10%")] double Share);
 
 internal enum PlacementPolicy

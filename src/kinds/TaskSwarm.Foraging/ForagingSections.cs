@@ -27,9 +27,10 @@ public sealed record ForagingSections(
         "total number of episodes without learning, rounded up to a multiple of fields", Min = 1, Max = 100_000_000,
         Default = 1)]
     int Episodes,
-    [Field("duration of a step; during training, steps follow without delay", Above = "0s", Max = "1h", Default = "1s")]
+    [Duration(
+        "duration of a step; during training, steps follow without delay", Above = "0s", Max = "1h", Default = "1s")]
     SimDuration Step,
-    [Field("timeout for the players' actions; those that miss it do nothing", Above = "0s", Max = "1h",
+    [Duration("timeout for the players' actions; those that miss it do nothing", Above = "0s", Max = "1h",
         Default = "500ms")]
     SimDuration Patience,
     [Field("training settings for the strategy learned", Default = "{}")] LearningSection Learning)

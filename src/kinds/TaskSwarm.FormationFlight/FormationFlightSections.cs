@@ -212,7 +212,7 @@ internal sealed record WindSection(
     [Field("velocity of the steady wind", Min = "-60m/s", Max = "60m/s", Default = "[0, 0, 0]")] Vec3 Mean,
     [Field("maximum deviation on each horizontal axis", Min = "0m/s", Max = "60m/s", Default = "0m/s")] double Gust,
     [Field("size of a gust", Above = "0m", Max = "100km", Default = "40m")] double Scale,
-    [Field("time scale on which gusts change", Above = "0s", Default = "8s")] SimDuration Persistence)
+    [Duration("time scale on which gusts change", Above = "0s", Default = "8s")] SimDuration Persistence)
 {
     public WindField Make(ulong seed) => new(
         Mean, Gust, Scale, Persistence.Seconds, StableHash.Combine(seed, StableHash.Of("wind")));
@@ -247,16 +247,17 @@ internal sealed record ControlSection(
         "in consensus, which slots listen to each other: a named graph, or a list of pairs of slots",
         Default = "ring")]
     Located<GraphSection> Graph,
-    [Field("control period", Above = "0s", Max = "10s", Default = "50ms")] Located<SimDuration> Tick,
-    [Field(
+    [Duration("control period", Above = "0s", Max = "10s", Default = "50ms")] Located<SimDuration> Tick,
+    [Duration(
         "interval at which a drone's state is recorded: a multiple of the control period", Above = "0s", Max = "1h",
         Default = "200ms")]
     SimDuration Sample,
-    [Field("interval between the leader's formation position beacons", Above = "0s", Max = "1h", Default = "200ms")]
+    [Duration("interval between the leader's formation position beacons", Above = "0s", Max = "1h", Default = "200ms")]
     SimDuration Beacon,
-    [Field("silence after which the leader counts as lost", Above = "0s", Max = "1h", Default = "1s")]
+    [Duration("silence after which the leader counts as lost", Above = "0s", Max = "1h", Default = "1s")]
     SimDuration LeaderTimeout,
-    [Field("time without contact to the ground station after which a drone flies home", Above = "0s", Default = "10s")]
+    [Duration(
+        "time without contact to the ground station after which a drone flies home", Above = "0s", Default = "10s")]
     SimDuration LinkTimeout,
     [Field(
         "distance that drones keep from each other; 0 switches avoidance off", Min = "0m", Max = "1km",

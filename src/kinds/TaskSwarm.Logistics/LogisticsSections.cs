@@ -14,7 +14,7 @@ using Amounts = System.Collections.Generic.IReadOnlyList<System.Collections.Gene
 namespace TaskSwarm.Logistics;
 
 internal sealed record LogisticsSections(
-    [Field("planning time before the day starts; all times of the day count from its end", Default = "10min")]
+    [Duration("planning time before the day starts; all times of the day count from its end", Default = "10min")]
     SimDuration Planning,
     [Field("Li-Lim or Solomon file with vehicles and orders, plain or compressed (.gz)")] string? Instance,
     [Field(
@@ -57,7 +57,7 @@ internal sealed record LogisticsSections(
         "how days differ from the plan, for robustness and --on-time", Default = "{}",
         FixedAtStart = "the day is drawn at the start")]
     VariationSection Variation,
-    [Field("time to move loads out of a broken-down vehicle, however many", Max = "1d", Default = "5min")]
+    [Duration("time to move loads out of a broken-down vehicle, however many", Max = "1d", Default = "5min")]
     SimDuration Handover,
     [Field(
         "orders of earlier days, from which the dispatcher draws futures to decide who waits",
@@ -132,7 +132,7 @@ internal sealed record RequestDeclaration(
     Located<Amounts>? Load,
     [Field("pickup stop; omit it if the load is in a depot")] SiteDeclaration? Pickup,
     [Field("delivery stop; omit it if the load goes to a depot")] SiteDeclaration? Delivery,
-    [Field("time of day at which it becomes known (default: before the day)")] SimDuration? Release,
+    [Instant("time of day at which it becomes known (default: before the day)")] SimDuration? Release,
     [Name(
         "without a pickup: the load's depot, or any (default: the first where vehicles start); without a delivery: the "
         + "destination depot (default: that of its vehicle)")]
@@ -181,12 +181,12 @@ internal sealed record RequestPriority(int Level) : IShaped<RequestPriority>
 [Section("a place of an order")]
 internal sealed record SiteDeclaration(
     [Field("location: east and north", Min = "-20000km", Max = "20000km", Dimensions = 2)] Vec3 At,
-    [Field("time window for the start of service, as times of day")] DayWindow? Window,
-    [Field("service time", Max = "3650d", Default = "0s")] SimDuration Service,
+    [Instant("time window for the start of service, as times of day")] DayWindow? Window,
+    [Duration("service time", Max = "3650d", Default = "0s")] SimDuration Service,
     [Field("number in the plan that is written with --plan", Min = 0, Max = 10_000_000)] int? Node,
-    [Field("several time windows, instead of window; service may start in any", MinItems = 1, MaxItems = 100)]
+    [Instant("several time windows, instead of window; service may start in any", MinItems = 1, MaxItems = 100)]
     IReadOnlyList<DayWindow>? Windows,
-    [Field("time to park and get in, once for consecutive stops at one place", Max = "1d", Default = "0s")]
+    [Duration("time to park and get in, once for consecutive stops at one place", Max = "1d", Default = "0s")]
     SimDuration Setup,
     [Field("whether its windows repeat every day", Default = false)] bool Daily,
     [Field("customer and address, for route sheets; on streets, the stop prefers the street that it names")]
@@ -229,7 +229,7 @@ internal sealed record SiteDeclaration(
 
 [Section("a slow-down of traffic")]
 internal sealed record JamDeclaration(
-    [Field("start and end, as times of day")] DayWindow During,
+    [Instant("start and end, as times of day")] DayWindow During,
     [Field("factor on speeds", Min = 0.01, Max = 1)] double Factor,
     [Field("affected area (default: everywhere)")] JamArea? Area,
     [Agents("affected vehicles: a name or pattern, or a list of them (default: all)")]

@@ -25,8 +25,8 @@ internal sealed record VehicleGroup(
         MinItems = 1, MaxItems = LoadVector.MaxDimensions)]
     Located<Amounts>? Capacity,
     [Field("maximum distance before a vehicle must be back", Above = "0m")] double? Range,
-    [Field("earliest departure and latest return, as times of day")] DayWindow? Shift,
-    [Field("time between two tours", Default = "0s")] SimDuration Turnaround,
+    [Instant("earliest departure and latest return, as times of day")] DayWindow? Shift,
+    [Duration("time between two tours", Default = "0s")] SimDuration Turnaround,
     [Field("cost per kilometre", Min = 0.001, Max = 1_000_000, Default = 1)] double CostPerKm,
     [Field("cost of leaving the depot", Min = 0, Max = 1_000_000, Default = 0)] double FixedCost,
     [Name("equipment and driver skills that orders can require", OrSingle = true, MaxItems = 1000)]
@@ -39,7 +39,7 @@ internal sealed record VehicleGroup(
     double CostPerHour,
     [Field("maximum stops in a shift; orders at one door are one, loading at its depot none", Min = 1, Max = 1_000_000)]
     int? MaxStops,
-    [Field("maximum time from first leaving the depot to the end of the last tour", Above = "0s", Max = "3650d")]
+    [Duration("maximum time from first leaving the depot to the end of the last tour", Above = "0s", Max = "3650d")]
     SimDuration? MaxDuty,
     [Field("breaks of their drivers", MinItems = 1, MaxItems = 64)] IReadOnlyList<BreakDeclaration>? Breaks,
     [Name("travel time profile, such as van, truck or bike")] Located<string>? Profile,
@@ -47,12 +47,12 @@ internal sealed record VehicleGroup(
     double SpeedFactor,
     [Field("cost per hour of driving, in addition to wages", Min = 0, Max = 1_000_000, Default = 0)]
     double CostPerDrivingHour,
-    [Field("time to charge the whole range, in their depot or at chargers", Above = "0s", Max = "10d")]
+    [Duration("time to charge the whole range, in their depot or at chargers", Above = "0s", Max = "10d")]
     SimDuration? ChargeTime,
     [Field("id of the first vehicle in plans for VROOM", Min = 0)] long? Id,
     [Field("description in plans for VROOM")] string? Description,
     [Field("instead of maxStops: every pickup and delivery counts", Min = 0, Max = 1_000_000)] int? MaxTasks,
-    [Field("maximum driving time per vehicle and shift", Max = "3650d")] SimDuration? MaxDriving,
+    [Duration("maximum driving time per vehicle and shift", Max = "3650d")] SimDuration? MaxDriving,
     [Field("whether all breaks take time in the shift, also those before and after the tours", Default = false)]
     bool AllBreaks,
     [Field("a break that falls due again and again")] BreakAfterDeclaration? BreakAfter,
@@ -157,8 +157,8 @@ internal sealed record VehicleGroup(
 
 [Section("a break")]
 internal sealed record BreakDeclaration(
-    [Field("time window for the start of the break, as times of day")] DayWindow Window,
-    [Field("duration of the break", Above = "0s", Max = "3650d")] SimDuration Duration,
+    [Instant("time window for the start of the break, as times of day")] DayWindow Window,
+    [Duration("duration of the break", Above = "0s", Max = "3650d")] SimDuration Duration,
     [Field("id in plans for VROOM", Min = 0)] long? Id,
     [Field("description on route sheets")] string? Description) : ICheckedSection
 {
@@ -167,9 +167,9 @@ internal sealed record BreakDeclaration(
 
 [Section("a rule for breaks")]
 internal sealed record BreakAfterDeclaration(
-    [Field("longest work without a break, short waits included", Min = "1min", Max = "10d")] SimDuration? Work,
-    [Field("longest driving without a break", Min = "1min", Max = "10d")] SimDuration? Driving,
-    [Field("duration of the break", Min = "1min", Max = "2d")] SimDuration Takes) : ICheckedSection
+    [Duration("longest work without a break, short waits included", Min = "1min", Max = "10d")] SimDuration? Work,
+    [Duration("longest driving without a break", Min = "1min", Max = "10d")] SimDuration? Driving,
+    [Duration("duration of the break", Min = "1min", Max = "2d")] SimDuration Takes) : ICheckedSection
 {
     public BreakRule ToRule() =>
         new(Work?.Micros ?? DutyRules.Unlimited, Driving?.Micros ?? DutyRules.Unlimited, Takes.Micros);

@@ -7,7 +7,7 @@ using static System.FormattableString;
 namespace TaskSwarm.Manufacturing;
 
 internal sealed record ManufacturingSections(
-    [Field(
+    [Duration(
         "planning time before the opening; all times below count from its end", Above = "0s", Max = "3650d",
         Default = "10s")]
     SimDuration Planning,
@@ -16,7 +16,7 @@ internal sealed record ManufacturingSections(
     [Field(
         "changeover times of machines; the first matching entry applies", MaxItems = 10_000, Default = "[]")]
     IReadOnlyList<SetupDeclaration> Setups,
-    [Field("time to carry a part from one machine to another", Max = "365d", Default = "0s")]
+    [Duration("time to carry a part from one machine to another", Max = "365d", Default = "0s")]
     SimDuration Transport,
     [Field("one-off jobs", Default = "[]")] IReadOnlyList<JobDeclaration> Jobs,
     [Field("products with recurring orders", MaxItems = 1000, Default = "[]")]
@@ -62,7 +62,7 @@ internal sealed record SetupDeclaration(
     [Agents("the machines (default: all)")] IReadOnlyList<Located<string>>? On,
     [Name("family of the previous operation (default: any or none)")] string? From,
     [Name("family of the next operation (default: any)")] string? To,
-    [Field("set-up time", Max = "365d")] SimDuration Takes);
+    [Duration("set-up time", Max = "365d")] SimDuration Takes);
 
 /// <summary>What jobs and products have in common.</summary>
 internal sealed record Routing(
@@ -74,20 +74,21 @@ internal sealed record Routing(
 [Section("a job")]
 internal sealed record JobDeclaration(
     [Name("name of the job")] Located<string> Name,
-    [Field("earliest start", Max = "3650d", Default = "0s")] SimDuration Release,
-    [Field("due time; later completion is tardy", Max = "3650d")] SimDuration? Due,
+    [Instant("earliest start", Max = "3650d", Default = "0s")] SimDuration Release,
+    [Instant("due time; later completion is tardy", Max = "3650d")] SimDuration? Due,
     [Inline] Routing Routing);
 
 /// <summary>An entry of <c>products</c>: a job that arrives at random, at given times, or both.</summary>
 [Section("a product")]
 internal sealed record ProductDeclaration(
     [Name("name of the product; its orders are numbered")] Located<string> Name,
-    [Field("mean time between orders, which arrive in shifts only, as a Poisson process", Above = "0s", Max = "3650d")]
+    [Duration(
+        "mean time between orders, which arrive in shifts only, as a Poisson process", Above = "0s", Max = "3650d")]
     SimDuration? Every,
-    [Field("order times, from the opening", Max = "3650d", OrSingle = true, Default = "[]")]
+    [Instant("order times, from the opening", Max = "3650d", OrSingle = true, Default = "[]")]
     IReadOnlyList<SimDuration> At,
-    [Field("end of random orders (default: the end of the run)", Max = "3650d")] SimDuration? Until,
-    [Field("due time, from the order; later completion is tardy", Max = "3650d")] SimDuration? Due,
+    [Instant("end of random orders (default: the end of the run)", Max = "3650d")] SimDuration? Until,
+    [Duration("due time, from the order; later completion is tardy", Max = "3650d")] SimDuration? Due,
     [Inline] Routing Routing) : ICheckedSection
 {
     public void Check(SectionProblems problems)
@@ -102,7 +103,7 @@ internal sealed record ProductDeclaration(
 [Section("an operation")]
 internal sealed record OperationDeclaration(
     [Agents("the machines that can do it")] IReadOnlyList<Located<string>> On,
-    [Field(
+    [Duration(
         "duration at speed 1: one time, or one for each entry of on", Max = "3650d", OrSingle = true,
         MinItems = 1, MaxItems = 10_000)]
     IReadOnlyList<SimDuration> Takes,
@@ -122,14 +123,15 @@ internal sealed record OperationDeclaration(
 [Section("the breakdowns")]
 internal sealed record BreakdownSection(
     [Agents("the machines that break down")] IReadOnlyList<Located<string>> On,
-    [Field("mean time between two breakdowns of a machine, exponentially distributed", Above = "0s", Max = "3650d")]
+    [Duration("mean time between two breakdowns of a machine, exponentially distributed", Above = "0s", Max = "3650d")]
     SimDuration Mtbf,
-    [Field("mean time to repair, exponentially distributed, without the wait for a crew", Above = "0s", Max = "3650d")]
+    [Duration(
+        "mean time to repair, exponentially distributed, without the wait for a crew", Above = "0s", Max = "3650d")]
     SimDuration Mttr,
     [Field("number of machines that can be repaired at once", Min = 1, Max = 10_000, Default = 1)] int Crews);
 
 [Section("a maintenance")]
 internal sealed record MaintenanceDeclaration(
     [Agents("the machines")] IReadOnlyList<Located<string>> On,
-    [Field("start time, from the opening", Max = "3650d")] SimDuration At,
-    [Field("duration of the maintenance", Above = "0s", Max = "365d")] SimDuration Takes);
+    [Instant("start time, from the opening", Max = "3650d")] SimDuration At,
+    [Duration("duration of the maintenance", Above = "0s", Max = "365d")] SimDuration Takes);

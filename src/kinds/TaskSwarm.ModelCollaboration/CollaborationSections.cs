@@ -143,11 +143,11 @@ internal sealed record TrainingSection(
 
 /// <summary>The fields of round-based protocols with a server.</summary>
 internal sealed record RoundSection(
-    [Field(
+    [Duration(
         "how long a round waits for its members (default: twice the time of the slowest, and 5 s)", Above = "0s",
         Max = "3650d")]
     SimDuration? Deadline,
-    [Field(
+    [Duration(
         "heartbeat interval; after three missed heartbeats a member counts as failed", Above = "0s",
         Max = "3650d", Default = "1s")]
     SimDuration Heartbeat,

@@ -121,7 +121,7 @@ internal sealed record InstanceSection(
     int? StepTokens,
     [Field("size of the KV cache in tokens, if known", Min = 32, Max = 100_000_000)] int? CacheTokens,
     [Field("measured constants of a step, as from taskswarm model fit")] StepConstants? Step,
-    [Field("time to load the model (default: estimated from its size)", Max = "1d")] SimDuration? Loading,
+    [Duration("time to load the model (default: estimated from its size)", Max = "1d")] SimDuration? Loading,
     [Field("whether it waits without a model until it is needed", Default = false)] bool Standby,
     [Field("US dollars for each hour in which an instance loads or has its model", Min = 0, Max = 1e6, Default = 0)]
     double PricePerHour);
@@ -129,8 +129,8 @@ internal sealed record InstanceSection(
 [Section("the routing")]
 internal sealed record RoutingSection(
     [Field("number of routers that share the requests", Min = 1, Max = 1000, Default = 1)] int Routers,
-    [Field("interval between load reports", Above = "0s", Max = "1h", Default = "250ms")] SimDuration Reports,
-    [Field("time for which batching strategies collect requests", Above = "0s", Max = "1h", Default = "100ms")]
+    [Duration("interval between load reports", Above = "0s", Max = "1h", Default = "250ms")] SimDuration Reports,
+    [Duration("time for which batching strategies collect requests", Above = "0s", Max = "1h", Default = "100ms")]
     SimDuration Batch,
     [Field("expected output tokens until some have been observed", Min = 1, Max = 1_000_000, Default = 200)]
     int ExpectedOutput,
@@ -145,7 +145,7 @@ internal sealed record RoutingSection(
 internal sealed record ScalingSection(
     [Field("requests per loaded instance at which another is loaded", Above = 0, Max = 1e6)] double Above,
     [Field("requests per loaded instance below which one is unloaded", Min = 0, Max = 1e6)] double Below,
-    [Field("interval between checks", Above = "0s", Max = "1d", Default = "10s")] SimDuration Every)
+    [Duration("interval between checks", Above = "0s", Max = "1d", Default = "10s")] SimDuration Every)
     : ICheckedSection
 {
     public void Check(SectionProblems problems)

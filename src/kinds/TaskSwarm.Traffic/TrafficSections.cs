@@ -17,7 +17,7 @@ internal sealed record TrafficSections(
     [Field("the signals", Default = "{}")] SignalSection Signals,
     [Field("vehicle types other than car", MaxItems = 1000, Default = "[]")] IReadOnlyList<VehicleType> Types,
     [Field("vehicles and their routes", MinItems = 1, MaxItems = 200_000)] IReadOnlyList<VehicleSection> Vehicles,
-    [Field("latest departure time (default: the end of the run)", Max = "3650d")] SimDuration? Until,
+    [Instant("latest departure time (default: the end of the run)", Max = "3650d")] SimDuration? Until,
     [Field(
         "route choice: given by the scenario; shortest on empty roads; current: replanned at each road by current "
         + "travel times; booked: announced to crossings, allowing for others' bookings",
@@ -105,7 +105,7 @@ internal sealed record TurnSection(
 
 [Section("a step of a program")]
 internal sealed record StepSection(
-    [Field("duration of the step", Max = "3650d")] SimDuration For,
+    [Duration("duration of the step", Max = "3650d")] SimDuration For,
     [Field("the turns that have green, by their numbers from 1", Min = 1, Max = 1000, MaxItems = 1000, Default = "[]")]
     IReadOnlyList<int> Green,
     [Field("whether it is a clearance step; controllers choose among the other steps", Default = false)]
@@ -137,9 +137,9 @@ internal sealed record LaneSection(
 
 [Section("the signals")]
 internal sealed record SignalSection(
-    [Field("green time of the fixed program", Min = "1s", Max = "1h", Default = "30s")] SimDuration Green,
-    [Field("yellow time before each change", Min = "1s", Max = "1min", Default = "5s")] SimDuration Yellow,
-    [Field("decision interval of max-pressure and learned control", Min = "1s", Max = "1h", Default = "10s")]
+    [Duration("green time of the fixed program", Min = "1s", Max = "1h", Default = "30s")] SimDuration Green,
+    [Duration("yellow time before each change", Min = "1s", Max = "1min", Default = "5s")] SimDuration Yellow,
+    [Duration("decision interval of max-pressure and learned control", Min = "1s", Max = "1h", Default = "10s")]
     SimDuration Every,
     [Field("whether vehicles may always turn right where a crossing has no program", Default = true)]
     bool RightOnRed,
@@ -153,10 +153,10 @@ internal sealed record VehicleSection(
     [Name("destination exit or crossing")] Located<string>? To,
     [Name("roads of the route; gaps are filled with the shortest path", MaxItems = 10_000, Default = "[]")]
     IReadOnlyList<Located<string>> Route,
-    [Field("departure of the first vehicle, in whole seconds", Max = "3650d", Default = "0s")] SimDuration At,
-    [Field("time between departures (default: a single vehicle)", Above = "0s", Max = "3650d")] SimDuration? Every,
+    [Instant("departure of the first vehicle, in whole seconds", Max = "3650d", Default = "0s")] SimDuration At,
+    [Duration("time between departures (default: a single vehicle)", Above = "0s", Max = "3650d")] SimDuration? Every,
     [Field("mean vehicles per hour, at random times, instead of every", Above = 0, Max = 1e6)] double? PerHour,
-    [Field("latest departure, instead of the scenario's until", Max = "3650d")] SimDuration? Until)
+    [Instant("latest departure, instead of the scenario's until", Max = "3650d")] SimDuration? Until)
     : ICheckedSection
 {
     public void Check(SectionProblems problems)
@@ -178,22 +178,22 @@ internal abstract record IncidentSection(SimDuration At, SimDuration? For);
 
 [Section("a closed lane")]
 internal sealed record ClosedLaneSection(
-    [Field("start time", Max = "3650d")] SimDuration At,
-    [Field("duration (default: until the end)", Above = "0s", Max = "3650d")] SimDuration? For,
+    [Instant("start time", Max = "3650d")] SimDuration At,
+    [Duration("duration (default: until the end)", Above = "0s", Max = "3650d")] SimDuration? For,
     [Name("road with the closed lane")] Located<string> Close,
     [Field("closed lane, counted from the left", Min = 1, Max = 20, Default = 1)] int Lane) : IncidentSection(At, For);
 
 [Section("a dark signal")]
 internal sealed record DarkSignalSection(
-    [Field("start time", Max = "3650d")] SimDuration At,
-    [Field("duration (default: until the end)", Above = "0s", Max = "3650d")] SimDuration? For,
+    [Instant("start time", Max = "3650d")] SimDuration At,
+    [Duration("duration (default: until the end)", Above = "0s", Max = "3650d")] SimDuration? For,
     [Name("crossing whose signal fails: vehicles give way as without signals")] Located<string> Dark)
     : IncidentSection(At, For);
 
 [Section("a lying detector")]
 internal sealed record LyingDetectorSection(
-    [Field("start time", Max = "3650d")] SimDuration At,
-    [Field("duration (default: until the end)", Above = "0s", Max = "3650d")] SimDuration? For,
+    [Instant("start time", Max = "3650d")] SimDuration At,
+    [Duration("duration (default: until the end)", Above = "0s", Max = "3650d")] SimDuration? For,
     [Name("crossing whose detectors miscount")] Located<string> Detectors,
     [Field("factor on their vehicle counts", Min = 0, Max = 1000, Default = 0)] double Factor)
     : IncidentSection(At, For);

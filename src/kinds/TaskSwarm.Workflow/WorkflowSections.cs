@@ -7,7 +7,7 @@ using TaskSwarm.Scenarios.Format;
 namespace TaskSwarm.Workflow;
 
 internal sealed record WorkflowSections(
-    [Field(
+    [Duration(
         "planning time before the opening; all times of tasks count from its end", Above = "0s",
         Max = "3650d", Default = "10s")]
     SimDuration Planning,
@@ -55,9 +55,9 @@ internal sealed record WorkDeclaration(
     [Name("required skills", MaxItems = 64, Default = "[]")] Located<IReadOnlyList<string>> Skills,
     [Field("number of cores that it needs", Min = 1, Max = 10_000, Default = 1)] int Cores,
     [Field("storage that it needs on its unit", Default = "0B")] long Storage,
-    [Field("earliest start", Max = "3650d", Default = "0s")] SimDuration Release,
-    [Field("time at which the dispatcher learns of it (default: during planning)", Max = "3650d")] SimDuration? Known,
-    [Field("due time; later completion is tardy", Max = "3650d")] SimDuration? Due,
+    [Instant("earliest start", Max = "3650d", Default = "0s")] SimDuration Release,
+    [Instant("time at which the dispatcher learns of it (default: during planning)", Max = "3650d")] SimDuration? Known,
+    [Instant("due time; later completion is tardy", Max = "3650d")] SimDuration? Due,
     [Field("higher is more urgent", Min = -1000, Max = 1000, Default = 0)] int Priority,
     [Field("number of parts into which it may be split")] DivisionDeclaration? Divisible)
 {
@@ -85,7 +85,7 @@ internal sealed record InputDeclaration(
 internal sealed record DivisionDeclaration(
     [Field("minimum number of parts", Min = 1, Max = 1000, Default = 1)] int Least,
     [Field("maximum number of parts", Min = 1, Max = 1000)] int Greatest,
-    [Field("overhead per part, beyond its share of the work", Max = "1d", Default = "0s")] SimDuration Overhead)
+    [Duration("overhead per part, beyond its share of the work", Max = "1d", Default = "0s")] SimDuration Overhead)
     : ICheckedSection
 {
     public void Check(SectionProblems problems)
@@ -122,15 +122,15 @@ internal sealed record JobsSection(
 /// <summary>An entry of <c>jobs.templates</c>: a task graph that can arrive any number of times.</summary>
 [Section("a job")]
 internal sealed record JobTemplate(
-    [Field("due time, from the arrival; later completion is tardy", Above = "0s", Max = "3650d")] SimDuration? Due,
-    [Field("the task graph; times count from the arrival", MinItems = 1, MaxItems = 1000)]
+    [Duration("due time, from the arrival; later completion is tardy", Above = "0s", Max = "3650d")] SimDuration? Due,
+    [Duration("the task graph; times count from the arrival", MinItems = 1, MaxItems = 1000)]
     IReadOnlyList<WorkDeclaration> Tasks);
 
 /// <summary>An entry of <c>jobs.phases</c>; phases are consecutive from the opening.</summary>
 [Section("a phase")]
 internal sealed record PhaseDeclaration(
     [Name("name of the phase, for metrics")] Located<string> Name,
-    [Field("duration of the phase", Above = "0s", Max = "3650d")] SimDuration For,
+    [Duration("duration of the phase", Above = "0s", Max = "3650d")] SimDuration For,
     [Field("job arrivals in this phase", MaxItems = 1000, Default = "[]")]
     IReadOnlyList<ArrivalDeclaration> Arrivals);
 
@@ -150,13 +150,13 @@ internal abstract record ArrivalDeclaration(Located<string> Job, IReadOnlyList<d
 [Section("random arrivals")]
 internal sealed record RandomArrivals(
     [Name("name of the template")] Located<string> Job,
-    [Field("mean time between arrivals (a Poisson process)", Above = "0s", Max = "3650d")] SimDuration Every,
+    [Duration("mean time between arrivals (a Poisson process)", Above = "0s", Max = "3650d")] SimDuration Every,
     [Scale] IReadOnlyList<double> Scale) : ArrivalDeclaration(Job, Scale);
 
 [Section("stated arrivals")]
 internal sealed record StatedArrivals(
     [Name("name of the template")] Located<string> Job,
-    [Field("arrival times, from the start of the phase", Max = "3650d", OrSingle = true, MinItems = 1)]
+    [Duration("arrival times, from the start of the phase", Max = "3650d", OrSingle = true, MinItems = 1)]
     IReadOnlyList<Located<SimDuration>> At,
     [Scale] IReadOnlyList<double> Scale) : ArrivalDeclaration(Job, Scale);
 

@@ -41,9 +41,14 @@ internal sealed partial class FieldReference(Entries entries, string anchor)
             : Values(field);
         string head = Yaml(field["default"]) is not ("" or "[]" or "{}") and var or ? $"{name}={or}" : name;
         bool repeatsName = meaning == name || meaning == "the " + name || NameOfThe().IsMatch($"{name}: {meaning}");
+        values = IsInstant(field) ? $"instant, {values}".TrimEnd(',', ' ') : values;
         return Entries.Code(head, isRequired) + (values == "" ? "" : $" ({values})")
             + (repeatsName ? "" : ": " + meaning);
     }
+
+    private static bool IsInstant(JsonNode? schema) => schema is JsonObject
+        && ((string?)schema["title"] == TimeSchema.Instant
+            || Items(schema["anyOf"]).Append(schema["items"]).Any(IsInstant));
 
     /// <summary>A kind's schema without the choices that depend on the kind: the page of strategies has them.</summary>
     private static JsonNode ForAnyKind(JsonNode ofKind)

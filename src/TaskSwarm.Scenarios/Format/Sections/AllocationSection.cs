@@ -21,8 +21,8 @@ internal sealed record AllocationSection(
         "distance within which a peer senses open tasks and stranded loads (default: it senses none)", Above = "0m",
         Max = "20000km")]
     double? SenseWithin,
-    [Field("timeout for bids", Above = "0s", Default = "500ms")] Located<SimDuration> ReplyWithin,
-    [Field("heartbeat interval of agents that hold tasks (default: 1s; longer for long work)", Above = "0s")]
+    [Duration("timeout for bids", Above = "0s", Default = "500ms")] Located<SimDuration> ReplyWithin,
+    [Duration("heartbeat interval of agents that hold tasks (default: 1s; longer for long work)", Above = "0s")]
     SimDuration? Heartbeat,
     [Field(
         "missed heartbeats after which an agent counts as failed (default: 3; more where the network loses some)",
@@ -36,7 +36,7 @@ internal sealed record AllocationSection(
         "contract nets call the agents that a directory recommends for the task; none: they call all agents; auto: "
         + "large fleets use a directory where it costs little", Default = "auto")]
     DirectoryChoice Directory,
-    [Field("simulated time that a central strategy needs per trial placement", Max = "1h", Default = "1us")]
+    [Duration("simulated time that a central strategy needs per trial placement", Max = "1h", Default = "1us")]
     SimDuration Thinking,
     [Field("objective that strategies minimise (default: that of the kind)")] ObjectiveSection? Objective,
     [Field(
@@ -186,7 +186,7 @@ internal sealed record DirectorySection(
         "number of agents called first; without an acceptable bid, twice as many others follow, until all capable "
         + "agents have been called", Min = 1, Max = 1_000_000, Default = 8)]
     int First,
-    [Field(
+    [Duration(
         "time after which an agent without tasks registers again; doubles each time", Above = "0s",
         Max = "3650d", Default = "5min")]
     SimDuration Renew);

@@ -18,9 +18,9 @@ internal abstract record FaultDeclaration
 
 [Section("a crash")]
 internal sealed record CrashFault(
-    [Field("time of the crash")] Located<SimDuration> At,
+    [Instant("time of the crash")] Located<SimDuration> At,
     [Agents("agents that crash: a name or pattern, or a list of them")] Names Crash,
-    [Field("time until the restart, instead of the supervisor's back-off", Above = "0s")] SimDuration? Repair,
+    [Duration("time until the restart, instead of the supervisor's back-off", Above = "0s")] SimDuration? Repair,
     [Field("true: the agent never restarts, whatever the supervision policy", Default = false)] bool Permanent,
     [Field("what a drone does after a permanent crash (default: descend)")] Aftermath? Then)
     : FaultDeclaration, ICheckedSection
@@ -51,9 +51,9 @@ internal sealed record CrashFault(
 
 [Section("a cut")]
 internal sealed record CutFault(
-    [Field("start time")] Located<SimDuration> At,
+    [Instant("start time")] Located<SimDuration> At,
     [Field("links that are cut")] CutSides Cut,
-    [Field("duration (default: until the end)", Above = "0s")] SimDuration? For) : FaultDeclaration
+    [Duration("duration (default: until the end)", Above = "0s")] SimDuration? For) : FaultDeclaration
 {
     public override void AddTo(FaultPlan plan) => plan.AddCut(
         plan.Find(Cut.Between), Cut.And is null ? null : plan.Find(Cut.And), Cut.And, plan.Span(At, For), Cut.OneWay);
@@ -67,10 +67,10 @@ internal sealed record CutSides(
 
 [Section("a partition")]
 internal sealed record PartitionFault(
-    [Field("start time")] Located<SimDuration> At,
+    [Instant("start time")] Located<SimDuration> At,
     [Agents("groups of agents that cannot reach one another", OrSingle = false, MinItems = 2, MaxItems = 20)]
     IReadOnlyList<Names> Partition,
-    [Field("duration (default: until the end)", Above = "0s")] SimDuration? For) : FaultDeclaration
+    [Duration("duration (default: until the end)", Above = "0s")] SimDuration? For) : FaultDeclaration
 {
     public override void AddTo(FaultPlan plan)
     {
@@ -88,10 +88,10 @@ internal sealed record PartitionFault(
 
 [Section("a slow-down")]
 internal sealed record SlowFault(
-    [Field("start time")] Located<SimDuration> At,
+    [Instant("start time")] Located<SimDuration> At,
     [Agents("agents that move and work slower")] Names Slow,
     [Field("factor on their speed", Above = 0, Max = 10)] double Factor,
-    [Field("duration (default: until the end)", Above = "0s")] SimDuration? For) : FaultDeclaration
+    [Duration("duration (default: until the end)", Above = "0s")] SimDuration? For) : FaultDeclaration
 {
     public override void AddTo(FaultPlan plan) =>
         plan.AddEach(Slow, At, For, (id, from, until) => new Fault.SlowDown(id, from, until, Factor));
@@ -99,9 +99,9 @@ internal sealed record SlowFault(
 
 [Section("a silence")]
 internal sealed record SilenceFault(
-    [Field("start time")] Located<SimDuration> At,
+    [Instant("start time")] Located<SimDuration> At,
     [Agents("agents that keep working but cannot send messages")] Names Silence,
-    [Field("duration (default: until the end)", Above = "0s")] SimDuration? For) : FaultDeclaration
+    [Duration("duration (default: until the end)", Above = "0s")] SimDuration? For) : FaultDeclaration
 {
     public override void AddTo(FaultPlan plan) =>
         plan.AddEach(Silence, At, For, (id, from, until) => new Fault.Silence(id, from, until));
@@ -109,10 +109,10 @@ internal sealed record SilenceFault(
 
 [Section("a lie")]
 internal sealed record ByzantineFault(
-    [Field("start time")] Located<SimDuration> At,
+    [Instant("start time")] Located<SimDuration> At,
     [Agents("agents that bid wrong costs")] Names Lie,
     [Field("factor on their bids", Above = 0, Max = 1000)] double Factor,
-    [Field("duration (default: until the end)", Above = "0s")] SimDuration? For) : FaultDeclaration
+    [Duration("duration (default: until the end)", Above = "0s")] SimDuration? For) : FaultDeclaration
 {
     public override void AddTo(FaultPlan plan) =>
         plan.AddEach(Lie, At, For, (id, from, until) => new Fault.Lie(id, from, until, Factor));
@@ -120,8 +120,8 @@ internal sealed record ByzantineFault(
 
 [Section("a failure rate")]
 internal sealed record RandomFault(
-    [Field("mean time between failures, exponentially distributed", Above = "0s")] SimDuration Mtbf,
-    [Field("mean time to repair, exponentially distributed", Above = "0s")] SimDuration Mttr,
+    [Duration("mean time between failures, exponentially distributed", Above = "0s")] SimDuration Mtbf,
+    [Duration("mean time to repair, exponentially distributed", Above = "0s")] SimDuration Mttr,
     [Agents("agents that fail at random")] Names Agents) : FaultDeclaration
 {
     public override void AddTo(FaultPlan plan) => plan.AddRates(Agents, Mtbf, Mttr);

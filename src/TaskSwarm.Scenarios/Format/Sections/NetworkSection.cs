@@ -6,11 +6,11 @@ namespace TaskSwarm.Scenarios.Format.Sections;
 /// <summary>The section <c>network</c>: a default link, and exceptions.</summary>
 [Section("the network")]
 internal sealed record NetworkSection(
-    [Field("minimum one-way delay of a message", Above = "0s", Default = "10ms", Reason = NetworkSection.Lookahead)]
+    [Duration("minimum one-way delay of a message", Above = "0s", Default = "10ms", Reason = NetworkSection.Lookahead)]
     SimDuration Latency,
-    [Field("maximum extra delay of a message, uniformly distributed from 0", Default = "0s")] SimDuration Jitter,
+    [Duration("maximum extra delay of a message, uniformly distributed from 0", Default = "0s")] SimDuration Jitter,
     [Field("share of messages that are lost", Default = "0%")] double Loss,
-    [Field(
+    [Duration(
         "mean length of a burst in which a link loses all messages; loss is then the share of time in bursts "
         + "(default: each message is lost independently)", Above = "0s")]
     SimDuration? Burst,
@@ -81,8 +81,9 @@ internal sealed record LinkDeclaration(
     [Agents("agents on one side: a name or pattern, or a list of them")] IReadOnlyList<Located<string>> From,
     [Agents("agents on the other side")] IReadOnlyList<Located<string>> To,
     [Field("true: only from the first side to the second", Default = false)] bool OneWay,
-    [Field("minimum one-way delay of a message", Above = "0s", Reason = NetworkSection.Lookahead)] SimDuration? Latency,
-    [Field("maximum extra delay, uniformly distributed")] SimDuration? Jitter,
+    [Duration("minimum one-way delay of a message", Above = "0s", Reason = NetworkSection.Lookahead)]
+    SimDuration? Latency,
+    [Duration("maximum extra delay, uniformly distributed")] SimDuration? Jitter,
     [Field("share of messages that are lost", Unit = "%")] double? Loss,
     [Field("bandwidth per sender", Unit = "bit/s")] long? Bandwidth,
     [Field("maximum distance", Above = "0m")] double? Range)

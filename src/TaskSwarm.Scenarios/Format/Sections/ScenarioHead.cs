@@ -21,7 +21,7 @@ internal sealed record CommonSections(
     [Field("one-sentence description")] string? Description,
     // The largest integer that JSON represents exactly; seeds are transferred in JSON.
     [Field("the seed of every random stream", Min = 0, Max = 9_007_199_254_740_991, Default = 1)] long Seed,
-    [Field("simulated time at which the run ends", Above = "0s", Max = "3650d")] SimDuration Duration,
+    [Duration("simulated time at which the run ends", Above = "0s", Max = "3650d")] SimDuration Duration,
     [Field("local date and time at which the day begins, such as 2026-03-02T06:00")] string? Start,
     [Field("time zone of clock times, such as Europe/Berlin (default: no clock changes)")]
     string? TimeZone,

@@ -103,13 +103,13 @@ internal sealed record SupervisionSection(
     SupervisionDirective Policy,
     [Field("state of a restarted agent: its last checkpoint, or empty", Default = "checkpoint")]
     RestartState State,
-    [Field("interval between checkpoints for restarts", Above = "0s", Default = "5s")] SimDuration CheckpointEvery,
-    [Field("delay before the first restart", Above = "0s", Default = "1s")] SimDuration Backoff,
+    [Duration("interval between checkpoints for restarts", Above = "0s", Default = "5s")] SimDuration CheckpointEvery,
+    [Duration("delay before the first restart", Above = "0s", Default = "1s")] SimDuration Backoff,
     [Field("factor on the delay for each further restart", Min = 1, Max = 100, Default = 2)] double BackoffFactor,
-    [Field("maximum delay before a restart", Above = "0s", Default = "30s")] SimDuration MaxBackoff,
+    [Duration("maximum delay before a restart", Above = "0s", Default = "30s")] SimDuration MaxBackoff,
     [Field("maximum restarts within the time window; then the agent is stopped", Min = 0, Max = 1_000_000, Default = 3)]
     int MaxRestarts,
-    [Field("time window in which restarts are counted", Above = "0s", Default = "60s")] SimDuration Within,
+    [Duration("time window in which restarts are counted", Above = "0s", Default = "60s")] SimDuration Within,
     [Field(
         "who takes over from a lost leader, such as a dispatcher: the winner of an election (default, also called "
         + "auto), the ideal choice of a supervisor that knows everything, or none")]

@@ -9,8 +9,8 @@ namespace TaskSwarm.FormationFlight.Missions;
 internal sealed record PadSection(
     [Place("position (default: each drone is served where it started)")] Located<Vec3>? At,
     [Field("drones served at once; others wait on the ground", Min = 1, Max = 100_000, Default = 1)] int Places,
-    [Field("time to swap a battery", Max = "24h")] SimDuration? Swap,
-    [Field("instead of a swap: time to charge an empty battery", Max = "24h")] SimDuration? Charge) : ICheckedSection
+    [Duration("time to swap a battery", Max = "24h")] SimDuration? Swap,
+    [Duration("instead of a swap: time to charge an empty battery", Max = "24h")] SimDuration? Charge) : ICheckedSection
 {
     public void Check(SectionProblems problems)
     {

@@ -55,13 +55,13 @@ internal sealed record LegSection(
         "fixed heading for the whole leg (default: the direction of flight)", Min = -1e6,
         Max = 1e6, Dimensions = 2)]
     Vec3? Heading,
-    [Field("time for which the formation is held at the end of the leg", Default = "2s")] SimDuration Hold,
-    [Field(
+    [Duration("time for which the formation is held at the end of the leg", Default = "2s")] SimDuration Hold,
+    [Duration(
         "timeout for forming; then the leg continues even if slots are empty (default: 40s, and then for as long as "
         + "the drones come nearer)",
         Above = "0s")]
     SimDuration? FormWithin,
-    [Field(
+    [Duration(
         "time allowed for a drone to arrive after the formation (default: as long as it gets closer)", Above = "0s")]
     SimDuration? ArriveWithin,
     [Field("whether the formation moves while it is still forming", Default = false)] bool OnTheWay,
@@ -147,7 +147,7 @@ internal sealed record SearchSection(
     [Place("positions of the targets", Dimensions = 2, MaxItems = 1000, Default = "[]")]
     IReadOnlyList<Vec3> Targets,
     [Field("number of drones called to a find", Min = 0, Max = 12, Default = 1)] int Call,
-    [Field("time that each drone spends at a find", Default = "10s")] SimDuration Inspect);
+    [Duration("time that each drone spends at a find", Default = "10s")] SimDuration Inspect);
 
 [Section("a sensor")]
 internal sealed record SensorSection(

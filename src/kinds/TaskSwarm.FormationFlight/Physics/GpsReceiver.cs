@@ -11,7 +11,7 @@ namespace TaskSwarm.FormationFlight.Physics;
 internal sealed record GpsSection(
     [Field("standard deviation of a fix on each axis", Min = "0m", Max = "100m", Default = "0.03m")] double Noise,
     [Field("fixes per second", Min = 0.1, Max = 1000, Default = 5)] double Rate,
-    [Field("age of a fix when it arrives", Max = "10s", Default = "100ms")] SimDuration Delay) : IShaped<GpsSection>
+    [Duration("age of a fix when it arrives", Max = "10s", Default = "100ms")] SimDuration Delay) : IShaped<GpsSection>
 {
     /// <summary>The true position at all times.</summary>
     public static readonly GpsSection Off = new(0, 0, SimDuration.Zero);

@@ -7,8 +7,8 @@ namespace TaskSwarm.FormationFlight.Physics;
 /// level, from a full battery to an empty one.</summary>
 [Section("a maker's figures")]
 internal sealed record MakerFigures(
-    [Field("longest time of hovering", Above = "0s", Max = "24h")] SimDuration? HoverTime,
-    [Field("longest time of flight", Above = "0s", Max = "24h")] SimDuration? FlightTime,
+    [Duration("longest time of hovering", Above = "0s", Max = "24h")] SimDuration? HoverTime,
+    [Duration("longest time of flight", Above = "0s", Max = "24h")] SimDuration? FlightTime,
     [Field("speed at which that was measured (default: the best below maxSpeed)", Above = "0m/s", Max = "100m/s")]
     double? FlightSpeed,
     [Field("longest distance of flight", Above = "0m", Max = "2000km")] double? Range,

@@ -18,11 +18,11 @@ internal sealed record VariationSection(
     [Field("mean travel time over the planned one", Min = 0.1, Max = 10, Default = 1)] double TravelFactor,
     [Field("mean service time over the planned one", Min = 0.1, Max = 10, Default = 1)] double ServiceFactor,
     [Field("chance that a customer is not at home", Default = "0%")] double NotAtHome,
-    [Field("time to phone or find a neighbour then", Max = "1d", Default = "10min")] SimDuration NotAtHomeDelay,
+    [Duration("time to phone or find a neighbour then", Max = "1d", Default = "10min")] SimDuration NotAtHomeDelay,
     [Field("chance that a vehicle breaks down in its shift", Default = "0%")] double Breakdowns,
-    [Field("time for which it stands then", Above = "0s", Max = "12h", Default = "1h")] SimDuration Repair,
+    [Duration("time for which it stands then", Above = "0s", Max = "12h", Default = "1h")] SimDuration Repair,
     [Field("chance that an order is released late", Default = "0%")] double LateOrders,
-    [Field("mean of that delay, from the first shift's start", Above = "0s", Max = "12h", Default = "30min")]
+    [Duration("mean of that delay, from the first shift's start", Above = "0s", Max = "12h", Default = "30min")]
     SimDuration LateBy)
 {
     public string InWords() => Invariant($"{(Distribution == FactorDistribution.Normal ? "normal " : "")}spreads: ")

@@ -8,7 +8,7 @@ namespace TaskSwarm.Logistics.Futures;
 [Section("an order of an earlier day")]
 internal sealed record PastOrder(
     [Field("date or name of its day (default: all orders are of one day)")] string? Day,
-    [Field("time of day at which it became known (default: before the day)")] SimDuration? Release,
+    [Instant("time of day at which it became known (default: before the day)")] SimDuration? Release,
     [Field(
         "size of the load in each dimension (default: none)", Min = 0, Max = 1_000_000_000, MinItems = 1,
         MaxItems = LoadVector.MaxDimensions)]

@@ -10,15 +10,15 @@ namespace TaskSwarm.Logistics.Futures;
 
 [Section("arrivals of orders")]
 internal sealed record RequestArrivals(
-    [Field("mean time between two orders (a Poisson process)", Min = "1s", Max = "1d")] SimDuration Every,
-    [Field("when they come in, as times of day")] Located<DayWindow> During,
+    [Duration("mean time between two orders (a Poisson process)", Min = "1s", Max = "1d")] SimDuration Every,
+    [Instant("when they come in, as times of day")] Located<DayWindow> During,
     [Field("where their stops lie, spread evenly")] JamArea Area,
     [Field(
         "size of each load", Min = 0, Max = 1_000_000_000, MinItems = 1, MaxItems = LoadVector.MaxDimensions)]
     Located<Amounts> Load,
-    [Field("time from the release until the delivery must begin (default: no limit)", Above = "0s", Max = "10d")]
+    [Duration("time from the release until the delivery must begin (default: no limit)", Above = "0s", Max = "10d")]
     SimDuration? Within,
-    [Field("service time of each stop", Max = "1d", Default = "0s")] SimDuration Service,
+    [Duration("service time of each stop", Max = "1d", Default = "0s")] SimDuration Service,
     [Field("share of the orders with a pickup; the others' loads lie in the depot", Default = "0%")] double Pickups,
     [Field("seed of the day's orders", Min = 0, Max = int.MaxValue, Default = 1)] int Day,
     [Field("whether the dispatcher knows this process, and draws futures from it", Default = true)] bool Expected)

@@ -16,7 +16,7 @@ internal sealed record PlanSection(
     bool? Timed,
     [Field("titles of the sheet's columns by their meaning, as in { vehicle: Truck, order: Ref }")]
     IReadOnlyList<KeyValuePair<string, string>>? Columns,
-    [Field("time of day up to which the file says what has happened; only the rest of the day is planned")]
+    [Instant("time of day up to which the file says what has happened; only the rest of the day is planned")]
     SimDuration? Now) : ICheckedSection
 {
     public (string, bool, bool?, double?, string, string, SimDuration?) Values => (

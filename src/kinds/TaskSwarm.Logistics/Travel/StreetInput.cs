@@ -236,7 +236,7 @@ internal sealed class StreetInput(
 
 [Section("a closure")]
 internal sealed record ClosureDeclaration(
-    [Field("start and end, as times of day")] DayWindow During,
+    [Instant("start and end, as times of day")] DayWindow During,
     [Field("name of the street")] Located<string>? Street,
     [Field("a point at which the nearest street is blocked", Min = "-20000km", Max = "20000km", Dimensions = 2)]
     Located<Vec3>? At) : ICheckedSection

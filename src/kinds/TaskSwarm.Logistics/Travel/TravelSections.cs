@@ -14,7 +14,7 @@ internal sealed record TravelSection(
         "location of each row, for matrices without names or coordinates", Min = "-20000km",
         Max = "20000km", Dimensions = 2)]
     IReadOnlyList<Vec3>? Places,
-    [Field("unit of travel times, if a file does not state it", Above = "0s", Max = "1d")]
+    [Duration("unit of travel times, if a file does not state it", Above = "0s", Max = "1d")]
     SimDuration? TimeUnit,
     [Field("unit of distances, if a file does not state it", Above = "0m", Max = "1000km")]
     double? LengthUnit,
@@ -63,7 +63,7 @@ internal sealed record TravelProfile(
 
 [Section("a period of travel times")]
 internal sealed record TravelHours(
-    [Field("start and end, as times of day")] Located<DayWindow> During,
+    [Instant("start and end, as times of day")] Located<DayWindow> During,
     [Field("travel times in this period, with the rows of the main matrix")] Located<string>? Matrix,
     [Field("factor on speeds", Min = 0.01, Max = 10, Default = 1)] double Factor) : ICheckedSection
 {

@@ -17,7 +17,7 @@ internal sealed record ConsensusSection(
         + "Laplacian", Above = 0, Max = 10, Default = 0.1)]
     Located<double> Step,
     [Field("number of steps", Min = 1, Max = 100_000, Default = 50)] int Steps,
-    [Field("time between steps", Above = "0s", Max = "1d", Default = "1s")] Located<SimDuration> Every,
+    [Duration("time between steps", Above = "0s", Max = "1d", Default = "1s")] Located<SimDuration> Every,
     [Field(
         "per parameter, how many values above and how many below its own a member ignores: the number of attackers "
         + "to tolerate", Min = 0, Max = 100_000, Default = 0)]

@@ -20,12 +20,12 @@ internal sealed record DataSharingSection(
         "records that a member collects per second, until it has all its images", Above = 0, Max = 1e6,
         Default = 10)]
     double PerSecond,
-    [Field(
+    [Duration(
         "how often a member sends its version vector to its neighbours", Above = "0s", Max = "1d",
         Default = "1s")]
     Located<SimDuration> Every,
     [Field("maximum records per message", Min = 1, Max = 100_000, Default = 50)] int PerMessage,
-    [Field(
+    [Instant(
         "latest start of training (default: when a member has all records)", Above = "0s",
         FixedAtStart = "members read it at the start")]
     Located<SimDuration>? LearnAt,

@@ -124,11 +124,11 @@ internal sealed record SecureAggregationSection(
         "share of a round's members that must remain for unmasking; with half or fewer, a server could get one secret "
         + "of a member from one half and the other secret from the other half", Above = "0.5", Default = "60%")]
     double Threshold,
-    [Field(
+    [Duration(
         "timeout of each step: key shares, masked models, and shares for unmasking", Above = "0s",
         Max = "3650d", Default = "10s")]
     SimDuration Step,
-    [Field("interval at which unanswered requests are repeated", Above = "0s", Max = "3650d", Default = "1s")]
+    [Duration("interval at which unanswered requests are repeated", Above = "0s", Max = "3650d", Default = "1s")]
     SimDuration Resend)
 {
     /// <summary>Minimum number of members for unmasking; never one, since the sum of one is its update.</summary>
@@ -142,7 +142,7 @@ internal sealed record EdgeSection(
     [Field(
         "how often an edge averages its own members in a round of the cloud", Min = 1, Max = 1_000, Default = 1)]
     int Rounds,
-    [Field(
+    [Duration(
         "how long a round of the cloud waits for its edges (default: as long as their rounds can take)", Above = "0s",
         Max = "3650d")]
     SimDuration? Deadline);

@@ -15,11 +15,11 @@ internal sealed record GossipSection(
         "number of exchanges that each member starts, if the run lasts long enough", Min = 1,
         Max = 1_000_000, Default = 50)]
     int Exchanges,
-    [Field(
+    [Duration(
         "mean time between the wake-ups of a member; exponentially distributed", Above = "0s", Max = "1d",
         Default = "1s")]
     SimDuration Every,
-    [Field(
+    [Duration(
         "how long a member waits for an answer before it asks again", Above = "0s", Max = "1d", Default = "500ms")]
     Located<SimDuration> Timeout,
     [Field(

@@ -22,11 +22,11 @@ internal sealed record ServingSection(
     [Field("maximum predictions per case", Min = 1, Max = 100, Default = 1)] int Opinions,
     [Field("class probability at which a case is decided", Above = "0", Default = "100%")] double Confidence,
     [Field("weights of the terms of a bid", Default = "{}")] BidWeights Weights,
-    [Field(
+    [Duration(
         "how long a case may take; then it is decided with what is known", Above = "0s", Max = "365d",
         Default = "1min")]
     SimDuration Deadline,
-    [Field(
+    [Duration(
         "how long a prediction may take before another member is asked", Above = "0s", Max = "365d",
         Default = "10s")]
     SimDuration Patience,

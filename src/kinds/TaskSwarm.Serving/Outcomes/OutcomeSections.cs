@@ -32,9 +32,10 @@ internal sealed record OutcomesSection(
         "without a check: the number of models whose majority decides a task", Min = 1, Max = 99, Default = 1,
         FixedAtStart = "the votes that are under way would not be counted alike")]
     Located<int> Votes,
-    [Field("time between the arrivals of tasks (default: a tenth of an answer's mean time)", Above = "0s", Max = "1d")]
+    [Duration(
+        "time between the arrivals of tasks (default: a tenth of an answer's mean time)", Above = "0s", Max = "1d")]
     SimDuration? Every,
-    [Field("time after which an unanswered task is abandoned (default: never)", Above = "0s", Max = "365d")]
+    [Duration("time after which an unanswered task is abandoned (default: never)", Above = "0s", Max = "365d")]
     SimDuration? Deadline,
     [Field("US dollars that a minute of waiting for an answer is worth", Min = 0, Max = 1e6, Default = 0)]
     double WaitPrice,
@@ -112,8 +113,8 @@ internal sealed partial record LiveSection(
     [Field("US dollars for a million tokens that it writes", Min = 0, Max = 1e6, Default = 0)] double OutputPrice,
     [Field("whether it reads each call and states its chance, instead of bidding from its record", Default = false)]
     bool ReadsCalls,
-    [Field("simulated time that an answer takes", Above = "0s", Max = "1d", Default = "2s")] SimDuration Time,
-    [Field(
+    [Duration("simulated time that an answer takes", Above = "0s", Max = "1d", Default = "2s")] SimDuration Time,
+    [Duration(
         "real time after which a request is tried again, and for which a busy server is waited for", Above = "0s",
         Max = "1h", Default = "2min")]
     SimDuration Timeout,

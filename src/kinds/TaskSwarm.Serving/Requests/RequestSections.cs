@@ -9,11 +9,11 @@ internal sealed record StreamSection(
     [Field("a recorded trace")] TraceSection? Trace,
     [Field("arrivals drawn at random")] ArrivalsSection? Arrivals,
     [Field("type of task, which determines each model's quality")] Located<string>? Task,
-    [Field("service level (SLO): time to the first token", Above = "0s", Max = "1d", Default = "2s")]
+    [Duration("service level (SLO): time to the first token", Above = "0s", Max = "1d", Default = "2s")]
     SimDuration FirstToken,
-    [Field("service level: time per output token after the first", Above = "0s", Max = "1h", Default = "100ms")]
+    [Duration("service level: time per output token after the first", Above = "0s", Max = "1h", Default = "100ms")]
     SimDuration PerToken,
-    [Field("time after which an unanswered request is abandoned (default: never)", Above = "0s", Max = "365d")]
+    [Duration("time after which an unanswered request is abandoned (default: never)", Above = "0s", Max = "365d")]
     SimDuration? Deadline,
     [Field("required quality: the strategy cheapest picks the cheapest model that reaches it", Unit = "%", Default = 0)]
     double Quality,
@@ -49,16 +49,16 @@ internal sealed record TraceSection(
     string File,
     [Field("prompt tokens per entry of hash_ids", Min = 1, Max = 1_000_000, Default = 512)] int Block,
     [Field("maximum number of requests (default: all)", Min = 1, Max = RequestReader.MaxRequests)] int? Most,
-    [Field("start time in the trace", Max = "3650d", Default = "0s")] SimDuration From,
-    [Field("length of the excerpt (default: the whole trace)", Above = "0s", Max = "3650d")] SimDuration? For,
+    [Duration("start time in the trace", Max = "3650d", Default = "0s")] SimDuration From,
+    [Duration("length of the excerpt (default: the whole trace)", Above = "0s", Max = "3650d")] SimDuration? For,
     [Field("factor on the load: gaps between arrivals are divided by it", Above = 0, Max = 1e6, Default = 1)]
     double Load);
 
 [Section("arrivals")]
 internal sealed record ArrivalsSection(
-    [Field("mean time between arrivals", Above = "0s", Max = "3650d")] SimDuration Every,
+    [Duration("mean time between arrivals", Above = "0s", Max = "3650d")] SimDuration Every,
     [Field("number of arrivals; each may start a conversation", Min = 1, Max = RequestReader.MaxDrawn)] int Count,
-    [Field("start time", Max = "3650d", Default = "0s")] SimDuration From,
+    [Instant("start time", Max = "3650d", Default = "0s")] SimDuration From,
     [Field("coefficient of variation of the gaps: 1 is Poisson, higher is burstier", Min = 1, Max = 100, Default = 1)]
     double Burstiness,
     [Field("mean tokens of a prompt", Min = 1, Max = 1_000_000)] int Prompt,
@@ -66,4 +66,4 @@ internal sealed record ArrivalsSection(
     [Field("coefficient of variation of both lengths, which are lognormal", Min = 0, Max = 10, Default = 0.5)]
     double Spread,
     [Field("mean turns of a conversation", Min = 1, Max = 1000, Default = 1)] double Turns,
-    [Field("mean time between an answer and the next turn", Max = "1d", Default = "10s")] SimDuration Pause);
+    [Duration("mean time between an answer and the next turn", Max = "1d", Default = "10s")] SimDuration Pause);

@@ -15,7 +15,7 @@ internal sealed record VehicleType(
     [Field("maximum deceleration", Above = "0m/s2", Max = "20m/s2", Default = "4.5m/s2")] double Braking,
     [Field("usual acceleration (default: the maximum)", Above = "0m/s2", Max = "20m/s2")] double? UsualAcceleration,
     [Field("usual deceleration (default: the maximum)", Above = "0m/s2", Max = "20m/s2")] double? UsualBraking,
-    [Field("time headway to the vehicle ahead", Above = "0s", Max = "1min", Default = "1.5s")]
+    [Duration("time headway to the vehicle ahead", Above = "0s", Max = "1min", Default = "1.5s")]
     SimDuration Headway,
     [Field("mass, for emissions", Above = "0kg", Max = "100t", Default = "1.4t")] double Mass,
     [Field("value of a second of its time in signal auctions; a car has 1", Min = 0,
