@@ -19,6 +19,7 @@ using TaskSwarm.Scenarios;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
 using TaskSwarm.Store;
+using TaskSwarm.Store.Addresses;
 using TaskSwarm.Web;
 
 namespace TaskSwarm.App;
@@ -136,6 +137,8 @@ internal static class CommandLine
     private static int Refuse(
         Terminal terminal, IReadOnlyList<string> args, int code, IReadOnlyList<string> messages, string? advice = null)
     {
+        // A store's address may have been given where none belongs.
+        messages = [.. messages.Select(message => Passwords.Hide(message, args))];
         terminal.Error.WriteLines(advice is null ? messages : [.. messages, advice]);
         if (WantsJson(args))
         {

@@ -128,13 +128,28 @@ public sealed class StoreAddress
         }
 
         int scheme = text.IndexOf("://", StringComparison.Ordinal);
-        return scheme > 0
-            ? throw new StoreException($"A store cannot be reached by '{text[..scheme]}://': {Forms}.")
-            : FromPath(text);
+        if (scheme <= 0)
+        {
+            return FromPath(text);
+        }
+
+        string start = Passwords.Hide(text[..scheme], text[..scheme]);
+        throw new StoreException($"A store cannot be reached by '{start}://': {Forms}.");
     }
+
+    /// <summary>Whether a text is no path, but a mistyped address, whose password would become the name of a file.
+    /// </summary>
+    private static bool IsMistyped(string path) => Passwords.AreIn(path)
+        && !Path.IsPathRooted(path) && !Path.Exists(path) && !Directory.Exists(Path.GetDirectoryName(path))
+        && Path.GetExtension(path) is not (".db" or ".sqlite" or ".sqlite3");
 
     private static StoreAddress FromPath(string path)
     {
+        if (IsMistyped(path))
+        {
+            throw new StoreException($"The store's address seems to hold a password, but names no server: {Forms}.");
+        }
+
         try
         {
             // No shell expands a ~ in a file or after "sqlite:".
@@ -179,8 +194,9 @@ public sealed record StoreOptions
     public TimeSpan Lease { get; init; } = TimeSpan.FromSeconds(30);
 
     /// <summary>
-    /// Receives a message when the database fails or has not answered for 5 s, when it responds again, and for options
-    /// of the address that have no effect. Called on threads of the store; must return quickly and must not throw.
+    /// Receives a message when the database fails or has not answered for 5 s, when it responds again, for options
+    /// of the address that have no effect, for a store in another schema, and for a repair. Called on threads of the
+    /// store; must return quickly and must not throw.
     /// </summary>
     public Action<string>? OnTrouble { get; init; }
 

@@ -3,6 +3,9 @@ using Xunit;
 
 namespace TaskSwarm.Store.Tests;
 
+/// <summary>They run alone, since one changes the environment.</summary>
+[CollectionDefinition(nameof(AddressTests), DisableParallelization = true)]
+[Collection(nameof(AddressTests))]
 public sealed class AddressTests : IDisposable
 {
     private readonly TempFolder _folder = new();
@@ -61,6 +64,9 @@ public sealed class AddressTests : IDisposable
     [InlineData("store /var/runs.db", ":1: 'store /var/runs.db' is not a setting")]
     [InlineData("# a\nplace = /var/runs.db", ":2: 'place' is not a setting")]
     [InlineData("postgresql://me:hunter2@db/swarm", ":1: this line is not a setting")]
+    [InlineData("postgresql://me:hunter2=@db/swarm", ":1: this line is not a setting")]
+    [InlineData("db:5432:swarm:me:hunter2", ":1: 'db' is not a setting")]
+    [InlineData("hunter2", ":1: this line is not a setting")]
     [InlineData("store = # none yet", "needs a line store = ADDRESS")]
     [InlineData("store = \"runs.db", ":1: the address begins with a quote and does not end with one")]
     [InlineData("\nstore = mysql://db/swarm", ":2: A store cannot be reached by 'mysql://'")]

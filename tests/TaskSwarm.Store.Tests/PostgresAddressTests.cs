@@ -1,5 +1,6 @@
 using Npgsql;
 using Shouldly;
+using TaskSwarm.Store.Addresses;
 using Xunit;
 
 namespace TaskSwarm.Store.Tests;
@@ -17,6 +18,8 @@ public sealed class PostgresAddressTests
     [InlineData("user = me  dbname='our runs' host=::1,b port=1,2", "me@[::1]:1,b:2/our%20runs")]
     [InlineData("host=db hostaddr=10.0.0.7 dbname=swarm", "10.0.0.7:5432/swarm")]
     [InlineData("Database=swarm;Server=a:1,b;Port=2;User Id=me", "me@a:1,b:2/swarm")]
+    [InlineData("postgresql://db:1?dbname=swarm&password=a@b#c", "db:1/swarm")]
+    [InlineData("Password=YQ==;Host=db;Database=swarm", "db:5432/swarm")]
     [InlineData("host=db;dbname=swarm;sslmode=verify-ca", "db:5432/swarm")]
     public void Every_form_is_shown_as_a_URI_that_means_the_same(string text, string shown)
     {
@@ -74,6 +77,20 @@ public sealed class PostgresAddressTests
     [InlineData("host=db port=70000 dbname=swarm", "has a wrong port")]
     [InlineData("service=ours", "an option 'service' that is unknown or not supported")]
     [InlineData("postgresql://me:hunter2/x@db/swarm", "in a password as %40 and %2F")]
+    [InlineData("postgresql://me:12/hunter2@db/swarm", "in a password as %40 and %2F")]
+    [InlineData("postgresql://me:a@hunter2/b@db/swarm", "in a password as %40 and %2F")]
+    [InlineData("postgresql://db/swarm?password=a&hunter2=b", "may be a part of its password")]
+    [InlineData("Host=db;Database=swarm;Password=a;hunter2=b", "may be a part of its password")]
+    [InlineData("postgresql://db/swarm&password=hunter2", "a password within another value")]
+    [InlineData("host=db,password=hunter2 dbname=swarm", "a password within another value")]
+    [InlineData("dbname=postgresql://me:hunter2@db/swarm", "a password within another value")]
+    [InlineData("postgresql:/me:hunter2@db/swarm", "names no server")]
+    [InlineData("postgresql%3A%2F%2Fme%3Ahunter2%40db%2Fswarm", "names no server")]
+    [InlineData("sqlite:postgresql://me:hunter2@db/swarm", "names no server")]
+    [InlineData("me:hunter2@db/swarm", "names no server")]
+    [InlineData("Database=swarm;Username=me;Password=hunter2", "names no server")]
+    [InlineData("PGPASSWORD=hunter2 postgresql://db/swarm", "cannot be reached by")]
+    [InlineData("@postgresql://me:hunter2@db/swarm", "@ takes a file")]
     public void A_mistake_is_explained_without_the_password(string text, string words)
     {
         StoreException refused = Should.Throw<StoreException>(() => StoreAddress.Parse(text));
@@ -84,6 +101,55 @@ public sealed class PostgresAddressTests
     [Theory]
     [InlineData("/data/host=a/runs.db")]
     [InlineData("user=me/runs.db")]
-    public void A_path_with_an_equals_sign_is_a_path(string path) =>
+    [InlineData("12:30@lab.db")]
+    public void A_path_with_the_signs_of_an_address_is_a_path(string path) =>
         StoreAddress.Parse(path).SqlitePath.ShouldBe(Path.GetFullPath(path));
+
+    [Theory]
+    [InlineData("--stor=postgres://me:hunter2@db/swarm", "--stor=postgres://me:***@db/swarm")]
+    [InlineData("host=db password='a hunter2'", "host=db password=***")]
+    [InlineData("postgres://me@db:5432/swarm", "postgres://me@db:5432/swarm")]
+    public void A_message_that_quotes_a_misplaced_address_hides_its_password(string argument, string shown) =>
+        Passwords.Hide($"unexpected <{argument}>", "run", argument).ShouldBe($"unexpected <{shown}>");
+
+    [Theory]
+    [InlineData("PGDATABASE", "ours", "host=db", "Database", "ours")]
+    [InlineData("PGDATABASE", "ours", "Host=db;Database=mine", "Database", "mine")]
+    [InlineData("PGAPPNAME", "night", "dbname=d", "Application Name", "night")]
+    [InlineData("PGREQUIRESSL", "1", "host=db dbname=d", "SSL Mode", SslMode.Require)]
+    [InlineData("PGSSLMODE", "require", "host=/run/pg dbname=d", "SSL Mode", SslMode.Disable)]
+    [InlineData("PGCHANNELBINDING", "require", "dbname=d", "Channel Binding", ChannelBinding.Require)]
+    [InlineData("PGTARGETSESSIONATTRS", "standby", "dbname=d", "Target Session Attributes", "standby")]
+    public void A_variable_holds_where_the_address_is_silent(
+        string variable, string text, string address, string setting, object value) =>
+        Under(variable, text, address).Settings[setting].ShouldBe(value);
+
+    [Theory]
+    [InlineData("PGSSLROOTCERT", ".postgresql/root.crt", SslMode.VerifyCA)]
+    [InlineData("PGSSLROOTCERT", "missing.crt", SslMode.Require)]
+    [InlineData("HOME", "", SslMode.VerifyCA)]
+    public void A_required_server_is_verified_if_a_root_certificate_exists(string variable, string path, SslMode mode)
+    {
+        using var folder = new TempFolder();
+        Directory.CreateDirectory($"{folder.Root}/.postgresql");
+        File.WriteAllText($"{folder.Root}/.postgresql/root.crt", "");
+
+        Under(variable, Path.Combine(folder.Root, path), "host=db dbname=d sslmode=require").Settings.SslMode
+            .ShouldBe(mode);
+    }
+
+    [Fact]
+    public void Another_process_gets_the_search_path_of_PGOPTIONS() =>
+        StoreAddress.Parse(Under("PGOPTIONS", "-c search_path=a", "host=db dbname=d").WithCredentials())
+            .Postgres!.Options.ShouldBe("-c search_path=a");
+
+    [Theory]
+    [InlineData("PGPORT")]
+    [InlineData("PGSERVICE")]
+    [InlineData("PGSSLCRL")]
+    public void A_variable_without_effect_is_named(string variable) =>
+        Under(variable, "1", "postgresql://db/d").Ignored.ShouldHaveSingleItem().ShouldStartWith(variable);
+
+    private static PostgresOptions Under(string variable, string value, string address) =>
+        new(PostgresText.Split(address)!, new PostgresVariables(name => name == variable ? value : null));
 }

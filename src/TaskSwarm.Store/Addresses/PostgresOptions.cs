@@ -53,16 +53,20 @@ internal sealed partial class PostgresOptions
     /// <summary>Options that <see cref="ToString"/> shows, by libpq's and Npgsql's names.</summary>
     private static readonly string[] InUri = ["dbname", "database", "db", "user", "username", "userid", "uid"];
 
-    private readonly List<string> _ignored = [];
+    private readonly PostgresVariables _variables;
+    private readonly List<string> _ignored;
     private readonly List<(string Name, string Value)> _given = [];
 
     /// <param name="options">The options in order; the last of a name counts, and empty ones do not.</param>
+    /// <param name="variables">The environment; null for that of this process.</param>
     /// <exception cref="StoreException">An option is unknown or has a wrong value, or the database is not
     /// named.</exception>
-    public PostgresOptions(IEnumerable<(string Name, string Value)> options)
+    public PostgresOptions(IEnumerable<(string Name, string Value)> options, PostgresVariables? variables = null)
     {
+        _variables = variables ?? PostgresVariables.OfProcess;
+        _ignored = [.. _variables.Ignored];
         var given = new OrderedDictionary<string, string>(StringComparer.OrdinalIgnoreCase);
-        foreach ((string name, string value) in Defaults().Concat(options).Where(o => o.Value.Length > 0))
+        foreach ((string name, string value) in WithDefaults(options).Where(o => o.Value.Length > 0))
         {
             given[name.Equals("server", StringComparison.OrdinalIgnoreCase) ? "host" : name] = value;
         }
@@ -76,10 +80,7 @@ internal sealed partial class PostgresOptions
             _given.Add((name, value));
         }
 
-        if (given.TryGetValue("sslrootcert", out string? root))
-        {
-            Trust(root);
-        }
+        Trust();
 
         // Npgsql checks a certificate against the name that it connects to.
         if (hosts is not null && numeric is not null && Settings.SslMode == SslMode.VerifyFull)
@@ -90,7 +91,12 @@ internal sealed partial class PostgresOptions
 
         Endpoints = (numeric ?? hosts) is string named
             ? Pair(named, ports)
-            : Pair(Variable("PGHOST") ?? LocalServer(), ports ?? Variable("PGPORT"));
+            : Pair(_variables["PGHOST"] ?? LocalServer(), ports ?? _variables["PGPORT"]);
+        if ((numeric ?? hosts) is not null && ports is null && IsBesidePortVariable())
+        {
+            _ignored.Add("PGPORT, since its address has a host");
+        }
+
         SetHosts();
         if (string.IsNullOrEmpty(Settings.Database))
         {
@@ -110,11 +116,7 @@ internal sealed partial class PostgresOptions
     private IEnumerable<(string Name, string Value)> Further => _given.Where(o => !InUri.Contains(Folded(o.Name)));
 
     /// <summary>A URI with user, hosts and database, but without password and options.</summary>
-    public override string ToString() =>
-        $"postgresql://{(Settings.Username is { Length: > 0 } user ? Uri.EscapeDataString(user) + "@" : "")}"
-        + string.Join(',', Endpoints.Select(e => $"{(e.Host[0] == '[' ? e.Host : Uri.EscapeDataString(e.Host))}"
-            + $":{e.Port}"))
-        + $"/{Uri.EscapeDataString(Settings.Database!)}";
+    public override string ToString() => UriOf(Passwords.ShownUser(Settings.Username));
 
     /// <summary>Whether an option holds a password, of the user or of a key.</summary>
     public static bool IsSecret((string Name, string Value) option) =>
@@ -127,12 +129,12 @@ internal sealed partial class PostgresOptions
     /// process would connect. If it knows no password, the process that gets the URI looks for its own.</summary>
     public string WithCredentials()
     {
-        string user = Settings.Username ?? Variable("PGUSER") ?? Environment.UserName;
+        string user = Settings.Username ?? _variables["PGUSER"] ?? Environment.UserName;
         (string Name, string? Value)[] resolved =
         [
             ("user", user),
-            ("password", Settings.Password ?? Variable("PGPASSWORD") ?? PasswordFile.Find(
-                Settings.Passfile ?? Variable("PGPASSFILE"), Endpoints[0], Settings.Database!, user)),
+            ("password", Settings.Password ?? _variables["PGPASSWORD"] ?? PasswordFile.Find(
+                Settings.Passfile ?? _variables["PGPASSFILE"], Endpoints[0], Settings.Database!, user)),
             ("sslcert", FullPath(Settings.SslCertificate)), ("sslkey", FullPath(Settings.SslKey)),
             ("sslrootcert", FullPath(Settings.RootCertificate)),
         ];
@@ -141,10 +143,51 @@ internal sealed partial class PostgresOptions
         static string? FullPath(string? file) => file is null ? null : Path.GetFullPath(file);
     }
 
-    private string WithQuery(IEnumerable<(string Name, string Value)> options) => this + string.Concat(options.Select(
-        (o, i) => $"{(i == 0 ? '?' : '&')}{Uri.EscapeDataString(o.Name)}={Uri.EscapeDataString(o.Value)}"));
+    private string UriOf(string? user) =>
+        $"postgresql://{(string.IsNullOrEmpty(user) ? "" : Uri.EscapeDataString(user) + "@")}"
+        + string.Join(',', Endpoints.Select(e => $"{(e.Host[0] == '[' ? e.Host : Uri.EscapeDataString(e.Host))}"
+            + $":{e.Port}"))
+        + $"/{Uri.EscapeDataString(Settings.Database!)}";
+
+    private string WithQuery(IEnumerable<(string Name, string Value)> options) =>
+        UriOf(Settings.Username) + string.Concat(options.Select(
+            (o, i) => $"{(i == 0 ? '?' : '&')}{Uri.EscapeDataString(o.Name)}={Uri.EscapeDataString(o.Value)}"));
 
     private static string Folded(string name) => name.Replace(" ", "", StringComparison.Ordinal).ToLowerInvariant();
+
+    /// <summary>The defaults, and then the options.</summary>
+    /// <exception cref="StoreException">A password has ended up where messages would show it.</exception>
+    private List<(string Name, string Value)> WithDefaults(IEnumerable<(string Name, string Value)> options)
+    {
+        List<(string Name, string Value)> all = [.. _variables.Defaults];
+        bool followsSecret = false;
+        foreach ((string name, string value) in options)
+        {
+            if (value.Length > 0 && !IsKnown(name) && (followsSecret || !PlainName().IsMatch(name)))
+            {
+                throw Wrong("has an unknown option, which may be a part of its password; put a password in single "
+                    + "quotes, or in a URI write & as %26, / as %2F and @ as %40");
+            }
+
+            if (!IsSecret((name, value)) && value.AsSpan().ContainsAny('=', '/') && Passwords.AreIn(value))
+            {
+                throw Wrong("has a password within another value; separate options by ? and & in a URI, by spaces in "
+                    + "libpq's list, and by ; in Npgsql's");
+            }
+
+            followsSecret = IsSecret((name, value)) || (followsSecret && !IsKnown(name));
+            all.Add((name, value));
+        }
+
+        return all;
+    }
+
+    private bool IsKnown(string name) => Folded(name) == "hostaddr" || Dispensable.Contains(name)
+        || Keywords.ContainsKey(name) || (name.Length > 0 && Settings.ContainsKey(name));
+
+    /// <summary>Whether libpq would take another port. Stores that were made without it must still be found.</summary>
+    private bool IsBesidePortVariable() => _variables["PGPORT"] is string port
+        && Endpoints.Any(e => e.Port == NpgsqlConnection.DefaultPort && port != $"{e.Port}");
 
     private void Set(string name, string value)
     {
@@ -174,21 +217,32 @@ internal sealed partial class PostgresOptions
 
     /// <summary>With a root certificate, libpq verifies the server even under <c>require</c>; Npgsql would not.
     /// </summary>
-    private void Trust(string root)
+    private void Trust()
     {
-        if (root == "system")
+        if (Settings.RootCertificate == "system")
         {
             Settings.RootCertificate = null;
             Settings.SslMode = SslMode.VerifyFull;
         }
-        else if (Settings.SslMode == SslMode.Require)
+        else if (Settings.SslMode == SslMode.Require
+            && (Settings.RootCertificate is not null || _variables.HasRootCertificate))
         {
             Settings.SslMode = SslMode.VerifyCA;
+        }
+        else if (Settings.SslMode == SslMode.Require && _variables["PGSSLROOTCERT"] is not null)
+        {
+            _ignored.Add("PGSSLROOTCERT, which names no file");
         }
     }
 
     private void SetHosts()
     {
+        // PostgreSQL has no TLS on a socket, so libpq does not ask for it there.
+        if (Endpoints.All(static e => e.Host[0] is '/' or '@'))
+        {
+            Settings.SslMode = SslMode.Disable;
+        }
+
         if (Endpoints is [var only] && Settings.TargetSessionAttributes is null or "any")
         {
             (Settings.Host, Settings.Port) = only;
@@ -250,13 +304,6 @@ internal sealed partial class PostgresOptions
         return Directory.Exists("/var/run/postgresql") ? "/var/run/postgresql" : "/tmp";
     }
 
-    /// <summary>libpq's variables that Npgsql does not read.</summary>
-    private static (string Name, string Value)[] Defaults() =>
-        [("sslmode", Variable("PGSSLMODE") ?? ""), ("connect_timeout", Variable("PGCONNECT_TIMEOUT") ?? "")];
-
-    private static string? Variable(string name) =>
-        Environment.GetEnvironmentVariable(name) is { Length: > 0 } value ? value : null;
-
     private static string Flag(string value, string on, string off)
     {
         if (value == on)
@@ -271,6 +318,9 @@ internal sealed partial class PostgresOptions
 
     [GeneratedRegex(@"^(?<host>\[.*\]|[^:]*):(?<port>[^:\\/]*)$")]
     private static partial Regex HostWithPort();
+
+    [GeneratedRegex(@"^[\w -]+$")]
+    private static partial Regex PlainName();
 
     private sealed record Keyword(string Npgsql, string? Values = null, Func<string, string>? Translate = null);
 }

@@ -19,7 +19,7 @@ internal static partial class PostgresText
     {
         if (UriParts().Match(text) is { Success: true } uri)
         {
-            return OfUri(uri);
+            return OfUri(uri, text);
         }
 
         if (NpgsqlList().IsMatch(text))
@@ -27,16 +27,22 @@ internal static partial class PostgresText
             return OfNpgsql(text);
         }
 
-        return LibpqList().IsMatch(text) ? OfLibpq(text) : null;
+        if (LibpqList().IsMatch(text))
+        {
+            return OfLibpq(text);
+        }
+
+        return LateNpgsqlHost().IsMatch(text) ? OfNpgsql(text) : null;
     }
 
     /// <summary>A value without the backslashes by which libpq escapes characters.</summary>
     public static string Unescape(string value) => Escaped().Replace(value, "$1");
 
-    private static List<Option> OfUri(Match uri)
+    private static List<Option> OfUri(Match uri, string text)
     {
         string hosts = uri.Groups["hosts"].Value;
-        if (uri.Value.EndsWith("://", StringComparison.Ordinal) || !hosts.Split(',').All(Endpoint().IsMatch))
+        if (uri.Value.EndsWith("://", StringComparison.Ordinal) || !hosts.Split(',').All(Endpoint().IsMatch)
+            || SlashInPassword().IsMatch(text))
         {
             throw new StoreException("The store's PostgreSQL address is not "
                 + "postgresql://USER:PASSWORD@HOST:PORT/DATABASE; write characters such as @ and / in a password as "
@@ -80,15 +86,25 @@ internal static partial class PostgresText
     }
 
     // System.Uri takes neither several hosts, nor none, nor the folder of a socket.
-    [GeneratedRegex(
-        @"^postgres(?:ql)?://(?:(?<user>[^/]*)@)?(?<hosts>[^/?]*)/*(?<name>[^?#]*)(?:\?(?<query>[^#]*))?", AnyCase)]
+    [GeneratedRegex("""
+        ^postgres(?:ql)?:// (?:(?<user>(?:(?![?&]password=)[^/])*)@)? (?<hosts>[^/?]*) /* (?<name>[^?\#]*)
+        (?:\?(?<query>(?:password=[^&]*|[^\#])*))?
+        """, AnyCase | RegexOptions.IgnorePatternWhitespace)]
     private static partial Regex UriParts();
+
+    /// <summary>The start of such a password can pass for a port, and its end for the database.</summary>
+    [GeneratedRegex(@"^\w+://[^/]*:[^/]*/(?:[^?]|\?(?![\w% ]+=))*@[^/?]*/")]
+    private static partial Regex SlashInPassword();
 
     [GeneratedRegex(@"^(?<host>\[[^\]]+\]|[^:\[\]]*)(?::(?<port>[0-9]*))?$")]
     private static partial Regex Endpoint();
 
     [GeneratedRegex(@"^(?=[a-z_ ]+=[^=;]*;)(.*;\s*)?(host|server)\s*=", AnyCase)]
     private static partial Regex NpgsqlList();
+
+    /// <summary>Npgsql's list with an equals sign in its first value, as in a password.</summary>
+    [GeneratedRegex(@"^[a-z_ ]+=.*;\s*(host|server)\s*=", AnyCase)]
+    private static partial Regex LateNpgsqlHost();
 
     [GeneratedRegex(@"^(?=[a-z_]+\s*=)(.*\s)?(host|hostaddr|dbname|service)\s*=", AnyCase)]
     private static partial Regex LibpqList();

@@ -17,7 +17,9 @@ internal static partial class SettingsFile
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
         {
-            throw new StoreException($"The store's settings cannot be read from '{path}': {e.Message}", e);
+            throw Passwords.AreIn(path)
+                ? new StoreException("The store's settings cannot be read: @ takes a file, not an address.")
+                : new StoreException($"The store's settings cannot be read from '{path}': {e.Message}", e);
         }
 
         (string Address, int Line) found = ("", 0);
@@ -33,9 +35,9 @@ internal static partial class SettingsFile
             string key = setting.Groups["key"].Value.ToLowerInvariant();
             if (key != "store")
             {
-                // An address without its key may contain a password.
-                string start = line.Split('=')[0].Trim();
-                string what = start.Contains('@', StringComparison.Ordinal) ? "this line" : $"'{start}'";
+                // An address without its key, or a line of a password file, may contain a password.
+                bool isNamed = key.Length > 0 || line.StartsWith("store ", StringComparison.OrdinalIgnoreCase);
+                string what = isNamed && !Passwords.AreIn(line) ? $"'{line.Split('=', ':')[0].Trim()}'" : "this line";
                 throw new StoreException(
                     $"{path}:{i + 1}: {what} is not a setting of the store; the only one is store = ADDRESS.");
             }

@@ -1,0 +1,42 @@
+namespace TaskSwarm.Store.Addresses;
+
+/// <summary>What libpq takes from its environment (PostgreSQL manual, "Environment Variables").</summary>
+/// <param name="read">Gives the value of a variable, or null.</param>
+internal sealed class PostgresVariables(Func<string, string?> read)
+{
+    /// <summary>Variables that Npgsql does not read, or that another process needs to reach the same store.</summary>
+    private static readonly (string Option, string Variable)[] OfOptions =
+    [
+        ("dbname", "PGDATABASE"), ("options", "PGOPTIONS"), ("application_name", "PGAPPNAME"),
+        ("connect_timeout", "PGCONNECT_TIMEOUT"), ("sslmode", "PGSSLMODE"), ("channel_binding", "PGCHANNELBINDING"),
+        ("require_auth", "PGREQUIREAUTH"), ("target_session_attrs", "PGTARGETSESSIONATTRS"),
+        ("load_balance_hosts", "PGLOADBALANCEHOSTS"),
+    ];
+
+    /// <summary>Variables that would change the server or what is checked of it.</summary>
+    private static readonly string[] Unsupported =
+    [
+        "PGSERVICE", "PGHOSTADDR", "PGSSLCRL", "PGSSLCRLDIR", "PGREQUIREPEER", "PGSSLMINPROTOCOLVERSION",
+        "PGSSLMAXPROTOCOLVERSION",
+    ];
+
+    public static PostgresVariables OfProcess { get; } = new(Environment.GetEnvironmentVariable);
+
+    /// <summary>The options that hold unless the address has them; empty where there is no variable.</summary>
+    public IEnumerable<(string Name, string Value)> Defaults =>
+    [
+        ("sslmode", this["PGREQUIRESSL"] == "1" ? "require" : ""),
+        .. OfOptions.Select(pair => (pair.Option, this[pair.Variable] ?? "")),
+    ];
+
+    public IEnumerable<string> Ignored => Unsupported.Where(name => this[name] is not null);
+
+    /// <summary>Whether there is a root certificate for an address that names none. Npgsql finds the same file.
+    /// </summary>
+    public bool HasRootCertificate => File.Exists(this["PGSSLROOTCERT"] ?? (OperatingSystem.IsWindows()
+        ? Path.Combine(this["APPDATA"] ?? "", "postgresql", "root.crt")
+        : Path.Combine(this["HOME"] ?? "/", ".postgresql", "root.crt")));
+
+    /// <summary>The value of a variable; null if it is missing or empty.</summary>
+    public string? this[string name] => read(name) is { Length: > 0 } value ? value : null;
+}
